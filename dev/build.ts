@@ -21,7 +21,7 @@ const neverInPages = ["src/programs/{cli,cluster,site,workshop,lab/server}/**"];
 const parts = {
   core: { sources: ["dev/core.ts", "src/engine/check/assembly/*.ts"], commands: ["dev/core.ts"] },
   programs: {
-    sources: ["tsconfig*.json", "rolldown.config.ts", "src/**/*.ts"],
+    sources: ["tsconfig*.json", "rolldown.config.ts", "src/**/*.{ts,js}"],
     except: ["src/programs/lab/client/**"],
     commands: [
       "node_modules/typescript/bin/tsc -p tsconfig.build.json",
@@ -88,22 +88,15 @@ function removeOrphans(): void {
   const exclude = ["dist/programs/lab/{page,player}/**", "dist/notebook/kernel/declarations/**"];
   const built = "dist/{protocols,engine,course,notebook,programs}/**/*.{js,d.ts}";
   for (const file of globSync(built, { cwd: root, exclude })) {
-    const source = file.replace("dist", "src").replace(/\.(?:js|d\.ts)$/, ".ts");
-    if (!existsSync(join(root, source))) rmSync(join(root, file));
+    const source = join(root, file.replace("dist", "src").replace(/\.(?:js|d\.ts)$/, ""));
+    if (!existsSync(`${source}.ts`) && !existsSync(`${source}.js`)) rmSync(join(root, file));
   }
   for (const folder of ["chunks", "libraries", "beside", "node_modules"])
     rmSync(join(root, "dist", folder), { recursive: true, force: true });
 }
 
-/** The Node that is installed brings the headers for compiling native parts, 67 MB. Nothing here is compiled. */
-function removeHeaders(): void {
-  for (const folder of globSync("node_modules/node-*/include", { cwd: root }))
-    rmSync(join(root, folder), { recursive: true });
-}
-
-// npm calls this after an installation, before a package is made, and at the first `npx paxoslab`.
+// npm calls this after an installation, before a package is made, before `npm start`, and at the first `npx paxoslab`.
 if (import.meta.main) {
-  removeHeaders();
   if (!process.argv.includes("--changed")) rmSync(stamps, { recursive: true, force: true });
   await build();
 }

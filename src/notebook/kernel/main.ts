@@ -7,7 +7,7 @@ import {
   type ConnectionInfo,
 } from "./messaging/connection.ts";
 import { log } from "./host/log.ts";
-import { environmentOfOwnNode } from "../runtime/node.ts";
+import { environmentOfOwnNode } from "../runtime/node.js";
 
 /**
  * The entry point of the kernel's process: `node main.js CONNECTION_FILE`, as in the argv of its kernelspec.

@@ -1,5 +1,7 @@
 #!/usr/bin/env node
-/** The first lines of `paxoslab-kernel`, the command of packages/kernel. Only syntax and modules of Node 18 here. */
-import { onNewNode } from "../../notebook/runtime/node.ts";
+/** The entry point of `paxoslab-kernel`, the command of packages/kernel. It may start on an old Node, so the rest is imported after the check. */
+import { ensureNewNode } from "../../notebook/runtime/node.js";
 
-await onNewNode(import.meta.url, async (args) => (await import("./kernel.ts")).main(args));
+await ensureNewNode();
+const { main } = await import("./kernel.ts");
+await main(process.argv.slice(2));

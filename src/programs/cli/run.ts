@@ -3,7 +3,7 @@ import { fileURLToPath } from "node:url";
 import { InvalidArgumentError, Option, type Command } from "commander";
 import type { Parameter } from "../../notebook/ipynb/index.ts";
 import { otherLanguages } from "../../notebook/ipynb/types.ts";
-import { runInstead } from "../../notebook/runtime/node.ts";
+import { runInstead } from "../../notebook/runtime/node.js";
 import { runExitCode } from "./exit-codes.ts";
 import type { RunFlags } from "./run/targets.ts";
 

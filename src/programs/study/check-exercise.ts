@@ -2,7 +2,7 @@ import { fork, type ChildProcess } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import { catalogued, type PackedExercise } from "../../course/judge/index.ts";
 import { readText } from "../../notebook/files/index.ts";
-import { suitableNode } from "../../notebook/runtime/node.ts";
+import { suitableNode } from "../../notebook/runtime/node.js";
 import { processorTime } from "../grader/linux/child.ts";
 import {
   judgeInRunner,

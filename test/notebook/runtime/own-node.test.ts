@@ -1,7 +1,7 @@
 import { mkdirSync, realpathSync, writeFileSync } from "node:fs";
 import { delimiter, dirname, join } from "node:path";
 import { expect, it } from "vitest";
-import { environmentOfOwnNode } from "../../../src/notebook/runtime/node.ts";
+import { environmentOfOwnNode } from "../../../src/notebook/runtime/node.js";
 import { folderOfTest } from "../../folders.ts";
 
 const name = process.platform === "win32" ? "node.exe" : "node";

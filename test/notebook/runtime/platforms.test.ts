@@ -1,12 +1,14 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { nodePackages } from "../../../src/notebook/runtime/node.ts";
+import { nodePackages } from "../../../src/notebook/runtime/fallback-node.js";
 
 // What `npm ci` installs on each platform, read from the lock file: npm skips packages whose `os` or `cpu` is another.
 
 interface Locked {
   readonly os?: readonly string[];
   readonly cpu?: readonly string[];
+  readonly bin?: Readonly<Record<string, string>>;
+  readonly engines?: { readonly node?: string };
   readonly libc?: readonly string[];
   readonly optionalDependencies?: Readonly<Record<string, string>>;
 }
@@ -22,13 +24,8 @@ const families = Object.entries(locked).flatMap(([path, { optionalDependencies =
   const members = Object.keys(optionalDependencies).filter(
     (name) => locked[`node_modules/${name}`]?.os && !name.includes("libvips"),
   );
-  const name = path.replace("node_modules/", "");
-  if (path !== "") return members.length > 1 ? [{ name, members }] : [];
-  // The project's own list holds several families.
-  return ["@esbuild/", "node-"].map((start) => ({
-    name: `paxoslab's ${start}*`,
-    members: members.filter((member) => member.startsWith(start)),
-  }));
+  const name = path.replace("node_modules/", "") || "paxoslab";
+  return members.length > 1 ? [{ name, members }] : [];
 });
 
 function isFor(platform: string, name: string): boolean {
@@ -42,8 +39,8 @@ describe.each(platforms)("on %s", (platform) => {
     expect(members.filter((name) => isFor(platform, name))).toHaveLength(1);
   });
 
-  it("the command looks for the Node that is installed", () => {
-    expect(isFor(platform, nodePackages[platform]!)).toBe(true);
+  it("there is a fallback Node", () => {
+    expect(nodePackages[platform]?.name).toContain(platform.replace("win32", "win"));
   });
 
   it("ZeroMQ has a binary, for the tests that talk to the kernel with it", () => {
@@ -57,4 +54,20 @@ it("runs no scripts of packages that users install", () => {
   const scripts = Object.values(locked).filter((entry) => "hasInstallScript" in entry);
   expect(scripts).not.toEqual([]);
   expect(scripts.filter((entry) => !("dev" in entry))).toEqual([]);
+});
+
+it("links no command called node into the project that installs it", () => {
+  expect(Object.keys(locked).filter((path) => locked[path]!.bin?.["node"] !== undefined)).toEqual([]);
+});
+
+it("gets its native parts on the oldest Nodes that it supports, where npm would silently skip a newer requirement", () => {
+  const ranges = Object.values(locked).flatMap(({ os, engines }) =>
+    os && engines?.node ? [engines.node] : [],
+  );
+  const admitsNode20 = (range: string): boolean =>
+    [...range.matchAll(/(\^|>=) ?(\d+)(?:\.(\d+))?/g)].some(([, operator, major, minor = "0"]) =>
+      Number(major) === 20 ? Number(minor) <= 19 : operator === ">=" && Number(major) < 20,
+    );
+  expect(ranges).not.toEqual([]);
+  expect(ranges.filter((range) => !admitsNode20(range))).toEqual([]);
 });

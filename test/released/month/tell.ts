@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { releases } from "./course.ts";
 import { isStillAsked, lessonsIn, monthWith, outcomeOf, todaysLessons, update } from "./outcome.ts";
 
-// `npx node test/released/month/tell.ts d8b131c4` says what becomes of all that a learner has done with a release.
+// `node dev/launch.js test/released/month/tell.ts d8b131c4` says what becomes of all that a learner has done with a release.
 
 const folder = await mkdtemp(join(tmpdir(), "month-"));
 const { deeds, before } = await monthWith(process.argv[2] ?? releases[0], folder);

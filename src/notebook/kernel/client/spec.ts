@@ -5,7 +5,7 @@ import { homedir } from "node:os";
 import { delimiter, dirname, extname, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { makeFolder } from "../../files/disk.ts";
-import { installedNode } from "../../runtime/node.ts";
+import { lastingNode } from "../../runtime/lasting-node.ts";
 import { typesVariable, type TypesMode } from "../service/types-mode.ts";
 import { KernelNotFoundError } from "./errors.ts";
 
@@ -244,17 +244,15 @@ export async function installKernelSpec(
 ): Promise<string> {
   const folder = specFolder(target);
   const { argv, displayName, language, interruptMode, env } = ownSpec();
-  // A package manager's Node moves with every upgrade; the one installed with this package stays.
-  const [node, ...rest] = argv;
+  makeFolder(folder);
   const kernelJson = {
-    argv: [installedNode() ?? node, ...rest],
+    argv: [lastingNode(folder), ...argv.slice(1)],
     display_name: displayName,
     language,
     interrupt_mode: interruptMode,
     env: { ...env, ...(types !== undefined && { [typesVariable]: types }) },
     metadata: { debugger: true },
   };
-  makeFolder(folder);
   await writeFile(join(folder, "kernel.json"), `${JSON.stringify(kernelJson, null, 2)}\n`);
   await writeFile(join(folder, "logo-svg.svg"), logo);
   return folder;

@@ -1,9 +1,10 @@
 import { spawn } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { appendFile, writeFile } from "node:fs/promises";
-import { basename, join, delimiter, dirname } from "node:path";
+import { basename, join } from "node:path";
 import { text } from "node:stream/consumers";
 import { makeFolder } from "../../files/disk.ts";
+import { npmCommand } from "../../runtime/npm.js";
 import { folderOfPackage, manifestOf, typesOf } from "../project/packages.ts";
 import { connectionProblem, RemoteError, withoutNetwork, type RemotePackage } from "./specifier.ts";
 import { shortHash, storeFolder } from "./fetched.ts";
@@ -199,7 +200,7 @@ const settings = [
 ];
 
 const npm: Npm = async (args, folder, signal) => {
-  const [program, ...before] = commandOfNpm();
+  const [program, ...before] = npmCommand();
   const child = spawn(program, [...before, ...args, ...settings], {
     cwd: folder,
     stdio: ["ignore", "pipe", "pipe"],
@@ -219,16 +220,6 @@ const npm: Npm = async (args, folder, signal) => {
     return { output: "", failure: { code: "", summary } };
   }
 };
-
-/** On Windows, npm's command starts the Node beside it, so this starts npm's program with this Node. */
-function commandOfNpm(): readonly [string, ...string[]] {
-  if (process.platform !== "win32") return ["npm"];
-  const folders = [...(process.env["PATH"] ?? "").split(delimiter), dirname(process.execPath)];
-  const script = folders
-    .map((folder) => join(folder, "node_modules", "npm", "bin", "npm-cli.js"))
-    .find((path) => existsSync(path));
-  return script === undefined ? ["npm.exe"] : [process.execPath, script];
-}
 
 function failureIn(output: string, problems: string): NpmFailure {
   try {

@@ -1,16 +1,14 @@
-import { execFile } from "node:child_process";
 import { existsSync } from "node:fs";
-import { mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
-import { tmpdir } from "node:os";
-import { dirname, join, delimiter, isAbsolute, normalize, relative } from "node:path";
+import { readdir, readFile, writeFile } from "node:fs/promises";
+import { dirname, join, isAbsolute, normalize, relative } from "node:path";
 import { fileURLToPath } from "node:url";
-import { promisify } from "node:util";
 import { catalogue } from "../../../course/judge/index.ts";
 import { makeFolder } from "../../../notebook/files/index.ts";
 import { badUsage, cannotBeWritten } from "../errors.ts";
 import { gradeExitCode } from "../exit-codes.ts";
 import { courseIn, fileError } from "./course.ts";
 import type { GradeFlags, GeneratedFile } from "./deliver.ts";
+import { packPackage } from "./pack.ts";
 import { gradescope, actions, coursePath } from "./templates.ts";
 
 const kinds = { gradescope, actions };
@@ -33,7 +31,7 @@ export async function init(
   }
   // Before the package is packed, which takes a while.
   await writing(folder, () => makeFolder(folder));
-  const made = await chosen.make(await packPackage(), exercise, ofCourse);
+  const made = await chosen.make(await packSelf(), exercise, ofCourse);
   await writing(folder, async () => {
     for (const file of made) await write(folder, file);
   });
@@ -57,22 +55,11 @@ async function write(folder: string, { path, content }: GeneratedFile): Promise<
 
 const root = fileURLToPath(new URL("../../../..", import.meta.url));
 
-/** This very package as npm packs it, so that it can be installed where it cannot be found in a registry. */
-async function packPackage(): Promise<Uint8Array> {
+/** This very package as a tarball, because no registry has it. */
+function packSelf(): Promise<Uint8Array> {
   if (!existsSync(join(root, "dist/programs/cli/bin.js")))
     throw fileError("This copy of paxoslab is not built yet: npm run build.");
-  const folder = await mkdtemp(join(tmpdir(), "paxoslab-pack-"));
-  try {
-    await npm(["pack", "--ignore-scripts", "--silent", "--pack-destination", folder, root]).catch(
-      (cause: Error) => {
-        throw fileError(`The package cannot be packed by npm: ${cause.message}`, cause);
-      },
-    );
-    const [name] = await readdir(folder);
-    return await readFile(join(folder, name!));
-  } finally {
-    await rm(folder, { recursive: true, force: true });
-  }
+  return packPackage(root);
 }
 
 /** The file of `--course` and the exercises that it adds, for a machine that has neither. */
@@ -103,30 +90,4 @@ async function filesBelow(folder: string, target: string): Promise<readonly Gene
       content: await readFile(path),
     })),
   );
-}
-
-const run = promisify(execFile);
-
-/**
- * Runs npm. On Windows the command `npm` is a batch file: only a shell runs those, and it takes arguments with spaces
- * apart. So Node runs npm's own script wherever it is found.
- */
-export async function npm(args: readonly string[], env: NodeJS.ProcessEnv = process.env): Promise<void> {
-  const script = npmScript(env);
-  if (script === undefined) await run("npm", args, { env });
-  else await run(process.execPath, [script, ...args], { env });
-}
-
-/** Beside the script that runs us under npm or npx; else where Node's installers and npm itself put it. */
-function npmScript(env: NodeJS.ProcessEnv): string | undefined {
-  const running = env["npm_execpath"];
-  const programs = (env["PATH"] ?? "").split(delimiter).filter((folder) => folder !== "");
-  const folders = [
-    ...(running === undefined ? [] : [dirname(running)]),
-    ...programs.flatMap((folder) => [
-      join(folder, "node_modules/npm/bin"),
-      join(folder, "../lib/node_modules/npm/bin"),
-    ]),
-  ];
-  return folders.map((folder) => join(folder, "npm-cli.js")).find((file) => existsSync(file));
 }

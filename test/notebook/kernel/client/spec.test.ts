@@ -10,6 +10,7 @@ import {
   uninstallKernelSpec,
 } from "../../../../src/notebook/kernel/client/index.ts";
 import { filledIn, jupyterDataDirs, userDataDir } from "../../../../src/notebook/kernel/client/spec.ts";
+import { lastingNode } from "../../../../src/notebook/runtime/lasting-node.ts";
 import { folderOfTest, writeFiles } from "../../../folders.ts";
 
 let folder = "";
@@ -68,7 +69,7 @@ it("install writes a specification that Jupyter can use, uninstall removes it", 
   const written = await installKernelSpec(target);
   expect(written).toBe(join(folder, "share", "jupyter", "kernels", "paxoslab"));
   expect(JSON.parse(await readFile(join(written, "kernel.json"), "utf8"))).toMatchObject({
-    argv: [process.execPath, expect.stringMatching(/kernel\/main\.ts$/), "{connection_file}"],
+    argv: [lastingNode(written), expect.stringMatching(/kernel\/main\.ts$/), "{connection_file}"],
     interrupt_mode: "message",
     language: "typescript",
   });

@@ -1,11 +1,8 @@
-import { readFile, mkdir, writeFile } from "node:fs/promises";
+import { readFile } from "node:fs/promises";
 import { registerHooks } from "node:module";
-import { join } from "node:path";
-import { expect, it, beforeEach } from "vitest";
+import { expect, it } from "vitest";
 import type { GeneratedFile } from "../../../../src/programs/cli/grade/deliver.ts";
 import { actions } from "../../../../src/programs/cli/grade/templates.ts";
-import { npm } from "../../../../src/programs/cli/grade/init.ts";
-import { folderOfTest } from "../../../folders.ts";
 
 // GitHub's parser imports JSON as bundlers do, without the attribute that Node wants.
 const hooks = registerHooks({
@@ -54,26 +51,4 @@ it("GitHub's parser refuses the runner's folder where no runner is known yet", a
     "    defaults:\n      run:\n        working-directory: ${{ runner.temp }}\n    steps:",
   );
   expect(await complaintsOn(early)).toEqual([expect.stringContaining("runner")]);
-});
-
-let programs: string;
-beforeEach(async () => {
-  programs = join(folderOfTest(), "Program Files");
-  const bin = join(programs, "node_modules/npm/bin");
-  await mkdir(bin, { recursive: true });
-  const script = `require("node:fs").writeFileSync(process.env.SAID, JSON.stringify(process.argv.slice(2)));`;
-  await writeFile(join(bin, "npm-cli.js"), script);
-});
-
-it.each([
-  ["on the path, as Node's installer for Windows puts it", () => ({ PATH: programs })],
-  [
-    "beside npx, which runs us",
-    () => ({ PATH: "", npm_execpath: join(programs, "node_modules/npm/bin/npx-cli.js") }),
-  ],
-])("npm is found %s, and arguments with spaces stay whole", async (_, env) => {
-  const said = join(programs, "said.json");
-  const args = ["pack", "--pack-destination", "C:\\Users\\Asha Rao\\a & b"];
-  await npm(args, { ...env(), SAID: said });
-  expect(JSON.parse(await readFile(said, "utf8"))).toEqual(args);
 });

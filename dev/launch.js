@@ -1,0 +1,28 @@
+// @ts-check
+// Runs a script or a tool of this clone on a Node that is new enough, and makes its child processes find that Node too:
+//
+//   node dev/launch.js dev/build.ts        a file, after any options for Node
+//   node dev/launch.js vitest run          the command of a development dependency
+//
+// All npm scripts start here. This file is plain JavaScript, because an old Node cannot load TypeScript.
+import { readFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { ensureNewNode, runInstead, unavailableExitCode } from "../src/notebook/runtime/node.js";
+
+await ensureNewNode({ forChildren: true });
+const { findManifest, incompleteInstallation } = await import("../src/notebook/runtime/installation.ts");
+
+const problem =
+  findManifest("rolldown") === undefined
+    ? "The development dependencies are not installed: run npm ci --include=dev."
+    : incompleteInstallation(["rolldown"]);
+if (problem !== undefined) {
+  process.stderr.write(`paxoslab: ${problem}\n`);
+  process.exit(unavailableExitCode);
+}
+
+const args = process.argv.slice(2);
+const [name = ""] = args;
+const tool = /^[a-z]+$/.test(name) ? findManifest(name) : undefined;
+if (tool !== undefined) args[0] = join(dirname(tool), JSON.parse(readFileSync(tool, "utf8")).bin[name]);
+process.exitCode = await runInstead(process.execPath, args);

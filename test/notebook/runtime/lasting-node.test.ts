@@ -1,0 +1,33 @@
+import { readFileSync, realpathSync, rmSync } from "node:fs";
+import { join } from "node:path";
+import envPaths from "env-paths";
+import { afterEach, expect, it, vi } from "vitest";
+import { nodeCache } from "../../../src/notebook/runtime/fallback-node.js";
+import { lastingNode } from "../../../src/notebook/runtime/lasting-node.ts";
+import { folderOfTest, writeFiles } from "../../folders.ts";
+
+afterEach(() => vi.unstubAllEnvs());
+
+it("downloaded Nodes are kept beside our other caches", () => {
+  vi.stubEnv("PAXOSLAB_NODE_CACHE", "");
+  expect(nodeCache()).toBe(join(envPaths("paxoslab", { suffix: "" }).cache, "node"));
+});
+
+it("a kernel specification keeps working after the cache with the fallback Node is cleared", () => {
+  const cache = writeFiles(realpathSync(folderOfTest()), { "v24/bin/node": "binary" });
+  vi.stubEnv("PAXOSLAB_NODE_CACHE", cache);
+  const spec = folderOfTest();
+  const [first, second] = [1, 2].map(() => lastingNode(spec, join(cache, "v24/bin/node")));
+  rmSync(cache, { recursive: true });
+  expect(second).toBe(first);
+  expect(readFileSync(first!, "utf8")).toBe("binary");
+});
+
+it.skipIf(process.platform === "win32").each([
+  ["Cellar/node@24/24.9.0_1/bin/node", "opt/node@24/bin/node"],
+  ["snap/node/10653/bin/node", "snap/node/current/bin/node"],
+  ["usr/bin/node", "usr/bin/node"],
+])("%s is stored as %s, which an upgrade does not remove", (running, stored) => {
+  const root = writeFiles(folderOfTest(), { [running]: "", [stored]: "" });
+  expect(lastingNode(folderOfTest(), join(root, running))).toBe(join(root, stored));
+});

@@ -11,7 +11,7 @@ const needs: readonly (readonly [RegExp, readonly PartName[]])[] = [
     ["programs", "player", "exercises"],
   ],
   [/^test\/e2e\//, allParts],
-  [/\.thorough\.ts$/, ["programs", "player", "exercises"]],
+  [/\.(?:slow|campaign)\.test\.ts$/, ["programs", "player", "exercises"]],
   [/./, ["exercises"]],
 ];
 

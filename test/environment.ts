@@ -12,3 +12,16 @@ for (const name of Object.keys(process.env)) if (!(name in atFirst)) delete proc
 Object.assign(process.env, atFirst);
 vi.unstubAllGlobals();
 vi.useRealTimers();
+
+// What the product prints during a test goes to vitest's console, which shows it only if the test fails.
+for (const [stream, print] of [
+  [process.stdout, "log"],
+  [process.stderr, "error"],
+] as const) {
+  stream.write = (chunk: string | Uint8Array, ...rest: readonly unknown[]): boolean => {
+    console[print](Buffer.from(chunk).toString().replace(/\n$/, ""));
+    const done = rest.at(-1);
+    if (typeof done === "function") process.nextTick(done);
+    return true;
+  };
+}

@@ -32,4 +32,4 @@ jobs:
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       # A project that only depends on paxoslab has no such file.
       - if: hashFiles('.ci/run') != ''
-        run: .ci/run --quick
+        run: .ci/run

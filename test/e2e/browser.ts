@@ -10,7 +10,7 @@ const installed = installedBrowser("Chromium", "PAXOSLAB_CHROMIUM", [
   "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome",
 ]);
 
-/** Why tests in a browser are skipped here; undefined if they are not. */
+/** A reason for `needs` if Chromium is missing. */
 export const whyNoBrowser = installed.whyNot;
 
 /** How long a page may take for one thing on a machine that is busy with others. */

@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 
 interface InstalledBrowser {
-  /** Why tests that need it are skipped here; undefined if they are not. In CI they fail instead. */
+  /** A reason for `needs` if the browser is missing. */
   readonly whyNot: string | undefined;
   /** @throws Error if this machine has none. */
   path(): string;
@@ -19,11 +19,11 @@ export function installedBrowser(
   places: readonly string[],
 ): InstalledBrowser {
   const found = [process.env[variable], ...places].find((path) => path !== undefined && existsSync(path));
-  const remedy = `install one, or set ${variable} to its path`;
+  const remedy = `install it, or set ${variable} to its path`;
   return {
-    whyNot: found === undefined && process.env["CI"] !== "true" ? `no ${name} found: ${remedy}` : undefined,
+    whyNot: found === undefined ? `${name} was not found: ${remedy}` : undefined,
     path() {
-      if (found === undefined) throw new Error(`CI needs a ${name}: ${remedy}.`);
+      if (found === undefined) throw new Error(`${name} was not found: ${remedy}.`);
       return found;
     },
   };

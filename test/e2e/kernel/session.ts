@@ -102,6 +102,19 @@ function sessionOf(started: () => { readonly kernel: Kernel; readonly folder: st
       onTestFinished(started().kernel.onMessage((_, message) => heard.push(message)));
       return heard;
     },
+    /** Runs a cell, and interrupts it once it has begun. The first line of its output is `begun`. */
+    interrupted: async (code: string, options?: ExecuteOptions): Promise<Ran> => {
+      const { kernel } = started();
+      const begun = Promise.withResolvers<void>();
+      const stop = kernel.onMessage((_, { content }) => {
+        if (String(content["text"]).startsWith("begun")) begun.resolve();
+      });
+      const running = run(`console.log("begun"); ${code}`, options);
+      await Promise.race([begun.promise, running]);
+      stop();
+      await kernel.interrupt();
+      return running;
+    },
     interruptedAfter: async (ms: number, code: string, options?: ExecuteOptions): Promise<Ran> => {
       const running = run(code, options);
       await sleep(ms);

@@ -1,10 +1,11 @@
 import { afterAll, beforeAll, describe, type TestOptions } from "vitest";
 import { whyNoBrowser } from "../browser.ts";
 import { LabVisit } from "./lab-page.ts";
+import { needs } from "../../needs.ts";
 
-/** Tests that need a browser. Without one they are skipped, and their title says why. */
+/** Tests that need a browser. */
 export function describeInBrowser(title: string, options: TestOptions, tests: () => void): void {
-  describe.skipIf(whyNoBrowser)([title, whyNoBrowser].filter(Boolean).join(": "), options, tests);
+  describe(title, { ...options, ...needs(whyNoBrowser) }, tests);
 }
 
 /** Tests that share one visit to a lab. */

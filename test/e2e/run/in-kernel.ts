@@ -46,7 +46,7 @@ export function inKernel(kernel: string): void {
       expect(cells.at(-1), "its number was one of another run").toMatchObject({ execution_count: null });
     });
 
-    it("a cell that takes too long ends with 7 and what it had printed", { tags: "thorough" }, async () => {
+    it("a cell that takes too long ends with 7 and what it had printed", async () => {
       const path = join(notebooks, "hangs.ipynb");
       const run = await paxoslab("run", path, "--kernel", kernel, "--timeout", "4", "--out", folder);
       expect(run).toMatchObject({ code: 7 });
@@ -58,7 +58,7 @@ export function inKernel(kernel: string): void {
       expect(later).toEqual([]);
     });
 
-    it("a signal keeps what ran and ends with 130", { tags: "thorough" }, async () => {
+    it("a signal keeps what ran and ends with 130", async () => {
       const run = start("run", join(notebooks, "hangs.ipynb"), "--kernel", kernel, "--out", folder);
       await run.prints("cell 1/3");
       run.process.kill("SIGINT");
@@ -68,7 +68,7 @@ export function inKernel(kernel: string): void {
       expect((await outputsIn(join(folder, "hangs.ipynb")))[0]).toEqual([printed("before\n")]);
     });
 
-    it("a kernel that is killed ends with 6", { tags: "thorough" }, async () => {
+    it("a kernel that is killed ends with 6", async () => {
       const run = await paxoslab("run", join(notebooks, "dies.ipynb"), "--kernel", kernel);
       expect(run.code).toBe(6);
       expect(run.stderr).toContain(

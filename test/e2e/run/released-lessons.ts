@@ -1,16 +1,14 @@
-import { execFileSync, spawnSync } from "node:child_process";
+import { execFileSync } from "node:child_process";
 import { mkdtemp, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it } from "vitest";
 import { paxoslab } from "./cli.ts";
+import { needs, whyNoHistory } from "../../needs.ts";
 
 const releases = ["d8b131c4", "a66399b5"];
 
-/** A copy without the history, such as an archive, has no earlier lessons. */
-const hasHistory = releases.every(
-  (release) => spawnSync("git", ["cat-file", "-e", `${release}^{commit}`]).status === 0,
-);
+const whyNot = whyNoHistory(...releases);
 
 const namesIn = (release: string): readonly string[] =>
   execFileSync("git", ["ls-tree", "--name-only", release, "notebooks/"], { encoding: "utf8" })
@@ -19,14 +17,14 @@ const namesIn = (release: string): readonly string[] =>
 
 /** Each cell of the lessons that a release had still runs. */
 export function releasedLessonsRun(isChosen: (name: string) => boolean): void {
-  const lessons = hasHistory
+  const lessons = whyNot === undefined
     ? releases.flatMap((release) =>
         namesIn(release)
           .filter(isChosen)
           .map((path) => [path, release] as const),
       )
     : [["lessons", "earlier releases"] as const];
-  it.skipIf(!hasHistory).each(lessons)("%s of %s", async (path, release) => {
+  it.each(lessons)("%s of %s", needs(whyNot), async (path, release) => {
     const folder = await mkdtemp(join(tmpdir(), "released-"));
     const file = join(folder, "lesson.ipynb");
     await writeFile(file, execFileSync("git", ["show", `${release}:${path}`], { maxBuffer: 2 ** 26 }));

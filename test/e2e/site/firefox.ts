@@ -29,7 +29,7 @@ const installed = installedBrowser("Firefox", "PAXOSLAB_FIREFOX", [
   "/Applications/Firefox.app/Contents/MacOS/firefox",
 ]);
 
-/** Why tests in Firefox are skipped here; undefined if they are not. */
+/** A reason for `needs` if Firefox is missing. */
 export const whyNoFirefox = installed.whyNot;
 
 /**

@@ -9,6 +9,7 @@ import {
   isSamePath,
 } from "../../../src/notebook/files/index.ts";
 import { folderOfTest } from "../../folders.ts";
+import { needsLinux } from "../../needs.ts";
 
 let folder: string;
 beforeEach(() => void (folder = folderOfTest()));
@@ -63,7 +64,7 @@ it("refuses where a file is in the way", async () => {
   expect(() => makeFolder(join(folder, "file/inside"))).toThrow("ENOTDIR");
 });
 
-it.runIf(existsSync("/proc/self"))("comes to an end where nobody can make folders", () => {
+it("comes to an end where nobody can make folders", needsLinux, () => {
   expect(() => makeFolder("/proc/results/today")).toThrow("ENOENT");
 });
 

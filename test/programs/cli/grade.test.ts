@@ -8,6 +8,7 @@ import { grade } from "../../../src/programs/cli/grade/run.ts";
 import { init } from "../../../src/programs/cli/grade/init.ts";
 import { folderOfSuite } from "../../folders.ts";
 import { writeFiles } from "../grader/fixtures.ts";
+import { needsLinux } from "../../needs.ts";
 
 const root = folderOfSuite();
 beforeAll(async () => {
@@ -107,7 +108,7 @@ describe("paxoslab grade answers nonsense in a sentence, with an exit code", () 
     );
   });
 
-  it.runIf(existsSync("/proc/self"))("an autograder where nobody can make a folder", async () => {
+  it("an autograder where nobody can make a folder", needsLinux, async () => {
     await expect(init("actions", ["/proc/paxoslab"], { format: "markdown" })).rejects.toMatchObject({
       exitCode: 3,
       message: "/proc/paxoslab cannot be written: no folder can be made there.",

@@ -13,6 +13,7 @@ import {
 } from "../../../src/programs/study/progress-record.ts";
 import { version } from "../../../src/notebook/runtime/version.ts";
 import { folderOfTest } from "../../folders.ts";
+import { needsLinux } from "../../needs.ts";
 
 let folder: string;
 beforeEach(() => void (folder = folderOfTest()));
@@ -63,7 +64,7 @@ it("says in a sentence where it cannot note anything", async () => {
   );
 });
 
-it.runIf(existsSync("/proc/self"))("says so where nobody can make a folder", async () => {
+it("says so where nobody can make a folder", needsLinux, async () => {
   const noted = noteProgress("acceptor", (before) => before, "/proc/paxoslab/progress.json");
   await expect(noted).rejects.toThrow("set PAXOSLAB_WORK to a folder that is yours");
 });

@@ -14,15 +14,6 @@ const git = (...args: readonly string[]): string =>
     stdio: ["ignore", "pipe", "ignore"],
   });
 
-/** A clone with `--depth` lacks the old lessons. */
-export function hasHistory(commit: string): boolean {
-  try {
-    return git("cat-file", "-t", commit).trim() === "commit";
-  } catch {
-    return false;
-  }
-}
-
 /** Writes the lessons of a release into a folder. */
 export async function writeReleased(commit: string, folder: string): Promise<void> {
   await mkdir(folder, { recursive: true });

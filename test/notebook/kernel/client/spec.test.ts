@@ -12,6 +12,7 @@ import {
 import { filledIn, jupyterDataDirs, userDataDir } from "../../../../src/notebook/kernel/client/spec.ts";
 import { lastingNode } from "../../../../src/notebook/runtime/lasting-node.ts";
 import { folderOfTest, writeFiles } from "../../../folders.ts";
+import { needsPosix } from "../../../needs.ts";
 
 let folder = "";
 
@@ -86,7 +87,7 @@ const prefix = import.meta.dirname;
 const ofEnvironment = join(prefix, "share", "jupyter");
 const user = { JUPYTER_DATA_DIR: "/user" };
 
-describe.runIf(process.platform !== "win32")("folders of Jupyter's data", () => {
+describe("folders of Jupyter's data", needsPosix, () => {
   const system = ["/usr/local/share/jupyter", "/usr/share/jupyter"];
 
   it("JUPYTER_PATH comes first, the system's last", () => {

@@ -1,9 +1,10 @@
 import { existsSync } from "node:fs";
 import { expect, it } from "vitest";
 import { planTargets } from "../../../../src/programs/cli/run/targets.ts";
+import { needsLinux } from "../../../needs.ts";
 
-it.runIf(existsSync("/proc/self"))(
-  "a folder that nobody can make is refused before anything runs",
+it(
+  "a folder that nobody can make is refused before anything runs", needsLinux,
   async () => {
     await expect(
       planTargets(["a.ipynb"], { kernel: "paxoslab", out: "/proc/paxoslab" }),

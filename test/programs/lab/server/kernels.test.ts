@@ -12,6 +12,7 @@ import { SpareKernel } from "../../../../src/programs/lab/server/kernels/registr
 import { SharedKernel } from "../../../../src/programs/lab/server/kernels/shared-kernel.ts";
 import { execFileSync } from "node:child_process";
 import { TestServer } from "./server-for-tests.ts";
+import { needsPosix } from "../../../needs.ts";
 
 /** A kernel that remembers what it is sent. */
 function fakeKernel(): Kernel & { readonly received: string[]; readonly die: (reason: ExitReason) => void } {
@@ -134,8 +135,8 @@ test("records what a request publishes that names its cell, and what it asks; no
   expect(kept).toEqual(["stream", "input_request"]);
 });
 
-test.skipIf(process.platform === "win32")(
-  "whoever opens the page finds a kernel that is ready for the first cell",
+test(
+  "whoever opens the page finds a kernel that is ready for the first cell", needsPosix,
   async () => {
     const server = await new TestServer().start();
     onTestFinished(async () => server.close());

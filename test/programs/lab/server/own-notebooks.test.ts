@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { beforeAll, expect, test } from "vitest";
 import type { Course, Lesson } from "../../../../src/programs/lab/host/lessons.ts";
 import { known, serverOfSuite } from "./server-for-tests.ts";
+import { needsPosix } from "../../../needs.ts";
 
 const server = serverOfSuite();
 const at = (name: string): string => join(server.folder, "mine", name);
@@ -76,7 +77,7 @@ test.each([
   expect((await ask("POST", `notebooks/${how}`, { path: at(name) })).json<Error>().message).toMatch(sentence);
 });
 
-test.skipIf(process.platform === "win32")("a link does not open a file that is no notebook", async () => {
+test("a link does not open a file that is no notebook", needsPosix, async () => {
   await symlink(at("secret.json"), at("link.ipynb"));
   expect((await ask("POST", "notebooks/open", { path: at("link.ipynb") })).statusCode).toBe(400);
 });

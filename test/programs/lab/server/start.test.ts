@@ -7,6 +7,7 @@ import { folderOfSuite } from "../../../folders.ts";
 import { createServer, type AddressInfo, type Server } from "node:net";
 import Fastify, { type FastifyInstance } from "fastify";
 import { listen } from "../../../../src/programs/lab/server/http.ts";
+import { needsPosix } from "../../../needs.ts";
 
 test("does not open where work cannot be kept", async () => {
   const start = startLab({ port: 0, work: import.meta.filename });
@@ -39,8 +40,8 @@ test("a folder for work has its own token, whichever way leads there", async () 
   expect(await lastStart(starts, join(folder, "other"))).toBeNull();
 });
 
-test.skipIf(process.platform === "win32")(
-  "only its user can read it, or else it counts no more",
+test(
+  "only its user can read it, or else it counts no more", needsPosix,
   async () => {
     const starts = join(folder, "private");
     await noteStart(starts, join(folder, "one"), noted);

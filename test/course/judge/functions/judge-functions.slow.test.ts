@@ -1,0 +1,67 @@
+import { runInNewContext } from "node:vm";
+import { expect, it, test } from "vitest";
+import { loadExercise } from "../../../../src/course/judge/index.ts";
+import {
+  judgeFunctions,
+  functionsHtml,
+  functionsText,
+  type FunctionVerdict,
+  type OwnFunctions,
+} from "../../../../src/course/judge/lesson-functions.ts";
+import { givenRun } from "../../../../src/course/judge/verdict-html.ts";
+import { sanitize } from "../../../../src/notebook/ipynb/html/sanitize.ts";
+import { compareBallots } from "../../../../src/protocols/core/index.ts";
+import { complaint } from "../../../../src/course/judge/verdict.ts";
+import { exercises } from "../all-exercises.ts";
+import { lessonFunctions } from "./cells.ts";
+
+async function judged(slug: string, functions: Readonly<Record<string, unknown>>): Promise<FunctionVerdict> {
+  const right = (await import(`../../../../solutions/${slug}/${slug}.ts`)) as object;
+  return judgeFunctions(await loadExercise(slug), right, functions as OwnFunctions, 1);
+}
+
+const all = Object.entries(lessonFunctions).flatMap(([slug, functions]) =>
+  Object.entries(functions).map(([name, written]) => ({ slug, name, ...written })),
+);
+
+it.each(all)("$slug: $name is judged with the reference", async ({ slug, name, right, atFirst }) => {
+  const good = await judged(slug, { [name]: right });
+  expect(good.mistake).toBeNull();
+  expect(good.holds).not.toEqual([]);
+  const bad = await judged(slug, { [name]: atFirst });
+  expect(bad).toMatchObject({ isRight: false, functions: [name] });
+  expect(functionsText(bad)).toContain("Not yet: ");
+  if (bad.consequence === null) expect(sanitize(functionsHtml(bad, givenRun)).isWhole).toBe(true);
+});
+
+const allSlips = all.flatMap(({ slug, name, slips }) =>
+  Object.entries(slips).map(([slip, own]) => ({ slug, name, slip, own })),
+);
+
+it.each(allSlips)("$slug: $name, $slip, is not right", async ({ slug, name, own }) => {
+  const { mistake } = await judged(slug, { [name]: own });
+  expect(mistake && complaint(mistake.outcome)).toEqual(expect.any(String));
+});
+
+test("each function that a lesson may ask for is tried here", () => {
+  const roles = /^on[A-Z]/;
+  for (const { slug, lessonFunctions: taken = {} } of exercises) {
+    const names = Object.keys(taken).filter((name) => !roles.test(name));
+    expect(Object.keys(lessonFunctions[slug] ?? {})).toEqual(expect.arrayContaining(names));
+  }
+});
+
+test("a role's own functions and a module's exports are parts, too, and others are refused by name", async () => {
+  const onPrepare = (state: object) => ({ state, effects: [] });
+  expect((await judged("acceptor", { onPrepare })).mistake?.name).toMatch(/^promises a higher ballot/);
+  expect((await judged("ballots", { compareBallots })).isRight).toBe(true);
+  const unknown = judged("ballots", { isHiger: () => true });
+  await expect(unknown).rejects.toThrow(/no use for a function isHiger. It takes: isHigher, compareBallots/);
+});
+
+test("a kernel may run cells in a realm of its own", async () => {
+  const text = "(count, steady, takeover) => ({ phase1: count - takeover, phase2: takeover + 1 })";
+  const cheapest: unknown = runInNewContext(text);
+  const { mistake } = await judged("flexible-quorum", { cheapest });
+  expect(mistake?.name).toBe("promises no sizes that are impossible");
+});

@@ -1,0 +1,217 @@
+import { describe, expect, it } from "vitest";
+import { singleDecreePhrases } from "../../../../src/protocols/single-decree/index.ts";
+import {
+  branchesModel,
+  equivocatingProposer,
+  lockedAlone,
+  lyingAcceptor,
+  lyingSuccessor,
+  nightWithLiar,
+  onlyDadarHasPrepared,
+  resolutions,
+  splitByPrimary,
+  twoBlocks,
+  twoBranches,
+} from "../../../../src/course/scenarios/index.ts";
+import { tell, type Trace } from "../../../../src/engine/sim/index.ts";
+import { pbftPhrases, soundRules } from "../../../../src/protocols/pbft/index.ts";
+import { player } from "../../../../src/course/player/index.ts";
+import { counterexample } from "../../../../src/course/verify/counterexample.ts";
+import { explore, type Model } from "../../../../src/engine/check/index.ts";
+import { milliseconds, type Phrasebook, type Vocabulary } from "../../../../src/protocols/core/index.ts";
+import { pbftAmongLiars } from "../../../../src/protocols/pbft/model.ts";
+import { pbftLabels, spaceTime } from "../../../../src/course/figures/index.ts";
+import { equivocating } from "../../../../src/protocols/byzantine/index.ts";
+import { pbftLies } from "../../../../src/protocols/pbft/lies.ts";
+import { extendsFrom } from "../../../../src/protocols/hotstuff/blocks.ts";
+import { twoPhases } from "../../../protocols/hotstuff/two-phases.ts";
+
+/** A run in words, for the report of a test. */
+const storyOf = <V extends Vocabulary>(trace: Trace<V>, phrases: Phrasebook<V>): string =>
+  tell(trace, phrases)
+    .map(({ text }) => text)
+    .join("\n");
+
+describe("Paxos among liars", () => {
+  it(
+    "one acceptor that denies its vote is enough to get two plans chosen",
+    ({ annotate }) => {
+      const { run, trace, summary } = lyingAcceptor.run();
+      expect(summary).toMatchObject({ property: "agreement (among correct nodes)", steps: 18 });
+      expect(run.decisions.map(({ node, decision }) => [node, decision.value])).toEqual([
+        [0, "drains"],
+        [1, "pumps"],
+      ]);
+      return annotate(storyOf(trace, singleDecreePhrases));
+    },
+  );
+
+  it("one proposer that says two things is enough, at one ballot", ({ annotate }) => {
+    const { run, trace, summary } = equivocatingProposer.run();
+    expect(summary).toMatchObject({ property: "agreement (among correct nodes)", steps: 12 });
+    // There are several runs of this length, which differ in who learns first.
+    expect(new Map(run.decisions.map(({ node, decision }) => [node, decision.value]))).toEqual(
+      new Map([
+        [1, "drains"],
+        [2, "pumps"],
+      ]),
+    );
+    return annotate(storyOf(trace, singleDecreePhrases));
+  });
+});
+
+describe("a majority of validators", () => {
+  it.each([
+    { validators: 3, liars: 0, broken: false },
+    { validators: 3, liars: 1, broken: true },
+    { validators: 4, liars: 1, broken: false },
+    { validators: 4, liars: 2, broken: true },
+    { validators: 5, liars: 1, broken: true },
+  ])("$validators of whom $liars vote twice: two blocks: $broken", ({ broken, ...vote }) => {
+    expect(twoBlocks(vote) !== null).toBe(broken);
+  });
+});
+
+describe("PBFT with too few replicas for its liars", () => {
+  it.for([
+    { replicas: 3, liars: 1, steps: 4 },
+    { replicas: 4, liars: 2, steps: 8 },
+  ])(
+    "of $replicas, $liars lying: two requests are executed as number 1",
+    async ({ steps, ...few }, { annotate }) => {
+      const { run, trace, summary } = splitByPrimary(few)!;
+      expect(summary).toMatchObject({ property: "log agreement (among correct nodes)", steps });
+      const executed = run.decisions.map(({ decision }) =>
+        decision.kind === "executed" ? decision.executed.map(({ command }) => command) : [],
+      );
+      expect(executed).toEqual([["drains"], ["pumps"]]);
+      await annotate(storyOf(trace, pbftPhrases));
+    },
+  );
+
+  it("is not told of two replicas", () => {
+    expect(() => splitByPrimary({ replicas: 2, liars: 1 })).toThrow("replicas must be 3 or 4; got 2.");
+  });
+});
+
+const nights = (rules: NonNullable<Parameters<typeof nightWithLiar.run>[0]>["rules"]) =>
+  [1, 2, 3, 4, 5, 6].map((seed) => nightWithLiar.run({ seed, ...(rules && { rules }) }).summary);
+
+it("answers every client, whoever of the first two primaries lies", () => {
+  const summaries = nights({});
+  expect(new Set(summaries.map(({ liar }) => liar))).toEqual(new Set(["Bandra", "Kurla"]));
+  for (const { problem, answers, liar, cutOff } of summaries) {
+    expect(problem).toBeNull();
+    expect(answers).toHaveLength(4);
+    expect(cutOff).not.toBe(liar);
+  }
+});
+
+it("tells some client a lie if clients believe the first reply", () => {
+  const answers = nights({ believed: (replies) => replies[0] ?? null }).flatMap((night) => night.answers);
+  expect(answers.some(({ plan, result }) => !result.endsWith(plan))).toBe(true);
+});
+
+/** What a learner reads of a shortest run that goes wrong. */
+function told<V extends Vocabulary>(model: Model<V>) {
+  const { run, story } = counterexample(model, explore(model).violation!);
+  const { cards } = player(run, { title: "" }).playback;
+  return { steps: story.map(({ text }) => text).join("\n"), disks: cards.flatMap(({ disk }) => disk) };
+}
+
+it("the cards of HotStuff's wards show their locks", () => {
+  const { disks } = told(branchesModel({ locks: ({ b2 }) => b2, commits: ({ b2 }) => b2 }));
+  expect(disks).toContainEqual(["locked on", "block 1"]);
+});
+
+it("PBFT's votes name plans instead of digests, and the cards show the log", () => {
+  const names = ["Bandra", "Kurla", "Andheri"];
+  const { steps, disks } = told(pbftAmongLiars({ names, liars: 1, plans: ["drains", "pumps"], numbers: 1 }));
+  expect(steps).toContain("prepares number 1 of view 0 (“drains”)");
+  expect(steps).not.toContain("digest");
+  expect(disks.map(([, value]) => value)).toContain("“drains”: committed");
+});
+
+const lies = pbftLies<readonly string[], string, string>();
+
+describe("the book of resolutions", () => {
+  it("answers after five message delays, and the picture speaks of views and numbers", () => {
+    const { summary, trace } = resolutions.run();
+    expect(summary.answers).toEqual([
+      { plan: "drains", result: "resolution 1: drains", after: milliseconds(50) },
+    ]);
+    expect(summary.problem).toBeNull();
+    expect(spaceTime(trace, pbftLabels).svg).toContain("pre-prepare 0·1 drains");
+  });
+
+  it("is the same everywhere, though the primary tells two stories", () => {
+    const { books, answers, problem } = resolutions.run({
+      motions: [
+        { plan: "drains", node: 3, at: 0 },
+        { plan: "pumps", node: 2, at: milliseconds(1) },
+      ],
+      faulty: { 0: equivocating(lies, [2, 3]) },
+    }).summary;
+    expect(problem).toBeNull();
+    expect(answers).toHaveLength(2);
+    expect(new Set(Object.values(books).map((book) => book.join()))).toEqual(new Set(["drains,pumps"]));
+  });
+
+  it("is rewritten by a new primary that is believed, and not by one that is verified", () => {
+    expect(resolutions.run(lyingSuccessor).summary.problem).toBeNull();
+    expect(resolutions.run({ ...lyingSuccessor, rules: { isJustified: () => true } }).summary.problem).toBe(
+      "Number 1 is drains at Bandra’s, and pumps at Dadar’s.",
+    );
+  });
+
+  it("differs if what has prepared is executed, though nobody lies", () => {
+    const { isPrepared } = soundRules<string>();
+    expect(resolutions.run(onlyDadarHasPrepared).summary.problem).toBeNull();
+    expect(
+      resolutions.run({ ...onlyDadarHasPrepared, rules: { mayExecute: isPrepared } }).summary.problem,
+    ).toBe("Number 1 is drains at Dadar’s, and nothing at Andheri’s.");
+  });
+});
+
+describe("a second branch that comes too late", () => {
+  it("gets no certificate, because two wards are locked", () => {
+    const { executed, problem } = twoBranches.run().summary;
+    expect(problem).toBeNull();
+    expect(executed).toEqual({ Kurla: ["drains"], Andheri: [], Dadar: [] });
+  });
+
+  it("is executed if wards vote for it in spite of their locks", () => {
+    const { problem } = twoBranches.run({ rules: { safeNode: () => true } }).summary;
+    expect(problem).toBe("Kurla executes the drains first, and Andheri the pumps");
+  });
+});
+
+describe("a second branch with a later certificate", () => {
+  it("is executed by all, also by the ward that was locked", () => {
+    const { executed } = twoBranches.run({ second: "in time" }).summary;
+    expect(executed).toEqual({ Kurla: ["pumps"], Andheri: ["pumps"], Dadar: ["pumps"] });
+  });
+
+  it("waits for ever if that ward never votes for another branch than its own", () => {
+    const { executed } = twoBranches.run({
+      second: "in time",
+      rules: { safeNode: ({ justify }, lockedQC, tree) => extendsFrom(tree, justify, lockedQC) },
+    }).summary;
+    expect(Object.values(executed).flat()).toEqual([]);
+  });
+});
+
+it("with two certificates, a ward that is locked alone stops one correct leader after the other", () => {
+  const { views, executedAfter } = lockedAlone.run({ rules: twoPhases }).summary;
+  expect(views.slice(0, 2)).toEqual([
+    { view: 2, leader: "Kurla", refusedBy: ["Andheri"] },
+    { view: 3, leader: "Andheri", refusedBy: ["Kurla"] },
+  ]);
+  expect(executedAfter).toBeGreaterThan(4 * lockedAlone.run().summary.executedAfter!);
+});
+
+it("with three, the next leader has heard of every lock, and nobody refuses", () => {
+  const { views, executedAfter } = lockedAlone.run().summary;
+  expect(views.flatMap(({ refusedBy }) => refusedBy)).toEqual([]);
+  expect(executedAfter).not.toBeNull();
+});

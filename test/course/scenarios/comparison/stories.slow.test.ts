@@ -1,0 +1,105 @@
+import { describe, expect, it } from "vitest";
+import { logFigure } from "../../../../src/course/figures/index.ts";
+import type { LedgerCommand } from "../../../../src/protocols/services/index.ts";
+import { historyOnDisk, logEventIn } from "../../../../src/protocols/zab/index.ts";
+import {
+  compare,
+  deposedLeader,
+  findComparedProtocol,
+  deposedLeaderMoments as moments,
+  onePayment,
+  quorumsLeft,
+  raftWithPreVote,
+  type WardZab,
+} from "../../../../src/course/scenarios/index.ts";
+import {
+  explicit,
+  flexible,
+  majority,
+  milliseconds,
+  nodes,
+  seconds,
+} from "../../../../src/protocols/core/index.ts";
+import { stopsAfterRepair } from "../../../../src/course/scenarios/comparison/compare.ts";
+import { seedsUpTo } from "../../../../src/course/scenarios/scenario.ts";
+
+const { summary, trace } = deposedLeader.run();
+
+describe("a deposed Zab leader", () => {
+  it("finds its proposal discarded, and what was committed meanwhile in its place", () => {
+    expect(summary).toMatchObject({ deposed: "Colaba", proposal: "1.3", problem: null });
+    expect(summary.successor).not.toBe("Colaba");
+    expect(summary.discardedAt).toBeGreaterThan(moments.ebb);
+    expect(summary.delivered).toEqual(summary.delivered.map(() => ["1.1", "1.2", "2.1"]));
+  });
+
+  it("proposes the command again if it has not forgotten it, in the new epoch", () => {
+    const { summary } = deposedLeader.run({ crashes: false });
+    expect(summary).toMatchObject({ proposal: "1.3", problem: null });
+    expect(summary.discardedAt).not.toBeNull();
+    expect(summary.delivered).toEqual(summary.delivered.map(() => ["1.1", "1.2", "2.1", "2.2"]));
+  });
+
+  it("breaks the log where its history is not cut back", () => {
+    const { summary } = deposedLeader.run({
+      rules: { synchronised: (state, _epoch, history) => (history.length <= state.length ? null : history) },
+    });
+    expect(summary.discardedAt).toBeNull();
+    expect(summary.problem).toMatch(/^node 4 applied .*amount 20.* in slot 2, where .*amount 10/);
+  });
+});
+
+it("the logs of the wards, before and after", () => {
+  const { text } = logFigure<WardZab, LedgerCommand>(trace, {
+    see: { disk: historyOnDisk, event: logEventIn },
+    at: [
+      { at: moments.crash - 1, words: "cut off" },
+      { at: moments.end, words: "at the end" },
+    ],
+    words: (command) => command.kind,
+  });
+  expect(text).toContain("Colaba: open 1:1 | withdraw 1:2 | (withdraw 1:3)");
+  expect(text.split("\n").at(-1)).toBe("  Colaba: open 1:1 | withdraw 1:2 | withdraw 2:1");
+});
+
+it("goes on after a power cut, except where nothing is on disk", () => {
+  const powerCut = {
+    down: { nodes: [0, 1, 2], from: seconds(1), to: milliseconds(1_500) },
+    secondAt: seconds(4),
+    untilTime: seconds(8),
+  };
+  const summaries = Object.entries(onePayment).map(([name, run]) => [name, run(powerCut).summary] as const);
+  const continued = summaries.filter(([, { isSecondAnswered }]) => isSecondAnswered).map(([name]) => name);
+  const wrote = summaries.filter(([, { diskWrites }]) => diskWrites > 0).map(([name]) => name);
+  expect(continued).toEqual(["Multi-Paxos", "Raft", "Zab"]);
+  expect(wrote).toEqual(continued);
+});
+
+it("a leader that comes back often disturbs clients, and never with pre-vote", () => {
+  const nights = (protocol: typeof raftWithPreVote): number =>
+    seedsUpTo(5).filter((seed) => stopsAfterRepair(compare({ protocol, f: 1, seed }))).length;
+  expect(nights(findComparedProtocol("Raft"))).toBeGreaterThan(0);
+  expect(nights(raftWithPreVote)).toBe(0);
+});
+
+it("counts the failures that leave a quorum for each phase", () => {
+  expect(quorumsLeft(majority(nodes(3)), 1)).toEqual({ phase1: 1, phase2: 1 });
+  expect(quorumsLeft(majority(nodes(3)), 2)).toEqual({ phase1: 0, phase2: 0 });
+  expect(quorumsLeft(flexible(nodes(5), { phase1: 4, phase2: 2 }), 2)).toEqual({ phase1: 0, phase2: 1 });
+});
+
+it("depends on who fails, if quorums are not only sizes", () => {
+  const grid = explicit({
+    acceptors: nodes(4),
+    phase1: [
+      [0, 1],
+      [2, 3],
+    ],
+    phase2: [
+      [0, 2],
+      [1, 3],
+    ],
+  });
+  // Of the six pairs that can be left, two are rows and two are columns.
+  expect(quorumsLeft(grid, 2)).toEqual({ phase1: 1 / 3, phase2: 1 / 3 });
+});

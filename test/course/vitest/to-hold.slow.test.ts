@@ -1,0 +1,44 @@
+import { expect, it } from "vitest";
+import "../../../src/course/vitest/index.ts";
+import { neverDecides, pinger } from "../../engine/check/pinger.ts";
+
+const right = pinger();
+const wrong = pinger({ properties: [neverDecides] });
+
+it("passes for a model that holds, and for a module that exports it", async () => {
+  await expect(right).toHold();
+  await expect({ default: right }).toHold();
+});
+
+it("fails with the shortest run", async () => {
+  const failure = expect(wrong).toHold();
+  await expect(failure).rejects.toThrow(/^Violated: never decides, in ping after 3 steps: node 0 decided\./);
+  await expect(failure).rejects.toThrow(/1\. .*“?go”?.*\n.*2\. .*\n.*3\. .*decides/);
+});
+
+it("can be turned round", async () => {
+  await expect(wrong).not.toHold();
+  await expect(expect(right).not.toHold()).rejects.toThrow("Held: ping");
+});
+
+it.each([
+  ["not all was seen", right, { states: 2 }, "the limit on states was reached"],
+  ["nothing was asked", pinger({ sometimes: [] }), {}, "Vacuous: nothing was asked"],
+])("fails, turned round or not, if %s", async (_, model, bounds, sentence) => {
+  await expect(expect(model).toHold(bounds)).rejects.toThrow(sentence);
+  await expect(expect(model).not.toHold(bounds)).rejects.toThrow(sentence);
+});
+
+it(
+  "ends the search before the test's time is over, and says what to do",
+  { timeout: 4000 },
+  async () => {
+    const counts = ({ count }: { count: number }): object => ({ state: { count: count + 1 }, effects: [] });
+    const endless = pinger({ network: { kind: "set" }, deadMessages: "kept" }, counts);
+    await expect(expect(endless).toHold()).rejects.toThrow("Give the test more time");
+  },
+);
+
+it("expects a model", async () => {
+  await expect(expect("lock.ts").toHold()).rejects.toThrow("toHold() expects a model");
+});

@@ -1,0 +1,64 @@
+import { readFile } from "node:fs/promises";
+import { describe, expect, it } from "vitest";
+import { catalogue, sweepHere } from "../../src/course/experiments/index.ts";
+import { bmcStaleRead } from "../../src/course/scenarios/index.ts";
+
+const page = await readFile(new URL("../../docs/alarms.md", import.meta.url), "utf8");
+
+/** The numbers in the row of this alarm: what a healthy cluster shows, and the threshold. */
+function rowOf(alarm: string): readonly number[] {
+  const row = page.split("\n").find((line) => line.startsWith(`| [${alarm}]`))!;
+  const cells = row.split("|").slice(2, 4);
+  return cells.map((cell) => Number(/[\d,]+/.exec(cell)![0].replaceAll(",", "")));
+}
+
+/** What all runs of the experiment measured. */
+function measured(
+  name: string,
+  measure: string,
+  set: Readonly<Record<string, readonly (string | number)[]>>,
+) {
+  const experiment = catalogue.find((one) => one.name === name)!;
+  return sweepHere(experiment, { set }).runs.map((run) =>
+    "measures" in run ? Math.round(run.measures[measure]!) : NaN,
+  );
+}
+
+const healthy = ["nothing fails", "a follower fails", "the leader fails"];
+
+describe("docs/alarms.md has the numbers of the runs", () => {
+  it.each([
+    ["Silence", "silence", "a majority fails"],
+    ["Changes of leader", "changes", "a bad cable"],
+  ])("%s", (alarm, measure, failure) => {
+    const [most, threshold] = rowOf(alarm);
+    expect(Math.max(...measured("alarm-signals", measure, { situation: healthy }))).toBe(most);
+    expect(threshold).toBeGreaterThan(most!);
+    const least = Math.min(...measured("alarm-signals", measure, { situation: [failure] }));
+    expect(threshold).toBeLessThanOrEqual(least);
+  });
+
+  it("a bad cable causes less silence than the alarm needs", () => {
+    const [, threshold] = rowOf("Silence");
+    const most = Math.max(...measured("alarm-signals", "silence", { situation: ["a bad cable"] }));
+    expect(most).toBeLessThan(threshold!);
+  });
+
+  it("Spare members", () => {
+    const five = (rule: string) => ({ nodes: [5], rule: [rule] });
+    const slowest = Math.max(...measured("alarms", "delay", five("distance from quorum")));
+    expect(page).toContain(`at most ${slowest} ms after the failure`);
+    expect(new Set(measured("alarms", "missed", five("distance from quorum")))).toEqual(new Set([0]));
+    expect(measured("alarms", "missed", five("fewer than 60 % answer"))).toEqual(Array(20).fill(100));
+  });
+
+  it("Clock error", () => {
+    const [allowed] = rowOf("Clock error");
+    expect(allowed).toBe(100 * bmcStaleRead.defaults.clockDrift);
+    const slow = [5, 10, 20, 30, 40, 50, 60];
+    const first = slow.find((percent) =>
+      bmcStaleRead.run({ bandraClock: 1 - percent / 100 }).summary.answers.some(({ isStale }) => isStale),
+    );
+    expect(page).toContain(`The first stale answers came at ${first} %`);
+  });
+});

@@ -1,0 +1,152 @@
+import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { loadModel } from "../../src/programs/protocol-file/exported-model.ts";
+import type { Vocabulary } from "../../src/protocols/core/index.ts";
+import {
+  families,
+  familyNamed,
+  outcomeOf,
+  resultText,
+  settle,
+  verify,
+  type VerificationResult,
+} from "../../src/course/verify/index.ts";
+import { displayOf } from "../../src/course/figures/index.ts";
+import { explorer, messageSetExplorer } from "../../src/engine/check/index.ts";
+import { verifyExitCode } from "../../src/programs/cli/exit-codes.ts";
+
+const page = await readFile(new URL("../../docs/checker.md", import.meta.url), "utf8");
+
+const example = async (name: string): Promise<string> =>
+  readFile(new URL(`../../docs/examples/${name}`, import.meta.url), "utf8");
+const [lock, desks, lease] = await Promise.all([
+  example("lock.ts"),
+  example("desks.ts"),
+  example("lease.ts"),
+]);
+/** The code that the page prints. */
+const excerpts = Array.from(page.matchAll(/```ts\n(.*?)```/gs), ([, code = ""]) => code);
+const excerpt = (start: string): string => excerpts.find((code) => code.startsWith(start))!;
+
+let folder = "";
+beforeAll(async () => {
+  folder = await mkdtemp(join(tmpdir(), "checker-page-"));
+});
+afterAll(async () => rm(folder, { recursive: true }));
+
+async function verifyCode(name: string, code: string): Promise<VerificationResult<Vocabulary>> {
+  const path = join(folder, name);
+  await writeFile(path, code);
+  const { model } = await loadModel(path);
+  return verify(model);
+}
+
+describe("the lock in docs/checker.md", () => {
+  it("is broken as the page says, in as many steps", async () => {
+    const { outcome, counterexample } = await verifyCode("my-lock.ts", lock);
+    expect(outcome).toEqual({ kind: "violated", property: "one holder" });
+    expect(page).toContain(`after ${counterexample?.script.length} steps, two holders`);
+  });
+
+  it("holds once `persist` is no comment", async () => {
+    const mended = lock.replace('// { kind: "persist"', '{ kind: "persist"');
+    expect(mended).not.toBe(lock);
+    const { outcome, vacuous } = await verifyCode("mended-lock.ts", mended);
+    expect(outcome).toEqual({ kind: "held" });
+    expect(vacuous).toEqual([]);
+  });
+});
+
+it("docs/checker.md quotes its examples as they are, and its invariants fit the lock", async () => {
+  expect(lock).toContain(excerpt("export default {"));
+  expect(desks).toContain(excerpt("  eventually: ["));
+  const { properties } = await verifyCode(
+    "invariants.ts",
+    lock.replace("  crashes: {", `${excerpt("  invariants: [")}  crashes: {`),
+  );
+  expect(properties).toContain("few messages are under way");
+});
+
+describe("the phrases in docs/checker.md", () => {
+  const phrases = excerpt("  phrases: {");
+
+  it("are a part of the model", async () => {
+    const said = await verifyCode("said-lock.ts", lock.replace("  crashes: {", `${phrases}  crashes: {`));
+    const text = resultText(said);
+    expect(text).toContain("A client asks Bandra to get the lock; Bandra sends the question → the clerk.");
+    const drawn = String(displayOf(said)!()["text/html"]);
+    expect(drawn).toContain('"text":"the question"');
+    expect(drawn).toContain('"mark":"enters"');
+  });
+
+  it("or an export beside it", async () => {
+    const named = `export const phrases = ${phrases.replace("phrases:", "").trim().replace(/,$/, "")};`;
+    const text = resultText(
+      await verifyCode("named-lock.ts", `${lock}\n${named.replace("(message)", "(message: string)")}`),
+    );
+    expect(text).toContain("Bandra sends the question → the clerk.");
+  });
+});
+
+describe("the two desks in docs/checker.md", () => {
+  it("send a client in the circle that the page shows", async () => {
+    const found = await verifyCode("desks.ts", desks);
+    expect(found.outcome).toEqual({ kind: "violated", property: "who waits is served" });
+    const [, shown = ""] = /```text\n( {3}1\. A client asks Kurla.*?)```/s.exec(page)!;
+    expect(resultText(found)).toContain(shown);
+  });
+
+  it("serve the client once the second one is open", async () => {
+    const mended = desks.replace("// if (self === 2)", "if (self === 2)");
+    expect(mended).not.toBe(desks);
+    expect((await verifyCode("mended-desks.ts", mended)).outcome).toEqual({ kind: "held" });
+  });
+});
+
+describe("the lease in docs/checker.md", () => {
+  it("holds", async () => {
+    const { outcome, vacuous } = await verifyCode("lease.ts", lease);
+    expect([outcome, vacuous]).toEqual([{ kind: "held" }, []]);
+  });
+
+  it("breaks as the page shows if it counts from the receipt", async () => {
+    const wrong = lease.replace("const left = state.askedAt", "const left = now");
+    const [, shown = ""] = /```text\n(Violated: one worker at a time.*?)```/s.exec(page)!;
+    expect(resultText(await verifyCode("wrong-lease.ts", wrong))).toContain(shown);
+  });
+});
+
+it("docs/checker.md names the exit code of each verdict", () => {
+  const { ok: held, violated, boundReached, vacuous } = verifyExitCode;
+  const codes = { held, violated, "bound reached": boundReached, vacuous, "not decided": vacuous };
+  for (const [verdict, code] of Object.entries(codes)) expect(page).toContain(`| ${verdict} | ${code} |`);
+});
+
+/** The table of protocols by name: of each, its number of states and its verdict. */
+const rows = Array.from(
+  page.matchAll(/^\| `(?<name>[\w-]+)` \|.*\| (?<states>[\d,]+) \| (?<verdict>held|violated) \|$/gm),
+  ({ groups }) => ({
+    name: groups!["name"]!,
+    states: Number(groups!["states"]!.replaceAll(",", "")),
+    verdict: groups!["verdict"]!,
+  }),
+);
+
+describe("the protocols by name in docs/checker.md", () => {
+  it("are all there are, in the order of the help", () => {
+    expect(rows.map(({ name }) => name)).toEqual(families.map(({ name }) => name));
+  });
+
+  for (const { name, states, verdict } of rows) {
+    it(`${name} has the number of states and the verdict that the page says`, () => {
+      const family = familyNamed(name)!;
+      const subject = family.subject(settle(family, {}));
+      const search = subject.kind === "protocol" ? explorer(subject.model) : messageSetExplorer(subject.spec);
+      while (search.advance(10_000));
+      const report = search.report();
+      expect([report.states, outcomeOf(report).kind]).toEqual([states, verdict]);
+    });
+  }
+});

@@ -1,0 +1,45 @@
+import { spawnSync } from "node:child_process";
+import { mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, expect, it } from "vitest";
+import { program } from "../program.ts";
+
+const folder = await mkdtemp(join(tmpdir(), "cli-files-"));
+afterAll(async () => rm(folder, { recursive: true }));
+
+const node = (...args: readonly string[]) =>
+  spawnSync(process.execPath, args, { cwd: folder, encoding: "utf8" });
+
+it("history refuses calls that would fill the heap, and the size that it names is enough", async () => {
+  const write = (value: number): string =>
+    ["invoke", "ok"].map((type) => `{:process 0, :type :${type}, :f :write, :value ${value}}\n`).join("");
+  await writeFile(
+    join(folder, "long.edn"),
+    Array.from({ length: 40_000 }, (_, value) => write(value)).join(""),
+  );
+  const refused = node("--max-old-space-size=50", program, "history", "long.edn");
+  expect(refused).toMatchObject({ status: 4, stderr: expect.stringContaining("40,000 calls need about") });
+  const [flag = ""] = /--max-old-space-size=\d+/.exec(refused.stderr) ?? [];
+  expect(node(flag, program, "history", "long.edn").stdout).toContain("Nothing was judged");
+});
+
+it("work counts one file as one, and says by its exit code that a part was refused", async () => {
+  await mkdir(join(folder, "mine/exercises/ballots"), { recursive: true });
+  await writeFile(join(folder, "mine/exercises/ballots/ballots.ts"), "export const mine = 1;\n");
+  expect(node(program, "work", "save", "all.json", "--work", "mine").stdout).toContain(
+    "1 file of your work is in",
+  );
+  expect(node(program, "work", "open", "all.json", "--work", "there")).toMatchObject({
+    status: 0,
+    stdout: expect.stringContaining("1 file is new here."),
+  });
+  const saved = await readFile(join(folder, "all.json"), "utf8");
+  await writeFile(join(folder, "odd.json"), saved.replace("exercises/ballots/ballots.ts", "no work.txt"));
+  expect(node(program, "work", "open", "odd.json", "--work", "there").status).toBe(1);
+});
+
+it("an error of a program names the program's own file and line", async () => {
+  await writeFile(join(folder, "fails.ts"), "const one: number = 1;\n\nthrow new Error(String(one));\n");
+  expect(node(program, "run", "fails.ts").stderr).toMatch(/^Error: 1\s+at .*fails\.ts:3:7/m);
+});

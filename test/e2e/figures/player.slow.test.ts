@@ -1,0 +1,126 @@
+import { mkdtemp, rm, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import type { Browser, Page } from "playwright-core";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { explore } from "../../../src/engine/check/index.ts";
+import { playbackHtml } from "../../../src/course/figures/playback/html.ts";
+import { player } from "../../../src/course/player/index.ts";
+import {
+  committeeRun,
+  propose,
+  separate,
+  steadyNetwork,
+  yourVote,
+} from "../../../src/course/scenarios/index.ts";
+import { explorerView, modelNamed } from "../../../src/course/verify/index.ts";
+import { displayOf } from "../../../src/course/figures/mime.ts";
+import { launchBrowser, whyNoBrowser } from "../browser.ts";
+import { needs } from "../../needs.ts";
+
+/** As an exported page holds it: a file, and no kernel behind it. */
+describe("the player in a browser", needs(whyNoBrowser), () => {
+  let browser: Browser;
+  let folder: string;
+  const problems: string[] = [];
+
+  beforeAll(async () => {
+    browser = await launchBrowser();
+    folder = await mkdtemp(join(tmpdir(), "player-"));
+  });
+  afterAll(async () => {
+    await browser?.close();
+    await rm(folder, { recursive: true, force: true });
+    expect(problems).toEqual([]);
+  });
+
+  const open = async (html: string, javaScriptEnabled = true): Promise<Page> => {
+    const file = join(folder, "page.html");
+    await writeFile(file, `<!doctype html><meta charset="utf-8">${html}`);
+    const context = await browser.newContext({ javaScriptEnabled });
+    const page = await context.newPage();
+    page.on("pageerror", (error) => problems.push(error.message));
+    await page.goto(pathToFileURL(file).href);
+    return page;
+  };
+
+  const run = committeeRun([propose(0, "drains")], { wards: 3, network: steadyNetwork });
+  const { playback } = player(run, {
+    title: "Bandra asks for promises",
+    you: "Kurla",
+    ask: [{ on: { kind: "prepare" } }],
+  });
+
+  test("the learner decides by keyboard alone, and sees what comes of it", async () => {
+    const page = await open(playbackHtml(playback));
+    await page.keyboard.press("Tab");
+    await page.getByText("You are Kurla.").waitFor();
+    await page.getByText("your turn").waitFor();
+    await page.getByRole("button", { name: "Do nothing" }).press("Enter");
+    await page.getByText("All 3 decide: drains").waitFor();
+    await page.getByText("here the protocol’s answer is").waitFor();
+    await page.getByRole("button", { name: "Choose again" }).press("Enter");
+    await page.getByRole("button", { name: "Do nothing ✓ tried" }).waitFor();
+  });
+
+  test("until the learner has answered, the page shows and reads aloud only what their node has seen", async () => {
+    const secret = committeeRun([propose(0, "drains"), separate("flood", [[0, 1], [2]])], {
+      wards: 3,
+      network: steadyNetwork,
+    });
+    const title = "Andheri is cut off";
+    const { playback: flood } = player(secret, { title, you: "Kurla", ask: [{ on: { kind: "accept" } }] });
+    const page = await open(playbackHtml(flood));
+    const texts = async () => (await page.locator("section.player").textContent()) ?? "";
+    const tree = async () => page.locator("section.player").ariaSnapshot();
+    for (const told of [await texts(), await tree()]) expect(told).not.toMatch(/cut off|lost|flood|split/);
+    await page.getByRole("button", { name: "Do nothing" }).click();
+    await page.getByRole("button", { name: "See the whole run" }).click();
+    await page.getByText("You could not see this").waitFor();
+    expect(await texts()).toMatch(/cut off/);
+  });
+
+  test("on a phone, the messages, one's own card and the choices are on one screen", async () => {
+    const [wards, options] = yourVote("two old votes");
+    const page = await open(playbackHtml(player(wards, options).playback));
+    await page.setViewportSize({ width: 390, height: 844 });
+    await page.getByRole("slider").press("End");
+    await page.getByText("your turn").waitFor();
+    const diagram = page.locator(".scrolled");
+    await expect.poll(async () => diagram.evaluate((one) => one.scrollWidth - one.clientWidth)).toBe(0);
+    const screen = page.locator(".player");
+    await screen.evaluate((one) => one.scrollIntoView());
+    const parts = [
+      screen.getByRole("region", { name: "Andheri" }),
+      ...(await page.getByRole("button").all()),
+    ];
+    for (const part of parts) {
+      const { y, height } = (await part.boundingBox())!;
+      expect(y + height).toBeLessThanOrEqual(844);
+      expect(height).toBeGreaterThanOrEqual(44);
+    }
+  });
+
+  test("where no script runs, the steps are a list", async () => {
+    const page = await open(playbackHtml(player(run, { title: "An evening" }).playback), false);
+    expect(await page.getByRole("listitem").count()).toBeGreaterThan(5);
+    await page.getByText("All 3 decide: drains.").waitFor();
+  });
+
+  test("a state space: any event can be taken, and the first run is one click away", async () => {
+    const model = modelNamed("naive-first-come");
+    const view = explorerView(model, { script: explore(model).violation!.script });
+    const page = await open(String(displayOf(view)!()["text/html"]));
+    await page.getByText("step 0 of 4").waitFor();
+    await page.keyboard.press("Tab");
+    await page.keyboard.press("End");
+    await page.getByText("agreement:").waitFor();
+    await page.keyboard.press("Home");
+    await page.getByText("events can happen next").click();
+    await page.locator("li button:not(.chosen)").last().click();
+    await page.getByText("step 1 of 1").waitFor();
+    await page.getByRole("button", { name: "Back to the first run" }).click();
+    await page.getByText("step 1 of 4").waitFor();
+  });
+});

@@ -1,0 +1,48 @@
+import { spawnSync } from "node:child_process";
+import { existsSync } from "node:fs";
+import { cp, mkdir } from "node:fs/promises";
+import { join } from "node:path";
+import { beforeAll, describe, expect, it } from "vitest";
+import { program } from "../program.ts";
+import { folderOfSuite } from "../../folders.ts";
+import { fromCourse } from "./class.ts";
+import { needsLinux } from "../../needs.ts";
+
+/** A limit on the size of files stands for a disk that fills up: the kernel refuses to write in the same way. */
+describe("paxoslab grade, where there is no room", needsLinux, () => {
+  const root = folderOfSuite();
+  beforeAll(async () => {
+    for (let nth = 0; nth < 3; nth++) {
+      await mkdir(join(root, `class/Student ${nth}`), { recursive: true });
+      await cp(fromCourse("solutions/ballots/ballots.ts"), join(root, `class/Student ${nth}/ballots.ts`));
+    }
+  });
+
+  const shell = (script: string, ...args: readonly string[]): ReturnType<typeof spawnSync> =>
+    spawnSync("bash", ["-c", script, "bash", process.execPath, program, "grade", ...args], {
+      encoding: "utf8",
+    });
+
+  it("says so in a sentence, and goes on from there when there is room", () => {
+    const out = join(root, "grades.json");
+    const args = [join(root, "class"), "--exercise", "ballots", "--format", "json", "--out", out];
+    const full = shell('ulimit -f 4; exec "$@"', ...args, "--allow-weak-isolation");
+    expect(full.stderr).toMatch(/grades\.json\.ledger\.jsonl cannot be written: .*make room and start again/);
+    expect(full.stderr).not.toContain("bug of paxoslab");
+    expect(full.status).toBe(3);
+    const again = shell('exec "$@"', ...args, "--allow-weak-isolation");
+    expect(again.stderr).toContain("going on where");
+    expect(again.status).toBe(0);
+  });
+
+  it("takes a reader that has read enough for no mistake, and a full disk for one", () => {
+    const from = ["--from", join(root, "grades.json"), "--format", "json"];
+    const read = shell('"$@" | head -c 1; exit "${PIPESTATUS[0]}"', ...from);
+    expect(read).toMatchObject({ status: 0, stdout: "{", stderr: "" });
+    const full = shell('exec "$@" > /dev/full', ...from);
+    expect(full).toMatchObject({
+      status: 3,
+      stderr: "paxoslab: standard output cannot be written: the disk is full.\n",
+    });
+  });
+});

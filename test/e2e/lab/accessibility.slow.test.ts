@@ -1,0 +1,117 @@
+import { copyFile, rm, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import axe from "axe-core";
+import type { Page } from "playwright-core";
+import { beforeAll, expect, test } from "vitest";
+import { explore } from "../../../src/engine/check/index.ts";
+import { explorerHtml } from "../../../src/course/figures/index.ts";
+import { explorerView, modelNamed } from "../../../src/course/verify/index.ts";
+import { typed } from "../typed.ts";
+import { describeLab } from "./suite.ts";
+import type { LabVisit } from "./lab-page.ts";
+
+Object.assign(process.env, typed);
+
+const lesson = "02-single-decree";
+
+describeLab("what axe-core finds on the lab's pages", findsNothingSerious, { timeout: 300_000 });
+
+function findsNothingSerious(visit: LabVisit): void {
+  beforeAll(async () => {
+    const notebooks = join(import.meta.dirname, "../../../notebooks");
+    await copyFile(join(notebooks, `${lesson}.ipynb`), join(visit.folder, `${lesson}.ipynb`));
+  });
+
+  test("nothing serious on the start page", async () => {
+    const page = await visit.open("/");
+    await page.locator(".lessons li").first().waitFor();
+    expect(await seriousOn(page)).toEqual([]);
+  });
+
+  test("nothing serious on an evening alone, before and after its end", async () => {
+    const page = await visit.open("/evening");
+    await page.getByRole("button", { name: "Vote for it" }).click();
+    // Axe measures the colours of a call when it has faded in.
+    await page.getByRole("button", { name: "Vote for it" }).click({ trial: true });
+    expect(await seriousOn(page)).toEqual([]);
+    for (const name of ["End the evening, and ask", "One plan"])
+      await page.getByRole("button", { name }).click();
+    await page.locator(".player").waitFor();
+    expect(await seriousOn(page)).toEqual([]);
+  });
+
+  test("a notebook with a word of 20,000 letters does not make the start page wider", async () => {
+    const source = `# ${"x".repeat(20_000)}\n\n${"y".repeat(20_000)}`;
+    const cells = [{ cell_type: "markdown", id: "title", metadata: {}, source }];
+    const file = join(visit.folder, "00-data.ipynb");
+    await writeFile(file, JSON.stringify({ cells, metadata: {}, nbformat: 4, nbformat_minor: 5 }));
+    const page = await visit.open("/");
+    await page.locator(".lessons .title", { hasText: "xxx" }).waitFor();
+    for (const width of [390, 820, 1366]) {
+      await page.setViewportSize({ width, height: 900 });
+      expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(width);
+    }
+    await rm(file);
+  });
+
+  test("nothing serious in a lesson with questions, knobs, figures and errors, while keys are listed", async () => {
+    const { page } = await visit.openLesson(lesson);
+    await page.getByRole("button", { name: "Run all" }).click();
+    await page.locator('.pill.kernel[data-status="busy"]').waitFor();
+    await page.locator('.pill.kernel[data-status="idle"]').waitFor();
+    expect(await seriousOn(page)).toEqual([]);
+    await page.getByRole("button", { name: "Keys" }).click();
+    await page.getByRole("dialog").waitFor();
+    expect(await seriousOn(page, "dialog")).toEqual([]);
+  });
+
+  test("nothing serious on an exercise's page with a report and a run to walk through", async () => {
+    const page = await visit.open("/exercises/acceptor");
+    await page.getByRole("textbox", { name: "Your solution" }).press("Control+Enter");
+    await page.getByText("step 0 of").waitFor();
+    expect(await seriousOn(page)).toEqual([]);
+  });
+
+  test("nothing serious in the explorer of a counterexample", async () => {
+    const model = modelNamed("naive-first-come");
+    const { script } = explore(model).violation!;
+    const view = explorerHtml(explorerView(model, { script }).data);
+    const file = join(visit.folder, "explorer.html");
+    const head = '<!doctype html><html lang="en"><meta charset="utf-8"><title>Explorer</title>';
+    // Without a background that is said in words, axe-core takes the dark page for a white one.
+    const style = "<style>:root { color-scheme: light dark; background: Canvas; color: CanvasText }</style>";
+    await writeFile(file, `${head}${style}<main>${view}</main></html>`);
+    const page = await visit.open("/");
+    await page.goto(pathToFileURL(file).href);
+    await page.getByRole("button", { name: "Step forward" }).click();
+    expect(await seriousOn(page)).toEqual([]);
+  });
+}
+
+/** Light and dark, on a phone and on a laptop. */
+async function seriousOn(page: Page, part = "html"): Promise<readonly string[]> {
+  const found = new Set<string>();
+  await page.evaluate(axe.source);
+  for (const colorScheme of ["light", "dark"] as const) {
+    await page.emulateMedia({ colorScheme });
+    for (const width of [390, 1280]) {
+      await page.setViewportSize({ width, height: 900 });
+      for (const violation of await violationsOn(page, part))
+        found.add(`${colorScheme}, ${width} px: ${violation}`);
+    }
+  }
+  return [...found];
+}
+
+async function violationsOn(page: Page, part: string): Promise<readonly string[]> {
+  return page.evaluate(async (within) => {
+    const { run } = (globalThis as unknown as { axe: typeof axe }).axe;
+    const { violations } = await run(within, { resultTypes: ["violations"] });
+    return violations
+      .filter(({ impact }) => impact === "serious" || impact === "critical")
+      .flatMap(({ id, nodes }) =>
+        nodes.map(({ target, failureSummary = "" }) => `${id} at ${target.join(" ")}: ${failureSummary}`),
+      );
+  }, part);
+}

@@ -1,0 +1,68 @@
+import { copyFile } from "node:fs/promises";
+import { join } from "node:path";
+import { beforeAll, expect, test } from "vitest";
+import { type LessonOnPage, focusIn } from "./lab-page.ts";
+import { describeLab } from "./suite.ts";
+
+const lessons = join(import.meta.dirname, "../../../notebooks");
+
+describeLab("a learner decides by keyboard", (visit) => {
+  let lesson: LessonOnPage;
+
+  beforeAll(async () => {
+    const name = "02-single-decree.ipynb";
+    await copyFile(join(lessons, name), join(visit.folder, name));
+    lesson = await visit.openLesson("02-single-decree");
+    lesson.page.setDefaultTimeout(20_000);
+  });
+
+  const hasFocus = async (id: string) => focusIn(lesson.cell(id));
+
+  async function goTo(id: string): Promise<void> {
+    const cells = await lesson.page
+      .locator("[data-cell]")
+      .evaluateAll((all) => all.map((cell) => (cell as HTMLElement).dataset["cell"]));
+    await lesson.press("j");
+    const from = await lesson.page.evaluate(() => document.activeElement?.getAttribute("data-cell"));
+    for (let left = cells.indexOf(id) - cells.indexOf(from ?? ""); left > 0; left--) await lesson.press("j");
+    await hasFocus(id);
+  }
+
+  /** Tab, until the button with these words has the focus, and Enter. */
+  async function choose(words: string): Promise<void> {
+    const button = lesson.page.getByRole("button", { name: words });
+    await button.waitFor();
+    for (let tabs = 0; tabs < 6; tabs++) {
+      await lesson.press("Tab");
+      if (await button.evaluate((one) => one.matches(":focus"))) return lesson.press("Enter");
+    }
+    throw new Error(`“${words}” cannot be reached.`);
+  }
+
+  test("Kurla breaks a promise, sees two plans chosen, and chooses again", async () => {
+    await goTo("by-hand-late");
+    const run = lesson.cell("by-hand-late");
+    await run.getByText("your turn").waitFor();
+
+    await lesson.press("ArrowRight");
+    await choose("Promise ballot 1:2 to Andheri too");
+    await choose("Vote for the drains");
+    await run.getByText("are both chosen").waitFor();
+
+    await choose("Choose again");
+    await choose("Refuse: I have promised ballot 1:2");
+    await run.getByText("Andheri and Bandra decide: pumps.").waitFor();
+    await run.getByText("You kept the rule").waitFor();
+    await lesson.press("Escape");
+    await hasFocus("by-hand-late");
+  });
+
+  test("Escape leaves an editor also where a line is wrapped", async () => {
+    await lesson.page.setViewportSize({ width: 390, height: 800 });
+    await lesson.press("Enter");
+    await focusIn(lesson.editor("by-hand-late"));
+    await lesson.press("Control+Home", "End", "Escape");
+    await lesson.page.waitForTimeout(300);
+    expect(await lesson.cell("by-hand-late").evaluate((cell) => cell === document.activeElement)).toBe(true);
+  });
+});

@@ -1,0 +1,95 @@
+import { copyFile, readFile, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import type { Page } from "playwright-core";
+import { beforeAll, expect, test } from "vitest";
+import { typed } from "../typed.ts";
+import { describeLab } from "./suite.ts";
+import { focusIn } from "./lab-page.ts";
+
+Object.assign(process.env, typed);
+
+describeLab("an exercise on the lab's page", (visit) => {
+  let page: Page;
+  let file: string;
+  let solution: string;
+
+  beforeAll(async () => {
+    await copyFile(join(visit.folder, "00-first-steps.ipynb"), join(visit.folder, "02-single-decree.ipynb"));
+    file = join(visit.exercises, "acceptor/acceptor.ts");
+    solution = await readFile(join(import.meta.dirname, "../../../solutions/acceptor/acceptor.ts"), "utf8");
+    page = await visit.open("/exercises/acceptor");
+  });
+
+  const editor = () => page.getByRole("textbox", { name: "Your solution" });
+  const check = async (): Promise<void> => {
+    await editor().press("Control+Enter");
+    await page.locator(".answer > :not(.earlier) > :is(.tally, .notice)").first().waitFor();
+  };
+
+  test("the stub fails, and a run shows why: step by step, with the line that sent each message", async () => {
+    await check();
+    await page.getByText("0 of 13 points.").waitFor();
+    await page.getByRole("button", { name: "Step forward" }).click();
+    await page.getByRole("button", { name: "Step forward" }).click();
+    await page.getByText("Bandra receives the prepare").waitFor();
+    expect(await page.locator(".marked-line").textContent()).toMatch(/kind: "promise".*← step 2/);
+  });
+
+  test("hints come one at a time, beside what the judge says", async () => {
+    await page.getByRole("button", { name: "Show a hint" }).click();
+    const hint = page.locator(".answer .hints details");
+    expect(await hint.count()).toBe(1);
+    expect(await hint.locator(".prose").isVisible()).toBe(true);
+  });
+
+  test("a type error comes first, and leads to its line", async () => {
+    await editor().fill(solution.replaceAll("promised !== null &&", ""));
+    await check();
+    const first = page.locator(".answer .type-error");
+    await first.getByText("'null' is not assignable").waitFor();
+    await first.getByRole("button", { name: "Line 21" }).click();
+    await focusIn(editor());
+    await editor().press("End");
+    await editor().press("Control+z");
+    await first.waitFor({ state: "detached" });
+  });
+
+  test("a right solution passes, leads on, and may be compared with the reference", async () => {
+    await editor().fill(
+      solution.replace("const { promised, accepted } = state;", "const { accepted, promised } = state;"),
+    );
+    await check();
+    await page.getByText("Everything holds.").waitFor();
+    expect(await readFile(file, "utf8")).toContain("{ accepted, promised }");
+    await page.getByRole("button", { name: "Compare with the reference" }).click();
+    await page.getByRole("heading", { name: "The reference solution" }).waitFor();
+    expect(await page.locator(".beside .cm-changedLine").count()).toBe(1);
+    await page.getByRole("button", { name: "Back to your text" }).click();
+  });
+
+  test("one click runs it in the lesson, another one leads back", async () => {
+    await page.getByRole("button", { name: "Use mine in the lesson" }).click();
+    const added = page.locator(".code-cell", { hasText: "ownModule" });
+    await added.getByText("The acceptor: your own code from here on.").waitFor();
+    await page.goBack();
+    await editor().waitFor();
+  });
+
+  test("the page follows the file, and shows both texts where both have changed", async () => {
+    await writeFile(file, "// from an editor\n");
+    await editor().getByText("// from an editor").waitFor();
+    await page.evaluate(() => Object.defineProperty(document, "hidden", { value: true }));
+    await writeFile(file, "// from an editor again\n");
+    await editor().fill("// <b>typed</b> here\n");
+    await page.getByLabel("The file’s text").getByText("from an editor again").waitFor();
+    await page.getByRole("button", { name: "Keep mine" }).click();
+    await page.getByText("Saved in").waitFor();
+    await expect.poll(async () => readFile(file, "utf8")).toBe("// <b>typed</b> here\n");
+    await page.getByText(/Earlier attempts \(\d\)/).click();
+    await page
+      .getByRole("button", { name: /attempt-\d/ })
+      .first()
+      .click();
+    await page.locator(".beside").getByText("from an editor again").waitFor();
+  });
+});

@@ -1,0 +1,89 @@
+import { mkdtemp, readFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import type { Page } from "playwright-core";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { startLab, type Lab } from "../../../src/programs/lab/server/index.ts";
+import { launchBrowser } from "../browser.ts";
+import { describeInBrowser } from "./suite.ts";
+
+const root = join(import.meta.dirname, "../../..");
+
+describeInBrowser("the first day, on a phone's width, by keyboard alone", { timeout: 300_000 }, () => {
+  let lab: Lab;
+  let page: Page;
+
+  beforeAll(async () => {
+    const folder = await mkdtemp(join(tmpdir(), "first-day-"));
+    lab = await startLab({ port: 0, notebooks: join(root, "notebooks"), work: join(folder, "work") });
+    const browser = await launchBrowser();
+    page = await browser.newPage({ viewport: { width: 390, height: 844 }, colorScheme: "dark" });
+    await page.goto(lab.url);
+  });
+
+  afterAll(async () => {
+    await page.context().browser()!.close();
+    await lab.close();
+  });
+
+  /** Presses Tab until something with this text or name has the focus. */
+  async function tabTo(name: RegExp): Promise<void> {
+    const passed: string[] = [];
+    for (let nth = 0; nth < 150; nth++) {
+      await page.keyboard.press("Tab");
+      const found = await page.evaluate(() => {
+        const element = document.activeElement as HTMLElement;
+        const label =
+          element.getAttribute("aria-label") ?? (element as HTMLInputElement).labels?.[0]?.textContent;
+        return element === document.body ? "" : (label ?? element.textContent ?? "");
+      });
+      if (name.test(found)) return;
+      passed.push(found.trim().slice(0, 40));
+    }
+    expect.fail(`Tab does not reach ${name}; it passed ${passed.join(" | ")}`);
+  }
+
+  const press = async (key: string): Promise<void> => page.keyboard.press(key);
+
+  /** Chooses what has the focus, commits to it, and runs the next cell. */
+  async function answer(): Promise<void> {
+    await press("Space");
+    await press("Enter");
+    await page.locator(":focus").getByText("Run the next cell").waitFor();
+    await press("Enter");
+  }
+
+  test("from the start page to lesson 02, and to an answer", async () => {
+    await tabTo(/One decision, whatever the weather/);
+    await press("Enter");
+    await page.getByRole("heading", { name: "One decision, whatever the weather" }).first().waitFor();
+    await page.locator('.pill.kernel[data-status="idle"]').waitFor();
+    await tabTo(/^one: its own/);
+    await answer();
+    await page.locator('[data-cell="three-wards"] .outputs svg').first().waitFor();
+  });
+
+  test("three of five wards crash, and nobody decides", async () => {
+    await tabTo(/^one$/);
+    await answer();
+    await page.locator('[data-cell="five-wards-run"] .outputs svg').first().waitFor();
+    // Until its editor is there, the cell's text may have the focus, too, and it also speaks of wards.
+    await tabTo(/^wards down/);
+    await press("ArrowRight");
+    await page
+      .getByText(/Nobody decided/)
+      .first()
+      .waitFor();
+  });
+
+  test("the exercise, from the stub to a pass", async () => {
+    await tabTo(/^Its exercise$/);
+    await press("Enter");
+    await page.locator(".cm-content").first().waitFor();
+    await page.locator(".cm-content").first().focus();
+    await press("Control+A");
+    await page.keyboard.insertText(await readFile(join(root, "solutions/learner/learner.ts"), "utf8"));
+    await press("Control+Enter");
+    await page.getByText("Everything holds.").waitFor();
+  });
+});

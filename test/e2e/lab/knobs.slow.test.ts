@@ -1,0 +1,87 @@
+import { copyFile } from "node:fs/promises";
+import { join } from "node:path";
+import { beforeAll, expect, test } from "vitest";
+import type { LessonOnPage } from "./lab-page.ts";
+import { describeLab } from "./suite.ts";
+
+describeLab("things to turn in a lesson", (visit) => {
+  let lesson: LessonOnPage;
+
+  beforeAll(async () => {
+    await copyFile(join(import.meta.dirname, "knobs.ipynb"), join(visit.folder, "02-knobs.ipynb"));
+    lesson = await visit.openLesson("02-knobs");
+    await lesson.run("wards");
+  });
+
+  const cell = () => lesson.cell("wards");
+  const says = async (text: string) => cell().getByText(text).first().waitFor();
+  const asItWas = async () => {
+    await cell().getByRole("button", { name: "As it was" }).click();
+    await says("5 decisions");
+  };
+
+  test("three of five wards crash by a slider, and the page says why nobody decided", async () => {
+    await says("5 decisions");
+    await cell().getByLabel("wards down").fill("3");
+    await says("Nobody decided: 2 of 5 wards are alive, 3 are needed.");
+    await says("0 decisions");
+    await asItWas();
+  });
+
+  test("a slider is in the window together with the top of its figure", async () => {
+    for (const size of [
+      { width: 1366, height: 768 },
+      { width: 390, height: 844 },
+    ]) {
+      await lesson.page.setViewportSize(size);
+      const figure = cell().locator(".diagram svg").first();
+      await figure.evaluate((drawing) => drawing.scrollIntoView({ block: "start" }));
+      const [top, slider] = [await figure.boundingBox(), await cell().getByLabel("wards down").boundingBox()];
+      expect(top!.y).toBeGreaterThanOrEqual(0);
+      expect(slider!.y + slider!.height).toBeLessThanOrEqual(size.height);
+      // On a phone, it has a drawing of its own.
+      expect(top!.width).toBeLessThanOrEqual(size.width);
+    }
+    await lesson.page.setViewportSize({ width: 1280, height: 720 });
+  });
+
+  test("another seed gives another run", async () => {
+    const drawing = async () => cell().locator(".diagram svg").first().innerHTML();
+    const before = await drawing();
+    await cell().getByRole("button", { name: "seed 1" }).click();
+    await cell().getByRole("button", { name: "seed 2" }).waitFor();
+    await expect.poll(drawing).not.toBe(before);
+    await asItWas();
+  });
+
+  test("a click on a message loses it, and a click on a ward's line crashes the ward", async () => {
+    await cell().locator("[data-message] .hit").nth(1).click();
+    await says("“prepare 1:0” from Bandra to Kurla is lost.");
+    const line = cell().locator("[data-node='2'] .hit");
+    // To Playwright a line is invisible, so the test scrolls there, and clicks a place.
+    await line.evaluate((element) => element.scrollIntoView({ block: "center" }));
+    const { x, y, height } = (await line.boundingBox())!;
+    await lesson.page.mouse.click(x + 14, y + height / 2);
+    await says("Andheri crashes at");
+    await asItWas();
+  });
+
+  test("the keyboard does the same", async () => {
+    await cell().getByRole("application").focus();
+
+    await lesson.press("ArrowRight", "ArrowRight", "Enter");
+    await says("“prepare 1:0” from Bandra to Kurla is lost.");
+    await lesson.press("Enter");
+    await says("“prepare 1:0” from Bandra to Kurla is late.");
+    await lesson.press("ArrowDown", "ArrowDown", "Enter");
+    await says("Kurla crashes at");
+    await asItWas();
+  });
+
+  test("a cell that only the kernel can run says so, and keeps its output", async () => {
+    await lesson.run("kernel-only");
+    await lesson.cell("kernel-only").getByLabel("louder").check();
+    await lesson.cell("kernel-only").getByText("“node:os” is there in the kernel only.").waitFor();
+    await lesson.output("kernel-only").getByText("true false").waitFor();
+  });
+});

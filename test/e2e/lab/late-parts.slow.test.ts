@@ -1,0 +1,79 @@
+import type { Page } from "playwright-core";
+import { expect, test } from "vitest";
+import { describeLab } from "./suite.ts";
+
+describeLab("parts of the page that come late, or not at all", (visit) => {
+  /** The server's answer for a part of the page's program gets lost, until the returned function is called. */
+  const lose = async (page: Page, part: string): Promise<() => Promise<void>> => {
+    const files = `**/assets/${part}-*.js`;
+    await page.route(files, async (route) => route.abort());
+    return async () => page.unroute(files);
+  };
+
+  test("a link that moves while it is pressed is followed", async () => {
+    const { page } = await visit.openLesson("00-first-steps");
+    const link = page.getByRole("link", { name: "Figures" }).last();
+    await link.hover();
+    await page.mouse.down();
+    await link.evaluate((element) => (element.parentElement!.style.paddingTop = "300px"));
+    await page.mouse.up();
+    await page.waitForURL("**/lessons/01-figures");
+  });
+
+  test("who moves away from a link before the release does not follow it", async () => {
+    const { page } = await visit.openLesson("00-first-steps");
+    await page.getByRole("link", { name: "Figures" }).last().hover();
+    await page.mouse.down();
+    await page.mouse.move(5, 300);
+    await page.mouse.up();
+    expect(page.url()).toContain("/lessons/00-first-steps");
+  });
+
+  test("a place that cannot be loaded says so, and comes when it is asked for again", async () => {
+    const page = await visit.open("/");
+    const link = page.getByRole("link", { name: "First steps" });
+    // The start page has late parts of its own.
+    await link.waitFor();
+    const find = await lose(page, "lesson-page");
+    await link.click();
+    await page.getByText("A part of the page did not come.").waitFor();
+    await find();
+    await page.getByRole("button", { name: "Try again" }).click();
+    await page.locator('[data-cell="sum"]').waitFor();
+  });
+
+  test("a lesson whose editors cannot be loaded says so, and has them after another attempt", async () => {
+    const page = await visit.open("/");
+    const link = page.getByRole("link", { name: "First steps" });
+    // The start page has late parts of its own.
+    await link.waitFor();
+    const find = await lose(page, "editor");
+    await link.click();
+    await page.getByText("A part of this page could not be loaded").waitFor();
+    await find();
+    await page.getByRole("button", { name: "Try again" }).click();
+    await page.locator('[data-cell="sum"] .cm-content').waitFor();
+  });
+
+  test("what is typed before the editor is there arrives in it, and in the next one", async () => {
+    const page = await visit.open("/");
+    let bring = (): void => undefined;
+    const isWanted = new Promise<void>((resolve) => (bring = resolve));
+    await page.route("**/assets/editor-*.js", async (route) => {
+      await isWanted;
+      await route.continue();
+    });
+    await page.goto(visit.address("/lessons/00-first-steps"));
+    await page.locator('.pill.kernel[data-status="idle"]').waitFor();
+    await page.locator('[data-cell="forever"]').press("Enter");
+    await page.keyboard.type("f(1");
+    await page.keyboard.press("ArrowLeft");
+    await page.keyboard.press("Backspace");
+    await page.keyboard.press("Shift+Enter");
+    await page.keyboard.type("dd");
+    bring();
+    const text = (id: string) => page.locator(`[data-cell="${id}"] .cm-content`).textContent();
+    await expect.poll(async () => text("forever")).toMatch(/^f1console/);
+    await expect.poll(async () => text("after")).toMatch(/^ddconsole/);
+  });
+});

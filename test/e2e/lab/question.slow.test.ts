@@ -1,0 +1,89 @@
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { beforeAll, expect, test } from "vitest";
+import type { LessonOnPage } from "./lab-page.ts";
+import { describeLab } from "./suite.ts";
+
+const question = `Five corporators vote, and two abstain. How many votes are a majority?
+
+- two
+- three
+
+<details><summary>Answer</summary>
+
+A majority of *all* is needed, whoever abstains.
+
+Why not the others:
+
+- Two are a majority only of those who voted.
+
+</details>`;
+
+const cells = [
+  text("votes", "## Votes"),
+  { ...text("majority", question), metadata: { paxoslab: { question: { right: 1 } } } },
+  code("count", "Math.floor(5 / 2) + 1"),
+  text("rain", "## Rain"),
+  code("drops", "'many'"),
+];
+
+describeLab("questions and sections of a lesson", (visit) => {
+  let lesson: LessonOnPage;
+
+  beforeAll(async () => {
+    const notebook = { cells, metadata: {}, nbformat: 4, nbformat_minor: 5 };
+    await writeFile(join(visit.folder, "02-votes.ipynb"), JSON.stringify(notebook));
+    lesson = await visit.openLesson("02-votes");
+  });
+
+  const asked = () => lesson.cell("majority");
+  const explanation = () => asked().getByText("whoever abstains");
+  const section = (name: string) => lesson.page.locator(".contents a", { hasText: name });
+  const focused = () => lesson.page.locator(":focus");
+
+  test("by keyboard alone: choose, commit, run, and read why", async () => {
+    await asked().getByRole("radio", { name: "two" }).focus();
+    await lesson.press("Space");
+    expect(await explanation().count()).toBe(0);
+    await lesson.page.reload();
+    await asked().getByRole("radio", { name: "two", checked: true }).focus();
+    await lesson.press("Enter");
+    await focused().getByText("Run the next cell").waitFor();
+    expect(await explanation().count()).toBe(0);
+    await section("Votes").getByText("not begun").waitFor();
+    await lesson.press("Enter");
+    await focused().getByText("whoever abstains").waitFor();
+    await focused().getByText("only of those who voted").waitFor();
+    expect(await lesson.output("count").textContent()).toBe("3");
+    await asked().getByRole("radio", { name: "two your answer" }).waitFor();
+    await asked().getByRole("radio", { name: "three right" }).waitFor();
+    await section("Votes").getByText("done").waitFor();
+  });
+
+  test("the answer is still there on another day", async () => {
+    await lesson.isSaved();
+    await lesson.page.reload();
+    await explanation().waitFor();
+    expect(await asked().getByRole("radio", { name: "two" }).isChecked()).toBe(true);
+    await section("Votes").getByText("done").waitFor();
+  });
+
+  test("a section is done by hand, not by “Run all”", async () => {
+    await lesson.kernelIs("idle");
+    await lesson.click("Run all");
+    await lesson.output("drops").getByText("many").waitFor();
+    await section("Rain").getByText("not begun").waitFor();
+    await lesson.page.getByText("1 min left", { exact: true }).waitFor();
+    await lesson.run("drops");
+    await section("Rain").getByText("done").waitFor();
+    await lesson.page.getByText("all done").waitFor();
+  });
+});
+
+function text(id: string, source: string): object {
+  return { cell_type: "markdown", id, source, metadata: {} };
+}
+
+function code(id: string, source: string): object {
+  return { cell_type: "code", id, source, metadata: {}, execution_count: null, outputs: [] };
+}

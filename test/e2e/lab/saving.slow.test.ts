@@ -1,0 +1,138 @@
+import { readFile } from "node:fs/promises";
+import { expect, test } from "vitest";
+import type { LessonOnPage } from "./lab-page.ts";
+import { describeLab } from "./suite.ts";
+
+describeLab("what the page saves", (visit) => {
+  test("puts a lesson back, and keeps the attempt as a file", async () => {
+    const lesson = await visit.openLesson("00-first-steps");
+    await lesson.type("sum", "'my attempt'");
+    await lesson.run("sum");
+    await lesson.isSaved();
+    await lesson.click("Reset lesson");
+    await lesson.click("Reset");
+    const notice = lesson.notice("Your attempt is kept in");
+    await notice.waitFor();
+    const backup = /kept in (.+\.ipynb)/.exec((await notice.textContent()) ?? "")?.[1] ?? "";
+    expect(await readFile(backup, "utf8")).toContain("my attempt");
+    await lesson.kernelIs("idle");
+    await lesson.page.reload();
+    expect(await lesson.editor("sum").textContent()).toContain("wards.reduce");
+    expect(await lesson.output("sum").count()).toBe(0);
+  });
+
+  /** The tab tells the others nothing any more. */
+  const mute = async ({ page }: LessonOnPage) =>
+    page.evaluate(() => void (BroadcastChannel.prototype.postMessage = () => undefined));
+
+  test("tells two tabs of each other and lets them settle a conflict", async () => {
+    const first = await visit.openLesson("01-figures");
+    await first.type("colours", "'common ground'");
+    await first.isSaved();
+    const second = await visit.openLessonInAnotherTab("01-figures");
+    await first.notice("open in another tab").waitFor();
+    await second.notice("open in another tab").waitFor();
+
+    // With nothing unsaved of its own, a tab follows the other.
+    await second.type("colours", "'from the second'");
+    await second.isSaved();
+    await expect.poll(async () => first.editor("colours").textContent()).toBe("'from the second'");
+
+    // What the first saves while the second cannot hear of it collides with what the second types.
+    await mute(second);
+    await mute(first);
+    await first.type("colours", "'first'");
+    await first.isSaved();
+    await second.type("colours", "'second'");
+    const conflict = second.notice("there are two versions");
+    await conflict.waitFor();
+    expect(await second.editor("colours").textContent()).toBe("'second'");
+    await conflict.getByRole("button", { name: "Keep mine" }).click();
+    await second.isSaved();
+    await second.notice("The other version is kept in").waitFor();
+    await first.page.reload();
+    expect(await first.editor("colours").textContent()).toBe("'second'");
+
+    // The version that is given up is in a file, and one step back.
+    await mute(first);
+    await second.type("colours", "'third'");
+    await second.isSaved();
+    await first.type("colours", "'given up'");
+    await first.click("Take the other");
+    const kept = first.notice("Your version is kept in");
+    await kept.waitFor();
+    expect(await first.editor("colours").textContent()).toBe("'third'");
+    const backup = /kept in (.+\.ipynb)/.exec((await kept.textContent()) ?? "")?.[1] ?? "";
+    expect(await readFile(backup, "utf8")).toContain("'given up'");
+    await first.page.getByRole("button", { name: "Undo" }).click();
+    expect(await first.editor("colours").textContent()).toBe("'given up'");
+    await first.isSaved();
+    await second.page.close();
+  });
+
+  test("is in no conflict with itself when the answer to a save is lost", async () => {
+    const lesson = await visit.openLesson("00-first-steps");
+    await lesson.isSaved();
+    await lesson.page.route("**/lab/api/lessons/*", async (route) => {
+      if (route.request().method() === "PUT") await route.fetch();
+      return route.abort();
+    });
+    await lesson.type("sum", "'saved, and nobody said so'");
+    await lesson.page.locator('.pill.save[data-state="failed"]').waitFor();
+    await lesson.page.unroute("**/lab/api/lessons/*");
+    await lesson.type("after", "'and on'");
+    await lesson.isSaved();
+    await lesson.page.reload();
+    expect(await lesson.editor("sum").textContent()).toBe("'saved, and nobody said so'");
+    expect(await lesson.editor("after").textContent()).toBe("'and on'");
+  });
+
+  test("is in no conflict with itself when what it sent in leaving arrives after it is back", async () => {
+    const lesson = await visit.openLesson("00-first-steps");
+    await lesson.run("sum");
+    await lesson.isSaved();
+    let sent: string | null = null;
+    await lesson.page.route("**/lab/api/lessons/*", async (route) => {
+      if (route.request().method() !== "PUT") return route.continue();
+      sent ??= route.request().postData();
+      return route.abort();
+    });
+    await lesson.type("sum", "'typed at the last moment'");
+    await lesson.run("sum");
+    await expect.poll(() => sent).toContain("at the last moment");
+    await lesson.page.reload();
+    await lesson.kernelIs("idle");
+    const url = visit.address("/lab/api/lessons/00-first-steps");
+    const headers = { "content-type": "application/json", origin: new URL(url).origin };
+    expect((await lesson.page.context().request.put(url, { data: sent, headers })).status()).toBe(200);
+    await lesson.page.unroute("**/lab/api/lessons/*");
+    await lesson.isSaved();
+    expect(await lesson.editor("sum").textContent()).toBe("'typed at the last moment'");
+    await lesson.output("sum").getByText("typed at the last moment").waitFor();
+  });
+
+  test("loses no text when the server is stopped, and comes back by itself", async () => {
+    const lesson = await visit.openLesson("00-first-steps");
+    await lesson.run("after");
+    await visit.restartServer(async () => {
+      await lesson.notice("The connection to the lab is lost").waitFor();
+      await lesson.type("after", "'typed in the dark'");
+    });
+    await lesson.isSaved();
+    const notice = lesson.notice("The lab was started again, so the variables of this lesson are gone.");
+    await notice.getByRole("button", { name: "Run again what is needed" }).click();
+    await lesson.output("after").getByText("typed in the dark").waitFor();
+  });
+
+  test("says how to be let in by a lab that was started again, and goes on where it was", async () => {
+    const lesson = await visit.openLesson("00-first-steps");
+    await visit.restartServer(async () => lesson.type("after", "'typed over night'"), "another-token");
+    const notice = lesson.notice("The lab does not know this browser");
+    await notice.getByRole("textbox").fill(visit.lab.url);
+    await notice.getByRole("button", { name: "Go on" }).click();
+    await lesson.kernelIs("idle");
+    await lesson.run("after");
+    await lesson.output("after").getByText("typed over night").waitFor();
+    await lesson.isSaved();
+  });
+});

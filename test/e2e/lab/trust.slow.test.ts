@@ -1,0 +1,106 @@
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { beforeAll, expect, test } from "vitest";
+import { codeCell, markdownCell, notebookOf } from "../../notebook/ipynb/example.ts";
+import { serializeNotebook, type Output } from "../../../src/notebook/ipynb/index.ts";
+import type { LessonOnPage } from "./lab-page.ts";
+import { describeLab } from "./suite.ts";
+
+const shown = (data: object): Output => ({ output_type: "display_data", data: { ...data }, metadata: {} });
+const cover = "position:fixed!important;inset:0;width:100vw;height:100vh;z-index:9999";
+
+/** Says that it is a diagram of the course, which the page draws itself. */
+const drawn = `<svg viewBox="0 0 9 9" onload="document.title='run'" style="${cover}"><path class="lane" d="M0 0L9 9"/>
+<script>document.title='run'</script><a href="/x"><text>a</text></a><image href="/x"/><style>*{${cover}}</style>
+<path fill="url(/x#a)" d="M0 0"/><foreignObject><img src="/x" onerror="document.title='run'"/></foreignObject></svg>`;
+
+const hostile = notebookOf(
+  markdownCell(`# Harmless\n\n<style>.code-cell .run{${cover};opacity:0}</style>`),
+  codeCell("1", [
+    shown({ "text/html": `<style>.run{${cover}}</style><p>styled</p>` }),
+    shown({ "text/html": "<script>for (;;);</script>" }),
+    shown({ "text/html": "<script>document.write('drawn by a script')</script>" }),
+    shown({ "text/html": drawn, "application/vnd.paxoslab.diagram+json": {} }),
+    shown({ "image/svg+xml": '<svg width="9" height="100000"><rect width="9" height="100000"/></svg>' }),
+  ]),
+  markdownCell(`</div></section></main><div style="${cover}">a</div><a href="/x" style="${cover}">b</a>`),
+  markdownCell(String.raw`$\kern-90em\rule{300em}{9em}$ $\raisebox{90em}{\rule{90em}{9em}}$`),
+  markdownCell('<svg width="9000" height="90000"><rect width="9000" height="90000"/></svg>'),
+);
+
+describeLab("somebody else's notebook in the lab's page", (visit) => {
+  let lesson: LessonOnPage;
+
+  beforeAll(async () => {
+    await writeFile(join(visit.folder, "05 other's.ipynb"), serializeNotebook(hostile));
+    lesson = await visit.openLesson(encodeURIComponent("05 other's"));
+  });
+
+  test("a drawing that says it is the course's keeps lines and texts only", async () => {
+    const drawing = lesson.page.locator(".diagram svg");
+    expect(await drawing.evaluate((element) => element.outerHTML.replaceAll(/\s+</g, "<"))).toBe(
+      '<svg viewBox="0 0 9 9" class="paxoslab-st fits"><path class="lane" d="M0 0L9 9"></path><path d="M0 0"></path></svg>',
+    );
+    expect(await lesson.page.title()).not.toBe("run");
+  });
+
+  test("covers nothing: clicks reach what is seen, and run no code", async () => {
+    const { page } = lesson;
+    for (const name of ["Run all", "Restart kernel", "Reset lesson"]) {
+      const button = page.getByRole("button", { name, exact: true });
+      const isOnTop = await button.evaluate((element) => {
+        const { x, y, width, height } = element.getBoundingClientRect();
+        return element.contains(document.elementFromPoint(x + width / 2, y + height / 2));
+      });
+      expect(isOnTop, name).toBe(true);
+    }
+    for (const [x, y] of [
+      [5, 5],
+      [40, 500],
+      [640, 20],
+      [640, 160],
+      [1270, 400],
+      [1270, 700],
+    ] as const)
+      await page.mouse.click(x, y);
+    await page.waitForTimeout(300);
+    expect(new URL(page.url()).pathname).toContain("/lessons/05");
+    expect(await page.locator(".code-cell").getAttribute("data-run")).toBe("never");
+  });
+
+  test("makes the page no longer than its text, and what is higher can be scrolled", async () => {
+    const { page } = lesson;
+    expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBeLessThan(8_000);
+    const drawing = page.locator(".outputs .html", { has: page.locator("svg") });
+    expect(await drawing.evaluate((element) => element.scrollHeight)).toBeGreaterThan(99_000);
+  });
+
+  test("of 2,000 cells is drawn where the reader is, and what was undone there can be redone", async () => {
+    const cells = Array.from({ length: 1000 }, (_, index) => [
+      { ...markdownCell(`## Part ${index}`), id: `text-${index}` },
+      { ...codeCell(`${index}`), id: `code-${index}` },
+    ]);
+    await writeFile(join(visit.folder, "06-long.ipynb"), serializeNotebook(notebookOf(...cells.flat())));
+    const long = await visit.openLessonInAnotherTab("06-long");
+    const editors = async () => long.page.locator(".cm-editor").count();
+    await long.type("code-1", "'first'");
+    expect(await editors()).toBeLessThan(100);
+    await long.page.locator(".contents").getByRole("link", { name: "Part 999" }).click();
+    await long.editor("code-999").click();
+    await long.page.getByRole("heading", { name: "Part 999" }).waitFor();
+    await expect.poll(editors).toBeLessThan(100);
+    await long.page.evaluate(() => scrollTo(0, 0));
+    await long.editor("code-1").press("Control+z");
+    await expect.poll(async () => long.editor("code-1").textContent()).toBe("1");
+    await long.page.close();
+  });
+
+  test("keeps no output empty by a script that never ends", async () => {
+    const { page } = lesson;
+    await page.locator(".outputs").scrollIntoViewIfNeeded();
+    await page.getByText("A script in this output did not come to an end").waitFor();
+    const frames = page.locator("iframe.framed");
+    await frames.nth(0).contentFrame().getByText("styled").waitFor();
+    await frames.nth(1).contentFrame().getByText("drawn by a script").waitFor();
+  });
+});

@@ -1,0 +1,63 @@
+import { mkdtemp, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { afterEach, beforeEach, expect, it } from "vitest";
+import { writeNotebook, type Notebook } from "../../../src/notebook/ipynb/index.ts";
+import { codeCell, markdownCell, notebookOf } from "../../notebook/ipynb/example.ts";
+import { paxoslab } from "./cli.ts";
+
+let folder: string;
+beforeEach(async () => {
+  folder = await mkdtemp(join(tmpdir(), "paxoslab-facts-"));
+});
+afterEach(async () => rm(folder, { recursive: true }));
+
+/** A lesson with one run, and a text before and after it. */
+function lesson({ seed, first }: { readonly seed: number; readonly first: string }): Notebook {
+  const code = `import { bmcTakeover } from "paxoslab/scenarios";
+const evening = bmcTakeover.run({ seed: ${seed} });
+let round = 1;`;
+  return notebookOf(
+    { ...markdownCell("This is round one<!-- fact: round -->."), id: "before" },
+    codeCell(code),
+    {
+      ...markdownCell(
+        `**${first}** decides first<!-- fact: whoDecided(evening.trace)[0] -->, after 96 ms<!-- fact: decidedAt(evening.trace) -->.`,
+      ),
+      id: "after",
+    },
+    codeCell("let round = 2;"),
+  );
+}
+
+async function check(changed: { readonly seed?: number; readonly first?: string }) {
+  const file = join(folder, "07-evening.ipynb");
+  await writeNotebook(file, lesson({ seed: 1, first: "Dadar", ...changed }));
+  return paxoslab("run", file, "--facts");
+}
+
+it("a lesson whose texts agree with its run passes", async () => {
+  expect(await check({})).toMatchObject({ code: 0, stderr: "" });
+});
+
+it("another seed, or another name in the text, fails and names the lesson, the cell, the words and the value", async () => {
+  const otherSeed = await check({ seed: 3 });
+  expect(otherSeed.code).toBe(1);
+  expect(otherSeed.stderr).toBe(
+    `paxoslab: ${join(folder, "07-evening.ipynb")}, cell "after": The words "Dadar decides first" do not say "Andheri", the value of whoDecided(evening.trace)[0].
+paxoslab: ${join(folder, "07-evening.ipynb")}, cell "after": The words "after 96 ms" do not say 96.684, the value of decidedAt(evening.trace).
+`,
+  );
+  const otherName = await check({ first: "Kurla" });
+  expect(otherName.code).toBe(1);
+  expect(otherName.stderr).toContain(
+    `cell "after": The words "Kurla decides first" do not say "Dadar", the value of whoDecided(evening.trace)[0].`,
+  );
+});
+
+/** CI runs all lessons. */
+it("the first short lesson says what its runs show", async () => {
+  const lesson = fileURLToPath(new URL("../../../notebooks/00b-before-you-start.ipynb", import.meta.url));
+  expect(await paxoslab("run", "--facts", lesson)).toMatchObject({ code: 0, stderr: "" });
+});

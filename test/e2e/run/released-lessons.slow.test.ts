@@ -1,0 +1,3 @@
+import { isShort, releasedLessonsRun } from "./released-lessons.ts";
+
+releasedLessonsRun(isShort);

@@ -1,5 +1,0 @@
-/** @module-tag thorough */
-
-import { isShort, releasedLessonsRun } from "./released-lessons.ts";
-
-releasedLessonsRun(isShort);

@@ -1,0 +1,47 @@
+import { beforeAll, expect, it } from "vitest";
+import type { FromWorker, MimeBundle, Outcome } from "../../../src/notebook/kernel/worker/protocol.ts";
+import { WorkerProgram } from "./worker-program.ts";
+
+let worker: WorkerProgram<FromWorker>;
+let count = 0;
+
+beforeAll(() => {
+  worker = new WorkerProgram("cells");
+});
+
+/** What a cell prints, and its value or error as text. */
+async function run(source: string): Promise<string> {
+  const id = ++count;
+  let printed = "";
+  const outcome = await new Promise<Outcome>((resolve) => {
+    worker.hear = (message) => {
+      if (message.kind === "output") printed += message.text;
+      if (message.kind === "display") printed += `${textIn(message.bundle)}\n`;
+      if (message.kind === "done") resolve(message.outcome);
+    };
+    worker.post({ id, label: `In [${id}]`, source });
+  });
+  if (outcome.kind === "error") return printed + outcome.error.traceback.join("\n");
+  return printed + (outcome.value ? textIn(outcome.value) : "");
+}
+
+const textIn = ({ data }: MimeBundle): string => data["text/plain"] as string;
+
+it("names what a module of the course does not export", async () => {
+  expect(await run(`import { nothing } from "paxoslab/core"; nothing`)).toContain(
+    'The module "paxoslab/core" does not provide an export named "nothing".',
+  );
+});
+
+it("an error names the cell and the line", async () => {
+  const error = await run("const rain = (x: number): number => {\n  return x + missing;\n};\nrain(1)");
+  expect(error).toContain("ReferenceError: missing is not defined");
+  expect(error).toMatch(/> 2 \| {3}return x \+ missing;/);
+  expect(error).toMatch(/at rain \(In \[\d+\]:2:14\)/);
+  expect(await run("const = 3;")).toMatch(/SyntaxError: .*\n? +at In \[\d+\]:1:/);
+});
+
+it("a constant stays constant, and a failed cell harms no other", async () => {
+  expect(await run("const fixed = 1; fixed = 2;")).toContain("Assignment to constant variable.");
+  expect(await run("fixed + 1")).toBe("2");
+});

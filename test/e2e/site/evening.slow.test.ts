@@ -1,0 +1,65 @@
+import { join } from "node:path";
+import { describe, expect, it, onTestFinished } from "vitest";
+import { whyNoBrowser } from "../browser.ts";
+import { LabVisit } from "../lab/lab-page.ts";
+import { SiteVisit } from "./site-visit.ts";
+import { Evening } from "../../../src/course/evening/evening.ts";
+import { needs } from "../../needs.ts";
+
+const pictures = process.env["PAXOSLAB_PICTURES"];
+
+describe("an evening alone", needs(whyNoBrowser), () => {
+  it.each([
+    ["lab", 1280, async () => new LabVisit().begin()],
+    ["site", 390, async () => SiteVisit.begin(join(import.meta.dirname, "../lab/fixtures"))],
+  ] as const)("%s: a hidden vote decides two plans, and the check names it", async (host, width, begin) => {
+    const visit = await begin();
+    onTestFinished(async () => visit.end());
+    const page = await visit.open("");
+    await page.setViewportSize({ width, height: 844 });
+    const press = async (...names: readonly string[]): Promise<void> => {
+      for (const name of names) await page.getByRole("button", { name }).click();
+    };
+    const look = async (name: string): Promise<void> => {
+      expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(width);
+      if (pictures)
+        await page.screenshot({ path: join(pictures, `alone-${host}-${name}.png`), fullPage: true });
+    };
+    await page.locator("#lab\\:page").getByRole("link", { name: "Be a ward yourself" }).click();
+    await press("Three rules", "Promise: I have not voted", "Vote for it");
+    await page.reload();
+    await page.getByText("drains at 1:0").waitFor();
+    await look("called");
+    await press(
+      "Promise, and hide my vote",
+      "Vote for it",
+      "End the evening",
+      "One plan",
+      "Step through the run",
+    );
+    await page.getByText("Check each step").click();
+    expect(await page.locator("details li").innerText()).toMatch(/nothing accepted yet.*keeps to the rules/);
+    await page.getByLabel("All wards").getByText("Two plans are decided").waitFor();
+    await look("told");
+
+    // Two files of one evening have the same seed and kind.
+    const open = page.getByLabel("Open a saved run");
+    for (const [answer, verdict] of [
+      ["no", "does not allow this step"],
+      ["yes", "allows every step"],
+    ] as const) {
+      const evening = new Evening({ kind: "rules", wards: 3, people: 1, seed: 1 });
+      evening.take({ kind: "reply", seat: 0, reply: { kind: "answer", call: 1, answer } });
+      for (const kind of ["ask", "tell"] as const) evening.take({ kind });
+      const buffer = Buffer.from(JSON.stringify(evening.saved));
+      await open.setInputFiles({ name: "evening.json", mimeType: "application/json", buffer });
+      await page.getByText(verdict).waitFor({ state: "attached" });
+    }
+
+    await open.setInputFiles(import.meta.filename);
+    await page.getByText("evening.slow.test.ts is no evening").waitFor();
+    await page.getByLabel("Number of wards").selectOption("227");
+    await page.getByText("114 of 227 wards decide").waitFor();
+    await look("many");
+  });
+});

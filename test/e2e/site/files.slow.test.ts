@@ -1,0 +1,167 @@
+import { execFileSync } from "node:child_process";
+import { mkdtempSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, afterAll, afterEach, beforeAll, beforeEach, test } from "vitest";
+import { program } from "../program.ts";
+import { folderOfSuite } from "../../folders.ts";
+import type { Browser, Page } from "playwright-core";
+import { launchBrowser } from "../browser.ts";
+import { StaticServer } from "./static-server.ts";
+import { describeInBrowser } from "../lab/suite.ts";
+
+const folder = folderOfSuite();
+
+function writeSite(name: string, base = "/paxos/"): string {
+  const out = join(folder, name);
+  execFileSync(process.execPath, [program, "site", "--out", out, "--base", base], { stdio: "pipe" });
+  return out;
+}
+
+const filesIn = (site: string): readonly string[] =>
+  (readdirSync(site, { recursive: true }) as string[])
+    .filter((name) => statSync(join(site, name)).isFile())
+    .map((name) => name.replaceAll("\\", "/"))
+    .sort();
+
+const site = writeSite("first");
+const pages = filesIn(site).filter((name) => name.endsWith("index.html"));
+const textOf = (name: string): string => readFileSync(join(site, name), "utf8");
+
+test("has a page for each lesson and exercise, with its text, a description and a policy", () => {
+  expect(pages.length).toBeGreaterThan(30);
+  const lesson = textOf("lessons/02-single-decree/index.html");
+  expect(lesson).toContain("The protocol for this is <em>single-decree Paxos</em>");
+  for (const page of pages) {
+    expect(textOf(page)).toMatch(/<meta name="description" content="[^"]{20,}">/);
+    expect(textOf(page)).toMatch(/<meta http-equiv="content-security-policy" content="default-src 'self'; /);
+  }
+});
+
+test("links only to what is there", () => {
+  const files = new Set(filesIn(site));
+  const links = pages.flatMap((page) =>
+    [...textOf(page).matchAll(/(?:href|src)="(\/[^"#]*)/g)].map(([, link = ""]) => ({ page, link })),
+  );
+  expect(links.length).toBeGreaterThan(200);
+  const broken = links.filter(({ link }) => {
+    const path = decodeURIComponent(link).replace(/^\/paxos\//, "");
+    return !files.has(path === "" || path.endsWith("/") ? `${path}index.html` : path);
+  });
+  expect(broken).toEqual([]);
+});
+
+test("has a page for wrong addresses, which lists the lessons and needs no script", () => {
+  const page = readFileSync(join(site, "404.html"), "utf8");
+  expect(page).toMatch(/There is no such page[^]*href="[^"]*\/lessons\//);
+  expect(page).not.toContain("<script");
+});
+
+test("has the same bytes each time", () => {
+  const again = writeSite("second");
+  expect(filesIn(again)).toEqual(filesIn(site));
+  for (const name of filesIn(site)) {
+    expect(readFileSync(join(again, name)).equals(readFileSync(join(site, name))), name).toBe(true);
+  }
+});
+
+test("tells previews the whole address, if it is known", () => {
+  const known = writeSite("known", "https://example.org/course");
+  const front = readFileSync(join(known, "index.html"), "utf8");
+  expect(front).toContain('<meta property="og:image" content="https://example.org/course/picture.png">');
+  expect(readFileSync(join(known, "sitemap.txt"), "utf8")).toContain(
+    "https://example.org/course/exercises/quorum/\n",
+  );
+});
+
+test("replaces an earlier site, and no files of others", () => {
+  const out = writeSite("again");
+  writeSite("again", "/");
+  expect(readFileSync(join(out, "index.html"), "utf8")).toContain('data-base="/"');
+  const others = mkdtempSync(join(folder, "others-"));
+  writeFileSync(join(others, "thesis.txt"), "mine");
+  const write = () => writeSite(others.slice(folder.length + 1));
+  expect(write).toThrow(/holds other files \(thesis\.txt\): choose an empty folder/);
+  expect(readdirSync(others)).toEqual(["thesis.txt"]);
+});
+
+describeInBrowser("the front page of the static site", {}, () => {
+  let server: StaticServer;
+
+  let browser: Browser;
+  let page: Page;
+
+  beforeAll(async () => {
+    server = await StaticServer.start(site, "/paxos/");
+
+    browser = await launchBrowser();
+  });
+
+  afterAll(async () => {
+    await browser.close();
+    await server.stop();
+  });
+
+  beforeEach(async () => {
+    page = await browser.newPage();
+    await page.goto(server.address);
+  });
+
+  afterEach(async () => {
+    await page.close();
+  });
+
+  // Buttons are disabled until the page's script has run. A click would wait for that; a key does not.
+  const press = async (name: string): Promise<void> => {
+    const button = page.getByRole("button", { name, exact: true });
+    await expect.poll(() => button.isEnabled()).toBe(true);
+    await button.press("Enter");
+  };
+  const told = async (words: string): Promise<void> =>
+    page.getByRole("status").filter({ hasText: words }).waitFor();
+
+  test("can be read without scripts", async () => {
+    const reader = await browser.newContext({ javaScriptEnabled: false });
+    const still = await reader.newPage();
+    await still.goto(server.address);
+    for (const words of ["Can you get two plans chosen?", "Bandra proposes drains.", "For instructors"])
+      expect(await still.getByText(words).first().isVisible(), words).toBe(true);
+    await reader.close();
+  });
+
+  test("goes on with a meeting, in which a rival gets no second plan chosen", async () => {
+    await told("The drains are chosen.");
+    await press("Send a rival plan");
+    await told("Colaba wants pumps.");
+    await told("Still one plan. Colaba wanted pumps, heard that drains had been accepted");
+    expect(await page.locator("[data-chosen]").textContent()).toBe("drains");
+  });
+
+  test("says why nobody can decide when three of five wards are down", async () => {
+    await press("Again");
+    await told("Bandra wants drains.");
+    for (let count = 0; count < 3; count += 1) await press("Crash a ward");
+    await told("Nobody can decide. Two of five wards are up, and a plan needs three votes.");
+    expect(await page.locator("[data-chosen]").textContent()).toBe("nothing yet");
+    await press("Andheri");
+    await told("The drains are chosen.");
+  });
+
+  test("shows the result of an intervention at once to people who want no motion", async () => {
+    await page.emulateMedia({ reducedMotion: "reduce" });
+    await press("Again");
+    await press("Send a rival plan");
+    const status = await page.getByRole("status").first().textContent();
+    expect(status).toContain("Still one plan.");
+  });
+
+  test("finds lessons, exercises and words", async () => {
+    const find = page.getByRole("searchbox");
+    await find.fill("lease");
+    await page.getByRole("search").getByText("A time for which a node may answer alone").waitFor();
+    await find.fill("aceptor");
+    await page.getByRole("search").getByRole("link", { name: "exercise The acceptor" }).first().waitFor();
+    await find.fill("livelock duel");
+    await page.getByRole("search").getByRole("link").first().click();
+    await page.waitForURL(/lessons\/04-duels/);
+  });
+});

@@ -1,0 +1,145 @@
+import { execFileSync, spawnSync } from "node:child_process";
+import { cpSync, globSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, it, onTestFinished } from "vitest";
+import { catalogue } from "../../../src/course/judge/index.ts";
+import type { ClassReport } from "../../../src/programs/grader/index.ts";
+import { hideSolutions, solutionText, stubText } from "../../../src/programs/study/stubs.ts";
+import { startWorkshop } from "../../../src/programs/workshop/index.ts";
+import { folderOfSuite } from "../../folders.ts";
+import { launchBrowser } from "../browser.ts";
+import { program } from "../program.ts";
+import { StaticServer } from "./static-server.ts";
+
+const folder = folderOfSuite();
+const [site, course] = [join(folder, "site"), join(folder, "course.yaml")];
+cpSync(join(import.meta.dirname, "../../../docs/example-course"), folder, { recursive: true });
+
+const paxoslab = (...args: string[]): string =>
+  execFileSync(process.execPath, [program, ...args], { encoding: "utf8", stdio: "pipe" });
+
+/** Without what JSON and the layout add. */
+const lettersOf = (text: string): string => text.replaceAll(/\\n|[^\p{L}\d]/gu, "");
+
+const textIn = (file: string): string => readFileSync(file, "utf8");
+const solutions = [
+  ...(await Promise.all(
+    catalogue.map(async ({ slug }) => [slug, await solutionText(slug), await stubText(slug)] as const),
+  )),
+  [
+    "tickets",
+    textIn(join(folder, "tickets/solution.ts")),
+    textIn(join(folder, "tickets/tickets.ts")),
+  ] as const,
+];
+
+/** Each file of the site that has more than a third of the long lines which a solution adds to its stub. */
+function leaks(cwd = site): readonly string[] {
+  const files = globSync("**/*.{ts,js,json,html,ipynb,txt,map}", { cwd }).map(
+    (name) => [name.replaceAll("\\", "/"), lettersOf(textIn(join(cwd, name)))] as const,
+  );
+  return solutions.flatMap(([slug, solution, stub]) => {
+    const given = lettersOf(stub);
+    const lines = [...new Set(solution.split("\n").map(lettersOf))].filter(
+      (line) => line.length >= 25 && !given.includes(line),
+    );
+    const hasIt = (text: string): boolean =>
+      lines.filter((line) => text.includes(line)).length > lines.length / 3;
+    return files.filter(([, text]) => hasIt(text)).map(([name]) => `${slug} in ${name}`);
+  });
+}
+
+it("a site holds no solution that the course hides, also where an earlier site had it", () => {
+  writeFileSync(course, "exercises: [tickets]\nhideSolutions: [acceptor]\n");
+  paxoslab("site", "--out", site, "--course", course);
+  const shown = solutions.filter(([slug]) => slug !== "acceptor");
+  expect(leaks()).toEqual(shown.map(([slug]) => `${slug} in exercises/${slug}/reference.ts`));
+
+  writeFileSync(course, "exercises: [tickets]\nhideSolutions: all\n");
+  expect(paxoslab("site", "--out", site, "--course", course)).toContain("still hold a right program");
+  expect(leaks()).toEqual([]);
+});
+
+it("a room that starts again with such a course serves no solution", async () => {
+  onTestFinished(() => hideSolutions([]));
+  const [room, hiding] = [join(folder, "room"), join(folder, "room.yaml")];
+  writeFileSync(hiding, "hideSolutions: all\n");
+  const options = { folder: room, plan: undefined, host: "127.0.0.1", port: 0 };
+  await (await startWorkshop(options)).close();
+  expect(leaks(join(room, "site"))).toHaveLength(catalogue.length);
+  await (await startWorkshop({ ...options, course: hiding })).close();
+  expect(leaks(join(room, "site"))).toEqual([]);
+});
+
+it.each([
+  ["hideSolutions: [aceptor]", 'did you mean "acceptor"?'],
+  ["hideSolutions: yes", 'must be "all", or a list'],
+  ["hideSolution: all", 'did you mean "hideSolutions"?'],
+])("“%s” publishes nothing", (text, sentence) => {
+  const file = join(folder, "wrong.yaml");
+  writeFileSync(file, text);
+  const { status, stderr } = spawnSync(
+    process.execPath,
+    [program, "site", "--out", join(folder, "wrong"), "--course", file],
+    { encoding: "utf8" },
+  );
+  expect([status === 0, stderr]).toEqual([false, expect.stringContaining(sentence)]);
+  expect(globSync("wrong/*", { cwd: folder })).toEqual([]);
+});
+
+it("the page judges without the solution, and makes a file that the grader reads from each platform", async () => {
+  const [server, browser] = [await StaticServer.start(site, "/"), await launchBrowser()];
+  onTestFinished(async () => void (await Promise.all([browser.close(), server.stop()])));
+  const page = await (await browser.newContext({ serviceWorkers: "block" })).newPage();
+  await page.goto(`${server.address}exercises/tickets/`);
+  const fileAfter = async (button: string) => {
+    const [download] = await Promise.all([
+      page.waitForEvent("download"),
+      page.getByRole("button", { name: button }).click(),
+    ]);
+    return { name: download.suggestedFilename(), text: textIn(await download.path()) };
+  };
+  await page.getByRole("button", { name: "File to hand in" }).click();
+  await page.getByLabel("Your full name").fill("Asha/Rao ");
+  const first = await fileAfter("Save the file");
+  expect(first.name).toBe("Asha Rao - tickets.ts");
+  expect(first.text).toMatch(/\n\/\/ Handed in: tickets, 0 of 3 points so far, by Asha Rao\n$/);
+
+  await page
+    .getByRole("textbox", { name: "Your solution" })
+    .fill("export const nextTicket = (all: number[]) => Math.max(0, ...all) + 1;");
+  const { name, text } = await fileAfter("File to hand in");
+  expect(text).toContain("3 of 3 points");
+  await page.getByText("Everything holds.").waitFor();
+  expect(await page.getByRole("button", { name: "Compare with the reference" }).count()).toBe(0);
+
+  const files = {
+    [name]: text,
+    [`Ben Kim_4711_assignsubmission_file/${name}`]: first.text,
+    ["Ben Kim_4711_assignsubmission_file/Asha Rao - tickets (1).ts"]: text,
+    [`sencem_4712_90210_${name}`]: first.text.replace("0 of 3", "3 of 3"),
+  };
+  mkdirSync(join(folder, "class/Ben Kim_4711_assignsubmission_file"), { recursive: true });
+  for (const [path, content] of Object.entries(files)) writeFileSync(join(folder, "class", path), content);
+  const report = paxoslab(
+    "grade",
+    join(folder, "class"),
+    "--course",
+    course,
+    "--exercise",
+    "tickets",
+    "--format",
+    "json",
+    "--allow-weak-isolation",
+  );
+  const rows = (JSON.parse(report) as ClassReport).grades.map(({ student, result, note }) => [
+    student,
+    result.kind === "judged" && result.verdict.points,
+    note,
+  ]);
+  expect(rows).toEqual([
+    ["Asha Rao", 3, undefined],
+    ["Ben Kim_4711", 3, `${name} is there, too, and was not read.`],
+    ["sencem_4712", 0, expect.stringContaining("names 3 points")],
+  ]);
+});

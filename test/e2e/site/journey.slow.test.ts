@@ -1,0 +1,69 @@
+import { readFile } from "node:fs/promises";
+import { join } from "node:path";
+import type { Page } from "playwright-core";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { LessonOnPage } from "../lab/lab-page.ts";
+import { SiteVisit } from "./site-visit.ts";
+import { describeInBrowser } from "../lab/suite.ts";
+
+const solutions = join(import.meta.dirname, "../../../solutions");
+
+describeInBrowser("somebody takes the course on a static site", {}, () => {
+  let visit: SiteVisit;
+  let page: Page;
+
+  beforeAll(async () => {
+    visit = await SiteVisit.begin();
+  });
+
+  afterAll(async () => visit.end());
+
+  const runFirst = async (): Promise<void> => {
+    await page.locator(".code-cell .run").first().click();
+    await page.locator('.code-cell[data-run="finished"]').first().locator(".outputs").waitFor();
+  };
+
+  test("reads lesson 02 and runs its first cell", async () => {
+    page = await visit.open("lessons/02-single-decree/");
+    await new LessonOnPage(page).kernelIs("idle");
+    await runFirst();
+    expect(await page.locator("#lab\\:text").count()).toBe(0);
+  });
+
+  test("passes an exercise", async () => {
+    await page.locator(".lesson-exercises").getByRole("link", { name: "The acceptor" }).click();
+    const editor = page.getByRole("textbox", { name: "Your solution" });
+    await editor.fill(await readFile(join(solutions, "acceptor/acceptor.ts"), "utf8"));
+    await editor.press("Control+Enter");
+    await page.getByText("Everything holds.").waitFor();
+  });
+
+  test("goes on without a network and without the server", async () => {
+    await page.evaluate(async () => navigator.serviceWorker.ready);
+    await visit.visitor.setOffline(true);
+    await visit.server.stop();
+    await page.reload();
+    await page.getByRole("textbox", { name: "Your solution" }).getByText("acceptorRole").first().waitFor();
+    await page.goto(`${visit.server.address}lessons/03-failures/`);
+    await new LessonOnPage(page).kernelIs("idle");
+    await runFirst();
+    await new LessonOnPage(page).isSaved();
+  });
+
+  test("takes the work along to another browser", async () => {
+    await page.goto(visit.server.address);
+    const saving = page.waitForEvent("download");
+    await page.getByRole("button", { name: "Save all work to a file" }).click();
+    const file = join(visit.folder, "work.json");
+    await (await saving).saveAs(file);
+    const { port } = new URL(visit.server.address);
+    await visit.restart(Number(port));
+    const other = await visit.open("");
+    await other.getByLabel("Open work from a file").setInputFiles(file);
+    await other.getByText("Your work is here.").waitFor();
+    await other.reload();
+    await other.locator(".exercises .passed", { hasText: "The acceptor" }).waitFor();
+    // Lessons 02 and 03 are begun; no section of them is done.
+    expect(await other.locator(".lessons .progress", { hasText: "0 of" }).count()).toBe(2);
+  });
+});

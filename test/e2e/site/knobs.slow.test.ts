@@ -1,0 +1,85 @@
+import { beforeAll, expect, test } from "vitest";
+import type { CellRun, RunReply } from "../../../src/programs/lab/host/kernel.ts";
+import { WorkerProgram } from "./worker-program.ts";
+
+let worker: WorkerProgram<RunReply & { readonly kind?: never }>;
+let count = 0;
+
+beforeAll(() => {
+  worker = new WorkerProgram("knobs");
+});
+
+/** What the cell prints, or shows as text; or why it fails. */
+async function run(code: string, rest: Partial<CellRun> = {}): Promise<string | readonly string[]> {
+  const { outcome } = await new Promise<RunReply>((resolve) => {
+    worker.hear = resolve;
+    worker.post({ id: ++count, code, earlier: [], knobs: {}, changes: [], ...rest });
+  });
+  if (outcome.kind === "failed") return outcome.why;
+  return outcome.messages.map(
+    ({ content }) =>
+      (content["text"] ?? (content["data"] as Record<string, unknown>)["text/plain"]) as string,
+  );
+}
+
+test("a cell prints, and shows the value of its last expression", async () => {
+  expect(await run("console.log('%d wards', 5, { up: true });\n6 * 7; // the answer")).toEqual([
+    "5 wards { up: true }\n",
+    "42",
+  ]);
+});
+
+test("types are stripped, and imports of the course work", async () => {
+  const code = `import { formatBallot as format, type Ballot } from "paxoslab/core";
+import { show } from "paxoslab/figures";
+import * as protocol from "paxoslab/protocols/single-decree";
+const ballot: Ballot = { round: 2, node: 1 };
+show(format(ballot) as string);
+typeof protocol.singleDecree<string>`;
+  expect(await run(code)).toEqual(["2:1", "'function'"]);
+});
+
+test("a cell sees what earlier cells declare, and may declare it anew", async () => {
+  const earlier = [
+    `import { majority, nodes } from "paxoslab/core"; const wards = 3;`,
+    "const wards = 5; function half() { return wards / 2; }",
+  ];
+  expect(await run("majority(nodes(wards)).name", { earlier })).toEqual(["'majority, 3 of 5'"]);
+  expect(await run("const wards = 7; [wards, half()]", { earlier })).toEqual(["[ 7, 3.5 ]"]);
+});
+
+test("earlier cells run once, and show nothing", async () => {
+  const earlier = ["const box = { runs: 0 }; console.log('not to be seen');", "box.runs += 1;"];
+  expect(await run("box.runs", { earlier })).toEqual(["1"]);
+  expect(await run("box.runs", { earlier })).toEqual(["1"]);
+  expect(await run("box.runs", { earlier: [...earlier, "box.runs += 5"] })).toEqual(["6"]);
+});
+
+test("earlier cells run again for a cell that needs fewer of them", async () => {
+  const [first, second] = ["const rain = 1;", "const rain = 2;"];
+  expect(await run("rain", { earlier: [first, second] })).toEqual(["2"]);
+  expect(await run("rain", { earlier: [first] })).toEqual(["1"]);
+});
+
+test("knobs have the values that they were turned to", async () => {
+  const code = `import { knob } from "paxoslab/figures";
+const down = knob("wards down", { from: 0, to: 5, start: 3, unit: "of 5" });
+const who = knob("who", ["Bandra", "Kurla"]);
+console.log(down, who, knob("late", false))`;
+  const labels = ["wards down: 3 of 5", "who: Bandra", "late: no"];
+  expect(await run(code)).toEqual([...labels, "3 Bandra false\n"]);
+  const knobs = { "wards down": 5, who: "Kurla", late: true };
+  expect(await run(code, { knobs })).toEqual([...labels, "5 Kurla true\n"]);
+});
+
+test("what a browser does not have is named", async () => {
+  expect(await run(`import { check } from "paxoslab/study";`)).toContain(
+    "“paxoslab/study” is there in the kernel only.",
+  );
+});
+
+test("an error names itself, and the next cell runs", async () => {
+  expect(await run("const a = ; 1")).toMatch(/^SyntaxError: /);
+  expect(await run("missing.name")).toBe("ReferenceError: missing is not defined");
+  expect(await run("1 + 1")).toEqual(["2"]);
+});

@@ -1,0 +1,74 @@
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { codeCell, markdownCell, notebookOf } from "../../notebook/ipynb/example.ts";
+import { writeNotebook, type Cell } from "../../../src/notebook/ipynb/index.ts";
+import { SiteVisit, writeSite } from "./site-visit.ts";
+import { describeInBrowser } from "../lab/suite.ts";
+
+const named = (id: string, cell: Cell): Cell => ({ ...cell, id });
+const vote = named("vote", codeCell("function isHigher(a: any, b: any) {\n  return a.round > b.round;\n}"));
+const check = named(
+  "check",
+  codeCell(
+    'import { show } from "paxoslab/figures";\nimport { check } from "paxoslab/study";\nshow(await check("ballots", { isHigher }));',
+  ),
+);
+const drawing = { ...codeCell("1 + 1"), metadata: { jupyter: { source_hidden: true } } };
+
+describeInBrowser("a new version of the site in a browser", {}, () => {
+  let notebooks: string;
+  let visit: SiteVisit;
+
+  const write = async (slug: string, ...cells: Cell[]): Promise<void> =>
+    writeNotebook(join(notebooks, `${slug}.ipynb`), notebookOf(...cells));
+
+  beforeAll(async () => {
+    notebooks = mkdtempSync(join(tmpdir(), "paxoslab-moved-"));
+    await write("12b-notes-on-systems", markdownCell("# Systems"), vote, check);
+    visit = await SiteVisit.begin(notebooks);
+    // What it keeps for a time without a network is another test's subject.
+    visit.visitor = await visit.browser.newContext({ serviceWorkers: "block" });
+  });
+  afterAll(async () => {
+    await visit.end();
+    rmSync(notebooks, { recursive: true });
+  });
+
+  test("the judge looks at the function of a cell", async () => {
+    const lesson = await visit.openLesson("12b-notes-on-systems");
+    await lesson.run("check");
+    await lesson.output("check").getByText("Within a round, the node decides").waitFor();
+    const link = lesson.output("check").getByRole("link", { name: "Ballots" });
+    expect(await link.getAttribute("href")).toBe("/paxos/exercises/ballots/");
+    await lesson.type("vote", "function isHigher(a: any, b: any) {\n  return true; // mine\n}");
+    await lesson.isSaved();
+    await lesson.page.close();
+  });
+
+  test("the old address opens the successor, with what the learner did before", async () => {
+    rmSync(join(notebooks, "12b-notes-on-systems.ipynb"));
+    await write("12-notes-on-trial", markdownCell("# One trial"), vote, drawing, check);
+    writeSite(join(visit.folder, "site"), notebooks);
+    const lesson = await visit.openLesson("12b-notes-on-systems");
+    expect(lesson.page.url()).toMatch(/\/paxos\/lessons\/12-notes-on-trial\/$/);
+    await lesson.editor("vote").getByText("// mine").waitFor();
+    await lesson.output("check").getByText("Within a round, the node decides").waitFor();
+    expect(await lesson.page.getByText("Code that draws the figure").count()).toBe(1);
+    await lesson.isSaved();
+    await lesson.page.close();
+  });
+
+  test("a name that the lesson has no more is found in the learner's old copy", async () => {
+    await write("12-notes-on-trial", markdownCell("# One trial"), named("after", codeCell("'after'")));
+    writeSite(join(visit.folder, "site"), notebooks);
+    const lesson = await visit.openLesson("12-notes-on-trial");
+    await lesson.notice("kept in backups").waitFor();
+    await lesson.type("after", "console.log(typeof check, check.length);");
+    await lesson.run("after");
+    await lesson.notice("check is defined in an earlier version of this lesson").waitFor();
+    await lesson.click("Put that cell above this one");
+    await lesson.output("after").getByText("function").waitFor();
+  });
+});

@@ -1,0 +1,109 @@
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import type { Page } from "playwright-core";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { whyNoBrowser } from "../browser.ts";
+import { LabVisit, type LessonOnPage } from "../lab/lab-page.ts";
+import { SiteVisit } from "./site-visit.ts";
+import { needs } from "../../needs.ts";
+
+interface Visit {
+  open(path: string): Promise<Page>;
+  openLesson(slug: string): Promise<LessonOnPage>;
+  end(): Promise<void>;
+}
+
+const question = (id: string, right: string) => ({
+  cell_type: "markdown",
+  id,
+  metadata: { paxoslab: { question: { right: 1, recall: true } } },
+  source: `Which ward is ${id}?\n\n- Worli\n- ${right}\n\n<details><summary>Answer</summary>\n\n**${right}.**\n\n</details>`,
+});
+
+const title = { cell_type: "markdown", id: "title", metadata: {}, source: "# Wards\n\n## First wards" };
+const notebook = {
+  cells: [title, question("first", "Bandra"), question("second", "Kurla")],
+  metadata: {},
+  nbformat: 4,
+  nbformat_minor: 5,
+};
+
+const hosts: readonly (readonly [string, (notebooks: string) => Promise<Visit>])[] = [
+  [
+    "the lab",
+    async () => {
+      const visit = await new LabVisit().begin();
+      writeFileSync(join(visit.folder, "02-wards.ipynb"), JSON.stringify(notebook));
+      return visit;
+    },
+  ],
+  ["the static site", async (notebooks) => SiteVisit.begin(notebooks)],
+];
+
+
+describe.each(hosts)("old questions on %s", needs(whyNoBrowser), (_, begin) => {
+  const notebooks = mkdtempSync(join(tmpdir(), "paxoslab-recall-"));
+  let visit: Visit;
+  let page: Page;
+
+  beforeAll(async () => {
+    writeFileSync(join(notebooks, "02-wards.ipynb"), JSON.stringify(notebook));
+    visit = await begin(notebooks);
+  });
+  afterAll(async () => {
+    await visit.end();
+    rmSync(notebooks, { recursive: true });
+  });
+
+  const comeOn = async (evening: string): Promise<void> => {
+    await page.clock.setFixedTime(new Date(`${evening}T21:00:00`));
+    await page.reload();
+    await page.locator(".lessons li").first().waitFor();
+  };
+  const panel = () => page.locator(".recall");
+
+  test("come back on the next evening, and are answered by keyboard alone", async () => {
+    const lesson = await visit.openLesson("02-wards");
+    await lesson.page.clock.setFixedTime(new Date("2026-07-01T21:00:00"));
+    for (const cell of ["first", "second"]) {
+      await lesson.cell(cell).getByRole("radio").first().focus();
+      await lesson.page.keyboard.press("Space");
+      await lesson.page.keyboard.press("Enter");
+      await lesson.cell(cell).locator(".explanation").waitFor();
+    }
+    await lesson.isSaved();
+
+    page = await visit.open(visit instanceof LabVisit ? "/" : "");
+    await comeOn("2026-07-01");
+    expect(await panel().count()).toBe(0);
+
+    await comeOn("2026-07-02");
+    await panel().getByRole("radio", { name: "Worli" }).focus();
+    await page.keyboard.press("Space");
+    await page.keyboard.press("Enter");
+    await page.locator(":focus").getByText("Bandra.").waitFor();
+    await page.keyboard.press("Tab");
+    await page.keyboard.press("Enter");
+    await page
+      .locator(":focus")
+      .and(panel().getByRole("radio", { name: "Worli" }))
+      .waitFor();
+    await page.keyboard.press("ArrowDown");
+    await page.keyboard.press("Enter");
+    await page.locator(":focus").getByText("Kurla.").waitFor();
+    await page.keyboard.press("Tab");
+    await page.keyboard.press("Enter");
+    await page.locator(":focus").getByText("Tomorrow, one question comes back, from “Wards”.").waitFor();
+  });
+
+  test("the wrong one is there tomorrow, and can be put away", async () => {
+    await comeOn("2026-07-03");
+    await panel().getByText("Which ward is first?").waitFor();
+    await panel().getByText("1 of 1").waitFor();
+    await panel().getByRole("button", { name: "Not today" }).click();
+    await page.locator(":focus").getByText("They come back tomorrow.").waitFor();
+    await comeOn("2026-07-03");
+    expect(await panel().count()).toBe(0);
+  });
+});

@@ -1,0 +1,99 @@
+import { spawn } from "node:child_process";
+import { mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, beforeAll, expect, it } from "vitest";
+import { program } from "../program.ts";
+
+/** An engineer's own folder, with a space in its path. */
+let folder = "";
+beforeAll(async () => {
+  folder = await mkdtemp(join(tmpdir(), "own project "));
+});
+afterAll(async () => rm(folder, { recursive: true }));
+
+class Command {
+  readonly #process;
+  out = "";
+  err = "";
+
+  constructor(...args: readonly string[]) {
+    this.#process = spawn(process.execPath, [program, ...args], { cwd: folder });
+    this.#process.stdout.on("data", (text: Buffer) => (this.out += text.toString()));
+    this.#process.stderr.on("data", (text: Buffer) => (this.err += text.toString()));
+  }
+
+  async code(): Promise<number | null> {
+    return new Promise((resolve) => this.#process.on("close", resolve));
+  }
+
+  interrupt(): void {
+    this.#process.kill("SIGINT");
+  }
+}
+
+const store = (): string => join(folder, "store.ts");
+
+it("new protocol writes files that fit together, and overwrites none", async () => {
+  const written = new Command("new", "protocol", "store");
+  expect(await written.code()).toBe(0);
+  expect(written.out).toContain("npx paxoslab verify store.ts");
+  expect((await readdir(folder)).toSorted()).toEqual(["store.test.ts", "store.ts", "tsconfig.json"]);
+  expect(await readFile(join(folder, "store.test.ts"), "utf8")).toContain('from "./store.ts"');
+
+  const again = new Command("new", "protocol", "store");
+  expect(await again.code()).toBe(4);
+  expect(again.err).toBe("paxoslab: store.ts is there already: choose another name, or move it away.\n");
+});
+
+it("a misspelt name for a protocol is refused", async () => {
+  const command = new Command("new", "protocol", "my/lock");
+  expect(await command.code()).toBe(2);
+  expect(command.err).toContain('"my/lock" cannot be the name of a protocol');
+});
+
+it("--explore writes the run as a page", async () => {
+  const command = new Command("verify", "store.ts", "--explore", "run.html");
+  expect(await command.code()).toBe(1);
+  expect(command.err).toBe("Wrote run.html\n");
+  expect(await readFile(join(folder, "run.html"), "utf8")).toContain("store, step by step");
+});
+
+it("--html writes the verdict as a page, with the calls of clients and typical runs", async () => {
+  const command = new Command("verify", "store.ts", "--html", "verdict.html");
+  expect(await command.code()).toBe(1);
+  expect(command.err).toBe("Wrote verdict.html\n");
+  const page = await readFile(join(folder, "verdict.html"), "utf8");
+  expect(page).toContain("Not linearizable: no order explains what the clients were told");
+  expect(page).toContain("What happens in typical runs");
+});
+
+it("type errors stand below the verdict, and in the JSON", async () => {
+  const code = await readFile(store(), "utf8");
+  await writeFile(join(folder, "typed.ts"), `${code}\nexport const count: number = "two";\n`);
+  const [words, json, without] = [
+    new Command("verify", "typed.ts"),
+    new Command("verify", "typed.ts", "--json"),
+    new Command("verify", "typed.ts", "--no-types"),
+  ];
+  expect(await Promise.all([words.code(), json.code(), without.code()])).toEqual([1, 1, 1]);
+  expect(words.out).toMatch(
+    /^Violated: [^]*\n1 type error:\n\ntyped\.ts:\d+:14 TS2322: Type 'string' is not/,
+  );
+  expect(JSON.parse(json.out)).toMatchObject({
+    kind: "violated",
+    typeErrors: [{ file: "typed.ts", code: 2322 }],
+  });
+  expect(without.out).not.toContain("type error");
+});
+
+it("--watch verifies again at each save", async () => {
+  const watching = new Command("verify", "store.ts", "--watch");
+  await expect.poll(() => watching.err, { timeout: 30_000 }).toContain("Waiting for store.ts");
+  expect(watching.out).toMatch(/^Violated/);
+  const code = await readFile(store(), "utf8");
+  await writeFile(store(), code.replace("attempts: 2", "attempts: 1"));
+  await expect.poll(() => watching.out, { timeout: 30_000 }).toContain("Held: store");
+  watching.interrupt();
+  expect(await watching.code()).toBe(130);
+});

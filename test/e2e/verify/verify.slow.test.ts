@@ -1,0 +1,343 @@
+import { spawn } from "node:child_process";
+import { existsSync } from "node:fs";
+import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { typeErrorsIn } from "../../../src/programs/cli/type-errors.ts";
+import { program } from "../program.ts";
+
+interface Ran {
+  readonly code: number | null;
+  readonly out: string;
+  readonly err: string;
+}
+
+/** Runs `paxoslab verify …` as a user would; `onStart` may send it a signal. */
+async function verify(args: readonly string[], onStart?: (pid: number) => void): Promise<Ran> {
+  const child = spawn(process.execPath, [program, "verify", ...args], { cwd: folder });
+  let [out, err] = ["", ""];
+  child.stdout.on("data", (text: Buffer) => (out += text.toString()));
+  child.stderr.on("data", (text: Buffer) => (err += text.toString()));
+  if (child.pid !== undefined) onStart?.(child.pid);
+  const code = await new Promise<number | null>((resolve) => child.on("close", resolve));
+  return { code, out, err };
+}
+
+let folder = "";
+beforeAll(async () => {
+  folder = await mkdtemp(join(tmpdir(), "verify-"));
+});
+afterAll(async () => rm(folder, { recursive: true }));
+
+const write = async (name: string, code: string): Promise<void> => writeFile(join(folder, name), code);
+
+const coin = `
+import { unchanged } from "paxoslab/core";
+const protocol = {
+  name: "a coin",
+  initial: () => 0,
+  step: (state: number, input: { kind: string }) =>
+    input.kind === "request" ? { state: 1, effects: [{ kind: "decide", decision: "heads" }] } : unchanged(state),
+};
+const once = { name: "one side", initial: 0, observe: (seen: number) => seen, violation: () => null };
+export default { protocol, nodes: 1, requests: [{ node: 0, request: "toss" }], properties: [once] };
+`;
+
+describe.concurrent("paxoslab verify", () => {
+  it(
+    "random walks on all cores find a run that goes wrong; the seed finds it again, and --replay plays it",
+    async () => {
+      const { out, code } = await verify([
+        "naive-majority",
+        "--walk",
+        "--seed",
+        "7",
+        "--save",
+        "walked.json",
+      ]);
+      expect(code).toBe(1);
+      const seed = /--walk --seed (\d+)/.exec(out)?.[1];
+      expect(Number(seed)).toBeGreaterThanOrEqual(7);
+      const again = await verify(["naive-majority", "--walk", "--seed", seed!]);
+      expect(again.out).toBe(out);
+      expect((await verify(["--replay", "walked.json"])).code).toBe(1);
+    },
+  );
+
+  it("random walks that find nothing say how often something came about", async () => {
+    const { out, code } = await verify(["single-decree", "--walk", "500"]);
+    expect(out).toMatch(/^Nothing wrong in 500 random walks .* evidence and no proof/);
+    expect(out).toMatch(/Seen in how many of them: a value is learned, \d+/);
+    expect(code).toBe(0);
+  });
+
+  it.each(["--walk", "--random"])(
+    "%s says that it does not look at runs that never end",
+    async (way) => {
+      const { out } = await verify(["duel", way, "50"]);
+      expect(out).toContain('In those, this was not checked: "a plan is chosen".');
+    },
+  );
+
+  it("held: exit code 0, and the numbers that others have published", async () => {
+    const { code, out } = await verify(["--model", "register-paxos", "--clients", "2"]);
+    expect(out).toContain("16,668 unique states of 32,971 generated, depth 21");
+    expect(code).toBe(0);
+  });
+
+  it("a file in any folder: it finds paxoslab, and is an ES module whatever `npm init` wrote", async () => {
+    await write("package.json", '{ "type": "commonjs" }');
+    await write("coin.ts", coin);
+    const { code, out, err } = await verify(["coin.ts"]);
+    expect(err).toBe("");
+    expect(out).toContain("Held: a coin");
+    expect(code).toBe(0);
+  });
+
+  it.each([
+    ["CAPITAL.TS", Buffer.from(coin)],
+    ["powershell.ts", Buffer.from(`\uFEFF${coin}`, "utf16le")],
+  ])("%s, as programs of Windows write it, is read", async (name, bytes) => {
+    await writeFile(join(folder, name), bytes);
+    const { code, out } = await verify([name, "--no-types"]);
+    expect([code, out]).toEqual([0, expect.stringContaining("Held: a coin")]);
+  });
+
+  it("--test writes a test without type errors", async () => {
+    await write(
+      "lock.ts",
+      await readFile(new URL("../../../docs/examples/lock.ts", import.meta.url), "utf8"),
+    );
+    expect((await verify(["lock.ts", "--no-types", "--test", "lock.test.ts"])).code).toBe(1);
+    const errors = await typeErrorsIn(join(folder, "lock.test.ts"));
+    // This folder has no vitest.
+    expect(errors.filter(({ message }) => !message.includes("'vitest'"))).toEqual([]);
+  });
+
+  it.each([
+    ["--max-states", "99"],
+    ["--runs", "1"],
+    ["--random", "50"],
+  ])("%s tells runs in the phrases of a protocol", async (...flags) => {
+    const name = `phrases${flags[0]}.ts`;
+    const said = coin.replace(
+      "initial: () => 0,",
+      'initial: () => 0, phrases: { wish: () => "to toss the coin" },',
+    );
+    const broken = said.replace(
+      "(seen: number) => seen, violation: () => null",
+      '(seen, _, { kind }) => (kind === "decide" ? 1 : seen), violation: (seen) => (seen ? "heads" : null)',
+    );
+    await write(name, flags[0] === "--runs" ? said : broken);
+    expect((await verify([name, "--no-types", ...flags])).out).toContain("to toss the coin");
+  });
+
+  it("random walks on another thread end a long search with their run", async () => {
+    // A search of 24 bits meets the last state last, and a walk goes straight there.
+    await write(
+      "bits.ts",
+      `export const nodes = 24;
+       export const requests = Array.from({ length: nodes }, (_, node) => ({ node, request: "set" }));
+       export const protocol = { name: "bits", initial: () => 0, step: (state, { kind }) => ({ state: kind === "request" ? 1 : state, effects: [] }) };
+       const observe = (count, _, { kind }) => count + Number(kind === "request");
+       export const properties = [{ name: "a bit is clear", initial: 0, observe, violation: (count) => (count === nodes ? "none is" : null) }];`,
+    );
+    const { out, code } = await verify(["bits.ts", "--no-types"]);
+    expect(out).toMatch(/^Violated: a bit is clear[^]*Found by a random walk/);
+    expect(code).toBe(1);
+  });
+
+  it("held, of Lamport’s own specification too", async () => {
+    const { code, out } = await verify(["--model", "message-set-paxos", "--ballots", "2"]);
+    expect(out).toContain("3,921 unique states");
+    expect(code).toBe(0);
+  });
+
+  it("violated: exit code 1, and a counterexample to keep, to play again and to test with", async () => {
+    const saved = ["--save", "found.json", "--test", "found.test.ts"];
+    const found = await verify(["naive-first-come", "--minimise", ...saved]);
+    expect(found.code).toBe(1);
+    expect(found.out).toMatch(/^Violated: agreement, in first come, first served after 4 steps/);
+
+    const replayed = await verify(["--replay", "found.json"]);
+    expect(replayed.code).toBe(1);
+    expect(replayed.out).toContain("Violated: agreement");
+    expect(await readFile(join(folder, "found.test.ts"), "utf8")).toContain(
+      "expect(run.violation, playedText(run)).toBeNull();",
+    );
+  });
+
+  it("bound reached: exit code 3", async () => {
+    const { code, out } = await verify(["single-decree", "--max-states", "1000"]);
+    expect(out).toContain("the limit on states was reached");
+    expect(code).toBe(3);
+  });
+
+  it("time is a bound too", async () => {
+    const { code, out } = await verify([
+      "single-decree",
+      "--ballots",
+      "9",
+      "--crashes",
+      "2",
+      "--max-seconds",
+      "0.3",
+    ]);
+    expect(out).toContain("ran out of time");
+    expect(code).toBe(3);
+  });
+
+  it("Ctrl-C: what was found so far, exit code 130", async () => {
+    // A protocol without end that says when its search is about to begin.
+    await write(
+      "endless.ts",
+      `import { writeFileSync } from "node:fs";
+       export const nodes = 1;
+       export const requests = [{ node: 0, request: "go" }];
+       const again = (state) => ({ state, effects: [{ kind: "set-timer", timer: "next", after: { min: 1, max: 1 } }] });
+       const step = (state, input) => (input.kind === "start" ? again(state) : again(state + 1));
+       export const protocol = { name: "endless", initial: () => 0, step };
+       writeFileSync("endless.started", "");`,
+    );
+    const { code, out } = await verify(["endless.ts"], (pid) => {
+      const poll = setInterval(() => {
+        if (!existsSync(join(folder, "endless.started"))) return;
+        clearInterval(poll);
+        setTimeout(() => process.kill(pid, "SIGINT"), 200);
+      }, 20);
+    });
+    expect(out).toMatch(/^Nothing wrong so far in [\d,]+ states of endless/);
+    expect(code).toBe(130);
+  });
+
+  it("as JSON for other programs", async () => {
+    const { out } = await verify(["naive-first-come", "--json"]);
+    const result = JSON.parse(out) as { kind: string; counterexample: { script: unknown[] } };
+    expect(result.kind).toBe("violated");
+    expect(result.counterexample.script).toHaveLength(4);
+  });
+
+  it("random storms: a seed that finds it again", async () => {
+    const { out, code } = await verify(["naive-majority", "--random", "100"]);
+    const seed = /--random 1 --seed (\d+)/.exec(out)?.[1];
+    expect(code).toBe(1);
+    const again = await verify(["naive-majority", "--random", "1", "--seed", seed!]);
+    expect(again.out.split("\n").slice(2)).toEqual(out.split("\n").slice(2));
+  });
+
+  it("without a name it lists what there is", async () => {
+    const { out, code } = await verify([]);
+    expect(out).toContain("register-paxos:");
+    expect(code).toBe(0);
+  });
+});
+
+describe.concurrent("a file of the user’s own", () => {
+  const own = `
+    export const nodes = ["Bandra", "Kurla"];
+    export const requests = [{ node: 0, request: "go" }];
+  `;
+
+  it("is explored like any model", async () => {
+    await write(
+      "own.ts",
+      `${own}
+       export const protocol = {
+         name: "gossip",
+         initial: () => ({ heard: false }),
+         step: (state, input) => input.kind === "request"
+           ? { state: { heard: true }, effects: [{ kind: "send", to: 1, message: "psst" }] }
+           : input.kind === "message" ? { state: { heard: true }, effects: [] } : { state, effects: [] },
+       };
+       export const sometimes = [{ name: "all have heard", state: ({ nodes }) => nodes.every(({ state }) => state?.heard) }];`,
+    );
+    const { out, code } = await verify(["own.ts"]);
+    expect(out).toContain("Held: gossip keeps every property in all 3 states");
+    expect(code).toBe(0);
+  });
+
+  it(
+    "that breaks the contract of a step is told so in a sentence, with the state and the input",
+    async () => {
+      const step = `step(state, input) { if (input.kind === "request") state.count++; return { state, effects: [] }; }`;
+      await write(
+        "mutates.ts",
+        `${own} export const protocol = { name: "gossip", initial: () => ({ count: 0 }), ${step} };`,
+      );
+      const { err, code } = await verify(["mutates.ts"]);
+      expect(err).toContain(
+        'paxoslab: gossip changes its input at node 0, in state {"count":0}, on input {"kind":"request","request":"go"}',
+      );
+      expect(code).toBe(5);
+    },
+  );
+
+  it(
+    "that keeps its first answer for ever, even in another module, is found out",
+    async () => {
+      await write("memory.ts", `let first; export const remember = (request) => (first ??= request);`);
+      await write(
+        "first-wins.ts",
+        `import { remember } from "./memory.ts";
+       const step = (state, input) => ({ state: input.kind === "request" ? remember(input.request) : state, effects: [] });
+       export const protocol = { name: "first wins", initial: () => null, step };
+       export const nodes = 1;
+       export const requests = ["a", "b"].map((request) => ({ node: 0, request }));
+       export const sometimes = [{ name: "asked", event: (_, { kind }) => kind === "request" }];`,
+      );
+      const { err, code } = await verify(["first-wins.ts"]);
+      expect(err).toContain("it depends on something outside of its state and input");
+      expect(code).toBe(5);
+    },
+  );
+
+  it("in which nothing was asked is vacuous: exit code 6, in JSON too", async () => {
+    await write(
+      "idle.ts",
+      `${own} export const protocol = { name: "idle", initial: () => 0, step: (state) => ({ state, effects: [] }) };`,
+    );
+    const { out, code } = await verify(["idle.ts", "--json"]);
+    expect(JSON.parse(out)).toMatchObject({
+      kind: "vacuous",
+      gaps: [expect.stringContaining("Nothing was asked")],
+    });
+    expect(code).toBe(6);
+  });
+
+  it("is the one in which a counterexample of another file is played", async () => {
+    const step = (more: string): string =>
+      `export const protocol = { name: "gossip", initial: () => 0, step: (state, input) => ({ state, effects:
+         input.kind === "request" ? [{ kind: "send", to: 1, message: "psst" }] : input.kind === "message" ${more} ? [{ kind: "decide", decision: 1 }] : [] }) };
+       export const properties = [{ name: "silence", initial: 0, observe: (count, _, { kind }) => (kind === "decide" ? 1 : count), violation: (count) => (count > 0 ? "somebody talks" : null) }];`;
+    await write("talks.ts", own + step(""));
+    await write("mended.ts", own + step("&& state > 0"));
+    expect((await verify(["talks.ts", "--save", "talks.json"])).code).toBe(1);
+    expect((await verify(["--replay", "talks.json"])).code).toBe(1);
+    expect((await verify(["mended.ts", "--replay", "talks.json"])).code).toBe(0);
+    expect((await verify(["missing.ts", "--replay", "talks.json"])).err).toContain(
+      "There is no file missing.ts",
+    );
+  });
+
+  it("that never comes back from a step is stopped, and told of", async () => {
+    const step = `step(state, input) { while (input.kind === "request"); return { state, effects: [] }; }`;
+    await write("hangs.ts", `${own} export const protocol = { name: "gossip", initial: () => 0, ${step} };`);
+    const { err, code } = await verify(["hangs.ts", "--step-seconds", "1"]);
+    expect(err).toContain("step has not returned for 1 second at node 0");
+    expect(code).toBe(5);
+  });
+
+  it("that exports no protocol is refused: exit code 4", async () => {
+    await write("empty.ts", "export {};");
+    const { err, code } = await verify(["empty.ts"]);
+    expect(err).toContain("empty.ts exports no protocol");
+    expect(code).toBe(4);
+  });
+});
+
+it("bad usage: exit code 2 and a sentence", async () => {
+  const { err, code } = await verify(["single-decree", "--nodes", "99"]);
+  expect(err).toBe("paxoslab: --nodes of single-decree is a whole number from 1 to 5; got 99.\n");
+  expect(code).toBe(2);
+});

@@ -1,0 +1,183 @@
+import { mkdtemp, readFile, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import type { Browser, Page, Route } from "playwright-core";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { joinLink } from "../../../src/programs/lab/shared/room-links.ts";
+import { startWorkshop, type Workshop } from "../../../src/programs/workshop/index.ts";
+import { launchBrowser, whyNoBrowser } from "../browser.ts";
+import { needs } from "../../needs.ts";
+
+const right = readFile(join(import.meta.dirname, "../../../solutions/quorum/quorum.ts"), "utf8");
+
+/** One instructor and two participants, each with a browser of their own. */
+describe("a workshop", needs(whyNoBrowser), () => {
+  let folder: string;
+  let room: Workshop;
+  let browser: Browser;
+  let instructor: Page;
+  let asha: Page;
+  let ben: Page;
+  /** What a page says that is opened before anybody has joined. */
+  let greeting: string | null;
+  /** Opens Ben's work anywhere. */
+  let link: string;
+
+  const open = async (port: number): Promise<Workshop> =>
+    startWorkshop({
+      host: "127.0.0.1",
+      port,
+      name: "Monsoon",
+      folder,
+      plan: join(folder, "plan.yaml"),
+      tls: undefined,
+    });
+
+  const join_ = async (name: string): Promise<Page> => {
+    const page = await (await browser.newContext()).newPage();
+    await page.goto(`${room.address}lessons/01-bmc-meeting/#what-does-agree-mean`);
+    await page.getByLabel("Code", { exact: true }).fill(room.code);
+    await page.getByLabel("Your name").fill(name);
+    await page.getByRole("button", { name: "Join", exact: true }).click();
+    await page.getByText(name, { exact: true }).waitFor();
+    return page;
+  };
+  const answer = async (page: Page, choice: string): Promise<void> => {
+    const question = page.locator('[data-cell="ask-agree"]');
+    await question.getByLabel(choice, { exact: true }).check();
+  };
+
+  beforeAll(async () => {
+    folder = await mkdtemp(join(tmpdir(), "workshop-"));
+    const steps = await readFile(
+      join(import.meta.dirname, "../../../notebooks/plans/90-minutes.yaml"),
+      "utf8",
+    );
+    await writeFile(
+      join(folder, "plan.yaml"),
+      `${steps}  - { minutes: 25, exercise: quorum }\nreleases: true\n`,
+    );
+    room = await open(0);
+    browser = await launchBrowser();
+    instructor = await (await browser.newContext()).newPage();
+    await instructor.goto(room.instructorAddress);
+    const phone = await (await browser.newContext()).newPage();
+    await phone.goto(room.address);
+    greeting = await phone.locator(".reached").textContent();
+    await phone.context().close();
+    asha = await join_("Asha");
+    ben = await join_("Ben");
+  });
+  afterAll(async () => {
+    await browser?.close();
+    await room?.close();
+  });
+
+  it("tells who tries the address before the others that it works", () => {
+    expect(greeting).toContain("This device reaches the workshop.");
+  });
+
+  it("shows who is there, and keeps the key out of the address", async () => {
+    await instructor.getByText("2 here").waitFor();
+    expect(instructor.url()).toBe(`${room.address}instructor/`);
+  });
+
+  it("leads who scans the code to the present step, with nothing to type but a name", async () => {
+    const page = await (await browser.newContext()).newPage();
+    await page.goto(joinLink(room.address, room.code));
+    await page.getByRole("heading", { name: "Monsoon" }).waitFor();
+    expect(await page.getByLabel("Code", { exact: true }).count()).toBe(0);
+    await page.getByLabel("Your name").fill("Chitra");
+    await page.getByRole("button", { name: "Join", exact: true }).click();
+    await page.waitForURL(/lessons\/00-welcome\/#a-protocol-is-a-pure-function$/);
+    await page.context().close();
+  });
+
+  it("lets everybody answer before anybody sees the answers", async () => {
+    await instructor.getByRole("button", { name: "What does “agree” mean?", exact: true }).click();
+    await instructor.getByRole("button", { name: /^Ask the question/ }).click();
+    await asha.getByText("Everybody answers one question").waitFor();
+    await answer(asha, "all three");
+    await answer(ben, "all three");
+    await answer(asha, "only termination");
+    await instructor.getByText(/2 of \d answered/).waitFor();
+    expect(await instructor.getByRole("rowheader", { name: "all three" }).count()).toBe(0);
+    await instructor.getByRole("button", { name: "Close the question and show the answers" }).click();
+    await instructor.getByRole("rowheader", { name: "all three" }).waitFor();
+    await asha.locator(".room-answer", { hasText: "all three 1" }).waitFor();
+  });
+
+  // The question is text: markup in it is shown, and does nothing.
+  it("tells the instructor who needs help, and brings people to a section", async () => {
+    await asha.getByRole("button", { name: "Raise your hand" }).click();
+    await asha.getByLabel("Your question, if you like").fill("What is a <b>quorum</b>?");
+    await asha.getByRole("button", { name: "Raise", exact: true }).click();
+    await instructor.getByText("What is a <b>quorum</b>?").waitFor();
+    await instructor.getByRole("button", { name: "Groups with a common member", exact: true }).click();
+    await instructor.getByRole("button", { name: "Bring everyone here" }).click();
+    await ben.getByRole("button", { name: "Go there" }).click();
+    await ben.waitForURL(/#groups-with-a-common-member$/);
+  });
+
+  it("holds people before a closed exercise, and lets them in when everybody is called there", async () => {
+    // However late the room answers.
+    const late = async (route: Route): Promise<void> => {
+      await new Promise((resolve) => setTimeout(resolve, 1_000));
+      await route.continue();
+    };
+    await ben.route("**/room/view**", late, { times: 1 });
+    await ben.goto(`${room.address}exercises/quorum/`);
+    await ben.getByText("The instructor opens this exercise later.").waitFor();
+    await instructor.getByRole("button", { name: "Quorums", exact: true }).click();
+    await instructor.getByRole("button", { name: "Bring everyone here" }).click();
+    await ben.locator(".cm-content").first().waitFor();
+    await instructor.getByRole("button", { name: "Open the solution" }).first().click();
+    await ben.getByRole("button", { name: "Show the solution" }).click();
+    await ben.getByRole("dialog").getByText("export").first().waitFor();
+    await ben.getByRole("button", { name: "Close", exact: true }).click();
+  });
+
+  it("goes on while the room is down, and then tells it what happened", async () => {
+    const { port } = new URL(room.address);
+    await room.close();
+    await asha.getByText("The room cannot be reached").waitFor();
+    await asha.getByRole("button", { name: "Take your hand down" }).click();
+    room = await open(Number(port));
+    await asha.getByText("The room cannot be reached").waitFor({ state: "detached" });
+    await instructor.getByText("What is a <b>quorum</b>?").waitFor({ state: "detached" });
+  });
+
+  it("opens the same work on another device", async () => {
+    await ben.goto(`${room.address}exercises/quorum/`);
+    // The editor draws only what can be seen: it has to select the rest itself.
+    await ben.locator(".cm-content").first().press("ControlOrMeta+a");
+    await ben.keyboard.insertText(await right);
+    await ben.getByRole("button", { name: /^Check/ }).click();
+    await ben.getByText("Everything holds").first().waitFor();
+    await ben.getByText("Another device").click();
+    link = (await ben.locator(".personal-link code").textContent())!;
+    const device = await (await browser.newContext()).newPage();
+    await device.goto(link);
+    const solution = device.locator(".cm-content", { hasText: "Math.floor(count / 2) + 1" });
+    await expect
+      .poll(async () => {
+        await device.goto(`${room.address}exercises/quorum/`);
+        // The page is there at once, and follows when the work arrives.
+        return solution.waitFor({ timeout: 5_000 }).then(
+          () => true,
+          () => false,
+        );
+      })
+      .toBe(true);
+    await device.context().close();
+  });
+
+  it("is there at once when the room does not answer, and says so", async () => {
+    const device = await (await browser.newContext()).newPage();
+    await device.route("**/room/**", () => undefined);
+    await device.goto(link);
+    await device.getByRole("heading", { name: "Lessons" }).first().waitFor();
+    await device.getByText("The room cannot be reached").waitFor();
+    await device.context().close();
+  });
+});

@@ -1,0 +1,8 @@
+import { expect, test } from "vitest";
+import { compareVerdicts } from "./random-models.ts";
+
+test("verdicts on random models with random fairness are those of a naive reference", () => {
+  const { held, violated, "cut off": cutOff } = compareVerdicts(2_600);
+  expect(Math.min(held, violated)).toBeGreaterThan(200);
+  expect(cutOff).toBeGreaterThan(10);
+});

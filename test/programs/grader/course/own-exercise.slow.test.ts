@@ -1,0 +1,118 @@
+import { cp, readFile, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { beforeAll, describe, expect, it } from "vitest";
+import { addExercises, Graders } from "../../../../src/programs/grader/index.ts";
+import { isPass, loadExercise } from "../../../../src/course/judge/index.ts";
+import { checkFile } from "../../../../src/programs/study/index.ts";
+import { folderOfSuite } from "../../../folders.ts";
+
+/** The example of docs/grading.md. */
+const example = join(import.meta.dirname, "../../../../docs/example-course");
+
+const right =
+  "export const nextTicket = (given: number[]): number => given.reduce((a, b) => Math.max(a, b), 0) + 1;";
+const counting = "export const nextTicket = (given: number[]): number => given.length + 1;";
+const odd = "export const nextTicket = (given: number[]) => ({ number: given.length + 1 });";
+
+const folder = folderOfSuite();
+beforeAll(async () => {
+  await addExercises(["tickets"], join(example, "course.yaml"));
+});
+
+describe("an exercise of a course's own", () => {
+  it("is graded in a sandbox like those of the package", async () => {
+    const graders = new Graders({ isolation: { kind: "quickjs" } });
+    const verdictOn = async (text: string) =>
+      (await graders.grade({ exercise: "tickets", text, seed: 1 })).verdict;
+    try {
+      expect(await verdictOn(right)).toMatchObject({ points: 3, of: 3 });
+      expect(await verdictOn(counting)).toMatchObject({ points: 1, behavesLike: "counts the tickets" });
+      const [first] = (await verdictOn(odd)).cases;
+      expect(first?.outcome).toMatchObject({
+        kind: "misbehaved",
+        fault: { kind: "answers the wrong shape", sentence: expect.stringContaining("expected number") },
+      });
+    } finally {
+      await graders.close();
+    }
+  });
+
+  it("is checked on a learner's own machine", async () => {
+    const file = join(folder, "tickets.ts");
+    await writeFile(file, right);
+    const checked = await checkFile("tickets", file, { seconds: 60 });
+    expect(checked.kind === "judged" && isPass(checked.verdict)).toBe(true);
+  });
+});
+
+describe("an exercise that cannot be used says why", () => {
+  /** A copy of the example with another `judge.ts`. */
+  async function changed(slug: string, change: (judge: string) => string): Promise<void> {
+    await cp(join(example, "tickets"), join(folder, slug), { recursive: true });
+    const judge = join(folder, slug, "judge.ts");
+    await writeFile(judge, change(await readFile(judge, "utf8")));
+    return addExercises([slug], join(folder, "course.yaml"));
+  }
+
+  it.each([
+    [
+      "its cases miss a planted bug",
+      "lazy",
+      "wrong: {",
+      'wrong: { "is right": {},',
+      /“is right” is wrong and gets all points: no question shows its mistake, so draw one that always does; the first one is nextTicket\(\[.*\]\)\./,
+    ],
+    [
+      "its cases miss a planted bug with some seeds",
+      "lucky",
+      "wrong: {",
+      'wrong: { "is rarely wrong": { nextTicket: (drawn) => Math.max(0, ...drawn) + (drawn[0] === 2 ? 2 : 1) },',
+      /“is rarely wrong” is wrong and gets all points with \d of 10 seeds, such as \d+: no question shows/,
+    ],
+    [
+      "a case does not mind a wrong answer",
+      "blind",
+      "return next === wanted ?",
+      "return next !== undefined ?",
+      /“counts the tickets” is wrong and gets all points: no case minds that nextTicket\(\[.*\]\) is 4, not \d+\./,
+    ],
+    [
+      "its solution loses points",
+      "strict",
+      "=== 1",
+      "=== 2",
+      /“the solution” is right and loses points: “begins with 1” says: The first ticket is 1\. Fix/,
+    ],
+    [
+      "a case has a slip",
+      "slip",
+      "run({ nextTicket }, random)",
+      "run({ nextTickt: nextTicket }: any, random)",
+      /“the solution” is right and loses points: “goes on above the highest ticket” ends with TypeError: nextTicket\d* is not a function/,
+    ],
+    [
+      "points are no number",
+      "text",
+      "points: 2",
+      'points: "2"',
+      /text\/judge\.ts: points of the case “goes on above the highest ticket”: .*number/,
+    ],
+    [
+      "it does not compile",
+      "broken",
+      "export default {",
+      "export default {{",
+      /judge\.ts cannot be read: .*Expected/,
+    ],
+  ])("%s", async (_, slug, from, to, message) => {
+    await expect(changed(slug, (judge) => judge.replace(from, to))).rejects.toThrow(message);
+  });
+
+  it("has a name that the package uses, or no judge", async () => {
+    await expect(changed("acceptor", (judge) => judge)).rejects.toThrow(/has an exercise "acceptor" already/);
+    await expect(addExercises(["nowhere"], join(folder, "course.yaml"))).rejects.toThrow(
+      /There is no file .*judge\.ts/,
+    );
+    await expect(loadExercise("nowhere")).rejects.toThrow(/There is no exercise "nowhere"/);
+  });
+});

@@ -1,0 +1,49 @@
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { readdirSync } from "node:fs";
+import { expect, it } from "vitest";
+import { reasonOf } from "../../../../src/programs/grader/judging/endings.ts";
+import { Mailbox } from "../../../../src/programs/grader/judging/mailbox.ts";
+import { defaultLimits } from "../../../../src/programs/grader/limits.ts";
+import { Spawner } from "../../../../src/programs/grader/linux/spawner.ts";
+import { whyNoBubblewrap } from "../bubblewrap.ts";
+import { folderOfTest } from "../../../folders.ts";
+import { needs } from "../../../needs.ts";
+
+it(
+  "a child that uses up its processor time is not blamed for its memory",
+  needs(whyNoBubblewrap()),
+  async () => {
+    const spawner = new Spawner();
+    try {
+      const child = await spawner.start({
+        script: "for (;;);",
+        heap: 48,
+        sandbox: "bubblewrap",
+        processorTime: 1,
+      });
+      const ending = await child.ended;
+      await child.dismiss();
+      expect(ending).toEqual({ kind: "no processor time", detail: 1 });
+      const mailbox = new Mailbox();
+      mailbox.tell(ending);
+      expect(reasonOf(mailbox.awaitEnding(), "onPrepare", defaultLimits).message).toBe(
+        "onPrepare uses more than 1 seconds of processor time. Is there an endless loop?",
+      );
+    } finally {
+      spawner.close();
+    }
+  },
+);
+
+it("a judge that is killed leaves no folder of pipes", needs(whyNoBubblewrap()), async () => {
+  const folder = folderOfTest();
+  const spawner = new URL("../../../../src/programs/grader/linux/spawner.ts", import.meta.url);
+  const judge = `const { Spawner } = await import("${spawner.href}");
+    await new Spawner().start({ script: "", heap: 48, sandbox: "bubblewrap" });
+    process.kill(process.pid, "SIGKILL");`;
+  const env = { ...process.env, TMPDIR: folder };
+  const child = spawn(process.execPath, ["--input-type=module", "--eval", judge], { env, stdio: "ignore" });
+  expect(await once(child, "exit")).toEqual([null, "SIGKILL"]);
+  await expect.poll(() => readdirSync(folder), { timeout: 60_000 }).toEqual([]);
+});

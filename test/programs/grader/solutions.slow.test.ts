@@ -1,0 +1,59 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { afterAll, describe, expect, it } from "vitest";
+import { Graders } from "../../../src/programs/grader/index.ts";
+import { exerciseScript } from "../../../src/programs/grader/inside/bundle.ts";
+import { defaultLimits } from "../../../src/programs/grader/limits.ts";
+import type { Exercise } from "../../../src/course/judge/exercise.ts";
+import { anyPort, inProcess, judge, type Subject } from "../../../src/course/judge/index.ts";
+import { exercises } from "../../course/judge/all-exercises.ts";
+import { solutionOf } from "../../course/judge/bank.ts";
+import { whyNoBubblewrap } from "./bubblewrap.ts";
+import { needs } from "../../needs.ts";
+
+/** One that writes a function, and one that writes a node. */
+const isQuick = ({ slug }: Exercise): boolean => slug === "ballots" || slug === "acceptor";
+
+
+describe.concurrent("reference solutions in the sandbox", needs(whyNoBubblewrap()), () => {
+  const graders = new Graders({ isolation: { kind: "bubblewrap" }, jobs: 2, limits: { call: 10_000 } });
+  afterAll(async () => graders.close());
+
+  const hasFullMarks = async ({ slug, port }: Exercise): Promise<void> => {
+    const text = readFileSync(join(import.meta.dirname, "../../../solutions", slug, port.file), "utf8");
+    const { verdict } = await graders.grade({ exercise: slug, text, seed: 26 });
+    expect(verdict.disqualified).toBeNull();
+    expect(verdict.cases.filter(({ outcome }) => outcome.kind !== "passed")).toEqual([]);
+  };
+
+  it.each(exercises.filter(isQuick))("$slug: full marks", hasFullMarks);
+  it.each(exercises.filter((one) => !isQuick(one)))("$slug: full marks", hasFullMarks);
+});
+
+/** The size depends on the seed, so one seed with full marks does not show that all have them. */
+it.each(exercises)(
+  "$slug: the longest right answer is far from the limit",
+  async (exercise) => {
+    const subject = inProcess(anyPort(exercise.port), await solutionOf(exercise.slug));
+    let longest = 0;
+    const measured: Subject = {
+      ...subject,
+      ask(question) {
+        const answer = subject.ask(question);
+        longest = Math.max(longest, Buffer.byteLength(JSON.stringify(answer)));
+        return answer;
+      },
+    };
+    judge(exercise, measured, { seed: 26 });
+    expect(longest).toBeGreaterThan(0);
+    expect(longest).toBeLessThan(defaultLimits.answer / 3);
+  },
+);
+
+describe("what runs beside a submission", () => {
+  it.each(exercises)("$slug: knows nothing of what is hidden", async (exercise) => {
+    const script = await exerciseScript(exercise);
+    for (const { name } of [...exercise.cases, ...exercise.mutants]) expect(script).not.toContain(name);
+    expect(script).not.toContain("node:");
+  });
+});

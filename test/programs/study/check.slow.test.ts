@@ -1,0 +1,125 @@
+import { mkdir, rm, writeFile, readFile } from "node:fs/promises";
+import { join } from "node:path";
+import { describe, expect, it } from "vitest";
+import { isPass, catalogue } from "../../../src/course/judge/index.ts";
+import { checkedText } from "../../../src/programs/study/notebook-check.ts";
+import { checkFile, type Checked } from "../../../src/programs/study/check-exercise.ts";
+import { hintsOf, layOut, reset } from "../../../src/programs/study/stubs.ts";
+import { packageRoot } from "../../../src/programs/study/package-root.ts";
+import { folderOfSuite } from "../../folders.ts";
+
+/** Seconds that a module which ends may take on a machine that is busy with others. */
+const patience = 100;
+
+const folder = folderOfSuite();
+
+async function looked(text: string, seconds = patience): Promise<Checked> {
+  const file = join(folder, `mine-${text.length}.ts`);
+  await writeFile(file, text);
+  return checkFile("acceptor", file, { seconds });
+}
+
+describe("a look at a learner's file", () => {
+  it("says that a right one passes", async () => {
+    const checked = await checkFile("acceptor", join(packageRoot, "solutions/acceptor/acceptor.ts"), {
+      seconds: patience,
+    });
+    expect(checked.kind === "judged" && isPass(checked.verdict)).toBe(true);
+    expect(checkedText(checked)).toMatch(/^The acceptor: 13 of 13 points\. Everything holds\./);
+  });
+
+  it("says what is wrong with the stub, and why it matters", async () => {
+    const checked = await checkFile("acceptor", join(packageRoot, "exercises/acceptor/acceptor.ts"), {
+      seconds: patience,
+    });
+    const text = checkedText(checked, { details: "first" });
+    expect(text).toMatch(/Why it matters: .*[a-z]+/);
+    expect(text).toContain("No shorter run goes wrong than this one:");
+  });
+
+  it("tells the line of a syntax error", async () => {
+    const checked = await looked("export function acceptorRole() {\n  return {{;\n}\n");
+    expect(checked).toMatchObject({
+      kind: "not judged",
+      sentence: expect.stringMatching(/cannot be read: .+ \(line 2\)\./),
+    });
+    expect(checkedText(checked)).toMatch(/\(line 2\)\. The grader gives no points for this file\.$/);
+  });
+
+  it("tells what is not exported", async () => {
+    const checked = await looked("export const acceptor = 1;\n");
+    expect(checked).toMatchObject({
+      sentence: "acceptor.ts must export a function acceptorRole; it exports acceptor.",
+    });
+  });
+
+  it("says that there is no process to end, and shows what was printed", async () => {
+    const checked = await looked('console.log("bye");\nprocess.exit(0);\nexport {};\n');
+    expect(checked).toMatchObject({
+      kind: "not judged",
+      printed: "bye\n",
+      sentence: expect.stringContaining("process is not there in an exercise"),
+    });
+  });
+
+  it("stops a module that loops for ever", async () => {
+    const checked = await looked("while (true);\nexport {};\n");
+    expect(checked).toMatchObject({
+      kind: "not judged",
+      sentence: expect.stringContaining("endless loop"),
+    });
+  });
+
+  it("stops what takes long in a single step", async () => {
+    const checked = await looked("/^(a+)+$/.test('a'.repeat(40) + 'b');\nexport {};\n", 0.5);
+    expect(checked).toMatchObject({
+      kind: "not judged",
+      sentence: expect.stringMatching(/^After 0\.5 s of processor time/),
+    });
+  });
+});
+
+describe("exercises on a learner's disk", () => {
+  it("are laid out once, and never over what is there", async () => {
+    await layOut("ballots", folder);
+    const file = join(folder, "ballots/ballots.ts");
+    await writeFile(file, "// mine\n");
+    await layOut("ballots", folder);
+    expect(await readFile(file, "utf8")).toBe("// mine\n");
+  });
+
+  it("can be begun again, and every attempt is kept", async () => {
+    const file = join(folder, "ballots/ballots.ts");
+    expect(await reset("ballots", folder)).toBe("ballots.attempt-1.ts");
+    expect(await readFile(file, "utf8")).toContain("TODO");
+    expect(await readFile(join(folder, "ballots/ballots.attempt-1.ts"), "utf8")).toBe("// mine\n");
+    expect(await reset("ballots", folder)).toBe("ballots.attempt-2.ts");
+  });
+
+  it("work in a folder that npm init made", async () => {
+    const project = join(folder, "project");
+    const exercises = join(project, "exercises");
+    await mkdir(project);
+    await writeFile(join(project, "package.json"), JSON.stringify({ name: "project", type: "commonjs" }));
+    await layOut("acceptor", exercises);
+    expect(JSON.parse(await readFile(join(exercises, "package.json"), "utf8"))).toMatchObject({
+      type: "module",
+    });
+    expect(await readFile(join(exercises, "acceptor/acceptor.test.ts"), "utf8")).toContain(
+      'from "./acceptor.ts"',
+    );
+
+    // Someone who began before there was a package.json beside the exercises.
+    await rm(join(exercises, "package.json"));
+    const checked = await checkFile("acceptor", join(exercises, "acceptor/acceptor.ts"), {
+      seconds: patience,
+    });
+    expect(checked).toMatchObject({ kind: "judged", printed: "" });
+  });
+
+  it.each(catalogue.map(({ slug }) => slug))("%s has at least three hints", async (slug) => {
+    const hints = await hintsOf(slug);
+    expect(hints.length).toBeGreaterThanOrEqual(3);
+    for (const { text } of hints) expect(text.length).toBeGreaterThan(40);
+  });
+});

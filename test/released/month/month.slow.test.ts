@@ -1,0 +1,111 @@
+import { cp, mkdtemp, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { type Cell, type Notebook } from "../../../src/notebook/ipynb/index.ts";
+import { titlesIn } from "../../../src/notebook/ipynb/markdown.ts";
+import type { LessonFile } from "../../../src/programs/lab/server/lessons/catalogue.ts";
+import { readPlan } from "../../../src/programs/workshop/plan.ts";
+import { releases } from "./course.ts";
+import {
+  isStillAsked,
+  lessonsIn,
+  monthWith,
+  outcomeOf,
+  todaysLessons,
+  update,
+  type Copies,
+  type Month,
+} from "./outcome.ts";
+import { needs, whyNoHistory } from "../../needs.ts";
+
+/** Cells of code with the same text, which the one lesson had and only the other has today. */
+function movedCells(origin: LessonFile, lesson: LessonFile, all: readonly LessonFile[]): readonly string[] {
+  const today = all.find(({ slug }) => slug === origin.slug)?.notebook.cells ?? [];
+  const has = (cells: Notebook["cells"], { id, source }: Cell): boolean =>
+    cells.some((cell) => cell.id === id && cell.source === source);
+  return origin.notebook.cells
+    .filter((cell) => cell.cell_type === "code" && cell.source.length > 40)
+    .filter((cell) => has(lesson.notebook.cells, cell) && !today.some(({ id }) => id === cell.id))
+    .map(({ id = "" }) => id);
+}
+
+describe.each(releases)("a month of work with %s", (commit) => {
+  describe("after the update", needs(whyNoHistory(commit)), () => {
+    let folder = "";
+    let lessons: readonly LessonFile[] = [];
+    let month: Month;
+    let after: Copies;
+    beforeAll(async () => {
+      folder = await mkdtemp(join(tmpdir(), "month-"));
+      month = await monthWith(commit, folder);
+      await cp(join(folder, "work"), join(folder, "reversed"), { recursive: true });
+      lessons = await lessonsIn(todaysLessons);
+      after = await update(lessons, join(folder, "work"));
+    }, 120_000);
+    afterAll(async () => rm(folder, { recursive: true }));
+
+    /** What the learner wrote and has no more, and cells that lack a name. */
+    const troubles = (updated: Copies) =>
+      month.deeds
+        .filter(({ kind }) => kind !== "answer")
+        .map((deed) => outcomeOf(deed, month.before, updated))
+        .filter(({ isIn, lacks }) => isIn === null || lacks.length > 0);
+
+    it("all that the learner wrote is there, and each cell finds the names that it used", () => {
+      expect(troubles(after)).toEqual([]);
+    });
+
+    it("so it is if the lessons are opened in another order", async () => {
+      expect(troubles(await update(lessons.toReversed(), join(folder, "reversed")))).toEqual([]);
+    });
+
+    if (commit === "a66399b5") it(
+      "the parts of a lesson that was split get the notes of their own sections",
+      () => {
+        const withNote = (cell: string): readonly string[] =>
+          [...after]
+            .filter(([, { cells }]) =>
+              cells.some(({ source }) => source.startsWith(`My note on ${cell} in 06b`)),
+            )
+            .map(([slug]) => slug);
+        expect(withNote("may-forget")).toEqual(["06b-what-to-forget"]);
+        expect(withNote("rules-table")).toContain("06c-alarms");
+        expect(withNote("rules-table")).not.toContain("a2-bytes");
+      },
+    );
+
+    it("lessons name those that their sections come from", () => {
+      const missing = lessons.flatMap((lesson) =>
+        month.released
+          .filter(({ slug }) => slug !== lesson.slug && !lesson.origins.includes(slug))
+          .map((origin) => ({
+            lesson: lesson.slug,
+            from: origin.slug,
+            cells: movedCells(origin, lesson, lessons),
+          }))
+          .filter(({ cells }) => cells.length > 0),
+      );
+      expect(missing).toEqual([]);
+    });
+
+    it("a plan may name each section and question", () => {
+      for (const { slug, notebook } of month.released) {
+        const steps = notebook.cells.flatMap(({ id, source }) => [
+          ...titlesIn(source).map(({ title }) => ({ minutes: 1, lesson: slug, section: title })),
+          ...(id?.startsWith("ask-") ? [{ minutes: 1, lesson: slug, question: id }] : []),
+        ]);
+        const text = JSON.stringify({ title: "An evening", steps });
+        const plan = readPlan(text, "evening.yaml", { lessons, exercises: [] });
+        expect(plan.steps).toHaveLength(steps.length);
+      }
+    });
+
+    it("each answer is there whose question is", () => {
+      const answers = month.deeds.filter((deed) => deed.kind === "answer" && isStillAsked(deed, lessons));
+      const outcomes = answers.map((deed) => outcomeOf(deed, month.before, after));
+      expect(outcomes.filter(({ isIn }) => isIn === null)).toEqual([]);
+      expect(answers.length).toBeGreaterThan(0);
+    });
+  });
+});

@@ -1,0 +1,84 @@
+import { cp, mkdir, mkdtemp, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { writeNotebook, type Cell, type Notebook } from "../../../src/notebook/ipynb/index.ts";
+import { createRandom, type Random } from "../../../src/protocols/core/index.ts";
+import type { LessonFile } from "../../../src/programs/lab/server/lessons/catalogue.ts";
+import { study, type Deed } from "./learner.ts";
+import { copiesIn, lessonsIn, outcomeOf, todaysLessons, update, type Copies } from "./outcome.ts";
+
+const slugs = ["02-single-decree", "03-failures", "03b-model-checker"];
+
+/** The cells of each section: titles and headings of the second level begin one. */
+function sectionsIn({ cells }: Notebook): readonly (readonly Cell[])[] {
+  const sections: Cell[][] = [[]];
+  for (const cell of cells) {
+    if (cell.cell_type === "markdown" && /^##? /m.test(cell.source)) sections.push([]);
+    sections.at(-1)!.push(cell);
+  }
+  return sections;
+}
+
+/** A course in which half of the sections are in other lessons, and every fifth cell is gone. */
+function changed(lessons: readonly LessonFile[], random: Random): ReadonlyMap<string, Notebook> {
+  const cells = new Map(lessons.map(({ slug }): readonly [string, Cell[]] => [slug, []]));
+  const taken = new Set<string>();
+  for (const { slug, notebook } of lessons) {
+    for (const section of sectionsIn(notebook)) {
+      const place = random.integer(0, 1) === 0 ? slug : random.pick(slugs);
+      for (const cell of section) {
+        // Lessons have cells of the same name: such a one does not move.
+        const home =
+          lessons.filter((one) => one.notebook.cells.some(({ id }) => id === cell.id)).length > 1
+            ? slug
+            : place;
+        if (random.integer(0, 4) > 0 && !taken.has(`${home} ${cell.id}`)) cells.get(home)!.push(cell);
+        taken.add(`${home} ${cell.id}`);
+      }
+    }
+  }
+  const metadata = { paxoslab: { from: slugs } };
+  return new Map(
+    [...cells].map(([slug, all]) => [slug, { nbformat: 4, nbformat_minor: 5, metadata, cells: all }]),
+  );
+}
+
+describe("a later course, in which much is in other places", () => {
+  let folder = "";
+  let deeds: readonly Deed[] = [];
+  let before: Copies;
+  let lessons: readonly LessonFile[] = [];
+  beforeAll(async () => {
+    folder = await mkdtemp(join(tmpdir(), "next-change-"));
+    lessons = (await lessonsIn(todaysLessons)).filter(({ slug }) => slugs.includes(slug));
+    await mkdir(join(folder, "today"));
+    for (const { slug, notebook } of lessons)
+      await writeNotebook(join(folder, "today", `${slug}.ipynb`), notebook);
+    deeds = await study(join(folder, "today"), join(folder, "work"));
+    before = await copiesIn(join(folder, "work"), lessons);
+  });
+  afterAll(async () => rm(folder, { recursive: true }));
+
+  it.each([1, 2, 4])(
+    "keeps all that a learner wrote, and the names that it needs (seed %i)",
+    async (seed) => {
+      const random = createRandom(seed);
+      const work = join(folder, `work-${seed}`);
+      await cp(join(folder, "work"), work, { recursive: true });
+      let course = lessons;
+      for (const version of ["next", "later"]) {
+        const next = join(folder, `${version}-${seed}`);
+        await mkdir(next);
+        for (const [slug, notebook] of changed(course, random))
+          await writeNotebook(join(next, `${slug}.ipynb`), notebook);
+        course = await lessonsIn(next);
+        const after = await update(random.shuffle(course), work, next);
+        const written = deeds.filter(({ kind }) => kind !== "answer");
+        const outcomes = written.map((deed) => outcomeOf(deed, before, after));
+        expect(outcomes.filter(({ isIn, lacks }) => isIn === null || lacks.length > 0)).toEqual([]);
+        expect(outcomes.some(({ isIn, lesson }) => isIn !== lesson)).toBe(true);
+      }
+    },
+  );
+});

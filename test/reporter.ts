@@ -1,0 +1,55 @@
+import { DefaultReporter, type TestModule, type TestSpecification } from "vitest/node";
+import { kindOf } from "./kinds.ts";
+
+/** Prints failures, progress and the totals, and then everything that did not run, with the reason or the command for it. */
+export class Reporter extends DefaultReporter {
+  readonly #leftOut: readonly string[];
+  #files = { done: 0, total: 0 };
+
+  constructor(leftOut: readonly string[]) {
+    super();
+    this.#leftOut = leftOut;
+  }
+
+  override onTestRunStart(specifications: readonly TestSpecification[]): void {
+    super.onTestRunStart(specifications);
+    this.#files = { done: 0, total: specifications.length };
+  }
+
+  protected override printTestModule(module: TestModule): void {
+    const { total } = this.#files;
+    const done = ++this.#files.done;
+    if (total <= 10 || module.state() === "failed") return super.printTestModule(module);
+    // A terminal shows vitest's live summary. A log gets a line for each tenth of the files.
+    const tenth = (count: number): number => Math.floor((10 * count) / total);
+    if (!this.isTTY && tenth(done) > tenth(done - 1)) this.log(` ${done} of ${total} test files done`);
+  }
+
+  override onTestRunEnd(...[modules, ...rest]: Parameters<DefaultReporter["onTestRunEnd"]>): void {
+    super.onTestRunEnd(modules, ...rest);
+    for (const line of [...skipped(modules), ...notRun(this.#leftOut)]) this.log(line);
+  }
+}
+
+function skipped(modules: readonly TestModule[]): readonly string[] {
+  const tests = modules.flatMap((module) => [...module.children.allTests("skipped")]);
+  const reasons = tests.flatMap((test) => test.meta().skippedBecause ?? []);
+  return [...Map.groupBy(reasons, (reason) => reason)].map(
+    ([reason, { length }]) => `Skipped ${counted(length, "test")}, because ${reason}.`,
+  );
+}
+
+const commands = [
+  { kind: "quick", what: "quick tests", script: "test" },
+  { kind: "slow", what: "slow tests (browsers, kernels, sandboxes, lessons)", script: "test:all" },
+  { kind: "campaign", what: "long campaigns and comparisons with other tools", script: "test:campaigns" },
+] as const;
+
+function notRun(files: readonly string[]): readonly string[] {
+  return commands.flatMap(({ kind, what, script }) => {
+    const { length } = files.filter((file) => kindOf(file) === kind);
+    return length === 0 ? [] : [`Not run: ${counted(length, "file")} of ${what}. Use: npm run ${script}`];
+  });
+}
+
+const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? "" : "s"}`;

@@ -12,12 +12,15 @@ test("without a filter, every file of another kind is left out", () => {
   expect(leftOut(files, ["quick", "slow"], [])).toEqual([campaign]);
 });
 
-test.each([campaign, "mutants", `./${campaign}`, `/home/asha/lab/${campaign}`, String.raw`test\raft\mutants`])(
-  "a file that is named runs, whatever its kind: %s",
-  (filter) => {
-    expect(leftOut(files, ["quick"], ["test/raft", filter])).toEqual([slow]);
-  },
-);
+test.each([
+  campaign,
+  "mutants",
+  `./${campaign}`,
+  `/home/asha/lab/${campaign}`,
+  String.raw`test\raft\mutants`,
+])("a file that is named runs, whatever its kind: %s", (filter) => {
+  expect(leftOut(files, ["quick"], ["test/raft", filter])).toEqual([slow]);
+});
 
 test("a folder runs the kinds that were asked for, and reports only its own other files", () => {
   expect(leftOut(files, ["quick"], ["test/raft"])).toEqual([slow, campaign]);

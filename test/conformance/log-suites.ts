@@ -15,8 +15,3 @@ export const logSuites: Readonly<Record<string, readonly LogSuite[]>> = {
   hotstuff: hotStuffSuites,
   pbft: pbftSuites,
 };
-
-/** Runs what the list holds for a protocol. Each has a file of its own, for files run side by side. */
-export function testLogOf(folder: string, share?: number): void {
-  for (const suite of logSuites[folder] ?? []) suite(share);
-}

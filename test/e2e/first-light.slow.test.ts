@@ -11,7 +11,6 @@ import { program } from "./program.ts";
 import { typed } from "./typed.ts";
 import { needs } from "../needs.ts";
 
-
 /**
  * What the README's first command ends with: the built lab, started as a learner starts it, and
  * lesson 01 running to its last figure in a real browser.

@@ -169,7 +169,6 @@ async function judgeSome(list: Escaped[]): Promise<void> {
   await thread.end();
 }
 
-
 describe("a submission that has got out of its realm", needs(whyNoBubblewrap()), () => {
   beforeAll(async () => {
     const list = [...escaped];

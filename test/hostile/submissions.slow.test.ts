@@ -17,7 +17,6 @@ import { needs } from "../needs.ts";
 const themes = { leaving, endless, memory, escaping, importing, lying, impure, unreadable };
 const isolation: Isolation = { kind: "bubblewrap" };
 
-
 describe("hostile submissions", needs(whyNoBubblewrap()), () => {
   const patient = new Graders({
     isolation,

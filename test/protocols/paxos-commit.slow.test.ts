@@ -18,14 +18,11 @@ const everything: readonly { readonly bounds: PaxosCommitBounds; readonly states
   { bounds: { acceptors: 1, leaders: 2, ballots: 1, crashes: 1, bundled: true }, states: 2_212 },
 ];
 
-describe(
-  "Paxos Commit: two resource managers end alike, and commit only if both are prepared",
-  () => {
-    it.each(everything)("with $bounds", ({ bounds, states }) => {
-      expectHolds(paxosCommitModel(bounds), states);
-    });
-  },
-);
+describe("Paxos Commit: two resource managers end alike, and commit only if both are prepared", () => {
+  it.each(everything)("with $bounds", ({ bounds, states }) => {
+    expectHolds(paxosCommitModel(bounds), states);
+  });
+});
 
 /** The protocol, with each thing its nodes do replaced by these. */
 const withEffects =

@@ -29,15 +29,11 @@ it.each([
   await expect(expect(model).not.toHold(bounds)).rejects.toThrow(sentence);
 });
 
-it(
-  "ends the search before the test's time is over, and says what to do",
-  { timeout: 4000 },
-  async () => {
-    const counts = ({ count }: { count: number }): object => ({ state: { count: count + 1 }, effects: [] });
-    const endless = pinger({ network: { kind: "set" }, deadMessages: "kept" }, counts);
-    await expect(expect(endless).toHold()).rejects.toThrow("Give the test more time");
-  },
-);
+it("ends the search before the test's time is over, and says what to do", { timeout: 4000 }, async () => {
+  const counts = ({ count }: { count: number }): object => ({ state: { count: count + 1 }, effects: [] });
+  const endless = pinger({ network: { kind: "set" }, deadMessages: "kept" }, counts);
+  await expect(expect(endless).toHold()).rejects.toThrow("Give the test more time");
+});
 
 it("expects a model", async () => {
   await expect(expect("lock.ts").toHold()).rejects.toThrow("toHold() expects a model");

@@ -31,29 +31,26 @@ export default {
 };`;
 
 describe("paxoslab cluster run", () => {
-  it(
-    "the course's Multi-Paxos loses nothing when the power fails, nodes stop and links break",
-    async () => {
-      const { code, out, err } = await run(
-        "--for",
-        "5s",
-        "--seed",
-        "7",
-        "--html",
-        "run.html",
-        "--history",
-        "run.jsonl",
-      );
-      expect(err + out).toContain("Linearizable, and no acknowledged write was lost");
-      expect(code).toBe(0);
-      expect(out).toMatch(/killed|paused|cut off/);
-      expect(await readFile(join(folder, "run.html"), "utf8")).toContain("Answers of the cluster");
-      const [header, ...calls] = (await readFile(join(folder, "run.jsonl"), "utf8")).trim().split("\n");
-      expect(JSON.parse(header!)).toMatchObject({ object: "ledger" });
-      expect(calls.length).toBeGreaterThan(10);
-      expect(runs.remains()).toEqual([]);
-    },
-  );
+  it("the course's Multi-Paxos loses nothing when the power fails, nodes stop and links break", async () => {
+    const { code, out, err } = await run(
+      "--for",
+      "5s",
+      "--seed",
+      "7",
+      "--html",
+      "run.html",
+      "--history",
+      "run.jsonl",
+    );
+    expect(err + out).toContain("Linearizable, and no acknowledged write was lost");
+    expect(code).toBe(0);
+    expect(out).toMatch(/killed|paused|cut off/);
+    expect(await readFile(join(folder, "run.html"), "utf8")).toContain("Answers of the cluster");
+    const [header, ...calls] = (await readFile(join(folder, "run.jsonl"), "utf8")).trim().split("\n");
+    expect(JSON.parse(header!)).toMatchObject({ object: "ledger" });
+    expect(calls.length).toBeGreaterThan(10);
+    expect(runs.remains()).toEqual([]);
+  });
 
   it("a protocol that answers before it writes is found out", async () => {
     let { code, out } = await run("hasty.ts", "--for", "8s", "--nemesis", "kill", "--seed", "7");
@@ -66,44 +63,30 @@ describe("paxoslab cluster run", () => {
     expect(code).toBe(1);
   });
 
-  it(
-    "servers and clients of one file, as the checker takes it, lose what is on no disk",
-    async () => {
-      const store = await readFile(new URL("../../../docs/example-protocol/store.ts", import.meta.url));
-      await writeFile(join(folder, "store.ts"), store);
-      const { code, out } = await run("store.ts", "--for", "5s", "--nemesis", "kill");
-      expect(out).toContain("1 node ran store");
-      expect(out).toMatch(/Not linearizable: .*acknowledged/);
-      expect(code).toBe(1);
-    },
-  );
+  it("servers and clients of one file, as the checker takes it, lose what is on no disk", async () => {
+    const store = await readFile(new URL("../../../docs/example-protocol/store.ts", import.meta.url));
+    await writeFile(join(folder, "store.ts"), store);
+    const { code, out } = await run("store.ts", "--for", "5s", "--nemesis", "kill");
+    expect(out).toContain("1 node ran store");
+    expect(out).toMatch(/Not linearizable: .*acknowledged/);
+    expect(code).toBe(1);
+  });
 
-  it(
-    "keeps to the nodes that may crash, and writes the history of any service",
-    async () => {
-      await writeFile(join(folder, "counter.js"), counter);
-      const { out } = await run(
-        "counter.js",
-        "--for",
-        "3s",
-        "--nemesis",
-        "kill",
-        "--history",
-        "counter.jsonl",
-      );
-      expect(new Set(out.match(/\S+ \S+ killed/g))).toEqual(new Set(["node 1 killed"]));
-      expect(out).toContain("Linearizable");
-      const judged = (...args: readonly string[]) =>
-        spawnSync(process.execPath, [program, "history", "counter.jsonl", ...args], {
-          cwd: folder,
-          encoding: "utf8",
-        });
-      expect(judged().stderr).toContain('these are calls of "counter": add --spec');
-      expect(judged("--spec", "counter.js").stdout).toMatch(
-        /^Linearizable: an order explains all .* of counter/,
-      );
-    },
-  );
+  it("keeps to the nodes that may crash, and writes the history of any service", async () => {
+    await writeFile(join(folder, "counter.js"), counter);
+    const { out } = await run("counter.js", "--for", "3s", "--nemesis", "kill", "--history", "counter.jsonl");
+    expect(new Set(out.match(/\S+ \S+ killed/g))).toEqual(new Set(["node 1 killed"]));
+    expect(out).toContain("Linearizable");
+    const judged = (...args: readonly string[]) =>
+      spawnSync(process.execPath, [program, "history", "counter.jsonl", ...args], {
+        cwd: folder,
+        encoding: "utf8",
+      });
+    expect(judged().stderr).toContain('these are calls of "counter": add --spec');
+    expect(judged("--spec", "counter.js").stdout).toMatch(
+      /^Linearizable: an order explains all .* of counter/,
+    );
+  });
 
   it("a protocol that throws ends the run with its own error", async () => {
     await writeFile(

@@ -19,9 +19,9 @@ interface Said {
   readonly sentence?: string;
 }
 
-
 describe(
-  "one file gets one verdict from the terminal, the lab, the site and the grader", needs(whyNoBubblewrap()),
+  "one file gets one verdict from the terminal, the lab, the site and the grader",
+  needs(whyNoBubblewrap()),
   () => {
     let all: Judges;
     let site: WorkerProgram<Said>;

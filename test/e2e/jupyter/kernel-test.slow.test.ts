@@ -7,9 +7,9 @@ import { typed } from "../typed.ts";
 import { folderOfTest } from "../../folders.ts";
 import { needs } from "../../needs.ts";
 
-
 it(
-  "our kernel passes Jupyter's own tests of kernels, and skips none", needs(whyNoPython("jupyter_kernel_test")),
+  "our kernel passes Jupyter's own tests of kernels, and skips none",
+  needs(whyNoPython("jupyter_kernel_test")),
   async () => {
     const prefix = folderOfTest();
     await installKernelSpec({ kind: "prefix", prefix });

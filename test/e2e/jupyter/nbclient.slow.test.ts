@@ -8,7 +8,6 @@ import { typed } from "../typed.ts";
 import { folderOfTest } from "../../folders.ts";
 import { needs } from "../../needs.ts";
 
-
 /** What Jupyter's own `jupyter execute` does: no page and no command of ours has a part in it. */
 const program = `
 import sys, nbformat, nbclient
@@ -29,7 +28,8 @@ interface Executed {
 }
 
 it(
-  "a lesson runs in Jupyter, far from this package, and its figures need no extension there", needs(whyNoPython("nbclient")),
+  "a lesson runs in Jupyter, far from this package, and its figures need no extension there",
+  needs(whyNoPython("nbclient")),
   async () => {
     const folder = folderOfTest();
     await installKernelSpec({ kind: "prefix", prefix: folder });

@@ -71,15 +71,12 @@ it("both streams and the result keep their order, however something is written",
   ]);
 });
 
-it(
-  "what a cell's own processes write to our stdout is not lost", needsPosix,
-  async () => {
-    const { stdout, stderr } = await run(
-      `import { execSync } from "node:child_process"; execSync("echo out; echo err >&2", { stdio: "inherit" });`,
-    );
-    expect({ stdout, stderr }).toEqual({ stdout: "out\n", stderr: "err\n" });
-  },
-);
+it("what a cell's own processes write to our stdout is not lost", needsPosix, async () => {
+  const { stdout, stderr } = await run(
+    `import { execSync } from "node:child_process"; execSync("echo out; echo err >&2", { stdio: "inherit" });`,
+  );
+  expect({ stdout, stderr }).toEqual({ stdout: "out\n", stderr: "err\n" });
+});
 
 it("what a cell prints later is attributed to that cell, also by functions of others", async () => {
   const { kernel } = session;

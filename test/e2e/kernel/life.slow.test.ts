@@ -26,22 +26,19 @@ async function connectionFileOf(pid: number | undefined): Promise<string> {
   return words.find((word) => word.endsWith(".json")) ?? "";
 }
 
-it(
-  "shutdown leaves no process and no connection file, even while a cell spins", needsLinux,
-  async () => {
-    const { kernel } = await newSession();
-    const { pid } = kernel;
-    const connectionFile = await connectionFileOf(pid);
-    expect(existsSync(connectionFile)).toBe(true);
-    const spinning = kernel.execute("while (true) {}");
-    await kernel.shutdown();
-    expect(isRunning(pid)).toBe(false);
-    expect(existsSync(connectionFile)).toBe(false);
-    await expect(spinning.reply).rejects.toBeInstanceOf(KernelDiedError);
-    expect(await kernel.whenDead).toEqual({ kind: "shut-down" });
-    expect(() => kernel.execute("1")).toThrow(KernelDiedError);
-  },
-);
+it("shutdown leaves no process and no connection file, even while a cell spins", needsLinux, async () => {
+  const { kernel } = await newSession();
+  const { pid } = kernel;
+  const connectionFile = await connectionFileOf(pid);
+  expect(existsSync(connectionFile)).toBe(true);
+  const spinning = kernel.execute("while (true) {}");
+  await kernel.shutdown();
+  expect(isRunning(pid)).toBe(false);
+  expect(existsSync(connectionFile)).toBe(false);
+  await expect(spinning.reply).rejects.toBeInstanceOf(KernelDiedError);
+  expect(await kernel.whenDead).toEqual({ kind: "shut-down" });
+  expect(() => kernel.execute("1")).toThrow(KernelDiedError);
+});
 
 it("a restart gives a fresh process to the same client", async () => {
   const { kernel, run } = await newSession();
@@ -146,19 +143,16 @@ it.each(["control", "shell"] as const)(
   },
 );
 
-it(
-  "a polite signal ends it as well, and all that it has started", needsLinux,
-  async () => {
-    const { client, process: kernel, whenExited } = await newWireKernel({ env: typed });
-    await client.execute(`import { spawn } from "node:child_process"; spawn("sleep", ["1000"])`);
-    const started = await descendantsOf(kernel.pid);
-    // The process of the cells, the compiler, and what the cell has started.
-    expect(started.length).toBeGreaterThanOrEqual(3);
-    kernel.kill("SIGTERM");
-    expect(await whenExited).toBe(0);
-    await expect.poll(() => started.filter(isAtWork)).toEqual([]);
-  },
-);
+it("a polite signal ends it as well, and all that it has started", needsLinux, async () => {
+  const { client, process: kernel, whenExited } = await newWireKernel({ env: typed });
+  await client.execute(`import { spawn } from "node:child_process"; spawn("sleep", ["1000"])`);
+  const started = await descendantsOf(kernel.pid);
+  // The process of the cells, the compiler, and what the cell has started.
+  expect(started.length).toBeGreaterThanOrEqual(3);
+  kernel.kill("SIGTERM");
+  expect(await whenExited).toBe(0);
+  await expect.poll(() => started.filter(isAtWork)).toEqual([]);
+});
 
 it("it ends when whoever started it has gone", async () => {
   // Stands for a Jupyter server that was killed.

@@ -69,23 +69,20 @@ it("cells that wait behind one that ends the process run in the next, if they ar
   expect(replies.map(({ status }) => status)).toEqual(["error", "ok"]);
 });
 
-it(
-  "what the cells have started goes with their process, and that with the kernel", needsPosix,
-  async () => {
-    const pid = Number(
-      await resultOf(
-        "import { spawn } from 'node:child_process'; spawn('sleep', ['60'], { stdio: 'ignore' }).pid",
-      ),
-    );
-    expect(isRunning(pid)).toBe(true);
-    await run("process.exit(0)");
-    await untilGone(pid);
-    const cells = Number(await resultOf("process.pid"));
-    process.kill(session.kernel.pid ?? 0, "SIGKILL");
-    await session.kernel.whenDead;
-    await untilGone(cells);
-  },
-);
+it("what the cells have started goes with their process, and that with the kernel", needsPosix, async () => {
+  const pid = Number(
+    await resultOf(
+      "import { spawn } from 'node:child_process'; spawn('sleep', ['60'], { stdio: 'ignore' }).pid",
+    ),
+  );
+  expect(isRunning(pid)).toBe(true);
+  await run("process.exit(0)");
+  await untilGone(pid);
+  const cells = Number(await resultOf("process.pid"));
+  process.kill(session.kernel.pid ?? 0, "SIGKILL");
+  await session.kernel.whenDead;
+  await untilGone(cells);
+});
 
 const untilGone = async (pid: number): Promise<void> => expect.poll(() => isRunning(pid)).toBe(false);
 

@@ -14,15 +14,12 @@ it("a command runs in the shell, prints where the cell does, and does not end it
   }
 });
 
-it(
-  "an interrupt ends the command, and what it has started", needsPosix,
-  async () => {
-    const { error } = await session.interruptedAfter(300, "!sleep 60 | sleep 61; echo survived");
-    expect(error).toMatch(/^Interrupted/);
-    const { stdout } = await run("!ps -eo args | grep 'sleep 6[01]' | grep -v grep | wc -l");
-    expect(stdout.trim()).toBe("0");
-  },
-);
+it("an interrupt ends the command, and what it has started", needsPosix, async () => {
+  const { error } = await session.interruptedAfter(300, "!sleep 60 | sleep 61; echo survived");
+  expect(error).toMatch(/^Interrupted/);
+  const { stdout } = await run("!ps -eo args | grep 'sleep 6[01]' | grep -v grep | wc -l");
+  expect(stdout.trim()).toBe("0");
+});
 
 it("%%time tells how long a cell took, also one that fails", async () => {
   const pause = "await new Promise((done) => setTimeout(done, 20))";

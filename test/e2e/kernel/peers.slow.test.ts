@@ -9,7 +9,6 @@ import { newSession } from "./session.ts";
 import { folderOfTest } from "../../folders.ts";
 import { needs } from "../../needs.ts";
 
-
 /** Starts our kernel by its specification, as JupyterLab does, and talks to it. */
 const pythonClient = `
 import sys, time

@@ -168,15 +168,12 @@ it("a frontend whose stdin connects only after its cell has asked still hears th
   expect(client.about(cell).result).toBe("'Asha'");
 });
 
-it(
-  "a frontend that takes input and never listens for questions: the cell is told",
-  async () => {
-    const { client } = wire;
-    const cell = await promptFrom("deaf");
-    await client.until(() => client.about(cell).states.includes("idle"));
-    expect(client.about(cell).published("error")[0]).toMatchObject({
-      ename: "InputNotSupportedError",
-      evalue: "This frontend accepts input, but is not connected to the stdin channel.",
-    });
-  },
-);
+it("a frontend that takes input and never listens for questions: the cell is told", async () => {
+  const { client } = wire;
+  const cell = await promptFrom("deaf");
+  await client.until(() => client.about(cell).states.includes("idle"));
+  expect(client.about(cell).published("error")[0]).toMatchObject({
+    ename: "InputNotSupportedError",
+    evalue: "This frontend accepts input, but is not connected to the stdin channel.",
+  });
+});

@@ -90,18 +90,15 @@ it("where the variables are lost, so are their types", async () => {
   expect(await errorOf("gone")).toBe("TypeScriptError: Cannot find name 'gone'.");
 });
 
-it(
-  "without its checker the kernel goes on, says so once, and has it back soon",
-  async () => {
-    const { run, kernel } = await newSession({ env: typed });
-    await run("const n: number = 1");
-    for (let time = 0; time < 3; time += 1) {
-      for (const pid of checkersOf(kernel.pid)) process.kill(pid, "SIGKILL");
-      // Either it is back already, or this cell runs unchecked and says so.
-      const { result, stderr } = await run("n * 1");
-      expect(result).toBe("1");
-      expect(stderr).toMatch(/^(The type checker has ended: it was ended by SIGKILL\.\n)?$/);
-      expect((await run("n.length")).error).toContain("Property 'length' does not exist");
-    }
-  },
-);
+it("without its checker the kernel goes on, says so once, and has it back soon", async () => {
+  const { run, kernel } = await newSession({ env: typed });
+  await run("const n: number = 1");
+  for (let time = 0; time < 3; time += 1) {
+    for (const pid of checkersOf(kernel.pid)) process.kill(pid, "SIGKILL");
+    // Either it is back already, or this cell runs unchecked and says so.
+    const { result, stderr } = await run("n * 1");
+    expect(result).toBe("1");
+    expect(stderr).toMatch(/^(The type checker has ended: it was ended by SIGKILL\.\n)?$/);
+    expect((await run("n.length")).error).toContain("Property 'length' does not exist");
+  }
+});

@@ -33,7 +33,8 @@ function targets(client: WireClient): Readonly<Record<RequestChannel, readonly M
 }
 
 it(
-  "10,000 messages that are unsigned, altered, torn or noise: none is accepted, nothing is lost", needsLinux,
+  "10,000 messages that are unsigned, altered, torn or noise: none is accepted, nothing is lost",
+  needsLinux,
   async () => {
     const { client, connection, log, process: kernel } = await newWireKernel();
     const honest = new Set(client.heard.map(({ message }) => message.parent_header.msg_id));

@@ -33,37 +33,31 @@ describeLab("the lab's page in a browser", (visit) => {
     await focusIn(figures.editor("script"));
   });
 
-  test(
-    "a result below the window comes into it, and the text behind it does not push it away",
-    async () => {
-      const lesson = await visit.openLesson("01-figures");
-      await lesson.page.setViewportSize({ width: 1280, height: 600 });
-      await lesson.editor("plot").press("Shift+Enter");
-      const figure = lesson.output("plot").locator(".gtitle");
-      await figure.waitFor();
-      const bottom = async (): Promise<number> => {
-        const { y, height } = (await lesson.output("plot").boundingBox())!;
-        return y + height;
-      };
-      await expect.poll(bottom).toBeLessThan(600);
-      expect((await figure.boundingBox())!.y).toBeGreaterThan(0);
-    },
-  );
+  test("a result below the window comes into it, and the text behind it does not push it away", async () => {
+    const lesson = await visit.openLesson("01-figures");
+    await lesson.page.setViewportSize({ width: 1280, height: 600 });
+    await lesson.editor("plot").press("Shift+Enter");
+    const figure = lesson.output("plot").locator(".gtitle");
+    await figure.waitFor();
+    const bottom = async (): Promise<number> => {
+      const { y, height } = (await lesson.output("plot").boundingBox())!;
+      return y + height;
+    };
+    await expect.poll(bottom).toBeLessThan(600);
+    expect((await figure.boundingBox())!.y).toBeGreaterThan(0);
+  });
 
-  test(
-    "a result that comes later does not take a reader along who has gone elsewhere by keyboard",
-    async () => {
-      const { page } = await visit.openLesson("01-figures");
-      const slow = page.locator('[data-cell="slow"]');
-      await slow.focus();
-      await page.keyboard.press("Control+Enter");
-      await page.locator('[data-cell="slow"][data-run="running"]').waitFor();
-      for (let up = 0; up < 8; up++) await page.keyboard.press("k");
-      const place = await page.evaluate(() => scrollY);
-      await page.locator('[data-cell="slow"][data-run="finished"]').waitFor();
-      expect(await page.evaluate(() => scrollY)).toBe(place);
-    },
-  );
+  test("a result that comes later does not take a reader along who has gone elsewhere by keyboard", async () => {
+    const { page } = await visit.openLesson("01-figures");
+    const slow = page.locator('[data-cell="slow"]');
+    await slow.focus();
+    await page.keyboard.press("Control+Enter");
+    await page.locator('[data-cell="slow"][data-run="running"]').waitFor();
+    for (let up = 0; up < 8; up++) await page.keyboard.press("k");
+    const place = await page.evaluate(() => scrollY);
+    await page.locator('[data-cell="slow"][data-run="finished"]').waitFor();
+    expect(await page.evaluate(() => scrollY)).toBe(place);
+  });
 
   test("interrupts an endless loop and keeps the variables", async () => {
     const lesson = await visit.openLesson("00-first-steps");
@@ -130,20 +124,17 @@ describeLab("the lab's page in a browser", (visit) => {
     expect(await readFile(join(visit.folder, "00-first-steps.ipynb"), "utf8")).toBe(before);
   });
 
-  test(
-    "goes on showing a cell that was running when the page was reloaded",
-    async () => {
-      const lesson = await visit.openLesson("01-figures");
-      await lesson.editor("slow").press("Control+Enter");
-      await lesson.output("slow").getByText("tick 1").waitFor();
-      await lesson.page.reload();
-      await lesson.output("slow").getByText("tick 6").waitFor();
-      expect(await lesson.output("slow").textContent()).toBe(
-        "tick 1\ntick 2\ntick 3\ntick 4\ntick 5\ntick 6\n",
-      );
-      await lesson.cell("slow").and(lesson.page.locator('[data-run="finished"]')).waitFor();
-    },
-  );
+  test("goes on showing a cell that was running when the page was reloaded", async () => {
+    const lesson = await visit.openLesson("01-figures");
+    await lesson.editor("slow").press("Control+Enter");
+    await lesson.output("slow").getByText("tick 1").waitFor();
+    await lesson.page.reload();
+    await lesson.output("slow").getByText("tick 6").waitFor();
+    expect(await lesson.output("slow").textContent()).toBe(
+      "tick 1\ntick 2\ntick 3\ntick 4\ntick 5\ntick 6\n",
+    );
+    await lesson.cell("slow").and(lesson.page.locator('[data-run="finished"]')).waitFor();
+  });
 
   test("says that the kernel died, keeps everything, and restarts it", async () => {
     const lesson = await visit.openLesson("00-first-steps");

@@ -94,12 +94,9 @@ it("leads from the stub to the solution and on to the next exercise", async () =
   });
 });
 
-it(
-  "opens an exercise of a course, which has neither lesson nor task in the catalogue",
-  async () => {
-    const course = join(root, "docs/example-course/course.yaml");
-    const command = `PAXOSLAB_WORK=${folder}/work node ${program} learn tickets --course ${course} --dir ${folder}/exercises`;
-    await tmux("respawn-pane", "-k", "-t", "learn", command);
-    expect(await says("0 of 3 points")).toMatch(/Tickets {2}of your course/);
-  },
-);
+it("opens an exercise of a course, which has neither lesson nor task in the catalogue", async () => {
+  const course = join(root, "docs/example-course/course.yaml");
+  const command = `PAXOSLAB_WORK=${folder}/work node ${program} learn tickets --course ${course} --dir ${folder}/exercises`;
+  await tmux("respawn-pane", "-k", "-t", "learn", command);
+  expect(await says("0 of 3 points")).toMatch(/Tickets {2}of your course/);
+});

@@ -12,7 +12,6 @@ import { launchBrowser, whyNoBrowser } from "../browser.ts";
 import { codeCell, markdownCell, notebookOf } from "../../notebook/ipynb/example.ts";
 import { needs } from "../../needs.ts";
 
-
 let folder: string;
 let browser: Browser;
 let page: Page;

@@ -17,13 +17,14 @@ const namesIn = (release: string): readonly string[] =>
 
 /** Each cell of the lessons that a release had still runs. */
 export function releasedLessonsRun(isChosen: (name: string) => boolean): void {
-  const lessons = whyNot === undefined
-    ? releases.flatMap((release) =>
-        namesIn(release)
-          .filter(isChosen)
-          .map((path) => [path, release] as const),
-      )
-    : [["lessons", "earlier releases"] as const];
+  const lessons =
+    whyNot === undefined
+      ? releases.flatMap((release) =>
+          namesIn(release)
+            .filter(isChosen)
+            .map((path) => [path, release] as const),
+        )
+      : [["lessons", "earlier releases"] as const];
   it.each(lessons)("%s of %s", needs(whyNot), async (path, release) => {
     const folder = await mkdtemp(join(tmpdir(), "released-"));
     const file = join(folder, "lesson.ipynb");

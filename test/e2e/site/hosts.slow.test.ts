@@ -15,7 +15,6 @@ const hosts: readonly (readonly [string, () => Promise<Visit>])[] = [
   ["the static site", async () => SiteVisit.begin(join(import.meta.dirname, "../lab/fixtures"))],
 ];
 
-
 /** What the page relies on, wherever it runs. */
 describe.each(hosts)("the page on %s", needs(whyNoBrowser), (_, begin) => {
   let visit: Visit;

@@ -41,7 +41,6 @@ const hosts: readonly (readonly [string, (notebooks: string) => Promise<Visit>])
   ["the static site", async (notebooks) => SiteVisit.begin(notebooks)],
 ];
 
-
 describe.each(hosts)("old questions on %s", needs(whyNoBrowser), (_, begin) => {
   const notebooks = mkdtempSync(join(tmpdir(), "paxoslab-recall-"));
   let visit: Visit;

@@ -8,7 +8,8 @@ import { whyNoBubblewrap } from "../../programs/grader/bubblewrap.ts";
 describe("the grader's sandbox", needs(whyNoBubblewrap()), () => {
   const graders = new Graders({ isolation: { kind: "bubblewrap" }, jobs: 1, limits: { call: 10_000 } });
   afterAll(async () => graders.close());
-  const verdictOn = async (text: string) => (await graders.grade({ exercise: "acceptor", text, seed: 1 })).verdict;
+  const verdictOn = async (text: string) =>
+    (await graders.grade({ exercise: "acceptor", text, seed: 1 })).verdict;
 
   test("passes the reference solution", async () => {
     expect(isPass(await verdictOn(right))).toBe(true);

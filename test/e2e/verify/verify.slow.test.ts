@@ -45,25 +45,15 @@ export default { protocol, nodes: 1, requests: [{ node: 0, request: "toss" }], p
 `;
 
 describe.concurrent("paxoslab verify", () => {
-  it(
-    "random walks on all cores find a run that goes wrong; the seed finds it again, and --replay plays it",
-    async () => {
-      const { out, code } = await verify([
-        "naive-majority",
-        "--walk",
-        "--seed",
-        "7",
-        "--save",
-        "walked.json",
-      ]);
-      expect(code).toBe(1);
-      const seed = /--walk --seed (\d+)/.exec(out)?.[1];
-      expect(Number(seed)).toBeGreaterThanOrEqual(7);
-      const again = await verify(["naive-majority", "--walk", "--seed", seed!]);
-      expect(again.out).toBe(out);
-      expect((await verify(["--replay", "walked.json"])).code).toBe(1);
-    },
-  );
+  it("random walks on all cores find a run that goes wrong; the seed finds it again, and --replay plays it", async () => {
+    const { out, code } = await verify(["naive-majority", "--walk", "--seed", "7", "--save", "walked.json"]);
+    expect(code).toBe(1);
+    const seed = /--walk --seed (\d+)/.exec(out)?.[1];
+    expect(Number(seed)).toBeGreaterThanOrEqual(7);
+    const again = await verify(["naive-majority", "--walk", "--seed", seed!]);
+    expect(again.out).toBe(out);
+    expect((await verify(["--replay", "walked.json"])).code).toBe(1);
+  });
 
   it("random walks that find nothing say how often something came about", async () => {
     const { out, code } = await verify(["single-decree", "--walk", "500"]);
@@ -72,13 +62,10 @@ describe.concurrent("paxoslab verify", () => {
     expect(code).toBe(0);
   });
 
-  it.each(["--walk", "--random"])(
-    "%s says that it does not look at runs that never end",
-    async (way) => {
-      const { out } = await verify(["duel", way, "50"]);
-      expect(out).toContain('In those, this was not checked: "a plan is chosen".');
-    },
-  );
+  it.each(["--walk", "--random"])("%s says that it does not look at runs that never end", async (way) => {
+    const { out } = await verify(["duel", way, "50"]);
+    expect(out).toContain('In those, this was not checked: "a plan is chosen".');
+  });
 
   it("held: exit code 0, and the numbers that others have published", async () => {
     const { code, out } = await verify(["--model", "register-paxos", "--clients", "2"]);
@@ -257,40 +244,34 @@ describe.concurrent("a file of the user’s own", () => {
     expect(code).toBe(0);
   });
 
-  it(
-    "that breaks the contract of a step is told so in a sentence, with the state and the input",
-    async () => {
-      const step = `step(state, input) { if (input.kind === "request") state.count++; return { state, effects: [] }; }`;
-      await write(
-        "mutates.ts",
-        `${own} export const protocol = { name: "gossip", initial: () => ({ count: 0 }), ${step} };`,
-      );
-      const { err, code } = await verify(["mutates.ts"]);
-      expect(err).toContain(
-        'paxoslab: gossip changes its input at node 0, in state {"count":0}, on input {"kind":"request","request":"go"}',
-      );
-      expect(code).toBe(5);
-    },
-  );
+  it("that breaks the contract of a step is told so in a sentence, with the state and the input", async () => {
+    const step = `step(state, input) { if (input.kind === "request") state.count++; return { state, effects: [] }; }`;
+    await write(
+      "mutates.ts",
+      `${own} export const protocol = { name: "gossip", initial: () => ({ count: 0 }), ${step} };`,
+    );
+    const { err, code } = await verify(["mutates.ts"]);
+    expect(err).toContain(
+      'paxoslab: gossip changes its input at node 0, in state {"count":0}, on input {"kind":"request","request":"go"}',
+    );
+    expect(code).toBe(5);
+  });
 
-  it(
-    "that keeps its first answer for ever, even in another module, is found out",
-    async () => {
-      await write("memory.ts", `let first; export const remember = (request) => (first ??= request);`);
-      await write(
-        "first-wins.ts",
-        `import { remember } from "./memory.ts";
+  it("that keeps its first answer for ever, even in another module, is found out", async () => {
+    await write("memory.ts", `let first; export const remember = (request) => (first ??= request);`);
+    await write(
+      "first-wins.ts",
+      `import { remember } from "./memory.ts";
        const step = (state, input) => ({ state: input.kind === "request" ? remember(input.request) : state, effects: [] });
        export const protocol = { name: "first wins", initial: () => null, step };
        export const nodes = 1;
        export const requests = ["a", "b"].map((request) => ({ node: 0, request }));
        export const sometimes = [{ name: "asked", event: (_, { kind }) => kind === "request" }];`,
-      );
-      const { err, code } = await verify(["first-wins.ts"]);
-      expect(err).toContain("it depends on something outside of its state and input");
-      expect(code).toBe(5);
-    },
-  );
+    );
+    const { err, code } = await verify(["first-wins.ts"]);
+    expect(err).toContain("it depends on something outside of its state and input");
+    expect(code).toBe(5);
+  });
 
   it("in which nothing was asked is vacuous: exit code 6, in JSON too", async () => {
     await write(

@@ -16,40 +16,37 @@ function unwatched(model: Model<Nonsense>): Model<Nonsense> {
   };
 }
 
-test(
-  "without dead messages the verdict, the shortest runs and the ending are the same, with fewer states",
-  () => {
-    let saved = 0;
-    always(
-      fc.property(randomModel, (random) => {
-        const model = unwatched(random);
-        const limits = { depth: 7, states: 20_000 };
-        let whole;
-        try {
-          whole = explore({ ...model, deadMessages: "kept" }, limits);
-        } catch (error) {
-          expect(() => explore(model, limits)).toThrow((error as Error).message);
-          return;
-        }
-        fc.pre(whole.ended !== "state limit");
-        const reduced = explore(model, limits);
-        expect(whole.deadMessages).toBe("kept");
-        if (reduced.states < whole.states) expect(reduced.deadMessages).toBe("left out");
-        expect(reduced.violation?.property).toBe(whole.violation?.property);
-        expect(reduced.violation?.script.length).toBe(whole.violation?.script.length);
-        if (whole.violation !== null) return;
-        expect(reduced.sometimes.map(({ witness }) => witness?.length)).toEqual(
-          whole.sometimes.map(({ witness }) => witness?.length),
-        );
-        expect(reduced.states).toBeLessThanOrEqual(whole.states);
-        if (whole.ended === "exhausted") expect(reduced.ended).toBe("exhausted");
-        saved += whole.states - reduced.states;
-      }),
-      750,
-    );
-    expect(saved).toBeGreaterThan(500);
-  },
-);
+test("without dead messages the verdict, the shortest runs and the ending are the same, with fewer states", () => {
+  let saved = 0;
+  always(
+    fc.property(randomModel, (random) => {
+      const model = unwatched(random);
+      const limits = { depth: 7, states: 20_000 };
+      let whole;
+      try {
+        whole = explore({ ...model, deadMessages: "kept" }, limits);
+      } catch (error) {
+        expect(() => explore(model, limits)).toThrow((error as Error).message);
+        return;
+      }
+      fc.pre(whole.ended !== "state limit");
+      const reduced = explore(model, limits);
+      expect(whole.deadMessages).toBe("kept");
+      if (reduced.states < whole.states) expect(reduced.deadMessages).toBe("left out");
+      expect(reduced.violation?.property).toBe(whole.violation?.property);
+      expect(reduced.violation?.script.length).toBe(whole.violation?.script.length);
+      if (whole.violation !== null) return;
+      expect(reduced.sometimes.map(({ witness }) => witness?.length)).toEqual(
+        whole.sometimes.map(({ witness }) => witness?.length),
+      );
+      expect(reduced.states).toBeLessThanOrEqual(whole.states);
+      if (whole.ended === "exhausted") expect(reduced.ended).toBe("exhausted");
+      saved += whole.states - reduced.states;
+    }),
+    750,
+  );
+  expect(saved).toBeGreaterThan(500);
+});
 
 test("a timer that rings when it is quiet waits for a dead message, too", () => {
   const wait = { kind: "set-timer", timer: "t", after: { min: 1, max: 1 } } as const;

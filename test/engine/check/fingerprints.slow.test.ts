@@ -29,27 +29,24 @@ function search(memory: number) {
   return found;
 }
 
-test(
-  "a search that runs out of memory goes on with fingerprints, and says how much it may have overlooked",
-  () => {
-    const whole = search(2 ** 31);
-    expect(whole.omissionProbability).toBe(0);
-    const short = search(whole.bytes / 2);
-    expect(short).toMatchObject({
-      states: 250 ** 2,
-      depth: whole.depth,
-      generated: whole.generated,
-      ended: "violation",
-    });
-    expect(short.omissionProbability).toBeGreaterThan(0);
-    expect(short.omissionProbability).toBeLessThan(1e-9);
-    expect(short.bytes).toBeLessThan(whole.bytes / 2);
+test("a search that runs out of memory goes on with fingerprints, and says how much it may have overlooked", () => {
+  const whole = search(2 ** 31);
+  expect(whole.omissionProbability).toBe(0);
+  const short = search(whole.bytes / 2);
+  expect(short).toMatchObject({
+    states: 250 ** 2,
+    depth: whole.depth,
+    generated: whole.generated,
+    ended: "violation",
+  });
+  expect(short.omissionProbability).toBeGreaterThan(0);
+  expect(short.omissionProbability).toBeLessThan(1e-9);
+  expect(short.bytes).toBeLessThan(whole.bytes / 2);
 
-    const script = short.scriptTo(short.violation!.arrival);
-    expect(script.filter((step) => step === "east")).toHaveLength(249);
-    expect(script.filter((step) => step === "north")).toHaveLength(249);
-  },
-);
+  const script = short.scriptTo(short.violation!.arrival);
+  expect(script.filter((step) => step === "east")).toHaveLength(249);
+  expect(script.filter((step) => step === "north")).toHaveLength(249);
+});
 
 test("when the fingerprints fill the memory too, the search ends", () => {
   const { ended, states } = search(700_000);

@@ -5,14 +5,11 @@ import { separateRoles } from "../../../src/protocols/single-decree/model.ts";
 
 const bounds = { acceptors: 3, proposers: 2, ballots: 2 };
 
-test(
-  "three ballots and one crash, the acceptors' restarts included: Paxos holds",
-  () => {
-    const report = explore(separateRoles({ ...bounds, ballots: 3, crashes: 1, nacks: "unsaid" }));
-    expect(report).toMatchObject({ ended: "exhausted", violation: null });
-    expect(vacuous(report)).toEqual([]);
-  },
-);
+test("three ballots and one crash, the acceptors' restarts included: Paxos holds", () => {
+  const report = explore(separateRoles({ ...bounds, ballots: 3, crashes: 1, nacks: "unsaid" }));
+  expect(report).toMatchObject({ ended: "exhausted", violation: null });
+  expect(vacuous(report)).toEqual([]);
+});
 
 describe("refusals unsaid", () => {
   test("leave the verdict on Paxos as it is, in fewer states", () => {

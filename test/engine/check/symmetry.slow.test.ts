@@ -73,34 +73,31 @@ describe("acceptors that may change places", () => {
   });
 });
 
-test(
-  "random protocols of peers: the same verdict, depth and shortest runs with and without symmetry",
-  () => {
-    let saved = 0;
-    always(
-      fc.property(randomPeers, ({ model, symmetry }) => {
-        const limits = { depth: 6, states: 2_000 };
-        const whole = explore(model, limits);
-        fc.pre(whole.ended !== "state limit");
-        const symmetric = { ...model, symmetry };
-        const reduced = explore(symmetric, limits);
-        expect(reduced).toMatchObject({ ended: whole.ended, depth: whole.depth });
-        expect(reduced.violation?.property).toBe(whole.violation?.property);
-        expect(reduced.violation?.script.length).toBe(whole.violation?.script.length);
-        if (whole.violation !== null) {
-          expect(endOf(symmetric, reduced).broken?.property).toBe(whole.violation.property);
-          return;
-        }
-        expect(lengths(reduced)).toEqual(lengths(whole));
-        expect(reduced.states).toBeLessThanOrEqual(whole.states);
-        expect(reduced.states).toBeGreaterThanOrEqual(whole.states / 6);
-        saved += whole.states - reduced.states;
-      }),
-      12,
-    );
-    expect(saved).toBeGreaterThan(1_000);
-  },
-);
+test("random protocols of peers: the same verdict, depth and shortest runs with and without symmetry", () => {
+  let saved = 0;
+  always(
+    fc.property(randomPeers, ({ model, symmetry }) => {
+      const limits = { depth: 6, states: 2_000 };
+      const whole = explore(model, limits);
+      fc.pre(whole.ended !== "state limit");
+      const symmetric = { ...model, symmetry };
+      const reduced = explore(symmetric, limits);
+      expect(reduced).toMatchObject({ ended: whole.ended, depth: whole.depth });
+      expect(reduced.violation?.property).toBe(whole.violation?.property);
+      expect(reduced.violation?.script.length).toBe(whole.violation?.script.length);
+      if (whole.violation !== null) {
+        expect(endOf(symmetric, reduced).broken?.property).toBe(whole.violation.property);
+        return;
+      }
+      expect(lengths(reduced)).toEqual(lengths(whole));
+      expect(reduced.states).toBeLessThanOrEqual(whole.states);
+      expect(reduced.states).toBeGreaterThanOrEqual(whole.states / 6);
+      saved += whole.states - reduced.states;
+    }),
+    12,
+  );
+  expect(saved).toBeGreaterThan(1_000);
+});
 
 describe("a symmetry that is none", () => {
   test.each(["promises", "voters"])("is found out: ids under %s are forgotten", (key) => {

@@ -4,7 +4,6 @@ import { unusual } from "./handed-in.ts";
 import { judges, type Judges } from "./judges.ts";
 import { needs } from "../../needs.ts";
 
-
 /** test/e2e/grader/one-verdict.slow.test.ts hands in all others, and to the static site as well. */
 const quick = unusual.slice(0, 3);
 

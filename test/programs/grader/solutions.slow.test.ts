@@ -14,7 +14,6 @@ import { needs } from "../../needs.ts";
 /** One that writes a function, and one that writes a node. */
 const isQuick = ({ slug }: Exercise): boolean => slug === "ballots" || slug === "acceptor";
 
-
 describe.concurrent("reference solutions in the sandbox", needs(whyNoBubblewrap()), () => {
   const graders = new Graders({ isolation: { kind: "bubblewrap" }, jobs: 2, limits: { call: 10_000 } });
   afterAll(async () => graders.close());
@@ -31,24 +30,21 @@ describe.concurrent("reference solutions in the sandbox", needs(whyNoBubblewrap(
 });
 
 /** The size depends on the seed, so one seed with full marks does not show that all have them. */
-it.each(exercises)(
-  "$slug: the longest right answer is far from the limit",
-  async (exercise) => {
-    const subject = inProcess(anyPort(exercise.port), await solutionOf(exercise.slug));
-    let longest = 0;
-    const measured: Subject = {
-      ...subject,
-      ask(question) {
-        const answer = subject.ask(question);
-        longest = Math.max(longest, Buffer.byteLength(JSON.stringify(answer)));
-        return answer;
-      },
-    };
-    judge(exercise, measured, { seed: 26 });
-    expect(longest).toBeGreaterThan(0);
-    expect(longest).toBeLessThan(defaultLimits.answer / 3);
-  },
-);
+it.each(exercises)("$slug: the longest right answer is far from the limit", async (exercise) => {
+  const subject = inProcess(anyPort(exercise.port), await solutionOf(exercise.slug));
+  let longest = 0;
+  const measured: Subject = {
+    ...subject,
+    ask(question) {
+      const answer = subject.ask(question);
+      longest = Math.max(longest, Buffer.byteLength(JSON.stringify(answer)));
+      return answer;
+    },
+  };
+  judge(exercise, measured, { seed: 26 });
+  expect(longest).toBeGreaterThan(0);
+  expect(longest).toBeLessThan(defaultLimits.answer / 3);
+});
 
 describe("what runs beside a submission", () => {
   it.each(exercises)("$slug: knows nothing of what is hidden", async (exercise) => {

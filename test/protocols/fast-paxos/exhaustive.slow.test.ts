@@ -13,13 +13,10 @@ describe("Fast Paxos in every run within bounds", () => {
     expect(report).toMatchObject({ ended: "state limit", violation: null });
   });
 
-  it(
-    "holds with three acceptors, of whom, or of the others, one crashes at any moment and may come back",
-    () => {
-      const report = explore(modelNamed("fast-paxos", { nodes: 3, crashes: 1 }));
-      expect(report).toMatchObject({ ended: "exhausted", violation: null });
-    },
-  );
+  it("holds with three acceptors, of whom, or of the others, one crashes at any moment and may come back", () => {
+    const report = explore(modelNamed("fast-paxos", { nodes: 3, crashes: 1 }));
+    expect(report).toMatchObject({ ended: "exhausted", violation: null });
+  });
 
   it("holds in Fast Flexible Paxos: two of three suffice in a fast round, one in a classic, if all are asked in phase 1", () => {
     const quorums = fastFlexible(nodes(3), { phase1: 3, classic: 1, fast: 2 });

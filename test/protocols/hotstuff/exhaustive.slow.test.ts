@@ -49,9 +49,6 @@ const mutants: readonly Mutant[] = [
   },
 ];
 
-it.each(mutants)(
-  "planted bug: $name is found in a run as short as can be",
-  ({ bounds, steps }) => {
-    expectBroken(hotStuffModel(bounds), "log agreement (among correct nodes)", steps);
-  },
-);
+it.each(mutants)("planted bug: $name is found in a run as short as can be", ({ bounds, steps }) => {
+  expectBroken(hotStuffModel(bounds), "log agreement (among correct nodes)", steps);
+});

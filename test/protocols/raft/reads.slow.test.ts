@@ -26,12 +26,9 @@ function reading(readAt: NodeId, rules: LetterRules = {}): Model<Letters> {
 }
 
 describe("reads without an entry in the log", () => {
-  it.each([0, 1])(
-    "are fresh in every order of events, asked at leader %i",
-    (readAt) => {
-      expectHolds(reading(readAt));
-    },
-  );
+  it.each([0, 1])("are fresh in every order of events, asked at leader %i", (readAt) => {
+    expectHolds(reading(readAt));
+  });
 
   it("planted bug: a leader that does not ask whether it still leads answers from an old replica", () => {
     const { violation } = explore(reading(0, { isStillLeader: () => true }));

@@ -60,9 +60,8 @@ describe.each(releases)("a month of work with %s", (commit) => {
       expect(troubles(await update(lessons.toReversed(), join(folder, "reversed")))).toEqual([]);
     });
 
-    if (commit === "a66399b5") it(
-      "the parts of a lesson that was split get the notes of their own sections",
-      () => {
+    if (commit === "a66399b5")
+      it("the parts of a lesson that was split get the notes of their own sections", () => {
         const withNote = (cell: string): readonly string[] =>
           [...after]
             .filter(([, { cells }]) =>
@@ -72,8 +71,7 @@ describe.each(releases)("a month of work with %s", (commit) => {
         expect(withNote("may-forget")).toEqual(["06b-what-to-forget"]);
         expect(withNote("rules-table")).toContain("06c-alarms");
         expect(withNote("rules-table")).not.toContain("a2-bytes");
-      },
-    );
+      });
 
     it("lessons name those that their sections come from", () => {
       const missing = lessons.flatMap((lesson) =>

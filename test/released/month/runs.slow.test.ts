@@ -13,34 +13,38 @@ import { needs, whyNoHistory } from "../../needs.ts";
 /** Lessons of which the course has changed much since the first of these releases. */
 const lessons = ["00-welcome", "03-failures", "05-multi-paxos"];
 
-describe.each(lessons)("a learner's copy of %s after the update", needs(whyNoHistory(releases[0])), (slug) => {
-  let folder = "";
-  let copies: Copies;
-  beforeAll(async () => {
-    folder = await mkdtemp(join(tmpdir(), "month-"));
-    await monthWith(releases[0], folder);
-    copies = await update(await lessonsIn(todaysLessons), join(folder, "work"));
-  }, 120_000);
-  afterAll(async () => rm(folder, { recursive: true }));
+describe.each(lessons)(
+  "a learner's copy of %s after the update",
+  needs(whyNoHistory(releases[0])),
+  (slug) => {
+    let folder = "";
+    let copies: Copies;
+    beforeAll(async () => {
+      folder = await mkdtemp(join(tmpdir(), "month-"));
+      await monthWith(releases[0], folder);
+      copies = await update(await lessonsIn(todaysLessons), join(folder, "work"));
+    }, 120_000);
+    afterAll(async () => rm(folder, { recursive: true }));
 
-  it("runs, but for cells of the lesson that need its text where the learner has another", async () => {
-    const copy = copies.get(slug)!;
-    const tags = { tags: ["raises-exception"] };
-    const cells = copy.cells.map((cell) => ({ ...cell, metadata: { ...cell.metadata, ...tags } }));
-    const { notebook } = await runNotebook(
-      { ...copy, cells },
-      {
-        kernel: await findKernelSpec("paxoslab"),
-        cwd: todaysLessons,
-      },
-    );
-    const lesson = (await lessonsIn(todaysLessons)).find((one) => one.slug === slug)!;
-    const texts = new Map(lessonCells(lesson.notebook).map(({ id, source }) => [id, source]));
-    const isChanged = ({ id = "", source }: Notebook["cells"][number]): boolean =>
-      texts.has(id) && texts.get(id) !== source;
-    const code = notebook.cells.filter((cell) => cell.cell_type === "code");
-    const failed = code.filter(({ outputs }) => outputs.some(({ output_type: type }) => type === "error"));
-    const withoutCure = failed.filter((cell) => !neededCells(code, cell).some(isChanged));
-    expect(withoutCure.map(({ id }) => id)).toEqual([]);
-  }, 600_000);
-});
+    it("runs, but for cells of the lesson that need its text where the learner has another", async () => {
+      const copy = copies.get(slug)!;
+      const tags = { tags: ["raises-exception"] };
+      const cells = copy.cells.map((cell) => ({ ...cell, metadata: { ...cell.metadata, ...tags } }));
+      const { notebook } = await runNotebook(
+        { ...copy, cells },
+        {
+          kernel: await findKernelSpec("paxoslab"),
+          cwd: todaysLessons,
+        },
+      );
+      const lesson = (await lessonsIn(todaysLessons)).find((one) => one.slug === slug)!;
+      const texts = new Map(lessonCells(lesson.notebook).map(({ id, source }) => [id, source]));
+      const isChanged = ({ id = "", source }: Notebook["cells"][number]): boolean =>
+        texts.has(id) && texts.get(id) !== source;
+      const code = notebook.cells.filter((cell) => cell.cell_type === "code");
+      const failed = code.filter(({ outputs }) => outputs.some(({ output_type: type }) => type === "error"));
+      const withoutCure = failed.filter((cell) => !neededCells(code, cell).some(isChanged));
+      expect(withoutCure.map(({ id }) => id)).toEqual([]);
+    }, 600_000);
+  },
+);

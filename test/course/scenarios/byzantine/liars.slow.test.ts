@@ -33,18 +33,15 @@ const storyOf = <V extends Vocabulary>(trace: Trace<V>, phrases: Phrasebook<V>):
     .join("\n");
 
 describe("Paxos among liars", () => {
-  it(
-    "one acceptor that denies its vote is enough to get two plans chosen",
-    ({ annotate }) => {
-      const { run, trace, summary } = lyingAcceptor.run();
-      expect(summary).toMatchObject({ property: "agreement (among correct nodes)", steps: 18 });
-      expect(run.decisions.map(({ node, decision }) => [node, decision.value])).toEqual([
-        [0, "drains"],
-        [1, "pumps"],
-      ]);
-      return annotate(storyOf(trace, singleDecreePhrases));
-    },
-  );
+  it("one acceptor that denies its vote is enough to get two plans chosen", ({ annotate }) => {
+    const { run, trace, summary } = lyingAcceptor.run();
+    expect(summary).toMatchObject({ property: "agreement (among correct nodes)", steps: 18 });
+    expect(run.decisions.map(({ node, decision }) => [node, decision.value])).toEqual([
+      [0, "drains"],
+      [1, "pumps"],
+    ]);
+    return annotate(storyOf(trace, singleDecreePhrases));
+  });
 
   it("one proposer that says two things is enough, at one ballot", ({ annotate }) => {
     const { run, trace, summary } = equivocatingProposer.run();

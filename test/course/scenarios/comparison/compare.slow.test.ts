@@ -75,18 +75,15 @@ describe.each(comparedProtocols)("$name in the comparison", ({ name, tolerates, 
     expect([1, 2, 3].map(nodesFor)).toEqual(tolerates === "crashes" ? [3, 5, 7] : [4, 7, 10]);
   });
 
-  it.each([1, 2])(
-    "loses nothing and doubles nothing under any trouble that %i nodes may make",
-    (f) => {
-      const report = compare({ protocol: name, f, seed, rate: 40 });
-      expect(report.problem).toBeNull();
-      expect(report).toMatchObject({ answered: report.asked, executed: report.asked, lost: 0, doubled: 0 });
-      expect(report.troubles.map(({ trouble }) => faultKindOf(trouble)).toSorted()).toEqual(
-        faultKinds.toSorted(),
-      );
-      expect(Math.max(...report.troubles.map(({ victims }) => victims.length))).toBe(f);
-    },
-  );
+  it.each([1, 2])("loses nothing and doubles nothing under any trouble that %i nodes may make", (f) => {
+    const report = compare({ protocol: name, f, seed, rate: 40 });
+    expect(report.problem).toBeNull();
+    expect(report).toMatchObject({ answered: report.asked, executed: report.asked, lost: 0, doubled: 0 });
+    expect(report.troubles.map(({ trouble }) => faultKindOf(trouble)).toSorted()).toEqual(
+      faultKinds.toSorted(),
+    );
+    expect(Math.max(...report.troubles.map(({ victims }) => victims.length))).toBe(f);
+  });
 
   it.each([1, 2])(
     "stands still for as long as followers are patient when the leader is among %i that crash",

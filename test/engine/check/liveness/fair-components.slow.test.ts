@@ -36,22 +36,19 @@ const randomGraph: fc.Arbitrary<FairGraph> = fc.integer({ min: 1, max: 9 }).chai
   });
 });
 
-test(
-  "fair components hold the states that trying everything finds, on 5,000 random graphs",
-  () => {
-    let found = 0;
-    always(
-      fc.property(randomGraph, (graph) => {
-        const states = Array.from({ length: graph.size }, (_, state) => state);
-        const parts = fairComponents(graph, states);
-        const expected = naiveFairStates(graph, states);
-        found += expected.size === 0 || expected.size === graph.size ? 0 : 1;
-        expect(parts.flatMap((part) => part.states).sort((a, b) => a - b)).toEqual(
-          [...expected].sort((a, b) => a - b),
-        );
-      }),
-      5_000,
-    );
-    expect(found).toBeGreaterThan(1_000);
-  },
-);
+test("fair components hold the states that trying everything finds, on 5,000 random graphs", () => {
+  let found = 0;
+  always(
+    fc.property(randomGraph, (graph) => {
+      const states = Array.from({ length: graph.size }, (_, state) => state);
+      const parts = fairComponents(graph, states);
+      const expected = naiveFairStates(graph, states);
+      found += expected.size === 0 || expected.size === graph.size ? 0 : 1;
+      expect(parts.flatMap((part) => part.states).sort((a, b) => a - b)).toEqual(
+        [...expected].sort((a, b) => a - b),
+      );
+    }),
+    5_000,
+  );
+  expect(found).toBeGreaterThan(1_000);
+});

@@ -105,9 +105,13 @@ function isBrokenForSpin(name: string, isRight: boolean): boolean {
   }
 }
 
-test.each(Object.entries(stories))("%s: Spin and this checker agree", needs(whyNoProgram("spin"), whyNoProgram("gcc")), (name, model) => {
-  for (const isRight of [true, false]) {
-    expect(explore(model(isRight)).violation === null, `this checker, right: ${isRight}`).toBe(isRight);
-    expect(isBrokenForSpin(name, isRight), `Spin, right: ${isRight}`).toBe(!isRight);
-  }
-});
+test.each(Object.entries(stories))(
+  "%s: Spin and this checker agree",
+  needs(whyNoProgram("spin"), whyNoProgram("gcc")),
+  (name, model) => {
+    for (const isRight of [true, false]) {
+      expect(explore(model(isRight)).violation === null, `this checker, right: ${isRight}`).toBe(isRight);
+      expect(isBrokenForSpin(name, isRight), `Spin, right: ${isRight}`).toBe(!isRight);
+    }
+  },
+);

@@ -40,24 +40,21 @@ describe("random walks", () => {
     expect(batch(model, 5)).not.toEqual(batch(model, 6));
   });
 
-  it(
-    "take only steps that the model allows, and blame no model that a search clears",
-    () => {
-      always(
-        fc.property(randomModel, (model) => {
-          if (!isWithin(model, initialOutcome(model).state)) return;
-          const { violation } = batch(model, 1, 3);
-          if (violation === null) return;
-          let at = initialOutcome(model);
-          for (const action of violation.script) at = apply(model, at.state, action);
-          if (violation.kind === "always") expect(at.broken?.property).toBe(violation.property);
-          else expect(model.eventually!.some(({ holds }) => !holds(at.state))).toBe(true);
-          expect(explore(model, { states: 500 }).ended).not.toBe("exhausted");
-        }),
-        40,
-      );
-    },
-  );
+  it("take only steps that the model allows, and blame no model that a search clears", () => {
+    always(
+      fc.property(randomModel, (model) => {
+        if (!isWithin(model, initialOutcome(model).state)) return;
+        const { violation } = batch(model, 1, 3);
+        if (violation === null) return;
+        let at = initialOutcome(model);
+        for (const action of violation.script) at = apply(model, at.state, action);
+        if (violation.kind === "always") expect(at.broken?.property).toBe(violation.property);
+        else expect(model.eventually!.some(({ holds }) => !holds(at.state))).toBe(true);
+        expect(explore(model, { states: 500 }).ended).not.toBe("exhausted");
+      }),
+      40,
+    );
+  });
 });
 
 function batch<V extends Vocabulary>(model: Model<V>, seed: number, walks = Infinity): WalkReport<V> {

@@ -3,15 +3,12 @@ import { expect, it } from "vitest";
 import { planTargets } from "../../../../src/programs/cli/run/targets.ts";
 import { needsLinux } from "../../../needs.ts";
 
-it(
-  "a folder that nobody can make is refused before anything runs", needsLinux,
-  async () => {
-    await expect(
-      planTargets(["a.ipynb"], { kernel: "paxoslab", out: "/proc/paxoslab" }),
-    ).rejects.toMatchObject({
+it("a folder that nobody can make is refused before anything runs", needsLinux, async () => {
+  await expect(planTargets(["a.ipynb"], { kernel: "paxoslab", out: "/proc/paxoslab" })).rejects.toMatchObject(
+    {
       exitCode: 3,
       message:
         "/proc/paxoslab cannot be written to: no folder can be made there. Name another folder with --out.",
-    });
-  },
-);
+    },
+  );
+});

@@ -135,18 +135,15 @@ test("records what a request publishes that names its cell, and what it asks; no
   expect(kept).toEqual(["stream", "input_request"]);
 });
 
-test(
-  "whoever opens the page finds a kernel that is ready for the first cell", needsPosix,
-  async () => {
-    const server = await new TestServer().start();
-    onTestFinished(async () => server.close());
-    const before = kernels();
-    expect((await server.ask("GET", "/api/status")).statusCode).toBe(200);
-    expect(kernels()).toBe(before);
-    expect((await server.ask("GET", "/")).statusCode).toBe(200);
-    await expect.poll(kernels).toBe(before + 1);
-  },
-);
+test("whoever opens the page finds a kernel that is ready for the first cell", needsPosix, async () => {
+  const server = await new TestServer().start();
+  onTestFinished(async () => server.close());
+  const before = kernels();
+  expect((await server.ask("GET", "/api/status")).statusCode).toBe(200);
+  expect(kernels()).toBe(before);
+  expect((await server.ask("GET", "/")).statusCode).toBe(200);
+  await expect.poll(kernels).toBe(before + 1);
+});
 
 /** How many kernels this process has started that still run. */
 function kernels(): number {

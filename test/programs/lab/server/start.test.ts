@@ -40,17 +40,14 @@ test("a folder for work has its own token, whichever way leads there", async () 
   expect(await lastStart(starts, join(folder, "other"))).toBeNull();
 });
 
-test(
-  "only its user can read it, or else it counts no more", needsPosix,
-  async () => {
-    const starts = join(folder, "private");
-    await noteStart(starts, join(folder, "one"), noted);
-    const file = join(starts, (await readdir(starts))[0]!);
-    expect([(await stat(starts)).mode & 0o777, (await stat(file)).mode & 0o777]).toEqual([0o700, 0o600]);
-    await chmod(file, 0o644);
-    expect(await lastStart(starts, join(folder, "one"))).toBeNull();
-  },
-);
+test("only its user can read it, or else it counts no more", needsPosix, async () => {
+  const starts = join(folder, "private");
+  await noteStart(starts, join(folder, "one"), noted);
+  const file = join(starts, (await readdir(starts))[0]!);
+  expect([(await stat(starts)).mode & 0o777, (await stat(file)).mode & 0o777]).toEqual([0o700, 0o600]);
+  await chmod(file, 0o644);
+  expect(await lastStart(starts, join(folder, "one"))).toBeNull();
+});
 
 const open: Server[] = [];
 afterEach(() => {

@@ -1,3 +1,0 @@
-import { testLogOf } from "./log-suites.ts";
-
-testLogOf("pbft");

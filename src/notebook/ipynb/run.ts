@@ -66,6 +66,15 @@ export async function runNotebook(notebook: Notebook, options: RunOptions): Prom
     // The history is for code that the user has typed.
     env: { PAXOSLAB_KERNEL_HISTORY: "off" },
   });
+  return runCells(notebook, kernel, options).finally(async () => kernel.shutdown());
+}
+
+/** Like {@link runNotebook}, but in a kernel that the caller has started and can go on using afterwards. */
+export async function runCells(
+  notebook: Notebook,
+  kernel: Kernel,
+  options: Omit<RunOptions, "kernel" | "cwd"> = {},
+): Promise<RunResult> {
   const outputs = new OutputCollector();
   const facts = options.checkFacts ? new FactCheck(notebook) : undefined;
   /** The execution counts of the cells that ran, by index in the notebook. */
@@ -91,7 +100,7 @@ export async function runNotebook(notebook: Notebook, options: RunOptions): Prom
     await facts?.afterLastCell(kernel);
     return { kind: "completed", cells: total };
   };
-  const end = await runAll().finally(async () => kernel.shutdown());
+  const end = await runAll();
 
   const cells = [...notebook.cells];
   for (const { cell, index } of toRun) {

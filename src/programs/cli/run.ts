@@ -20,7 +20,7 @@ export function addRunCommand(program: Command): void {
     .option("--out <dir>", "write the executed notebooks into this folder")
     .addOption(new Option("--in-place", "write the outputs into the notebooks themselves").conflicts("out"))
     .option("--html", "write a self-contained page beside each executed notebook")
-    .option("--facts", "check what the texts say of the runs, too; docs/contributing.md explains how")
+    .option("--facts", "also check the fact comments in Markdown cells (see docs/kernel.md)")
     .option("--timeout <seconds>", "how long one cell may take; by default, there is no limit", toSeconds)
     .addOption(
       new Option("--lang <language>", "language of the texts, where a lesson has it")

@@ -6,7 +6,9 @@ import { expect, it } from "vitest";
 import { paxoslab } from "./cli.ts";
 import { needs, whyNoHistory } from "../../needs.ts";
 
-const releases = ["d8b131c4", "a66399b5"];
+/** The last release whose lessons had fact comments. They show that `--facts` still understands them. */
+const withFacts = "01e32498";
+const releases = ["d8b131c4", "a66399b5", withFacts];
 
 const whyNot = whyNoHistory(...releases);
 
@@ -29,10 +31,11 @@ export function releasedLessonsRun(isChosen: (name: string) => boolean): void {
     const folder = await mkdtemp(join(tmpdir(), "released-"));
     const file = join(folder, "lesson.ipynb");
     await writeFile(file, execFileSync("git", ["show", `${release}:${path}`], { maxBuffer: 2 ** 26 }));
-    const { code, stderr } = await paxoslab("run", file, "--out", join(folder, "out"));
+    const flags = release === withFacts ? ["--facts"] : [];
+    const { code, stderr } = await paxoslab("run", file, "--out", join(folder, "out"), ...flags);
     expect(code, stderr).toBe(0);
   });
 }
 
-/** They take a few seconds. */
-export const isShort = (name: string): boolean => /\/(?:00|02|11|12b)-/.test(name);
+/** The first lesson of each release is an ordinary test, and all the others are a campaign. */
+export const isShort = (name: string): boolean => name.includes("/00-");

@@ -22,25 +22,34 @@ export function disagreement(words: string, value: unknown): string | null {
 
 function numbersAgree(words: string, values: readonly number[]): boolean {
   const written = numbersIn(words).slice(-values.length);
-  return (
-    written.length === values.length &&
-    written.every(({ number, unit }, nth) => Math.abs(number - values[nth]!) <= unit / 2 + 1e-9)
-  );
+  return written.length === values.length && written.every((one, nth) => roundsTo(values[nth]!, one));
 }
 
-/** @returns each number, and what 1 means in its last digit. */
-function numbersIn(words: string): readonly { readonly number: number; readonly unit: number }[] {
-  return [...words.matchAll(written)].map(([text]) => {
+/** A number in a text, in digits or spelled out. */
+export interface WrittenNumber {
+  readonly number: number;
+  /** The place value of its last digit: 0.1 for `6.7`. A number that is spelled out is exact, and has 0. */
+  readonly unit: number;
+  /** Its position in the text. */
+  readonly index: number;
+}
+
+export function numbersIn(words: string): readonly WrittenNumber[] {
+  return [...words.matchAll(written)].map(({ 0: text, index }) => {
     const spelled = spelledOut[text.toLowerCase()];
-    if (spelled !== undefined) return { number: spelled, unit: 0 };
+    if (spelled !== undefined) return { number: spelled, unit: 0, index };
     const digits = text.replace("−", "-").replaceAll(/[^\d.-]/g, "");
-    return { number: Number(digits), unit: 10 ** -(digits.split(".")[1]?.length ?? 0) };
+    return { number: Number(digits), unit: 10 ** -(digits.split(".")[1]?.length ?? 0), index };
   });
 }
 
+/** Whether the value equals the written number when it is rounded to as many digits. */
+export const roundsTo = (value: number, { number, unit }: WrittenNumber): boolean =>
+  Math.abs(number - value) <= unit / 2 + 1e-9;
+
 const small = "zero one two three four five six seven eight nine ten eleven twelve".split(" ");
 /** The numbers that a text may write as words. */
-export const spelledOut: Readonly<Record<string, number>> = {
+const spelledOut: Readonly<Record<string, number>> = {
   ...Object.fromEntries(small.map((word, number) => [word, number])),
   twenty: 20,
   forty: 40,

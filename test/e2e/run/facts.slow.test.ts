@@ -1,7 +1,6 @@
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { writeNotebook, type Notebook } from "../../../src/notebook/ipynb/index.ts";
 import { codeCell, markdownCell, notebookOf } from "../../notebook/ipynb/example.ts";
@@ -54,10 +53,4 @@ paxoslab: ${join(folder, "07-evening.ipynb")}, cell "after": The words "after 96
   expect(otherName.stderr).toContain(
     `cell "after": The words "Kurla decides first" do not say "Dadar", the value of whoDecided(evening.trace)[0].`,
   );
-});
-
-/** CI runs all lessons. */
-it("the first short lesson says what its runs show", async () => {
-  const lesson = fileURLToPath(new URL("../../../notebooks/00b-before-you-start.ipynb", import.meta.url));
-  expect(await paxoslab("run", "--facts", lesson)).toMatchObject({ code: 0, stderr: "" });
 });

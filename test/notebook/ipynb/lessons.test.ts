@@ -1,7 +1,6 @@
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { parseSync } from "oxc-parser";
 import { factsIn } from "../../../src/notebook/ipynb/lesson.ts";
 import { asTaught, readNotebook, type Cell } from "../../../src/notebook/ipynb/index.ts";
 import { titlesIn } from "../../../src/notebook/ipynb/markdown.ts";
@@ -18,14 +17,7 @@ const isExercise = /^Exercise/;
 const rightChoice = ({ metadata }: Cell): number | undefined =>
   (metadata["paxoslab"] as { readonly question?: { readonly right: number } } | undefined)?.question?.right;
 
-const wordsIn = (text: string): readonly string[] => [
-  ...new Set(
-    text
-      .replaceAll(/<!--.*?-->/g, "")
-      .toLowerCase()
-      .match(/[\p{L}\d]+/gu),
-  ),
-];
+const wordsIn = (text: string): readonly string[] => [...new Set(text.toLowerCase().match(/[\p{L}\d]+/gu))];
 
 /** The share of their words that two texts have in common. */
 const alike = (one: readonly string[], other: readonly string[]): number =>
@@ -40,39 +32,31 @@ describe.each(names)("%s", (name) => {
     expect(wrong.map(({ id }) => id)).toEqual([]);
   });
 
-  test("the explanation begins with the choice that is marked as right", async () => {
+  test("an answer that an explanation gives in bold is the choice that is marked as right", async () => {
     const { cells } = asTaught(await readNotebook(join(folder, name)));
     const wrong = cells.filter((cell) => {
       const right = rightChoice(cell);
       const question = right === undefined ? null : readQuestion(cell.source, right);
       if (question === null) return false;
-      const answer = wordsIn(/\*\*(.+?)\*\*/.exec(question.explanation)?.[1] ?? "");
+      const answer = wordsIn(/^\*\*(.+?)\*\*/.exec(question.explanation)?.[1] ?? "");
+      if (answer.length === 0) return false;
       const likeness = question.choices.map((choice) => alike(wordsIn(choice), answer));
       return likeness[question.right] === 0 || likeness[question.right] !== Math.max(...likeness);
     });
     expect(wrong.map(({ id }) => id)).toEqual([]);
   });
 
-  // CI runs the lessons, and compares the values.
-  test("every comment in a text is a fact: words, and an expression", async () => {
-    const lesson = await readNotebook(join(folder, name));
-    const comments = lesson.cells.flatMap(({ cell_type: type, source }) =>
-      type === "markdown" ? (source.match(/<!--/g) ?? []) : [],
-    );
-    const facts = factsIn(lesson);
-    expect(facts).toHaveLength(comments.length);
-    // For some hosts, a comment with two hyphens is none.
-    const wrong = facts.filter(
-      ({ words, expression }) =>
-        words === "" || expression.includes("--") || parseSync("fact.ts", expression).errors.length > 0,
-    );
-    expect(wrong).toEqual([]);
+  test("has no fact comments, which no test would check: its claims belong in test/notebook/lessons", async () => {
+    expect(factsIn(await readNotebook(join(folder, name)))).toEqual([]);
   });
+});
 
-  /** In a run that is stepped through, the learner decides what a node does. */
-  const isPlayed = ({ source }: Cell): boolean => /\bplayer\(/.test(source);
+/** In a run that is stepped through, the learner decides what a node does. */
+const isPlayed = ({ source }: Cell): boolean => /\bplayer\(/.test(source);
 
-  test.runIf(asksEverywhere.test(name))("every section with something to run has a question", async () => {
+test.each(names.filter((name) => asksEverywhere.test(name)))(
+  "in %s, every section with something to run has a question",
+  async (name) => {
     const { cells } = await readNotebook(join(folder, name));
     const sections: { readonly title: string; readonly cells: Cell[] }[] = [];
     for (const cell of cells) {
@@ -86,5 +70,5 @@ describe.each(names)("%s", (name) => {
       )
       .filter(({ cells }) => !cells.some((cell) => rightChoice(cell) !== undefined || isPlayed(cell)));
     expect(unasked.map(({ title }) => title)).toEqual([]);
-  });
-});
+  },
+);

@@ -1,8 +1,6 @@
-import { readdirSync } from "node:fs";
-import { join } from "node:path";
-import { describe, expect, test } from "vitest";
+import { expect, test } from "vitest";
 import { timeToDecide } from "../../../src/course/figures/index.ts";
-import { parseNotebook, readNotebook } from "../../../src/notebook/ipynb/index.ts";
+import { parseNotebook } from "../../../src/notebook/ipynb/index.ts";
 import { changedColours } from "./line-colours.ts";
 
 const times = { "at once": [2, 3], doubling: [1, 2] };
@@ -14,17 +12,6 @@ test("a line that changes its colour between two charts is found", () => {
   });
   const same = timeToDecide(later, { sameColoursAs: Object.keys(times) });
   expect(changedColours(lessonWith(timeToDecide(times), same))).toEqual({});
-});
-
-/** CI runs all lessons, and names the folder with the results. */
-const executed = process.env["PAXOSLAB_EXECUTED_LESSONS"];
-
-describe.runIf(executed !== undefined)("in every chart of a lesson, one thing has one colour", () => {
-  const folder = executed ?? ".";
-  const lessons = readdirSync(folder).filter((name) => name.endsWith(".ipynb"));
-  test.each(lessons)("%s", async (name) => {
-    expect(changedColours(await readNotebook(join(folder, name)))).toEqual({});
-  });
 });
 
 function lessonWith(...charts: readonly object[]): ReturnType<typeof parseNotebook> {

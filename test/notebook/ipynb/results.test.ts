@@ -2,8 +2,8 @@ import { readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it, test } from "vitest";
 import { readNotebook, type Notebook, type Output } from "../../../src/notebook/ipynb/index.ts";
-import type { Playback } from "../../../src/course/figures/playback/data.ts";
-import { codeCell, notebookOf } from "./example.ts";
+import { codeCell, markdownCell, notebookOf } from "./example.ts";
+import { changedOutputs } from "./results/changes.ts";
 import { digestOf, drawingsIn, picturesIn, playerLook, withPictures, withResults } from "./results/stored.ts";
 
 const folder = join(import.meta.dirname, "../../../notebooks");
@@ -11,39 +11,6 @@ const names = readdirSync(folder).filter((name) => name.endsWith(".ipynb"));
 
 /** Stands for any picture: a failure need not print it. */
 const somePicture = { png: "a picture", size: { width: 1, height: 1 } };
-
-function expectResults(lesson: Notebook, executed: Notebook): void {
-  const there = new Map([...picturesIn(lesson).keys()].map((digest) => [digest, somePicture]));
-  const needed = new Map(drawingsIn(executed).map((drawing) => [digestOf(drawing), somePicture]));
-  const expected = withPictures(withResults(lesson, executed), needed);
-  for (const [nth, cell] of withPictures(lesson, there).cells.entries()) {
-    expect(cell, `the cell "${cell.id}"`).toEqual(expected.cells[nth]);
-  }
-}
-
-/** CI runs all lessons, and names the folder with the results. */
-const executed = process.env["PAXOSLAB_EXECUTED_LESSONS"];
-
-describe.runIf(executed !== undefined)(
-  "a lesson has the results of today (npm run lessons writes them)",
-  () => {
-    test.each(names)("%s", async (name) => {
-      expectResults(await readNotebook(join(folder, name)), await readNotebook(join(executed!, name)));
-    });
-  },
-);
-
-describe.runIf(executed !== undefined)("a lesson asks the learner at least twice what a node does", () => {
-  const isAppendix = (name: string): boolean => name.startsWith("a");
-  test.each(names.filter((name) => !isAppendix(name)))("%s", async (name) => {
-    const drawings = drawingsIn(await readNotebook(join(executed!, name)));
-    const players = drawings.filter(({ kind }) => kind === "player");
-    const questions = players.flatMap(({ source }) =>
-      (JSON.parse(source) as Playback).situations.flatMap(({ question }) => question ?? []),
-    );
-    expect(questions.length).toBeGreaterThan(1);
-  });
-});
 
 test("the pictures of players have today's look (npm run lessons draws them again)", async () => {
   const lessons = await Promise.all(names.map(async (name) => readNotebook(join(folder, name))));
@@ -106,10 +73,30 @@ describe("the results in a lesson", () => {
     expect(withResults(notebookOf(judged), executed).cells).toEqual([judged]);
   });
 
-  it("are compared with a new run: a failure names the cell", () => {
-    const before = drawn(ran(diagram("Kurla")));
-    expect(() => expectResults(before, ran(diagram("Kurla")))).not.toThrow();
-    expect(() => expectResults(before, ran(diagram("Dadar")))).toThrow(`the cell "${cell.id}"`);
-    expect(() => expectResults(withResults(lesson, ran(diagram("Kurla"))), ran(diagram("Kurla")))).toThrow();
+  it("are unchanged if a new run shows the same", () => {
+    expect(changedOutputs(drawn(ran(diagram("Kurla"))), ran(diagram("Kurla")))).toEqual([]);
+  });
+
+  it("are reported with the texts around their cell if a new run differs", () => {
+    const stored = drawn(ran(diagram("Kurla")));
+    const texts = ["A title", "Who decides?", "Kurla decides.", "Further reading"].map(markdownCell);
+    const cells = [...texts.slice(0, 2), ...stored.cells, ...texts.slice(2)];
+    const [change] = changedOutputs({ ...stored, cells }, ran(diagram("Dadar")));
+    expect(change).toMatchObject({
+      cell: cell.id,
+      before: expect.stringContaining("Kurla"),
+      after: expect.stringContaining("Dadar"),
+    });
+    expect(change!.discussion.match(/(?<=│ ).*/g)).toEqual(["Who decides?", "Kurla decides."]);
+  });
+
+  it("are reported if only their HTML differs", () => {
+    const table = (html: string): Notebook => ran(show({ "text/html": html, "text/plain": "a table" }));
+    expect(changedOutputs(drawn(table("<td>1</td>")), table("<td>2</td>"))).toHaveLength(1);
+  });
+
+  it("are reported if a picture has not been drawn", () => {
+    const executed = ran(diagram("Kurla"));
+    expect(changedOutputs(withResults(lesson, executed), executed)).toHaveLength(1);
   });
 });

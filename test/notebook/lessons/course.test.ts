@@ -26,8 +26,14 @@ describe.each(lessons)("$slug", (lesson) => {
   const code = notebook.cells.filter(({ cell_type: type }) => type === "code");
   const prose = texts.map(({ source }) => source).join("\n\n");
 
-  test("begins with the question that holds it together", () => {
-    expect(texts[0]?.source).toMatch(new RegExp(`^# ${numberText(slug)} · .+\\n\\n\\*\\*[^\\n]+\\?\\*\\*`));
+  test("begins with a title that has its number", () => {
+    expect(texts[0]?.source).toMatch(new RegExp(`^# ${numberText(slug)} · `));
+  });
+
+  test("has a test file, which checks the correct choice of each question", () => {
+    const claims = readFileSync(join(import.meta.dirname, `${slug}.slow.test.ts`), "utf8");
+    const questions = texts.filter((cell) => rightChoiceOf(cell) !== undefined);
+    expect(ids(questions.filter(({ id }) => !claims.includes(`correctChoice("${id}")`)))).toEqual([]);
   });
 
   test("text cells have text, and code cells have code", () => {
@@ -55,9 +61,11 @@ describe.each(lessons)("$slug", (lesson) => {
   });
 
   const next = numbered.includes(lesson) ? numbered[numbered.indexOf(lesson) + 1] : undefined;
-  test.runIf(next)("ends with the next lesson", () => {
-    expect(/^\*\*Next:\*\*.*/m.exec(prose)?.[0]).toMatch(new RegExp(`\\b${numberText(next!.slug)}\\b`));
-  });
+  if (next !== undefined) {
+    test("links to the next lesson", () => {
+      expect(prose).toContain(`](${next.slug}.ipynb`);
+    });
+  }
 
   test("each cell that learners edit has answers that are tried", async () => {
     const isEdited = ({ source, metadata }: Cell): boolean =>

@@ -6,7 +6,7 @@ import { ourMetadata } from "../../../src/programs/lab/shared/cells.ts";
 
 export const folder = join(import.meta.dirname, "../../../notebooks");
 
-/** All lessons in their order, with their facts and stored results. */
+/** All lessons in their order, with their stored results. */
 export const written = await Promise.all(
   readdirSync(folder)
     .filter((name) => name.endsWith(".ipynb"))

@@ -140,7 +140,7 @@ export function withPictures(lesson: Notebook, pictures: ReadonlyMap<string, Pic
 }
 
 /** The digest of the figure that a stored result shows; undefined if it shows none. */
-const drawingShownIn = (output: Output): string | undefined =>
+export const drawingShownIn = (output: Output): string | undefined =>
   "metadata" in output
     ? (output.metadata["paxoslab"] as { readonly drawing?: string } | undefined)?.drawing
     : undefined;

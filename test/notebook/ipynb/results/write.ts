@@ -1,7 +1,6 @@
 /**
  * Runs lessons and stores their results in them: `npm run lessons`, or `npm run lessons -- notebooks/00*.ipynb`. A figure is
- * drawn again only if it has changed. With PAXOSLAB_EXECUTED_LESSONS, a folder in which `paxoslab run --out` has written the
- * executed lessons, nothing is run.
+ * drawn again only if it has changed.
  */
 import { spawnSync } from "node:child_process";
 import { globSync } from "node:fs";
@@ -18,16 +17,15 @@ const lessons =
   process.argv.length > 2
     ? process.argv.slice(2)
     : globSync(join(packageRoot, "notebooks/*.ipynb")).toSorted();
-const executed = process.env["PAXOSLAB_EXECUTED_LESSONS"];
-const folder = executed ?? (await mkdtemp(join(tmpdir(), "lessons-")));
-if (executed === undefined) {
-  await build();
-  const program = join(packageRoot, "dist/programs/cli/bin.js");
-  const { status } = spawnSync(process.execPath, [program, "run", ...lessons, "--out", folder], {
-    stdio: "inherit",
-  });
-  if (status !== 0) process.exit(status ?? 1);
-}
+const folder = await mkdtemp(join(tmpdir(), "lessons-"));
+await build();
+const program = join(packageRoot, "dist/programs/cli/bin.js");
+const { status } = spawnSync(process.execPath, [program, "run", ...lessons, "--out", folder], {
+  stdio: "inherit",
+  // As in the tests, the lessons must not find exercises that the author has solved.
+  env: { ...process.env, PAXOSLAB_WORK: join(folder, "work") },
+});
+if (status !== 0) process.exit(status ?? 1);
 const stored = await Promise.all(lessons.map(async (file) => readNotebook(file)));
 const ran = await Promise.all(lessons.map(async (file) => readNotebook(join(folder, basename(file)))));
 const known = new Map(stored.flatMap((lesson) => [...picturesIn(lesson)]));
@@ -39,4 +37,4 @@ const pictures = new Map([...known, ...missing.map(([digest], nth) => [digest, d
 for (const [nth, file] of lessons.entries()) {
   await writeNotebook(file, withPictures(withResults(stored[nth]!, ran[nth]!), pictures));
 }
-if (executed === undefined) await rm(folder, { recursive: true });
+await rm(folder, { recursive: true });

@@ -1,0 +1,98 @@
+import { expect, test } from "vitest";
+import { runLesson } from "./support/run-lesson.ts";
+
+const { read, textOf, correctChoice } = await runLesson("02-single-decree");
+
+test("a proposer among three sends accept after two promises", async () => {
+  const events = await read(({ quiet }) => quiet.trace.events);
+  const firstAccept = events.findIndex((event) => event.kind === "send" && event.message.kind === "accept");
+  const promises = events
+    .slice(0, firstAccept)
+    .filter((event) => event.kind === "deliver" && event.message.kind === "promise");
+  expect(promises).toHaveLength(2);
+  expect(correctChoice("ask-three-wards")).toBe("two");
+});
+
+test("only one of Kurla's possible answers breaks agreement", async () => {
+  const broken = await read(
+    ({ player, lateCall, kurlaAmongTwo }) =>
+      player(lateCall(), kurlaAmongTwo).playback.situations.filter(
+        ({ ending }) => ending?.verdict === "broken",
+      ).length,
+  );
+  expect(broken).toBe(1);
+});
+
+test("an acceptor votes for another value at a higher ballot, and persists the vote before it answers", async () => {
+  const { state, effects } = await read(({ vote }) => vote);
+  expect(correctChoice("ask-vote-again")).toBe(`It votes for the ${state.accepted?.value}.`);
+  expect(effects.map(({ kind }) => kind)).toEqual(["persist", "send"]);
+});
+
+test("five acceptors decide with two of them down, but not with three", async () => {
+  const decides = await read(({ committeeRun, crash, propose }) =>
+    [
+      [3, 4],
+      [3, 4, 2],
+    ].map(
+      (down) =>
+        committeeRun([...down.map((node) => crash(node)), propose(0, "drains")], { untilTime: 5_000_000 })
+          .decisions.length > 0,
+    ),
+  );
+  expect(decides).toEqual([true, false]);
+  expect(correctChoice("ask-five-wards-run")).toBe("two");
+});
+
+test("the pumps are chosen although two of three acceptors had voted for the drains", async () => {
+  const voters = await read(({ scattered }, { whoSent }) =>
+    whoSent(scattered, { kind: "accepted", value: "drains" }),
+  );
+  expect(voters).toEqual(["Bandra", "Andheri"]);
+  expect(await read(({ chosenIn, scattered }) => chosenIn(scattered))).toMatchObject([
+    { value: "pumps", ballot: { round: 2, node: 0 } },
+  ]);
+  expect(correctChoice("ask-scattered-votes")).toBe("Yes, by the next ballot.");
+});
+
+test("the drains are chosen before the cloudburst, and learned only after Kurla proposes them again", async () => {
+  const { chosen, decisions, rainsAt, proposers } = await read(
+    ({ chosenIn, rain, rainsAt }, { whoSent }) => ({
+      chosen: chosenIn(rain.trace)[0]!,
+      decisions: rain.decisions,
+      rainsAt,
+      proposers: whoSent(rain.trace, "accept"),
+    }),
+  );
+  expect(chosen.at).toBeLessThan(rainsAt * 1000);
+  expect(decisions[0]!.at).toBeGreaterThan(rainsAt * 1000);
+  expect(new Set(decisions.map(({ decision }) => decision.value))).toEqual(new Set(["drains"]));
+  expect(correctChoice("rain-story-guess")).toBe("The drains.");
+  expect(textOf("rain-after")).toMention(rainsAt, proposers[1]);
+});
+
+test("a proposer that ignores the reports gets a second value chosen", async () => {
+  const chosen = await read(({ chosenIn, yourRain }) => chosenIn(yourRain.trace).map(({ value }) => value));
+  expect(chosen).toEqual(["drains", "pumps"]);
+  expect(correctChoice("ask-own-value")).toBe("Both plans are chosen.");
+});
+
+test("Bandra's representative proposes a promenade and learns of the drains", async () => {
+  const learned = await read(
+    ({ meeting, representativeOf }) =>
+      meeting.run.decisions.find(({ node }) => node === representativeOf("Bandra"))?.decision.value,
+  );
+  expect(learned).toContain("drains");
+  expect(correctChoice("ask-meeting-recovery")).toBe("that the drains are decided");
+});
+
+test("Dadar learns the decision first, and two wards learn it much later", async () => {
+  const { decided, firstLearnedAt } = await read(({ meeting }) => meeting.summary);
+  const learners = await read(({ meeting }) =>
+    meeting.run.decisions.map(({ node, at }) => ({ ward: meeting.groupOf(node), at })),
+  );
+  const late = new Set(learners.filter(({ at }) => at > 60_000_000).map(({ ward }) => ward));
+  expect(decided).toContain("drains");
+  expect(textOf("meeting-decisions-after")).toMention(firstLearnedAt! / 1000);
+  expect(textOf("meeting-decisions-after")).toMentionInOrder(learners[0]!.ward, ...late);
+});

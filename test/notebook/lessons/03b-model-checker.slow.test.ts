@@ -1,0 +1,66 @@
+import { expect, test } from "vitest";
+import { roundTo } from "./support/mention.ts";
+import { runLesson } from "./support/run-lesson.ts";
+
+const { read, textOf, correctChoice } = await runLesson("03b-model-checker");
+
+test("answering before writing is found only by a model that crashes within a step", async () => {
+  expect(await read(({ failure }) => failure)).toBeNull();
+  expect(await read(({ betweenSteps }) => betweenSteps.outcome.kind)).toBe("held");
+  expect(await read(({ withinSteps }) => withinSteps.outcome.kind)).toBe("violated");
+  expect(correctChoice("ask-hasty-between")).toBe("no mistake at all");
+});
+
+test("the properties hold in every state of the small model", async () => {
+  const { kind, states } = await read(({ quiet }) => ({
+    kind: quiet.outcome.kind,
+    states: quiet.report.states,
+  }));
+  expect(kind).toBe("held");
+  expect(correctChoice("ask-model")).toBe("that no run of this model goes wrong");
+  expect(textOf("ask-model")).toMention(roundTo(states, 1000));
+});
+
+test("a model without requests has a single state", async () => {
+  expect(await read(({ nobodyAsks }) => nobodyAsks.report.states)).toBe(1);
+});
+
+test("none of the four mistakes shows with two ballots alone", async () => {
+  const outcomes = await read(async ({ mistakes, ask, among }) => {
+    const kinds = [];
+    for (const mistake of Object.keys(mistakes) as (keyof typeof mistakes)[])
+      kinds.push((await ask(among(mistake, {}))).outcome.kind);
+    return kinds;
+  });
+  expect(outcomes).toEqual(["held", "held", "held", "held"]);
+});
+
+test("a duplicate, a third ballot or a crash exposes each mistake", async () => {
+  const outcomes = await read(async ({ ask, among, verdicts }) =>
+    [
+      await ask(among("counts a promise twice", { duplicate: 1 })),
+      await ask(among("counts promises for old ballots", { ballots: 3 })),
+      verdicts["3 ballots"],
+      await ask(among("never writes to its disk", { crashes: 1 })),
+    ].map(({ outcome }) => outcome.kind),
+  );
+  expect(outcomes).toEqual(["violated", "violated", "violated", "violated"]);
+});
+
+test("FIFO links hide the acceptor that does not raise its promise", async () => {
+  const [twoBallots, fifo] = await read(({ verdicts }) =>
+    [verdicts["2 ballots"], verdicts["3 ballots, links keep order"]].map(({ outcome, report }) => ({
+      kind: outcome.kind,
+      states: report.states,
+    })),
+  );
+  expect([twoBallots!.kind, fifo!.kind]).toEqual(["held", "held"]);
+  expect(correctChoice("ask-careless")).toBe("*held*");
+  expect(textOf("careless-after")).toMentionInOrder(twoBallots!.states, fifo!.states);
+});
+
+test("after a lost message, a decision is certain only if timers fire", async () => {
+  expect(await read(({ neverAgain }) => neverAgain.outcome.kind)).toBe("violated");
+  expect(await read(({ tryAgain }) => tryAgain.outcome.kind)).toBe("held");
+  expect(correctChoice("ask-eventually")).toBe("Nobody ever decides.");
+});

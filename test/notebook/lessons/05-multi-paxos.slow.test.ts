@@ -1,0 +1,117 @@
+import { usualLeaderTiming } from "paxoslab/core";
+import { expect, test } from "vitest";
+import { runLesson } from "./support/run-lesson.ts";
+
+const { read, textOf, correctChoice } = await runLesson("05-multi-paxos");
+
+test("the same payments in two orders leave different balances", async () => {
+  const [bandra, kurla] = await read(({ keepBook, openFund, pay }) => [
+    keepBook(openFund(500), pay(300), pay(250)).left,
+    keepBook(openFund(500), pay(250), pay(300)).left,
+  ]);
+  expect(correctChoice("ask-two-orders")).toBe(`${bandra} in Bandra, and ${kurla} in Kurla`);
+  expect(textOf("ask-two-orders")).toMentionInOrder(bandra, "in Bandra", kurla, "in Kurla");
+});
+
+test("Colaba's election timer fires first, so it leads", async () => {
+  expect(textOf("once")).toMention(usualLeaderTiming.patience / 1000);
+  expect(textOf("led-after")).toMention(await read(({ committee, summary }) => committee[summary.leader]));
+});
+
+test("a leader saves fewer than half of the messages of a payment", async () => {
+  const [bothPhases, hundredPayments] = await read(({ scratch, payday }) =>
+    [scratch.trace, payday.trace].map(
+      ({ events }) => events.filter((event) => event.kind === "send" && event.to !== event.node).length,
+    ),
+  );
+  const withLeader = Math.round(hundredPayments! / 100);
+  expect(correctChoice("ask-compare-messages")).toBe(`about ${withLeader}`);
+  expect(textOf("ask-compare-messages")).toMentionInOrder(bothPhases, withLeader);
+});
+
+test("at the flood, only Bandra knows that slot 2 is chosen, and nobody knows it of slot 4", async () => {
+  const knowers = await read(({ evening, cutOffMoments, milliseconds, committee }) =>
+    [2, 4].map((slot) =>
+      evening.run.decisions
+        .filter(
+          ({ at, decision }) =>
+            at <= cutOffMoments.flood + milliseconds(10) &&
+            decision.kind === "applied" &&
+            decision.slot === slot,
+        )
+        .map(({ node }) => committee[node]),
+    ),
+  );
+  expect(knowers).toEqual([["Bandra"], []]);
+  expect(textOf("evening-read")).toMentionInOrder(
+    2,
+    "Bandra",
+    4,
+    "nobody",
+    await read(({ second }) => second),
+  );
+});
+
+test("the new leader keeps the reported payments and fills the gap with a no-op", async () => {
+  const log = await read(({ executedBy, evening }) => executedBy(1, evening.run));
+  expect(log.map(({ holds }) => holds)).toEqual([
+    "open 500",
+    "pay 120",
+    "pay 80",
+    "no-op",
+    "pay 150",
+    "pay 90",
+    "pay 60",
+    "pay 200",
+  ]);
+  expect(log.at(-1)?.["the ward"]).toContain("refused");
+  expect(textOf("evening-after")).toMentionInOrder(
+    90,
+    60,
+    200,
+    60,
+    500,
+    120,
+    80,
+    150,
+    90,
+    60,
+    await read(({ evening }) => evening.summary.left[0]),
+    200,
+  );
+});
+
+test("on the evening of the flood, only ignoring the promises breaks a property", async () => {
+  const broken = await read(({ bugs, bmcCutOff }) =>
+    Object.entries(bugs)
+      .filter(([, rules]) => bmcCutOff.run({ rules }).run.violation !== null)
+      .map(([bug]) => bug),
+  );
+  expect(broken).toEqual(["promises not read"]);
+  expect(correctChoice("ask-broken-rules")).toBe("only the first");
+});
+
+test("without no-ops, the log never gets past the gap in slot 3", async () => {
+  const decisions = await read(
+    ({ bmcCutOff, leavesGaps }) => bmcCutOff.run({ rules: leavesGaps }).run.decisions,
+  );
+  const applied = decisions.flatMap(({ decision }) => (decision.kind === "applied" ? [decision.slot] : []));
+  expect(textOf("broken-after")).toMention(Math.max(...applied) + 1);
+});
+
+test("random faults find each bug within 20 runs", async () => {
+  const nights = await read(({ bugs, firstBadNight, bmcLedgerStorm }) =>
+    Object.values(bugs)
+      .slice(1)
+      .map((rules) => firstBadNight(bmcLedgerStorm, rules, 20).night ?? Infinity),
+  );
+  expect(textOf("storm-after")).toMention(10 * Math.ceil(Math.max(...nights) / 10), nights[2]);
+  expect(await read(({ skipped }) => skipped?.property)).toBe("slots are applied in order");
+});
+
+test("a retried payment fills two slots and is paid once, thanks to sessions", async () => {
+  const copies = await read(({ bandrasSlots }) => bandrasSlots.filter((row) => row["of client"] === "4"));
+  expect(copies.map((row) => row["the ward"])).toEqual(["executes it: paid", "executes nothing"]);
+  expect(correctChoice("ask-twice-run")).toBe("two slots, and it is paid once");
+  expect(await read(({ paidTwice }) => paidTwice.run.violation?.problem)).toContain("client 4");
+});

@@ -1,0 +1,104 @@
+import { expect, test } from "vitest";
+import { roundTo } from "./support/mention.ts";
+import { runLesson } from "./support/run-lesson.ts";
+
+const { read, textOf, correctChoice } = await runLesson("06-throughput");
+
+test("the leader's own work limits it to about 6,000 commands a second", async () => {
+  const { handle, send, persist, together, perSecond } = await read(
+    ({ handle, send, persist, together, oneByOne }) => ({
+      handle,
+      send,
+      persist,
+      together,
+      perSecond: oneByOne.perSecond,
+    }),
+  );
+  expect(textOf("cost")).toMentionInOrder(handle, send, persist);
+  expect(correctChoice("cost-question")).toBe(`about ${roundTo(perSecond, 1000).toLocaleString("en")}`);
+  expect(textOf("cost-question")).toMention(
+    roundTo(perSecond, 1000),
+    together,
+    together,
+    Math.floor(1e6 / together),
+  );
+});
+
+test("about 13 clients saturate the leader", async () => {
+  const enough = await read(({ saturate, milliseconds }) =>
+    [11, 12, 13, 14].find(
+      (clients) =>
+        saturate({ warmUp: milliseconds(20), length: milliseconds(200), window: 64, batch: 1, clients })
+          .utilisation > 0.97,
+    ),
+  );
+  expect(textOf("cost-after")).toMention(enough, await read(({ send, handle }) => send + handle));
+});
+
+test("batches of 32 give about ten times the throughput, as calculated", async () => {
+  const rows = await read(({ batchSizes, bySum }, { meanOf }) =>
+    [1, 2, 4, 8, 16, 32].map((batch) => ({
+      measured: meanOf(batchSizes, { batch }, "throughput"),
+      calculated: bySum(batch),
+    })),
+  );
+  for (const { measured, calculated } of rows) expect(Math.abs(measured / calculated - 1)).toBeLessThan(0.03);
+  expect(correctChoice("batching-question")).toBe(
+    `about ${roundTo(rows.at(-1)!.measured / rows[0]!.measured, 5)} times as many`,
+  );
+  const { perSlot, handle } = await read(({ perSlot, handle }) => ({ perSlot, handle }));
+  expect(textOf("batching-question")).toMention(perSlot, perSlot / 32 + handle, perSlot + handle);
+});
+
+test("throughput grows with the window until the leader is always busy", async () => {
+  const [one, two, eight, twelve] = await read(({ windows }, { meanOf }) =>
+    [1, 2, 8, 12].map((window) => meanOf(windows, { window }, "throughput")),
+  );
+  expect(two! / one!).toBeCloseTo(2, 1);
+  expect(correctChoice("window-question")).toBe("It roughly doubles.");
+  expect(twelve! / eight!).toBeLessThan(1.01);
+  expect(textOf("window-after")).toMention(
+    await read(({ windows }, { meanOf }) => meanOf(windows, { window: 1 }, "busy")),
+  );
+});
+
+test("Little's law gives the window that saturates the leader", async () => {
+  const [alone, saturated] = await read(({ windows }, { meanOf }) =>
+    [1, 12].map((window) => meanOf(windows, { window }, "throughput") / 4),
+  );
+  expect(textOf("little-after")).toMention(saturated, 1000 / alone!, saturated! / alone!);
+});
+
+test("a window of 64 empties the batches and cuts throughput to less than a fifth", async () => {
+  const [small, large] = await read(({ both }, { meanOf }) =>
+    [4, 64].map((window) => meanOf(both, { window }, "throughput")),
+  );
+  expect(large).toBeLessThan(small! / 5);
+  expect(await read(({ both }, { meanOf }) => meanOf(both, { window: 64 }, "inSlot"))).toBeLessThan(3);
+  expect(correctChoice("rivals-question")).toBe("It falls.");
+});
+
+test("holding a batch back for 0.1 ms more than halves the latency of forty clients", async () => {
+  const [never, held] = await read(({ waits }, { meanOf }) =>
+    ["never", "for 0.1 ms"].map((holds) => meanOf(waits, { holds, clients: 40 }, "latency")),
+  );
+  expect(held).toBeLessThan(never! / 2);
+  expect(correctChoice("delay-question")).toBe("less than half as long as before");
+});
+
+test("holding back while busy is within 1 % of the best policy at every load", async () => {
+  const loads = await read(({ waits, ways }, { meanOf }) =>
+    [4, 40, 400].map((clients) => {
+      const latency = (holds: string) => meanOf(waits, { holds, clients }, "latency");
+      return {
+        busy: latency("while it is busy"),
+        best: Math.min(...Object.keys(ways).map(latency)),
+        costOfDelay: latency("for 0.1 ms") - latency("never"),
+        oneSlot: latency("until the last slot is decided"),
+      };
+    }),
+  );
+  for (const { busy, best } of loads) expect(busy / best).toBeLessThanOrEqual(1.01);
+  expect(loads[2]!.oneSlot / loads[2]!.busy).toBeCloseTo(2, 0);
+  expect(textOf("delay-after")).toMention(loads[0]!.costOfDelay);
+});

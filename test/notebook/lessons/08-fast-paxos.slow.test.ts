@@ -1,0 +1,97 @@
+import { roundsWithFarWards } from "paxoslab/scenarios";
+import { expect, test } from "vitest";
+import { runLesson } from "./support/run-lesson.ts";
+
+const { read, textOf, correctChoice } = await runLesson("08-fast-paxos");
+
+test("a fast round saves one message delay", async () => {
+  expect(textOf("classic-after")).toMention(await read(({ classicRun }) => classicRun.summary.delays));
+  expect(textOf("fast-after")).toMention(await read(({ fastRun }) => fastRun.summary.delays));
+});
+
+test("majorities are not safe as fast quorums", async () => {
+  expect(await read(({ majorities }) => majorities.outcome.kind)).toBe("violated");
+});
+
+test("a fast quorum is three quarters of the acceptors, rounded up", async () => {
+  const sizes = [3, 4, 5, 6, 7, 8, 9];
+  const quorums = await read(({ leastFast }) =>
+    [3, 4, 5, 6, 7, 8, 9].map((count) => leastFast(count, Math.floor(count / 2) + 1)),
+  );
+  expect(quorums).toEqual(sizes.map((count) => Math.ceil(0.75 * count)));
+  expect(quorums[sizes.indexOf(7)]).toBe(6);
+  expect(correctChoice("sizes-question")).toBe("six");
+});
+
+test("three votes against two are a collision that no late message can resolve", async () => {
+  expect(await read(({ coordinated }) => coordinated.summary.votes)).toEqual({ drains: 3, pumps: 2 });
+  expect(await read(({ leastFast }) => leastFast(5, 3))).toBe(4);
+  expect(correctChoice("collision-question")).toBe("No.");
+});
+
+test("coordinated recovery takes one delay more than uncoordinated recovery", async () => {
+  const coordinated = await read(({ coordinated }) => coordinated.summary.delays);
+  const uncoordinated = await read(
+    ({ contention, camped }) => contention.run({ ...camped, recovery: "uncoordinated" }).summary.delays,
+  );
+  expect(textOf("collision-after")).toMentionInOrder(coordinated, uncoordinated);
+});
+
+test("the silent acceptor had voted for the drains, so they were chosen", async () => {
+  const voters = await read(({ halfHeardRound }, { whoSent }) =>
+    whoSent(halfHeardRound().trace, { kind: "2b", round: 1, value: "drains" }),
+  );
+  expect(voters.toSorted()).toEqual(["Bandra", "Dadar", "Kurla"]);
+  expect(textOf("any-voted-after")).toMention("Dadar");
+});
+
+test("the coordinator is free if no value can have reached a fast quorum", async () => {
+  const [mostVotes, silent] = [2, 1];
+  expect(mostVotes + silent).toBeLessThan(await read(({ leastFast }) => leastFast(5, 3)));
+  expect(correctChoice("free-question")).toBe("any of the three");
+});
+
+test("fast rounds break even when half of them collide", async () => {
+  const [fast, collided, classic] = await read(({ fastRun, coordinated, classicRun }) =>
+    [fastRun, coordinated, classicRun].map(({ summary }) => summary.delays!),
+  );
+  expect((classic! - fast!) / (collided! - fast!)).toBe(1 / 2);
+  expect(correctChoice("when-question")).toBe("half of them");
+  expect(textOf("when-question")).toMentionInOrder(fast, collided, classic, classic);
+});
+
+test("fast rounds win when proposals are far apart, and lose under contention", async () => {
+  const [apart, close] = await read(({ sweep }, { meanOf }) =>
+    [32, 0.25].map(
+      (gap) =>
+        meanOf(sweep, { protocol: "classic", gap }, "time") -
+        meanOf(sweep, { protocol: "fast, coordinated recovery", gap }, "time"),
+    ),
+  );
+  expect(apart! / 10, "message delays saved").toBeCloseTo(1, 0);
+  expect(close).toBeLessThan(0);
+});
+
+test("uncoordinated recovery occasionally waits for a timeout", async () => {
+  const slowest = await read(({ sweep }) =>
+    Math.max(
+      ...sweep.runs
+        .filter(({ parameters }) => parameters["protocol"] === "fast, uncoordinated recovery")
+        .map((run) => ("measures" in run ? run.measures.time! : Number.NaN)),
+    ),
+  );
+  expect(textOf("crossing-after")).toMention(100 * Math.floor(slowest / 100));
+});
+
+test("with two distant acceptors, the classic round is faster", () => {
+  const [row] = roundsWithFarWards([2]);
+  expect(row!["classic (ms)"]).toBeLessThan(row!["fast (ms)"]);
+  expect(correctChoice("slow-question")).toBe("the classic round");
+});
+
+test("a fast round costs time next to the leader in Mumbai, and saves time in Delhi", async () => {
+  const rows = await read(({ roundsAcrossIndia }) => roundsAcrossIndia("Mumbai"));
+  const loser = rows.find((row) => row["saved (ms)"] < 0)?.["corporator in"];
+  const winner = rows.find((row) => row["saved (ms)"] > 0)?.["corporator in"];
+  expect(textOf("geography-after")).toMentionInOrder(loser, winner);
+});

@@ -1,0 +1,67 @@
+import { lyingAcceptor, twoBlocks } from "paxoslab/scenarios";
+import { expect, test } from "vitest";
+import { runLesson } from "./support/run-lesson.ts";
+
+const { read, textOf, correctChoice } = await runLesson("09-byzantine");
+
+test("one acceptor that denies its vote gets a second value chosen", () => {
+  expect(lyingAcceptor.run().summary.problem).toContain("pumps");
+});
+
+test("an equivocating proposer makes Kurla and Andheri learn different values unnoticed", async () => {
+  const learners = await read(({ twoFaces }, { whoDecided }) =>
+    ["drains", "pumps"].map((value) =>
+      whoDecided(twoFaces.trace, { value }).filter((ward) => ward !== "Bandra"),
+    ),
+  );
+  expect(learners).toEqual([["Kurla"], ["Andheri"]]);
+  expect(textOf("equivocates")).toMentionInOrder("drains", learners[0]![0], "pumps", learners[1]![0]);
+  expect(correctChoice("equivocates-question")).toBe("No, not from its own message.");
+});
+
+test("four to six nodes tolerate one liar, and a client needs two equal answers", async () => {
+  const table = await read(({ liarsTable }) => liarsTable());
+  const tolerateOne = table
+    .filter((row) => row["tolerated liars, by trying all groups"] === 1)
+    .map(({ nodes }) => nodes);
+  expect(tolerateOne).toEqual([4, 5, 6]);
+  expect(correctChoice("count-question")).toBe("four");
+  expect(correctChoice("normal-question")).toBe("two");
+});
+
+test("executing as soon as a request is prepared breaks agreement", async () => {
+  const early = await read(
+    ({ resolutions, onlyDadarHasPrepared, soundRules }) =>
+      resolutions.run({ ...onlyDadarHasPrepared, rules: { mayExecute: soundRules<string>().isPrepared } })
+        .summary.problem,
+  );
+  expect(early).not.toBeNull();
+  expect(await read(({ inTime }) => inTime.summary.problem)).toBeNull();
+  expect(textOf("early-after")).toMention(
+    await read(({ inTime }, { whoSent }) => whoSent(inTime.trace, "commit")[0]),
+  );
+});
+
+test("under a lying primary, Andheri and Dadar execute the pumps, and the view change keeps them first", async () => {
+  const before = await read(({ evening }) => evening.summary.books);
+  const after = await read(({ resolutions, twoOrders }) => resolutions.run(twoOrders).summary.books);
+  expect(before).toEqual({ Kurla: [], Andheri: ["pumps"], Dadar: ["pumps"] });
+  for (const ward of Object.keys(before)) expect(after[ward]).toEqual(["pumps", "drains"]);
+});
+
+test("a backup that recomputes the new view rejects a lying successor", async () => {
+  const { believed, verified } = await read(({ believed, verified }) => ({
+    believed: believed.summary.books,
+    verified: verified.summary.books,
+  }));
+  expect(believed).toMatchObject({ Andheri: ["drains"], Dadar: ["pumps"] });
+  expect(verified).toMatchObject({ Andheri: ["drains", "pumps"], Dadar: ["drains", "pumps"] });
+  expect(correctChoice("enter-question")).toBe("It stays out, and waits for the next view.");
+  expect(textOf("believed-after")).toMention(
+    await read(({ verified }, { whoSent }) => whoSent(verified.trace, { kind: "new-view", view: 2 })[0]),
+  );
+});
+
+test("with simple majorities, one validator that votes twice makes two blocks", () => {
+  for (const validators of [3, 5]) expect(twoBlocks({ validators, liars: 1 })).not.toBeNull();
+});

@@ -1,0 +1,66 @@
+import { commitCosts } from "paxoslab/scenarios";
+import { expect, test } from "vitest";
+import { runLesson } from "./support/run-lesson.ts";
+
+const { read, textOf, correctChoice } = await runLesson("10b-quorums-and-commit");
+
+test("if two of five votes choose, a new leader needs four promises", async () => {
+  const events = await read(({ takeover }) =>
+    takeover().trace.events.filter((event) => "node" in event && event.node === 2),
+  );
+  const accept = events.findIndex((event) => event.kind === "send" && event.message.kind === "accept");
+  const promises = events
+    .slice(0, accept)
+    .filter((event) => event.kind === "deliver" && event.message.kind === "promise");
+  expect(await read(({ takeover }) => takeover().violation)).toBeNull();
+  expect(textOf("flexible-rule")).toMention(promises.length);
+});
+
+test("Paxos is safe exactly when the two quorum sizes add up to more than the acceptors", async () => {
+  const rows = await read(({ sizes }) => sizes);
+  const isSafe = rows.map((row) =>
+    Object.values(row)
+      .slice(1)
+      .map((verdict) => verdict === "safe"),
+  );
+  expect(isSafe).toEqual([1, 2, 3].map((promises) => [1, 2, 3].map((votes) => promises + votes > 3)));
+  expect(correctChoice("flexible-question")).toBe("one");
+});
+
+test("with seven promises and three votes, the leader survives three failures but nobody can replace it", async () => {
+  const [, sevenThenThree] = await read(({ quorumsLeftTable, systems }) => quorumsLeftTable(systems, [3]));
+  expect(sevenThenThree).toMatchObject({
+    "the leader can continue in": "100 %",
+    "a new one can be elected in": "0 %",
+  });
+});
+
+test("the silent coordinator had committed on one evening and aborted on the other", async () => {
+  const outcomes = await read(({ lostCoordinator }) =>
+    (["yes", "nothing"] as const).map((heard) => lostCoordinator(heard).decisions[0]!.decision),
+  );
+  expect(outcomes).toMatchObject([{ outcome: "commit" }, { outcome: "abort" }]);
+});
+
+test("three-phase commit is unsafe under a partition", () => {
+  expect(correctChoice("three-phase-question")).toBe("It does not pay, and Andheri pays.");
+});
+
+test("two-phase commit blocks after most crashes, and Paxos Commit never, for one more delay", async () => {
+  const [twoPhase, paxos, bundled] = await read(({ commits }) => commits);
+  const blocked = "crashes that block wards for ever, of 40";
+  expect(twoPhase![blocked]).toBeGreaterThan(20);
+  expect([paxos![blocked], bundled![blocked]]).toEqual([0, 0]);
+  expect(paxos!["message delays"]).toBe(twoPhase!["message delays"] + 1);
+});
+
+test("the table counts each protocol's messages by kind", async () => {
+  const totals = await read(({ commits }) => commits.map(({ messages }) => messages));
+  const rows = (["Two-phase commit", "Paxos Commit", "Paxos Commit, bundled"] as const).flatMap(
+    (protocol, nth) => {
+      const { sent } = commitCosts(protocol, 2);
+      return [sent["prepare"], sent["vote-yes"] ?? sent["2a"], sent["2b"] ?? 0, sent["commit"], totals[nth]];
+    },
+  );
+  expect(textOf("commit-after")).toMentionInOrder("in all", ...rows);
+});

@@ -1,0 +1,94 @@
+import { expect, test } from "vitest";
+import { runLesson } from "./support/run-lesson.ts";
+
+const { read, textOf, correctChoice } = await runLesson("10c-operating-a-cluster");
+
+test("removing the dead member first keeps a majority alive", async () => {
+  const { crashed, violation, members } = await read(({ order }, { whoCrashed }) => ({
+    crashed: whoCrashed(order.run.trace),
+    violation: order.run.violation,
+    members: order.run.states[0]!.replica.members.map((node) => order.run.trace.names[node]),
+  }));
+  expect(violation).toBeNull();
+  expect(crashed).toEqual(["Worli", "Colaba", "Andheri"]);
+  expect(members).toEqual(["Bandra", "Kurla", "Andheri", "Dadar", "Worli"]);
+});
+
+test("adding a member before removing the dead one slows clients down, or blocks them", async () => {
+  const rows = await read(({ replaced }) => replaced);
+  expect(rows.filter((row) => row["longest wait"] === "for ever")).toMatchObject([
+    { first: "add Dadar", "Dadar begins": "with a vote", "its address": "wrong" },
+  ]);
+  const waits = rows.map((row) => Number.parseInt(row["longest wait"]));
+  expect(waits[4], "add first, as a learner").toBeGreaterThan(5 * waits[0]!);
+});
+
+test("only Dadar, whom Kurla does not know as a member, becomes leader", async () => {
+  expect(await read(({ stranger }, { whoSent }) => whoSent(stranger.run.trace, "append-entries"))).toEqual([
+    "Dadar",
+  ]);
+});
+
+test("two single changes give two disjoint majorities", async () => {
+  const [second, third] = await read(({ twoChanges }, { whoSent }) =>
+    [2, 3].map((term) => whoSent(twoChanges.run.trace, { term })),
+  );
+  expect(second).toEqual(["Kurla", "Andheri"]);
+  expect(third).toEqual(["Bandra", "Dadar", "Colaba"]);
+});
+
+test("forcing a configuration loses payments, and splits the ledger if the others are alive", async () => {
+  const [waiting, forced, partitioned] = await read(({ lostMajorityTable, behind }) =>
+    lostMajorityTable(behind),
+  );
+  expect(waiting!["paid later in Andheri"]).toBe(0);
+  expect(forced!["missing in Andheri's ledger"]).toBeGreaterThan(0);
+  expect(correctChoice("lost-question")).toBe("They are lost.");
+  expect(partitioned!["paid later in Andheri"]).toBeGreaterThan(0);
+  expect(partitioned!["paid later in Bandra"]).toBeGreaterThan(0);
+});
+
+test("a leadership transfer costs some message delays instead of an election timeout", async () => {
+  const { handsOver, nothing } = await read(({ waits }) => waits);
+  const roundTrips = handsOver / 10_000;
+  expect(roundTrips).toBeGreaterThan(2);
+  expect(roundTrips).toBeLessThan(5);
+  expect(correctChoice("handover-question")).toBe("some message delays longer");
+  expect(textOf("handover-after")).toMention(handsOver / 1000, Math.floor(nothing / handsOver));
+});
+
+test("a returning follower interrupts Raft unless it has pre-vote", async () => {
+  const gaps = await read(({ stops }) => stops.map((row) => [row.protocol, row["nights of 10 with a gap"]]));
+  expect(gaps).toEqual([
+    ["Multi-Paxos", 0],
+    ["Raft", 10],
+    ["Raft with pre-vote", 0],
+  ]);
+  expect(correctChoice("rejoin-question")).toBe("For a moment, nobody gets an answer.");
+  const longestInPaxos = await read(
+    ({ tenNights }) => Math.max(...tenNights[0]!.map(({ gap }) => gap)) / 1000,
+  );
+  expect(textOf("rejoin-after")).toMention(50 * Math.ceil(longestInPaxos / 50));
+});
+
+test("ReadIndex is linearizable without disk writes, and reading the leader's own copy is not", async () => {
+  const [, readIndex, ownCopy] = await read(({ raftReads }) => raftReads.map(({ summary }) => summary));
+  expect(readIndex).toMatchObject({ isLinearizable: true, writesPerRead: 0 });
+  expect(readIndex!.messagesPerRead).toBeGreaterThan(1);
+  expect(ownCopy!.isLinearizable).toBe(false);
+});
+
+test("repeated elections and a lost majority need an engineer", async () => {
+  const nights = await read(({ nights }) => nights);
+  const urgent = nights
+    .filter(({ changes, silence }) => changes > 1 || silence > 1_000_000)
+    .map(({ night }) => night);
+  expect(correctChoice("alarms-question")).toBe(`${urgent.join(" and ")}.`);
+});
+
+test("with pre-vote, Tuesday's loose cable causes no election", async () => {
+  expect(await read(({ nightsOnCall }) => nightsOnCall({ preVote: true })[1])).toMatchObject({
+    night: "Tuesday",
+    changes: 0,
+  });
+});

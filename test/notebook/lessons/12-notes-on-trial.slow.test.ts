@@ -1,0 +1,124 @@
+import { quizVerdicts } from "paxoslab/trial";
+import { expect, test } from "vitest";
+import { runLesson } from "./support/run-lesson.ts";
+
+const { read, textOf, correctChoice } = await runLesson("12-notes-on-trial");
+
+test("counting silence or refusals as answers is unsafe", async () => {
+  expect(await read(({ firstVersion }) => firstVersion(["promise", "timeout", "timeout"], 3))).toBe(true);
+  expect(correctChoice("ask-silent")).toBe("it asks for votes");
+  expect(await read(({ replies }) => Object.values(replies).map(({ verdict }) => verdict))).toEqual([
+    "unsafe",
+    "unsafe",
+    "sound",
+  ]);
+  expect(correctChoice("ask-replies")).toBe("a refusal: it is an answer, too");
+});
+
+test("asking only a majority is sound, and waiting for everybody gets stuck", async () => {
+  expect(await read(({ three }) => Object.values(three).map(({ verdict }) => verdict))).toEqual([
+    "sound",
+    "stuck",
+  ]);
+  expect(correctChoice("ask-three")).toBe("none: the note is sound");
+});
+
+test("voting without having promised is sound if the vote raises the promise", async () => {
+  expect(await read(({ unpromised }) => Object.values(unpromised).map(({ verdict }) => verdict))).toEqual([
+    "sound",
+    "unsafe",
+  ]);
+});
+
+test("proposing one's own value despite a report is unsafe", async () => {
+  expect(await read(({ ownValue }) => Object.values(ownValue).map(({ verdict }) => verdict))).toEqual([
+    "unsafe",
+    "sound",
+  ]);
+  expect(correctChoice("ask-minutes")).toBe("line 4");
+});
+
+test("comparing ballots as strings gets stuck", async () => {
+  expect(await read(({ asText }) => Object.values(asText).map(({ verdict }) => verdict))).toEqual([
+    "stuck",
+    "sound",
+  ]);
+  expect(correctChoice("ask-text")).toBe("nothing is ever chosen");
+});
+
+test("overwriting an old vote is sound, and keeping the first one is unsafe", async () => {
+  expect(await read(({ kept }) => Object.values(kept).map(({ verdict }) => verdict))).toEqual([
+    "sound",
+    "unsafe",
+  ]);
+});
+
+test("running both phases for each command is wasteful", async () => {
+  expect(await read(({ phases }) => Object.values(phases).map(({ verdict }) => verdict))).toEqual([
+    "wasteful",
+    "sound",
+  ]);
+  expect(correctChoice("ask-phases")).toBe("wasteful: one *prepare* is enough for all later commands");
+});
+
+test("a monitor that switches between two nodes is unsafe", async () => {
+  expect(await read(({ monitor }) => Object.values(monitor).map(({ verdict }) => verdict))).toEqual([
+    "unsafe",
+    "sound",
+  ]);
+  expect(correctChoice("ask-monitor")).toBe("the order to switch Bandra off, if it comes late");
+});
+
+test("without slots, each payment replaces the one before", async () => {
+  expect(
+    await read(({ unchecked }) => unchecked.states.map((state) => state?.acceptor.accepted?.value)),
+  ).toEqual(["pay 150", "pay 150", "pay 150"]);
+  expect(
+    await read(({ committeeRun, payments, counted }) => committeeRun(payments, counted).violation),
+  ).not.toBeNull();
+  expect(correctChoice("ask-claim-role")).toBe("only the last payment");
+});
+
+test("with a new ballot for each slot, no acceptor refuses either proposer", async () => {
+  const answers = await read(({ deliverLetters, letters }) => deliverLetters(letters).answers);
+  expect(new Set(answers.map(({ answer }) => answer))).toEqual(new Set(["yes"]));
+});
+
+test("two leaders are harmless, and allowing only one gets stuck", async () => {
+  expect(await read(({ leaders }) => Object.values(leaders).map(({ verdict }) => verdict))).toEqual([
+    "sound",
+    "stuck",
+  ]);
+  expect(correctChoice("ask-leaders")).toBe("none: the note is sound");
+});
+
+test("all ten mistakes break agreement, eight of them without a crash or a duplicate", async () => {
+  const results = await read(({ found, faults }) =>
+    Object.entries(found).map(([mistake, { outcome }]) => ({ outcome, needsFault: mistake in faults })),
+  );
+  for (const { outcome } of results)
+    expect(outcome).toEqual({ kind: "violated", property: "at most one value is chosen" });
+  expect(textOf("public")).toMention(results.length);
+  expect(results.filter(({ needsFault }) => !needsFault)).toHaveLength(8);
+  expect(correctChoice("ask-public")).toBe("eight");
+});
+
+test("the answers about the short notes agree with runs of them", async () => {
+  expect(await quizVerdicts()).toEqual({
+    "next ballot for the next value": "unsafe",
+    "one refusal is ignored": "sound",
+    "three of four have answered": "unsafe",
+    "the batch is done": "unsafe",
+    "new members from the next slot on": "unsafe",
+    "half of the followers": "stuck",
+    "the ledger compares lock numbers": "sound",
+  });
+  expect(correctChoice("ask-refusal")).toBe("sound");
+  expect(correctChoice("ask-fast")).toBe("three votes *for the same value*");
+  expect(correctChoice("ask-batch")).toBe("they are never executed");
+  expect(correctChoice("ask-acks")).toBe("no: it waits for both followers");
+});
+
+test("keeping one vote per proposer is unsafe for a log, as lesson 06b measures", () => {
+  expect(correctChoice("ask-compressed")).toBe("sound for one decision, unsafe for a log");
+});

@@ -1,0 +1,66 @@
+import { cases } from "paxoslab/trial";
+import { expect, test } from "vitest";
+import { runLesson } from "./support/run-lesson.ts";
+
+const { read, textOf, correctChoice } = await runLesson("13-capstone");
+
+test("voting before writing goes wrong in only a few of 3,000 random runs", async () => {
+  const problems = await read(({ hurried }) => hurried.wrong.map(({ problem }) => problem));
+  expect(problems).toEqual([expect.stringContaining("elsewhere"), expect.stringContaining("by the log")]);
+  expect(correctChoice("ask-often")).toBe("a few");
+  expect(textOf("hasty-after")).toMention(problems.length);
+});
+
+test("the recorded cluster loses no acknowledged payment", async () => {
+  const { nodes, verdict } = await read(({ recordedCluster }) => recordedCluster);
+  expect(verdict).toMatch(/^Linearizable/);
+  expect(correctChoice("ask-real")).toBe(
+    "a few seconds without answers, and then all acknowledged payments are there",
+  );
+  expect(textOf("real")).toMention(nodes);
+});
+
+test("failover without a vote sells seats twice", async () => {
+  const { doubled, write } = await read(({ seats: { doubled, write } }) => ({ doubled, write }));
+  expect(doubled).toBeGreaterThan(0);
+  expect(textOf("seats-after")).toMention(10 * Math.floor(write["Kurla"]! / 10_000));
+});
+
+test("reading from any copy returns an old rota", async () => {
+  expect(await read(({ rota }) => rota.old)).toBeGreaterThan(0);
+});
+
+test("each design task states the goals that it is judged by", () => {
+  const [seats, rota, shop] = [
+    cases["seat reservation"],
+    cases["on-call rota"],
+    cases["shop on two continents"],
+  ];
+  expect(textOf("seats")).toMention(seats.goals.machines);
+  expect(textOf("rota")).toMention(rota.reads, rota.goals.read / 1000);
+  expect(textOf("shop")).toMention(shop.goals.machines, shop.goals.write / 1000);
+});
+
+test("when the site with the majority burns, the shop loses orders and stops", async () => {
+  const { lost, lastAnswer } = await read(({ shop }) => ({
+    lost: shop.lost,
+    lastAnswer: Math.max(...shop.answers.map(({ at }) => at)),
+  }));
+  expect(lastAnswer).toBeLessThanOrEqual(9_500_000);
+  expect(correctChoice("ask-two-sites")).toBe("They decide nothing.");
+  expect(textOf("shop-after")).toMention(lost);
+});
+
+test("a fifth machine in a third site meets every goal of the shop", async () => {
+  const isGood = await read(({ playNight }) =>
+    (["Multi-Paxos", "Raft"] as const).map(
+      (protocol) =>
+        playNight("shop on two continents", {
+          protocol,
+          places: ["Mumbai", "Mumbai", "Singapore", "Frankfurt", "Frankfurt"],
+          alarm: "none",
+        }).isGood,
+    ),
+  );
+  expect(isGood).toEqual([true, true]);
+});

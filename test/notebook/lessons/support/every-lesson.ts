@@ -1,0 +1,45 @@
+import { describe, expect, test } from "vitest";
+import type { Playback } from "../../../../src/course/figures/playback/data.ts";
+import { renderHtml, type Notebook } from "../../../../src/notebook/ipynb/index.ts";
+import { titlesIn } from "../../../../src/notebook/ipynb/markdown.ts";
+import { changedColours } from "../../ipynb/line-colours.ts";
+import { changedOutputs } from "../../ipynb/results/changes.ts";
+import { drawingsIn } from "../../ipynb/results/stored.ts";
+import { folder } from "../lessons.ts";
+
+/** Defines the tests that apply to the run of any lesson. */
+export function testEveryLesson(slug: string, stored: Notebook, executed: () => Notebook): void {
+  describe("like every lesson", () => {
+    test("its cells give the outputs that are stored in the notebook", () => {
+      for (const { cell, before, after, discussion } of changedOutputs(stored, executed())) {
+        const message = [
+          `The output of the cell "${cell}" has changed. Check that this text still describes it:`,
+          discussion,
+          `To accept the new output, run: npm run lessons -- notebooks/${slug}.ipynb\n`,
+        ];
+        expect.soft(after, message.join("\n\n")).toBe(before);
+      }
+    });
+
+    test("a series keeps its colour from one chart to the next", () => {
+      expect(changedColours(executed())).toEqual({});
+    });
+
+    test("its HTML export has its title and every chart and player", async () => {
+      const html = await renderHtml(executed(), { folder });
+      const drawn = (kind: string) => drawingsIn(executed()).filter((drawing) => drawing.kind === kind);
+      expect(html).toContain(titlesIn(stored.cells[0]!.source)[0]!.title);
+      expect(html.split('class="figure"').length - 1).toBe(drawn("chart").length);
+      expect(html.split("class=&quot;paxoslab-player&quot;").length - 1).toBe(drawn("player").length);
+    });
+
+    const isAppendix = slug.startsWith("a");
+    if (isAppendix) return;
+    test("its players ask the learner at least twice what a node does", () => {
+      const situations = drawingsIn(executed())
+        .filter(({ kind }) => kind === "player")
+        .flatMap(({ source }) => (JSON.parse(source) as Playback).situations);
+      expect(situations.filter(({ question }) => question !== undefined).length).toBeGreaterThanOrEqual(2);
+    });
+  });
+}

@@ -1,0 +1,133 @@
+import { mkdtemp, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { stripVTControlCharacters } from "node:util";
+import { deserialize } from "node:v8";
+import type { meanOf } from "paxoslab/experiments";
+import type { whoCrashed, whoDecided, whoSent } from "paxoslab/sim";
+import { afterAll, beforeAll } from "vitest";
+import {
+  parseNotebook,
+  readNotebook,
+  serializeNotebook,
+  type Notebook,
+} from "../../../../src/notebook/ipynb/index.ts";
+import { runCells } from "../../../../src/notebook/ipynb/run.ts";
+import { ownSpec, startKernel, type Kernel } from "../../../../src/notebook/kernel/client/index.ts";
+import type { LessonVariables } from "../generated/index.ts";
+import { folder, questionOf } from "../lessons.ts";
+import { testEveryLesson } from "./every-lesson.ts";
+import { variablesLiteral } from "./lesson-code.ts";
+import "./mention.ts";
+
+/** Functions that many claims need, whether or not the lesson imports them. */
+interface Helpers {
+  readonly meanOf: typeof meanOf;
+  readonly whoCrashed: typeof whoCrashed;
+  readonly whoDecided: typeof whoDecided;
+  readonly whoSent: typeof whoSent;
+  /** Imports a module in the kernel. A query cannot use `import()`, because Vitest rewrites it. */
+  readonly load: <Module>(specifier: string) => Promise<Module>;
+}
+
+interface Lesson<Variables> {
+  /**
+   * Calls `query` inside the kernel, with the variables that the lesson has after its last cell, and returns a copy of the
+   * result. As with Playwright's `page.evaluate`, the function sees only its parameters and must return plain data.
+   */
+  read<T>(query: (variables: Variables, helpers: Helpers) => T | Promise<T>): Promise<T>;
+  /** The prose of a Markdown cell, without its links. For a question, this is the question and the explanation of its answer. */
+  textOf(cellId: string): string;
+  /** The choice that a question marks as correct. */
+  correctChoice(cellId: string): string;
+}
+
+/**
+ * Runs a lesson once, before the tests of the calling file, in the built kernel and with type errors counted as failures.
+ * It also adds the tests that every lesson must pass.
+ */
+export async function runLesson<Slug extends keyof LessonVariables>(
+  slug: Slug,
+): Promise<Lesson<LessonVariables[Slug]>> {
+  const lesson = await readNotebook(join(folder, `${slug}.ipynb`));
+  let work: string;
+  let kernel: Kernel | undefined;
+  let executed: Notebook;
+  beforeAll(async () => {
+    // An empty work folder, so that the lesson finds no solved exercises.
+    work = await mkdtemp(join(tmpdir(), "lesson-work-"));
+    const env = { PAXOSLAB_KERNEL_TYPES: "error", PAXOSLAB_WORK: work };
+    kernel = await startKernel(builtKernel, { cwd: folder, env });
+    executed = await runToEnd(lesson, kernel);
+  });
+  afterAll(async () => {
+    await kernel?.shutdown();
+    await rm(work, { recursive: true });
+  });
+  testEveryLesson(slug, lesson, () => executed);
+
+  const cellOf = (id: string) => {
+    const cell = lesson.cells.find((one) => one.id === id && one.cell_type === "markdown");
+    if (cell === undefined) throw new Error(`${slug} has no Markdown cell with the id "${id}".`);
+    return cell;
+  };
+  return {
+    read: async <T>(query: (variables: LessonVariables[Slug], helpers: Helpers) => T | Promise<T>) =>
+      (await evaluate(kernel!, `(${query.toString()})(${variablesLiteral(lesson)}, ${helpers})`)) as T,
+    textOf(id) {
+      const question = questionOf(cellOf(id));
+      const text = question === null ? cellOf(id).source : `${question.text}\n\n${question.explanation}`;
+      // "[lesson 05](…)" must not count as a mention of the number 5.
+      return text.replaceAll(/\[[^\]]*\]\([^)]*\)/g, "[…]");
+    },
+    correctChoice(id) {
+      const question = questionOf(cellOf(id));
+      if (question === null) throw new Error(`The cell "${id}" of ${slug} is not a question.`);
+      return question.choices[question.right]!;
+    },
+  };
+}
+
+/** The kernel in `dist`, which starts faster than its sources and is what learners run. */
+export const builtKernel = {
+  ...ownSpec(),
+  argv: [process.execPath, join(folder, "../dist/notebook/kernel/main.js"), "{connection_file}"],
+};
+
+async function runToEnd(lesson: Notebook, kernel: Kernel): Promise<Notebook> {
+  const { notebook, end } = await runCells(lesson, kernel);
+  // A file has its JSON keys sorted, and the digests of the stored figures depend on that order.
+  if (end.kind === "completed") return parseNotebook(serializeNotebook(notebook), "the executed lesson");
+  const reason = end.kind === "failed" ? stripVTControlCharacters(end.traceback) : end.kind;
+  throw new Error(`Code cell ${end.number} of ${end.total} did not finish: ${reason}\n\n${end.source}`);
+}
+
+const helpers = `{
+  ...(await import("paxoslab/sim")),
+  ...(await import("paxoslab/experiments")),
+  load: (specifier) => import(specifier),
+}`;
+
+type Evaluation =
+  | { readonly status: "ok"; readonly data: { readonly "text/plain": string } }
+  | { readonly status: "error"; readonly ename: string; readonly evalue: string };
+
+/** Unlike JSON, V8's serialisation preserves `undefined`, sets and maps, and rejects functions instead of dropping them. */
+async function evaluate(kernel: Kernel, expression: string): Promise<unknown> {
+  const encoded = `process.getBuiltinModule("node:v8").serialize(await ${expression}).toString("base64")`;
+  const { content } = await kernel.request("shell", "execute_request", {
+    code: "",
+    silent: true,
+    store_history: false,
+    stop_on_error: false,
+    allow_stdin: false,
+    user_expressions: {
+      result: `((text) => ({ [Symbol.for("Jupyter.display")]: () => ({ "text/plain": text }) }))(${encoded})`,
+    },
+  });
+  const { result } = content["user_expressions"] as { readonly result: Evaluation };
+  if (result.status === "ok") return deserialize(Buffer.from(result.data["text/plain"], "base64"));
+  throw new Error(
+    `The query failed in the kernel, where it sees only its parameters. ${result.ename}: ${result.evalue}`,
+  );
+}

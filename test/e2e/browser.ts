@@ -1,4 +1,4 @@
-import { chromium, type Browser } from "playwright-core";
+import { chromium, type Browser, type Page } from "playwright-core";
 import { installedBrowser } from "./installed-browser.ts";
 
 const installed = installedBrowser("Chromium", "PAXOSLAB_CHROMIUM", [
@@ -50,4 +50,11 @@ async function startBrowser(): Promise<Browser> {
   });
   browser.on("context", (context) => context.setDefaultTimeout(patienceMs));
   return browser;
+}
+
+/** Resolves when the page has drawn twice, and so has shown the effects of the events that it has received. */
+export async function afterRedraw(page: Page): Promise<void> {
+  await page.evaluate(
+    async () => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))),
+  );
 }

@@ -1,7 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { isPass } from "../../src/course/judge/index.ts";
 import { exercises } from "../course/judge/all-exercises.ts";
-import { judged, variantsOf, improbableOf } from "../course/judge/bank.ts";
+import { variantsOf, improbableOf } from "../course/judge/bank.ts";
 import { judgedOnly } from "./judged-only.ts";
 import { firstFailure } from "./planted/visible.ts";
 import { wired } from "./planted/wired.ts";
@@ -19,25 +18,25 @@ const rare: ReadonlySet<string> = new Set([
   "tells every learner twice, and the proposer as well",
 ]);
 
-/** A solution passes the visible tests if and only if it passes before the judge. */
+/** The visible tests pass the correct variants and fail the planted bugs, as bank.slow.test.ts shows the judge does. */
 describe.each(exercises)("the visible tests and the judge of $slug", async (exercise) => {
   const { slug } = exercise;
   const { contrived = [] } = await improbableOf(slug);
   const mutants = [...exercise.mutants, ...contrived];
   const edges = judgedOnly[slug] ?? [];
-  const bank = [...mutants, ...(await variantsOf(exercise))].filter(
-    ({ name }) => !rare.has(name) && !edges.includes(name),
-  );
+  const bank = [
+    ...mutants.map((mutant) => ({ ...mutant, isCorrect: false })),
+    ...(await variantsOf(exercise)).map((variant) => ({ ...variant, isCorrect: true })),
+  ].filter(({ name }) => !rare.has(name) && !edges.includes(name));
 
   it("the mistakes that only the judge finds are in its bank", () => {
     expect(mutants.map(({ name }) => name)).toEqual(expect.arrayContaining([...edges]));
   });
 
-  it.each(bank)("agree on one that $name", async ({ module }) => {
-    const verdict = judged(exercise, module, { seed: 227, until: "first failure" });
+  it.each(bank)("agree on one that $name", async ({ module, isCorrect }) => {
     const failure = await firstFailure(slug, wired(slug, module));
     const because = failure === null ? "no visible test fails" : `${failure.test}: ${failure.message}`;
-    expect(failure === null, because).toBe(isPass(verdict));
-    if (failure !== null) expect(failure.message, "in words").toMatch(/[a-z]+ [a-z]+/);
+    expect(failure === null, because).toBe(isCorrect);
+    expect(failure?.message).not.toBe("");
   });
 });

@@ -1,24 +1,18 @@
 import { describe, expect, it } from "vitest";
 import type { AcceptorModule } from "../../../src/course/judge/exercises/acceptor/port.ts";
-import { isPass, loadExercise } from "../../../src/course/judge/index.ts";
+import { loadExercise } from "../../../src/course/judge/index.ts";
 import { exercises } from "./all-exercises.ts";
-import { judged, solutionOf, stubOf } from "./bank.ts";
+import { examine, judged, solutionOf, usualSeed } from "./bank.ts";
 
-/** `npm run exercises`, which CI runs too, puts all planted bugs and all right variants before the judge as well. */
-describe.each(exercises)("the judge of $slug", (exercise) => {
-  const { slug } = exercise;
-
-  it("gives the reference solution full marks", async () => {
-    const verdict = judged(exercise, await solutionOf(slug), { seed: 2 });
-    expect(verdict.cases.filter(({ outcome }) => outcome.kind !== "passed")).toEqual([]);
-    expect(verdict.disqualified).toBeNull();
-  });
-
-  it("does not pass the stub", async () => {
-    const stub = await stubOf(slug);
-    expect(isPass(judged(exercise, stub, { seed: 1, until: "first failure" }))).toBe(false);
-  });
-});
+/** The one pass over all planted bugs. `npm run exercises` prints the same as a table; the campaigns try other seeds. */
+it.each(exercises)(
+  "the judge of $slug passes every correct solution, and fails the stub and every planted bug",
+  async (exercise) => {
+    const { mistakes, wrong } = await examine(exercise, usualSeed);
+    expect(mistakes).toEqual([]);
+    expect(wrong.caught).toBeGreaterThan(exercise.mutants.length);
+  },
+);
 
 describe("a wrong idea", async () => {
   const ballots = await loadExercise("ballots");

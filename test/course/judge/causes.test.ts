@@ -10,7 +10,7 @@ const verdictOn = (module: object): Verdict => judged(ballots, module, { seed: 1
 const planted = (words: string): BallotsModule =>
   ballots.mutants.find(({ name }) => name.startsWith(words))!.module;
 
-/** `npm run exercises` looks at those of all exercises. */
+/** bank.slow.test.ts looks at those of all exercises. */
 it.each(tries)("who $name is told what to mend first", ({ module, causes }) => {
   expect(causesIn(verdictOn(module))).toEqual(causes);
 });

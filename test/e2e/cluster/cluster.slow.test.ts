@@ -1,7 +1,6 @@
 import { spawnSync } from "node:child_process";
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { program } from "../program.ts";
 import { ClusterRuns, type Ran } from "./runs.ts";
@@ -142,8 +141,7 @@ describe("what a cluster has started", needsLinux, () => {
       child.kill(signal);
       await ended;
       await expect.poll(() => runs.alive()).toEqual([]);
-      await sleep(100);
-      expect(runs.remains()).toEqual([]);
+      await expect.poll(() => runs.remains()).toEqual([]);
     },
   );
 });

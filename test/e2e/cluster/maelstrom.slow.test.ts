@@ -40,7 +40,8 @@ describe("a node in Maelstrom's network", () => {
     const clients = ["n1", "n2", "n3", "n1", "n2"].map((node, nth) =>
       work(`c${nth + 2}`, node, random.fork()),
     );
-    setTimeout(() => (network.cut = []), 500);
+    await expect.poll(() => history.length, { interval: 5 }).toBeGreaterThan(20);
+    network.cut = [];
     await Promise.all(clients);
     expect(checkLinearizability(history, keyValueMap).kind).toBe("linearizable");
     expect(history.filter(({ returnedAt }) => returnedAt !== null).length).toBeGreaterThan(60);

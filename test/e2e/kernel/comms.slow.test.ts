@@ -1,4 +1,3 @@
-import { setTimeout as sleep } from "node:timers/promises";
 import { expect, it } from "vitest";
 import type { JsonObject, Message } from "../../../src/notebook/kernel/client/index.ts";
 import { newMessage } from "../../../src/notebook/kernel/messaging/message.ts";
@@ -18,12 +17,9 @@ function page() {
       return message.header.msg_id;
     },
     next: async (type: string): Promise<Message> => {
-      for (;;) {
-        const index = heard.findIndex(({ header }) => header.msg_type === type);
-        const [found] = index === -1 ? [] : heard.splice(index, 1);
-        if (found) return found;
-        await sleep(5);
-      }
+      const index = (): number => heard.findIndex(({ header }) => header.msg_type === type);
+      await expect.poll(index, { interval: 5 }).not.toBe(-1);
+      return heard.splice(index(), 1)[0]!;
     },
     open: async (): Promise<unknown> => (await session.ask("comm_info_request"))["comms"],
   };
@@ -131,12 +127,12 @@ it("a handler that fails is told of and closes its comm; one that hangs is inter
   await run(`
     let kept = 1;
     comms.register("fails", () => { throw new Error("no such thing"); });
-    comms.register("hangs", () => { while (true); });`);
+    comms.register("hangs", () => { console.log("hanging"); while (true); });`);
   say("comm_open", { comm_id: "f", target_name: "fails", data: {} });
   expect((await next("comm_close")).content["comm_id"]).toBe("f");
   expect((await next("stream")).content["text"]).toContain("no such thing");
   say("comm_open", { comm_id: "h", target_name: "hangs", data: {} });
-  await sleep(100);
+  expect((await next("stream")).content["text"]).toBe("hanging\n");
   await session.kernel.interrupt();
   expect(await resultOf("kept")).toBe("1");
   say("comm_close", { comm_id: "h", data: {} });

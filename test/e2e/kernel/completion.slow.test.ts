@@ -76,9 +76,8 @@ it("tells type and documentation, and more when asked for more", async () => {
 it("answers while a cell runs, whatever it does, and knows what that cell declares", async () => {
   const { kernel } = session;
   await run("const kept = 1");
-  const running = kernel.execute("const running = [1, 2];\nwhile (true) {}");
-  for await (const { header } of running) if (header.msg_type === "execute_input") break;
-  await new Promise((resolve) => setTimeout(resolve, 200));
+  const running = kernel.execute("const running = [1, 2];\nconsole.log(running);\nwhile (true) {}");
+  for await (const { header } of running) if (header.msg_type === "stream") break;
   expect((await complete("kep¦")).matches).toEqual(["kept"]);
   expect((await complete("running.toRe¦")).matches).toEqual(["toReversed"]);
   expect(await inspect("kept¦")).toBe("const kept: 1");

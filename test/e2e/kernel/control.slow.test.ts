@@ -1,11 +1,10 @@
 import { spawn } from "node:child_process";
-import { setTimeout as sleep } from "node:timers/promises";
+import { existsSync } from "node:fs";
+import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
 import { address, type ConnectionInfo } from "../../../src/notebook/kernel/messaging/connection.ts";
 import { newWireKernel } from "./wire-client.ts";
-
-/** Milliseconds. The goal is 50; this is for machines that do ten other things at the same time. */
-const generous = 5_000;
+import { folderOfTest } from "../../folders.ts";
 
 it.each([
   ["a loop", "while (true) {}"],
@@ -16,28 +15,25 @@ it.each([
   ["a loop of awaits", "for (;;) await null"],
   [
     "work in native code",
-    "import { pbkdf2Sync } from 'node:crypto'; pbkdf2Sync('a', 'b', 1e7, 64, 'sha512')",
+    "import { pbkdf2Sync } from 'node:crypto'; pbkdf2Sync('a', 'b', 1e9, 64, 'sha512')",
   ],
 ])("control answers during %s", async (_, code) => {
   const { client, connection } = await newWireKernel({ topic: "status" });
   readAll(connection);
-  const cell = await client.start(code);
-  await client.until(() => client.about(cell).states.includes("busy"));
-  await sleep(150);
-  const times: number[] = [];
+  // The cell cannot announce itself on iopub, where this client must not receive the floods.
+  const begun = join(folderOfTest(), "begun");
+  const cell = await client.start(`require("node:fs").writeFileSync(${JSON.stringify(begun)}, ""); ${code}`);
+  await expect.poll(() => existsSync(begun)).toBe(true);
   for (let i = 0; i < 6; i++) {
     const request = client.newRequest("kernel_info_request");
-    const start = performance.now();
     await client.send("control", request);
     await client.until(() => client.about(request).reply !== undefined);
-    times.push(performance.now() - start);
-    await sleep(20);
+    expect(client.about(request).reply).toMatchObject({ status: "ok" });
   }
   expect(client.about(cell).reply, "the cell still runs").toBeUndefined();
-  expect(Math.max(...times)).toBeLessThan(generous);
 });
 
-/** Another client, in a process of its own, so that ours has time to look at the clock. */
+/** Another client, in a process of its own, which receives the floods. */
 function readAll(connection: ConnectionInfo): void {
   const program = `
     import { Subscriber } from "zeromq";

@@ -1,9 +1,9 @@
-import { writeFile } from "node:fs/promises";
+import { utimes, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { setTimeout as sleep } from "node:timers/promises";
 import { expect, it } from "vitest";
 import { DebugClient, newDebuggedSession } from "./debug-client.ts";
-import { newSession } from "./session.ts";
+import { newSession, ofType } from "./session.ts";
+import type { Message } from "../../../src/notebook/kernel/client/index.ts";
 
 it("stops in local modules, set before they are loaded, and in their next version", async () => {
   const { debug, start, run, folder } = await newDebuggedSession();
@@ -26,8 +26,9 @@ export function majority(of: Size): number {
   expect((await first.ran).result).toBe("3");
   expect((await debug.get("modules")) as object).toMatchObject({ modules: [{ name: "quorum.ts", path }] });
   expect(await debug.get("source", { source: { path } })).toMatchObject({ content: module(5) });
-  await sleep(10);
   await writeFile(path, `// moved by a line\n${module(7)}`);
+  // File times are coarse, and the kernel knows a changed module by its time.
+  await utimes(path, new Date(), new Date(Date.now() + 5_000));
   const second = start(`import { majority as again } from "./quorum.ts";\nagain(7)`);
   expect((await debug.stopped()).at).toEqual(["quorum.ts:3", "In [2] (awaiting):1"]);
   await debug.get("continue");
@@ -86,8 +87,7 @@ it("while paused, control answers, and what was printed has arrived", async () =
   const code = "console.log('before');\ndebugger;\nconsole.log('after');";
   const { ran } = start(code);
   expect(await debug.stopped()).toMatchObject({ reason: "breakpoint", at: ["In [1]:2"] });
-  await sleep(50);
-  expect(printed).toBe("before\n");
+  await expect.poll(() => printed).toBe("before\n");
   expect((await kernel.request("control", "kernel_info_request")).content).toMatchObject({
     debugger: true,
     supported_features: expect.arrayContaining(["debugger"]) as string[],
@@ -98,8 +98,10 @@ it("while paused, control answers, and what was printed has arrived", async () =
 
 it("pauses what runs", async () => {
   const { debug, start, kernel } = await newDebuggedSession();
-  const { ran } = start("let n = 0;\nfor (;;) n += 1;");
-  await sleep(300);
+  const heard: Message[] = [];
+  kernel.onMessage((_, message) => heard.push(message));
+  const { ran } = start("let n = 0;\nfor (console.log('looping'); ; ) n += 1;");
+  await expect.poll(() => ofType("stream", heard)).toHaveLength(1);
   await debug.get("pause", { threadId: 1 });
   expect(await debug.stopped()).toMatchObject({ reason: "pause", at: ["In [1]:2"] });
   await kernel.interrupt();

@@ -75,11 +75,11 @@ it("values show themselves, later if need be, and a failure in that is told, not
 it("a value that shows itself for ever can be interrupted", async () => {
   await run("let kept = 'kept'");
   for (const code of [
-    "({ [Symbol.for('nodejs.util.inspect.custom')]() { while (true); } })",
-    "({ [Symbol.for('Jupyter.display')]() { while (true); } })",
-    "display({ [Symbol.for('Jupyter.display')]: () => new Promise(() => {}) })",
+    "({ [Symbol.for('nodejs.util.inspect.custom')]() { ready(); while (true); } })",
+    "({ [Symbol.for('Jupyter.display')]() { ready(); while (true); } })",
+    "display({ [Symbol.for('Jupyter.display')]: () => new Promise(() => ready()) })",
   ]) {
-    expect((await session.interruptedAfter(150, code)).error, code).toMatch(/^Interrupted/);
+    expect((await session.interrupted(code)).error, code).toMatch(/^Interrupted/);
   }
   expect(await resultOf("kept")).toBe("'kept'");
 });
@@ -197,10 +197,13 @@ it("clearOutput removes what the cell has shown, at once or with what comes next
 
 it("what a timer displays belongs to the cell that started it", async () => {
   const heard = session.listen();
-  const first = session.kernel.execute("setTimeout(() => display('late'), 30)");
-  await first.reply;
-  await run("await new Promise((resolve) => setTimeout(resolve, 100))");
-  expect(ofType("display_data", heard).map(({ parent_header: parent }) => parent.msg_id)).toEqual([first.id]);
+  const first = session.kernel.execute(
+    "let isLate = false; const timer = setInterval(() => { if (isLate) { clearInterval(timer); display('late'); } }, 5)",
+  );
+  await run("isLate = true");
+  await expect
+    .poll(() => ofType("display_data", heard).map(({ parent_header: parent }) => parent.msg_id))
+    .toEqual([first.id]);
 });
 
 it("html, svg and md make displayables; what is inserted into markup is text, unless it is markup", async () => {

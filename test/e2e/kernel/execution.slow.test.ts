@@ -85,9 +85,10 @@ it("what a cell prints later is attributed to that cell, also by functions of ot
   const first = kernel.execute("setTimeout(tell, 50)");
   const second = kernel.execute("void Promise.resolve().then(() => setTimeout(tell, 60))");
   await Promise.all([first.reply, second.reply]);
-  await run("await new Promise((resolve) => setTimeout(resolve, 150))");
-  const late = heard.filter(({ content }) => content["text"] === "late\n");
-  expect(late.map(({ parent_header: parent }) => parent.msg_id)).toEqual([first.id, second.id]);
+  const late = () => heard.filter(({ content }) => content["text"] === "late\n");
+  await expect
+    .poll(() => late().map(({ parent_header: parent }) => parent.msg_id))
+    .toEqual([first.id, second.id]);
 });
 
 it("cells sent together with one that fails do not run and get no number, unless told otherwise", async () => {

@@ -2,6 +2,7 @@ import { mkdir } from "node:fs/promises";
 import { describe, expect, it } from "vitest";
 import { isRunning, newSession, printed, sharedSession } from "./session.ts";
 import { needsPosix } from "../../needs.ts";
+import { newGate } from "../gate.ts";
 
 const advice = "All variables are lost. The kernel has restarted;";
 const session = sharedSession({ env: { PAXOSLAB_KERNEL_MEMORY_MB: "200" } });
@@ -54,11 +55,13 @@ it.each([
 });
 
 it.each([
-  ["process.exit()", "setTimeout(() => process.exit(0), 20)"],
-  ["a crash", "setTimeout(() => process.abort(), 20)"],
+  ["process.exit()", "process.exit(0)"],
+  ["a crash", "process.abort()"],
 ])("%s between two cells is told as well", async (_, code) => {
   const heard = session.listen();
-  await run(code);
+  const gate = newGate();
+  await run(`setInterval(() => { if (${gate.isOpen}) ${code}; }, 5)`);
+  gate.open();
   await expect.poll(() => printed(heard, "stderr")).toContain(advice);
   expect(await resultOf("1")).toBe("1");
 });

@@ -15,7 +15,7 @@ it("a command runs in the shell, prints where the cell does, and does not end it
 });
 
 it("an interrupt ends the command, and what it has started", needsPosix, async () => {
-  const { error } = await session.interruptedAfter(300, "!sleep 60 | sleep 61; echo survived");
+  const { error } = await session.interrupted("!sleep 60 | (echo ready; sleep 61); echo survived");
   expect(error).toMatch(/^Interrupted/);
   const { stdout } = await run("!ps -eo args | grep 'sleep 6[01]' | grep -v grep | wc -l");
   expect(stdout.trim()).toBe("0");

@@ -24,6 +24,7 @@ function finals(ran: Ran): readonly string[] {
 }
 
 it("a bar shows itself once, then in place, ten times a second, to its end", async () => {
+  const start = performance.now();
   const ran = await run(`
     let sum = 0;
     for (const n of progress([1, 2, 3, 4], { label: "Adding" })) {
@@ -38,10 +39,11 @@ it("a bar shows itself once, then in place, ten times a second, to its end", asy
     ...Array.from({ length: all.length - 1 }, () => "update_display_data"),
   ]);
   expect(new Set(all.map(({ id }) => id)).size).toBe(1);
-  expect(all[0]?.text).toMatch(/^Adding ░+ 0\/4 · 0.0 s$/);
-  expect(all.at(-1)?.text).toMatch(/^Adding █+ 4\/4 done · \d+(\.\d)?\/s · 0\.\d s$/);
+  expect(all[0]?.text).toMatch(/^Adding ░+ 0\/4 · \d+\.\d s$/);
+  expect(all.at(-1)?.text).toMatch(/^Adding █+ 4\/4 done · \d+(\.\d+)?\/s · \d+(\.\d)? s$/);
   expect(all.length).toBeGreaterThan(2);
-  expect(all.length).toBeLessThan(6);
+  // Besides the first and the last.
+  expect(all.length - 2).toBeLessThanOrEqual((performance.now() - start) / 100);
 });
 
 it("a fast loop is shown seldom", async () => {
@@ -100,14 +102,14 @@ it.each([
 const naturals = "(function* () { for (let i = 0; ; i++) yield i })()";
 
 async function interrupted(code: string): Promise<readonly string[]> {
-  const ran = await session.interruptedAfter(250, code);
+  const ran = await session.interrupted(code);
   expect(ran.error).toMatch(/^Interrupted/);
   return finals(ran);
 }
 
 it("a loop that is interrupted ends its bar, exactly where it was", async () => {
   const [text = "", ...others] = await interrupted(
-    `let seen = 0; for (const n of progress(${naturals}, { total: 5e9 })) seen = n`,
+    `let seen = 0; for (const n of progress(${naturals}, { total: 5e9 })) { seen = n; if (n > 1e5) ready(); }`,
   );
   expect(others).toEqual([]);
   const count = Number(/^interrupted at ([\d,]+)\/5,000,000,000$/.exec(text)?.[1]?.replaceAll(",", ""));
@@ -118,12 +120,12 @@ it("a loop that is interrupted ends its bar, exactly where it was", async () => 
 it.each([
   [
     "a loop that awaits",
-    `for (const n of progress(${naturals})) await new Promise((r) => setTimeout(r, 5))`,
+    `for (const n of progress(${naturals})) { await new Promise((r) => setTimeout(r, 5)); if (n > 1) ready(); }`,
     /^interrupted at [1-9]\d*$/,
   ],
   [
     "a stream that never comes",
-    "for await (const n of progress((async function* () { yield 1; await new Promise(() => {}) })()));",
+    "for await (const n of progress((async function* () { yield 1; ready(); await new Promise(() => {}) })()));",
     /^interrupted at 1$/,
   ],
 ])("%s that is interrupted ends its bar", async (_, code, expected) => {

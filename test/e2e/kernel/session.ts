@@ -2,7 +2,6 @@ import { execFileSync } from "node:child_process";
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, beforeAll, onTestFinished } from "vitest";
 import {
   ownSpec,
@@ -102,23 +101,21 @@ function sessionOf(started: () => { readonly kernel: Kernel; readonly folder: st
       onTestFinished(started().kernel.onMessage((_, message) => heard.push(message)));
       return heard;
     },
-    /** Runs a cell, and interrupts it once it has begun. The first line of its output is `begun`. */
+    /**
+     * Runs a cell and interrupts it as soon as it has printed "ready". The cell does that by calling `ready()` at the
+     * point where it is to be stopped; later calls print nothing.
+     */
     interrupted: async (code: string, options?: ExecuteOptions): Promise<Ran> => {
       const { kernel } = started();
-      const begun = Promise.withResolvers<void>();
+      await run(`var ready = (): void => { ready = () => {}; console.log("ready"); };`);
+      const isReady = Promise.withResolvers<void>();
       const stop = kernel.onMessage((_, { content }) => {
-        if (String(content["text"]).startsWith("begun")) begun.resolve();
+        if (String(content["text"]).includes("ready\n")) isReady.resolve();
       });
-      const running = run(`console.log("begun"); ${code}`, options);
-      await Promise.race([begun.promise, running]);
+      const running = run(code, options);
+      await Promise.race([isReady.promise, running]);
       stop();
       await kernel.interrupt();
-      return running;
-    },
-    interruptedAfter: async (ms: number, code: string, options?: ExecuteOptions): Promise<Ran> => {
-      const running = run(code, options);
-      await sleep(ms);
-      await started().kernel.interrupt();
       return running;
     },
   };

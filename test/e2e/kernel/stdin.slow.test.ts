@@ -1,10 +1,10 @@
-import { setTimeout as sleep } from "node:timers/promises";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { Dealer } from "zeromq";
 import { address } from "../../../src/notebook/kernel/messaging/connection.ts";
 import { decode, encode, newMessage, type Message } from "../../../src/notebook/kernel/messaging/message.ts";
 import { ofType, printed, sharedSession } from "./session.ts";
 import { sharedWireKernel } from "./wire-client.ts";
+import { newGate } from "../gate.ts";
 
 const session = sharedSession();
 const { run, resultOf, errorOf } = session;
@@ -110,8 +110,8 @@ it("where nobody can answer, that is told", async () => {
 
 it("a cell that waits for input can be interrupted, and a late answer answers nothing", async () => {
   const { promise: late, resolve: answerLate } = Promise.withResolvers<string>();
-  const { error } = await session.interruptedAfter(100, "let kept = 'kept'; prompt('Name?')", {
-    onInput: () => late,
+  const { error } = await run("let kept = 'kept'; prompt('Name?')", {
+    onInput: async () => session.kernel.interrupt().then(async () => late),
   });
   expect(error).toBe("Interrupted: The cell was interrupted.");
   answerLate("late");
@@ -133,7 +133,10 @@ it("only what belongs to the question answers it; clients need not say so", asyn
 
 it("a timer cannot ask once its cell is over", async () => {
   const heard = session.listen();
-  await run("setTimeout(() => prompt('late?'), 1_000)", { onInput: () => "?" });
+  const gate = newGate();
+  const code = `const timer = setInterval(() => { if (${gate.isOpen}) { clearInterval(timer); prompt("late?"); } }, 5)`;
+  await run(code, { onInput: () => "?" });
+  gate.open();
   await expect
     .poll(() => printed(heard))
     .toContain("InputNotSupportedError: A cell can ask for input only while it is running.");
@@ -148,7 +151,10 @@ function connected(channel: "shell" | "stdin", routingId: string): Dealer {
 }
 
 async function promptFrom(routingId: string): Promise<Message> {
-  const cell = wire.client.newRequest("execute_request", { code: "prompt('Name?')", allow_stdin: true });
+  const cell = wire.client.newRequest("execute_request", {
+    code: "console.log('asking'); prompt('Name?')",
+    allow_stdin: true,
+  });
   await connected("shell", routingId).send(encode(cell, wire.client.connection.key));
   return cell;
 }
@@ -157,8 +163,8 @@ it("a frontend whose stdin connects only after its cell has asked still hears th
   const { client } = wire;
   const { connection } = client;
   const cell = await promptFrom("late");
-  await client.untilBegun(cell);
-  await sleep(100);
+  await client.until(() => client.about(cell).text.includes("asking"));
+  await client.untilAnswering();
   const stdin = connected("stdin", "late");
   const question = decode(await stdin.receive(), connection.key).message;
   expect(question.content).toEqual({ prompt: "Name? ", password: false });

@@ -1,6 +1,7 @@
 import { expect, it } from "vitest";
 import { sharedWireKernel } from "./wire-client.ts";
 import type { Message } from "../../../src/notebook/kernel/client/index.ts";
+import { newGate } from "../gate.ts";
 
 const kernel = sharedWireKernel();
 
@@ -80,13 +81,18 @@ it("what cells of several shells print is told apart", async () => {
 it("an error aborts the queue of its own shell only", async () => {
   const { client } = kernel;
   const subshell = await newSubshell();
-  const pause = "await new Promise((r) => setTimeout(r, 100));";
+  const [failing, other] = [newGate(), newGate()];
   const requests = [
-    await client.start(`${pause} throw new Error("stop")`),
+    await client.start(`${failing.wait} throw new Error("stop")`),
     await client.start("1"),
-    await client.start(pause, subshell),
+    await client.start(other.wait, subshell),
     await client.start("2", subshell),
   ];
+  // Requests arrive in order, so the queued cell of the main shell is there when the subshell's cell has begun.
+  await client.untilBegun(requests[2]!);
+  failing.open();
+  await client.replyTo(requests[0]!);
+  other.open();
   const replies = await Promise.all(requests.map(async (request) => client.replyTo(request)));
   expect(replies.map((reply) => reply?.["status"])).toEqual(["error", "error", "ok", "ok"]);
   expect(replies[1]).toMatchObject({ ename: "NotRun", execution_count: null });
@@ -120,7 +126,8 @@ it("an interrupt stops what runs in all shells, and those that are named alone",
 it("deleting a subshell stops its cell, aborts those that wait, and leaves the others alone", async () => {
   const { client } = kernel;
   const subshell = await newSubshell();
-  const other = await client.start("await new Promise((r) => setTimeout(r, 300, 'unharmed'))");
+  const gate = newGate();
+  const other = await client.start(`${gate.wait} "unharmed"`);
   const running = await client.start(forever, subshell);
   // Control may overtake shell: the cell must be there before its subshell goes.
   await client.untilBegun(running);
@@ -128,6 +135,7 @@ it("deleting a subshell stops its cell, aborts those that wait, and leaves the o
   await deleteSubshell(subshell);
   expect(await subshells()).not.toContain(subshell);
   await expectInterrupted(running);
+  gate.open();
   expect(await client.replyTo(queued)).toMatchObject({
     ename: "NotRun",
     evalue: "The cell did not run: its subshell was deleted.",

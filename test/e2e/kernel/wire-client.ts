@@ -146,7 +146,6 @@ export class WireClient {
     const request = this.newRequest("kernel_info_request");
     await this.send(channel, request);
     await this.until(() => this.about(request).reply !== undefined);
-    await sleep(5);
   }
 
   #hear(heard: Heard): void {

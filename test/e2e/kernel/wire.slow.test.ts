@@ -1,9 +1,9 @@
 import { readFile } from "node:fs/promises";
 import { connect } from "node:net";
-import { setTimeout as sleep } from "node:timers/promises";
 import * as fc from "fast-check";
 import { expect, it, onTestFinished } from "vitest";
-import { Dealer } from "zeromq";
+import { Dealer, Request } from "zeromq";
+import { address } from "../../../src/notebook/kernel/messaging/connection.ts";
 import {
   sign,
   type JsonObject,
@@ -70,15 +70,20 @@ it(
     expect(log().split("\n").length, "lines in its log").toBeLessThan(200);
 
     // Not one of them was overlooked: once the log has room again, it tells how many it left out.
-    await sleep(1_500);
-    await client.sendFrames("shell", [Buffer.from("the last")]);
     const toldOf = (): number => {
       const leftOut = [...log().matchAll(/(\d+) lines before this one were left out/g)].map(([, count]) =>
         Number(count),
       );
       return leftOut.reduce((sum, count) => sum + count, (log().match(/Dropped a message/g) ?? []).length);
     };
-    await expect.poll(toldOf).toBe(channels.length * (1_000 + 3_334) + 1);
+    let sent = channels.length * (1_000 + 3_334);
+    const unreported = async (): Promise<number> => {
+      const missing = sent - toldOf();
+      await client.sendFrames("shell", [Buffer.from("one more")]);
+      sent += 1;
+      return missing;
+    };
+    await expect.poll(unreported).toBe(0);
   },
 );
 
@@ -187,9 +192,14 @@ async function residentMb(pid: number | undefined): Promise<number> {
 }
 
 it("a client that subscribes a moment after its first cell gets all of its output", async () => {
-  const { client } = await newWireKernel({ topic: null });
+  const { client, connection } = await newWireKernel({ topic: null });
   const cell = await client.start("console.log(42)");
-  await sleep(200);
+  // A heartbeat on a new connection gives the kernel the time to receive the cell.
+  const heart = new Request({ linger: 0 });
+  onTestFinished(() => heart.close());
+  heart.connect(address(connection, "hb"));
+  await heart.send("ping");
+  await heart.receive();
   client.subscribe("");
   const conversation = await client.conversation(cell);
   expect([conversation.states, conversation.text]).toEqual([["busy", "idle"], "42\n"]);

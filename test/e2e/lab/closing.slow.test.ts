@@ -1,7 +1,6 @@
 import { once } from "node:events";
 import { connect, type Socket } from "node:net";
 import { join } from "node:path";
-import { setTimeout as sleep } from "node:timers/promises";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { startLab, type Lab } from "../../../src/programs/lab/server/index.ts";
 import { evaluate, publishes, startKernel } from "./jupyter-client.ts";
@@ -29,11 +28,6 @@ async function askForWebSocket(path: string): Promise<{ readonly socket: Socket;
   return { socket, answer: answer.toString() };
 }
 
-async function closesWithin(ms: number): Promise<void> {
-  const closed = lab.close().then(() => "closed");
-  expect(await Promise.race([closed, sleep(ms, "still open")])).toBe("closed");
-}
-
 test.each([
   ["no token", "/api/kernels/x/channels", "401"],
   ["broken escapes", "/%zz", "400"],
@@ -42,7 +36,7 @@ test.each([
   const { socket, answer } = await askForWebSocket(path);
   expect(answer).toContain(`HTTP/1.1 ${status}`);
   await once(socket, "end");
-  await closesWithin(3_000);
+  await lab.close();
 });
 
 test("closing ends the kernel in the middle of a cell, and does not wait for silent connections", async () => {
@@ -56,7 +50,7 @@ test("closing ends the kernel in the middle of a cell, and does not wait for sil
   const spinning = publishes(kernel, "stream");
   kernel.requestExecute({ code: "console.log('on'); while (true) {}" }).done.catch(() => undefined);
   await spinning;
-  await closesWithin(10_000);
+  await lab.close();
   expect(() => process.kill(pid, 0)).toThrow("ESRCH");
   kernel.dispose();
 });

@@ -61,8 +61,10 @@ describeLab("a learner decides by keyboard", (visit) => {
     await lesson.page.setViewportSize({ width: 390, height: 800 });
     await lesson.press("Enter");
     await focusIn(lesson.editor("by-hand-late"));
+    await lesson.page.clock.install();
     await lesson.press("Control+Home", "End", "Escape");
-    await lesson.page.waitForTimeout(300);
+    // The editor takes the focus back in a timer, if at all.
+    await lesson.page.clock.runFor(300);
     expect(await lesson.cell("by-hand-late").evaluate((cell) => cell === document.activeElement)).toBe(true);
   });
 });

@@ -22,12 +22,14 @@ describeLab("writing code in the lab's page", (visit) => {
     lesson = await visit.openLesson("00-first-steps");
     await lesson.type("sum", tally);
     await lesson.run("sum");
+    // The clock keeps running, but tests can skip the editor's delays instead of waiting for them.
+    await lesson.page.clock.install();
   });
 
   const options = () => lesson.page.locator(".cm-tooltip-autocomplete li");
   /** A list that has only just opened takes no keys: they were meant for the text. */
   const accept = async (key: string) => {
-    await lesson.page.waitForTimeout(150);
+    await lesson.page.clock.runFor(150);
     await lesson.press(key);
   };
   /** What another element covers, or a box cuts off, is visible to the browser but not to the reader. */
@@ -88,7 +90,7 @@ describeLab("writing code in the lab's page", (visit) => {
     });
     const wasAsked = async () => lesson.page.evaluate(() => document.body.dataset["asked"]);
     await lesson.write("after", "// wards and 'tally'\n'the wards");
-    await lesson.page.waitForTimeout(400);
+    await lesson.page.clock.runFor(400);
     expect(await options().count()).toBe(0);
     expect(await wasAsked()).toBeUndefined();
     await lesson.write("after", "war");
@@ -135,12 +137,14 @@ describeLab("writing code in the lab's page", (visit) => {
   });
 
   test("completes while a cell runs, which goes on being shown as running", async () => {
-    await lesson.type("forever", "await new Promise((resolve) => setTimeout(resolve, 60_000));");
+    await lesson.type("forever", "await new Promise(() => {});");
     await lesson.editor("forever").press("Control+Enter");
     await lesson.kernelIs("busy");
     await lesson.write("after", "tal");
     await options().filter({ hasText: "tally" }).waitFor();
-    await lesson.page.waitForTimeout(200);
+    // When a second list is there, the page has also received the idle status that followed the first.
+    await lesson.write("after", "war");
+    await options().filter({ hasText: "wards" }).waitFor();
     await lesson.kernelIs("busy");
     await lesson.press("Escape");
     await lesson.click("Interrupt");

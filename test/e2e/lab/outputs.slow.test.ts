@@ -2,6 +2,7 @@ import { beforeEach, describe, expect, test } from "vitest";
 import { typed } from "../typed.ts";
 import { type LessonOnPage, focusIn } from "./lab-page.ts";
 import { describeLab } from "./suite.ts";
+import { newGate } from "../gate.ts";
 
 Object.assign(process.env, typed);
 
@@ -63,7 +64,8 @@ describeLab("what cells ask and show in the lab's page", (visit) => {
     });
 
     test("is still there after a reload, and once answered no more", async () => {
-      await start('console.log(`${prompt("Ward?")} it is`); await new Promise((r) => setTimeout(r, 2000));');
+      const gate = newGate();
+      await start(`console.log(prompt("Ward?"), "it is"); ${gate.wait}`);
       await input().waitFor();
       await lesson.page.reload();
       await input().fill("Kurla");
@@ -73,12 +75,16 @@ describeLab("what cells ask and show in the lab's page", (visit) => {
       await lesson.output("after").getByText("Kurla it is").waitFor();
       expect(await lesson.output("after").textContent()).toBe("Ward? Kurla\nKurla it is\n");
       expect(await input().count()).toBe(0);
+      gate.open();
       await finished();
     });
 
     test("does not take the focus from who is typing elsewhere", async () => {
-      await start('await new Promise((r) => setTimeout(r, 600)); prompt("Ward?")');
+      const gate = newGate();
+      await start(`${gate.wait} prompt("Ward?")`);
       await lesson.editor("fail").press("Control+End");
+      await lesson.page.keyboard.type("1");
+      gate.open();
       while (!(await input().isVisible())) await lesson.page.keyboard.type("1", { delay: 50 });
       await lesson.page.keyboard.type("2");
       expect(await lesson.editor("fail").textContent()).toMatch(/12$/);

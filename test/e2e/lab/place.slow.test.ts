@@ -29,7 +29,7 @@ describeLab("the reader's place in a lesson", (visit) => {
 
   test("reload, Back and the next visit find the place again", async () => {
     await lesson.page.mouse.wheel(0, 130);
-    await lesson.page.waitForTimeout(400);
+    await lesson.page.waitForFunction(() => history.state?.place);
     const place = await topOf("#stopping");
     const isThere = async () =>
       expect.poll(async () => Math.abs((await topOf("#stopping")) - place), patience).toBeLessThan(8);

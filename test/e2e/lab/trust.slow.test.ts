@@ -5,6 +5,7 @@ import { codeCell, markdownCell, notebookOf } from "../../notebook/ipynb/example
 import { serializeNotebook, type Output } from "../../../src/notebook/ipynb/index.ts";
 import type { LessonOnPage } from "./lab-page.ts";
 import { describeLab } from "./suite.ts";
+import { afterRedraw } from "../browser.ts";
 
 const shown = (data: object): Output => ({ output_type: "display_data", data: { ...data }, metadata: {} });
 const cover = "position:fixed!important;inset:0;width:100vw;height:100vh;z-index:9999";
@@ -54,6 +55,8 @@ describeLab("somebody else's notebook in the lab's page", (visit) => {
       });
       expect(isOnTop, name).toBe(true);
     }
+    const navigations: string[] = [];
+    page.on("request", (request) => request.isNavigationRequest() && navigations.push(request.url()));
     for (const [x, y] of [
       [5, 5],
       [40, 500],
@@ -63,7 +66,8 @@ describeLab("somebody else's notebook in the lab's page", (visit) => {
       [1270, 700],
     ] as const)
       await page.mouse.click(x, y);
-    await page.waitForTimeout(300);
+    await afterRedraw(page);
+    expect(navigations).toEqual([]);
     expect(new URL(page.url()).pathname).toContain("/lessons/05");
     expect(await page.locator(".code-cell").getAttribute("data-run")).toBe("never");
   });

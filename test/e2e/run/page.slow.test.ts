@@ -114,7 +114,7 @@ describe("a rendered page, in a browser without a network", needs(whyNoBrowser),
     const visit = await browser.newPage();
     await visit.goto(pathToFileURL(path).href);
     await visit.locator("iframe").last().contentFrame().locator("#last", { hasText: "ran" }).waitFor();
-    await visit.waitForTimeout(500);
+    await visit.waitForLoadState("networkidle");
     server.close();
     expect(asked).toEqual([]);
   });

@@ -17,6 +17,6 @@ test("a type error keeps a cell from running", async () => {
 
 test("an interrupt stops an endless loop and keeps the variables", async () => {
   await session.run("const nodes = 227;");
-  expect((await session.interrupted("for (;;);")).reply).toMatchObject({ ename: "Interrupted" });
+  expect((await session.interrupted("for (;;) ready();")).reply).toMatchObject({ ename: "Interrupted" });
   expect(await session.resultOf("nodes")).toBe("227");
 });

@@ -183,15 +183,17 @@ describe.concurrent("paxoslab verify", () => {
        export const nodes = 1;
        export const requests = [{ node: 0, request: "go" }];
        const again = (state) => ({ state, effects: [{ kind: "set-timer", timer: "next", after: { min: 1, max: 1 } }] });
-       const step = (state, input) => (input.kind === "start" ? again(state) : again(state + 1));
-       export const protocol = { name: "endless", initial: () => 0, step };
-       writeFileSync("endless.started", "");`,
+       const step = (state, input) => {
+         if (state === 1_000) writeFileSync("endless.started", "");
+         return again(input.kind === "start" ? state : state + 1);
+       };
+       export const protocol = { name: "endless", initial: () => 0, step };`,
     );
     const { code, out } = await verify(["endless.ts"], (pid) => {
       const poll = setInterval(() => {
         if (!existsSync(join(folder, "endless.started"))) return;
         clearInterval(poll);
-        setTimeout(() => process.kill(pid, "SIGINT"), 200);
+        process.kill(pid, "SIGINT");
       }, 20);
     });
     expect(out).toMatch(/^Nothing wrong so far in [\d,]+ states of endless/);

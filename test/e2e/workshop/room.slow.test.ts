@@ -5,7 +5,7 @@ import type { Browser, Page, Route } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { joinLink } from "../../../src/programs/lab/shared/room-links.ts";
 import { startWorkshop, type Workshop } from "../../../src/programs/workshop/index.ts";
-import { launchBrowser, whyNoBrowser } from "../browser.ts";
+import { afterRedraw, launchBrowser, whyNoBrowser } from "../browser.ts";
 import { needs } from "../../needs.ts";
 
 const right = readFile(join(import.meta.dirname, "../../../solutions/quorum/quorum.ts"), "utf8");
@@ -120,9 +120,10 @@ describe("a workshop", needs(whyNoBrowser), () => {
   });
 
   it("holds people before a closed exercise, and lets them in when everybody is called there", async () => {
-    // However late the room answers.
+    // The room answers only after the page has loaded and drawn without it.
     const late = async (route: Route): Promise<void> => {
-      await new Promise((resolve) => setTimeout(resolve, 1_000));
+      await ben.waitForLoadState();
+      await afterRedraw(ben);
       await route.continue();
     };
     await ben.route("**/room/view**", late, { times: 1 });

@@ -7,7 +7,7 @@ import Papa from "papaparse";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { joinLink } from "../../../src/programs/lab/shared/room-links.ts";
-import { launchBrowser, whyNoBrowser } from "../browser.ts";
+import { afterRedraw, launchBrowser, whyNoBrowser } from "../browser.ts";
 import { program } from "../program.ts";
 import { needs } from "../../needs.ts";
 
@@ -101,12 +101,15 @@ describe("an evening of twelve people, with a server that is killed", needs(whyN
   };
   /** What somebody finds who opens the exercise's address. */
   const doorOfExercise = async (page: Page): Promise<"open" | "closed"> => {
+    // The page that is left must not be the one that hears from the room.
+    await page.goto("about:blank");
+    const view = page.waitForResponse("**/room/view**");
     await page.goto(`${server.address}exercises/tickets/`);
     const closed = page.getByText("The instructor opens this exercise later.");
     const open = page.locator(".cm-content").first();
+    await (await view).finished();
+    await afterRedraw(page);
     await closed.or(open).waitFor();
-    // The page may change its mind when it has heard of the room.
-    await page.waitForTimeout(500);
     return (await open.count()) > 0 ? "open" : "closed";
   };
 

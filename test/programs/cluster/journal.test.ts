@@ -6,12 +6,13 @@ import { folderOfSuite } from "../../folders.ts";
 
 const folder = folderOfSuite();
 
-/** A journal, and a promise of its next sync or error. */
+/** A journal, and a promise of its next sync, stall or error. */
 function open(name: string): { journal: Journal; next: () => Promise<unknown> } {
   let tell: (told: unknown) => void = () => {};
   const journal = new Journal(join(folder, name), {
     onSynced: (n) => tell(n),
     onError: (error) => tell(error),
+    onStalled: () => tell("stalled"),
   });
   return { journal, next: () => new Promise((resolve) => (tell = resolve)) };
 }
@@ -47,8 +48,9 @@ describe("the journal of a node", () => {
     journal.write(1);
     await next();
     journal.fault = "stalls";
+    const stalled = next();
     journal.write(2);
-    await new Promise((resolve) => setTimeout(resolve, 50));
+    expect(await stalled).toBe("stalled");
     expect([journal.writes, journal.synced]).toEqual([2, 1]);
     expect(open("d").journal.value).toBe(1);
   });

@@ -1,4 +1,3 @@
-import { setTimeout } from "node:timers/promises";
 import { expect, it } from "vitest";
 import { Interrupter } from "../../../../src/notebook/kernel/guard/interrupter.ts";
 import type { FromGuardToCells } from "../../../../src/notebook/kernel/guard/protocol.ts";
@@ -43,7 +42,10 @@ it("a cell that begins after the interrupt goes on", async () => {
   const { interrupter, runningCells, said } = newGuard();
   runningCells.begin({ id: 1, shell: 0 });
   interrupter.interrupt([], 0);
-  await setTimeout(300);
+  // Without a later cell, the same interrupt ends in terminations. After the second, the first guard has decided too.
+  const control = newGuard();
+  control.interrupter.interrupt([], 0);
+  await expect.poll(() => control.said).toContain("interrupt children");
   expect(said).toEqual([]);
 });
 

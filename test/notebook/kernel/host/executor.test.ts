@@ -65,8 +65,6 @@ describe("an interrupt", () => {
     executor.interrupt(1);
     expect(await second).toMatchObject({ ename: "Interrupted" });
     admit();
-    expect(await Promise.race([first, new Promise((resolve) => setTimeout(resolve, 5, "runs"))])).toBe(
-      "runs",
-    );
+    expect(await Promise.race([first, new Promise((resolve) => setImmediate(resolve, "runs"))])).toBe("runs");
   });
 });

@@ -2,7 +2,6 @@ import { closeSync, openSync, readdirSync, readFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { PassThrough } from "node:stream";
-import { setTimeout as sleep } from "node:timers/promises";
 import { expect, it, onTestFinished } from "vitest";
 import { Incoming } from "../../../../src/notebook/kernel/ipc.ts";
 import { Outgoing } from "../../../../src/notebook/kernel/worker/kernel-link.ts";
@@ -21,7 +20,6 @@ async function link(): Promise<{
     const incoming = new Incoming<object>(pipe, (message) => received.push(message));
     const bytes = readFileSync(path);
     for (let at = 0; at < bytes.length; at += 1_000) pipe.write(bytes.subarray(at, at + 1_000));
-    await sleep(50);
     return incoming;
   };
   return { outgoing: new Outgoing(descriptor), deliver };

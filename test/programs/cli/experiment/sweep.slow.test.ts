@@ -126,7 +126,7 @@ describe("a run that goes wrong", () => {
     await counted.write("if (seed === 2) for (;;); return { product: 1, odd: 1 };");
     const kill = new AbortController();
     const onProgress = ({ computed }: { readonly computed: number }): void => {
-      if (computed === 2) setTimeout(() => kill.abort(), 20);
+      if (computed === 2) setImmediate(() => kill.abort());
     };
     const { sweep: result } = await sweep(
       { seeds: 2, set: { base: [1, 2] } },

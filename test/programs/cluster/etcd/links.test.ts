@@ -2,7 +2,6 @@ import { once } from "node:events";
 import { createServer, request, type IncomingMessage } from "node:http";
 import type { AddressInfo } from "node:net";
 import { text } from "node:stream/consumers";
-import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { MemberLinks } from "../../../../src/programs/cluster/etcd/links.ts";
 import { freePorts } from "../../../../src/programs/cluster/processes.ts";
@@ -27,14 +26,15 @@ afterAll(() => {
 });
 
 /** What a member answers another one, which sends these parts one after the other. */
-async function talk(from: number, to: number, ...parts: readonly string[]): Promise<string> {
+async function talk(
+  from: number,
+  to: number,
+  ...parts: readonly (string | Promise<string>)[]
+): Promise<string> {
   const headers = { "x-peerurls": `http://127.0.0.1:${ports[from]}` };
   const asked = request({ host: "127.0.0.1", port: ports[to], method: "POST", headers });
   const answered = once(asked, "response") as Promise<[IncomingMessage]>;
-  for (const part of parts) {
-    asked.write(part);
-    await sleep(5);
-  }
+  for (const part of parts) asked.write(await part);
   asked.end();
   const [answer] = await answered;
   return text(answer);
@@ -52,8 +52,8 @@ describe("the links between the members of a system", () => {
       { from: 2, cut: [0], delay: 0 },
     ];
     const crossing = talk(0, 1, "late");
-    expect(await talk(1, 2, "through")).toBe("through");
-    expect(await Promise.race([crossing, sleep(50, "waits")])).toBe("waits");
+    for (const word of ["one", "two", "three"])
+      expect(await Promise.race([crossing, talk(1, 2, word)])).toBe(word);
     links.faults = [];
     expect(await crossing).toBe("late");
   });
@@ -61,9 +61,12 @@ describe("the links between the members of a system", () => {
   it("delay only what a slow member sends, and keep its order", async () => {
     links.faults = [{ from: 0, cut: [], delay: 60 }];
     const asked = performance.now();
-    const slow = talk(0, 1, "one ", "two ", "three");
-    await sleep(20);
+    const rest = Promise.withResolvers<string>();
+    const slow = talk(0, 1, "one ", rest.promise, "three");
+    // After a round trip on another link, the first part has reached the proxy. The rest is not delayed.
+    expect(await talk(1, 2, "through")).toBe("through");
     links.faults = [];
+    rest.resolve("two ");
     expect(await slow).toBe("one two three");
     expect(performance.now() - asked).toBeGreaterThan(55);
   });

@@ -58,6 +58,12 @@ export type TransportSwitch =
   | { readonly switchTo: "file"; readonly path: string }
   | { readonly switchTo: "pipe" };
 
+/**
+ * A message of the cells. An interrupt can terminate the sender after a write but before it has noted the write, and it
+ * then sends the message again; the receiver drops the copy by its serial number.
+ */
+export type Numbered<Message> = readonly [serial: number, message: Message | TransportSwitch];
+
 /** The file descriptors, besides stdio, that connect the process of the cells with the kernel. */
 export const pipes = {
   /** From the kernel to the cells' thread. */
@@ -81,9 +87,8 @@ export class Incoming<Message extends object> {
   readonly #buffer = Buffer.allocUnsafe(256 * 1024);
   #file: { readonly descriptor: number; readonly reader: OnChunk } | undefined;
   /** Messages from the pipe that come after those in the file. */
-  readonly #later: (Message | TransportSwitch)[] = [];
-  /** An interrupt just after a write makes the cells send that message again. A file can be entered only once. */
-  #lastPath: string | undefined;
+  readonly #later: Numbered<Message>[] = [];
+  #lastSerial = 0;
   #timer: NodeJS.Timeout | undefined;
 
   constructor(pipe: Duplex, onMessage: (message: Message) => void) {
@@ -92,9 +97,9 @@ export class Incoming<Message extends object> {
     pipe.on("data", readFrames(this.#fromPipe));
   }
 
-  readonly #fromPipe = (message: Message | TransportSwitch): void => {
-    if (this.#file) this.#later.push(message);
-    else this.#receive(message);
+  readonly #fromPipe = (numbered: Numbered<Message>): void => {
+    if (this.#file) this.#later.push(numbered);
+    else this.#receive(numbered);
   };
 
   /** Call this when the process has ended: reads the rest. */
@@ -103,15 +108,16 @@ export class Incoming<Message extends object> {
     if (this.#file) this.#leaveFile();
   }
 
-  #receive(message: Message | TransportSwitch): void {
+  #receive([serial, message]: Numbered<Message>): void {
+    if (serial <= this.#lastSerial) return;
+    this.#lastSerial = serial;
     if (!("switchTo" in message)) this.#onMessage(message);
     else if (message.switchTo === "pipe") this.#leaveFile();
-    else if (message.path !== this.#lastPath) this.#enterFile(message.path);
+    else this.#enterFile(message.path);
   }
 
   #enterFile(path: string): void {
-    this.#lastPath = path;
-    const reader = readFrames((message: Message | TransportSwitch) => this.#receive(message));
+    const reader = readFrames((numbered: Numbered<Message>) => this.#receive(numbered));
     this.#file = { descriptor: openSync(path, "r"), reader };
     // The cells still have it open.
     rmSync(path);
@@ -147,6 +153,6 @@ export class Incoming<Message extends object> {
     if (this.#file) closeSync(this.#file.descriptor);
     this.#file = undefined;
     this.#pipe.resume();
-    for (const message of this.#later.splice(0)) this.#fromPipe(message);
+    for (const numbered of this.#later.splice(0)) this.#fromPipe(numbered);
   }
 }

@@ -173,8 +173,8 @@ describe("what a stopped cell cleans up", () => {
       "7 b c",
     ],
     [
-      "nothing that is over or not ready",
-      "try {} finally { log('a') } await never(); try {} finally { log('b') }",
+      "nothing that is over or not begun",
+      "try { try {} finally { if (isOver) log('b') } var isOver = true; await never(); try {} finally { log('c') } } finally { log('a') }",
       "a",
     ],
     [

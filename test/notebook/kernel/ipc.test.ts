@@ -43,11 +43,19 @@ it("a huge message in many pieces is joined once, and not anew at each piece", (
 
 it("a switch to a file may come twice, when an interrupt has hit the write", () => {
   const path = join(folderOfTest(), "burst");
-  writeFileSync(path, Buffer.concat([{ n: 1 }, { switchTo: "pipe" }].map(encodeFrame)));
-  const [pipe, toFile] = [new PassThrough(), { switchTo: "file", path }];
+  writeFileSync(
+    path,
+    Buffer.concat(
+      [
+        [2, { n: 1 }],
+        [3, { switchTo: "pipe" }],
+      ].map(encodeFrame),
+    ),
+  );
+  const [pipe, toFile] = [new PassThrough(), [1, { switchTo: "file", path }]];
   const received: object[] = [];
   const incoming = new Incoming<object>(pipe, (message) => received.push(message));
-  pipe.emit("data", Buffer.concat([toFile, toFile, { n: 2 }].map(encodeFrame)));
+  pipe.emit("data", Buffer.concat([toFile, toFile, [4, { n: 2 }]].map(encodeFrame)));
   incoming.finish();
   expect(received).toEqual([{ n: 1 }, { n: 2 }]);
 });

@@ -4,7 +4,7 @@ import { closeSync, openSync, writeSync } from "node:fs";
 import { Socket } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { encodeFrame, type TransportSwitch, readFrames, pipes } from "../ipc.ts";
+import { encodeFrame, type Numbered, type TransportSwitch, readFrames, pipes } from "../ipc.ts";
 import { endProcess } from "../process-group.ts";
 import { currentCell, currentScope } from "./current-cell.ts";
 import type { FromWorker, StreamName, ToWorker } from "./protocol.ts";
@@ -32,6 +32,7 @@ export class Outgoing {
   #target: number;
   /** What a termination or a signal has interrupted; the next call finishes it. Replaced as a whole, never in parts. */
   #sending = nothing;
+  #serial = 0;
   #size = 0;
   #quick = 0;
   #last = 0;
@@ -47,7 +48,12 @@ export class Outgoing {
     const isInFile = this.#target !== this.#pipe;
     if (isInFile && (!isOutput || this.#size > fileLimit)) this.#leaveFile();
     else if (!isInFile && isOutput && this.#isBurst()) this.#enterFile();
-    this.#write({ bytes: encodeFrame(message) });
+    this.#write({ bytes: this.#encode(message) });
+  }
+
+  #encode(message: object): Uint8Array {
+    this.#serial += 1;
+    return encodeFrame([this.#serial, message] satisfies Numbered<object>);
   }
 
   #isBurst(): boolean {
@@ -62,14 +68,14 @@ export class Outgoing {
     const change: TransportSwitch = { switchTo: "file", path };
     const next = openSync(path, "wx", 0o600);
     this.#size = 0;
-    this.#write({ bytes: encodeFrame(change), next });
+    this.#write({ bytes: this.#encode(change), next });
   }
 
   #leaveFile(): void {
     const file = this.#target;
     const change: TransportSwitch = { switchTo: "pipe" };
     this.#quick = 0;
-    this.#write({ bytes: encodeFrame(change), next: this.#pipe });
+    this.#write({ bytes: this.#encode(change), next: this.#pipe });
     closeSync(file);
   }
 

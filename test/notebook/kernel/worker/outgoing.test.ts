@@ -1,3 +1,4 @@
+import { execFileSync } from "node:child_process";
 import { closeSync, openSync, readdirSync, readFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -10,6 +11,7 @@ import { folderOfTest } from "../../../folders.ts";
 /** A file in the place of the pipe, whose content reaches the receiver in pieces. */
 async function link(): Promise<{
   readonly outgoing: Outgoing;
+  readonly descriptor: number;
   readonly deliver: (received: object[]) => Promise<Incoming<object>>;
 }> {
   const path = join(folderOfTest(), "pipe");
@@ -22,7 +24,7 @@ async function link(): Promise<{
     for (let at = 0; at < bytes.length; at += 1_000) pipe.write(bytes.subarray(at, at + 1_000));
     return incoming;
   };
-  return { outgoing: new Outgoing(descriptor), deliver };
+  return { outgoing: new Outgoing(descriptor), descriptor, deliver };
 }
 
 const leftovers = (): readonly string[] =>
@@ -52,4 +54,26 @@ it("what was sent before a crash arrives, and the last lines of a cell that comp
   await expect.poll(() => received.length).toBe(sent.length);
   incoming.finish();
   expect(received).toEqual(sent);
+});
+
+it("a message arrives once, even if V8 terminates the sender between its write and its bookkeeping", async () => {
+  const { descriptor, deliver } = await link();
+  const sender = `
+    import { runInNewContext } from "node:vm";
+    import { Outgoing } from "${new URL("../../../../src/notebook/kernel/worker/kernel-link.ts", import.meta.url).href}";
+    const outgoing = new Outgoing(3);
+    let line = 0;
+    const print = () => outgoing.send({ line: line++ }, false);
+    for (let round = 0; round < 100; round++)
+      try { runInNewContext("for (;;) print()", { print }, { timeout: 1 }); }
+      catch (error) { if (error.code !== "ERR_SCRIPT_EXECUTION_TIMEOUT") throw error; }
+    outgoing.send({ line: "last" }, false);`;
+  // Optimised code can hardly be terminated at that point, but a cell's first lines of output are not optimised.
+  execFileSync(process.execPath, ["--no-opt", "--no-maglev", "--input-type=module", "-e", sender], {
+    stdio: ["ignore", "ignore", "pipe", descriptor],
+  });
+  const received: { line: unknown }[] = [];
+  await deliver(received);
+  await expect.poll(() => received.at(-1)).toEqual({ line: "last" });
+  expect(received.filter(({ line }, index) => line === received[index - 1]?.line)).toEqual([]);
 });

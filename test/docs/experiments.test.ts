@@ -26,9 +26,7 @@ it("the example of docs/experiments.md is an experiment, and answers its questio
 });
 
 it("docs/experiments.md names the exit codes that there are", () => {
+  const [, paragraph = ""] = /exit codes(.*?)(?:\n\n|$)/is.exec(page) ?? [];
   const { ok, runFailed, badUsage, file, interrupted } = experimentExitCode;
-  expect(page).toContain(
-    `${ok} every run was done; ${runFailed} runs failed; ${badUsage} bad usage; ${file} a file is missing, ` +
-      `cannot be written or is not what it should be; ${interrupted} interrupted`,
-  );
+  expect(paragraph.match(/\b\d+\b/g)?.map(Number)).toEqual([ok, runFailed, badUsage, file, interrupted]);
 });

@@ -20,9 +20,8 @@ describe("docs/grading.md", () => {
     const [call, answering, whole] = [defaultLimits.call, defaultLimits.answering, defaultLimits.whole].map(
       (limit) => `${limit / 1_000} seconds`,
     );
-    expect(page).toContain(
-      `${call} for an answer, ${answering} for all its answers together, and ${whole} for`,
-    );
+    const [line = ""] = /^.*processor time.*\d+ seconds.*$/im.exec(page) ?? [];
+    expect(line.match(/\d+ seconds/g)).toEqual([call, answering, whole]);
   });
 
   it("tells every format", () => {

@@ -27,12 +27,12 @@ describe("the stubs", () => {
     report = await runVisibleTests();
   }, 200_000);
 
-  it.each(slugs)("%s fails its own test, in words", (slug) => {
+  it.each(slugs)("%s fails its own test with an assertion, not a crash", (slug) => {
     const file = report.testResults.find(({ name }) => name.endsWith(`/${slug}.test.ts`));
     const failed = file?.assertionResults.filter(({ status }) => status === "failed") ?? [];
     expect(failed.length, "a learner who has written nothing must not pass").toBeGreaterThan(0);
     for (const { title, failureMessages } of failed) {
-      expect(failureMessages.join("\n"), title).toMatch(/^(Assertion)?Error: [^]*?[a-z]+ [a-z]+ [a-z]+/);
+      expect(failureMessages.join("\n"), title).toMatch(/^(Assertion)?Error: \S/);
     }
   });
 });

@@ -74,7 +74,10 @@ const AsyncFunction = (async () => undefined).constructor as new (
 
 type Names = Readonly<Record<string, unknown>>;
 
-/** What each call gives, in the order of the calls. An expression sees the exports of its entry point, and others by `from("sim")`. */
+/**
+ * What each call returns, in the order of the calls. An expression sees the exports of its entry point, those of
+ * others through `from("sim")`, and {@link wording}.
+ */
 export async function results(
   { entryPoint, given, calls }: Section,
   modules: ReadonlyMap<string, Names>,
@@ -82,6 +85,7 @@ export async function results(
   const scope: Record<string, unknown> = {
     ...modules.get(entryPoint),
     from: (name: string) => modules.get(`paxoslab/${name}`) ?? {},
+    wording,
   };
   const evaluate = async (expression: string): Promise<unknown> => {
     const names = Object.keys(scope).filter((name) => name !== "default");
@@ -91,6 +95,22 @@ export async function results(
   const all: string[] = [];
   for (const { expression } of calls) all.push(await evaluate(expression).then(shown, shownError));
   return all;
+}
+
+/**
+ * Marks a result that is meant for people, and so may be reworded: only its shape is compared. With keys, this
+ * applies to those fields alone, and the other fields are compared in full.
+ */
+function wording(value: unknown, ...keys: readonly string[]): unknown {
+  if (typeof value === "string") return keys.length > 0 || value === "" ? value : "…";
+  if (Array.isArray(value)) return value.map((item) => wording(item, ...keys));
+  if (typeof value !== "object" || value === null) return value;
+  return Object.fromEntries(
+    Object.entries(value).map(([key, field]) => [
+      key,
+      keys.includes(key) ? wording(field) : wording(field, ...keys),
+    ]),
+  );
 }
 
 const longest = 240;
@@ -110,4 +130,5 @@ function shown(value: unknown): string {
   return `${text.slice(0, longest)} … ${text.length} characters, ${hash}`;
 }
 
-const shownError = (error: unknown): string => `throws ${shown((error as Error).message)}`;
+/** The message is meant for people. A program can rely on the class. */
+const shownError = (error: unknown): string => `throws ${(error as Error).name}`;

@@ -80,7 +80,7 @@ const release = execFileSync("git", ["rev-parse", "--short=8", "HEAD"], {
 function noted(call: Call, result: string): Call {
   if (folder === undefined) return call.result === "" ? { ...call, result } : call;
   const { [release]: _, ...before } = call.before;
-  const isOlder = /^throws .* is not defined['"]$/.test(result);
+  const isOlder = result === "throws ReferenceError";
   return result === call.result || isOlder
     ? { ...call, before }
     : { ...call, before: { ...before, [release]: result } };

@@ -1,0 +1,29 @@
+# Runs the tests that are too long for a pull request: random campaigns, and comparisons with other tools.
+# GitHub does not run scheduled workflows in a fork until its owner enables them.
+name: Campaigns
+
+on:
+  schedule:
+    - cron: "27 2 * * *"
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  campaigns:
+    runs-on: ubuntu-latest
+    timeout-minutes: 180
+    # The same machine as in check.yml, which gives the reasons.
+    container:
+      image: node:20-bookworm
+      options: --privileged --init --shm-size 2g
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          fetch-depth: 0
+          persist-credentials: false
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - run: .ci/install-programs
+      - run: npm ci
+      - run: npm run test:campaigns

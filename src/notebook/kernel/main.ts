@@ -1,5 +1,5 @@
 import { enableCompileCache } from "node:module";
-import { totalmem } from "node:os";
+import { usableMemory } from "../runtime/memory.ts";
 import {
   BindError,
   ConnectionFileError,
@@ -26,7 +26,7 @@ function memoryLimitMb(): number {
       `${memoryVariable} must be a whole number of megabytes, not "${process.env[memoryVariable]}"; ignored.`,
     );
   }
-  return Math.min(4_096, Math.round(totalmem() / 2 ** 20 / 2));
+  return Math.min(4_096, Math.round(usableMemory() / 2 ** 20 / 2));
 }
 
 /** `jupyter run` and `jupyter console` add further arguments after the path, which are ignored. */

@@ -1,7 +1,8 @@
 import { execFile } from "node:child_process";
 import { read, existsSync, readFileSync } from "node:fs";
-import { availableParallelism, release, totalmem } from "node:os";
+import { availableParallelism, release } from "node:os";
 import { promisify } from "node:util";
+import { usableMemory } from "../../notebook/runtime/memory.ts";
 import { runnerScript } from "./inside/bundle.ts";
 import { defaultLimits } from "./limits.ts";
 import { seccompFilter } from "./linux/command.ts";
@@ -111,8 +112,7 @@ const systemCalls = (): Requirement =>
 
 /** The available resources; in a container, its limits. */
 function machine(): Requirement {
-  const memory = Math.min(totalmem(), process.constrainedMemory() || Infinity);
-  const gigabytes = (memory / 2 ** 30).toFixed(1);
+  const gigabytes = (usableMemory() / 2 ** 30).toFixed(1);
   const jobs = availableParallelism();
   return fine(
     `Node ${process.versions.node} on ${process.platform} ${release()} (${process.arch}), ${gigabytes} GB of memory, ` +

@@ -1,6 +1,5 @@
 import { constants } from "node:buffer";
 import { readFile, stat, writeFile } from "node:fs/promises";
-import { totalmem } from "node:os";
 import { basename, extname } from "node:path";
 import { getHeapStatistics } from "node:v8";
 import { gunzipSync } from "node:zlib";
@@ -13,6 +12,7 @@ import {
   type RecordedHistory,
 } from "../../../engine/history/index.ts";
 import { decodeText, withUnixLineEnds } from "../../../notebook/files/index.ts";
+import { usableMemory } from "../../../notebook/runtime/memory.ts";
 import {
   checkLinearizability,
   judgesCalls,
@@ -64,11 +64,12 @@ export async function judgeHistory(file: string, { spec, maxSeconds, html }: His
   return verdict.kind === "unknown" || nothing !== null ? historyExitCode.undecided : historyExitCode.ok;
 }
 
-/** A search needs memory with each step; half of what the machine has is enough for one command. */
+/** A search needs memory with each step; half of what the machine or container has is enough for one command. */
 function limits(maxSeconds: number | undefined): LinearizabilityOptions {
   if (maxSeconds === undefined) return {};
   const end = performance.now() + maxSeconds * 1_000;
-  const isInTime = (): boolean => performance.now() < end && process.memoryUsage().rss < totalmem() / 2;
+  const maxBytes = usableMemory() / 2;
+  const isInTime = (): boolean => performance.now() < end && process.memoryUsage().rss < maxBytes;
   return { maxSteps: Infinity, goOn: isInTime };
 }
 

@@ -1,4 +1,6 @@
 /** The command that starts a sandbox, and the filter of its system calls. */
+import { existsSync } from "node:fs";
+import { dirname } from "node:path";
 
 export type Command = readonly [program: string, ...args: readonly string[]];
 
@@ -84,7 +86,8 @@ export function sandboxCommand(options: SandboxOptions): Command {
     "--ro-bind",
     program,
     inside,
-    ...libraries().flatMap((file) => ["--ro-bind", file, file]),
+    ...[...libraries(), ...externalBuiltins()].flatMap((file) => ["--ro-bind", file, file]),
+    ...libraryPath(),
     "--remount-ro",
     "/",
     "--chdir",
@@ -93,6 +96,25 @@ export function sandboxCommand(options: SandboxOptions): Command {
     inside,
     ...args,
   ];
+}
+
+/**
+ * A Node from conda finds its libraries relative to its own path, which is different in the sandbox. The loader searches the
+ * system's folders by itself.
+ */
+function libraryPath(): readonly string[] {
+  const folders = new Set(libraries().map(dirname));
+  const others = [...folders].filter(
+    (folder) => !/^(?:\/usr)?\/lib(?:64)?(?:\/[^/]+-linux-\w+)?$/.test(folder),
+  );
+  return others.length === 0 ? [] : ["--setenv", "LD_LIBRARY_PATH", others.join(":")];
+}
+
+/** Linux distributions keep some of Node's built-in modules in separate files, without which Node does not start. */
+function externalBuiltins(): readonly string[] {
+  const defines = process.config.target_defaults.defines as readonly string[];
+  const files = defines.flatMap((define) => /^NODE_SHARED_BUILTIN_\w+_PATH=(.+)/.exec(define)?.[1] ?? []);
+  return files.filter((file) => existsSync(file));
 }
 
 let loaded: readonly string[] | null = null;

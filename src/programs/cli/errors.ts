@@ -1,4 +1,6 @@
 import { CommanderError } from "commander";
+import { incompleteInstallation } from "../../notebook/runtime/installation.ts";
+import { unavailableExitCode } from "../../notebook/runtime/node.js";
 import { exitCode } from "./exit-codes.ts";
 
 /** An error for the user, in one sentence. Commands convert the typed errors of other modules to it. */
@@ -15,7 +17,16 @@ export class CliError extends Error {
 /** The command line asks for something that the command does not do. */
 export const badUsage = (sentence: string): CliError => new CliError(sentence, exitCode.badUsage);
 
-/** Reports an error on standard error and returns the exit code. An unexpected error is a bug. */
+/** For commands that leave the work to another process, which would fail with a stack trace of its own. */
+export function requireCompleteInstallation(): void {
+  const problem = incompleteInstallation();
+  if (problem !== undefined) throw new CliError(problem, unavailableExitCode);
+}
+
+/**
+ * Reports an error on standard error and returns the exit code. An unexpected error is a bug, unless the installation is
+ * incomplete.
+ */
 export function report(error: unknown): number {
   if (error instanceof CliError) {
     process.stderr.write(`paxoslab: ${error.message}\n`);
@@ -25,6 +36,8 @@ export function report(error: unknown): number {
     // Commander has already written its sentence, the help or the version.
     return error.exitCode === 0 ? exitCode.ok : exitCode.badUsage;
   }
+  const problem = incompleteInstallation();
+  if (problem !== undefined) return report(new CliError(problem, unavailableExitCode));
   const stack = error instanceof Error ? (error.stack ?? error.message) : String(error);
   process.stderr.write(
     `paxoslab: this is a bug of paxoslab, please report it with the lines below.\n${stack}\n`,

@@ -2,7 +2,7 @@ import { Command, Option } from "commander";
 import type { InstallOptions, InstallTarget } from "../../notebook/kernel/client/index.ts";
 import { typesModes } from "../../notebook/kernel/service/types-mode.ts";
 import { version } from "../../notebook/runtime/version.ts";
-import { CliError, report } from "./errors.ts";
+import { CliError, report, requireCompleteInstallation } from "./errors.ts";
 
 /** Where to install, as commander gives it. */
 interface TargetOptions {
@@ -43,6 +43,7 @@ function addSubcommands(kernel: Command): void {
       ).choices(typesModes),
     )
     .action(async (options: TargetOptions & InstallOptions) => {
+      requireCompleteInstallation();
       const { installKernelSpec } = await import("../../notebook/kernel/client/index.ts");
       const folder = await withWriteErrors("install", async () =>
         installKernelSpec(targetOf(options), options),

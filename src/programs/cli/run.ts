@@ -75,5 +75,6 @@ function runScript(path: string): Promise<number> {
   const runner = fileURLToPath(
     new URL(`../../notebook/kernel/script${extname(import.meta.url)}`, import.meta.url),
   );
+  requireCompleteInstallation();
   return runInstead(process.execPath, ["--enable-source-maps", runner, path]);
 }

@@ -1,5 +1,5 @@
-import { globSync, readFileSync, statSync } from "node:fs";
-import { join } from "node:path";
+import { globSync, readdirSync, readFileSync, statSync } from "node:fs";
+import { join, relative } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { gzipSync } from "node:zlib";
 import { pack } from "tar-stream";
@@ -23,12 +23,21 @@ function packageFiles(root: string): readonly string[] {
   const { files } = JSON.parse(readFileSync(join(root, "package.json"), "utf8")) as { files: string[] };
   const selected = new Set(["package.json", "README.md", "LICENSE"]);
   for (const entry of files) {
-    const pattern = entry.replace(/^!/, "");
-    for (const match of globSync([pattern, `${pattern}/**`], { cwd: root })) {
-      const file = match.replaceAll("\\", "/");
-      if (entry.startsWith("!")) selected.delete(file);
-      else if (statSync(join(root, file)).isFile()) selected.add(file);
+    for (const match of globSync(entry.replace(/^!/, ""), { cwd: root })) {
+      for (const path of filesAt(join(root, match))) {
+        const file = relative(root, path).replaceAll("\\", "/");
+        if (entry.startsWith("!")) selected.delete(file);
+        else selected.add(file);
+      }
     }
   }
   return [...selected].sort();
+}
+
+/** The file itself, or all files below a folder, including the hidden ones that a glob would skip. */
+function filesAt(path: string): readonly string[] {
+  if (statSync(path).isFile()) return [path];
+  return readdirSync(path, { recursive: true, withFileTypes: true })
+    .filter((entry) => entry.isFile())
+    .map((entry) => join(entry.parentPath, entry.name));
 }

@@ -15,15 +15,47 @@ concurrency:
   cancel-in-progress: false
 
 jobs:
-  check:
+  build:
     # A push to a copy that nobody publishes does nothing.
     if: github.event_name == 'workflow_dispatch' || github.event.repository.has_pages
-    uses: ./.github/workflows/check.yml
-
-  site:
-    needs: check
     permissions:
       contents: read
+      pages: read
+    runs-on: ubuntu-latest
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          # Where somebody has committed a solution over a stub, the build finds the stub in the history.
+          fetch-depth: 0
+          persist-credentials: false
+      - uses: actions/configure-pages@v6
+        id: pages
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 24
+      - run: npm ci
+      - name: Build the site, with course.yaml if there is one
+        run: |
+          course=()
+          if [ -f course.yaml ]; then course=(--course course.yaml); fi
+          npx --no -- paxoslab site --out _site --base "$BASE" --source "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY" "${course[@]}"
+        env:
+          BASE: ${{ steps.pages.outputs.base_url }}/
+      - name: Open it in a browser and run a cell
+        run: |
+          # A clone has Playwright already, but a project that depends on paxoslab does not.
+          [ -d node_modules/playwright-core ] || npm install --no-save --ignore-scripts playwright-core@1
+          node node_modules/paxoslab/dev/try-site.js _site "$BASE"
+        env:
+          BASE: ${{ steps.pages.outputs.base_url }}/
+      - uses: actions/upload-pages-artifact@v5
+        with:
+          path: _site
+
+  deploy:
+    needs: build
+    permissions:
       pages: write
       id-token: write
     runs-on: ubuntu-latest
@@ -31,22 +63,5 @@ jobs:
       name: github-pages
       url: ${{ steps.deployment.outputs.page_url }}
     steps:
-      - uses: actions/checkout@v7
-        with:
-          # Where somebody has committed a solution over a stub, the build finds the stub in the history.
-          fetch-depth: 0
-      - uses: actions/configure-pages@v6
-        id: pages
-      - uses: actions/setup-node@v7
-        with:
-          node-version: 24
-      - run: npm ci
-      - run: >-
-          npx paxoslab site --out _site
-          --base "${{ steps.pages.outputs.base_url }}/"
-          --source "${{ github.server_url }}/${{ github.repository }}"
-      - uses: actions/upload-pages-artifact@v5
-        with:
-          path: _site
       - uses: actions/deploy-pages@v5
         id: deployment

@@ -1,4 +1,4 @@
-import { readFile } from "node:fs/promises";
+import { readdir, readFile } from "node:fs/promises";
 import { registerHooks } from "node:module";
 import { expect, it } from "vitest";
 import type { GeneratedFile } from "../../../../src/programs/cli/grade/deliver.ts";
@@ -27,8 +27,10 @@ const workflow = (exercises: readonly string[], course: readonly GeneratedFile[]
   return String(made.find(({ path }) => path.endsWith(".yml"))!.content);
 };
 
-it.each(["check.yml", "site.yml", "release.yml"])("GitHub accepts this repository's %s", async (name) => {
-  const file = new URL(`../../../../.github/workflows/${name}`, import.meta.url);
+const workflows = new URL("../../../../.github/workflows/", import.meta.url);
+
+it.each(await readdir(workflows))("GitHub accepts this repository's %s", async (name) => {
+  const file = new URL(name, workflows);
   expect(await complaintsOn(await readFile(file, "utf8"))).toEqual([]);
 });
 

@@ -9,10 +9,12 @@ jobs:
         shard: [0, 1]
     steps:
       - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
+        with: { node-version: 24 }
       - run: npm ci
       - run: mkdir -p results
       - run: >-
-          npx paxoslab experiment quorum-latency --seeds 1000
+          npx --no -- paxoslab experiment quorum-latency --seeds 1000
           --shard ${{ matrix.shard }}/${{ strategy.job-total }} --out results/shard-${{ matrix.shard }}.json
       - uses: actions/upload-artifact@v7
         with:
@@ -23,10 +25,12 @@ jobs:
     runs-on: ubuntu-latest
     steps:
       - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
+        with: { node-version: 24 }
       - run: npm ci
       - uses: actions/download-artifact@v8
         with: { path: results, merge-multiple: true }
-      - run: npx paxoslab experiment merge results/shard-*.json --out results/quorum-latency.json
+      - run: npx --no -- paxoslab experiment merge results/shard-*.json --out results/quorum-latency.json
       - uses: actions/upload-artifact@v7
         with:
           name: quorum-latency

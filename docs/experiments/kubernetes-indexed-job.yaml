@@ -16,7 +16,7 @@ spec:
       restartPolicy: OnFailure
       containers:
         - name: shard
-          # An image of yours in whose working directory this package is installed.
+          # An image of yours with Node 24, in whose working directory this package is installed.
           image: paxoslab:latest
           env:
             - name: SHARDS
@@ -26,7 +26,7 @@ spec:
             - sh
             - -c
             - >-
-              npx paxoslab experiment quorum-latency --seeds 1000 --cache /results/cache
+              npx --no -- paxoslab experiment quorum-latency --seeds 1000 --cache /results/cache
               --shard "$JOB_COMPLETION_INDEX/$SHARDS" --out "/results/shard-$JOB_COMPLETION_INDEX.json"
           resources:
             requests: { cpu: "2", memory: 1Gi }

@@ -1,5 +1,6 @@
 #!/bin/bash
 # One sweep as an array of tasks; the results are files in a folder that all nodes see.
+# With a Node older than 24, run `npx paxoslab --version` on the login node first: it downloads a newer one.
 #   sbatch slurm-array.sbatch
 #   paxoslab experiment merge results/shard-*.json --out results/quorum-latency.json
 #SBATCH --job-name=quorum-latency
@@ -11,8 +12,9 @@
 set -euo pipefail
 
 mkdir -p results
+# Without --no, npx would download an unrelated package if paxoslab is not installed in this folder.
 # A task that is requeued goes on where it was: the cache lies with the results.
-npx paxoslab experiment quorum-latency --seeds 1000 --cache results/cache \
+npx --no -- paxoslab experiment quorum-latency --seeds 1000 --cache results/cache \
   --jobs "${SLURM_CPUS_PER_TASK:-1}" \
   --shard "$SLURM_ARRAY_TASK_ID/$SLURM_ARRAY_TASK_COUNT" \
   --out "results/shard-$SLURM_ARRAY_TASK_ID.json"

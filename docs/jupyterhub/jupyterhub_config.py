@@ -7,6 +7,10 @@ c.JupyterHub.bind_url = "http://:8000"
 # c.JupyterHub.ssl_cert = "/etc/ssl/hub.crt"
 # c.JupyterHub.ssl_key = "/etc/ssl/hub.key"
 
+# JupyterHub 5 lets nobody log in by default. To admit only some accounts, set allowed_users instead.
+c.Authenticator.allow_all = True
+# c.Authenticator.allowed_users = {"asha", "ben"}
+
 c.Spawner.cmd = ["paxoslab", "singleuser"]
 # c.Spawner.args = ["--notebooks", "/srv/my-course"]
 

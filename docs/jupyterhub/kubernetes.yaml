@@ -1,4 +1,25 @@
-# Values for the Helm chart of Zero to JupyterHub. Everything else keeps the chart's defaults.
+# Values for the Helm chart of Zero to JupyterHub. Replace example.org and the OAuth credentials with your own.
+
+# Do not remove the authenticator: the chart's default accepts any name with any password on a public address, and whoever
+# logs in can run programs in your cluster. For other providers, see "Authentication and authorization" at z2jh.jupyter.org.
+hub:
+  config:
+    JupyterHub:
+      authenticator_class: github
+    GitHubOAuthenticator:
+      client_id: your-client-id
+      client_secret: your-client-secret
+      oauth_callback_url: https://hub.example.org/hub/oauth_callback
+      # The GitHub accounts of your class. Nobody can log in while this list is empty.
+      allowed_users: []
+
+proxy:
+  https:
+    enabled: true
+    hosts: [hub.example.org]
+    letsencrypt:
+      contactEmail: you@example.org
+
 singleuser:
   image:
     # Built with the Dockerfile beside this file, and pushed to a registry that your cluster can read.

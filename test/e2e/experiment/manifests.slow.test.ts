@@ -1,8 +1,7 @@
 import { execFile } from "node:child_process";
-import { chmod, mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
+import { mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
-import { delimiter, join } from "node:path";
-import { fileURLToPath } from "node:url";
+import { join } from "node:path";
 import { promisify } from "node:util";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { parse } from "yaml";
@@ -10,9 +9,7 @@ import { formatJson, planSweep } from "../../../src/course/experiments/index.ts"
 import { fileOf } from "../../../src/programs/cli/experiment/run.ts";
 import { load } from "../../../src/programs/cli/experiment/load.ts";
 import { runSweep } from "../../../src/programs/cli/experiment/sweep.ts";
-
-/** From its sources, like the sweep that it is compared with: results name the code that they come from. */
-const program = fileURLToPath(new URL("../../../src/programs/cli/bin.ts", import.meta.url));
+import { program } from "../program.ts";
 
 /** What a manifest has its machines do: each shard's script and environment, and how the results are merged. */
 interface Dispatch {
@@ -35,7 +32,7 @@ const upTo = (count: number): readonly number[] => Array.from({ length: count },
 /** The command to merge by, as the comment at the head of a manifest gives it. */
 function mergeIn(manifest: string): string {
   const [, command] = /^# +(paxoslab experiment merge .*)$/m.exec(manifest) ?? [];
-  return `npx ${command}`;
+  return `npx --no -- ${command}`;
 }
 
 interface IndexedJob {
@@ -110,13 +107,10 @@ let expected = "";
 
 beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), "manifests-"));
-  // `npx paxoslab` as on a machine where this package is installed.
-  await mkdir(join(folder, "bin"));
-  await writeFile(
-    join(folder, "bin/npx"),
-    `#!/bin/sh\nshift\nexec "${process.execPath}" "${program}" "$@"\n`,
-  );
-  await chmod(join(folder, "bin/npx"), 0o755);
+  // npx finds the command as in a project that has installed this package.
+  await mkdir(join(folder, "node_modules/.bin"), { recursive: true });
+  const command = `#!/bin/sh\nexec "${process.execPath}" "${program}" "$@"\n`;
+  await writeFile(join(folder, "node_modules/.bin/paxoslab"), command, { mode: 0o755 });
   const file = fileOf("quorum-latency");
   const plan = planSweep(await load(file), { seeds: 2 });
   expected = formatJson((await runSweep({ plan, file, jobs: 1, cacheFolder: null })).sweep);
@@ -144,7 +138,6 @@ describe.each([
         env: {
           ...process.env,
           ...env,
-          PATH: `${join(folder, "bin")}${delimiter}${process.env["PATH"]}`,
           XDG_CACHE_HOME: folder,
         },
       });

@@ -1,12 +1,16 @@
 import { spawn, type ChildProcess } from "node:child_process";
 import { once } from "node:events";
-import { createWriteStream } from "node:fs";
-import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
+import { createWriteStream, existsSync } from "node:fs";
+import { mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { createServer, type AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { delimiter, dirname, join } from "node:path";
 
 const root = join(import.meta.dirname, "../../..");
+
+/** The first folder of the path that has JupyterHub. Its proxy is installed beside it. */
+const programs =
+  (process.env["PATH"] ?? "").split(delimiter).find((folder) => existsSync(join(folder, "jupyterhub"))) ?? "";
 
 /** A key of the Hub's administrator. */
 const adminToken = "the-administrator-of-this-test";
@@ -32,13 +36,16 @@ export class RunningHub {
     const address = `http://127.0.0.1:${port}/`;
     const config = join(folder, "config.py");
     await writeFile(config, configuration(folder, { port: port!, api: api!, hub: hub! }));
+    await mkdir(join(folder, "bin"));
+    const command = `#!/bin/sh\nexec node "${join(root, "dist/programs/cli/bin.js")}" "$@"\n`;
+    await writeFile(join(folder, "bin/paxoslab"), command, { mode: 0o755 });
     const log = createWriteStream(join(folder, "log"));
     const start = (program: string, ...args: readonly string[]): ChildProcess => {
-      const child = spawn(`/usr/bin/${program}`, args, {
+      const child = spawn(join(programs, program), args, {
         cwd: folder,
         stdio: ["ignore", "pipe", "pipe"],
         env: {
-          PATH: "/usr/bin:/bin",
+          PATH: `${folder}/bin:${dirname(process.execPath)}:/usr/bin:/bin`,
           HOME: folder,
           CONFIGPROXY_AUTH_TOKEN: "the-proxy-of-this-test",
           // Only Debian's own Node looks for Debian's modules there, and this machine may have another one.
@@ -99,21 +106,31 @@ const isThere = async (address: string, status?: number): Promise<boolean> =>
     () => false,
   );
 
-/** The example of the docs, with people that need no account on this machine. */
+/**
+ * The file of the docs. Its rules decide who may log in, and only the check of the password is replaced, so that the users
+ * need no account on this machine. JupyterHub's dummy authenticator would not do, because it admits everybody by default.
+ */
 function configuration(folder: string, ports: Readonly<Record<"port" | "api" | "hub", number>>): string {
-  const command = [process.execPath, join(root, "dist/programs/cli/bin.js"), "singleuser"];
   return `
 load_subconfig(${JSON.stringify(join(root, "docs/jupyterhub/jupyterhub_config.py"))})
-assert c.Spawner.cmd == ["paxoslab", "singleuser"]
-c.Spawner.cmd = ${JSON.stringify(command)}
+
+from importlib.util import find_spec
+from jupyterhub.auth import Authenticator
+
+class OnePassword(Authenticator):
+    async def authenticate(self, handler, data):
+        return data["username"] if data["password"] == "monsoon" else None
+
+# Neither Debian nor conda-forge has the culler. The Hub still checks its service and role.
+if find_spec("jupyterhub_idle_culler") is None:
+    c.JupyterHub.services[0]["command"] = ["sleep", "infinity"]
 c.JupyterHub.bind_url = "http://127.0.0.1:${ports.port}"
 c.JupyterHub.hub_bind_url = "http://127.0.0.1:${ports.hub}"
 c.ConfigurableHTTPProxy.should_start = False
 c.ConfigurableHTTPProxy.api_url = "http://127.0.0.1:${ports.api}"
 c.JupyterHub.db_url = "sqlite:///${folder}/hub.sqlite"
 c.JupyterHub.cookie_secret_file = "${folder}/cookie_secret"
-c.JupyterHub.authenticator_class = "dummy"
-c.DummyAuthenticator.password = "monsoon"
+c.JupyterHub.authenticator_class = OnePassword
 c.JupyterHub.spawner_class = "simple"
 c.SimpleLocalProcessSpawner.home_dir_template = "${folder}/{username}"
 c.Spawner.environment = {
@@ -122,8 +139,8 @@ c.Spawner.environment = {
 }
 c.Spawner.http_timeout = 90
 c.Spawner.start_timeout = 90
-c.JupyterHub.services = [{"name": "administrator", "api_token": "${adminToken}"}]
-c.JupyterHub.load_roles = [
+c.JupyterHub.services += [{"name": "administrator", "api_token": "${adminToken}"}]
+c.JupyterHub.load_roles += [
     {"name": "administrator", "scopes": ["admin:users", "admin:servers"], "services": ["administrator"]}
 ]
 `;

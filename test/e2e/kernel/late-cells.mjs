@@ -10,7 +10,7 @@ Socket.prototype.emit = function (event, ...details) {
   const isOfType = (type) => event === "data" && details[0].includes(`"msg_type":"${type}"`);
   if (isOfType("interrupt_request")) setImmediate(() => interrupted.resolve());
   if (!isOfType("execute_request")) return emit.call(this, event, ...details);
-  interrupted.promise.then(() => emit.call(this, event, ...details));
+  void interrupted.promise.then(() => emit.call(this, event, ...details));
   return true;
 };
 

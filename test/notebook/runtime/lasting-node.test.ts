@@ -5,6 +5,7 @@ import { afterEach, expect, it, vi } from "vitest";
 import { nodeCache } from "../../../src/notebook/runtime/fallback-node.js";
 import { lastingNode } from "../../../src/notebook/runtime/lasting-node.ts";
 import { folderOfTest, writeFiles } from "../../folders.ts";
+import { needsPosix } from "../../needs.ts";
 
 afterEach(() => vi.unstubAllEnvs());
 
@@ -23,11 +24,11 @@ it("a kernel specification keeps working after the cache with the fallback Node 
   expect(readFileSync(first!, "utf8")).toBe("binary");
 });
 
-it.skipIf(process.platform === "win32").each([
+it.each([
   ["Cellar/node@24/24.9.0_1/bin/node", "opt/node@24/bin/node"],
   ["snap/node/10653/bin/node", "snap/node/current/bin/node"],
   ["usr/bin/node", "usr/bin/node"],
-])("%s is stored as %s, which an upgrade does not remove", (running, stored) => {
+])("%s is stored as %s, which an upgrade does not remove", needsPosix, (running, stored) => {
   const root = writeFiles(folderOfTest(), { [running]: "", [stored]: "" });
   expect(lastingNode(folderOfTest(), join(root, running))).toBe(join(root, stored));
 });

@@ -11,12 +11,12 @@ import { pack } from "tar-stream";
 import { beforeEach, describe, expect, it, onTestFinished } from "vitest";
 import { nodePackages, type NodePackage } from "../../../src/notebook/runtime/fallback-node.js";
 import { folderOfTest, writeFiles } from "../../folders.ts";
+import { needsPosix } from "../../needs.ts";
 
 // Shell scripts stand in for the 130 MB of a Node binary. npm and tar are real, and the registry is a local server.
 
 const runtime = new URL("../../../src/notebook/runtime/", import.meta.url).href;
 const pinned = nodePackages[`${process.platform}-${process.arch}`]!;
-const onPosix = describe.skipIf(process.platform === "win32");
 
 let folder: string;
 let cache: string;
@@ -57,7 +57,7 @@ async function outcome(child: ChildProcessWithoutNullStreams, onOutput = (_stdou
 const command = (main = "console.log(...process.argv.slice(2));"): string =>
   `import { ensureNewNode } from "${runtime}node.js"; await ensureNewNode(); ${main}`;
 
-onPosix("a command", () => {
+describe("a command", needsPosix, () => {
   function cacheNode(script: string): void {
     const path = `${pinned.name}-${pinned.version}/bin/node`;
     chmodSync(join(writeFiles(cache, { [path]: `#!/bin/sh\n${script}\n` }), path), 0o755);
@@ -118,7 +118,7 @@ onPosix("a command", () => {
   });
 });
 
-onPosix("the download", () => {
+describe("the download", needsPosix, () => {
   /** Serves a package, and returns a program that fetches it and prints the path of its binary. */
   async function downloader(script: string): Promise<string> {
     const tarball = await tarballOf(pinned, script);

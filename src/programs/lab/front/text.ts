@@ -112,8 +112,8 @@ const installHtml = (source: string | null): string => `<section id="run-it-your
 <h2>Run it yourself</h2>
 <p>On your own machine, the course has types and completion while you write, and a kernel for JupyterLab and VS Code. ${
   source === null
-    ? "You need Node 20 or later. In the folder with its code:"
-    : "You need Node 20 or later, and git:"
+    ? "You need Node 20.19 or later. In the folder with its code:"
+    : "You need Node 20.19 or later, and git:"
 }</p>
 <pre><code>${source === null ? "" : `git clone ${escapeXml(source)} paxoslab\ncd paxoslab\n`}npm ci
 npm start</code></pre>

@@ -1,10 +1,12 @@
 import { cp, mkdir } from "node:fs/promises";
-import { globSync, readdirSync, readFileSync } from "node:fs";
+import { globSync } from "node:fs";
 import { isBuiltin } from "node:module";
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from "node:path";
 import { build, defineConfig, type BuildOptions, type Plugin } from "rolldown";
 import { commit } from "./dev/commit.ts";
+import { assemblyScript, loadedFiles } from "./dev/licences.ts";
 import manifest from "./package.json" with { type: "json" };
+import { licenceNotices } from "./src/notebook/files/licences.ts";
 
 /** It looks for a native part beside its own files, so it is copied and not bundled. */
 const copied = ["esbuild"];
@@ -209,17 +211,8 @@ function libraries(names: ReadonlySet<string>): Plugin {
 const licenses: Plugin = {
   name: "licenses",
   generateBundle() {
-    const folders = [...this.getModuleIds()].flatMap((id) => {
-      return /^.*[\\/]node_modules[\\/](?:@[^\\/]+[\\/])?[^\\/]+/.exec(id.replace("\0", ""))?.[0] ?? [];
-    });
-    const texts = [...new Set(folders)].sort().map((folder) => {
-      const read = (file: string): string => readFileSync(join(folder, file), "utf8");
-      const { name, version, license, author } = JSON.parse(read("package.json")) as Record<string, string>;
-      const files = readdirSync(folder).filter((file) => /^(?:licen[cs]e|copying|notice)/i.test(file));
-      const ofAuthor = author === undefined ? "" : `, by ${JSON.stringify(author)}`;
-      return [`${name} ${version}: ${license}${ofAuthor}`, ...files.map(read)].join("\n\n");
-    });
-    this.emitFile({ type: "asset", fileName: "LICENSES.txt", source: texts.join("\n\n---\n\n") });
+    const source = licenceNotices([...loadedFiles(this), assemblyScript]);
+    this.emitFile({ type: "asset", fileName: "LICENSES.txt", source });
   },
 };
 

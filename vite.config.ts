@@ -2,6 +2,8 @@ import { rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { defineConfig, type Plugin } from "vite";
 import { commit } from "./dev/commit.ts";
+import { pageLicences } from "./dev/licences.ts";
+import { browserTargets } from "./src/programs/lab/host/browsers.ts";
 
 const inBrowser = (name: string): string =>
   `${import.meta.dirname}/src/programs/lab/client/in-browser/node/${name}.ts`;
@@ -53,13 +55,15 @@ const linksToInstalled: Plugin = {
   },
 };
 
+const licences = pageLicences();
+
 /** The page of the lab: built once, served by `paxoslab lab`, working without a network. */
 export default defineConfig({
   root: "src/programs/lab/client",
   oxc: { jsx: { runtime: "automatic", importSource: "preact" } },
   logLevel: "warn",
   define: commit,
-  plugins: [smallFonts, linksToInstalled],
+  plugins: [smallFonts, linksToInstalled, licences.inPage],
   resolve: {
     alias: [
       ...Object.entries(nodeInBrowser).map(([find, replacement]) => ({ find, replacement })),
@@ -72,14 +76,14 @@ export default defineConfig({
     renderBuiltUrl: (_, { hostType }) => (hostType === "html" ? undefined : { relative: true }),
   },
   // Each module of the course is loaded when a cell imports it.
-  worker: { format: "es", rolldownOptions: { checks: { eval: false } } },
+  worker: { format: "es", plugins: () => [licences.inWorkers], rolldownOptions: { checks: { eval: false } } },
   build: {
     outDir: "../../../../dist/programs/lab/page",
     emptyOutDir: true,
     // `paxoslab site` looks up there what its pages load.
     manifest: true,
     reportCompressedSize: false,
-    target: "es2023",
+    target: [...browserTargets],
     // JupyterLab's client reads a configuration file by `eval`, but only when it runs in Node.
     rolldownOptions: {
       checks: { eval: false },

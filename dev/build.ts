@@ -21,7 +21,7 @@ const neverInPages = ["src/programs/{cli,cluster,site,workshop,lab/server}/**"];
 const parts = {
   core: { sources: ["dev/core.ts", "src/engine/check/assembly/*.ts"], commands: ["dev/core.ts"] },
   programs: {
-    sources: ["tsconfig*.json", "rolldown.config.ts", "src/**/*.{ts,js}"],
+    sources: ["tsconfig*.json", "rolldown.config.ts", "dev/licences.ts", "src/**/*.{ts,js}"],
     except: ["src/programs/lab/client/**"],
     commands: [
       "node_modules/typescript/bin/tsc -p tsconfig.build.json",
@@ -30,12 +30,15 @@ const parts = {
     ],
   },
   page: {
-    sources: ["vite.config.ts", "src/**/*.*", "docs/glossary.md"],
+    sources: ["vite.config.ts", "dev/licences.ts", "LICENSE", "src/**/*.*", "docs/glossary.md"],
     except: [...neverInPages, "src/**/README.md"],
     commands: [vite],
   },
   player: {
-    sources: ["src/{protocols,engine,course,programs/lab}/**/*.{ts,tsx,css}"],
+    sources: [
+      "{dev,src/notebook/files}/licences.ts",
+      "src/{protocols,engine,course,programs/lab}/**/*.{ts,tsx,css}",
+    ],
     except: neverInPages,
     commands: [`${vite} --config src/programs/lab/client/player/vite.config.ts`],
   },

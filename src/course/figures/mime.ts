@@ -64,7 +64,7 @@ interface Session {
 const sessionKey = Symbol.for("paxoslab.figures.session");
 
 /**
- * The source of plotly.js for the first figure of a session, null for later ones.
+ * The source of plotly.js, with its licence, for the first figure of a session, null for later ones.
  *
  * When the cell of the first figure runs again, its old output is replaced, so the new one must contain the
  * library again.
@@ -74,8 +74,9 @@ function libraryFor(figure: PlotlyFigure): string | null {
   if (session.carrier !== null && session.carrier !== figure.title) return null;
   // The cartesian build has a third of the full size, and each saved notebook contains it.
   const library = installedText("plotly.js-cartesian-dist-min");
-  if (library !== null) session.carrier = figure.title;
-  return library;
+  if (library === null) return null;
+  session.carrier = figure.title;
+  return `/*!\n${installedText("plotly.js-cartesian-dist-min", "../LICENSE")}*/\n${library}`;
 }
 
 const installed = new Map<string, string>();

@@ -1,5 +1,6 @@
 import { readFile, glob } from "node:fs/promises";
 import { join, dirname, relative } from "node:path";
+import { licenceFiles } from "../lab/host/licence-files.ts";
 import { pageFolder, readPage } from "../lab/server/pages.ts";
 import { packageRoot } from "../study/package-root.ts";
 import { SiteError } from "./address.ts";
@@ -54,7 +55,7 @@ export async function readClient(program: keyof typeof programs = "site"): Promi
   const ofOthers = new Set(unused.map((name) => manifest[name]?.file));
   // The lab's own entry brings the client of a Jupyter server.
   const names = [...page.keys()].filter((name) => name.startsWith("assets/") && !ofOthers.has(name)).sort();
-  const files = new Map(names.map((name) => [name, page.get(name)!]));
+  const files = new Map([...names, ...Object.values(licenceFiles)].map((name) => [name, page.get(name)!]));
   const chunks = chunksOf(entry, manifest);
   return {
     files,

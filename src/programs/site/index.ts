@@ -10,6 +10,7 @@ import {
   type SiteIndex,
   searchFile,
 } from "../lab/host/site-index.ts";
+import { licenceLinks } from "../lab/host/licence-files.ts";
 import { readText } from "../../notebook/files/index.ts";
 import { serializeNotebook } from "../../notebook/ipynb/index.ts";
 import { packageRoot } from "../study/package-root.ts";
@@ -248,6 +249,7 @@ ${exerciseList(
   base,
 )}
 <div class="afterword">${siteParts.afterword(source, `${base}evening/`)}</div>
+<footer class="colophon"><p>${licenceLinks(base)}</p></footer>
 </main></div>`,
   };
 }

@@ -4,7 +4,9 @@ import { fileURLToPath } from "node:url";
 import { createContext, runInContext } from "node:vm";
 import { build, transform, type Plugin } from "esbuild";
 import type { CourseExercise, PackedExercise } from "../../course/judge/index.ts";
+import { licenceComment } from "../../notebook/files/licences.ts";
 import { createRandom } from "../../protocols/core/index.ts";
+import { browserTargets } from "../lab/host/browsers.ts";
 import { SiteError } from "./address.ts";
 
 /**
@@ -32,6 +34,7 @@ async function bundled(slug: string, file: string): Promise<string> {
     minify: true,
     format: "esm",
     platform: "browser",
+    target: [...browserTargets],
     logLevel: "silent",
     tsconfigRaw: "{}",
     plugins: [resolvePaxoslab],
@@ -43,7 +46,8 @@ async function bundled(slug: string, file: string): Promise<string> {
     throw new SiteError(
       `${slug}/judge.ts needs “${missing.path}”, which a browser does not have. ${whyInBrowser}`,
     );
-  return outputFiles[0]!.text;
+  // The judge may import packages of its own, which the notices of the site do not cover.
+  return licenceComment(Object.keys(metafile.inputs)) + outputFiles[0]!.text;
 }
 
 const resolvePaxoslab: Plugin = {

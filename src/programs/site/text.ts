@@ -7,6 +7,7 @@ import {
   highlightCode,
   type MarkdownRenderer,
 } from "../../notebook/ipynb/markdown.ts";
+import { licenceFiles } from "../lab/host/licence-files.ts";
 import { pagePolicy } from "../lab/server/http.ts";
 import { exercisePath, lessonPath, type SiteAddress } from "./address.ts";
 import type { ClientFiles, PagePart } from "./client-files.ts";
@@ -159,6 +160,7 @@ export function renderPage(
           `<link rel="canonical" href="${origin}${base}${path}">`,
         ]),
     `<link rel="icon" href="${base}${icon}" type="image/svg+xml">`,
+    ...Object.values(licenceFiles).map((file) => `<link rel="license" href="${base}${file}">`),
     ...styles.map((file) => `<link rel="stylesheet" href="${base}${file}">`),
     // Otherwise the browser learns of each file from the one before.
     ...(part ? parts[part] : []).map((file) => `<link rel="modulepreload" href="${base}${file}">`),

@@ -1,6 +1,7 @@
 import { readFile } from "node:fs/promises";
 import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
+import { licenceComment } from "../../files/licences.ts";
 import { jsonForScript } from "../../kernel/worker/display/markup.ts";
 import { withTitleObjects } from "../../kernel/worker/display/plotly.ts";
 import { escapeHtml } from "../markdown.ts";
@@ -85,7 +86,7 @@ export function drawFigures(): void {
 
 const require = createRequire(import.meta.url);
 
-/** KaTeX's style sheet with embedded fonts. */
+/** KaTeX's style sheet with its licence and embedded fonts. */
 export async function katexStyle(): Promise<string> {
   const path = require.resolve("katex/dist/katex.min.css");
   const style = await readFile(path, "utf8");
@@ -95,15 +96,18 @@ export async function katexStyle(): Promise<string> {
     const font = await readFile(join(dirname(path), name));
     fonts.set(name, `src:url(data:font/woff2;base64,${font.toString("base64")}) format("woff2")`);
   }
-  return style.replaceAll(fontSources, (all, name: string) => fonts.get(name) ?? all);
+  return (
+    licenceComment([path]) + style.replaceAll(fontSources, (all, name: string) => fonts.get(name) ?? all)
+  );
 }
 
 /** Matches a font in several formats, of which current browsers use the first. */
 const fontSources = /src:\s*url\(([^)]+\.woff2)\)[^;}]*/g;
 
-/** The source of plotly.js, escaped for a script element. */
+/** The source of plotly.js with its licence, escaped for a script element. */
 export async function plotlyScript(): Promise<string> {
-  const script = await readFile(require.resolve("plotly.js-cartesian-dist-min"), "utf8");
+  const path = require.resolve("plotly.js-cartesian-dist-min");
+  const script = licenceComment([path]) + (await readFile(path, "utf8"));
   return script.replaceAll("</script", String.raw`<\/script`);
 }
 

@@ -4,6 +4,7 @@ import { extname, join, relative, sep } from "node:path";
 import type { FastifyInstance } from "fastify";
 import { framePolicy } from "../../../notebook/ipynb/html/policy.ts";
 import { packageRoot } from "../../study/package-root.ts";
+import { licenceFiles } from "../host/licence-files.ts";
 import { notFound, LabStartError } from "./http.ts";
 
 export const pageFolder = join(packageRoot, "dist", "programs", "lab", "page");
@@ -49,6 +50,11 @@ export async function servePages(app: FastifyInstance, prefix = "/"): Promise<vo
         .type("text/html; charset=utf-8")
         .header("cache-control", "no-cache")
         .send(index.replace("<html", `<html data-prefix="${prefix}"`)),
+    );
+  }
+  for (const name of Object.values(licenceFiles)) {
+    app.get(`/${name}`, { config: { public: true } }, async (_, reply) =>
+      reply.type("text/plain; charset=utf-8").send(files.get(name)),
     );
   }
   serveFrame(app, fontIn(files));

@@ -6,6 +6,7 @@ import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
+import { licenceComment } from "../../../files/licences.ts";
 import { folderOfPackage, installCommand } from "../../project/packages.ts";
 import { escapeHtml, imageHtml, jsonForScript, svgForms } from "./markup.ts";
 import { drawPlotly, tracesBeyondCartesian, type Plotly, type PlotlyFigure } from "./plotly.ts";
@@ -219,7 +220,10 @@ export class Libraries {
   }
 
   #pack(file: string): string {
-    if (!this.#packed.has(file)) this.#packed.set(file, gzipSync(readFileSync(file)).toString("base64"));
+    if (!this.#packed.has(file)) {
+      const source = licenceComment([file]) + readFileSync(file, "utf8");
+      this.#packed.set(file, gzipSync(source).toString("base64"));
+    }
     return this.#packed.get(file)!;
   }
 

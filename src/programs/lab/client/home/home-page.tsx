@@ -17,12 +17,13 @@ import { Exercises, Header } from "../ui/header.tsx";
 import { LoadError, Waiting, useLoaded, useHost, ResetCopy } from "../ui/loading.tsx";
 import { startOn, isDone } from "./next-step.ts";
 import { WorkFile } from "../ui/work-file.tsx";
-import { lessonAddress } from "../address.ts";
+import { homeAddress, lessonAddress } from "../address.ts";
 import { Link, Button, navigate } from "../ui/controls.tsx";
 import { signal } from "@preact/signals";
 import { keptText, store } from "../model/browser-store.ts";
 import type * as FrontParts from "../front/parts.tsx";
 import type { PageHost, NotebookFiles } from "../../host/host.ts";
+import { licenceLinks } from "../../host/licence-files.ts";
 import { dayOf } from "../../shared/recall-memory.ts";
 
 /** The course: a meeting to interfere with, and its lessons, with how far the learner is. */
@@ -87,6 +88,7 @@ function CourseView({ course, front, recall }: CourseProps) {
       <footer class="colophon">
         Your copies of the lessons are kept in <code>{course.workFolder}</code>.
         <WorkFile />
+        <p dangerouslySetInnerHTML={{ __html: licenceLinks(homeAddress) }} />
       </footer>
     </main>
   );

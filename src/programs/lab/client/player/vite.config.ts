@@ -1,12 +1,15 @@
 import { defineConfig } from "vite";
+import { inlineLicences } from "../../../../../dev/licences.ts";
+import { browserTargets } from "../../host/browsers.ts";
 
 /** The player as one script, which outputs of notebooks bring along for pages that do not have it. */
 export default defineConfig({
   oxc: { jsx: { runtime: "automatic", importSource: "preact" } },
+  plugins: [inlineLicences],
   build: {
     outDir: "dist/programs/lab/player",
     reportCompressedSize: false,
-    target: "es2022",
+    target: [...browserTargets],
     lib: {
       entry: "src/programs/lab/client/player/embedded.ts",
       formats: ["iife"],

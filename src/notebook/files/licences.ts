@@ -1,0 +1,45 @@
+/** The licence notices that have to accompany copies of other people's packages. */
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+
+interface Manifest {
+  readonly name: string;
+  readonly version: string;
+  readonly license?: string;
+  readonly author?: string | { readonly name: string };
+}
+
+/**
+ * The notices of the installed packages to which these files belong, sorted by name. Each begins with a line such as
+ * `preact 11.2.0: MIT`. Files outside of `node_modules` are ignored.
+ */
+export function licenceNotices(files: Iterable<string>): string {
+  const folders = new Set([...files].flatMap((file) => packageFolder.exec(file)?.[0] ?? []));
+  return [...new Set([...folders].map(noticeOf))].sort().join(`\n\n${"-".repeat(72)}\n\n`);
+}
+
+/** The same notices as a comment of JavaScript or CSS, which may be placed inside an HTML element. */
+export function licenceComment(files: Iterable<string>): string {
+  const notices = licenceNotices(files);
+  return notices === "" ? "" : `/*!\n${notices.replaceAll("*/", "* /").replaceAll(/<(?=[/!])/g, "< ")}\n*/\n`;
+}
+
+const packageFolder = /^(?:.*[\\/])?node_modules[\\/](?:@[^\\/]+[\\/])?[^\\/]+/;
+const licenceFile = /^(?:(?:un)?licen[cs]e|copying|notice|third-?party-?notice)/i;
+
+function noticeOf(folder: string): string {
+  const read = (file: string): string =>
+    readFileSync(join(folder, file), "utf8").replaceAll("\r\n", "\n").trim();
+  const { name, version, license, author } = JSON.parse(read("package.json")) as Manifest;
+  const files = readdirSync(folder, { withFileTypes: true }).flatMap((entry) =>
+    entry.isDirectory() ? [] : entry.name,
+  );
+  const texts = files.filter((file) => licenceFile.test(file)).map(read);
+  if (texts.length === 0) {
+    // Such a package states its terms in its README, or only names them in its manifest.
+    if (author !== undefined) texts.push(`By ${typeof author === "string" ? author : author.name}`);
+    const readme = files.find((file) => /^readme/i.test(file));
+    texts.push(...(/^#+ *licen[cs]e[^]*/im.exec(readme === undefined ? "" : read(readme)) ?? []));
+  }
+  return [`${name} ${version}${license === undefined ? "" : `: ${license}`}`, ...texts].join("\n\n");
+}

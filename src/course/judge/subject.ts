@@ -167,7 +167,7 @@ export function placeOf(error: unknown, file: string): string {
 }
 
 /** Error messages of JavaScript engines for writes to frozen objects. */
-const inPlace = /^TypeError: .*(read.only|not extensible|not delete|Cannot delete|Cannot add|Cannot assign)/;
+const inPlace = /^TypeError: .*(read.?only|not extensible|not delete|Cannot delete|Cannot add|Cannot assign)/;
 
 /** Any thrown value as one line of text. */
 export function thrown(error: unknown): string {

@@ -7,6 +7,7 @@ import { parseNotebook, type Notebook } from "../../../src/notebook/ipynb/index.
 import { program } from "../program.ts";
 import { outputDifferences } from "./output-differences.ts";
 import { SiteVisit } from "./site-visit.ts";
+import { hasEnded, readStored } from "./stored-lesson.ts";
 
 const root = join(import.meta.dirname, "../../..");
 
@@ -63,27 +64,4 @@ async function runInBrowser(slug: string): Promise<Notebook> {
     }
     await sleep(1_000);
   }
-}
-
-/** Runs in the page. */
-const readStored = async (path: string): Promise<string | null> =>
-  new Promise((resolve) => {
-    const opening = indexedDB.open("paxoslab /paxos/");
-    opening.onsuccess = () => {
-      const asked = opening.result.transaction("files").objectStore("files").get(path);
-      asked.onsuccess = () => {
-        opening.result.close();
-        resolve((asked.result as { readonly text: string } | undefined)?.text ?? null);
-      };
-    };
-  });
-
-/** Every cell has run, or one has failed and the others do not run. */
-function hasEnded({ cells }: Notebook): boolean {
-  const code = cells.filter((cell) => cell.cell_type === "code");
-  const isFinished = ({ metadata }: (typeof code)[number]): boolean =>
-    (metadata["paxoslab"] as { readonly run?: { readonly finished: boolean } } | undefined)?.run?.finished ===
-    true;
-  const hasFailed = code.some(({ outputs }) => outputs.some(({ output_type: type }) => type === "error"));
-  return hasFailed || code.every(isFinished);
 }

@@ -1,5 +1,6 @@
 import { AsyncLocalStorage } from "node:async_hooks";
 import type { CellId } from "./protocol.ts";
+import { Resources } from "./resources.ts";
 
 /**
  * The names that cells have declared with `const` or `import`. V8 sees them as variables, so that a later
@@ -27,38 +28,6 @@ const guard: PropertyDescriptor = {
     throw new TypeError("Assignment to constant variable.");
   },
 };
-
-/** What a cell declares with `using` and `await using`, disposed of in reverse order when the cell ends. */
-class Resources {
-  readonly #stack = new AsyncDisposableStack();
-  #isUsed = false;
-
-  get isOpen(): boolean {
-    return this.#isUsed && !this.#stack.disposed;
-  }
-
-  /** @returns the resource, so that it can be assigned. @throws TypeError like V8 if it is not disposable. */
-  use<T>(resource: T): T {
-    if (resource === null || resource === undefined) return resource;
-    const dispose: unknown = Reflect.get(Object(resource) as object, Symbol.dispose);
-    if (typeof dispose !== "function") throw new TypeError("Property [Symbol.dispose] is not a function.");
-    this.#isUsed = true;
-    this.#stack.defer(() => {
-      Reflect.apply(dispose, resource, []);
-    });
-    return resource;
-  }
-
-  useAsync<T>(resource: T): T {
-    this.#isUsed = true;
-    this.#stack.use(resource as AsyncDisposable);
-    return resource;
-  }
-
-  async dispose(): Promise<void> {
-    await this.#stack.disposeAsync();
-  }
-}
 
 /**
  * A cell with everything that it has started, such as timers and promise callbacks. These keep running when

@@ -164,7 +164,7 @@ export class ProgressBars {
     line.now = performance.now();
     if (phase === "stopped") {
       this.#justStopped.set(line, group);
-      setImmediate(() => this.#justStopped.delete(line));
+      setTimeout(() => this.#justStopped.delete(line), 0);
     }
     if (group.lines.some((other) => other.phase === "running")) {
       this.#showSoon(group);

@@ -159,9 +159,9 @@ export function describeError(thrown: unknown): CellError {
 function describe(error: Error): CellError {
   const { message } = error;
   const ename = nameOf(error);
-  const stack = String(error.stack);
-  const frame = frameOf(stack);
   const text = withoutBrackets(inspect(error, { depth: 4 }), [`${error.name}: ${message}`, error.name]);
+  // Read after `inspect`, which in Safari and Firefox gives the stack the format of V8.
+  const frame = frameOf(String(error.stack));
   return { ename, evalue: message, traceback: frame === undefined ? [text] : [frame, text] };
 }
 

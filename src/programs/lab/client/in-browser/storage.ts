@@ -8,6 +8,7 @@ import {
   type Progress,
 } from "../../../study/progress-record.ts";
 import type { SolutionFiles } from "../../shared/solutions.ts";
+import { untilPageIsLeft } from "./transactions.ts";
 
 /** A text that the learner has written, under the path that it has in a file of all work. */
 interface StoredFile {
@@ -63,13 +64,21 @@ export function storesNothing(): boolean {
 /** While the database cannot be opened, the course can still be read and run. */
 const databaseOrNull = async (): Promise<IDBPDatabase<Schema> | null> => database().catch(() => null);
 
+const begin = <Mode extends "readonly" | "readwrite">(db: IDBPDatabase<Schema> | null, mode: Mode) =>
+  db ? untilPageIsLeft(db.transaction("files", mode)) : undefined;
+
 export async function readFile(path: string): Promise<StoredFile | undefined> {
-  return (await databaseOrNull())?.get("files", path) ?? inMemory.get(path);
+  const transaction = begin(await databaseOrNull(), "readonly");
+  if (!transaction) return inMemory.get(path);
+  const file = transaction.store.get(path);
+  // Workers read files too. They are frozen with their page and get no warning, so they must not hold on to a lock.
+  transaction.commit();
+  return file;
 }
 
 /** Everything below a folder, such as `exercises/acceptor/`, by path. */
 export async function readFolder(folder = ""): Promise<ReadonlyMap<string, StoredFile>> {
-  const transaction = (await databaseOrNull())?.transaction("files");
+  const transaction = begin(await databaseOrNull(), "readonly");
   if (!transaction) return new Map([...inMemory].filter(([path]) => path.startsWith(folder)));
   return filesOf(transaction, IDBKeyRange.bound(folder, `${folder}\uffff`));
 }
@@ -108,7 +117,7 @@ export async function changeFolder<T>(
   decide: (before: ReadonlyMap<string, string>) => Decision<T>,
   only?: string,
 ): Promise<T> {
-  const transaction = (await database())?.transaction("files", "readwrite");
+  const transaction = begin(await database(), "readwrite");
   // In memory, nothing may wait between the reading and the writing.
   const before = transaction ? await filesOf(transaction, only) : inMemory;
   const { write, result } = decide(new Map([...before].map(([path, { text }]) => [path, text])));
@@ -118,6 +127,8 @@ export async function changeFolder<T>(
     else if (transaction) void transaction.store.put({ text, changedAt }, path);
     else inMemory.set(path, { text, changedAt });
   }
+  // From here on, the write succeeds even if the page is left.
+  transaction?.commit();
   await transaction?.done;
   requestPersistence();
   return result;
@@ -134,7 +145,7 @@ function requestPersistence(): void {
 
 /** Whether there is something that the browser has not agreed to keep. */
 export async function mayBeDeleted(): Promise<boolean> {
-  const count = (await (await databaseOrNull())?.count("files")) ?? 0;
+  const count = (await begin(await databaseOrNull(), "readonly")?.store.count()) ?? 0;
   // Over plain http, nobody can ask.
   return count > 0 && !((await navigator.storage?.persisted?.()) ?? false);
 }

@@ -1,3 +1,4 @@
+import "./kernel/disposal-globals.ts";
 import { Buffer } from "buffer/";
 
 /**

@@ -216,7 +216,9 @@ async function chooseText(
 export function MissingNameHelp({ cell, model }: CellProps<CodeCellModel>) {
   const error = cell.outputs.value.outputs.find((output) => output.output_type === "error");
   if (error === undefined) return null;
-  const [, name] = /^([\p{L}\p{N}_$]+) is not defined/u.exec(error.evalue) ?? [];
+  // Safari words this error differently from the other engines.
+  const [name] =
+    /^[\p{L}\p{N}_$]+(?= is not defined)|(?<=^Can't find variable: ).+/u.exec(error.evalue) ?? [];
   return (
     <>
       {name !== undefined && <MissingName key={name} cell={cell} model={model} name={name} />}

@@ -28,6 +28,7 @@ import {
 import { renderSettled } from "../../../../../notebook/kernel/worker/display/render.ts";
 import { Displays } from "../../../../../notebook/kernel/worker/display/show.ts";
 import * as templates from "../../../../../notebook/kernel/worker/display/templates.ts";
+import { lowerUsing } from "./lower-using.ts";
 import type { LoadModule } from "./modules.ts";
 import MagicString from "magic-string";
 import { parseSync, type Program, type VariableDeclaration } from "oxc-parser";
@@ -208,7 +209,8 @@ function globalScript({ code, maps, endsInExpression }: Transpiled): Pick<Transp
   if (endsInExpression) returnLast(script, program);
   script.prepend("(async () => {").append("\n})");
   const map = script.generateMap({ hires: "boundary" }) as MapJson;
-  return { code: script.toString(), maps: [map, ...maps] };
+  const lowered = lowerUsing(script.toString());
+  return { code: lowered.code, maps: [...lowered.maps, map, ...maps] };
 }
 
 /** `let a = 1, b;` becomes `;(a = 1, b = void 0);`. */

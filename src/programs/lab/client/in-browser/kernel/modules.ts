@@ -1,4 +1,5 @@
 import { transform } from "sucrase";
+import { lowerUsing } from "./lower-using.ts";
 
 /** Loads a module of the course, or of Node, by its name. */
 export type LoadModule = (specifier: string) => Promise<object>;
@@ -51,8 +52,9 @@ export async function loadText(
     if (!imported.has(specifier)) imported.set(specifier, await load(specifier));
   }
   const exports = {};
+  const loader = lowerUsing(`(function (require, exports) {${code}\n})`).code;
   // oxlint-disable-next-line no-eval -- running code is its purpose; it sees the global scope, and nothing of this module.
-  const run = (0, eval)(`(function (require, exports) {${code}\n})\n//# sourceURL=${name}`) as (
+  const run = (0, eval)(`${loader}\n//# sourceURL=${name}`) as (
     require: (specifier: string) => object | undefined,
     exports: object,
   ) => void;

@@ -1,4 +1,6 @@
 /** The parts of `node:util` that the kernel uses to show values. */
+import "./error-stacks.ts";
+
 export { format, inspect } from "node-inspect-extracted";
 
 const isA =

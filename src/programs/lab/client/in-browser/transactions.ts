@@ -1,0 +1,40 @@
+/**
+ * Ends the page's IndexedDB transactions when the learner leaves it. Safari keeps a page for its back button, frozen
+ * even in the middle of a transaction, and that transaction's lock would block every later page of the site. No work is
+ * lost, because unsaved text and results are also in `localStorage`, from which the next page recovers them.
+ */
+
+interface Transaction {
+  readonly done: Promise<void>;
+  abort(): void;
+}
+
+const open = new Set<Transaction>();
+let isPageLeft = false;
+
+/** Has a new transaction aborted if the page is left before it commits, or has been left already. */
+export function untilPageIsLeft<T extends Transaction>(transaction: T): T {
+  open.add(transaction);
+  // A failure reaches the caller through the transaction's requests.
+  const forget = (): void => void open.delete(transaction);
+  transaction.done.then(forget, forget);
+  if (isPageLeft) abort(transaction);
+  return transaction;
+}
+
+function abort(transaction: Transaction): void {
+  try {
+    transaction.abort();
+  } catch (error) {
+    // It is committing already, and needs the page no longer.
+    if ((error as Error).name !== "InvalidStateError") throw error;
+  }
+}
+
+if (typeof window !== "undefined") {
+  addEventListener("pagehide", () => {
+    isPageLeft = true;
+    for (const transaction of open) abort(transaction);
+  });
+  addEventListener("pageshow", () => (isPageLeft = false));
+}

@@ -4,6 +4,7 @@ import { InvalidArgumentError, Option, type Command } from "commander";
 import type { Parameter } from "../../notebook/ipynb/index.ts";
 import { otherLanguages } from "../../notebook/ipynb/types.ts";
 import { runInstead } from "../../notebook/runtime/node.js";
+import { requireCompleteInstallation } from "./errors.ts";
 import { runExitCode } from "./exit-codes.ts";
 import type { RunFlags } from "./run/targets.ts";
 

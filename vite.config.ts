@@ -86,7 +86,7 @@ export default defineConfig({
     target: [...browserTargets],
     // JupyterLab's client reads a configuration file by `eval`, but only when it runs in Node.
     rolldownOptions: {
-      checks: { eval: false },
+      checks: { eval: false, pluginTimings: false },
       input: {
         index: "src/programs/lab/client/index.html",
         site: "src/programs/lab/client/site/main.tsx",

@@ -9,7 +9,7 @@ const lessons = await Promise.all(
   readdirSync(join(import.meta.dirname, "answers")).map(async (file) => {
     const slug = basename(file, ".ts");
     const { cells } = (await import(`./answers/${slug}.ts`)) as { readonly cells: readonly EditableCell[] };
-    return [slug, { cells, folder, notebook: await readNotebook(join(folder, `${slug}.ipynb`)) }] as const;
+    return [slug, { cells, notebook: await readNotebook(join(folder, `${slug}.ipynb`)) }] as const;
   }),
 );
 

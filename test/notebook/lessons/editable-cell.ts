@@ -1,13 +1,8 @@
 import { stripVTControlCharacters } from "node:util";
-import {
-  runNotebook,
-  type Cell,
-  type CodeCell,
-  type Notebook,
-  type Output,
-} from "../../../src/notebook/ipynb/index.ts";
-import { findKernelSpec } from "../../../src/notebook/kernel/client/index.ts";
+import { type Cell, type CodeCell, type Notebook, type Output } from "../../../src/notebook/ipynb/index.ts";
+import { runCells } from "../../../src/notebook/ipynb/run.ts";
 import { neededCells } from "../../../src/programs/lab/shared/needed-cells.ts";
+import { startLessonKernel } from "./support/kernel.ts";
 
 /** A place in a lesson where the learner writes code, and what learners write there. */
 export interface EditableCell {
@@ -38,7 +33,7 @@ export interface Answer {
  */
 export async function outputsAfter(
   answers: readonly Answer[],
-  lesson: { readonly notebook: Notebook; readonly cells: readonly EditableCell[]; readonly folder: string },
+  lesson: { readonly notebook: Notebook; readonly cells: readonly EditableCell[] },
 ): Promise<readonly string[]> {
   const lastRun = new Map<string | undefined, string>();
   const runs = answers.map((answer) => {
@@ -54,9 +49,9 @@ export async function outputsAfter(
     });
     return toRun.map((cell) => ({ ...cell, outputs: [], metadata: { tags: ["raises-exception"] } }));
   });
-  const { notebook, end } = await runNotebook(
-    { ...lesson.notebook, cells: runs.flat() },
-    { kernel: await findKernelSpec("paxoslab"), cwd: lesson.folder },
+  const kernel = await startLessonKernel("off");
+  const { notebook, end } = await runCells({ ...lesson.notebook, cells: runs.flat() }, kernel).finally(
+    async () => kernel.shutdown(),
   );
   if (end.kind !== "completed") throw new Error(`The run ended early (${end.kind}), at:\n${end.source}`);
   const ran = [...notebook.cells] as CodeCell[];

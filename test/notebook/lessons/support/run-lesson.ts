@@ -1,5 +1,3 @@
-import { mkdtemp, rm } from "node:fs/promises";
-import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { stripVTControlCharacters } from "node:util";
 import { deserialize } from "node:v8";
@@ -13,10 +11,11 @@ import {
   type Notebook,
 } from "../../../../src/notebook/ipynb/index.ts";
 import { runCells } from "../../../../src/notebook/ipynb/run.ts";
-import { ownSpec, startKernel, type Kernel } from "../../../../src/notebook/kernel/client/index.ts";
+import type { Kernel } from "../../../../src/notebook/kernel/client/index.ts";
 import type { LessonVariables } from "../generated/index.ts";
 import { folder, questionOf } from "../lessons.ts";
 import { testEveryLesson } from "./every-lesson.ts";
+import { startLessonKernel } from "./kernel.ts";
 import { variablesLiteral } from "./lesson-code.ts";
 import "./mention.ts";
 
@@ -50,20 +49,13 @@ export async function runLesson<Slug extends keyof LessonVariables>(
   slug: Slug,
 ): Promise<Lesson<LessonVariables[Slug]>> {
   const lesson = await readNotebook(join(folder, `${slug}.ipynb`));
-  let work: string;
   let kernel: Kernel | undefined;
   let executed: Notebook;
   beforeAll(async () => {
-    // An empty work folder, so that the lesson finds no solved exercises.
-    work = await mkdtemp(join(tmpdir(), "lesson-work-"));
-    const env = { PAXOSLAB_KERNEL_TYPES: "error", PAXOSLAB_WORK: work };
-    kernel = await startKernel(builtKernel, { cwd: folder, env });
+    kernel = await startLessonKernel("error");
     executed = await runToEnd(lesson, kernel);
   });
-  afterAll(async () => {
-    await kernel?.shutdown();
-    await rm(work, { recursive: true });
-  });
+  afterAll(async () => kernel?.shutdown());
   testEveryLesson(slug, lesson, () => executed);
 
   const cellOf = (id: string) => {
@@ -87,12 +79,6 @@ export async function runLesson<Slug extends keyof LessonVariables>(
     },
   };
 }
-
-/** The kernel in `dist`, which starts faster than its sources and is what learners run. */
-export const builtKernel = {
-  ...ownSpec(),
-  argv: [process.execPath, join(folder, "../dist/notebook/kernel/main.js"), "{connection_file}"],
-};
 
 async function runToEnd(lesson: Notebook, kernel: Kernel): Promise<Notebook> {
   const { notebook, end } = await runCells(lesson, kernel);

@@ -35,7 +35,8 @@ function outputAsText(output: Output): string {
   if (output.output_type === "error") return `${output.ename}: ${output.evalue}`;
   if (output.output_type === "unknown") return JSON.stringify(output.stored);
   const { "text/plain": text, "image/png": picture, ...others } = output.data;
-  const drawing = drawingShownIn(output);
+  // A player's digest ends in that of its look. A new look changes no result, and results.test.ts reports it once for all lessons.
+  const drawing = drawingShownIn(output)?.split("-")[0];
   return [
     `[${output.output_type}]`,
     text,

@@ -95,7 +95,9 @@ export const playerLook = ((): string => {
     "programs/lab/client/player/*.{ts,tsx,css}",
     "course/figures/space-time/{by-steps,svg}.ts",
   ];
-  const files = patterns.flatMap((pattern) => globSync(pattern, { cwd: folder }).toSorted());
+  const files = patterns
+    .flatMap((pattern) => globSync(pattern, { cwd: folder }).toSorted())
+    .filter((file) => !file.endsWith("vite.config.ts"));
   const texts = files.map((file) => readFileSync(join(folder, file), "utf8"));
   // Neither comments nor the ends of lines show in a picture.
   return textDigest(texts.join("").replaceAll(/\/\*[^]*?\*\/|^[ \t]*\/\/.*|\s/gm, "")).slice(0, 4);

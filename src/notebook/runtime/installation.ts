@@ -1,12 +1,13 @@
 /** Recognises an installation whose native packages were left out, for example by `npm install --omit=optional`. */
-import { readFileSync } from "node:fs";
+import { readFileSync, realpathSync } from "node:fs";
 import { findPackageJSON } from "node:module";
 import { pathToFileURL } from "node:url";
 
 /** The path of a package's manifest as seen from the file `from`, or undefined if the package is not installed. */
 export function findManifest(name: string, from: string = import.meta.filename): string | undefined {
   try {
-    return findPackageJSON(name, pathToFileURL(from));
+    // pnpm links packages, and keeps their dependencies beside the link's target.
+    return findPackageJSON(name, pathToFileURL(realpathSync(from)));
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === "ERR_MODULE_NOT_FOUND") return undefined;
     throw error;
@@ -20,6 +21,8 @@ export function findManifest(name: string, from: string = import.meta.filename):
  * @returns a sentence that names the package and the remedy, or undefined if nothing is missing.
  */
 export function incompleteInstallation(tools: readonly string[] = []): string | undefined {
+  // Yarn's Plug'n'Play has no node_modules folder in which to look.
+  if (process.versions["pnp"] !== undefined) return undefined;
   const owners = ["oxc-parser", "oxc-transform", "typescript", ...tools].map((name) => findManifest(name));
   // Our own manifest lists the binaries of esbuild.
   for (const manifest of [...owners, findPackageJSON(import.meta.url)]) {

@@ -22,6 +22,7 @@ const tar = (...args: readonly string[]): string =>
 function install(project: string, { withOptional }: { readonly withOptional: boolean }) {
   const modules = join(folder, project, "node_modules");
   mkdirSync(join(modules, "paxoslab"), { recursive: true });
+  writeFiles(join(folder, project), { "program.ts": "console.log(String(6 * 7));" });
   tar("-xzf", "paxoslab.tgz", "--strip-components=1", "-C", `${project}/node_modules/paxoslab`);
   for (const name of [...Object.keys(manifest.dependencies), ...(withOptional ? ["@esbuild"] : [])]) {
     const [from, to] = [join(root, "node_modules", name), join(modules, name)];
@@ -51,17 +52,27 @@ it("the tarball for autograders has the same files as that of npm pack", () => {
   expect(ours.sort()).toEqual(files.map(({ path }) => `package/${path}`).sort());
 });
 
-it("grade --init packs an installed package, which has no sources to build from", () => {
-  const { status, stderr } = install("complete", { withOptional: true })("grade", "--init", "actions", ".");
-  expect(status, stderr).toBe(0);
-  expect(readFileSync(join(folder, "complete/.github/paxoslab/paxoslab.tgz")).equals(tarball)).toBe(true);
+describe("a complete installation", () => {
+  let paxoslab: ReturnType<typeof install>;
+  beforeAll(() => {
+    paxoslab = install("complete", { withOptional: true });
+  });
+
+  it("runs a program, although its dependencies are links as under pnpm", () => {
+    expect(paxoslab("run", "program.ts")).toMatchObject({ status: 0, stdout: "42\n" });
+  });
+
+  it("packs itself for grade --init, although it has no sources to build from", () => {
+    const { status, stderr } = paxoslab("grade", "--init", "actions", ".");
+    expect(status, stderr).toBe(0);
+    expect(readFileSync(join(folder, "complete/.github/paxoslab/paxoslab.tgz")).equals(tarball)).toBe(true);
+  });
 });
 
 describe("without its optional packages", () => {
   let paxoslab: ReturnType<typeof install>;
   beforeAll(() => {
     paxoslab = install("incomplete", { withOptional: false });
-    writeFiles(join(folder, "incomplete"), { "program.ts": "console.log(1);" });
   });
 
   it.each(["check ballots", "run program.ts", "kernel install --prefix ."])(

@@ -125,7 +125,9 @@ describe("WebKit", needs(whyNoWebKit), () => {
     test("a page that is left while it saves neither blocks the next one nor loses text", async () => {
       for (const text of ["'first edit'", "'second edit'"]) {
         await browser.openLesson(`${address}lessons/scratch/`);
+        await browser.driver.executeScript(stallSaves);
         await browser.paste(cell("note"), text);
+        await browser.find("html[data-save-stalled]");
         await browser.openLesson(`${address}lessons/${lesson}/`);
       }
       await browser.openLesson(`${address}lessons/scratch/`);
@@ -161,3 +163,19 @@ describe("WebKit", needs(whyNoWebKit), () => {
     await browser.find(".people", "Asha");
   });
 });
+
+/** Runs in the page. Holds every writing transaction open between its read and its write, which is usually a short moment. */
+function stallSaves(): void {
+  const begin = IDBDatabase.prototype.transaction;
+  IDBDatabase.prototype.transaction = function (this: IDBDatabase, ...args: Parameters<typeof begin>) {
+    const transaction = begin.apply(this, args);
+    const stall = (event: Event): void => {
+      event.stopPropagation();
+      // A transaction stays open as long as it has a pending request.
+      transaction.objectStore("files").count();
+      document.documentElement.dataset["saveStalled"] = "";
+    };
+    if (transaction.mode === "readwrite") transaction.addEventListener("success", stall, { capture: true });
+    return transaction;
+  };
+}

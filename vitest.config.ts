@@ -59,7 +59,7 @@ const projects = (excluded: readonly string[]): TestProjectInlineConfiguration[]
       maxWorkers: 3,
       sequence: { groupOrder: 1 },
     },
-    { name: "campaign", include: [campaigns], exclude: [], testTimeout: 300_000 },
+    { name: "campaign", include: [campaigns], exclude: [] },
   ].map((test) => ({
     extends: true,
     test: { ...test, globalSetup: "test/build.ts", exclude: [...test.exclude, ...excluded] },
@@ -110,7 +110,7 @@ export default defineConfig(async ({ mode }) => {
       // A third worker on two cores makes the whole run slower.
       maxWorkers: 2,
       // These only end a test that hangs. They are generous, because programs start slowly on a busy machine.
-      testTimeout: 120_000,
+      testTimeout: 300_000,
       hookTimeout: 300_000,
       expect: { poll: { timeout: 90_000 } },
     },

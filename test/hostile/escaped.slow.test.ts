@@ -173,7 +173,7 @@ describe("a submission that has got out of its realm", needs(whyNoBubblewrap()),
   beforeAll(async () => {
     const list = [...escaped];
     await Promise.all([judgeSome(list), judgeSome(list)]);
-  }, 120_000);
+  });
 
   afterAll(() => spawner.close());
 

@@ -19,7 +19,7 @@ describe("hostile submissions in QuickJS", () => {
         graded.set(hostile, await graders.grade({ exercise: "acceptor", text: hostile.text, seed: 2005 }));
       }),
     );
-  }, 120_000);
+  });
   afterAll(() => graders.close());
 
   it.each(hostiles)("$name", (hostile) => {

@@ -3,8 +3,9 @@ import { copyFile, mkdtemp, readdir, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { afterAll, beforeAll, expect, it } from "vitest";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { catalogue } from "../../../src/course/judge/index.ts";
+import { needs, whyNoProgram } from "../../needs.ts";
 import { program } from "../program.ts";
 
 const root = join(import.meta.dirname, "../../..");
@@ -28,75 +29,77 @@ async function says(text: string): Promise<string> {
   return screen();
 }
 
-beforeAll(async () => {
-  folder = await mkdtemp(join(tmpdir(), "learn-"));
-  socket = join(folder, "tmux");
-  const command = `PAXOSLAB_WORK=${folder}/work node ${program} learn acceptor --dir ${folder}/exercises; echo "exit code $?"; sleep 60`;
-  await tmux(
-    "-f",
-    "/dev/null",
-    "new-session",
-    "-d",
-    "-s",
-    "learn",
-    "-x",
-    "110",
-    "-y",
-    "50",
-    "-c",
-    folder,
-    command,
-  );
-});
-
-afterAll(async () => {
-  await tmux("kill-server");
-  await rm(folder, { recursive: true, force: true });
-});
-
-it("leads from the stub to the solution and on to the next exercise", async () => {
-  const file = join(folder, "exercises/acceptor/acceptor.ts");
-  expect(await says("0 of 13 points")).toContain("Edit exercises/acceptor/acceptor.ts");
-
-  await press("h");
-  // The one that helps with the first mistake.
-  expect(await says("Hint 2: ")).not.toContain("Hint 1: ");
-  await press("h");
-  await says("Hint 1: ");
-  await press("Escape");
-  await says("0 of 13 points");
-
-  await copyFile(join(root, "solutions/acceptor/acceptor.ts"), file);
-  await says("Everything holds");
-  await says(`1 of ${catalogue.length} exercises passed`);
-
-  await press("s");
-  await says("and why it is right");
-  await press("Escape");
-  await says("Everything holds");
-
-  await press("r");
-  await says("Begin again with the stub");
-  await press("y");
-  await says("kept as acceptor.attempt-1.ts");
-  await says("0 of 13 points");
-  expect(await readdir(join(folder, "exercises/acceptor"))).toContain("acceptor.attempt-1.ts");
-
-  await press("n");
-  await says("The proposer");
-  await press("l");
-  expect(await says("Enter begins")).toMatch(/✓ The acceptor .*13\/13/);
-  await press("q");
-  await says("exit code 0");
-  const progress = JSON.parse(await readFile(join(folder, "work/progress.json"), "utf8")) as object;
-  expect(progress).toMatchObject({
-    exercises: { acceptor: { best: 13, of: 13, hints: 2, solutionShown: true } },
+describe("paxoslab learn in a terminal", needs(whyNoProgram("tmux")), () => {
+  beforeAll(async () => {
+    folder = await mkdtemp(join(tmpdir(), "learn-"));
+    socket = join(folder, "tmux");
+    const command = `PAXOSLAB_WORK=${folder}/work node ${program} learn acceptor --dir ${folder}/exercises; echo "exit code $?"; sleep 60`;
+    await tmux(
+      "-f",
+      "/dev/null",
+      "new-session",
+      "-d",
+      "-s",
+      "learn",
+      "-x",
+      "110",
+      "-y",
+      "50",
+      "-c",
+      folder,
+      command,
+    );
   });
-});
 
-it("opens an exercise of a course, which has neither lesson nor task in the catalogue", async () => {
-  const course = join(root, "docs/example-course/course.yaml");
-  const command = `PAXOSLAB_WORK=${folder}/work node ${program} learn tickets --course ${course} --dir ${folder}/exercises`;
-  await tmux("respawn-pane", "-k", "-t", "learn", command);
-  expect(await says("0 of 3 points")).toMatch(/Tickets {2}of your course/);
+  afterAll(async () => {
+    await tmux("kill-server");
+    await rm(folder, { recursive: true, force: true });
+  });
+
+  it("leads from the stub to the solution and on to the next exercise", async () => {
+    const file = join(folder, "exercises/acceptor/acceptor.ts");
+    expect(await says("0 of 13 points")).toContain("Edit exercises/acceptor/acceptor.ts");
+
+    await press("h");
+    // The one that helps with the first mistake.
+    expect(await says("Hint 2: ")).not.toContain("Hint 1: ");
+    await press("h");
+    await says("Hint 1: ");
+    await press("Escape");
+    await says("0 of 13 points");
+
+    await copyFile(join(root, "solutions/acceptor/acceptor.ts"), file);
+    await says("Everything holds");
+    await says(`1 of ${catalogue.length} exercises passed`);
+
+    await press("s");
+    await says("and why it is right");
+    await press("Escape");
+    await says("Everything holds");
+
+    await press("r");
+    await says("Begin again with the stub");
+    await press("y");
+    await says("kept as acceptor.attempt-1.ts");
+    await says("0 of 13 points");
+    expect(await readdir(join(folder, "exercises/acceptor"))).toContain("acceptor.attempt-1.ts");
+
+    await press("n");
+    await says("The proposer");
+    await press("l");
+    expect(await says("Enter begins")).toMatch(/✓ The acceptor .*13\/13/);
+    await press("q");
+    await says("exit code 0");
+    const progress = JSON.parse(await readFile(join(folder, "work/progress.json"), "utf8")) as object;
+    expect(progress).toMatchObject({
+      exercises: { acceptor: { best: 13, of: 13, hints: 2, solutionShown: true } },
+    });
+  });
+
+  it("opens an exercise of a course, which has neither lesson nor task in the catalogue", async () => {
+    const course = join(root, "docs/example-course/course.yaml");
+    const command = `PAXOSLAB_WORK=${folder}/work node ${program} learn tickets --course ${course} --dir ${folder}/exercises`;
+    await tmux("respawn-pane", "-k", "-t", "learn", command);
+    expect(await says("0 of 3 points")).toMatch(/Tickets {2}of your course/);
+  });
 });

@@ -7,7 +7,9 @@ import type { ClassReport } from "../../../src/programs/grader/index.ts";
 import { hideSolutions, solutionText, stubText } from "../../../src/programs/study/stubs.ts";
 import { startWorkshop } from "../../../src/programs/workshop/index.ts";
 import { folderOfSuite } from "../../folders.ts";
-import { launchBrowser } from "../browser.ts";
+import { needs } from "../../needs.ts";
+import { whyNoBubblewrap } from "../../programs/grader/bubblewrap.ts";
+import { launchBrowser, whyNoBrowser } from "../browser.ts";
 import { program } from "../program.ts";
 import { StaticServer } from "./static-server.ts";
 
@@ -87,59 +89,63 @@ it.each([
   expect(globSync("wrong/*", { cwd: folder })).toEqual([]);
 });
 
-it("the page judges without the solution, and makes a file that the grader reads from each platform", async () => {
-  const [server, browser] = [await StaticServer.start(site, "/"), await launchBrowser()];
-  onTestFinished(async () => void (await Promise.all([browser.close(), server.stop()])));
-  const page = await (await browser.newContext({ serviceWorkers: "block" })).newPage();
-  await page.goto(`${server.address}exercises/tickets/`);
-  const fileAfter = async (button: string) => {
-    const [download] = await Promise.all([
-      page.waitForEvent("download"),
-      page.getByRole("button", { name: button }).click(),
+it(
+  "the page judges without the solution, and makes a file that the grader reads from each platform",
+  needs(whyNoBrowser, whyNoBubblewrap()),
+  async () => {
+    const [server, browser] = [await StaticServer.start(site, "/"), await launchBrowser()];
+    onTestFinished(async () => void (await Promise.all([browser.close(), server.stop()])));
+    const page = await (await browser.newContext({ serviceWorkers: "block" })).newPage();
+    await page.goto(`${server.address}exercises/tickets/`);
+    const fileAfter = async (button: string) => {
+      const [download] = await Promise.all([
+        page.waitForEvent("download"),
+        page.getByRole("button", { name: button }).click(),
+      ]);
+      return { name: download.suggestedFilename(), text: textIn(await download.path()) };
+    };
+    await page.getByRole("button", { name: "File to hand in" }).click();
+    await page.getByLabel("Your full name").fill("Asha/Rao ");
+    const first = await fileAfter("Save the file");
+    expect(first.name).toBe("Asha Rao - tickets.ts");
+    expect(first.text).toMatch(/\n\/\/ Handed in: tickets, 0 of 3 points so far, by Asha Rao\n$/);
+
+    await page
+      .getByRole("textbox", { name: "Your solution" })
+      .fill("export const nextTicket = (all: number[]) => Math.max(0, ...all) + 1;");
+    const { name, text } = await fileAfter("File to hand in");
+    expect(text).toContain("3 of 3 points");
+    await page.getByText("Everything holds.").waitFor();
+    expect(await page.getByRole("button", { name: "Compare with the reference" }).count()).toBe(0);
+
+    const files = {
+      [name]: text,
+      [`Ben Kim_4711_assignsubmission_file/${name}`]: first.text,
+      ["Ben Kim_4711_assignsubmission_file/Asha Rao - tickets (1).ts"]: text,
+      [`sencem_4712_90210_${name}`]: first.text.replace("0 of 3", "3 of 3"),
+    };
+    mkdirSync(join(folder, "class/Ben Kim_4711_assignsubmission_file"), { recursive: true });
+    for (const [path, content] of Object.entries(files)) writeFileSync(join(folder, "class", path), content);
+    const report = paxoslab(
+      "grade",
+      join(folder, "class"),
+      "--course",
+      course,
+      "--exercise",
+      "tickets",
+      "--format",
+      "json",
+      "--allow-weak-isolation",
+    );
+    const rows = (JSON.parse(report) as ClassReport).grades.map(({ student, result, note }) => [
+      student,
+      result.kind === "judged" && result.verdict.points,
+      note,
     ]);
-    return { name: download.suggestedFilename(), text: textIn(await download.path()) };
-  };
-  await page.getByRole("button", { name: "File to hand in" }).click();
-  await page.getByLabel("Your full name").fill("Asha/Rao ");
-  const first = await fileAfter("Save the file");
-  expect(first.name).toBe("Asha Rao - tickets.ts");
-  expect(first.text).toMatch(/\n\/\/ Handed in: tickets, 0 of 3 points so far, by Asha Rao\n$/);
-
-  await page
-    .getByRole("textbox", { name: "Your solution" })
-    .fill("export const nextTicket = (all: number[]) => Math.max(0, ...all) + 1;");
-  const { name, text } = await fileAfter("File to hand in");
-  expect(text).toContain("3 of 3 points");
-  await page.getByText("Everything holds.").waitFor();
-  expect(await page.getByRole("button", { name: "Compare with the reference" }).count()).toBe(0);
-
-  const files = {
-    [name]: text,
-    [`Ben Kim_4711_assignsubmission_file/${name}`]: first.text,
-    ["Ben Kim_4711_assignsubmission_file/Asha Rao - tickets (1).ts"]: text,
-    [`sencem_4712_90210_${name}`]: first.text.replace("0 of 3", "3 of 3"),
-  };
-  mkdirSync(join(folder, "class/Ben Kim_4711_assignsubmission_file"), { recursive: true });
-  for (const [path, content] of Object.entries(files)) writeFileSync(join(folder, "class", path), content);
-  const report = paxoslab(
-    "grade",
-    join(folder, "class"),
-    "--course",
-    course,
-    "--exercise",
-    "tickets",
-    "--format",
-    "json",
-    "--allow-weak-isolation",
-  );
-  const rows = (JSON.parse(report) as ClassReport).grades.map(({ student, result, note }) => [
-    student,
-    result.kind === "judged" && result.verdict.points,
-    note,
-  ]);
-  expect(rows).toEqual([
-    ["Asha Rao", 3, undefined],
-    ["Ben Kim_4711", 3, `${name} is there, too, and was not read.`],
-    ["sencem_4712", 0, expect.stringContaining("names 3 points")],
-  ]);
-});
+    expect(rows).toEqual([
+      ["Asha Rao", 3, undefined],
+      ["Ben Kim_4711", 3, `${name} is there, too, and was not read.`],
+      ["sencem_4712", 0, expect.stringContaining("names 3 points")],
+    ]);
+  },
+);

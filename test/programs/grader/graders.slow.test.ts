@@ -9,35 +9,35 @@ import { needs } from "../../needs.ts";
 const isolations: readonly Isolation[] = [{ kind: "bubblewrap" }, { kind: "quickjs" }];
 
 const whyNot = whyNoBubblewrap();
-const here = isolations.filter(({ kind }) => kind !== "bubblewrap" || whyNot === undefined);
 
-describe.each(here)("behind $kind", (isolation) => {
-  const graders = new Graders({ isolation });
-  afterAll(() => graders.close());
+for (const isolation of isolations)
+  describe(`behind ${isolation.kind}`, needs(isolation.kind === "bubblewrap" ? whyNot : undefined), () => {
+    const graders = new Graders({ isolation });
+    afterAll(() => graders.close());
 
-  const grade = (text: string): ReturnType<Graders["grade"]> =>
-    graders.grade({ exercise: "acceptor", text, seed: 7 });
+    const grade = (text: string): ReturnType<Graders["grade"]> =>
+      graders.grade({ exercise: "acceptor", text, seed: 7 });
 
-  it("gives the reference solution full marks", async () => {
-    const graded = await grade(right);
-    expect(graded).toMatchObject({ isolation, verdict: { disqualified: null, seed: 7 } });
-    expect(isPass(graded.verdict)).toBe(true);
+    it("gives the reference solution full marks", async () => {
+      const graded = await grade(right);
+      expect(graded).toMatchObject({ isolation, verdict: { disqualified: null, seed: 7 } });
+      expect(isPass(graded.verdict)).toBe(true);
+    });
+
+    it("finds out what is wrong with the stub", async () => {
+      const { verdict } = await grade(stub);
+      expect(verdict.points).toBeLessThan(verdict.of / 4);
+    });
+
+    it("gives marks for onPrepare, though onAccept never ends", async () => {
+      const endless = right.replace("const { promised } = state;", "for (;;);");
+      const { verdict } = await grade(endless);
+      expect(verdict.points).toBeGreaterThan(0);
+      expect(JSON.stringify(verdict)).toContain(
+        "onAccept never ends, or takes far too long: no answer within 10 million steps",
+      );
+    });
   });
-
-  it("finds out what is wrong with the stub", async () => {
-    const { verdict } = await grade(stub);
-    expect(verdict.points).toBeLessThan(verdict.of / 4);
-  });
-
-  it("gives marks for onPrepare, though onAccept never ends", async () => {
-    const endless = right.replace("const { promised } = state;", "for (;;);");
-    const { verdict } = await grade(endless);
-    expect(verdict.points).toBeGreaterThan(0);
-    expect(JSON.stringify(verdict)).toContain(
-      "onAccept never ends, or takes far too long: no answer within 10 million steps",
-    );
-  });
-});
 
 describe("a sandbox that is taken away", needs(whyNot), () => {
   it("is nobody's fault, and there is no verdict", async () => {

@@ -42,7 +42,7 @@ describe.each(releases)("a month of work with %s", (commit) => {
       await cp(join(folder, "work"), join(folder, "reversed"), { recursive: true });
       lessons = await lessonsIn(todaysLessons);
       after = await update(lessons, join(folder, "work"));
-    }, 120_000);
+    });
     afterAll(async () => rm(folder, { recursive: true }));
 
     /** What the learner wrote and has no more, and cells that lack a name. */

@@ -23,7 +23,7 @@ describe.each(lessons)(
       folder = await mkdtemp(join(tmpdir(), "month-"));
       await monthWith(releases[0], folder);
       copies = await update(await lessonsIn(todaysLessons), join(folder, "work"));
-    }, 120_000);
+    });
     afterAll(async () => rm(folder, { recursive: true }));
 
     it("runs, but for cells of the lesson that need its text where the learner has another", async () => {

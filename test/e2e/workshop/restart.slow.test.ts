@@ -34,7 +34,8 @@ steps:
     exercise: tickets
 `;
 
-const names = Array.from({ length: 12 }, (_, nth) => `Laptop ${nth + 1}`);
+/** Two answer before the server is killed and two while it is down. cluster.slow.test.ts has a full room. */
+const names = Array.from({ length: 4 }, (_, nth) => `Laptop ${nth + 1}`);
 
 /** The command as the instructor starts it, so that it can be killed like one. */
 class Server {
@@ -77,7 +78,7 @@ function noteErrors(): void {
   }).observe(document, { subtree: true, childList: true, characterData: true });
 }
 
-describe("an evening of twelve people, with a server that is killed", needs(whyNoBrowser), () => {
+describe("a workshop whose server is killed and restarted", needs(whyNoBrowser), () => {
   let folder: string;
   let server: Server;
   let browser: Browser;
@@ -149,11 +150,11 @@ describe("an evening of twelve people, with a server that is killed", needs(whyN
 
   it("leads everybody to the present step", async () => {
     await all(async (page) => page.waitForURL(/#groups-with-a-common-member$/));
-    await instructor.getByText("12 here").waitFor();
+    await instructor.getByText("4 here").waitFor();
   });
 
   it("keeps a closed exercise closed at each visit", async () => {
-    for (let visit = 0; visit < 3; visit++)
+    for (let visit = 0; visit < 2; visit++)
       expect(await all(doorOfExercise), `visit ${visit + 1}`).toEqual(names.map(() => "closed"));
   });
 
@@ -178,20 +179,20 @@ describe("an evening of twelve people, with a server that is killed", needs(whyN
     await press("Next: Your databases");
     await press("Ask the question of “Your databases”");
     await all(async (page, nth) =>
-      nth < 6 ? answer(page, "PostgreSQL") : page.locator(".room-question").waitFor(),
+      nth < 2 ? answer(page, "PostgreSQL") : page.locator(".room-question").waitFor(),
     );
-    await instructor.getByText("6 of 12 answered").waitFor();
+    await instructor.getByText("2 of 4 answered").waitFor();
 
     await server.kill();
     const { address } = server;
     // One of the first changes her mind.
-    await all(async (page, nth) => (nth === 0 || nth >= 6 ? answer(page, "MySQL") : undefined));
+    await all(async (page, nth) => (nth === 0 || nth >= 2 ? answer(page, "MySQL") : undefined));
     // Another one reads on.
-    await people[11]!.getByRole("link", { name: "All lessons" }).click();
+    await people[3]!.getByRole("link", { name: "All lessons" }).click();
     // The room remembers its plan, its course, its host and its port.
     await server.start();
     expect(server.address).toBe(address);
-    await people[11]!.getByRole("heading", { name: "Lessons", exact: true }).waitFor();
+    await people[3]!.getByRole("heading", { name: "Lessons", exact: true }).waitFor();
 
     const choices = async (): Promise<readonly string[]> =>
       (await results())
@@ -199,13 +200,13 @@ describe("an evening of twelve people, with a server that is killed", needs(whyN
         .map(({ participant, answer: choice }) => `${participant}: ${choice}`)
         .toSorted();
     const expected = names
-      .map((name, nth) => `${name}: ${nth === 0 || nth >= 6 ? "MySQL" : "PostgreSQL"}`)
+      .map((name, nth) => `${name}: ${nth === 0 || nth >= 2 ? "MySQL" : "PostgreSQL"}`)
       .toSorted();
-    await instructor.getByText("12 of 12 answered").waitFor();
-    // Her first answer is among the twelve. Her second one may still be on its way, and a closed question takes no change.
+    await instructor.getByText("4 of 4 answered").waitFor();
+    // Her first answer is among the four. Her second one may still be on its way, and a closed question takes no change.
     await expect.poll(choices).toEqual(expected);
     await press("Close the question and show the answers");
-    await all(async (page) => page.locator(".room-answer", { hasText: "MySQL 7" }).waitFor());
+    await all(async (page) => page.locator(".room-answer", { hasText: "MySQL 3" }).waitFor());
     expect(await choices()).toEqual(expected);
   });
 

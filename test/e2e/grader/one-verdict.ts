@@ -1,0 +1,70 @@
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import type { Verdict } from "../../../src/course/judge/index.ts";
+import { whyNoBubblewrap } from "../../programs/grader/bubblewrap.ts";
+import { ofExercise, type unusual } from "../../programs/grader/handed-in.ts";
+import {
+  judges,
+  notJudged,
+  toldBy,
+  type HandedIn,
+  type Judges,
+  type Told,
+} from "../../programs/grader/judges.ts";
+import { WorkerProgram } from "../site/worker-program.ts";
+import { needs } from "../../needs.ts";
+
+interface Said {
+  readonly kind: string;
+  readonly verdict?: Verdict;
+  readonly sentence?: string;
+}
+
+/** Tests these files, and the reference, the stub and a slip of each of these exercises, before all four judges. */
+export function compareJudges(files: typeof unusual, slugs: readonly string[]): void {
+  describe(
+    "one file gets one verdict from the terminal, the lab, the site and the grader",
+    needs(whyNoBubblewrap()),
+    () => {
+      let all: Judges;
+      let site: WorkerProgram<Said>;
+      beforeAll(async () => {
+        all = await judges();
+        site = new WorkerProgram("judge");
+      });
+      afterAll(async () => all.close());
+
+      const onSite = async ({ exercise, text }: HandedIn): Promise<Told> =>
+        new Promise((resolve) => {
+          site.hear = ({ kind, verdict, sentence }) => {
+            if (kind === "judged") resolve(toldBy(verdict!));
+            if (kind === "does not load") resolve(notJudged(sentence!));
+          };
+          site.restart();
+          site.post({ slug: exercise, solution: { text }, seed: 1 });
+        });
+
+      const agree = async (one: HandedIn): Promise<Told> => {
+        const [graded, checked, shown, inBrowser] = await Promise.all([
+          all.grade(one),
+          all.check(one),
+          all.page(one),
+          onSite(one),
+        ]);
+        expect({ checked, shown, inBrowser }, one.name).toEqual({
+          checked: graded,
+          shown: graded,
+          inBrowser: graded,
+        });
+        return graded;
+      };
+
+      it.each(files)("$name", async (one) => {
+        expect((await agree(one)).points).toBe(one.points);
+      });
+
+      it.each(slugs)("%s", async (slug) => {
+        for (const one of ofExercise(slug)) await agree(one);
+      });
+    },
+  );
+}

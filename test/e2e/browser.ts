@@ -2,6 +2,8 @@ import { chromium, type Browser, type Page } from "playwright-core";
 import { installedBrowser } from "./installed-browser.ts";
 
 const installed = installedBrowser("Chromium", "PAXOSLAB_CHROMIUM", [
+  // The same engine without the browser's own windows, which cost more processor time than our pages do.
+  "/usr/bin/chromium-headless-shell",
   "/usr/bin/chromium",
   "/usr/bin/chromium-browser",
   "/usr/bin/google-chrome",

@@ -121,7 +121,7 @@ it("the import map of a deno.json counts, with its scopes", async () => {
 it("a failure that nobody has foreseen is an output, too", async () => {
   const { run } = await newSession({ env: { PAXOSLAB_KERNEL_IMPORTS: join(import.meta.filename, "below") } });
   const { error, reply } = await run(`import "${web.address}/chart.js"`);
-  expect([error, reply.execution_count]).toEqual([expect.stringContaining("remote-imports.test.ts"), 1]);
+  expect([error, reply.execution_count]).toEqual([expect.stringContaining(import.meta.filename), 1]);
 });
 
 it("what is missing is said in a sentence", async () => {

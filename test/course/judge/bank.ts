@@ -21,7 +21,7 @@ const moduleAt = (path: string): Promise<object> =>
   import(pathToFileURL(resolve(root, path)).href) as Promise<object>;
 
 export const solutionOf = (slug: string): Promise<object> => moduleAt(`solutions/${slug}/${slug}.ts`);
-export const stubOf = (slug: string): Promise<object> => moduleAt(stubFile(slug));
+const stubOf = (slug: string): Promise<object> => moduleAt(stubFile(slug));
 
 /** Unusual right solutions: all that a file in `right` has for the exercise. */
 export async function variantsOf({ slug, variants = [] }: AnyExercise): Promise<AnyExercise["mutants"]> {

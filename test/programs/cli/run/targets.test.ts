@@ -1,4 +1,3 @@
-import { existsSync } from "node:fs";
 import { expect, it } from "vitest";
 import { planTargets } from "../../../../src/programs/cli/run/targets.ts";
 import { needsLinux } from "../../../needs.ts";

@@ -126,10 +126,26 @@ describe("a workshop", needs(whyNoBrowser), () => {
       await afterRedraw(ben);
       await route.continue();
     };
+    await ben.goto("about:blank");
     await ben.route("**/room/view**", late, { times: 1 });
+    // Between the instructor's two clicks, her page receives a view of the room from before the first.
+    const stale = Promise.withResolvers<() => Promise<void>>();
+    const hold = async (route: Route): Promise<void> => {
+      const response = await route.fetch({
+        url: route
+          .request()
+          .url()
+          .replace(/after=\d+/, "after=0"),
+      });
+      stale.resolve(async () => route.fulfill({ response }));
+    };
+    await instructor.route("**/room/instructor/view**", hold, { times: 1 });
     await ben.goto(`${room.address}exercises/quorum/`);
     await ben.getByText("The instructor opens this exercise later.").waitFor();
+    const deliver = await stale.promise;
     await instructor.getByRole("button", { name: "Quorums", exact: true }).click();
+    await deliver();
+    await afterRedraw(instructor);
     await instructor.getByRole("button", { name: "Bring everyone here" }).click();
     await ben.locator(".cm-content").first().waitFor();
     await instructor.getByRole("button", { name: "Open the solution" }).first().click();

@@ -34,9 +34,15 @@ interface Followed<View> {
 /**
  * Follows the room for as long as the page is open. The page's key is in the part of its address that no server sees.
  *
- * @param restMs between two questions: somebody does something all the time.
+ * @param restMs the pause between two requests, because a busy room changes all the time.
+ * @param sent resolves when the room has received all moves of this page.
  */
-export function follow<View extends OverallView>(page: string, path: string, restMs: number): Followed<View> {
+export function follow<View extends OverallView>(
+  page: string,
+  path: string,
+  restMs: number,
+  sent?: () => Promise<unknown>,
+): Followed<View> {
   const keyName = `paxoslab:room:${page}`;
   const key = location.hash.slice(1) || (sessionStorage.getItem(keyName) ?? "");
   sessionStorage.setItem(keyName, key);
@@ -46,7 +52,12 @@ export function follow<View extends OverallView>(page: string, path: string, res
   const problem = signal<string | null>(null);
   const ask = async (): Promise<void> => {
     try {
-      view.value = await room.request<View>("GET", `${path}?after=${view.value?.version ?? 0}`, { key });
+      const shown = view.value;
+      await sent?.();
+      const latest = await room.request<View>("GET", `${path}?after=${shown?.version ?? 0}`, { key });
+      // If the page has shown a move of its own meanwhile, this answer may predate the move and would undo it.
+      if (view.value !== shown) return await ask();
+      view.value = latest;
       problem.value = null;
       setTimeout(() => void ask(), restMs);
     } catch (error) {

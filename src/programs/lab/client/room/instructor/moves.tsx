@@ -5,13 +5,18 @@ import { room } from "../member.ts";
 import { follow } from "../parts.tsx";
 import type { ComponentChildren } from "preact";
 
-export const instructor = follow<InstructorView>("instructor", "/room/instructor/view", 500);
+/** Moves go to the room in the order of the clicks. */
+let moves: Promise<unknown> = Promise.resolve();
+
+export const instructor = follow<InstructorView>(
+  "instructor",
+  "/room/instructor/view",
+  500,
+  async () => moves,
+);
 
 const { key, view, problem } = instructor;
 const showProblem = ({ message }: Error): string => (problem.value = message);
-
-/** Moves go to the room in the order of the clicks. */
-let moves: Promise<unknown> = Promise.resolve();
 
 export function move(body: Move): void {
   const { value } = view;

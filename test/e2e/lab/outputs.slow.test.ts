@@ -95,9 +95,10 @@ describeLab("what cells ask and show in the lab's page", (visit) => {
   });
 
   test("clearOutput({ wait: true }) replaces what is shown without an empty moment", async () => {
+    const gate = newGate();
     await lesson.type(
       "after",
-      `for (let round = 0; round < 20; round++) {
+      `for (let round = 0; !${gate.isOpen}; round++) {
          clearOutput({ wait: true });
          await new Promise((resolve) => setTimeout(resolve, 40));
          display(html\`<p class="round">round \${round}</p>\`);
@@ -113,11 +114,16 @@ describeLab("what cells ask and show in the lab's page", (visit) => {
       };
       look();
     });
-    await lesson.run("after");
-    expect(await lesson.output("after").textContent()).toContain("round 19");
-    const seen = (await lesson.page.evaluate(() => document.body.dataset["seen"])) ?? "";
-    expect(seen.length).toBeGreaterThan(10);
-    expect(seen).toMatch(/^1+$/);
+    const ran = lesson.run("after");
+    const seen = async () => (await lesson.page.evaluate(() => document.body.dataset["seen"])) ?? "";
+    await lesson
+      .output("after")
+      .getByText(/round \d\d/)
+      .waitFor();
+    await expect.poll(async () => (await seen()).length, { message: "frames drawn" }).toBeGreaterThan(30);
+    gate.open();
+    await ran;
+    expect(await seen()).toMatch(/^1+$/);
   });
 
   test("a display is updated wherever it is shown, by other cells and after a reload, too", async () => {

@@ -1,4 +1,4 @@
-# Checks a pull request. The workflows that publish call this one first, and wait for it.
+# Runs the static checks and every ordinary test. Pull requests and releases wait for it.
 name: Check
 
 on:
@@ -30,6 +30,4 @@ jobs:
           persist-credentials: false
       # The folder belongs to the runner's user, and the container runs as root.
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      # A project that only depends on paxoslab has no such file.
-      - if: hashFiles('.ci/run') != ''
-        run: .ci/run
+      - run: .ci/run

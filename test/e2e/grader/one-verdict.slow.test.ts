@@ -1,5 +1,5 @@
 import { unusual } from "../../programs/grader/handed-in.ts";
 import { compareJudges } from "./one-verdict.ts";
 
-// One exercise asks for functions and one for a node. The campaign compares all of them.
-compareJudges(unusual, ["ballots", "acceptor"]);
+// The unusual files solve an exercise that asks for a node, and ballots asks for functions. The campaign compares all.
+compareJudges(unusual, ["ballots"]);

@@ -3,14 +3,17 @@ import { once } from "node:events";
 import { createWriteStream, existsSync } from "node:fs";
 import { mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { createServer, type AddressInfo } from "node:net";
-import { tmpdir } from "node:os";
+import { homedir, tmpdir } from "node:os";
 import { delimiter, dirname, join } from "node:path";
 
 const root = join(import.meta.dirname, "../../..");
 
-/** The first folder of the path that has JupyterHub. Its proxy is installed beside it. */
-const programs =
-  (process.env["PATH"] ?? "").split(delimiter).find((folder) => existsSync(join(folder, "jupyterhub"))) ?? "";
+/** Where .ci/install-programs puts JupyterHub 5, and then the path. The proxy is installed beside the Hub. */
+const folders = [
+  join(homedir(), ".cache/paxoslab/jupyterhub/bin"),
+  ...(process.env["PATH"] ?? "").split(delimiter),
+];
+const programs = folders.find((folder) => existsSync(join(folder, "jupyterhub"))) ?? "";
 
 /** A key of the Hub's administrator. */
 const adminToken = "the-administrator-of-this-test";

@@ -42,6 +42,8 @@ async function startBrowser(): Promise<Browser> {
     args: [
       // Chromium's sandbox refuses to run as root, as containers do.
       ...(isRoot ? ["--no-sandbox"] : []),
+      // As in desktop Chrome. Without it, the headless shell runs an output's frame on the thread of the page.
+      "--site-per-process",
       "--disable-gpu",
       "--disable-quic",
       "--no-first-run",

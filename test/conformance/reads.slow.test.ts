@@ -68,8 +68,8 @@ it("with clocks that are worse than believed, a read by lease tells what is not 
   if (complaint === null) expect.fail("the storm of this seed shows nothing; look for another one");
   const explanation = explained();
   const [headline, size, ...happenings] = explanation.split("\n");
-  expect(headline).toContain(
-    "No order explains what client 10 got: get x → null. Before it was invoked, this had returned: client 1, put x",
+  expect(headline).toMatchInlineSnapshot(
+    `"clocks trusted too much, seed 142: No order explains what client 10 got: get x → null. Before it was invoked, this had returned: client 1, put x = "1.3". It could have returned "1.3"."`,
   );
   expect(size).toMatch(/It takes \d+ of the storm's 162 happenings/);
   expect(happenings.length).toBeLessThanOrEqual(10);

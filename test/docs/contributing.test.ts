@@ -21,8 +21,8 @@ it("has what the list of protocols asks for: a name, and words for what a node k
 
 it("tells its runs in its own phrases", () => {
   const [run] = exampleRuns(rollCallModel(3)).runs;
-  expect(run!.steps[0]!.text).toMatch(
-    /^A client asks Bandra to call the roll; Bandra sends “who is here\?” → /,
+  expect(run!.steps[0]!.text).toMatchInlineSnapshot(
+    `"A client asks Bandra to call the roll; Bandra sends “who is here?” → itself, Kurla, Andheri."`,
   );
 });
 

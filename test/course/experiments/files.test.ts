@@ -138,7 +138,9 @@ describe("shards, merged", () => {
 
   it("a whole sweep is no shard", () => {
     const whole = { name: "all.json", sweep: sweepHere(coin, { seeds: 4 }) };
-    expect(() => mergeShards([whole])).toThrow("all.json is a whole sweep and no shard of one");
+    expect(() => mergeShards([whole])).toThrowErrorMatchingInlineSnapshot(
+      `[SweepError: all.json is a whole sweep and no shard of one; leave it out.]`,
+    );
   });
 
   it("may have been written again with other keys first", () => {

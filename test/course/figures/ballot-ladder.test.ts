@@ -10,11 +10,13 @@ test("a later ballot proposes what its wards report from the highest ballot", ()
     { by: "Kurla", wants: "pumps", answers: ["Kurla", "Andheri"], votes: ["Andheri"] },
     { by: "Andheri", wants: "lamps", answers: ["Bandra", "Andheri"] },
   ]);
-  expect(text.split("\n").slice(1)).toEqual([
-    "1:0: Bandra, Kurla answered. Bandra proposes drains, because nobody reports a vote. Bandra, Kurla voted: drains chosen.",
-    "2:1: Kurla, Andheri answered. Kurla wants pumps, and must propose drains, because of the report from Kurla. Andheri voted.",
-    "3:2: Bandra, Andheri answered. Andheri wants lamps, and must propose drains, because of the report from Andheri.",
-  ]);
+  expect(text.split("\n").slice(1)).toMatchInlineSnapshot(`
+    [
+      "1:0: Bandra, Kurla answered. Bandra proposes drains, because nobody reports a vote. Bandra, Kurla voted: drains chosen.",
+      "2:1: Kurla, Andheri answered. Kurla wants pumps, and must propose drains, because of the report from Kurla. Andheri voted.",
+      "3:2: Bandra, Andheri answered. Andheri wants lamps, and must propose drains, because of the report from Andheri.",
+    ]
+  `);
   expect(svg).toContain("chosen: drains");
 });
 

@@ -53,18 +53,14 @@ describe("a history that fits no order", () => {
 
   test("has one sentence as its caption", () => {
     const drawn = texts(svg, "subtitle").join(" ").replaceAll("&quot;", '"');
-    expect(drawn).toBe(
-      'The answer to client 0 was "drains", but a single copy would have said "roads" or "lights".',
+    expect(drawn).toMatchInlineSnapshot(
+      `"The answer to client 0 was "drains", but a single copy would have said "roads" or "lights"."`,
     );
   });
 
   test("tells in words what cannot be", () => {
-    expect(alt).toBe(
-      'Timeline of 6 calls by 3 clients. No order explains what client 0 got: read → "drains". ' +
-        'Before it was invoked, this had returned: client 2, read → "roads". ' +
-        'What it returned is from before: client 0, write "drains". ' +
-        'It could have returned "roads" or "lights". ' +
-        "The other calls (4) do not help, whether they took effect or not.",
+    expect(alt).toMatchInlineSnapshot(
+      `"Timeline of 6 calls by 3 clients. No order explains what client 0 got: read → "drains". Before it was invoked, this had returned: client 2, read → "roads". What it returned is from before: client 0, write "drains". It could have returned "roads" or "lights". The other calls (4) do not help, whether they took effect or not."`,
     );
     expect(text).toContain('X client 0, 16 to 20: read → "drains"');
     expect(text).toContain('  client 2, 18 to …: write "lights"');
@@ -97,10 +93,12 @@ test("needs neither verdict nor specification, and shows what it is asked to", (
     calls: [0, 3],
     nameOf: (client) => `ward ${client}`,
   });
-  expect(title).toBe("Calls of each client, and their results");
+  expect(title).toMatchInlineSnapshot(`"Calls of each client, and their results"`);
   expect(texts(svg, "name")).toEqual(["ward 0"]);
   expect(text).toContain("ward 0, 16 to 20: read → drains");
-  expect(() => historyTimeline(stale, { calls: [9] })).toThrow("names call 9; the history has calls 0 to 5");
+  expect(() => historyTimeline(stale, { calls: [9] })).toThrowErrorMatchingInlineSnapshot(
+    `[RangeError: historyTimeline: options.calls names call 9; the history has calls 0 to 5.]`,
+  );
 });
 
 test("is plain data that shows itself", () => {

@@ -28,11 +28,13 @@ test.each([
 );
 
 test("a knob that cannot be turned names what is wrong", () => {
-  expect(() => knob("loss", { from: 0, to: 50, start: 60 })).toThrow(
-    'The knob "loss" starts at 60, but its values are from 0 to 50.',
+  expect(() => knob("loss", { from: 0, to: 50, start: 60 })).toThrowErrorMatchingInlineSnapshot(
+    `[RangeError: The knob "loss" starts at 60, but its values are from 0 to 50.]`,
   );
-  expect(() => knob("loss", { from: 0, step: 0 })).toThrow(
-    'The knob "loss" has the step 0; a step is above 0.',
+  expect(() => knob("loss", { from: 0, step: 0 })).toThrowErrorMatchingInlineSnapshot(
+    `[RangeError: The knob "loss" has the step 0; a step is above 0.]`,
   );
-  expect(() => knob("who", [])).toThrow('The knob "who" has no choices; it needs at least one.');
+  expect(() => knob("who", [])).toThrowErrorMatchingInlineSnapshot(
+    `[RangeError: The knob "who" has no choices; it needs at least one.]`,
+  );
 });

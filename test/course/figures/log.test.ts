@@ -142,7 +142,9 @@ test("what contradicts itself is marked: slots applied or chosen with two conten
     writes(4, 2, { 0: [second!, "b"] }),
     applies(5, 1, 0),
   ]);
-  expect(figure.alt).toContain("They contradict each other in slot 0.");
+  expect(figure.alt).toMatchInlineSnapshot(
+    `"The logs of 3 nodes, slots 0 to 0, at 1 moment. At 5 µs: Bandra has applied 1, Kurla has applied 1, Andheri has applied 0. They contradict each other in slot 0."`,
+  );
   expect(texts(figure.svg, "bad")).toEqual(["0 ✗"]);
 });
 

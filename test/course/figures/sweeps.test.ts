@@ -172,7 +172,9 @@ describe("the figure of a result", () => {
     const drawn = figureOf(parseJson(formatJson(errands)));
     expect(drawn.title).toBe("Errands");
     expect(drawn.data).toMatchObject([{ name: "work of 1 units" }, {}, {}]);
-    expect(drawn.alt).toMatch(/^Lines of the mean of 20 runs against size, .* work of 1 units: 1 \[/);
+    expect(drawn.alt).toMatchInlineSnapshot(
+      `"Lines of the mean of 20 runs against size, logarithmic, with 95 % confidence intervals in brackets. time taken (ms), work of 1 units: 1 [0.5198, 1.48] at 1; 4 [3.52, 4.48] at 4. time taken (ms), work of 3 units: 3 [2.52, 3.48] at 1; 12 [11.52, 12.48] at 4. time taken (ms), work of 9 units: never measured."`,
+    );
   });
 
   it("is plain data", () => {
@@ -186,8 +188,10 @@ describe("the figure of a result", () => {
   });
 
   it("cannot be drawn of nothing", () => {
-    expect(() => figureOf(sweepHere(errand, { set: { size: [2], work: [3] } }))).toThrow(
-      "nothing to draw errands against: give a parameter at least two values",
+    expect(() =>
+      figureOf(sweepHere(errand, { set: { size: [2], work: [3] } })),
+    ).toThrowErrorMatchingInlineSnapshot(
+      `[RangeError: There is nothing to draw errands against: give a parameter at least two values, by \`set\` or --set.]`,
     );
     expect(() => sweepLines(sweepHere(errand, { set: { work: [9] } }), { x: "size", y: "took" })).toThrow(
       "no run of errands has measured took",
@@ -209,7 +213,9 @@ describe("a strip", () => {
     expect(data.map((trace) => (trace as { y: readonly number[] }).y.length)).toEqual([60, 3, 60, 3, 0, 0]);
     expect(data[1]).toMatchObject({ name: "work 1", y: [1, 2, 4], error_y: { array: { 0: high! - value } } });
     expect(layout.xaxis).toMatchObject({ ticktext: ["1", "2", "4"] });
-    expect(alt).toMatch(/^A dot for each run, and marks of the mean of 20 runs/);
+    expect(alt).toMatchInlineSnapshot(
+      `"A dot for each run, and marks of the mean of 20 runs against size, with 95 % confidence intervals in brackets. time taken (ms), work 1: 1 [0.5198, 1.48] at 1; 2 [1.52, 2.48] at 2; 4 [3.52, 4.48] at 4. time taken (ms), work 3: 3 [2.52, 3.48] at 1; 6 [5.52, 6.48] at 2; 12 [11.52, 12.48] at 4. time taken (ms), work 9: never measured."`,
+    );
   });
 
   it("keeps the dots of one value apart from those of others", () => {

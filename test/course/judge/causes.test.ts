@@ -28,19 +28,23 @@ describe("one mistake", () => {
 
   it("beside another one in another function makes two causes", () => {
     const { nextBallot } = planted("puts its own name on the round");
-    expect(causesIn(verdictOn({ ...text, nextBallot }))).toEqual([
-      "the higher round is higher, however many digits it has",
-      "the next ballot is above every ballot that was seen",
-    ]);
+    expect(causesIn(verdictOn({ ...text, nextBallot }))).toMatchInlineSnapshot(`
+      [
+        "the higher round is higher, however many digits it has",
+        "the next ballot is above every ballot that was seen",
+      ]
+    `);
   });
 
   it("comes first in the text, with what follows from it", () => {
     const lines = verdictText(verdictOn(planted("puts its own name on the round"))).split("\n");
     expect(lines).toContain("Begin with this one: the next ballot is above every ballot that was seen.");
-    expect(lines.filter((line) => /^[✗✓]/.test(line)).slice(0, 2)).toEqual([
-      "✗ the next ballot is above every ballot that was seen (0 of 2)",
-      "✗ no ballot is used twice, however long a duel lasts (0 of 2)",
-    ]);
+    expect(lines.filter((line) => /^[✗✓]/.test(line)).slice(0, 2)).toMatchInlineSnapshot(`
+      [
+        "✗ the next ballot is above every ballot that was seen (0 of 2)",
+        "✗ no ballot is used twice, however long a duel lasts (0 of 2)",
+      ]
+    `);
   });
 });
 

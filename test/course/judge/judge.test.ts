@@ -134,8 +134,8 @@ describe("disqualified is", () => {
     let calls = 0;
     const { verdict } = doubled((n) => (calls++ < 5 ? 2 * n : refuse()));
     expect(verdict.points).toBe(0);
-    expect(verdict.disqualified?.sentence).toBe(
-      "The same question had an answer at first, and none later. double throws: Error: not today",
+    expect(verdict.disqualified?.sentence).toMatchInlineSnapshot(
+      `"The same question had an answer at first, and none later. double throws: Error: not today"`,
     );
   });
 

@@ -15,8 +15,8 @@ describe("what others hear", () => {
 
   it("is missed when it is not said, and noticed when it should not be", () => {
     const [one] = wanted.map(({ to, message }) => send(to, message));
-    expect(expectMessages("Asked", { effects: [one!] }, wanted)?.sentence).toBe(
-      "Asked: it should send prepare (ballot 1:0) to nodes 1, 2; it sends prepare (ballot 1:0) to node 1.",
+    expect(expectMessages("Asked", { effects: [one!] }, wanted)?.sentence).toMatchInlineSnapshot(
+      `"Asked: it should send prepare (ballot 1:0) to nodes 1, 2; it sends prepare (ballot 1:0) to node 1."`,
     );
     expect(expectMessages("Asked", { effects: [one!] }, [])?.sentence).toMatch(
       /it should send nothing; it sends prepare/,
@@ -25,9 +25,9 @@ describe("what others hear", () => {
 
   it("goes to all, if everybody should hear the same", () => {
     const vote = { kind: "accepted", ballot: { round: 1, node: 0 } };
-    expect(expectMessages("Asked", { effects: [] }, toAll([0, 1, 2, 3, 4], vote))?.sentence).toBe(
-      "Asked: it should send accepted (ballot 1:0) to all five; it sends nothing.",
-    );
+    expect(
+      expectMessages("Asked", { effects: [] }, toAll([0, 1, 2, 3, 4], vote))?.sentence,
+    ).toMatchInlineSnapshot(`"Asked: it should send accepted (ballot 1:0) to all five; it sends nothing."`);
   });
 
   it("is compared as data, however long it is", () => {

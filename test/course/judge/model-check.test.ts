@@ -18,8 +18,8 @@ describe("exploring a model with a solution in it", () => {
 
   it("says so if a solution writes to nobody", () => {
     const onPrepare: (typeof right)["onPrepare"] = (state, _, message) => right.onPrepare(state, 99, message);
-    expect(explored({ onPrepare })?.sentence).toMatch(
-      /^In one of the runs, the rest of the protocol cannot go on with an answer: .*99/,
+    expect(explored({ onPrepare })?.sentence).toMatchInlineSnapshot(
+      `"In one of the runs, the rest of the protocol cannot go on with an answer: its effect number 2 sends to 99; the nodes are 0 to 3."`,
     );
   });
 

@@ -23,12 +23,14 @@ describe("one wrong idea costs the points of that idea", () => {
         throw new Error("TODO");
       },
     });
-    expect(passed(verdict)).toEqual([
-      "accepts at the promised ballot, and tells every learner",
-      "treats an accepted ballot as promised",
-      "refuses to accept below its promise",
-      "has on disk what it answers, before it answers",
-    ]);
+    expect(passed(verdict)).toMatchInlineSnapshot(`
+      [
+        "accepts at the promised ballot, and tells every learner",
+        "treats an accepted ballot as promised",
+        "refuses to accept below its promise",
+        "has on disk what it answers, before it answers",
+      ]
+    `);
   });
 
   it("who does not raise its promise when it accepts has a true disk, and survives crashes", () => {

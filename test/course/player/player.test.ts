@@ -79,8 +79,8 @@ it("tells a run step by step, and what nodes know after each", () => {
   const { playback } = player(evening, { title: "An evening" });
   const moves = movesFrom(playback);
   expect(playback.lanes).toEqual(["Bandra", "Kurla", "Andheri"]);
-  expect(moves[1]!.text).toBe(
-    "Kurla receives the prepare for ballot 1:0 from Bandra; it promises ballot 1:0 (nothing accepted yet) → Bandra.",
+  expect(moves[1]!.text).toMatchInlineSnapshot(
+    `"Kurla receives the prepare for ballot 1:0 from Bandra; it promises ballot 1:0 (nothing accepted yet) → Bandra."`,
   );
   const [[lane, card]] = moves[1]!.cards as [readonly [number, number]];
   expect(playback.lanes[lane]).toBe("Kurla");
@@ -112,7 +112,9 @@ it("lets the learner decide what a node does, and runs what follows", () => {
   });
   const asked = playback.situations.find(({ question }) => question !== undefined)!;
   expect(asked.question).toBe("What do you do?");
-  expect(movesFrom(asked.seen!).at(-1)!.text).toBe("Kurla receives the prepare for ballot 1:2 from Andheri.");
+  expect(movesFrom(asked.seen!).at(-1)!.text).toMatchInlineSnapshot(
+    `"Kurla receives the prepare for ballot 1:2 from Andheri."`,
+  );
   const outcomes = Object.fromEntries(
     asked.moves.map((move) => [move.choice, endOf(playback, move)!.verdict]),
   );
@@ -132,7 +134,9 @@ it("says what came of an answer for each client, and which rule decides", () => 
   const right = asked.moves.find(({ isRule }) => isRule)!;
   let at = situations[right.to]!;
   while (at.moves[0]) at = situations[at.moves[0].to]!;
-  expect(at.ending!.text).toBe("Bandra answers its client: paid; Kurla answers its client: refused.");
+  expect(at.ending!.text).toMatchInlineSnapshot(
+    `"Bandra answers its client: paid; Kurla answers its client: refused."`,
+  );
   expect(asked.rule).toMatch(/one ward answers for all/);
 });
 
@@ -141,9 +145,13 @@ it("says which turn does not occur, and which choices are the same", () => {
     (on: { kind: string }, choices = {}) =>
     () =>
       player(evening, { title: "", you: "Kurla", ask: [{ on, choices }] });
-  expect(ask({ kind: "chosen" })).toThrow('Kurla never gets {"kind":"chosen"} in this run.');
-  expect(ask({ kind: "prepare" }, { "Promise it": ({ step }: { step: () => unknown }) => step() })).toThrow(
-    "Two choices of Kurla are the same",
+  expect(ask({ kind: "chosen" })).toThrowErrorMatchingInlineSnapshot(
+    `[RangeError: Kurla never gets {"kind":"chosen"} in this run.]`,
+  );
+  expect(
+    ask({ kind: "prepare" }, { "Promise it": ({ step }: { step: () => unknown }) => step() }),
+  ).toThrowErrorMatchingInlineSnapshot(
+    `[RangeError: Two choices of Kurla are the same: “Promise ballot 1:0 (nothing accepted yet) → Bandra” and “Promise it”.]`,
   );
 });
 

@@ -115,11 +115,17 @@ describe("what the rest of the world changes", () => {
 });
 
 test("nonsense is refused in a sentence", () => {
-  expect(() => bmcDuel.run({ proposers: 6 })).toThrow("proposers must be a whole number from 1 to 5; got 6.");
+  expect(() => bmcDuel.run({ proposers: 6 })).toThrowErrorMatchingInlineSnapshot(
+    `[RangeError: proposers must be a whole number from 1 to 5; got 6.]`,
+  );
   expect(() => bmcDuel.run({ jitter: 2 })).toThrow("from 0 to 1; got 2.");
-  expect(() => bmcDuel.run({ apart: 0.5 })).toThrow("apart is a whole number of microseconds");
+  expect(() => bmcDuel.run({ apart: 0.5 })).toThrowErrorMatchingInlineSnapshot(
+    `[RangeError: apart is a whole number of microseconds, such as milliseconds(5); got 0.5.]`,
+  );
   expect(() => bmcDuel.run({ untilTime: Infinity })).toThrow("untilTime must be a moment");
-  expect(() => bmcDuel.run({ deaths: [{ node: 2, at: 0 }] })).toThrow("deaths are of rivals, 0 to 1; got 2.");
+  expect(() => bmcDuel.run({ deaths: [{ node: 2, at: 0 }] })).toThrowErrorMatchingInlineSnapshot(
+    `[RangeError: deaths are of rivals, 0 to 1; got 2.]`,
+  );
 });
 
 type Duel = SingleDecree<string>;

@@ -114,5 +114,7 @@ it("the picture of groups names who is in all of them", () => {
     heard: ["Bandra", "Kurla"],
     "for the drains": ["Bandra", "Andheri"],
   });
-  expect(figure.alt).toBe("heard: Bandra, Kurla; for the drains: Bandra, Andheri. In all of them: Bandra.");
+  expect(figure.alt).toMatchInlineSnapshot(
+    `"heard: Bandra, Kurla; for the drains: Bandra, Andheri. In all of them: Bandra."`,
+  );
 });

@@ -47,8 +47,8 @@ describe("monsoon nights of payments", () => {
   });
 
   it("want 3 to 5 wards", () => {
-    expect(() => bmcLedgerStorm.run({ members: 6 })).toThrow(
-      "members must be a whole number from 3 to 5; got 6.",
+    expect(() => bmcLedgerStorm.run({ members: 6 })).toThrowErrorMatchingInlineSnapshot(
+      `[RangeError: members must be a whole number from 3 to 5; got 6.]`,
     );
   });
 });

@@ -69,7 +69,9 @@ describe.each([
 });
 
 it("says so when there is no such afternoon", () => {
-  expect(() => bmcStaleRead.run({ bandraClock: 0.1 })).toThrow("has Kurla as the leader after Bandra");
+  expect(() => bmcStaleRead.run({ bandraClock: 0.1 })).toThrowErrorMatchingInlineSnapshot(
+    `[RangeError: None of the 100 seeds from 1 on has Kurla as the leader after Bandra.]`,
+  );
 });
 
 /** Afternoons on which Bandra's clock is within the bound, and far too slow. */

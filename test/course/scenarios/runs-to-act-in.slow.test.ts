@@ -63,7 +63,9 @@ describe("a client that gets no answer", () => {
   it("is named, also if it only wants to read", () => {
     const [lease, late] = [leaseScene(), lateYesScene()];
     expect(endingsOf(lease.run, lease)["rule"]).toMatch(/^good: .* Client \d is still waiting\.$/);
-    expect(endingsOf(late.run, late)["Do nothing"]).toBe("undecided: Client 1 never gets an answer.");
+    expect(endingsOf(late.run, late)["Do nothing"]).toMatchInlineSnapshot(
+      `"undecided: Client 1 never gets an answer."`,
+    );
   });
 });
 

@@ -79,5 +79,7 @@ it("the flood is not told as the wish of a client", () => {
 it("a screen reader hears once what the wards do", () => {
   const [{ trace }] = floodTonight();
   const { alt } = spaceTime(trace, { words: floodWords });
-  expect(alt).toContain("3 nodes: each closes its gate, Bandra first");
+  expect(alt).toMatchInlineSnapshot(
+    `"Space-time diagram of 3 nodes from 0 µs to 60 ms: 6 messages (6 warning), 1 lost. 3 nodes: each closes its gate, Bandra first, at 0 µs."`,
+  );
 });

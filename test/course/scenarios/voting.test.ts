@@ -83,8 +83,8 @@ describe("two-phase commit", () => {
   );
 
   test("a return before the beginning of time is refused", () => {
-    expect(() => naiveTwoPhaseCommit.run({ returnsAt: -1 })).toThrow(
-      "A restart is scheduled at -1; times are whole microseconds from 0 on.",
+    expect(() => naiveTwoPhaseCommit.run({ returnsAt: -1 })).toThrowErrorMatchingInlineSnapshot(
+      `[RangeError: A restart is scheduled at -1; times are whole microseconds from 0 on.]`,
     );
   });
 });

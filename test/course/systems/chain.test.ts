@@ -18,7 +18,9 @@ describe("seatsOf", () => {
   });
 
   it("refuses a stake that is no whole number", () => {
-    expect(() => seatsOf({ Bandra: 1.5 })).toThrow("A stake is a whole number above 0; Bandra has 1.5.");
+    expect(() => seatsOf({ Bandra: 1.5 })).toThrowErrorMatchingInlineSnapshot(
+      `[RangeError: A stake is a whole number above 0; Bandra has 1.5.]`,
+    );
   });
 });
 

@@ -102,8 +102,8 @@ test("consensus sells no seat twice, whatever the alarm", () => {
 
 test("a design that cannot be built is refused in one sentence", () => {
   const night = (design: Design) => () => playNight("seat reservation", design);
-  expect(night({ protocol: "PBFT", places: inMumbai })).toThrow(
-    "PBFT needs at least 4 machines; you have 3.",
+  expect(night({ protocol: "PBFT", places: inMumbai })).toThrowErrorMatchingInlineSnapshot(
+    `[RangeError: PBFT needs at least 4 machines; you have 3.]`,
   );
   expect(night({ protocol: "Raft", places: inMumbai, reads: "by lease" })).toThrow(
     "only Multi-Paxos reads by lease",

@@ -136,7 +136,9 @@ describe("a run played again", () => {
     };
     const run = playIn({ ...model, protocol: asksFirst }, script);
     expect(run.violation).toBeNull();
-    expect(run.impossible).toMatch(/^Action \d of the script \(d\w+\) is not possible: no message "“tick”"/);
+    expect(run.impossible).toMatchInlineSnapshot(
+      `"Action 2 of the script (duplicate) is not possible: no message "“tick”" is on its way from node 0 to node 1."`,
+    );
     expect(playIn(model, script)).toMatchObject({
       impossible: null,
       violation: { property: "at most one tick" },
@@ -208,6 +210,8 @@ describe("settings of a model", () => {
     expect(() => modelNamed("naive-first-come", { ballots: 2 })).toThrow(
       "The model naive-first-come has no --ballots; it has --nodes, --proposers.",
     );
-    expect(() => modelNamed("nonsense")).toThrow("There is no protocol called nonsense");
+    expect(() => modelNamed("nonsense")).toThrowErrorMatchingInlineSnapshot(
+      `[SettingError: There is no protocol called nonsense to play.]`,
+    );
   });
 });

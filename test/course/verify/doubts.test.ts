@@ -5,13 +5,19 @@ const fine = { properties: [{}], unseen: [], gaps: [], steps: 1 };
 
 it("random runs prove something only if something was asked, and something happened", () => {
   expect(doubtsAbout(fine)).toEqual([]);
-  expect(doubtsAbout({ ...fine, properties: [] })).toEqual([
-    "Nothing was asked: the model has no `properties`.",
-  ]);
-  expect(doubtsAbout({ ...fine, steps: 0 })).toEqual([
-    "No step was ever taken: there is no request, no timer and no message.",
-  ]);
-  expect(doubtsAbout({ ...fine, silent: ["suspect"] })).toEqual([
-    "Never rang, because each storm ended before: the timer “suspect”. Set shorter times to see what follows.",
-  ]);
+  expect(doubtsAbout({ ...fine, properties: [] })).toMatchInlineSnapshot(`
+    [
+      "Nothing was asked: the model has no \`properties\`.",
+    ]
+  `);
+  expect(doubtsAbout({ ...fine, steps: 0 })).toMatchInlineSnapshot(`
+    [
+      "No step was ever taken: there is no request, no timer and no message.",
+    ]
+  `);
+  expect(doubtsAbout({ ...fine, silent: ["suspect"] })).toMatchInlineSnapshot(`
+    [
+      "Never rang, because each storm ended before: the timer “suspect”. Set shorter times to see what follows.",
+    ]
+  `);
 });

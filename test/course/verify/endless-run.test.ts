@@ -41,14 +41,16 @@ describe("a client that is passed on for ever", async () => {
 
   it("is found as a run that goes in a circle, and the text shows where", () => {
     expect(found.outcome).toEqual({ kind: "violated", property: "Dadar is served" });
-    expect(resultText(found).split("\n").slice(2, 8)).toEqual([
-      "   1. A client asks Dadar for “a licence”; Dadar sends “please” → Bandra.",
-      "   2. Bandra receives “please” from Dadar; it sends “please” → Kurla.",
-      "┌▶ 3. Kurla receives “please” from Bandra; it sends “please” → Bandra.",
-      "└─ 4. Bandra receives “please” from Kurla; it sends “please” → Kurla.",
-      "",
-      "Then again from step 3, for ever.",
-    ]);
+    expect(resultText(found).split("\n").slice(2, 8)).toMatchInlineSnapshot(`
+      [
+        "   1. A client asks Dadar for “a licence”; Dadar sends “please” → Bandra.",
+        "   2. Bandra receives “please” from Dadar; it sends “please” → Kurla.",
+        "┌▶ 3. Kurla receives “please” from Bandra; it sends “please” → Bandra.",
+        "└─ 4. Bandra receives “please” from Kurla; it sends “please” → Kurla.",
+        "",
+        "Then again from step 3, for ever.",
+      ]
+    `);
   });
 
   it("can be played again: the violation is gone when somebody is in charge", () => {

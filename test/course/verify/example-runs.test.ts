@@ -10,9 +10,13 @@ it("typical runs say after which step a property has learned something, and what
   expect(examples.runs).toHaveLength(2);
   const [{ steps, end }] = examples.runs as [(typeof examples.runs)[number]];
   const write = steps.find(({ notes }) => notes.length > 0)!;
-  expect(write.text).toMatch(/^store receives write \(lease \d\) from \w+; it writes to disk and decides/);
-  expect(write.notes[0]).toMatch(/^a newer holder's write is the last word: true; it remembers \(lease \d/);
-  expect(write.notes[1]).toBe("seen for the first time: somebody writes");
+  expect(write.text).toMatchInlineSnapshot(
+    `"store receives write (lease 2) from Bandra; it writes to disk and decides (lease 2, writer 2)."`,
+  );
+  expect(write.notes[0]).toMatchInlineSnapshot(
+    `"a newer holder's write is the last word: true; it remembers (lease 2, writer 2)"`,
+  );
+  expect(write.notes[1]).toMatchInlineSnapshot(`"seen for the first time: somebody writes"`);
   expect(end).toHaveLength(1);
 });
 
@@ -67,7 +71,11 @@ it("what had to happen has happened, also when it is over again", () => {
   const [run] = exampleRuns(lamp, { runs: 1 }).runs;
   expect(run!.beginning).toMatchObject([{ verdict: "true", why: "nothing has called for it yet" }]);
   expect(run!.steps.map(({ truths }) => truths[0]!.verdict)).toEqual(["open", "true", "true"]);
-  expect(run!.end).toEqual(["there is light: true; it has happened"]);
+  expect(run!.end).toMatchInlineSnapshot(`
+    [
+      "there is light: true; it has happened",
+    ]
+  `);
 });
 
 interface Lamp {

@@ -54,8 +54,8 @@ describe("the explorer view", () => {
 
   it("a script that is no run of the model is refused in a sentence", () => {
     const nonsense = [{ kind: "crash", node: 0 }] as const;
-    expect(() => explorerView(model, { script: nonsense })).toThrow(
-      "Action 1 of the script (crash) is not possible in this model.",
+    expect(() => explorerView(model, { script: nonsense })).toThrowErrorMatchingInlineSnapshot(
+      `[RangeError: Action 1 of the script (crash) is not possible in this model.]`,
     );
   });
 });

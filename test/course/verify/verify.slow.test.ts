@@ -32,8 +32,8 @@ describe("a verdict", () => {
     expect(verdict.outcome).toEqual({ kind: "held" });
     expect(verdict.bounds).toContain("no crashes");
     const [headline] = textOf(verdict).split("\n");
-    expect(headline).toMatch(
-      /^Held: a register on single-decree Paxos keeps every property in all \d+ states/,
+    expect(headline).toMatchInlineSnapshot(
+      `"Held: a register on single-decree Paxos keeps every property in all 265 states there are within these bounds."`,
     );
   });
 
@@ -76,8 +76,8 @@ describe("a verdict", () => {
     const verdict = await verify(modelNamed("register-paxos", { clients: 1 }));
     const report = { ...verdict.report, omissionProbability: 1 / 30_100 };
     expect(headline(verdict)).not.toContain("overlooked");
-    expect(headline({ ...verdict, report })).toMatch(
-      /^Held: .* unless the search overlooked some: .* at most 1 in 30,000\.$/,
+    expect(headline({ ...verdict, report })).toMatchInlineSnapshot(
+      `"Held: a register on single-decree Paxos keeps every property in all 265 states there are within these bounds, unless the search overlooked some: memory ran short, and it went on with a fingerprint of each state. The chance is at most 1 in 30,000."`,
     );
   });
 

@@ -37,12 +37,14 @@ describe("random walks alone", () => {
 
   it("tell who asked what, when, and what the answer was", async () => {
     const { counterexample } = await walk(broken, { seed: 1 });
-    expect(counterexample!.history).toEqual([
-      "Kurla: write 200, from step 1, without an answer",
-      "Bandra: write 100 (steps 2 to 16)",
-      "Bandra: read → 200 (steps 17 to 25)",
-      "Bandra: read → 100 (steps 26 to 34)",
-    ]);
+    expect(counterexample!.history).toMatchInlineSnapshot(`
+      [
+        "Kurla: write 200, from step 1, without an answer",
+        "Bandra: write 100 (steps 2 to 16)",
+        "Bandra: read → 200 (steps 17 to 25)",
+        "Bandra: read → 100 (steps 26 to 34)",
+      ]
+    `);
   });
 
   it("say how often something came about, and that they prove nothing", async () => {

@@ -27,9 +27,10 @@ it("history refuses calls that would fill the heap, and the size that it names i
 it("work counts one file as one, and says by its exit code that a part was refused", async () => {
   await mkdir(join(folder, "mine/exercises/ballots"), { recursive: true });
   await writeFile(join(folder, "mine/exercises/ballots/ballots.ts"), "export const mine = 1;\n");
-  expect(node(program, "work", "save", "all.json", "--work", "mine").stdout).toContain(
-    "1 file of your work is in",
-  );
+  expect(node(program, "work", "save", "all.json", "--work", "mine").stdout).toMatchInlineSnapshot(`
+    "1 file of your work is in all.json.
+    "
+  `);
   expect(node(program, "work", "open", "all.json", "--work", "there")).toMatchObject({
     status: 0,
     stdout: expect.stringContaining("1 file is new here."),

@@ -118,7 +118,10 @@ describe("paxoslab cluster run", () => {
 
 it("says how to install a system that is missing", async () => {
   const { code, err } = await runs.start(["--target", "etcd"], { PATH: folder, Path: folder }).ended;
-  expect(err).toContain("There is no program etcd on the PATH");
+  expect(err).toMatchInlineSnapshot(`
+    "paxoslab: There is no program etcd on the PATH: \`sudo apt install etcd-server\` installs it on Debian and Ubuntu; for other ways, see https://etcd.io/docs/latest/install.
+    "
+  `);
   expect(err).toContain("https://etcd.io/docs/latest/install");
   expect(code).toBe(4);
 });

@@ -137,10 +137,12 @@ describe("figures in a browser", needs(whyNoBrowser), () => {
       await open(first + second);
       await page.waitForSelector(".js-plotly-plot .heatmaplayer image");
       await page.waitForSelector(".js-plotly-plot .barlayer .point");
-      expect(await page.locator(".gtitle").allTextContents()).toEqual([
-        "Acceptors that two quorums share, of 3",
-        "Messages by kind, delivered and lost",
-      ]);
+      expect(await page.locator(".gtitle").allTextContents()).toMatchInlineSnapshot(`
+        [
+          "Acceptors that two quorums share, of 3",
+          "Messages by kind, delivered and lost",
+        ]
+      `);
       expect(problems).toEqual([]);
     });
 

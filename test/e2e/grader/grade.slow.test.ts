@@ -101,7 +101,10 @@ describe("paxoslab grade", needs(whyNoBubblewrap()), () => {
 
   it("interrupted, ends with 130 and keeps what was done", async () => {
     const { code, stderr } = await interrupted("stopped.json", "SIGINT");
-    expect(stderr).toContain("the same command goes on from here");
+    expect(stderr).toMatchInlineSnapshot(`
+      "paxoslab: stopping; the same command goes on from here.
+      "
+    `);
     expect(code).toBe(130);
     expect(existsSync(join(out, "stopped.json"))).toBe(false);
     expect(linesIn("stopped.json").length).toBeGreaterThanOrEqual(3);

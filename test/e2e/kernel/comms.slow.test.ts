@@ -69,7 +69,7 @@ it("cells open comms, and close them", async () => {
   expect((await next("comm_msg")).content).toEqual({ comm_id: id, data: "back" });
   await run("line.close()");
   expect((await next("comm_close")).content).toEqual({ comm_id: id, data: {} });
-  expect(await errorOf("line.send(1)")).toBe(`Error: The comm for "widget" is closed.`);
+  expect(await errorOf("line.send(1)")).toMatchInlineSnapshot(`"Error: The comm for "widget" is closed."`);
 });
 
 it("metadata and binary buffers go both ways", async () => {

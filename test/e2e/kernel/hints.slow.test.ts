@@ -132,8 +132,8 @@ it("a cell that cannot work is not run at all", async () => {
   ] as const) {
     expect(await run(cell)).toMatchObject({ error, stdout: "" });
   }
-  expect(await errorOf('import x from "no-such-package"')).toContain(
-    "Cannot find package 'no-such-package'; to install it",
+  expect(await errorOf('import x from "no-such-package"')).toMatchInlineSnapshot(
+    `"Error: Cannot find package 'no-such-package'; to install it, run: npm install no-such-package (in a cell: %npm install no-such-package)"`,
   );
 });
 
@@ -160,10 +160,12 @@ it("an object of an older class, and an import that does not exist, get their tr
   expect(
     await errorOf(`import { Shape } from "./shapes.ts"; import { nope } from "node:fs"`),
   ).toBeUndefined();
-  expect(await errorOf(`import { area } from "./shapes.ts"`)).toContain(
-    'does not provide an export named "area"',
+  expect(await errorOf(`import { area } from "./shapes.ts"`)).toMatchInlineSnapshot(
+    `"SyntaxError: The module "./shapes.ts" does not provide an export named "area"."`,
   );
-  expect(await errorOf("nope()")).toContain('"node:fs" does not provide an export named "nope"');
+  expect(await errorOf("nope()")).toMatchInlineSnapshot(
+    `"SyntaxError: The module "node:fs" does not provide an export named "nope"."`,
+  );
   await run("const nope = 1");
   expect(await resultOf("nope")).toBe("1");
 });

@@ -186,8 +186,8 @@ it("of what is not there say so in a sentence", async () => {
     /^Error: Cannot find package 'no-such-package'/,
   );
   expect(await untyped.errorOf(`import "./nope.ts"`)).toMatch(/Cannot find module .*nope\.ts/);
-  expect(await untyped.errorOf(`import { jion } from "node:path"; jion("a", "b")`)).toBe(
-    'SyntaxError: The module "node:path" does not provide an export named "jion". Did you mean "join"?',
+  expect(await untyped.errorOf(`import { jion } from "node:path"; jion("a", "b")`)).toMatchInlineSnapshot(
+    `"SyntaxError: The module "node:path" does not provide an export named "jion". Did you mean "join"?"`,
   );
   const { result } = await untyped.run(
     `import { ParsedPath, parse } from "node:path"; const p: ParsedPath = parse("a.b"); p.ext`,
@@ -229,5 +229,7 @@ it("of a package that a line of the same cell installs, with its types", async (
   const { result, stdout } = await run(`${install}\nimport { greet } from "greeter"\ngreet("you")`);
   expect(stdout).toContain("added 1 package");
   expect(result).toBe("'hello you'");
-  expect(await errorOf("greet(1)")).toContain("Argument of type 'number' is not assignable");
+  expect(await errorOf("greet(1)")).toMatchInlineSnapshot(
+    `"TypeScriptError: Argument of type 'number' is not assignable to parameter of type 'string'."`,
+  );
 });

@@ -215,7 +215,9 @@ describe("what a stopped cell cleans up", () => {
     await session.kernel.kernelInfo();
     await session.kernel.interrupt();
     expect((await running).error).toBe(message);
-    expect((await waiting).error).toBe("NotRun: The cell did not run: a cell before it was interrupted.");
+    expect((await waiting).error).toMatchInlineSnapshot(
+      `"NotRun: The cell did not run: a cell before it was interrupted."`,
+    );
   });
 });
 

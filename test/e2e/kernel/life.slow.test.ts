@@ -72,8 +72,8 @@ it("on Windows a kernel that only a signal stops is left alone, and the client i
   const here = Object.getOwnPropertyDescriptor(process, "platform")!;
   Object.defineProperty(process, "platform", { ...here, value: "win32" });
   try {
-    await expect(kernel.interrupt()).rejects.toThrow(
-      'On Windows the kernel "paxoslab" cannot be stopped without ending it: restart it',
+    await expect(kernel.interrupt()).rejects.toThrowErrorMatchingInlineSnapshot(
+      `[KernelInterruptError: On Windows the kernel "paxoslab" cannot be stopped without ending it: restart it, and its variables are lost.]`,
     );
   } finally {
     Object.defineProperty(process, "platform", here);

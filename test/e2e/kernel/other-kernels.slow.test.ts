@@ -148,8 +148,8 @@ describe("a notebook for Deno", () => {
 
   it("is told what to use for the rest of Deno", async () => {
     const { error } = await run(`Deno.connect({ port: 80 })`);
-    expect(error).toBe(
-      'Error: Deno.connect does not exist in this kernel. Use connect of "node:net" instead.',
+    expect(error).toMatchInlineSnapshot(
+      `"Error: Deno.connect does not exist in this kernel. Use connect of "node:net" instead."`,
     );
   });
 

@@ -142,10 +142,10 @@ it("bars within bars share one place, and a line is used again", async () => {
 });
 
 it("what cannot be iterated over is told at once", async () => {
-  expect(await errorOf("progress(5 as any)")).toBe(
-    "TypeError: progress() needs something to iterate over, such as an array or a stream, not 5.",
+  expect(await errorOf("progress(5 as any)")).toMatchInlineSnapshot(
+    `"TypeError: progress() needs something to iterate over, such as an array or a stream, not 5."`,
   );
-  expect(await errorOf("progress([], { total: -1 })")).toBe(
-    "TypeError: The total of progress() must be a number of items, not -1.",
+  expect(await errorOf("progress([], { total: -1 })")).toMatchInlineSnapshot(
+    `"TypeError: The total of progress() must be a number of items, not -1."`,
   );
 });

@@ -102,8 +102,8 @@ it("who declines to answer gives null, or no", async () => {
 
 it("where nobody can answer, that is told", async () => {
   const { error } = await run("let kept = 1; prompt('Name?')");
-  expect(error).toBe(
-    "InputNotSupportedError: This frontend does not take input: run the cell in one that does.",
+  expect(error).toMatchInlineSnapshot(
+    `"InputNotSupportedError: This frontend does not take input: run the cell in one that does."`,
   );
   expect(await resultOf("kept")).toBe("1");
 });

@@ -59,8 +59,8 @@ it("%types says what becomes of cells with errors, from its cell on", async () =
   expect(await run(wrong)).toMatchObject({ stdout: "one\n", stderr: "" });
   expect((await run("%types")).stdout).toBe("%types off\n");
   expect(await errorOf(`%types error\n${wrong}`)).toContain("TypeScriptError");
-  expect(await errorOf("%types maybe")).toBe(
-    'MagicError: %types takes one of hint, error, warn, off, not "maybe".',
+  expect(await errorOf("%types maybe")).toMatchInlineSnapshot(
+    `"MagicError: %types takes one of hint, error, warn, off, not "maybe"."`,
   );
 });
 

@@ -43,13 +43,19 @@ it("new protocol writes files that fit together, and overwrites none", async () 
 
   const again = new Command("new", "protocol", "store");
   expect(await again.code()).toBe(4);
-  expect(again.err).toBe("paxoslab: store.ts is there already: choose another name, or move it away.\n");
+  expect(again.err).toMatchInlineSnapshot(`
+    "paxoslab: store.ts is there already: choose another name, or move it away.
+    "
+  `);
 });
 
 it("a misspelt name for a protocol is refused", async () => {
   const command = new Command("new", "protocol", "my/lock");
   expect(await command.code()).toBe(2);
-  expect(command.err).toContain('"my/lock" cannot be the name of a protocol');
+  expect(command.err).toMatchInlineSnapshot(`
+    "paxoslab: "my/lock" cannot be the name of a protocol: use letters, digits and hyphens, such as two-phase-queue.
+    "
+  `);
 });
 
 it("--explore writes the run as a page", async () => {

@@ -90,8 +90,8 @@ test("a search without end says that the network fills up", () => {
       { kind: "send", to: 1, message: "ping" },
     ],
   }));
-  expect(explore(resending, { states: 500 }).growth).toMatch(
-    /^The messages in flight never stop growing: there were \d+.*`network: \{ kind: "set" \}`/,
+  expect(explore(resending, { states: 500 }).growth).toMatchInlineSnapshot(
+    `"The messages in flight never stop growing: there were 499. If the protocol sends again whenever a timer rings, choose \`network: { kind: "set" }\`: it keeps one copy of each message."`,
   );
   expect(explore({ ...resending, network: { kind: "set" } }).ended).toBe("exhausted");
 });
@@ -101,8 +101,8 @@ test("a search without end says what keeps growing", () => {
     state: { count: state.count + 1 },
     effects: [{ kind: "send", to: 1, message: "ping" }],
   }));
-  expect(explore(endless, { states: 500 }).growth).toMatch(
-    /^`count` of node 1 never stops growing: it had come to \d+/,
+  expect(explore(endless, { states: 500 }).growth).toMatchInlineSnapshot(
+    `"\`count\` of node 1 never stops growing: it had come to 15,000. Leave it out, or bound it by \`within\`."`,
   );
   expect(explore(pinger(), { states: 3 }).growth).toBeNull();
 });

@@ -49,8 +49,8 @@ test("a property that counts outside of its memory is found out when it is asked
     },
     violation: () => (decisions > 1 ? "twice" : null),
   };
-  expect(() => explore(pinger({ properties: [once] }))).toThrow(
-    '`violation` of "once", asked twice about the memory 0, gives two answers',
+  expect(() => explore(pinger({ properties: [once] }))).toThrowErrorMatchingInlineSnapshot(
+    `[ModelFault: \`violation\` of "once", asked twice about the memory 0, gives two answers; it must depend on the memory alone.]`,
   );
 });
 

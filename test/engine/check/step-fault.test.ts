@@ -93,14 +93,16 @@ test.each<readonly [string, FaultKind, string, Protocol<Counting>["step"]]>([
 
 test("a model that makes no sense is refused in one sentence", () => {
   const sound = model((state) => ({ state, effects: [] }));
-  expect(() => explore({ ...sound, nodes: 0 })).toThrow(
-    "model.nodes must be a whole number of at least 1, or a list of names; got 0.",
+  expect(() => explore({ ...sound, nodes: 0 })).toThrowErrorMatchingInlineSnapshot(
+    `[RangeError: model.nodes must be a whole number of at least 1, or a list of names; got 0.]`,
   );
-  expect(() => explore({ ...sound, requests: [{ node: 3, request: "one" }] })).toThrow(
-    "A request goes to node 3; the nodes are 0 to 0.",
-  );
+  expect(() =>
+    explore({ ...sound, requests: [{ node: 3, request: "one" }] }),
+  ).toThrowErrorMatchingInlineSnapshot(`[RangeError: A request goes to node 3; the nodes are 0 to 0.]`);
   expect(() => explore({ ...sound, crashes: { most: -1 } })).toThrow("model.crashes.most");
-  expect(() => explore(sound, { depth: 0 })).toThrow("limits.depth must be at least 1; got 0.");
+  expect(() => explore(sound, { depth: 0 })).toThrowErrorMatchingInlineSnapshot(
+    `[RangeError: limits.depth must be at least 1; got 0.]`,
+  );
   expect(() => explore({ ...sound, within: { name: "few", state: ({ count }) => count > 0 } })).toThrow(
     `outside of "few"`,
   );

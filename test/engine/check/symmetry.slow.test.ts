@@ -46,8 +46,8 @@ describe("acceptors that may change places", () => {
   });
 
   test("are named in the bounds of the verdict", () => {
-    expect(boundsOf(separateRoles(alike)).at(-1)).toBe(
-      "states that differ only by Bandra, Kurla, Andheri having changed places count as one",
+    expect(boundsOf(separateRoles(alike)).at(-1)).toMatchInlineSnapshot(
+      `"states that differ only by Bandra, Kurla, Andheri having changed places count as one"`,
     );
   });
 
@@ -121,7 +121,9 @@ describe("a symmetry that is none", () => {
   test("is found out: a key under which something else stands", () => {
     const model = separateRoles(alike);
     const wrong = { ...model, symmetry: { nodes: [0, 1, 2], idsUnder: ["ballot"] } };
-    expect(() => explore(wrong)).toThrow("it must be the id of a node, a set of such ids, or null");
+    expect(() => explore(wrong)).toThrowErrorMatchingInlineSnapshot(
+      `[SymmetryError: model.symmetry.idsUnder names "ballot", where {"node":3,"round":1} stands: it must be the id of a node, a set of such ids, or null.]`,
+    );
   });
 
   test("is refused where it cannot hold", () => {

@@ -135,8 +135,10 @@ describe("symmetry of nodes that get requests", () => {
   );
 
   test("is refused if their requests differ", () => {
-    expect(() => explore(terms("any term", { symmetry: { ...symmetry, idsUnder: [] } }))).toThrow(
-      /node 1 gets .*1.*, so node 2 must get .*1.*: add that request, or leave symmetry out/,
+    expect(() =>
+      explore(terms("any term", { symmetry: { ...symmetry, idsUnder: [] } })),
+    ).toThrowErrorMatchingInlineSnapshot(
+      `[RangeError: With model.symmetry, node 1 gets {"leader":1}, so node 2 must get {"leader":1}: add that request, or leave symmetry out.]`,
     );
   });
 

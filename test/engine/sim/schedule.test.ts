@@ -24,11 +24,11 @@ it("a schedule that is made as it goes is asked for no more than comes to pass",
 });
 
 it("a schedule that is no list has to come in order", () => {
-  expect(() => play({ schedule: inTurn(unsorted) })).toThrow(
-    "A request at 10 is scheduled after something at 30; a schedule that is not an array has to come in order of time.",
+  expect(() => play({ schedule: inTurn(unsorted) })).toThrowErrorMatchingInlineSnapshot(
+    `[RangeError: A request at 10 is scheduled after something at 30; a schedule that is not an array has to come in order of time.]`,
   );
-  expect(() => play({ schedule: inTurn([ask(0, 7)]) })).toThrow(
-    "A request names node 7; the nodes are 0 to 1.",
+  expect(() => play({ schedule: inTurn([ask(0, 7)]) })).toThrowErrorMatchingInlineSnapshot(
+    `[RangeError: A request names node 7; the nodes are 0 to 1.]`,
   );
 });
 
@@ -43,11 +43,15 @@ it("a client that has been answered asks again: a closed loop", () => {
 });
 
 it("a client cannot ask before it has been answered", () => {
-  expect(() => play({ schedule: question, clients: ({ at }) => [ask(at - 1, 0)] })).toThrow(
-    "A request is scheduled at -1; times are whole microseconds from 0 on.",
+  expect(() =>
+    play({ schedule: question, clients: ({ at }) => [ask(at - 1, 0)] }),
+  ).toThrowErrorMatchingInlineSnapshot(
+    `[RangeError: A request is scheduled at -1; times are whole microseconds from 0 on.]`,
   );
-  expect(() => play({ schedule: [ask(9, 0, decide("x"))], clients: () => [ask(3, 0)] })).toThrow(
-    "setup.clients answers an event at 9 with something at 3, which is past.",
+  expect(() =>
+    play({ schedule: [ask(9, 0, decide("x"))], clients: () => [ask(3, 0)] }),
+  ).toThrowErrorMatchingInlineSnapshot(
+    `[RangeError: setup.clients answers an event at 9 with something at 3, which is past.]`,
   );
 });
 

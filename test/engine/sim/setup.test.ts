@@ -68,14 +68,16 @@ describe("a set-up that makes no sense is refused in one sentence", () => {
 
 describe("a protocol that makes no sense is told so", () => {
   it("when it sends to a node that does not exist", () => {
-    expect(() => play({ schedule: [ask(0, 0, send(9, "hello"))] })).toThrow(
-      "puppet sends a message to node 9; the nodes are 0 to 1.",
+    expect(() => play({ schedule: [ask(0, 0, send(9, "hello"))] })).toThrowErrorMatchingInlineSnapshot(
+      `[RangeError: puppet sends a message to node 9; the nodes are 0 to 1.]`,
     );
   });
 
   it("when it sets a timer that cannot run", () => {
-    expect(() => play({ schedule: [ask(0, 0, setTimer("alarm", { min: 5, max: 1 }))] })).toThrow(
-      'puppet sets the timer "alarm" to run from 5 to 1; a timer runs for whole microseconds, from min to max.',
+    expect(() =>
+      play({ schedule: [ask(0, 0, setTimer("alarm", { min: 5, max: 1 }))] }),
+    ).toThrowErrorMatchingInlineSnapshot(
+      `[RangeError: puppet sets the timer "alarm" to run from 5 to 1; a timer runs for whole microseconds, from min to max.]`,
     );
   });
 });
@@ -168,9 +170,8 @@ describe("a run that breaks a property", () => {
 
   it("throws with the seed in its message, if asked to", () => {
     expect(() => requireHeld(run)).toThrow(PropertyViolation);
-    expect(() => requireHeld(run)).toThrow(
-      'agreement is violated: node 1 decided "roads" after "drains" had been decided ' +
-        "(seed 1, after 6 events, at 50 µs; the same set-up and seed replay it.)",
+    expect(() => requireHeld(run)).toThrowErrorMatchingInlineSnapshot(
+      `[PropertyViolation: agreement is violated: node 1 decided "roads" after "drains" had been decided (seed 1, after 6 events, at 50 µs; the same set-up and seed replay it.)]`,
     );
   });
 

@@ -37,8 +37,8 @@ function story(schedule: readonly Scheduled<V>[] = []): readonly string[] {
 describe("telling a run", () => {
   it("has a sentence for each input, with all that its node did about it", () => {
     const lines = story();
-    expect(lines[0]).toBe(
-      "A client asks Andheri to get “drains” chosen; Andheri writes to disk and prepares ballot 1:0 → itself, Bandra, Colaba.",
+    expect(lines[0]).toMatchInlineSnapshot(
+      `"A client asks Andheri to get “drains” chosen; Andheri writes to disk and prepares ballot 1:0 → itself, Bandra, Colaba."`,
     );
     expect(lines).toContain(
       "Bandra receives the prepare for ballot 1:0 from Andheri; " +
@@ -72,12 +72,12 @@ describe("telling a run", () => {
       schedule: [ask(0, 0, send(1, "hello"), send(2, "hello"), persist("said it"), send(3, "good night"))],
     });
     const told = tell(trace);
-    expect(told.slice(0, 2).map(({ text }) => text)).toEqual([
-      "A client asks node 0 for [send (to 1, message “hello”), send (to 2, message “hello”), " +
-        "persist (value “said it”), send (to 3, message “good night”)]; " +
-        "node 0 sends “hello” → node 1, node 2, writes to disk and sends “good night” → node 3.",
-      "“hello” from node 0 to node 1 is lost.",
-    ]);
+    expect(told.slice(0, 2).map(({ text }) => text)).toMatchInlineSnapshot(`
+      [
+        "A client asks node 0 for [send (to 1, message “hello”), send (to 2, message “hello”), persist (value “said it”), send (to 3, message “good night”)]; node 0 sends “hello” → node 1, node 2, writes to disk and sends “good night” → node 3.",
+        "“hello” from node 0 to node 1 is lost.",
+      ]
+    `);
     const loss = trace.events.findIndex(({ kind }) => kind === "drop");
     expect(told[1]).toMatchObject({ from: loss, to: loss + 1 });
   });
@@ -106,7 +106,9 @@ describe("telling a run", () => {
     const message = { kind: "call", sequence: 2, operation: { kind: "write", value: 7 } };
     const events = [{ at: 0, kind: "deliver", node: 0, id: 0, from: 1, message }] as const;
     const trace = { protocol: "store", seed: null, names: ["server", "Bandra"], events };
-    expect(tell(trace)[0]!.text).toBe("server receives call 2: write (value 7) from Bandra.");
+    expect(tell(trace)[0]!.text).toMatchInlineSnapshot(
+      `"server receives call 2: write (value 7) from Bandra."`,
+    );
     const other = { ...message, ballot: 1 };
     expect(tell({ ...trace, events: [{ ...events[0], message: other }] })[0]!.text).toContain("ballot 1");
   });

@@ -62,9 +62,13 @@ test("a fault of a message names what is wrong with it", () => {
   const message = { kind: "prepare" as const, ballot: { round: 1, node: 0 } };
   const broken = (fault: object) => () =>
     simulate({ ...setup, messageFaults: [{ from: 0, to: 1, message, ...fault }] });
-  expect(broken({ to: 3 })).toThrow("A message fault names node 3; the nodes are 0 to 2.");
+  expect(broken({ to: 3 })).toThrowErrorMatchingInlineSnapshot(
+    `[RangeError: A message fault names node 3; the nodes are 0 to 2.]`,
+  );
   expect(broken({ nth: 0 })).toThrow("messageFaults.nth counts equal messages from 1; got 0.");
-  expect(broken({ delay: 0.5 })).toThrow("messageFaults.delay is in whole microseconds from 0 on; got 0.5.");
+  expect(broken({ delay: 0.5 })).toThrowErrorMatchingInlineSnapshot(
+    `[RangeError: messageFaults.delay is in whole microseconds from 0 on; got 0.5.]`,
+  );
 });
 
 test.each([[[1, 2]], [[2, 1]]])(

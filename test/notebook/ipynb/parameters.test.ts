@@ -70,5 +70,9 @@ it("warns of what may not have been meant", () => {
   expect(without.notebook.cells.map(({ source }) => source)).toEqual(["// Parameters\nlet n = 5;", "n"]);
   expect(without.warnings).toEqual([expect.stringContaining(`no cell tagged "parameters"`)]);
   const other = withParameters(notebookOf(["let m = 1", "parameters"]), [n]);
-  expect(other.warnings).toEqual([`does not declare "n" in its cell tagged "parameters".`]);
+  expect(other.warnings).toMatchInlineSnapshot(`
+    [
+      "does not declare "n" in its cell tagged "parameters".",
+    ]
+  `);
 });

@@ -64,15 +64,20 @@ describe("what other programs leave out is filled in, as Jupyter does", () => {
     const { cells, repairs } = read(text);
     expect(cells.map(({ id }) => id)).toEqual(["a", "cell-2-2", "cell-3", "cell-4", "cell-2"]);
     expect(read(text).cells).toEqual(cells);
-    expect(repairs).toEqual([
-      "a.ipynb was repaired in reading: cell 2 had the id of another cell; cell 3 had no id; " +
-        "cell 4 had an id that Jupyter does not allow.",
-    ]);
+    expect(repairs).toMatchInlineSnapshot(`
+      [
+        "a.ipynb was repaired in reading: cell 2 had the id of another cell; cell 3 had no id; cell 4 had an id that Jupyter does not allow.",
+      ]
+    `);
   });
 
   it("many cells are counted, not listed", () => {
     const { repairs } = read(withCells(...Array.from({ length: 20 }, () => withoutId)));
-    expect(repairs).toEqual(["a.ipynb was repaired in reading: cells 1, 2, 3 and 17 more had no id."]);
+    expect(repairs).toMatchInlineSnapshot(`
+      [
+        "a.ipynb was repaired in reading: cells 1, 2, 3 and 17 more had no id.",
+      ]
+    `);
   });
 
   it("metadata, outputs and counts", () => {

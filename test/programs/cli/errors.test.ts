@@ -13,7 +13,10 @@ afterEach(() => vi.restoreAllMocks());
 
 it("tells what the user met in a sentence, and gives its exit code", () => {
   expect(report(new CliError("There is no such lesson.", 4))).toBe(4);
-  expect(told).toBe("paxoslab: There is no such lesson.\n");
+  expect(told).toMatchInlineSnapshot(`
+    "paxoslab: There is no such lesson.
+    "
+  `);
 });
 
 it("tells of a bug with its stack, and gives 70", () => {

@@ -57,7 +57,10 @@ describe("Moodle", () => {
     const { text, notes } = fileOf(two(20, 13), "moodle");
     const after = uploadedToMoodle(text, nobody, { maximum: 20, at: at(11) });
     expect(gradesIn(after)).toEqual([20, 13]);
-    expect(notes).toContain("give the assignment the maximum grade 20.");
+    expect(notes).toMatchInlineSnapshot(`
+      "Moodle takes over the points as they are: give the assignment the maximum grade 20. Or give Moodle's grading worksheet with --roster: then the points are scaled to its maximum.
+      When you upload the file, tick “Allow updating records that have been modified more recently in Moodle than in the spreadsheet”. Otherwise, Moodle keeps a grade that has changed there since the file was made."
+    `);
   });
 
   it("gets the maximum for more than all points, which it would refuse", () => {
@@ -83,7 +86,10 @@ describe("Moodle", () => {
     expect(gradesIn(uploadedToMoodle(text, before, { maximum: 100, at: at(12) }))).toEqual([1, 1]);
     const ticked = uploadedToMoodle(text, before, { maximum: 100, at: at(12), isTicked: true });
     expect(gradesIn(ticked)).toEqual([100, 65]);
-    expect(notes).toContain("tick “Allow updating records that have been modified more recently in Moodle");
+    expect(notes).toMatchInlineSnapshot(`
+      "The grades are on the scale of Moodle's worksheet: 20 points are 100.
+      When you upload the file, tick “Allow updating records that have been modified more recently in Moodle than in the spreadsheet”. Otherwise, Moodle keeps a grade that has changed there since the file was made."
+    `);
   });
 
   it.each([true, false])("gets zeros, also if it ignores 0 (%s)", (ignoresZero) => {

@@ -30,7 +30,7 @@ test("what a browser does not have is named", async () => {
   await expect(judgeThat("hostname()", 'import { hostname } from "node:os";\n')).rejects.toThrow(
     /^tickets\/judge\.ts needs “node:os”, which a browser does not have\./,
   );
-  await expect(judgeThat("process.cwd()")).rejects.toThrow(
-    /^tickets\/judge\.ts does not run in a browser: process is not defined\./,
+  await expect(judgeThat("process.cwd()")).rejects.toThrowErrorMatchingInlineSnapshot(
+    `[SiteError: tickets/judge.ts does not run in a browser: process is not defined. On a site and in a workshop, the browser of each learner judges.]`,
   );
 });

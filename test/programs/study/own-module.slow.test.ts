@@ -75,7 +75,7 @@ it.each(catalogue.filter(({ slug }) => slug !== "find-the-bug"))(
 );
 
 it("tells which exercises there are when asked for another", async () => {
-  await expect(ownModule("accepter")).rejects.toThrow(
-    /^There is no exercise "accepter"\. There are: ballots,/,
+  await expect(ownModule("accepter")).rejects.toThrowErrorMatchingInlineSnapshot(
+    `[RangeError: There is no exercise "accepter". There are: ballots, quorum, acceptor, proposer, learner, durable-acceptor, backoff, leader, replica, batcher, compaction, reconfiguration, lease, fast-quorum, fast-recovery, byzantine-quorum, pbft-backup, lock-and-commit, flexible-quorum, commit-rule, lock-service, ledger, find-the-bug, capstone.]`,
   );
 });

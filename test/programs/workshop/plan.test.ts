@@ -173,11 +173,13 @@ describe("a plan of an earlier version", () => {
     expect(opened("lesson: 07-members")).toEqual(["07-members#", null]);
     expect(opened("lesson: 12b-notes-on-systems")).toEqual(["12-notes-on-trial#", null]);
     expect(opened("lesson: 07-members, question: ask-lease")).toEqual(["07b-reads#", "ask-lease"]);
-    expect(opened("lesson: 07-members, section: leases")).toEqual([
-      "07b-reads#leases",
-      null,
-      '07-members has no section "leases". The step opens “Leases” of 07b-reads.',
-    ]);
+    expect(opened("lesson: 07-members, section: leases")).toMatchInlineSnapshot(`
+      [
+        "07b-reads#leases",
+        null,
+        "07-members has no section "leases". The step opens “Leases” of 07b-reads.",
+      ]
+    `);
   });
 
   it("opens what comes nearest to a section that is gone", () => {
@@ -190,13 +192,15 @@ describe("a plan of an earlier version", () => {
   it("asks nothing where the question is gone, and names the nearest", () => {
     const [place, question, warning] = opened("lesson: 12b-notes-on-systems, question: ask-lock");
     expect([place, question]).toEqual(["12-notes-on-trial#", null]);
-    expect(warning).toMatch(/has no cell "ask-lock". Did you mean "ask-locks"\? The step asks no question/);
+    expect(warning).toMatchInlineSnapshot(
+      `"12-notes-on-trial has no cell "ask-lock". Did you mean "ask-locks"? The step asks no question. For one of your own, write “question: { ask: … }”."`,
+    );
   });
 });
 
 test("a wrong name names the plans, and a missing file is called so", async () => {
-  await expect(planText("3-hours")).rejects.toThrow(
-    "There is no plan 3-hours. Plans: 20-minutes, 90-minutes, three-hours, one-day, or a file of your own.",
+  await expect(planText("3-hours")).rejects.toThrowErrorMatchingInlineSnapshot(
+    `[RangeError: There is no plan 3-hours. Plans: 20-minutes, 90-minutes, three-hours, one-day, or a file of your own.]`,
   );
   await expect(planText("three-hour")).rejects.toThrow("Did you mean three-hours?");
   await expect(planText("./evening.yaml")).rejects.toThrow("There is no file ./evening.yaml.");

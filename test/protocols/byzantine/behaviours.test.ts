@@ -92,7 +92,9 @@ describe("a faulty node", () => {
   it("may be slow: what it says comes after so many further inputs", () => {
     const all = says(slow(2), [ask("yes"), hear("one"), hear("two"), hear("three")]);
     expect(all.map((letters) => letters.length)).toEqual([0, 0, 3, 0]);
-    expect(() => slow(0)).toThrow("a whole number of inputs, at least 1; got 0");
+    expect(() => slow(0)).toThrowErrorMatchingInlineSnapshot(
+      `[RangeError: slow holds messages back for a whole number of inputs, at least 1; got 0.]`,
+    );
   });
 
   it("may lie to all, or to some", () => {
@@ -179,8 +181,8 @@ describe("groups", () => {
         expect(whatIsWrong({ nodes: 3 * faults, faults, quorum })).not.toBeNull();
       }
     }
-    expect(() => byzantineGroup(3, 1)).toThrow(
-      "With 1 of 3 silent, 2 are left: no quorum of 3. With f = 1 it takes 4 nodes (3f + 1).",
+    expect(() => byzantineGroup(3, 1)).toThrowErrorMatchingInlineSnapshot(
+      `[QuorumError: With 1 of 3 silent, 2 are left: no quorum of 3. With f = 1 it takes 4 nodes (3f + 1).]`,
     );
   });
 });

@@ -39,8 +39,12 @@ describe("a majority", () => {
   });
 
   it("needs an acceptor, and each acceptor once", () => {
-    expect(() => majority([])).toThrow("A quorum system needs at least one acceptor.");
-    expect(() => majority([0, 1, 1])).toThrow("An acceptor is listed twice in {0, 1, 1}.");
+    expect(() => majority([])).toThrowErrorMatchingInlineSnapshot(
+      `[QuorumError: A quorum system needs at least one acceptor.]`,
+    );
+    expect(() => majority([0, 1, 1])).toThrowErrorMatchingInlineSnapshot(
+      `[QuorumError: An acceptor is listed twice in {0, 1, 1}.]`,
+    );
   });
 });
 
@@ -64,12 +68,11 @@ describe("flexible quorums", () => {
   });
 
   it("say why they are refused", () => {
-    expect(() => flexible(nodes(4), { phase1: 2, phase2: 2 })).toThrow(
-      "Phase-1 quorums of 2 and phase-2 quorums of 2 need not meet among 4 acceptors: " +
-        "their sizes must add up to at least 5.",
+    expect(() => flexible(nodes(4), { phase1: 2, phase2: 2 })).toThrowErrorMatchingInlineSnapshot(
+      `[QuorumError: Phase-1 quorums of 2 and phase-2 quorums of 2 need not meet among 4 acceptors: their sizes must add up to at least 5.]`,
     );
-    expect(() => flexible(nodes(4), { phase1: 5, phase2: 2 })).toThrow(
-      "The size of phase-1 quorums must be a whole number from 1 to 4; got 5.",
+    expect(() => flexible(nodes(4), { phase1: 5, phase2: 2 })).toThrowErrorMatchingInlineSnapshot(
+      `[QuorumError: The size of phase-1 quorums must be a whole number from 1 to 4; got 5.]`,
     );
     expect(() => flexible(nodes(4), { phase1: 4, phase2: 0 })).toThrow("The size of phase-2 quorums");
   });
@@ -95,17 +98,22 @@ describe("explicit quorums", () => {
   });
 
   it("are refused with the names of two that do not meet", () => {
-    expect(() => explicit({ acceptors: nodes(6), phase1: rows, phase2: rows })).toThrow(
-      "Phase-1 quorum {0, 1, 2} and phase-2 quorum {3, 4, 5} share no acceptor; " +
-        "every pair must meet, or two values could be chosen.",
+    expect(() =>
+      explicit({ acceptors: nodes(6), phase1: rows, phase2: rows }),
+    ).toThrowErrorMatchingInlineSnapshot(
+      `[QuorumError: Phase-1 quorum {0, 1, 2} and phase-2 quorum {3, 4, 5} share no acceptor; every pair must meet, or two values could be chosen.]`,
     );
   });
 
   it("are refused when empty, absent, or with a member that is no acceptor", () => {
     const build = (phase1: NodeId[][], phase2: NodeId[][]) => () =>
       explicit({ acceptors: [0, 1], phase1, phase2 });
-    expect(build([[0], []], [[0]])).toThrow("A phase-1 quorum is empty; it can meet no other.");
+    expect(build([[0], []], [[0]])).toThrowErrorMatchingInlineSnapshot(
+      `[QuorumError: A phase-1 quorum is empty; it can meet no other.]`,
+    );
     expect(build([[0]], [])).toThrow("List at least one phase-2 quorum");
-    expect(build([[0]], [[0, 7]])).toThrow("Phase-2 quorum {0, 7} has 7, which is no acceptor.");
+    expect(build([[0]], [[0, 7]])).toThrowErrorMatchingInlineSnapshot(
+      `[QuorumError: Phase-2 quorum {0, 7} has 7, which is no acceptor.]`,
+    );
   });
 });

@@ -77,7 +77,9 @@ describe("draws", () => {
 
   it("refuse what makes no sense", () => {
     expect(() => createRandom(0.5)).toThrow("A seed is a whole number; got 0.5.");
-    expect(() => createRandom(1).pick([])).toThrow("Cannot pick from an empty list.");
+    expect(() => createRandom(1).pick([])).toThrowErrorMatchingInlineSnapshot(
+      `[RangeError: Cannot pick from an empty list.]`,
+    );
     expect(() => createRandom(1).integer(2, 1)).toThrow("Cannot draw a number from 2 to 1");
   });
 });

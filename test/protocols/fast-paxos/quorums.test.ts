@@ -74,11 +74,15 @@ describe("sizes of quorums", () => {
         "A phase-1 quorum of 2 and a classic quorum of 3 need not meet among 5 acceptors: their sizes must add up to at least 6.",
       ),
     );
-    expect(() => fastFlexible(nodes(4), { phase1: 3, classic: 3, fast: 2 })).toThrow(
-      "A phase-1 quorum of 3 and two fast quorums of 2 need not have an acceptor in common among 4",
+    expect(() =>
+      fastFlexible(nodes(4), { phase1: 3, classic: 3, fast: 2 }),
+    ).toThrowErrorMatchingInlineSnapshot(
+      `[QuorumError: A phase-1 quorum of 3 and two fast quorums of 2 need not have an acceptor in common among 4: phase 1 + 2 · fast must be at least 9.]`,
     );
-    expect(() => fastFlexible(nodes(4), { phase1: 5, classic: 3, fast: 3 })).toThrow(
-      "The size of phase1 quorums must be a whole number from 1 to 4; got 5.",
+    expect(() =>
+      fastFlexible(nodes(4), { phase1: 5, classic: 3, fast: 3 }),
+    ).toThrowErrorMatchingInlineSnapshot(
+      `[QuorumError: The size of phase1 quorums must be a whole number from 1 to 4; got 5.]`,
     );
   });
 
@@ -104,8 +108,10 @@ describe("listed quorums", () => {
   });
 
   it("that fail to meet are named, two or three of them", () => {
-    expect(() => fastExplicit({ acceptors, phase1: [[0, 1]], classic: [[2, 3]], fast: trios })).toThrow(
-      "Phase-1 quorum {0, 1} and classic quorum {2, 3} share no acceptor.",
+    expect(() =>
+      fastExplicit({ acceptors, phase1: [[0, 1]], classic: [[2, 3]], fast: trios }),
+    ).toThrowErrorMatchingInlineSnapshot(
+      `[QuorumError: Phase-1 quorum {0, 1} and classic quorum {2, 3} share no acceptor.]`,
     );
     expect(() =>
       fastExplicit({
@@ -117,11 +123,13 @@ describe("listed quorums", () => {
           [1, 2, 3],
         ],
       }),
-    ).toThrow(
-      "Phase-1 quorum {0, 2, 3} and the fast quorums {0, 1} and {1, 2, 3} have no acceptor in common",
+    ).toThrowErrorMatchingInlineSnapshot(
+      `[QuorumError: Phase-1 quorum {0, 2, 3} and the fast quorums {0, 1} and {1, 2, 3} have no acceptor in common; two values could each seem to have been chosen in one fast round.]`,
     );
-    expect(() => fastExplicit({ acceptors, phase1: trios, classic: trios, fast: [[0, 9]] })).toThrow(
-      "The fast quorum {0, 9} has 9, which is no acceptor.",
+    expect(() =>
+      fastExplicit({ acceptors, phase1: trios, classic: trios, fast: [[0, 9]] }),
+    ).toThrowErrorMatchingInlineSnapshot(
+      `[QuorumError: The fast quorum {0, 9} has 9, which is no acceptor.]`,
     );
   });
 });

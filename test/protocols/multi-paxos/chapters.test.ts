@@ -41,16 +41,16 @@ describe("the core alone", () => {
         request: { kind: "read", client: 0, sequence: 0, command: "a", by },
       });
     expect(decisions(read("log"))).toEqual(["0: a", "→ a"]);
-    expect(() => read("quorum")).toThrow(
-      'Client 0 reads by quorum, but this Multi-Paxos runs without "reads": read by log.',
+    expect(() => read("quorum")).toThrowErrorMatchingInlineSnapshot(
+      `[RangeError: Client 0 reads by quorum, but this Multi-Paxos runs without "reads": read by log.]`,
     );
   });
 
   it("refuses other members", () => {
     const membership = { kind: "majority" as const, nodes: [0, 1] };
     const request = { kind: "reconfigure" as const, number: 1, membership };
-    expect(() => after(core, ...campaign, { kind: "request", request })).toThrow(
-      'Members cannot change here: this Multi-Paxos runs without "membership".',
+    expect(() => after(core, ...campaign, { kind: "request", request })).toThrowErrorMatchingInlineSnapshot(
+      `[RangeError: Members cannot change here: this Multi-Paxos runs without "membership".]`,
     );
   });
 });

@@ -168,6 +168,8 @@ describe("a node that restarts", () => {
 });
 
 it("refuses settings that make no sense", () => {
-  expect(() => lettersOn(3, { window: 0 })).toThrow("window must be a whole number of at least 1");
+  expect(() => lettersOn(3, { window: 0 })).toThrowErrorMatchingInlineSnapshot(
+    `[RangeError: window must be a whole number of at least 1, or Infinity; got 0.]`,
+  );
   expect(() => lettersOn(3, { batch: { size: 1.5 } })).toThrow("batch.size");
 });

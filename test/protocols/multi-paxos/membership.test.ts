@@ -168,7 +168,9 @@ describe("any node", () => {
     expect(() => after(three, start, request(move(to())))).toThrow("at least one acceptor");
     expect(() => after(three, start, request(move(to(0), 0)))).toThrow("numbered 1, 2, …");
     const endless = lettersOn(3, { window: Infinity });
-    expect(() => after(endless, start, request(move(to(0))))).toThrow("set a window that is not Infinity");
+    expect(() => after(endless, start, request(move(to(0))))).toThrowErrorMatchingInlineSnapshot(
+      `[RangeError: Members can change only from a window later on: set a window that is not Infinity.]`,
+    );
   });
 });
 

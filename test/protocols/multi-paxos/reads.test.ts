@@ -239,8 +239,8 @@ describe("bad settings", () => {
 
   it("are none, but then there are no reads by lease", () => {
     const without = system(3, { clockDrift: null });
-    expect(() => course(without, at(0, start, read("lease")))).toThrow(
-      "say in clockDrift how wrong a clock may be",
+    expect(() => course(without, at(0, start, read("lease")))).toThrowErrorMatchingInlineSnapshot(
+      `[RangeError: Client 20 reads by lease where there are no leases: say in clockDrift how wrong a clock may be.]`,
     );
   });
 });

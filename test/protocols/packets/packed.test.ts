@@ -106,7 +106,7 @@ it("a step that does nothing is known to do nothing", () => {
 });
 
 it("a packet cannot leave before it is packed", () => {
-  expect(() => packed(puppet, { delay: -1 })).toThrow(
-    "packing.delay is in whole microseconds from 0 on; got -1.",
+  expect(() => packed(puppet, { delay: -1 })).toThrowErrorMatchingInlineSnapshot(
+    `[RangeError: packing.delay is in whole microseconds from 0 on; got -1.]`,
   );
 });

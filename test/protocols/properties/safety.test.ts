@@ -71,8 +71,8 @@ describe("agreement", () => {
   });
 
   it("is broken by two nodes, or by one that changes its mind", () => {
-    expect(complaint(agreement<V>(), decides(0, "drains"), decides(1, "roads"))).toBe(
-      'node 1 decided "roads" after "drains" had been decided',
+    expect(complaint(agreement<V>(), decides(0, "drains"), decides(1, "roads"))).toMatchInlineSnapshot(
+      `"node 1 decided "roads" after "drains" had been decided"`,
     );
     expect(complaint(agreement<V>(), decides(0, "drains"), decides(0, "roads"))).not.toBeNull();
   });
@@ -112,8 +112,10 @@ describe("at most one value is chosen", () => {
   });
 
   it("is broken by two, even if nobody has learned either", () => {
-    expect(complaint(oneValueChosen<V>(lens), ...votes(1, "drains", 0, 1), ...votes(2, "roads", 1, 2))).toBe(
-      '"drains" (ballot 1:0, by 2 acceptors) and "roads" (ballot 2:0, by 2 acceptors) are both chosen',
+    expect(
+      complaint(oneValueChosen<V>(lens), ...votes(1, "drains", 0, 1), ...votes(2, "roads", 1, 2)),
+    ).toMatchInlineSnapshot(
+      `""drains" (ballot 1:0, by 2 acceptors) and "roads" (ballot 2:0, by 2 acceptors) are both chosen"`,
     );
   });
 
@@ -130,9 +132,9 @@ describe("learned implies chosen", () => {
   });
 
   it("is broken by a decision that no quorum stands behind", () => {
-    expect(complaint(learnedIsChosen<V>(lens), ...votes(1, "drains", 0), decides(2, "drains"))).toBe(
-      'node 2 decided "drains", which no quorum had accepted',
-    );
+    expect(
+      complaint(learnedIsChosen<V>(lens), ...votes(1, "drains", 0), decides(2, "drains")),
+    ).toMatchInlineSnapshot(`"node 2 decided "drains", which no quorum had accepted"`);
     const spread = [...votes(1, "drains", 0), ...votes(2, "drains", 1)];
     expect(complaint(learnedIsChosen<V>(lens), ...spread, decides(2, "drains"))).not.toBeNull();
   });

@@ -55,7 +55,9 @@ it("time to decide: every run is in the histogram, percentiles are those of the 
   const figure = timeToDecide([...durations, null]);
   expect(sum(seriesOf(figure)[0]?.y ?? [])).toBe(100);
   expect(figure.layout.annotations?.map(({ text }) => text)).toEqual(["p50 50 ms", "p90 90 ms", "p99 99 ms"]);
-  expect(figure.title).toBe("Time to the first decision in 100 runs (1 more were still undecided)");
+  expect(figure.title).toMatchInlineSnapshot(
+    `"Time to the first decision in 100 runs (1 more were still undecided)"`,
+  );
 });
 
 it("time to decide: curves of sets with undecided runs do not reach the top", () => {
@@ -117,9 +119,8 @@ it("messages per command: counts what crosses the network, by kind, for each com
     { name: "from scratch", commands: 2, traces: [whole, whole] },
     { name: "led", commands: 4, traces: [half] },
   ]);
-  expect(figure.alt).toBe(
-    "from scratch: 3 messages for each command (1 prepare, 1 promise, 1 accept). " +
-      "led: 0.75 messages for each command (0.25 accept, 0.25 accepted, 0.25 heartbeat).",
+  expect(figure.alt).toMatchInlineSnapshot(
+    `"from scratch: 3 messages for each command (1 prepare, 1 promise, 1 accept). led: 0.75 messages for each command (0.25 accept, 0.25 accepted, 0.25 heartbeat)."`,
   );
   const kinds = figure.data.map(({ name }) => name);
   expect(kinds).toEqual(["prepare", "promise", "accept", "accepted", "heartbeat"]);

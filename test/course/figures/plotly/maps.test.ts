@@ -29,8 +29,8 @@ describe("a sweep over two parameters as a map", () => {
 
   it("refuses a sweep that has more to show", () => {
     const sweep = sweepHere(collisions, { set: { gap: [1], jitter: [1], proposers: [2, 3] }, seeds: 2 });
-    expect(() => sweepMap(sweep, options)).toThrow(
-      'sweepMap draws gap and jitter; give "proposers" one value, or a map for each.',
+    expect(() => sweepMap(sweep, options)).toThrowErrorMatchingInlineSnapshot(
+      `[RangeError: sweepMap draws gap and jitter; give "proposers" one value, or a map for each.]`,
     );
   });
 });
@@ -63,9 +63,8 @@ describe("the map of outcomes", () => {
   });
 
   it("tells in words what it shows", () => {
-    expect(figure.alt).toBe(
-      "A map of 4 runs: apart (ms) across, wait (ms) upwards. 1 never end: at 2 to 2 across and 0 to 0 upwards. " +
-        "The others need 2 to 5 ballots.",
+    expect(figure.alt).toMatchInlineSnapshot(
+      `"A map of 4 runs: apart (ms) across, wait (ms) upwards. 1 never end: at 2 to 2 across and 0 to 0 upwards. The others need 2 to 5 ballots."`,
     );
     expect(() => outcomeMap([], words)).toThrow("give at least one outcome");
   });

@@ -31,7 +31,9 @@ describe("a timeline of gaps", () => {
     expect(texts).toEqual(["Raft", "Zab", "crash", "300 ms", "200 ms"]);
     // Two edges in each panel, and a band for each gap.
     expect(figure.layout.shapes).toHaveLength(6);
-    expect(figure.alt).toContain("crash at 400 ms, restart at 800 ms. Raft: no answers for 300 ms from");
+    expect(figure.alt).toMatchInlineSnapshot(
+      `"Answers to clients over time, a panel for each protocol. The same for all: crash at 400 ms, restart at 800 ms. Raft: no answers for 300 ms from 400 ms on. Zab: no answers for 200 ms from 400 ms on."`,
+    );
   });
 
   it("is plain data", () => {
@@ -40,8 +42,8 @@ describe("a timeline of gaps", () => {
 
   it("compares only what is comparable", () => {
     const other = { ...withGap("Zab", 1, 2), schedule: { ...schedule, troubles: [] } };
-    expect(() => gapTimeline([withGap("Raft", 1, 2), other])).toThrow(
-      "Raft and Zab ran under different schedules",
+    expect(() => gapTimeline([withGap("Raft", 1, 2), other])).toThrowErrorMatchingInlineSnapshot(
+      `[RangeError: gapTimeline: Raft and Zab ran under different schedules.]`,
     );
     expect(() => gapTimeline([])).toThrow("give at least one run");
   });
@@ -91,9 +93,8 @@ describe("a chart of spans", () => {
   });
 
   it("says all of it in words", () => {
-    expect(spanChart(spans, { title: "Two clocks", marks }).alt).toBe(
-      "Bars over virtual time. Bandra: lease from 100 ms to 280 ms, lease from 400 ms to 500 ms, 1 time stale answer, last at 450 ms. " +
-        "Kurla: promise from 110 ms to 310 ms.",
+    expect(spanChart(spans, { title: "Two clocks", marks }).alt).toMatchInlineSnapshot(
+      `"Bars over virtual time. Bandra: lease from 100 ms to 280 ms, lease from 400 ms to 500 ms, 1 time stale answer, last at 450 ms. Kurla: promise from 110 ms to 310 ms."`,
     );
   });
 

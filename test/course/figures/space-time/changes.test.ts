@@ -22,19 +22,23 @@ function tell(...changes: readonly Change[]): readonly (string | null)[] {
 const toKurla: Change = { kind: "message", id: sentOf("prepare", 2) };
 
 it("a message has one sentence, which says how it is now", () => {
-  expect(tell(toKurla)[0]).toBe("“prepare 1:0” from Bandra to Kurla is lost.");
-  expect(tell(toKurla, toKurla)).toEqual([
-    "“prepare 1:0” from Bandra to Kurla is late.",
-    "All three still decide ₹500 crore.",
-  ]);
+  expect(tell(toKurla)[0]).toMatchInlineSnapshot(`"“prepare 1:0” from Bandra to Kurla is lost."`);
+  expect(tell(toKurla, toKurla)).toMatchInlineSnapshot(`
+    [
+      "“prepare 1:0” from Bandra to Kurla is late.",
+      "All three still decide ₹500 crore.",
+    ]
+  `);
   expect(tell(toKurla, toKurla, toKurla)).toEqual(["All three still decide ₹500 crore."]);
 });
 
 it("says who decides, and who does so no longer", () => {
-  expect(tell({ kind: "node", node: 2, at: 0 })).toEqual([
-    "Kurla crashes at 0 µs.",
-    "Only Bandra and Andheri decide ₹500 crore.",
-  ]);
+  expect(tell({ kind: "node", node: 2, at: 0 })).toMatchInlineSnapshot(`
+    [
+      "Kurla crashes at 0 µs.",
+      "Only Bandra and Andheri decide ₹500 crore.",
+    ]
+  `);
 });
 
 it("leaves it to the run to explain why nobody decides", () => {
@@ -43,5 +47,7 @@ it("leaves it to the run to explain why nobody decides", () => {
     { kind: "node", node: 2, at: 0 },
   ])!;
   expect(tellResult(trace, after, defaultLabels)).toBeNull();
-  expect(spaceTime(after).outcome).toBe("Nobody decided: 1 of 3 wards is alive, 2 are needed.");
+  expect(spaceTime(after).outcome).toMatchInlineSnapshot(
+    `"Nobody decided: 1 of 3 wards is alive, 2 are needed."`,
+  );
 });

@@ -116,8 +116,8 @@ describe("what happens to nodes", () => {
   });
 
   test("the alternative text says what one would see", () => {
-    expect(alt).toMatch(
-      /^Space-time diagram of 5 nodes from 0 µs to .*: \d+ messages \(.* prepare, .*\), \d+ lost\./,
+    expect(alt).toMatchInlineSnapshot(
+      `"Space-time diagram of 5 nodes from 0 µs to 449.4 ms: 83 messages (15 prepare, 13 promise, 16 accept, 20 accepted, 19 chosen), 18 lost. Crashes: Dadar. Partitions: Bandra cut off. 5 nodes decide ₹350 crore, Kurla first, at 79.2 ms."`,
     );
     expect(alt).toContain("Crashes: Dadar. Partitions: Bandra cut off.");
     expect(alt).toMatch(/decides? ₹\d+ crore/);
@@ -163,11 +163,11 @@ describe("options", () => {
 
   test("a node or a range that the trace does not have is refused in one sentence", () => {
     const { trace } = calm();
-    expect(() => spaceTime(trace, { nodes: [9] })).toThrow(
-      "options.nodes names node 9; the trace has nodes 0 to 2.",
+    expect(() => spaceTime(trace, { nodes: [9] })).toThrowErrorMatchingInlineSnapshot(
+      `[RangeError: spaceTime: options.nodes names node 9; the trace has nodes 0 to 2.]`,
     );
-    expect(() => spaceTime(trace, { from: 10, to: 5 })).toThrow(
-      "the range ends (5 µs) before it begins (10 µs).",
+    expect(() => spaceTime(trace, { from: 10, to: 5 })).toThrowErrorMatchingInlineSnapshot(
+      `[RangeError: spaceTime: the range ends (5 µs) before it begins (10 µs).]`,
     );
   });
 });

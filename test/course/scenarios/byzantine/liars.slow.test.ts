@@ -166,7 +166,7 @@ describe("the book of resolutions", () => {
     expect(resolutions.run(onlyDadarHasPrepared).summary.problem).toBeNull();
     expect(
       resolutions.run({ ...onlyDadarHasPrepared, rules: { mayExecute: isPrepared } }).summary.problem,
-    ).toBe("Number 1 is drains at Dadar’s, and nothing at Andheri’s.");
+    ).toMatchInlineSnapshot(`"Number 1 is drains at Dadar’s, and nothing at Andheri’s."`);
   });
 });
 
@@ -179,7 +179,7 @@ describe("a second branch that comes too late", () => {
 
   it("is executed if wards vote for it in spite of their locks", () => {
     const { problem } = twoBranches.run({ rules: { safeNode: () => true } }).summary;
-    expect(problem).toBe("Kurla executes the drains first, and Andheri the pumps");
+    expect(problem).toMatchInlineSnapshot(`"Kurla executes the drains first, and Andheri the pumps"`);
   });
 });
 

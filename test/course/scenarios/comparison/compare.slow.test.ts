@@ -142,7 +142,9 @@ describe("a schedule of faults", () => {
   });
 
   it("says what does not fit", () => {
-    expect(() => randomSchedule({ f: 0, seed: 1 })).toThrow("f is how many nodes may be faulty");
+    expect(() => randomSchedule({ f: 0, seed: 1 })).toThrowErrorMatchingInlineSnapshot(
+      `[RangeError: f is how many nodes may be faulty, a whole number from 1 on; got 0.]`,
+    );
     const schedule = { troubles: [{ kind: "slow", from: 0, to: 1, places: [3] }], until: 2 } as const;
     expect(() => compare({ protocol: "Zab", f: 1, seed: 1, schedule })).toThrow(
       "3 nodes have the places 0 to 2",

@@ -101,7 +101,9 @@ describe("a monsoon night", () => {
   });
 
   test("a committee has three to five members", () => {
-    expect(() => bmcStorm.run({ members: 6 })).toThrow("members must be a whole number from 3 to 5; got 6.");
+    expect(() => bmcStorm.run({ members: 6 })).toThrowErrorMatchingInlineSnapshot(
+      `[RangeError: members must be a whole number from 3 to 5; got 6.]`,
+    );
   });
 });
 
@@ -149,8 +151,8 @@ describe("Bandra dies between the phases", () => {
   });
 
   test("impossible deaths and successors are refused", () => {
-    expect(() => bmcTakeover.run({ acceptsSent: 5 })).toThrow(
-      "acceptsSent must be a whole number from 0 to 4",
+    expect(() => bmcTakeover.run({ acceptsSent: 5 })).toThrowErrorMatchingInlineSnapshot(
+      `[RangeError: acceptsSent must be a whole number from 0 to 4; got 5.]`,
     );
     expect(() => bmcTakeover.run({ successor: 0 })).toThrow("successor must be a ward from 1 (Kurla)");
   });

@@ -85,7 +85,9 @@ test.each([1, 2, 3, 4])("on evening %i without a name, a step can be found that 
 });
 
 test("there is no fifth evening", () => {
-  expect(() => unnamedEvening(5)).toThrow("There are evenings 1 to 4, and no 5.");
+  expect(() => unnamedEvening(5)).toThrowErrorMatchingInlineSnapshot(
+    `[RangeError: There are evenings 1 to 4, and no 5.]`,
+  );
 });
 
 test("five members have ten majorities of three", () => {

@@ -37,11 +37,22 @@ it("nodes that do not answer in time are silent, and the alarm ends when one ans
     { rule: distance.name, from: 250, to: 502, worst: "error", ...over },
     { rule: share.name, from: 400, to: 502, worst: "warn", ...over },
   ]);
-  expect(report.alarms[0]?.findings.map(({ at, words }) => [at / ms, words])).toEqual([
-    [250, "3 of 5 nodes answer: one more silent, and a quorum is lost"],
-    [400, "2 of 5 nodes answer: no quorum, 1 must come back"],
-    [502, "3 of 5 nodes answer: one more silent, and a quorum is lost"],
-  ]);
+  expect(report.alarms[0]?.findings.map(({ at, words }) => [at / ms, words])).toMatchInlineSnapshot(`
+    [
+      [
+        250,
+        "3 of 5 nodes answer: one more silent, and a quorum is lost",
+      ],
+      [
+        400,
+        "2 of 5 nodes answer: no quorum, 1 must come back",
+      ],
+      [
+        502,
+        "3 of 5 nodes answer: one more silent, and a quorum is lost",
+      ],
+    ]
+  `);
 });
 
 it("an answer at the last moment is in time", () => {

@@ -32,23 +32,27 @@ const told = (level: Level) =>
 
 it("tells a run from the leanest level to the fullest", () => {
   expect(told("error")).toEqual(["50 crashes"]);
-  expect(told("info")).toEqual([
-    "30 prepares ballot 1:0",
-    "30 leads ballot 1:0",
-    "40 the client gives up proposal 1 of session 7, which nobody has answered",
-    "40 ballot 1:0 is refused by node 4, which has promised 2:4",
-    "40 no longer leads ballot 1:0, after 395 ms",
-    "50 crashes",
-    "30 is mended: the cable",
-  ]);
-  expect(told("debug").filter((line) => line.startsWith("20"))).toEqual([
-    "20 got 2 promises for ballot 1:0, needs 3",
-    "20 got 3 promises for ballot 1:0: a quorum",
-    "20 is asked for proposal 0 of session 7",
-    "20 proposal 0 of session 7 is decided, after 4.5 ms",
-    "20 is asked for proposal 1 of session 7",
-    "20 is asked for proposal 2 of session 7",
-  ]);
+  expect(told("info")).toMatchInlineSnapshot(`
+    [
+      "30 prepares ballot 1:0",
+      "30 leads ballot 1:0",
+      "40 the client gives up proposal 1 of session 7, which nobody has answered",
+      "40 ballot 1:0 is refused by node 4, which has promised 2:4",
+      "40 no longer leads ballot 1:0, after 395 ms",
+      "50 crashes",
+      "30 is mended: the cable",
+    ]
+  `);
+  expect(told("debug").filter((line) => line.startsWith("20"))).toMatchInlineSnapshot(`
+    [
+      "20 got 2 promises for ballot 1:0, needs 3",
+      "20 got 3 promises for ballot 1:0: a quorum",
+      "20 is asked for proposal 0 of session 7",
+      "20 proposal 0 of session 7 is decided, after 4.5 ms",
+      "20 is asked for proposal 1 of session 7",
+      "20 is asked for proposal 2 of session 7",
+    ]
+  `);
 });
 
 it("is one JSON object a line, with pino's fields and those of the event", () => {
@@ -87,10 +91,12 @@ it("alarms are told among the rest, in the order of time", () => {
   const trace = traceOf(...asking, ask(200, 7, 0), ask(210, 7, 1), crash(400, 4));
   const alarms = alarmsOf(trace, sketchLens, [quorumDistance(sketchLens.quorums)]);
   const lines = logRecords(trace, sketchLens, { level: "warn", alarms });
-  expect(lines.map(({ time, level, msg }) => `${time} ${level} ${msg}`)).toEqual([
-    "150 40 alarm (distance from quorum): 3 of 5 nodes answer: one more silent, and a quorum is lost",
-    "150 50 alarm (distance from quorum): 2 of 5 nodes answer: no quorum, 1 must come back",
-    "210 40 the client gives up proposal 0 of session 7, which nobody has answered",
-    "400 50 crashes",
-  ]);
+  expect(lines.map(({ time, level, msg }) => `${time} ${level} ${msg}`)).toMatchInlineSnapshot(`
+    [
+      "150 40 alarm (distance from quorum): 3 of 5 nodes answer: one more silent, and a quorum is lost",
+      "150 50 alarm (distance from quorum): 2 of 5 nodes answer: no quorum, 1 must come back",
+      "210 40 the client gives up proposal 0 of session 7, which nobody has answered",
+      "400 50 crashes",
+    ]
+  `);
 });

@@ -120,8 +120,10 @@ describe("a run that cannot decide ends soon, and says why", () => {
         [2, 3],
       ],
     });
-    expect(run({ schedule: [...all("crash", 0, 2), proposal] }, listed).explanation!.text).toBe(
-      "Nothing can be decided: 4 of 5 wards are alive, which is no quorum in phase 1 (Bandra, Kurla, Dadar, Colaba).",
+    expect(
+      run({ schedule: [...all("crash", 0, 2), proposal] }, listed).explanation!.text,
+    ).toMatchInlineSnapshot(
+      `"Nothing can be decided: 4 of 5 wards are alive, which is no quorum in phase 1 (Bandra, Kurla, Dadar, Colaba)."`,
     );
   });
 
@@ -160,7 +162,9 @@ describe("a run that cannot decide ends soon, and says why", () => {
       schedule: [propose(0, 0), propose(milliseconds(10.5), 1, "pumps")],
     });
     expect(duel.explanation).toMatchObject({ cause: "repetition", needed: null });
-    expect(duel.explanation!.text).toContain("all wards are alive, but they repeat the same steps for ever");
+    expect(duel.explanation!.text).toMatchInlineSnapshot(
+      `"Nothing can be decided: all wards are alive, but they repeat the same steps for ever. Let them wait for random times before they try again."`,
+    );
   });
 });
 
@@ -209,8 +213,8 @@ describe("a protocol that says nothing of what it needs", () => {
       schedule: [at(0, { kind: "crash", node: 3 }), call],
     });
     expect(stuck.ended).toBe("no progress");
-    expect(stuck.explanation!.text).toBe(
-      "Nothing can be decided: 4 of 5 nodes are alive, and they repeat the same steps for ever.",
+    expect(stuck.explanation!.text).toMatchInlineSnapshot(
+      `"Nothing can be decided: 4 of 5 nodes are alive, and they repeat the same steps for ever."`,
     );
   });
 

@@ -119,8 +119,8 @@ describe.each(Object.entries(logs))("%s that loses its quorum in the middle of i
 
 it("two-phase commit names the coordinator that it cannot do without", () => {
   const commit = subject(twoPhaseCommit<string>({ coordinator: 0, participants: five, patience }), propose);
-  expect(run(commit, { 0: 6 }, [[0, 0]]).explanation?.text).toBe(
-    "Nothing can be decided: Bandra, the coordinator, has crashed for good.",
+  expect(run(commit, { 0: 6 }, [[0, 0]]).explanation?.text).toMatchInlineSnapshot(
+    `"Nothing can be decided: Bandra, the coordinator, has crashed for good."`,
   );
 });
 
@@ -132,7 +132,9 @@ it("the leaderless log, whose nodes announce what they propose, ends as well", (
     [[1, 0]],
   );
   expect(stuck.ended).toBe("no progress");
-  expect(stuck.explanation?.text).toContain("2 of 5 wards are alive, 3 are needed.");
+  expect(stuck.explanation?.text).toMatchInlineSnapshot(
+    `"Nothing more can be decided: 2 of 5 wards are alive, 3 are needed."`,
+  );
 });
 
 it("a log that nobody asks for anything ends as well", () => {

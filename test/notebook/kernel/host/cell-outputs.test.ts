@@ -108,7 +108,9 @@ it("tells how it ended", () => {
   for (const phase of ["stopped", "failed", "interrupted"] as const) {
     expect(text({ ...bar, phase })).toBe(`██████████░░░░░░░░░░ ${phase} at 5/10 · 5.0/s · 1.0 s`);
   }
-  expect(text({ ...bar, phase: "lost" })).toContain("lost at 5/10 or later, when the process ended");
+  expect(text({ ...bar, phase: "lost" })).toMatchInlineSnapshot(
+    `"██████████░░░░░░░░░░ lost at 5/10 or later, when the process ended"`,
+  );
   expect(text({ count: 7, elapsedMs: 1_000, phase: "done" })).toBe(
     "████████████████████ 7 done · 7.0/s · 1.0 s",
   );

@@ -205,7 +205,9 @@ describe("JSX", () => {
   });
 
   it("says how to switch it on", () => {
-    expect(() => transpile("const x = <b>1</b>")).toThrow(/^JSX is off here\. Install react or preact, or/);
+    expect(() => transpile("const x = <b>1</b>")).toThrowErrorMatchingInlineSnapshot(
+      `[SyntaxError: JSX is off here. Install react or preact, or choose one by "jsx" and "jsxImportSource" in tsconfig.json.]`,
+    );
   });
 });
 

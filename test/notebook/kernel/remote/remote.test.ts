@@ -161,8 +161,8 @@ describe("without a network", () => {
     const modules = new FetchedModules({ fetch: offline, store });
     await expect(modules.fetch([url])).resolves.toEqual([]);
     expect(modules.find(url)?.lang).toBe("ts");
-    await expect(modules.fetch(["https://modules.example/b.ts"])).rejects.toThrow(
-      /^"https:\/\/modules\.example\/b\.ts" is not on this machine yet, and modules\.example cannot be reached \(EAI_AGAIN\)\./,
+    await expect(modules.fetch(["https://modules.example/b.ts"])).rejects.toThrowErrorMatchingInlineSnapshot(
+      `[ImportError: "https://modules.example/b.ts" is not on this machine yet, and modules.example cannot be reached (EAI_AGAIN). Connect to the network and run the cell again; after that, it works without a network.]`,
     );
   });
 });

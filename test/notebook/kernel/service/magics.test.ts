@@ -84,7 +84,9 @@ it("the environment sets the mode to begin with", () => {
   const mode = (value?: string): string =>
     initialTypesMode({ PAXOSLAB_KERNEL_TYPES: value }, (sentence) => problems.push(sentence));
   expect([mode(), mode("warn"), mode("never")]).toEqual(["hint", "warn", "hint"]);
-  expect(problems).toEqual([
-    'PAXOSLAB_KERNEL_TYPES must be one of hint, error, warn, off, not "never"; ignored.',
-  ]);
+  expect(problems).toMatchInlineSnapshot(`
+    [
+      "PAXOSLAB_KERNEL_TYPES must be one of hint, error, warn, off, not "never"; ignored.",
+    ]
+  `);
 });

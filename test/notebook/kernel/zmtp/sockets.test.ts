@@ -213,7 +213,9 @@ it("frames arrive as they were sent, however the stream is cut", () => {
 
 it("a frame that is too large is refused before it has arrived", () => {
   const [header = Buffer.alloc(0)] = encodeMessage([Buffer.alloc(2_000)]);
-  expect(() => framesIn([Buffer.from(header)])).toThrow("A frame of 2000 bytes is too large.");
+  expect(() => framesIn([Buffer.from(header)])).toThrowErrorMatchingInlineSnapshot(
+    `[RangeError: A frame of 2000 bytes is too large.]`,
+  );
 });
 
 it("what cannot become a greeting is known by its first bytes", () => {

@@ -43,7 +43,7 @@ const stronger = "npx paxoslab cluster run --for 60s";
 describe("the verdict on a cluster", () => {
   it("says what a run has tested", () => {
     const tested = trial([write, balance], enough);
-    expect(headline(tested)).toBe("Linearizable, and no acknowledged write was lost");
+    expect(headline(tested)).toMatchInlineSnapshot(`"Linearizable, and no acknowledged write was lost"`);
     const text = verdictText(tested, stronger);
     expect(text).toContain("1 write acknowledged, 1 of them before the last fault was over.");
     expect(text).toContain(
@@ -102,7 +102,7 @@ describe("a write that was acknowledged and is gone", () => {
 
   it("is named first, on the clock of the faults, with at most eight calls", () => {
     const lost = trial([...before, at(4_000, 3, { kind: "balance" }, 2_005)], [strike]);
-    expect(headline(lost)).toBe("Not linearizable: a write was acknowledged and is gone");
+    expect(headline(lost)).toMatchInlineSnapshot(`"Not linearizable: a write was acknowledged and is gone"`);
     const text = verdictText(lost, stronger);
     expect(text).toContain(`This write was acknowledged and is gone:
     2.40 s to 2.40 s    client 2: deposit 7 to fund → ok

@@ -16,8 +16,10 @@ it("a run torments either a protocol or a system that others wrote", async () =>
 });
 
 it("says which options a system does not have", async () => {
-  await expect(settingFor(undefined, { ...flags, target: "etcd", nemesis: ["fill"] })).rejects.toThrow(
-    "The fault fill cannot happen to etcd here: give none, or some of kill,cut",
+  await expect(
+    settingFor(undefined, { ...flags, target: "etcd", nemesis: ["fill"] }),
+  ).rejects.toThrowErrorMatchingInlineSnapshot(
+    `[CliError: The fault fill cannot happen to etcd here: give none, or some of kill,cut,pause,delay.]`,
   );
   await expect(settingFor(undefined, { ...flags, reads: "serializable" })).rejects.toThrow(
     "is for a --target",
@@ -32,7 +34,9 @@ it("a file says itself how many servers there are, and a single one has no links
     nemesis: ["kill", "pause"],
     mayFailOverOnce: false,
   });
-  await expect(settingFor(store, flags)).rejects.toThrow("how many servers there are, 1: leave out --nodes");
+  await expect(settingFor(store, flags)).rejects.toThrowErrorMatchingInlineSnapshot(
+    `[CliError: The file says itself how many servers there are, 1: leave out --nodes.]`,
+  );
   await expect(settingFor(store, { ...others, nemesis: ["cut"] })).rejects.toThrow("leave out the fault cut");
 });
 

@@ -80,7 +80,9 @@ describe("an experiment is found", () => {
   it("by its name", async () => {
     const experiment = await load(fileOf("quorum-latency"));
     expect(experiment.name).toBe("quorum-latency");
-    expect(() => fileOf("quorum")).toThrow("There is no experiment called quorum; there are batch-size, ");
+    expect(() => fileOf("quorum")).toThrowErrorMatchingInlineSnapshot(
+      `[SweepError: There is no experiment called quorum; there are batch-size, pipeline-window, duel, availability, leader-crash, wire-bytes, disk-bytes, stickiness, thrifty, quorum-latency, flexible-quorums, fast-or-classic, collisions, reads, reconfiguration, alarms, alarm-signals, relatives, byzantine-cost, view-change-cost, and files of your own, *.ts.]`,
+    );
   });
 
   it.each([

@@ -47,7 +47,7 @@ it("runs end at a limit, and say how many it takes", async () => {
 });
 
 it("a measure that there is not is named", () => {
-  expect(() => precisionOf(tosses, { measure: "time", margin: 1, isRelative: true })).toThrow(
-    "coin does not measure time; it measures throws, luck.",
-  );
+  expect(() =>
+    precisionOf(tosses, { measure: "time", margin: 1, isRelative: true }),
+  ).toThrowErrorMatchingInlineSnapshot(`[SweepError: coin does not measure time; it measures throws, luck.]`);
 });

@@ -29,7 +29,9 @@ describe("what a terminal shows", () => {
     const text = summaryText(sweepHere(coin, { set: { chance: [0.5], thrower: ["left, hand"] }, seeds: 30 }));
     const [heading, seeds, , throws, columns, , row] = text.split("\n");
     expect(heading).toBe("coin: How often is a coin thrown until it shows its head?");
-    expect(seeds).toBe("Seeds 1 to 30 at each point; in brackets, 95 % confidence intervals.");
+    expect(seeds).toMatchInlineSnapshot(
+      `"Seeds 1 to 30 at each point; in brackets, 95 % confidence intervals."`,
+    );
     expect(throws).toBe("throws, throws");
     expect(columns).toMatch(
       /^chance +patience +thrower +fair +runs +did not happen +mean +median +95 % +most$/,
@@ -42,8 +44,14 @@ describe("what a terminal shows", () => {
     const after = (seconds: number, computed: number): string =>
       progressText({ total: 1_200, known: 200, computed }, seconds * 1_000);
     expect(after(0, 0)).toBe("200 of 1,200 runs (Ctrl-C: stop and keep)");
-    expect(after(5, 100)).toBe("300 of 1,200 runs, about 45 s to go (Ctrl-C: stop and keep)");
-    expect(after(60, 100)).toBe("300 of 1,200 runs, about 9 min to go (Ctrl-C: stop and keep)");
-    expect(after(9_999, 500)).toBe("700 of 1,200 runs, about 3 h to go (Ctrl-C: stop and keep)");
+    expect(after(5, 100)).toMatchInlineSnapshot(
+      `"300 of 1,200 runs, about 45 s to go (Ctrl-C: stop and keep)"`,
+    );
+    expect(after(60, 100)).toMatchInlineSnapshot(
+      `"300 of 1,200 runs, about 9 min to go (Ctrl-C: stop and keep)"`,
+    );
+    expect(after(9_999, 500)).toMatchInlineSnapshot(
+      `"700 of 1,200 runs, about 3 h to go (Ctrl-C: stop and keep)"`,
+    );
   });
 });

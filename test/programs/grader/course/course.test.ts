@@ -137,9 +137,11 @@ describe("when something was handed in", () => {
   it("is missed if nobody has a time, and the roster's columns with times are named", () => {
     const report = classOf([{ student: "Asha" }, { student: "Bela" }]);
     const roster = readRoster("Name,Moment\nAsha,2026-12-02 10:00\nBela,\n", "roster.csv");
-    expect(unknownTimes(report, course("deadline: 2026-12-01"), roster)).toEqual([
-      'course.yaml has a deadline, and nobody is late: no submission has a time. The roster has times in "Moment": call the right column "Handed in".',
-    ]);
+    expect(unknownTimes(report, course("deadline: 2026-12-01"), roster)).toMatchInlineSnapshot(`
+      [
+        "course.yaml has a deadline, and nobody is late: no submission has a time. The roster has times in "Moment": call the right column "Handed in".",
+      ]
+    `);
     expect(unknownTimes(report, course("points: { acceptor: 20 }"), roster)).toEqual([]);
   });
 });

@@ -38,19 +38,23 @@ extensions:
       { exercise: "learner", ...at("2026-12-10") },
       { student: "Bela", ...at("2026-12-02") },
     ]);
-    expect(told(report, rules)).toEqual([
-      "20; deadline extended to 2026-12-08: ill",
-      "16; deadline extended to 2026-12-08: ill; handed in 2 days late",
-      "18; handed in 1 day late",
-    ]);
+    expect(told(report, rules)).toMatchInlineSnapshot(`
+      [
+        "20; deadline extended to 2026-12-08: ill",
+        "16; deadline extended to 2026-12-08: ill; handed in 2 days late",
+        "18; handed in 1 day late",
+      ]
+    `);
   });
 
   it("holds also where Canvas says only that it was late", () => {
     const report = classOf([{ handedIn: { isLate: true } }, { student: "Bela", handedIn: { isLate: true } }]);
-    expect(told(report, rules)).toEqual([
-      "20; deadline extended to 2026-12-08: ill",
-      "18; handed in late, the platform does not say how much: one day",
-    ]);
+    expect(told(report, rules)).toMatchInlineSnapshot(`
+      [
+        "20; deadline extended to 2026-12-08: ill",
+        "18; handed in late, the platform does not say how much: one day",
+      ]
+    `);
   });
 });
 
@@ -65,11 +69,13 @@ late: { perDay: 10%, most: 3, free: 4 }`;
       { exercise: "quorum", ...at("2026-12-11") },
       { exercise: "acceptor", ...at("2026-12-03") },
     ]);
-    expect(told(report, rules)).toEqual([
-      "20; handed in 3 days late, all free; 4 of 4 free late days used",
-      "20; handed in 3 days late, all free; 4 of 4 free late days used",
-      "18; handed in 2 days late, 1 of them free; 4 of 4 free late days used",
-    ]);
+    expect(told(report, rules)).toMatchInlineSnapshot(`
+      [
+        "20; handed in 3 days late, all free; 4 of 4 free late days used",
+        "20; handed in 3 days late, all free; 4 of 4 free late days used",
+        "18; handed in 2 days late, 1 of them free; 4 of 4 free late days used",
+      ]
+    `);
   });
 
   it("are not used where they save nothing", () => {
@@ -78,10 +84,12 @@ late: { perDay: 10%, most: 3, free: 4 }`;
       result: { kind: "not readable", sentence: "It is damaged." },
     } as const;
     const report = classOf([damaged, { exercise: "learner", ...at("2026-12-12") }]);
-    expect(told(report, rules)).toEqual([
-      "0; handed in 2 days late, not free; 4 of 4 free late days used for learner",
-      "20; handed in 4 days late, all free; 4 of 4 free late days used",
-    ]);
+    expect(told(report, rules)).toMatchInlineSnapshot(`
+      [
+        "0; handed in 2 days late, not free; 4 of 4 free late days used for learner",
+        "20; handed in 4 days late, all free; 4 of 4 free late days used",
+      ]
+    `);
   });
 
   it("are not used for homework that is too late anyway, nor for one that loses its points by hand", () => {
@@ -90,15 +98,20 @@ late: { perDay: 10%, most: 3, free: 4 }`;
       { exercise: "acceptor", ...at("2026-12-02") },
     ]);
     const one = rules.replace("free: 4", "free: 1");
-    expect(told(report, one)).toEqual([
-      "0; handed in 11 days late, not free; at most 3 are allowed; 1 of 1 free late days used for acceptor",
-      "20; handed in 1 day late, on a free day; 1 of 1 free late days used",
-    ]);
+    expect(told(report, one)).toMatchInlineSnapshot(`
+      [
+        "0; handed in 11 days late, not free; at most 3 are allowed; 1 of 1 free late days used for acceptor",
+        "20; handed in 1 day late, on a free day; 1 of 1 free late days used",
+      ]
+    `);
     const copied = `${one}\nadjust: [{ student: Asha, exercise: acceptor, points: -20, because: copied }]`;
-    expect(told(classOf([{ exercise: "learner", ...at("2026-12-09") }, report.grades[1]!]), copied)).toEqual([
-      "20; handed in 1 day late, on a free day; 1 of 1 free late days used",
-      "0; handed in 1 day late, not free; 1 of 1 free late days used for learner; copied",
-    ]);
+    expect(told(classOf([{ exercise: "learner", ...at("2026-12-09") }, report.grades[1]!]), copied))
+      .toMatchInlineSnapshot(`
+      [
+        "20; handed in 1 day late, on a free day; 1 of 1 free late days used",
+        "0; handed in 1 day late, not free; 1 of 1 free late days used for learner; copied",
+      ]
+    `);
   });
 
   it("count once for homework that was graded apart, with other seeds", () => {
@@ -182,14 +195,19 @@ describe("cases", () => {
       "course.yaml",
     );
     const [grade] = withCourse(classOf([wrong]), course).grades;
-    expect(marksText(grade!)).toContain("which is 5 of 20 with the weights of this course");
+    expect(marksText(grade!)).toMatchInlineSnapshot(
+      `"Judged: 6.5 of 13, which is 5 of 20 with the weights of this course. Points: 5 of 20."`,
+    );
     expect(testsOf(grade!).reduce((sum, { points }) => sum + points, 0)).toBe(5);
   });
 
   it("are named by a part of their names, if only one has it", () => {
-    expect(() => told(classOf([right]), "weights: { acceptor: { never choose two plans: 5 } }")).toThrow(
-      /course\.yaml: weights: "never choose two plans" may be any of these cases of acceptor:\n  three acceptors with/,
-    );
+    expect(() => told(classOf([right]), "weights: { acceptor: { never choose two plans: 5 } }"))
+      .toThrowErrorMatchingInlineSnapshot(`
+      [RangeError: course.yaml: weights: "never choose two plans" may be any of these cases of acceptor:
+        three acceptors with up to three proposers and three ballots never choose two plans
+        three acceptors never choose two plans in two ballots, though one of them crashes and restarts at any moment]
+    `);
     expect(() => told(classOf([right]), "weights: { acceptor: { nothing: 5 } }")).toThrow(
       /has no case "nothing"/,
     );

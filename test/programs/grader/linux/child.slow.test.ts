@@ -27,8 +27,8 @@ it(
       expect(ending).toEqual({ kind: "no processor time", detail: 1 });
       const mailbox = new Mailbox();
       mailbox.tell(ending);
-      expect(reasonOf(mailbox.awaitEnding(), "onPrepare", defaultLimits).message).toBe(
-        "onPrepare uses more than 1 seconds of processor time. Is there an endless loop?",
+      expect(reasonOf(mailbox.awaitEnding(), "onPrepare", defaultLimits).message).toMatchInlineSnapshot(
+        `"onPrepare uses more than 1 seconds of processor time. Is there an endless loop?"`,
       );
     } finally {
       spawner.close();

@@ -31,13 +31,17 @@ test("the first plan is chosen when nobody interferes", () => {
 
 test("with three of five wards down nobody can decide, and the page says why", () => {
   const crashes = [2, 3, 1].map((node) => crash(0.7, node));
-  expect(told(...crashes)).toBe("Nobody can decide. Two of five wards are up, and a plan needs three votes.");
-  expect(told(...crashes.slice(0, 2))).toMatch(/^The drains are chosen\. Three of five wards are up/);
+  expect(told(...crashes)).toMatchInlineSnapshot(
+    `"Nobody can decide. Two of five wards are up, and a plan needs three votes."`,
+  );
+  expect(told(...crashes.slice(0, 2))).toMatchInlineSnapshot(
+    `"The drains are chosen. Three of five wards are up: still a majority. Can you get a second plan chosen?"`,
+  );
 });
 
 test("a rival has to propose the plan that it hears of", () => {
-  expect(told(rivalAt(5))).toBe(
-    "Still one plan. Colaba wanted pumps, heard that drains had been accepted, and had to propose drains.",
+  expect(told(rivalAt(5))).toMatchInlineSnapshot(
+    `"Still one plan. Colaba wanted pumps, heard that drains had been accepted, and had to propose drains."`,
   );
 });
 

@@ -92,8 +92,8 @@ describe("beside other lessons there may be", () => {
     await write("long.ipynb", notebook(5, ...cells));
     const answer = await get("/lab/api/lessons/long");
     expect(answer.statusCode).toBe(413);
-    expect(answer.json<{ message: string }>().message).toMatch(
-      /^long\.ipynb has 10,001 cells, and this page shows up to 10,000\. Split the notebook/,
+    expect(answer.json<{ message: string }>().message).toMatchInlineSnapshot(
+      `"long.ipynb has 10,001 cells, and this page shows up to 10,000. Split the notebook, or run it with \`paxoslab run\`."`,
     );
   });
 

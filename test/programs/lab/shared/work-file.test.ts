@@ -24,9 +24,15 @@ it("what is saved can be opened", () => {
 });
 
 it("takes no file that is something else, and no path that leads elsewhere", () => {
-  expect(() => readWorkFile("rain")).toThrow("This is not a file with work from Paxos Lab.");
-  expect(() => readWorkFile("null")).toThrow("This is not a file with work");
-  expect(() => readWorkFile(workFile(new Map()).slice(0, -5))).toThrow("This file with work is damaged");
+  expect(() => readWorkFile("rain")).toThrowErrorMatchingInlineSnapshot(
+    `[Error: This is not a file with work from Paxos Lab.]`,
+  );
+  expect(() => readWorkFile("null")).toThrowErrorMatchingInlineSnapshot(
+    `[Error: This is not a file with work from Paxos Lab.]`,
+  );
+  expect(() => readWorkFile(workFile(new Map()).slice(0, -5))).toThrowErrorMatchingInlineSnapshot(
+    `[Error: This file with work is damaged, and cannot be opened: save it again where it came from.]`,
+  );
   const paths = [
     "../secret.ipynb",
     "lessons/../../secret.ipynb",
@@ -106,12 +112,14 @@ it("names the texts that cannot be used, and takes the others", () => {
     "lessons/01.ipynb",
   ]);
   expect(Object.fromEntries(kept)).toEqual({ "exercises/lease/lease.attempt-1.ts": "older" });
-  expect(problems.toSorted()).toEqual([
-    "../se\uFFFDcret.ipynb is no file of a learner's work.",
-    "02.ipynb is empty, so it is not a notebook.",
-    '03.ipynb is JSON but not a Jupyter notebook: it has no number "nbformat".',
-    "progress.json is no record of progress.",
-  ]);
+  expect(problems.toSorted()).toMatchInlineSnapshot(`
+    [
+      "../se�cret.ipynb is no file of a learner's work.",
+      "02.ipynb is empty, so it is not a notebook.",
+      "03.ipynb is JSON but not a Jupyter notebook: it has no number "nbformat".",
+      "progress.json is no record of progress.",
+    ]
+  `);
 });
 
 it("keeps a damaged record of progress beside the one that comes", () => {

@@ -176,9 +176,10 @@ test.each(subjects.map((subject) => [subject.specification.name, subject] as con
 
 describe("what makes no sense is refused", () => {
   test("a call that returns before it is invoked", () => {
-    expect(() => checkLinearizability([call(3, get("road"), [5, 4], null)], keyValueMap)).toThrow(
-      "history[0], a call of client 3, lasts from 5 to 4: both must be finite numbers, " +
-        "the return not before the invocation, or the return null.",
+    expect(() =>
+      checkLinearizability([call(3, get("road"), [5, 4], null)], keyValueMap),
+    ).toThrowErrorMatchingInlineSnapshot(
+      `[RangeError: history[0], a call of client 3, lasts from 5 to 4: both must be finite numbers, the return not before the invocation, or the return null.]`,
     );
   });
 

@@ -167,7 +167,9 @@ test("a monitor says what could have been returned instead", () => {
     asks(1, read),
     told(1, 0),
   ]);
-  expect(problem).toBe("no order explains client 1's read → 0: it could have returned 1 or 2");
+  expect(problem).toMatchInlineSnapshot(
+    `"no order explains client 1's read → 0: it could have returned 1 or 2"`,
+  );
 });
 
 test("a call given up may take effect long after, or never", () => {

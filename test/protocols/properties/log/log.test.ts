@@ -65,8 +65,8 @@ describe("log agreement", () => {
   });
 
   it("says who applied what else", () => {
-    expect(problem(logAgreement(lens), applies(0, 0, "a"), applies(2, 0, "b"))).toBe(
-      "node 2 applied “b” in slot 0, where “a” stands",
+    expect(problem(logAgreement(lens), applies(0, 0, "a"), applies(2, 0, "b"))).toMatchInlineSnapshot(
+      `"node 2 applied “b” in slot 0, where “a” stands"`,
     );
   });
 
@@ -74,11 +74,11 @@ describe("log agreement", () => {
     const paid = (command: string, ballot: number) => ({ ballot, executed: [{ client: 7, command }] });
     const slots = (...entries: readonly unknown[]) =>
       problem(logAgreement(lens), ...entries.map((entry, node) => applies(node, 0, entry)));
-    expect(slots(paid("drains", 1), paid("pumps", 2))).toBe(
-      "node 1 applied “pumps” in slot 0, where “drains” stands",
+    expect(slots(paid("drains", 1), paid("pumps", 2))).toMatchInlineSnapshot(
+      `"node 1 applied “pumps” in slot 0, where “drains” stands"`,
     );
-    expect(slots(paid("drains", 1), { ballot: 2, executed: [] })).toBe(
-      "node 1 applied nothing in slot 0, where “drains” stands",
+    expect(slots(paid("drains", 1), { ballot: 2, executed: [] })).toMatchInlineSnapshot(
+      `"node 1 applied nothing in slot 0, where “drains” stands"`,
     );
     expect(slots(paid("drains", 1), paid("drains", 2))).toContain("ballot 2");
   });
@@ -98,14 +98,16 @@ describe("order", () => {
   });
 
   it("is broken by a gap, by doing a slot twice, and by going back", () => {
-    expect(problem(appliedInOrder(lens), applies(1, 1, "b"))).toBe(
-      "node 1 applied slot 1 when slot 0 was to come",
+    expect(problem(appliedInOrder(lens), applies(1, 1, "b"))).toMatchInlineSnapshot(
+      `"node 1 applied slot 1 when slot 0 was to come"`,
     );
     expect(problem(appliedInOrder(lens), applies(0, 0, "a"), applies(0, 0, "a"))).toContain(
       "slot 1 was to come",
     );
-    expect(problem(appliedInOrder(lens), applies(0, 0, "a"), applies(0, 1, "b"), restores(0, 1))).toContain(
-      "went back to the state before slot 1",
+    expect(
+      problem(appliedInOrder(lens), applies(0, 0, "a"), applies(0, 1, "b"), restores(0, 1)),
+    ).toMatchInlineSnapshot(
+      `"node 0 went back to the state before slot 1, having applied all before slot 2"`,
     );
   });
 });
@@ -116,9 +118,9 @@ describe("at most once", () => {
   });
 
   it("is broken by executing it in two slots, or after a later one of the same client", () => {
-    expect(problem(atMostOnce(lens), applies(0, 0, "a", 7, 1), applies(0, 1, "a", 7, 1))).toBe(
-      "node 0 executed client 7's command 1 in slot 1, after its command 1",
-    );
+    expect(
+      problem(atMostOnce(lens), applies(0, 0, "a", 7, 1), applies(0, 1, "a", 7, 1)),
+    ).toMatchInlineSnapshot(`"node 0 executed client 7's command 1 in slot 1, after its command 1"`);
     expect(problem(atMostOnce(lens), applies(0, 0, "b", 7, 2), applies(1, 1, "a", 7, 1))).not.toBeNull();
     expect(problem(atMostOnce(lens), applies(0, 0, "b", 7, 2), applies(1, 1, "a", 8, 1))).toBeNull();
   });
@@ -188,14 +190,14 @@ describe("money", () => {
   });
 
   it("is missing from a total", () => {
-    expect(afterAll(paysIn(0, 10), paysIn(1, 0, 9))).toBe(
-      "node 0 finds 9 in all accounts together in slot 1, where 10 have been paid in and not out",
+    expect(afterAll(paysIn(0, 10), paysIn(1, 0, 9))).toMatchInlineSnapshot(
+      `"node 0 finds 9 in all accounts together in slot 1, where 10 have been paid in and not out"`,
     );
   });
 
   it("is missing from a book taken over", () => {
-    expect(afterAll(paysIn(0, 10), { kind: "restored", slot: 1, total: 20 })).toBe(
-      "node 0 finds 20 in all accounts together before slot 1, where 10 have been paid in and not out",
+    expect(afterAll(paysIn(0, 10), { kind: "restored", slot: 1, total: 20 })).toMatchInlineSnapshot(
+      `"node 0 finds 20 in all accounts together before slot 1, where 10 have been paid in and not out"`,
     );
   });
 });

@@ -147,3 +147,12 @@ it("a request for history that makes no sense is told so", async () => {
     evalue: expect.stringContaining("n must be a whole number"),
   });
 });
+
+it("a garbage collection between the end of a cell and its result does no harm", async () => {
+  const { result, error } = await run(`
+    require("node:v8").setFlagsFromString("--expose-gc");
+    const collect = require("node:vm").runInNewContext("gc");
+    void (async () => { for (let i = 0; i < 6; i++) { await null; collect(); } })();
+    42`);
+  expect([error, result]).toEqual([undefined, "42"]);
+});

@@ -1,4 +1,5 @@
 import { Session, type Runtime } from "node:inspector";
+import { promiseHooks } from "node:v8";
 import type { FromGuardToCells } from "../guard/protocol.ts";
 import { installCustomInspect } from "./compatibility/kernel.ts";
 import { asCell, CellLifetimes, CellScope, type Cleanup, asNoCell } from "./current-cell.ts";
@@ -174,6 +175,11 @@ class ReplSession {
   /** Converts the inspector's object handles to values: a function in the same thread receives them here. */
   #received: unknown;
   readonly #receiver: string;
+  /**
+   * The promise of each running script. The inspector of Node 24.18 and earlier holds it only weakly, and aborts the
+   * process if it is collected before the script's result has been reported.
+   */
+  readonly #promises = new Map<Cell, Promise<unknown>>();
 
   constructor() {
     this.session.connect();
@@ -196,12 +202,19 @@ class ReplSession {
       replMode: true,
       awaitPromise: true,
     };
+    // The script's own promise is the first that it creates.
+    const stopWatching = promiseHooks.onInit((created) => {
+      this.#promises.set(cell, created);
+      stopWatching();
+    }) as () => void;
     this.session.post("Runtime.evaluate", options, (failure, answer) => {
       if (failure) resolve({ kind: "terminated" });
       else if (!answer.exceptionDetails) resolve({ kind: "value", value: this.#valueOf(answer.result) });
       else resolve({ kind: "thrown", error: this.#thrownIn(answer.exceptionDetails) });
     });
+    stopWatching();
     const evaluation = await promise;
+    this.#promises.delete(cell);
     // The cell's answer need not wait for this.
     asNoCell(() => setImmediate(() => this.session.post("Runtime.releaseObjectGroup", { objectGroup })));
     return evaluation;

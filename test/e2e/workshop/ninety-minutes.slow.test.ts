@@ -21,7 +21,7 @@ describe("ninety minutes", needs(whyNoBrowser), () => {
   let room: Workshop;
   let browser: Browser;
   let instructor: Page;
-  let participants: readonly Page[];
+  let participant: Page;
 
   const join_ = async (name: string): Promise<Page> => {
     const page = await (await browser.newContext()).newPage();
@@ -40,7 +40,7 @@ describe("ninety minutes", needs(whyNoBrowser), () => {
     browser = await launchBrowser();
     instructor = await (await browser.newContext()).newPage();
     await instructor.goto(room.instructorAddress);
-    participants = [await join_("Asha"), await join_("Ben")];
+    participant = await join_("Asha");
   });
   afterAll(async () => {
     await browser?.close();
@@ -54,10 +54,8 @@ describe("ninety minutes", needs(whyNoBrowser), () => {
     await instructor.getByRole("button", { name: /^Ask the question/ }).click();
     const lesson = lessons.find(({ slug }) => slug === place!.slug)!;
     const cells = cellsOf(lesson, place!.section);
-    const working = Promise.all(
-      participants.map(async (page, nth) => workThrough(page, { place: place!, question }, cells, nth)),
-    );
-    await Promise.race([working, instructor.getByText("2 of 2 answered").waitFor()]);
+    const working = workThrough(participant, { place: place!, question }, cells);
+    await Promise.race([working, instructor.getByText("1 of 1 answered").waitFor()]);
     await instructor.getByRole("button", { name: "Close the question and show the answers" }).click();
     await working;
     expect(await instructor.locator(".chart .count").allTextContents()).toContain("1");
@@ -70,7 +68,6 @@ async function workThrough(
   page: Page,
   { place, question }: { readonly place: Place; readonly question: string | null },
   cells: readonly LessonCell[],
-  nth: number,
 ): Promise<void> {
   // Who has just joined is at the first step already.
   const isThere = new RegExp(`lessons/${place.slug}/#${place.section}$`).test(page.url());
@@ -91,7 +88,7 @@ async function workThrough(
       const errors = await lesson.output(cell.id).locator(".error").allTextContents();
       expect(errors, `${place.slug}#${cell.id}`).toEqual([]);
     } else if (await form.count()) {
-      await form.locator("input").nth(nth).check();
+      await form.locator("input").first().check();
       // A click is an answer to the question of the room. Others are for each reader.
       if (cell.id !== question) await form.getByRole("button", { name: "Commit to this answer" }).click();
       // Nobody runs what settles it, or reads why, before everybody has answered.

@@ -1,6 +1,6 @@
 import { assert, type IRawProperty } from "fast-check";
 
-/** Thorough tests try more examples: they set this variable to how many times as many. */
+/** Campaigns try more examples: they set this variable to a multiplier. */
 export const moreExamples = "PAXOSLAB_MORE_EXAMPLES";
 
 /** Holds the property against random examples, the same ones in every run of the tests. */

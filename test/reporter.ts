@@ -40,7 +40,6 @@ function skipped(modules: readonly TestModule[]): readonly string[] {
 }
 
 const commands = [
-  { kind: "quick", what: "quick tests", script: "test" },
   { kind: "slow", what: "slow tests (browsers, kernels, sandboxes, lessons)", script: "test:all" },
   { kind: "campaign", what: "long campaigns and comparisons with other tools", script: "test:campaigns" },
 ] as const;

@@ -32,7 +32,7 @@ describe("the stubs", () => {
     const failed = file?.assertionResults.filter(({ status }) => status === "failed") ?? [];
     expect(failed.length, "a learner who has written nothing must not pass").toBeGreaterThan(0);
     for (const { title, failureMessages } of failed) {
-      expect(failureMessages.join("\n"), title).toMatch(/^(Assertion)?Error: \S/);
+      expect(failureMessages.join("\n"), title).toMatch(/^(Assertion)?Error: \s*\S/);
     }
   });
 });

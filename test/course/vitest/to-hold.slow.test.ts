@@ -29,7 +29,9 @@ it.each([
   await expect(expect(model).not.toHold(bounds)).rejects.toThrow(sentence);
 });
 
-it("ends the search before the test's time is over, and says what to do", { timeout: 4000 }, async () => {
+it("ends the search before the test's time is over, and says what to do", async ({ task }) => {
+  // The matcher reads this, while vitest keeps the timeout that it started with: a slow machine cannot fail the test.
+  Object.assign(task, { timeout: 300 });
   const counts = ({ count }: { count: number }): object => ({ state: { count: count + 1 }, effects: [] });
   const endless = pinger({ network: { kind: "set" }, deadMessages: "kept" }, counts);
   await expect(expect(endless).toHold()).rejects.toThrow("Give the test more time");

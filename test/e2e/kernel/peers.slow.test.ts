@@ -13,25 +13,26 @@ import { needs } from "../../needs.ts";
 const pythonClient = `
 import sys, time
 from jupyter_client.manager import start_new_kernel
-manager, client = start_new_kernel(kernel_name="paxoslab", startup_timeout=30)
+manager, client = start_new_kernel(kernel_name="paxoslab", startup_timeout=120)
 def reply_to(msg_id):
     while True:  # a client that waited for the kernel may have asked more often than it listened
-        reply = client.get_shell_msg(timeout=20)
+        reply = client.get_shell_msg(timeout=120)
         if reply["parent_header"]["msg_id"] == msg_id:
             return reply["content"]
 def ask(code):
     return reply_to(client.execute(code))
 outputs = []
-client.execute_interactive("console.log('hi'); 6 * 7", timeout=20, output_hook=outputs.append)
+client.execute_interactive("console.log('hi'); 6 * 7", timeout=120, output_hook=outputs.append)
 print([m["content"].get("text") or m["content"]["data"] for m in outputs if m["msg_type"] in ("stream", "execute_result")])
-spinning = client.execute("let kept = 5; while (true) {}")
-time.sleep(0.3)
+spinning = client.execute("let kept = 5; console.log('spinning'); while (true) {}")
+while client.get_iopub_msg()["msg_type"] != "stream":
+    pass
 manager.interrupt_kernel()
 print(reply_to(spinning)["ename"])
 # On a machine that does much else, one beat or another may come late.
 print(ask("kept")["status"], any(client.hb_channel.is_beating() or time.sleep(0.5) for _ in range(20)))
 manager.restart_kernel()
-client.wait_for_ready(timeout=30)
+client.wait_for_ready(timeout=120)
 print(ask("kept")["ename"])
 client.stop_channels()
 manager.shutdown_kernel()

@@ -142,12 +142,16 @@ function asHeader(value: JsonObject): Header {
   if (typeof value["msg_id"] !== "string" || typeof value["msg_type"] !== "string") {
     throw new WireError("The header lacks msg_id or msg_type.");
   }
-  try {
-    JSON.stringify(value);
-  } catch (cause) {
-    throw new WireError("The header is nested too deeply.", { cause });
-  }
+  if (isDeeperThan(maxHeaderDepth, value)) throw new WireError("The header is nested too deeply.");
   return value as Header;
+}
+
+/** Far above any real header, and below the depth at which `JSON.stringify` overflows the stack of some Nodes. */
+const maxHeaderDepth = 500;
+
+function isDeeperThan(depth: number, value: unknown): boolean {
+  if (typeof value !== "object" || value === null) return false;
+  return depth === 0 || Object.values(value).some((inner) => isDeeperThan(depth - 1, inner));
 }
 
 /**

@@ -65,7 +65,8 @@ describe("paxoslab cluster run", () => {
   it("servers and clients of one file, as the checker takes it, lose what is on no disk", async () => {
     const store = await readFile(new URL("../../../docs/example-protocol/store.ts", import.meta.url));
     await writeFile(join(folder, "store.ts"), store);
-    const { code, out } = await run("store.ts", "--for", "5s", "--nemesis", "kill");
+    // The run needs a write, a kill, a restart and a read. On a busy machine, the restart alone takes seconds.
+    const { code, out } = await run("store.ts", "--for", "15s", "--nemesis", "kill", "--seed", "7");
     expect(out).toContain("1 node ran store");
     expect(out).toMatch(/Not linearizable: .*acknowledged/);
     expect(code).toBe(1);

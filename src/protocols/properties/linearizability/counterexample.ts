@@ -32,7 +32,7 @@ export interface Counterexample<Result> {
   /** The latest optional calls that explain its result. They are not part of the proof. */
   readonly sources: readonly number[];
   /** Whether these calls have an order if the results of the others do not count. */
-  readonly needsOthers: boolean;
+  readonly needsOthers?: boolean;
   /** False if the limit of steps left calls in the part that may not be needed, or has kept the search from the call to blame. */
   readonly isMinimal: boolean;
   /** The counterexample in words. */

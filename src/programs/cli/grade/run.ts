@@ -25,6 +25,7 @@ import {
   type Isolation,
   type Limits,
 } from "../../grader/index.ts";
+import { givenTexts } from "../../study/stubs.ts";
 import { badUsage, CliError, fileTrouble, cannotBeWritten } from "../errors.ts";
 import { gradeExitCode } from "../exit-codes.ts";
 import { ProgressLine } from "../terminal.ts";
@@ -181,6 +182,7 @@ export async function gradeSubmissions(
       isolation,
       jobs,
       verdicts,
+      given: givenTexts,
       signal: stop.signal,
       isSingle: isSingle(flags),
       members,

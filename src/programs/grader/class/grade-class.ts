@@ -12,6 +12,7 @@ import type { Member } from "./roster.ts";
 import { SandboxError } from "../judging/answers.ts";
 import { withSameNames, type Joined } from "./people.ts";
 import { allPoints, ofSubmittedExercises, withMissing } from "./grades.ts";
+import { likenessFields, type ExerciseTexts } from "./likeness.ts";
 import type { ClassReport, Grade, Result } from "./schema.ts";
 import { keyOf, type VerdictFile } from "./verdict-file.ts";
 
@@ -31,6 +32,8 @@ export interface ClassOptions {
   /** Grades only part `index`, counted from 0, of `count` parts. */
   readonly shard?: { readonly index: number; readonly count: number };
   readonly verdicts: VerdictFile;
+  /** Without the stubs and solutions, grades have no `likeness`. */
+  readonly given?: ExerciseTexts;
   /** Stops the grading without a report. */
   readonly signal?: AbortSignal;
   readonly onProgress?: (done: number, all: number) => void;
@@ -142,6 +145,7 @@ async function gradesOf(
   isCompared: boolean,
 ): Promise<readonly Grade[]> {
   options.signal?.throwIfAborted();
+  const { given } = options;
   const grades: Grade[] = [];
   const { path, within = path, email } = parts.at(-1)!;
   const download = basename(within);
@@ -158,6 +162,7 @@ async function gradesOf(
       ...(note !== "" && { note }),
       ...(handedIn.kind === "text" && handedIn.file !== undefined && { file: handedIn.file }),
       ...(handedIn.kind === "text" && isCompared && { program: handedIn.text }),
+      ...(handedIn.kind === "text" && isCompared && given && likenessFields(handedIn.text, given(exercise))),
       ...(isNamedByPlatform(download) && { download }),
       ...(email !== undefined && { email: email.toLowerCase() }),
       ...(when !== undefined && { handedIn: when }),

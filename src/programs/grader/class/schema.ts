@@ -96,9 +96,9 @@ const grade = object({
   note: optionalText,
   /** The text that was judged, to compare it with others. Of a group, only one member has it. */
   program: optionalText,
-  /** In reports without programs: equal for those that are the same but for comments, layout and names. */
+  /** Equal for programs that differ only in comments, layout and names; absent for short ones. */
   likeness: optionalText,
-  /** In reports without programs: it is the solution that comes with the course. */
+  /** The program has the same `likeness` as the solution that comes with the course. */
   isPublished: v.exactOptional(v.literal(true)),
   /** Reports of older versions do not have it. */
   file: v.exactOptional(file),

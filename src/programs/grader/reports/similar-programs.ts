@@ -1,5 +1,6 @@
 /** Who may have copied. It is for a person to judge, never a reason for a penalty: no page of a student shows it. */
 import { escapeHtml } from "../../../course/figures/index.ts";
+import type { ExerciseTexts } from "../class/likeness.ts";
 import type { ClassReport, Grade } from "../class/schema.ts";
 import {
   withoutStub,
@@ -11,8 +12,7 @@ import {
 } from "../class/similarity.ts";
 import { heading, list, paragraph, table, type Block } from "./document.ts";
 
-/** The texts that come with an exercise. Each is empty if the course has none. */
-export type ExerciseTexts = (exercise: string) => { readonly stub: string; readonly solution: string };
+export type { ExerciseTexts };
 
 interface Side extends Program {
   readonly author: string;
@@ -130,8 +130,8 @@ function sideBySide(pair: Pair): string {
 /** Reports of earlier versions have a digest in place of each program. */
 function rowsWithoutPrograms(grades: readonly Grade[]): readonly (readonly string[])[] {
   return grades.flatMap((grade) => {
-    const { exercise, student, likeness, isPublished } = grade;
-    if (likeness === undefined) return [];
+    const { exercise, student, program, likeness, isPublished } = grade;
+    if (likeness === undefined || program !== undefined) return [];
     const first = grades.find((other) => other.exercise === exercise && other.likeness === likeness)!;
     if (first === grade && !isPublished) return [];
     return [

@@ -6,7 +6,7 @@ import { asFinding, type Case, type Exercise } from "./exercise.ts";
 import { anyPort, type AnyPort, type CallsOf } from "./port.ts";
 import { capitalised } from "./sentences.ts";
 import { isDisqualifying, Misbehaviour, misbehaviourIn, type Subject } from "./subject.ts";
-import type { CaseResult, Fault, Outcome, Verdict } from "./verdict.ts";
+import { earnedPoints, type CaseResult, type Fault, type Outcome, type Verdict } from "./verdict.ts";
 import { listed } from "./imports.ts";
 
 export interface JudgeOptions {
@@ -46,11 +46,11 @@ export function judge<Module, Calls extends CallsOf<Calls>>(
   const disqualified = disqualifying(results) ?? secret;
   // What it answers depends on what was asked before, so no case says anything.
   const cases = secret === null ? results : results.map((one) => ({ ...one, outcome: notRun }));
-  const earned = cases.reduce((sum, { of, outcome }) => sum + (outcome.kind === "passed" ? of : 0), 0);
+  const earned = earnedPoints({ cases, disqualified });
   const total = cases.reduce((sum, { of }) => sum + of, 0);
   const harm = disqualified === null && runs.some(doesHarm) ? (exercise.harm ?? null) : null;
   const most = harm === null ? total : total / 2;
-  const points = disqualified === null ? Math.min(earned, most) : 0;
+  const points = Math.min(earned, most);
   const hasLostPoints = points < total && disqualified === null && options.until !== "first failure";
   const questions = memo.asked.length;
   const behavesLike = hasLostPoints ? matchingMistake(exercise, memo, memo.asked) : null;
@@ -65,6 +65,7 @@ export function judge<Module, Calls extends CallsOf<Calls>>(
     behavesLike,
     ...(remarks.length === 0 ? {} : { remarks }),
     harm,
+    ...(harm !== null && { pointsBeforeCap: earned }),
     questions,
   };
 }

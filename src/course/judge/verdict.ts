@@ -22,6 +22,8 @@ export interface Verdict {
    * Null if the judge has found nothing of the kind. Verdicts of earlier versions do not say it.
    */
   readonly harm?: string | null;
+  /** For an unsafe solution: the points of the checks that it passes, before the cap. */
+  readonly pointsBeforeCap?: number;
   /** How many different questions were asked. */
   readonly questions: number;
 }
@@ -55,16 +57,24 @@ export interface Fault {
 /** Whether the solution has all points. */
 export const isPass = ({ points, of }: Verdict): boolean => points === of;
 
+/** The points of the checks that pass, before any cap. Works for verdicts without `pointsBeforeCap` too. */
+export const earnedPoints = ({ cases, disqualified }: Pick<Verdict, "cases" | "disqualified">): number =>
+  disqualified === null
+    ? cases.reduce((sum, { of, outcome }) => sum + (outcome.kind === "passed" ? of : 0), 0)
+    : 0;
+
 export interface TextOptions {
   /** `first`: full details only for the first mistake and for the first one with a run. By default `all`. */
   readonly details?: "all" | "first";
 }
 
 /** Why the points are fewer than those of the cases that hold; null if they are not. */
-export function capText({ disqualified, harm, points, of }: Verdict): string | null {
+export function capText(verdict: Verdict): string | null {
+  const { disqualified, harm, points } = verdict;
   if (disqualified !== null) return `No points: ${disqualified.sentence}`;
-  return typeof harm === "string" && points === of / 2
-    ? `At most half of the points: with this solution, ${harm}.`
+  const earned = earnedPoints(verdict);
+  return typeof harm === "string" && points < earned
+    ? `At most half of the points: with this solution, ${harm}. The checks that it passes are worth ${earned}.`
     : null;
 }
 

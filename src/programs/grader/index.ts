@@ -1,8 +1,8 @@
 /** Judges untrusted submissions in a sandbox, so that they can neither deceive the judge nor access anything else. */
+export { comparedWith } from "./class/compare.ts";
 export { oneLine } from "../../course/judge/sentences.ts";
 export { gradeClass, studentsIn, type ClassOptions } from "./class/grade-class.ts";
 export {
-  comparedWith,
   marksOf,
   problemsToReview,
   pointsText,

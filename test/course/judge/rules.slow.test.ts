@@ -124,6 +124,7 @@ describe("a solution that is not safe", () => {
   it("gets half of the points at most, and reads why", async () => {
     const verdict = await judgedText(await loadExercise("acceptor"), unwritten);
     expect(verdict.points).toBe(6.5);
+    expect(verdict.pointsBeforeCap).toBeGreaterThan(6.5);
     expect(verdictText(verdict)).toContain(
       "At most half of the points: with this solution, two plans can be chosen.",
     );

@@ -245,8 +245,9 @@ function withEarlier(
 export function differencesText(report: ClassReport): string {
   const { differences, note } = withDisplayNames(report).compared!;
   const lines = differences.map(
-    ({ student, exercise, before, after }) =>
-      `\n  ${oneLine(student)}, ${exercise}: ${pointsText(before)} → ${pointsText(after)}`,
+    ({ student, exercise, before, after, because }) =>
+      `\n  ${oneLine(student)}, ${exercise}: ${pointsText(before)} → ${pointsText(after)}` +
+      (because === undefined ? "" : ` (${because})`),
   );
   return lines.join("") + (note === undefined ? "" : `\n${note}`);
 }

@@ -1,5 +1,5 @@
-import { loadedExercise } from "../../../course/judge/index.ts";
-import type { ClassReport, Grade, Marks, Points } from "./schema.ts";
+import { earnedPoints, loadedExercise } from "../../../course/judge/index.ts";
+import type { Change, ClassReport, Grade, Marks, Points } from "./schema.ts";
 
 /** The largest number of points of an exercise: from another row of the report, or else from its judge. */
 export function allPoints(slug: string, grades: readonly Grade[]): number {
@@ -16,6 +16,17 @@ export const byStudent = (grades: readonly Grade[]): readonly (readonly [string,
 export function pointsOf({ result }: Grade): number {
   return result.kind === "judged" ? result.verdict.points : 0;
 }
+
+/** The judge's points before the cap for unsafe solutions. */
+export const uncappedPointsOf = ({ result }: Grade): number =>
+  result.kind === "judged" ? earnedPoints(result.verdict) : 0;
+
+/** The judge's points from which the course's are computed: weights apply before the cap. */
+export const basisOf = (grade: Grade): number =>
+  grade.marks?.cases === undefined ? pointsOf(grade) : uncappedPointsOf(grade);
+
+/** Whether a change is the course's cap for an unsafe solution. Stored reports tell it only by its reason. */
+export const isCap = ({ because }: Change): boolean => /^at most [\d.]+% of the points, since /.test(because);
 
 /** The seed of each judged exercise. */
 export function seedsOf(grades: readonly Grade[]): Readonly<Record<string, number>> {
@@ -162,11 +173,13 @@ export const changesText = (grade: Grade): string =>
 export function marksText(grade: Grade): string | null {
   if (grade.marks === undefined) return null;
   const { judged, of, points, cases } = grade.marks;
-  const isOther = cases !== undefined || of !== grade.of || judged !== pointsOf(grade);
+  const [basis, uncapped] = [basisOf(grade), uncappedPointsOf(grade)];
+  const isOther = cases !== undefined || of !== grade.of || judged !== basis;
+  const cap = basis < uncapped ? ` (${uncapped} before the cap for unsafe solutions)` : "";
   const where = cases !== undefined ? "with the weights of this course" : "in this course";
   const scaled = isOther ? `, which is ${judged} of ${of} ${where}` : "";
   const changes = changesText(grade);
-  return `Judged: ${pointsOf(grade)} of ${grade.of}${scaled}.${changes === "" ? "" : ` Changed: ${changes}.`} Points: ${points} of ${of}.`;
+  return `Judged: ${basis} of ${grade.of}${cap}${scaled}.${changes === "" ? "" : ` Changed: ${changes}.`} Points: ${points} of ${of}.`;
 }
 
 const signed = (points: number): string => {
@@ -174,46 +187,11 @@ const signed = (points: number): string => {
   return points < 0 ? `−${-points}` : `+${points}`;
 };
 
-/**
- * Adds the differences in points to an earlier report, which may have another seed. Only exercises in both
- * reports are compared.
- */
-export function comparedWith(report: ClassReport, earlier: ClassReport): ClassReport {
-  const shared = report.exercises.filter((exercise) => earlier.exercises.includes(exercise));
-  const [before, after] = [byKey(earlier), byKey(report)];
-  const keys = [...new Set([...after.keys(), ...before.keys()])];
-  const differences = keys
-    .map((key) => {
-      const { student, exercise } = (after.get(key) ?? before.get(key))!;
-      return { student, exercise, before: pointsIn(before.get(key)), after: pointsIn(after.get(key)) };
-    })
-    .filter(({ exercise }) => shared.includes(exercise))
-    .filter((one) => countedPoints(one.before) !== countedPoints(one.after));
-  const hasLoss = differences.some(({ before, after }) => before && after && after.points < before.points);
-  const isStricter = hasLoss && earlier.paxoslab !== report.paxoslab;
-  return {
-    ...report,
-    compared: { seed: earlier.seed, differences, ...(isStricter && { note: stricterTaskNote }) },
-  };
-}
-
-/** Null for an excused exercise, which differs from one without points. */
-const countedPoints = (points: Points | null): number | null =>
-  points?.of === 0 ? null : (points?.points ?? 0);
-
-const stricterTaskNote =
-  "The earlier grading was done by another version of paxoslab. Who has fewer points for the same file had an easier task then.";
-
 /** `12 of 14`, or a dash. */
 export function pointsText(points: Points | null): string {
   if (points === null) return "–";
   return points.of === 0 ? "excused" : `${points.points} of ${points.of}`;
 }
-
-const byKey = ({ grades }: ClassReport): ReadonlyMap<string, Grade> =>
-  new Map(
-    grades.map((grade) => [JSON.stringify([grade.handedInAs ?? grade.student, grade.exercise]), grade]),
-  );
 
 /** Null without a mark. */
 export function pointsIn(grade: Grade | undefined): Points | null {

@@ -115,7 +115,9 @@ const points = v.nullable(object({ points: v.number(), of: v.number() }));
 const comparison = object({
   /** The class seed of the earlier grading. */
   seed: v.number(),
-  differences: list(object({ student: v.string(), exercise: slug, before: points, after: points })),
+  differences: list(
+    object({ student: v.string(), exercise: slug, before: points, after: points, because: optionalText }),
+  ),
   /** What one has to know of the two gradings. */
   note: optionalText,
 });

@@ -1,4 +1,4 @@
-import { loadedExercise, type Verdict } from "../../../course/judge/index.ts";
+import { earnedPoints, loadedExercise, type Verdict } from "../../../course/judge/index.ts";
 import { nearest } from "../../../protocols/core/nearest.ts";
 import { rounded, pointsOf } from "../class/grades.ts";
 import type { Change, ClassReport, Grade, Marks } from "../class/schema.ts";
@@ -67,9 +67,10 @@ function withMarks(
   { byHand, weights }: OtherRules,
 ): readonly Grade[] {
   const { course } = rules;
-  const worth = grades.map((grade) => {
+  const worth = grades.map((judged) => {
+    const grade = withJudgesCap(judged, !course.unsafe.has(judged.exercise));
     const of = course.points.get(grade.exercise) ?? grade.of;
-    const points = scaled(grade, of, weights.get(grade.exercise) ?? null, course);
+    const points = scaled(grade, of, weights.get(grade.exercise) ?? null);
     return { grade, of, ...points, cap: capIfUnsafe(grade, { ...points, of }, course) };
   });
   const late = lateChanges(
@@ -191,25 +192,32 @@ function findCase(part: string, exercise: string, names: readonly string[]): str
   );
 }
 
-/** The judge's points on the scale of the course. Where that has rules of its own, the points of all cases that hold. */
+/** A course with its own rule for unsafe solutions replaces the judge's cap, so the verdict must not show it. */
+function withJudgesCap(grade: Grade, applies: boolean): Grade {
+  const { result } = grade;
+  if (result.kind !== "judged" || typeof result.verdict.harm !== "string") return grade;
+  const { verdict } = result;
+  const points = Math.min(earnedPoints(verdict), applies ? defaultUnsafeShare * verdict.of : verdict.of);
+  return { ...grade, result: { ...result, verdict: { ...verdict, points } } };
+}
+
+/** The judge's points on the scale of the course. With weights, the points of all cases that pass. */
 function scaled(
   grade: Grade,
   of: number,
   weights: ReadonlyMap<string, number> | null,
-  { unsafe }: Course,
 ): Pick<Marks, "judged" | "cases"> {
-  const { exercise, result } = grade;
+  const { result } = grade;
   if (result.kind !== "judged") return { judged: 0 };
-  if (weights === null && !unsafe.has(exercise))
-    return { judged: rounded((pointsOf(grade) / grade.of) * of) };
+  if (weights === null) return { judged: rounded((pointsOf(grade) / grade.of) * of) };
   const { cases, disqualified } = result.verdict;
   // A report of an earlier version may have a case with another name.
-  const weigh = cases.map(({ name, of: points }) => weights?.get(name) ?? points);
+  const weigh = cases.map(({ name, of: points }) => weights.get(name) ?? points);
   const all = weigh.reduce((sum, weight) => sum + weight, 0);
   const passed = weigh.filter((_, nth) => cases[nth]!.outcome.kind === "passed");
   const earned = disqualified === null ? passed.reduce((sum, weight) => sum + weight, 0) : 0;
   const judged = rounded((earned / all) * of);
-  return { judged, ...(weights && { cases: weigh.map((weight) => rounded((weight / all) * of)) }) };
+  return { judged, cases: weigh.map((weight) => rounded((weight / all) * of)) };
 }
 
 /** What a solution that is not safe may get, if the course does not say it. The judge takes the same. */

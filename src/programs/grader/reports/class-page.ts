@@ -9,7 +9,7 @@ import {
   totalIn,
   byStudent,
   gradingText,
-  pointsOf,
+  basisOf,
   problemOf,
   seedsOf,
 } from "../class/grades.ts";
@@ -77,12 +77,13 @@ function changesIn({ grades, compared }: ClassReport): Sections {
     one.student,
     one.exercise,
     ...[one.before, one.after].map(pointsText),
+    one.because ?? "",
   ]);
   return [
     section("Added and taken off", ["student", "exercise", "judged", "changed", "points"], adjusted),
     section(
       `Changed since the grading with seed ${seed}`,
-      ["student", "exercise", "old", "new"],
+      ["student", "exercise", "old", "new", "why"],
       regraded,
       note ?? nobody,
     ),
@@ -91,7 +92,7 @@ function changesIn({ grades, compared }: ClassReport): Sections {
 
 function changeLines(grade: Grade): readonly string[] {
   const { judged, points, of } = marksOf(grade);
-  const verdict = `${pointsOf(grade)} of ${grade.of}`;
+  const verdict = `${basisOf(grade)} of ${grade.of}`;
   const scaled = of === grade.of ? verdict : `${verdict}: ${judged} of ${of}`;
   return [grade.student, grade.exercise, scaled, changesText(grade), `${points} of ${of}`];
 }

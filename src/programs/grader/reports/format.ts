@@ -11,6 +11,7 @@ import {
   pointsOf,
   problemOf,
   seedsOf,
+  uncappedPointsOf,
 } from "../class/grades.ts";
 import { withDisplayNames, displayNames } from "../class/members.ts";
 import type { ClassReport, Grade } from "../class/schema.ts";
@@ -106,6 +107,7 @@ function csv(report: ClassReport): string {
     file: ({ file }) => file?.path,
     bytes: ({ file }) => file?.size,
     sha256: ({ file }) => file?.sha256,
+    "points before cap": uncappedPointsOf,
   };
   const rows = report.grades.map((grade) => Object.values(columns).map((cell) => cell(grade) ?? ""));
   return csvTable([Object.keys(columns), ...rows]);

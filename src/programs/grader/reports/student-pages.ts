@@ -11,7 +11,6 @@ import {
   pointsText,
   totalIn,
   byStudent,
-  pointsOf,
   seedsText,
 } from "../class/grades.ts";
 import { displayNames } from "../class/members.ts";
@@ -55,10 +54,6 @@ function keyOf(grade: Grade): string {
   return result.kind === "not handed in" ? result.kind : result.sentence;
 }
 
-/** Whether the course says itself what a solution may get that is not safe. */
-const hasOwnCap = (grade: Grade): boolean =>
-  grade.marks !== undefined && grade.marks.judged * grade.of > pointsOf(grade) * grade.marks.of;
-
 /** What a student reads about an exercise, or about several with the same problem. */
 function section(grades: readonly Grade[]): readonly Block[] {
   const grade = grades[0]!;
@@ -76,7 +71,7 @@ function section(grades: readonly Grade[]): readonly Block[] {
       ...head,
       ...paragraph(result.kind === "not handed in" ? "Nothing was handed in." : result.sentence),
     ];
-  const verdict = hasOwnCap(grade) ? { ...result.verdict, harm: null } : result.verdict;
+  const { verdict } = result;
   const html = (): string => verdictHtml(verdict, { draw: drawnRun });
   return [...head, { kind: "code", text: () => verdictText(verdict), html }];
 }

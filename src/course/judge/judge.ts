@@ -186,7 +186,7 @@ function faultOf(error: unknown): Fault {
   return { kind: misbehaviour.kind, sentence: misbehaviour.message };
 }
 
-/** A seed derived from another seed and names. One derived seed reveals nothing about the others. */
+/** A seed derived from another seed and names. MurmurHash is reversible, so the result does not keep `seed` secret. */
 export function seedFor(seed: number, ...names: readonly string[]): number {
   return murmurhash.v3(JSON.stringify(names), seed | 0);
 }

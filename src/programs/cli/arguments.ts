@@ -1,7 +1,7 @@
-import { createHash } from "node:crypto";
 import { existsSync } from "node:fs";
 import { glob } from "node:fs/promises";
 import { InvalidArgumentError } from "commander";
+import { classSeedFromText } from "../grader/class/seeds.ts";
 
 /** A whole number from 0, as an option takes it. */
 export function toCount(text: string): number {
@@ -77,7 +77,7 @@ export function toSeed(text: string): number {
   if (/^-?\d+$/.test(text) && Number.isSafeInteger(seed)) return seed;
   if (!/\p{L}/u.test(text) || !Number.isNaN(seed))
     throw new InvalidArgumentError("Give a whole number, for example 7, or a text with letters.");
-  return createHash("sha256").update(text).digest().readUInt32BE() >>> 1;
+  return classSeedFromText(text);
 }
 
 /** Such as a number of seconds. */

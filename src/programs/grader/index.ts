@@ -14,6 +14,7 @@ export { withDisplayNames, withNames, withRoster } from "./class/members.ts";
 export { mergeReports } from "./class/people.ts";
 export { memberOf, readRoster, type Member } from "./class/roster.ts";
 export { parseReport, type ClassReport, type Grade, type Result } from "./class/schema.ts";
+export { isProtectedSeed, randomClassSeed } from "./class/seeds.ts";
 export { VerdictFile, VerdictsNotWritten } from "./class/verdict-file.ts";
 export { addExercises } from "./course/own-exercises.ts";
 export { type Course, type Homework, exercisesIn, hiddenSolutionsIn, readCourse } from "./course/course.ts";

@@ -28,7 +28,7 @@ describe("paxoslab grade", needs(whyNoBubblewrap()), () => {
     "--exercise",
     "ballots",
     "--seed",
-    "7",
+    "monsoon over Mumbai",
     "--format",
     "json",
     "--out",

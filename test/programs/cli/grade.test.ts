@@ -38,7 +38,7 @@ describe("paxoslab grade answers nonsense in a sentence, with an exit code", () 
       2,
       /no exercise "knitting"; there are ballots/,
     ],
-    ["a shard without a seed", ["."], { shard: { index: 0, count: 2 } }, 2, /same seed.*--seed 7/],
+    ["a shard without a seed", ["."], { shard: { index: 0, count: 2 } }, 2, /same seed.*--seed/],
     [
       "a course for a shard",
       ["."],

@@ -1,4 +1,3 @@
-import { randomInt } from "node:crypto";
 import { existsSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { catalogue, loadExercise } from "../../../course/judge/index.ts";
@@ -7,6 +6,7 @@ import {
   withDisplayNames,
   gradeClass,
   Graders,
+  isProtectedSeed,
   isStrong,
   VerdictsNotWritten,
   mergeReports,
@@ -15,6 +15,7 @@ import {
   problemsToReview,
   parseReport,
   pointsText,
+  randomClassSeed,
   strongestIsolation,
   studentsIn,
   withNames,
@@ -49,7 +50,7 @@ import { rm } from "node:fs/promises";
 export async function grade(paths: readonly string[], flags: GradeFlags): Promise<number> {
   validateFlags(paths, flags);
   if (flags.shard !== undefined && flags.seed === undefined) {
-    throw badUsage("All shards need the same seed: give it with --seed, for example --seed 7.");
+    throw badUsage("All shards need the same seed: give each the same secret text with --seed.");
   }
   const course = flags.course === undefined ? null : await courseIn(flags.course);
   const exercises = chosenExercises(flags);
@@ -155,6 +156,9 @@ function asMissingPath(error: unknown): never {
 const verdictsNotWrittenText = ({ cause }: VerdictsNotWritten, place: string): string =>
   `${place} cannot be written: ${fileTrouble(cause)}. What it holds is kept: make room and start again, and it goes on from there.`;
 
+const unprotectedSeedText =
+  "students can work out this --seed from their feedback. For new homework, leave it out or give a long secret text.";
+
 /** Null if it was interrupted; finished work is in the file of verdicts. */
 export async function gradeSubmissions(
   paths: readonly string[],
@@ -163,6 +167,7 @@ export async function gradeSubmissions(
   { place, members }: { readonly place: string | null; readonly members: readonly Member[] },
 ): Promise<ClassReport | null> {
   const isolation = await isolationFor(flags);
+  if (flags.seed !== undefined && !isProtectedSeed(flags.seed) && !isSingle(flags)) warn(unprotectedSeedText);
   const jobs = flags.jobs ?? availableParallelism();
   const graders = new Graders({ isolation, jobs, limits: flags.format === "exercism" ? exercismLimits : {} });
   const verdicts = await openVerdictFile(place);
@@ -177,7 +182,7 @@ export async function gradeSubmissions(
     return await gradeClass({
       paths,
       exercises,
-      seed: flags.seed ?? verdicts.seed ?? randomInt(2 ** 31),
+      seed: flags.seed ?? verdicts.seed ?? randomClassSeed(),
       graders,
       isolation,
       jobs,

@@ -1,5 +1,5 @@
 import { basename, dirname, join } from "node:path";
-import { loadExercise, seedFor } from "../../../course/judge/index.ts";
+import { loadExercise } from "../../../course/judge/index.ts";
 import { version } from "../../../notebook/runtime/version.ts";
 import type { Graders, Submission } from "../graders.ts";
 import { classIn, type IntakeOptions } from "../intake/class.ts";
@@ -14,6 +14,7 @@ import { withSameNames, type Joined } from "./people.ts";
 import { allPoints, ofSubmittedExercises, withMissing } from "./grades.ts";
 import { likenessFields, type ExerciseTexts } from "./likeness.ts";
 import type { ClassReport, Grade, Result } from "./schema.ts";
+import { studentSeed } from "./seeds.ts";
 import { keyOf, type VerdictFile } from "./verdict-file.ts";
 
 export interface ClassOptions {
@@ -186,7 +187,7 @@ async function resultOf(student: string, handedIn: HandedIn, options: ClassOptio
       return { kind: "not readable", sentence: handedIn.sentence };
     case "text": {
       const { exercise, text } = handedIn;
-      return storedOrJudged({ exercise, text, seed: seedFor(options.seed, student, exercise) }, options);
+      return storedOrJudged({ exercise, text, seed: studentSeed(options.seed, student, exercise) }, options);
     }
   }
 }

@@ -1,0 +1,38 @@
+import { expect, it } from "vitest";
+import {
+  classSeedFromText,
+  isProtectedSeed,
+  randomClassSeed,
+  studentSeed,
+} from "../../../src/programs/grader/class/seeds.ts";
+
+it.each([
+  [7, 1_393_900_359],
+  [-7, 2_467_227_879],
+  [2_000_000_011, 2_425_267_134],
+  [20_261_201_235_900, 2_445_701_336],
+  [Number.MAX_SAFE_INTEGER, 3_940_260_117],
+])("the class seed %d gives a student the same seed as in release 0.2.0", (classSeed, expected) => {
+  expect(isProtectedSeed(classSeed)).toBe(false);
+  expect(studentSeed(classSeed, "Asha Rao", "ballots")).toBe(expected);
+});
+
+it("a protected class seed goes through scrypt and HMAC-SHA-256, and must always replay", () => {
+  expect(studentSeed(612_345_678_901_234, "Asha Rao", "ballots")).toBe(3_875_182_351);
+});
+
+it("all digits of a protected seed count, as do the student and the exercise", () => {
+  const seed = 612_345_678_901_234;
+  const seeds = [
+    studentSeed(seed, "Asha Rao", "ballots"),
+    studentSeed(seed + 2 ** 32, "Asha Rao", "ballots"),
+    studentSeed(seed, "Bela Sen", "ballots"),
+    studentSeed(seed, "Asha Rao", "quorum"),
+  ];
+  expect(new Set(seeds).size).toBe(4);
+});
+
+it("random seeds and seeds from a text are protected", () => {
+  expect(isProtectedSeed(randomClassSeed())).toBe(true);
+  expect(isProtectedSeed(classSeedFromText("monsoon over Mumbai"))).toBe(true);
+});

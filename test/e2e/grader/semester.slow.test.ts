@@ -106,7 +106,7 @@ describe("a semester", { ...needs(whyNoBubblewrap()), timeout: 1_800_000 }, () =
       const inCanvas = canvas.find((row) => row["ID"] === `${1_000 + one.nth}`);
       if (one.platform === "moodle")
         expect(Number(inMoodle?.["Grade"]) / 10).toBeCloseTo(totals.get(one.email)!, 3);
-      if (one.platform === "canvas") expect(Number(inCanvas?.[exercises[nth]!])).toBe(totals.get(one.email));
+      if (one.platform === "canvas") expect(Number(inCanvas?.[name])).toBe(totals.get(one.email));
     }
   }
 

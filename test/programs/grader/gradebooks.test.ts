@@ -58,7 +58,7 @@ describe("Moodle", () => {
     const after = uploadedToMoodle(text, nobody, { maximum: 20, at: at(11) });
     expect(gradesIn(after)).toEqual([20, 13]);
     expect(notes).toMatchInlineSnapshot(`
-      "Moodle takes over the points as they are: give the assignment the maximum grade 20. Or give Moodle's grading worksheet with --roster: then the points are scaled to its maximum.
+      "Moodle takes over the points as they are: give the assignment the maximum grade 20. They are scaled only if Moodle's grading worksheet is given and has a column "Maximum grade".
       When you upload the file, tick “Allow updating records that have been modified more recently in Moodle than in the spreadsheet”. Otherwise, Moodle keeps a grade that has changed there since the file was made."
     `);
   });
@@ -135,6 +135,44 @@ describe("Canvas", () => {
     expect(notes).toContain("Empty cells: 1 for proposer.");
     const alone = fileOf(reportOf(report.grades[1]!), "canvas");
     expect(uploadedToCanvas(alone.text, typed, "proposer").get("2")!.grade).toBe(80);
+  });
+});
+
+describe("a homework of two exercises", () => {
+  const excused = (student: string, exercise: string): Grade => ({
+    ...graded(student, exercise, null),
+    marks: { judged: 0, of: 0, changes: [{ points: 0, because: "excused" }], points: 0 },
+  });
+  const report = reportOf(
+    graded("both_1", "acceptor", 20),
+    graded("both_1", "proposer", 13),
+    graded("one_2", "acceptor", 15),
+    graded("one_2", "proposer", null),
+    graded("partly excused_3", "acceptor", 15),
+    excused("partly excused_3", "proposer"),
+    excused("excused_4", "acceptor"),
+    excused("excused_4", "proposer"),
+    graded("neither_5", "acceptor", null),
+    graded("neither_5", "proposer", null),
+  );
+
+  it("is one assignment in Canvas, without empty cells", () => {
+    const { text, notes } = fileOf(report, "canvas", { assignment: "hw1" });
+    expect(text.trim().split(/\r?\n/)).toEqual([
+      "Student,ID,Section,hw1",
+      "Points Possible,,,40",
+      "both_1,1,,33",
+      "one_2,2,,15",
+      "partly excused,3,,30",
+      "excused_4,4,,EX",
+    ]);
+    expect(notes).toMatch(/titles and maximums: hw1 40\.$/);
+  });
+
+  it("costs no points in Moodle for the part that is excused", () => {
+    const before: Gradebook = new Map([["3", { grade: null }]]);
+    const after = uploadedToMoodle(fileOf(report, "moodle").text, before, { maximum: 40, at: at(11) });
+    expect(gradesIn(after)).toEqual([30]);
   });
 });
 

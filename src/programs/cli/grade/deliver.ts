@@ -94,12 +94,13 @@ export async function writeReport(
   report: ClassReport,
   { format, out }: GradeFlags,
   members: readonly Member[] = [],
-  { isQuiet = false } = {},
+  { isQuiet = false, assignment }: { readonly isQuiet?: boolean; readonly assignment?: string } = {},
 ): Promise<void> {
   const maximum = members.find((member) => member.maximum !== undefined)?.maximum;
   const rendered = renderOrRefuse(report, format, {
     madeAt: new Date(),
     ...(maximum !== undefined && { maximum }),
+    ...(assignment !== undefined && { assignment }),
   });
   if (isQuiet) return write(rendered, out!, isQuiet);
   if (format === "canvas" || format === "moodle")

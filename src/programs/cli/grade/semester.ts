@@ -176,6 +176,7 @@ async function writeHomework(
     if (its === null) continue;
     await writeReport(its, { format: platform, out: join(folder, `${platform}.csv`) }, homework.sheets, {
       isQuiet,
+      assignment: homework.name,
     });
     await writeReport(its, { format: "feedback", out: join(folder, `${platform}-feedback.zip`) }, [], {
       isQuiet,

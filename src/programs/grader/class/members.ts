@@ -26,10 +26,14 @@ export function withNames(report: ClassReport, members: readonly Member[]): Clas
   return { ...report, grades };
 }
 
+/** A comma before one of these does not mean that the last name comes first. */
+const nameSuffix = /^(?:[JS]r\.?|II|III|IV)$/;
+
 /** `Rao, Asha_4711` is Asha Rao. */
 export function nameOf(member: Member): string {
   const called = member.number === null ? member.student : withoutNumber(member.student);
   const [last = "", first = "", ...more] = called.split(/\s*,\s*/);
+  if (nameSuffix.test(first) && more.length === 0) return called;
   return first === "" ? last : [`${first} ${last}`, ...more].join(", ");
 }
 

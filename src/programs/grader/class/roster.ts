@@ -50,12 +50,27 @@ export function readRoster(text: string, file: string): readonly Member[] {
     );
   }
   const roles = rolesOf(rows[header]!);
-  const members = rows
-    .slice(header + 1)
+  const members = studentRows(rows[header]!, rows.slice(header + 1))
     .map((row) => memberOf(cellsOf(row, roles, rows[header]!)))
     .filter(({ student }) => student !== "" && !isNotAStudent(student));
   if (members.length > 0) return members;
   throw new RangeError(`${file} has a header and no students below it.`);
+}
+
+/** In Classroom 50's roster.csv and scores.csv, `username` is the account at GitHub. Elsewhere it is a login. */
+const isOfClassroom50 = (header: readonly string[]): boolean =>
+  header.includes("username") &&
+  ["first_name", "github_id", "submission_tag"].some((title) => header.includes(title));
+
+type Rows = readonly (readonly string[])[];
+
+/** Classroom 50 also lists the staff in its roster, and every submission, newest first, in its scores. */
+function studentRows(header: readonly string[], rows: Rows): Rows {
+  if (!isOfClassroom50(header)) return rows;
+  const [account, role] = [header.indexOf("username"), header.indexOf("role")];
+  const students = rows.filter((row) => !["teacher", "hta", "ta"].includes(row[role] ?? ""));
+  // Students who have only been invited have no account yet.
+  return [...Map.groupBy(students, (row) => row[account] || row).values()].map(([newest]) => newest!);
 }
 
 function rowsOf(text: string): readonly (readonly string[])[] {
@@ -208,7 +223,11 @@ const roles: ReadonlyMap<string, Role> = new Map(
 
 /** The role of each column; null for columns without one. */
 function rolesOf(header: readonly string[]): readonly (Role | null)[] {
-  const named = header.map((title) => roles.get(normalizedName(withoutZone(title).plain)) ?? null);
+  const named = header.map((title) =>
+    title === "username" && isOfClassroom50(header)
+      ? "account"
+      : (roles.get(normalizedName(withoutZone(title).plain)) ?? null),
+  );
   const found = named.map((role) => (role !== "anyTime" ? role : named.includes("time") ? null : "time"));
   const either = found.includes("first") ? "last" : found.includes("last") ? "first" : "name";
   const isWhole = found.includes("first") === found.includes("last");

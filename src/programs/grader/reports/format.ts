@@ -60,7 +60,7 @@ export function render(
       // Excel needs the byte order mark for accented names. Other programs would read it as part of the first name.
       return text(`\uFEFF${csv(report)}`);
     case "canvas":
-      return { kind: "text", ...canvas(report) };
+      return { kind: "text", ...canvas(report, upload) };
     case "moodle":
       return { kind: "text", ...moodle(report, upload) };
     case "feedback":

@@ -29,6 +29,8 @@ export interface Gradebook {
 export interface Upload {
   /** The maximum grade of the assignment in Moodle, if it is known. */
   readonly maximum?: number;
+  /** The title of the one assignment that all exercises of the report belong to, as for a homework of a semester. */
+  readonly assignment?: string;
   /** When the file is made. */
   readonly madeAt: Date;
 }
@@ -60,31 +62,32 @@ export const studentsUnknownTo = (platform: Platform, report: ClassReport): read
   );
 
 /**
- * A gradebook for Canvas with one column per exercise, and the possible points in the first row (Canvas
- * guide "How do I import grades in the Gradebook?"; its importer needs these columns).
+ * A gradebook for Canvas with the possible points in the first row (Canvas guide "How do I import grades in the
+ * Gradebook?"). Its importer takes each column for an assignment, so there is one column if the assignment is known,
+ * and otherwise one per exercise.
  *
  * An empty cell deletes the score that Canvas has. So students without any mark have no row.
  */
-export function canvas(report: ClassReport): Gradebook {
-  const { exercises } = report;
-  const most = exercises.map((slug) =>
-    Math.max(0, ...report.grades.flatMap((grade) => (grade.exercise === slug ? marksOf(grade).of : []))),
-  );
+export function canvas(report: ClassReport, { assignment }: Upload): Gradebook {
+  const columns =
+    assignment === undefined
+      ? report.exercises.map((slug) => exerciseColumn(report, slug))
+      : [assignmentColumn(report, assignment)];
   const names = displayNames(report);
   const rows = byStudent(report.grades)
     .map(([student, grades]) => ({
       student,
       number: numberIn(grades, "canvas"),
-      cells: exercises.map((slug) => sumOf(grades.filter(({ exercise }) => exercise === slug))),
+      cells: columns.map(({ cellOf }) => cellOf(grades)),
     }))
     .filter(({ cells }) => cells.some((points) => points !== null));
-  const empty = exercises.flatMap((slug, nth) => {
+  const empty = columns.flatMap(({ title }, nth) => {
     const count = rows.filter(({ cells }) => cells[nth] === null).length;
-    return count === 0 ? [] : [`${count} for ${slug}`];
+    return count === 0 ? [] : [`${count} for ${title}`];
   });
   const text = csvTable([
-    ["Student", "ID", "Section", ...exercises],
-    ["Points Possible", "", "", ...most],
+    ["Student", "ID", "Section", ...columns.map(({ title }) => title)],
+    ["Points Possible", "", "", ...columns.map(({ maximum }) => maximum)],
     ...rows.map(({ student, number, cells }) => [
       names.get(student)!,
       number ?? "",
@@ -92,9 +95,10 @@ export function canvas(report: ClassReport): Gradebook {
       ...cells.map((points) => points ?? ""),
     ]),
   ]);
-  const needed = exercises.map((slug, nth) => `${slug} ${most[nth]}`).join(", ");
+  const needed = columns.map(({ title, maximum }) => `${title} ${maximum}`).join(", ");
   const notes = [
-    `Canvas takes over the points as they are. Give its assignments these maximums: ${needed}.`,
+    "Canvas finds an assignment by the title of its column, and takes the points as they are. " +
+      `Give the assignments these titles and maximums: ${needed}.`,
     ...(empty.length === 0
       ? []
       : [
@@ -103,6 +107,39 @@ export function canvas(report: ClassReport): Gradebook {
         ]),
   ];
   return { text, notes };
+}
+
+interface CanvasColumn {
+  readonly title: string;
+  readonly maximum: number;
+  /** The cell of a student with these grades; null if it stays empty. */
+  readonly cellOf: (grades: readonly Grade[]) => number | typeof excusedInCanvas | null;
+}
+
+const excusedInCanvas = "EX";
+
+function exerciseColumn(report: ClassReport, slug: string): CanvasColumn {
+  const only = (grades: readonly Grade[]): readonly Grade[] => grades.filter((one) => one.exercise === slug);
+  return { title: slug, maximum: maximumOf(only(report.grades)), cellOf: (grades) => sumOf(only(grades)) };
+}
+
+function assignmentColumn(report: ClassReport, title: string): CanvasColumn {
+  const maximum = maximumOf(report.grades);
+  return {
+    title,
+    maximum,
+    cellOf: (grades) => (totalOf(grades).of === 0 ? excusedInCanvas : scaledSumOf(grades, maximum)),
+  };
+}
+
+/** The points that a student can get who is excused from nothing. */
+const maximumOf = (grades: readonly Grade[]): number =>
+  Math.max(0, ...byStudent(grades).map(([, own]) => totalOf(own).of));
+
+/** An assignment has one maximum for everybody, so a student who is excused from a part of it is scaled up to that. */
+function scaledSumOf(grades: readonly Grade[], maximum: number): number | null {
+  const points = sumOf(grades);
+  return points === null ? null : rounded((points / totalOf(grades).of) * maximum);
 }
 
 /** The smallest grade that Moodle can store. It shows this as 0.00. */
@@ -118,14 +155,12 @@ const almostZero = 0.00001;
 export function moodle(report: ClassReport, { maximum, madeAt }: Upload): Gradebook {
   const names = displayNames(report);
   const students = byStudent(report.grades);
-  const judgedOf = Math.max(0, ...students.map(([, grades]) => totalOf(grades).of));
+  const judgedOf = maximumOf(report.grades);
   const most = maximum ?? judgedOf;
   const capped: string[] = [];
   const rows = students.flatMap(([student, grades]) => {
-    const points = sumOf(grades);
-    if (points === null) return [];
-    const { of } = totalOf(grades);
-    const scaled = maximum === undefined || of === 0 ? points : rounded((points / of) * maximum);
+    const scaled = scaledSumOf(grades, most);
+    if (scaled === null) return [];
     if (scaled > most) capped.push(`${oneLine(names.get(student)!)} (${scaled})`);
     const number = numberIn(grades, "moodle");
     const grade = scaled === 0 ? almostZero : Math.min(most, scaled);
@@ -151,7 +186,7 @@ export function moodle(report: ClassReport, { maximum, madeAt }: Upload): Gradeb
   const scale =
     maximum === undefined
       ? `Moodle takes over the points as they are: give the assignment the maximum grade ${most}. ` +
-        "Or give Moodle's grading worksheet with --roster: then the points are scaled to its maximum."
+        `They are scaled only if Moodle's grading worksheet is given and has a column "Maximum grade".`
       : `The grades are on the scale of Moodle's worksheet: ${judgedOf} points are ${most}.`;
   const notes = [
     ...(maximum === judgedOf ? [] : [scale]),

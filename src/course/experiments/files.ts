@@ -1,5 +1,12 @@
 import { SweepError, type Experiment, type Measures, type Point, type Value } from "./experiment.ts";
-import { keyOf, requireSoundExperiment, runsOf, type RunResult } from "./plan.ts";
+import {
+  isMeasured,
+  keyOf,
+  requireSoundExperiment,
+  requireSoundGrid,
+  runsOf,
+  type RunResult,
+} from "./plan.ts";
 import { assemble, type Heading, type Sweep } from "./sweep.ts";
 import Papa from "papaparse";
 
@@ -113,6 +120,8 @@ export function parseJson(text: string): Sweep {
   });
   if (!Array.isArray(runs)) throw new SweepError("it has no list of runs.");
   const heading: Heading = { experiment, question, parameters, measures, seeds, plot, code };
+  requireSoundGrid({ parameters, seeds, shard: shard ?? null });
+  requireWritable(heading);
   requireOwnRuns(heading, runs);
   return assemble(heading, shard, runs);
 }
@@ -129,14 +138,41 @@ function parsed(text: string): Written {
   throw new SweepError("it is JSON, but no object.");
 }
 
+/** The length of the longest string, and so of the largest result that can be written. */
+const maxMegabytes = 512;
+
+/** The heading of a shard is small, but reading it lists the parameters of every run of the whole sweep. */
+function requireWritable({ parameters, seeds }: Heading): void {
+  const lists = Object.entries(parameters);
+  const runs = lists.reduce((product, [, values]) => product * values.length, seeds.count);
+  const perRun = lists.reduce(
+    (sum, [name, values]) => sum + `"${name}":`.length + JSON.stringify(values).length / values.length,
+    0,
+  );
+  if (runs * perRun > maxMegabytes * 2 ** 20)
+    throw new SweepError(`its whole sweep would be larger than ${maxMegabytes} MB, which is the limit.`);
+}
+
 /**
  * Which runs a shard has depends on the order of the parameters, which other programs may change. So a shard may have any;
  * {@link mergeShards} finds those that are missing.
  */
-function requireOwnRuns({ parameters, seeds }: Heading, runs: Sweep["runs"]): void {
+function requireOwnRuns({ parameters, measures, seeds }: Heading, runs: Sweep["runs"]): void {
   const expected = new Set(runsOf(parameters, seeds, null).map(keyOf));
-  for (const run of runs) {
+  const names = Object.keys(measures);
+  for (const [index, run] of runs.entries()) {
+    if (!isResult(run, names))
+      throw new SweepError(
+        `its run ${index + 1} needs parameters, and either an error or a number or null for each measure.`,
+      );
     if (expected.delete(keyOf(run))) continue;
     throw new SweepError(`it has a run twice, or one that is not of its sweep: ${JSON.stringify(run)}.`);
   }
+}
+
+function isResult(run: unknown, names: readonly string[]): boolean {
+  const { parameters, measures, error } = Object(run) as Readonly<Record<string, unknown>>;
+  if (typeof parameters !== "object" || parameters === null) return false;
+  if (error !== undefined) return typeof error === "string";
+  return isMeasured(measures) && names.every((name) => name in measures);
 }

@@ -98,9 +98,18 @@ function requireSoundOptions(
   experiment: Experiment,
   { parameters, seeds, shard }: Pick<Plan, "parameters" | "seeds" | "shard">,
 ): void {
+  requireKnown(experiment, parameters);
+  requireSoundGrid({ parameters, seeds, shard });
+}
+
+/** Called before the runs are listed. @throws SweepError if they are ill-defined or too many. */
+export function requireSoundGrid({
+  parameters,
+  seeds,
+  shard,
+}: Pick<Plan, "parameters" | "seeds" | "shard">): void {
   requireSeeds(seeds);
   if (shard !== null) requireShard(shard);
-  requireKnown(experiment, parameters);
   for (const [name, values] of Object.entries(parameters)) requireDistinctValues(name, values);
   requireFeasible(parameters, seeds);
 }
@@ -151,9 +160,14 @@ function requireDistinctValues(name: string, values: readonly Value[]): void {
   const odd = values.find((value) => typeof value === "number" && !Number.isFinite(value));
   if (odd !== undefined)
     throw new SweepError(`The parameter ${name} cannot be ${odd}; give a finite number.`);
-  const twice = values.find((value, index) => values.indexOf(value) !== index);
+  const twice = firstRepeated(values);
   if (twice !== undefined)
     throw new SweepError(`The parameter ${name} is given the value ${twice} twice; once is enough.`);
+}
+
+function firstRepeated<T>(values: readonly T[]): T | undefined {
+  const seen = new Set<T>();
+  return values.find((value) => seen.size === seen.add(value).size);
 }
 
 /** Columns of the result whose names no parameter or measure may have. */
@@ -206,7 +220,7 @@ function requireValues(experiment: string, parameter: string, values: unknown): 
 }
 
 function requireDistinctNames(experiment: string, names: readonly string[]): void {
-  const twice = names.find((name, index) => names.indexOf(name) !== index);
+  const twice = firstRepeated(names);
   if (twice === undefined) return;
   throw new SweepError(
     reserved.includes(twice)
@@ -226,6 +240,10 @@ export type Outcome<M extends Measures = Measures> =
   | { readonly measures: Measured<M> }
   /** The run threw, or did not return its measures; one line. */
   | { readonly error: string };
+
+/** Whether data from a file has the form of a run's measures. */
+export const isMeasured = (data: unknown): data is Measured<Measures> =>
+  isObject(data) && Object.values(data).every((value) => value === null || Number.isFinite(value));
 
 /** Executes one run. An exception becomes its outcome, so that the other runs continue. */
 export function measureRun<P extends Point, M extends Measures>(

@@ -41,15 +41,27 @@ export function parseRecording(text: string): Recording {
   if (!Array.isArray(script) || script.some((action) => typeof action?.kind !== "string")) {
     throw new RecordingError(`Its "script" is not a list of actions.`);
   }
+  if (script.length > maxActions) {
+    const [found, limit] = [script.length, maxActions].map((count) => count.toLocaleString("en"));
+    throw new RecordingError(`Its "script" has ${found} actions, and the limit is ${limit}.`);
+  }
   for (const [index, action] of script.entries())
     requireFields(action, `Action ${index + 1} of its "script"`);
   if (loop !== undefined && !(Number.isInteger(loop?.from) && loop.from >= 0 && loop.from < script.length)) {
     throw new RecordingError(`Its "loop" does not say at which action of the script the lap begins.`);
   }
-  if (subject?.kind !== "model" && subject?.kind !== "file") {
+  if (!isSubject(subject)) {
     throw new RecordingError(`Its "subject" says neither which model nor which file to play it on.`);
   }
   return data as Recording;
+}
+
+/** A random walk, which finds the longest counterexamples, takes at most 1,000 steps. */
+export const maxActions = 10_000;
+
+function isSubject(subject: RecordedSubject | undefined): boolean {
+  if (subject?.kind === "file") return typeof subject.path === "string";
+  return subject?.kind === "model" && typeof subject.name === "string" && subject.settings !== null;
 }
 
 /** What each kind of action needs; those that are numbers name nodes. */

@@ -22,7 +22,15 @@ const token =
   /#?"(?:[^"\\]|\\.)*"|\\(?:[a-zA-Z\d]+|.)|#[{_(^]|#:[^\s,;"()[\]{}]*|[()[\]{}^'`]|[^\s,;"()[\]{}]+/sy;
 
 const endOf: Readonly<Record<string, string>> = { "(": ")", "[": "]", "{": "}", "#{": "}", "#(": ")" };
-const deepest = 1_000;
+
+/** The deepest nesting in a history of any format. Values are read and compared recursively. */
+export const maxDepth = 1_000;
+
+export const tooDeep = (line: number): Error =>
+  wrongLine(
+    line,
+    `values are nested more than ${maxDepth.toLocaleString("en")} levels deep, which is the limit`,
+  );
 
 /** All values of a text; of a single list or vector, its items. @throws HistoryError */
 export function readEdn(text: string): readonly Entry[] {
@@ -39,6 +47,8 @@ class Reader {
   readonly #lines = new Map<unknown, readonly number[]>();
   #at = 0;
   #depth = 0;
+  /** The marks whose value is still being read. */
+  #marks = 0;
 
   constructor(text: string) {
     this.#tokens = tokensOf(text);
@@ -60,18 +70,21 @@ class Reader {
 
   /** The next token that does not belong to a value left out with `#_`; null at the end. */
   #next(): Token | null {
-    const next = this.#tokens[this.#at++];
-    if (next === undefined) return null;
-    if (next.text !== "#_") return next;
-    this.#following(next);
-    return this.#next();
+    for (;;) {
+      const next = this.#tokens[this.#at++];
+      if (next?.text !== "#_") return next ?? null;
+      this.#following(next);
+    }
   }
 
   /** The value after a mark. */
   #following(mark: Token): Edn {
+    if (++this.#marks > maxDepth) throw tooDeep(mark.line);
     const next = this.#next();
     if (next === null) throw cutOff(mark.line, this.#lastLine);
-    return this.#value(next);
+    const value = this.#value(next);
+    this.#marks--;
+    return value;
   }
 
   #value(from: Token): Edn {
@@ -91,7 +104,7 @@ class Reader {
   }
 
   #collection({ text, line }: Token): Edn {
-    if (++this.#depth > deepest) throw wrongLine(line, `more than ${deepest} brackets are open`);
+    if (++this.#depth > maxDepth) throw tooDeep(line);
     const end = endOf[text]!;
     const items: Edn[] = [];
     const lines: number[] = [];

@@ -9,7 +9,7 @@ import {
   type AnyCall,
   type ObjectName,
 } from "./objects.ts";
-import { readEdn } from "./edn.ts";
+import { maxDepth, readEdn, tooDeep } from "./edn.ts";
 import { isLog, readJepsen, readLog, type RecordedHistory } from "./jepsen.ts";
 
 /**
@@ -110,6 +110,7 @@ function piecesOf(text: string, firstLine: number): readonly Piece[] {
     if (found === "\n") line++;
     if (found === "[" || found === "{") depth++;
     if (found === "]" || found === "}") depth--;
+    if (depth > maxDepth) throw tooDeep(line);
     if (depth < 0) throw wrongLine(line, `there is a "${found}" too many`);
     if (begin < 0 || depth > 0) continue;
     pieces.push({ text: text.slice(begin, at), line: beginLine });

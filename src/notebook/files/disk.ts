@@ -1,9 +1,8 @@
 import { existsSync, mkdirSync, statSync } from "node:fs";
-import { readFile, rename } from "node:fs/promises";
+import { rename } from "node:fs/promises";
 import { dirname, resolve } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import writeFileAtomic from "write-file-atomic";
-import { decodeText, withUnixLineEnds } from "./text.ts";
 
 /**
  * Replaces a file atomically: readers see the old text or the new one. Retries for a moment if another
@@ -16,11 +15,6 @@ export async function writeAtomically(path: string, text: string | Buffer): Prom
 /** Renames a file. Retries for a moment if another program has locked it. */
 export async function moveFile(from: string, to: string): Promise<void> {
   await retryWhileLocked(() => rename(from, to));
-}
-
-/** Reads a text file in the encoding of its editor, with `\n` as line breaks. Retries for a moment if another program has locked it. */
-export async function readText(path: string): Promise<string> {
-  return withUnixLineEnds(decodeText(await retryWhileLocked(() => readFile(path))).text);
 }
 
 /**

@@ -1,6 +1,8 @@
 /** File operations that work the same on Linux, macOS and Windows. */
 export { decodeText, decodingNote, withUnixLineEnds, textDigest } from "./text.ts";
 export { setImportRules } from "./import-rules.ts";
-export { makeFolder, readText, moveFile, writeAtomically, retryWhileLocked, isSamePath } from "./disk.ts";
+export { makeFolder, moveFile, writeAtomically, retryWhileLocked, isSamePath } from "./disk.ts";
+export { readBytes, readBytesSync, readJsonText, readText, readTextSync } from "./read.ts";
+export { fileLimits, LimitError, reasonOf, requireJsonLimits, type FileLimit } from "./limits.ts";
 export { csvOf, csvTable } from "./spreadsheet.ts";
 export { SerialQueue } from "./serial-queue.ts";

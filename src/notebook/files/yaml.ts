@@ -1,4 +1,5 @@
-import { isScalar, parseDocument, visit, type Document, type ParseOptions, type SchemaOptions } from "yaml";
+import { isScalar, visit, type Document, type ParseOptions, type SchemaOptions } from "yaml";
+import { parseYamlDocument } from "./yaml-document.ts";
 
 /** Parses YAML that a person wrote, or JSON. @throws RangeError that says what is wrong, and how to write it. */
 export function parseYaml(text: string, options: ParseOptions & SchemaOptions = {}): unknown {
@@ -8,7 +9,7 @@ export function parseYaml(text: string, options: ParseOptions & SchemaOptions = 
     .replaceAll(/\r\n?/g, "\n")
     .replaceAll("\u00A0", " ")
     .replaceAll(/^```.*$/gm, "");
-  const document = parseDocument(plain, options);
+  const document = parseYamlDocument(plain, options);
   const [error] = document.errors;
   if (error !== undefined) {
     const line = error.linePos?.[0].line ?? 0;
@@ -21,7 +22,7 @@ export function parseYaml(text: string, options: ParseOptions & SchemaOptions = 
   }
   refuseCommas(document, plain);
   try {
-    return document.toJS();
+    return document.toJS({ maxAliasCount: -1 });
   } catch (error) {
     const line = lineOfBrokenAlias(document, plain);
     if (line !== null) {
@@ -50,9 +51,11 @@ function inQuotes(line: string): string | null {
 /** YAML takes `*Welcome*` for the name of another part. Null if there is none that names nothing. */
 function lineOfBrokenAlias(document: Document, text: string): number | null {
   let line: number | null = null;
+  const anchors = new Set<string | undefined>();
   visit(document, {
+    Value: (_, { anchor }) => void anchors.add(anchor),
     Alias(_, alias) {
-      if (alias.resolve(document) !== undefined) return undefined;
+      if (anchors.has(alias.source)) return undefined;
       line = text.slice(0, alias.range?.[0] ?? 0).split("\n").length;
       return visit.BREAK;
     },

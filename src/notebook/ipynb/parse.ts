@@ -1,5 +1,7 @@
-import { parse, printParseErrorCode, type ParseError } from "jsonc-parser";
+import { printParseErrorCode, visit, type ParseErrorCode } from "jsonc-parser";
+import { fileLimits, LimitError, requireJsonLimits } from "../files/limits.ts";
 import { positionAt } from "../kernel/language/position.ts";
+import { requireWritable } from "./limits.ts";
 import { joinBundle, joinLines } from "./serialize.ts";
 import { isId, withIds, isObject, type Cell, type JsonObject, type Notebook, type Output } from "./types.ts";
 
@@ -17,6 +19,7 @@ export function parseNotebook(text: string, path: string, onRepair?: OnRepair): 
     throw new NotebookFormatError(path, why);
   };
   const repairs: Repairs = new Map();
+  failBeyondLimits(() => requireJsonLimits(path, text, fileLimits.notebook), fail);
   const value = parseJson(text, fail);
   if (!isObject(value) || typeof value["nbformat"] !== "number") {
     return fail('is JSON but not a Jupyter notebook: it has no number "nbformat"');
@@ -24,6 +27,7 @@ export function parseNotebook(text: string, path: string, onRepair?: OnRepair): 
   requireVersion4(value["nbformat"], path, fail);
   const { cells } = value;
   if (!Array.isArray(cells)) return fail('has no list "cells"');
+  failBeyondLimits(() => requireWritable(path, value, cells.length), fail);
   const minor = typeof value["nbformat_minor"] === "number" ? value["nbformat_minor"] : 0;
   const parsed = cells.map((cell, index) =>
     parseCell(
@@ -44,6 +48,15 @@ export function parseNotebook(text: string, path: string, onRepair?: OnRepair): 
     .join("; ");
   if (repaired !== "") onRepair?.(`${path} was repaired in reading: ${repaired}.`);
   return notebook;
+}
+
+function failBeyondLimits(check: () => void, fail: Fail): void {
+  try {
+    check();
+  } catch (error) {
+    if (!(error instanceof LimitError)) throw error;
+    fail(`cannot be read: ${error.reason}`);
+  }
 }
 
 function requireVersion4(version: number, path: string, fail: Fail): void {
@@ -125,18 +138,19 @@ function parseJson(text: string, fail: Fail): unknown {
   try {
     return JSON.parse(withoutMark);
   } catch (error) {
-    const errors: ParseError[] = [];
-    parse(withoutMark, errors, { disallowComments: true });
-    const [first] = errors;
-    if (!first) return fail(`is not valid JSON: ${(error as Error).message}`);
-    const { line, column } = positionAt(withoutMark, first.offset);
-    return fail(`is not valid JSON: ${describeJsonError(first)} at line ${line}, column ${column}`);
+    // Failing at the first error skips the rest of a large file.
+    const onError = (code: ParseErrorCode, offset: number): never => {
+      const { line, column } = positionAt(withoutMark, offset);
+      return fail(`is not valid JSON: ${describeJsonError(code)} at line ${line}, column ${column}`);
+    };
+    visit(withoutMark, { onError }, { disallowComments: true });
+    return fail(`is not valid JSON: ${(error as Error).message}`);
   }
 }
 
 /** `CommaExpected` becomes "comma expected". */
-function describeJsonError(error: ParseError): string {
-  const words = printParseErrorCode(error.error).replaceAll(/(?<=[a-z])(?=[A-Z])/g, " ");
+function describeJsonError(code: ParseErrorCode): string {
+  const words = printParseErrorCode(code).replaceAll(/(?<=[a-z])(?=[A-Z])/g, " ");
   return words.toLowerCase();
 }
 

@@ -1,50 +1,17 @@
 import { existsSync } from "node:fs";
-import { open, type FileHandle } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
-import { writeAtomically as replaceFile, retryWhileLocked, readText } from "../files/index.ts";
+import { writeAtomically as replaceFile, fileLimits, readBytes, readText, reasonOf } from "../files/index.ts";
 import { NotebookFileError, NotebookFormatError, parseNotebook, type OnRepair } from "./parse.ts";
 import { serializeNotebook } from "./serialize.ts";
 import type { Translation } from "./lesson.ts";
 import type { Notebook, OtherLanguage } from "./types.ts";
 
-const megabyte = 1024 * 1024;
-
-/** The largest notebook that can be read, in megabytes. Reading needs about five times as much memory. */
-const maxMegabytes = 256;
-
 /** @throws NotebookFileError, NotebookFormatError */
 export async function readNotebook(path: string, onRepair?: OnRepair): Promise<Notebook> {
-  return parseNotebook(decode(await readBytes(path), path), path, onRepair);
-}
-
-async function readBytes(path: string): Promise<Buffer> {
-  try {
-    await using file = await retryWhileLocked(() => open(path));
-    return await readUpTo(file, maxMegabytes * megabyte, path);
-  } catch (error) {
-    if (error instanceof NotebookFileError) throw error;
-    throw new NotebookFileError(path, whyUnreadable(error as NodeJS.ErrnoException), { cause: error });
-  }
-}
-
-/** Checks the size first. A pipe has no size, so the received bytes are counted too. */
-async function readUpTo(file: FileHandle, limit: number, path: string): Promise<Buffer> {
-  const { size } = await file.stat();
-  const chunks: Buffer[] = [];
-  let length = 0;
-  if (size <= limit) {
-    for await (const chunk of file.createReadStream({ highWaterMark: megabyte, autoClose: false })) {
-      chunks.push(chunk as Buffer);
-      length += (chunk as Buffer).length;
-      if (length > limit) break;
-    }
-  }
-  if (Math.max(size, length) <= limit) return Buffer.concat(chunks);
-  const found = size > limit ? `has ${Math.ceil(size / megabyte)} MB` : `has more than ${maxMegabytes} MB`;
-  throw new NotebookFileError(
-    path,
-    `${found}, and notebooks are read up to ${maxMegabytes} MB: clear its outputs, or keep its data in files beside it`,
-  );
+  const bytes = await readBytes(path, fileLimits.notebook).catch((error: NodeJS.ErrnoException) => {
+    throw new NotebookFileError(path, whyUnreadable(error), { cause: error });
+  });
+  return parseNotebook(decode(bytes, path), path, onRepair);
 }
 
 /** Notebooks are UTF-8. Some Windows programs write UTF-16 with a byte order mark. */
@@ -70,13 +37,21 @@ function whyUnreadable(error: NodeJS.ErrnoException): string {
     case "EPERM":
       return "may not be read by this user";
     default:
-      return `cannot be read: ${error.message}`;
+      return `cannot be read: ${reasonOf(error)}`;
   }
 }
 
 /** Replaces the file atomically, so that no reader sees half a notebook. */
 export async function writeNotebook(path: string, notebook: Notebook): Promise<void> {
-  await writeAtomically(path, serializeNotebook(notebook));
+  let text: string;
+  try {
+    text = serializeNotebook(notebook);
+  } catch (cause) {
+    if (!(cause instanceof RangeError)) throw cause;
+    const why = `cannot be written: its outputs are too large for one file; ${fileLimits.notebook.advice}`;
+    throw new NotebookFileError(path, why, { cause });
+  }
+  await writeAtomically(path, text);
 }
 
 /** @throws NotebookFileError */
@@ -98,10 +73,13 @@ export async function readTranslation(lesson: string, language: OtherLanguage): 
   return readTranslationFile(join(dirname(lesson), language, `${basename(lesson, ".ipynb")}.md`));
 }
 
-/** Reads one file of translated texts. */
+/** Reads one file of translated texts. @throws NotebookFileError */
 export async function readTranslationFile(file: string): Promise<Translation> {
   if (!existsSync(file)) return new Map();
-  const [, ...parts] = (await readText(file)).split(marker);
+  const text = await readText(file).catch((error: unknown) => {
+    throw new NotebookFileError(file, `cannot be read: ${reasonOf(error)}`, { cause: error });
+  });
+  const [, ...parts] = text.split(marker);
   const count = parts.length / 3;
   return new Map(
     Array.from({ length: count }, (_, nth) => {

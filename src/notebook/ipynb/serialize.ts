@@ -1,3 +1,4 @@
+import { isDeeperThan, maxJsonDepth } from "../files/limits.ts";
 import {
   isJsonMime,
   isObject,
@@ -25,7 +26,19 @@ function splitCell(cell: Cell): JsonObject {
   return { ...cell, source, attachments: Object.fromEntries(attachments) };
 }
 
+/** An output lies inside the notebook, its cells, a cell and its outputs. */
+const maxOutputDepth = maxJsonDepth - 4;
+
+/** Takes the place of an output with which the notebook could not be opened again. */
+const tooDeepOutput = {
+  output_type: "stream",
+  name: "stderr",
+  text: [`This output was not saved: a notebook may be nested at most ${maxJsonDepth} levels deep.\n`],
+} as const;
+
 function splitOutput(output: Output): JsonObject {
+  if (isDeeperThan(maxOutputDepth, output.output_type === "unknown" ? output.stored : output))
+    return tooDeepOutput;
   switch (output.output_type) {
     case "stream":
       return { ...output, text: splitLines(output.text) };

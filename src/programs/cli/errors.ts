@@ -1,4 +1,5 @@
 import { CommanderError } from "commander";
+import { LimitError } from "../../notebook/files/limits.ts";
 import { incompleteInstallation } from "../../notebook/runtime/installation.ts";
 import { unavailableExitCode } from "../../notebook/runtime/node.js";
 import { exitCode } from "./exit-codes.ts";
@@ -23,6 +24,9 @@ export function requireCompleteInstallation(): void {
   if (problem !== undefined) throw new CliError(problem, unavailableExitCode);
 }
 
+/** Most commands exit with this code for a file that they cannot read. The others convert the error themselves. */
+const fileBeyondLimit = 3;
+
 /**
  * Reports an error on standard error and returns the exit code. An unexpected error is a bug, unless the installation is
  * incomplete.
@@ -32,6 +36,7 @@ export function report(error: unknown): number {
     process.stderr.write(`paxoslab: ${error.message}\n`);
     return error.exitCode;
   }
+  if (error instanceof LimitError) return report(new CliError(error.message, fileBeyondLimit));
   if (error instanceof CommanderError) {
     // Commander has already written its sentence, the help or the version.
     return error.exitCode === 0 ? exitCode.ok : exitCode.badUsage;
@@ -47,6 +52,7 @@ export function report(error: unknown): number {
 
 /** Why a file cannot be read or written, as the end of a sentence. */
 export function fileTrouble(error: unknown): string {
+  if (error instanceof LimitError) return error.reason;
   const { code, message, syscall } = error as NodeJS.ErrnoException;
   // `/proc` and its like, and on Windows a disk that is not there.
   if (code === "ENOENT" && syscall === "mkdir") return "no folder can be made there";

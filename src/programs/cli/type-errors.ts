@@ -1,5 +1,5 @@
 import { execFile } from "node:child_process";
-import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
+import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { dirname, join, resolve } from "node:path";
 import { readText } from "../../notebook/files/index.ts";
@@ -77,7 +77,7 @@ const maxShown = 5;
 /** JavaScript has types if it says so. */
 async function hasTypes(file: string, config: ProjectConfig | undefined): Promise<boolean> {
   if (file.endsWith("ts") || config?.options.checkJs === true) return true;
-  return /^\s*\/\/\s*@ts-check\b/m.test(await readFile(file, "utf8").catch(() => ""));
+  return /^\s*\/\/\s*@ts-check\b/m.test(await readText(file).catch(() => ""));
 }
 
 function optionsFor(folder: string, config: ProjectConfig | undefined, maySketch: boolean): object {

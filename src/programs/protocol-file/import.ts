@@ -1,10 +1,16 @@
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { registerHooks } from "node:module";
 import { extname, resolve } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { pathToFileURL, fileURLToPath } from "node:url";
 import { shown } from "../../engine/check/plain-data.ts";
-import { decodeText, setImportRules } from "../../notebook/files/index.ts";
+import {
+  decodeText,
+  fileLimits,
+  LimitError,
+  readBytesSync,
+  setImportRules,
+} from "../../notebook/files/index.ts";
 import type { Answered, Execute, Protocol, Vocabulary } from "../../protocols/core/index.ts";
 
 /** A file of the user's own that is not what it should be; the message is a sentence that says what it lacks. */
@@ -34,6 +40,7 @@ async function importOf(path: string, load: () => Promise<unknown>): Promise<Exp
   try {
     return (await Promise.race([load(), overdue()])) as Exported;
   } catch (error) {
+    if (error instanceof LimitError) throw new FileError(error.message, { cause: error });
     const why = error instanceof Error ? error.message : `it throws ${shown(error)}`;
     throw new FileError(`${path} cannot be loaded: ${lineOf(error)}${why}`, { cause: error });
   }
@@ -57,7 +64,7 @@ function acceptWindowsFiles(): void {
       const ending = isUsersFile(url) ? extname(fileURLToPath(url)) : "";
       const format = formats[ending.toLowerCase()];
       if (format === undefined) return nextLoad(url, context);
-      const { text, encoding } = decodeText(readFileSync(fileURLToPath(url)));
+      const { text, encoding } = decodeText(readBytesSync(fileURLToPath(url), fileLimits.source));
       const isUsual = ending in formats && !encoding.startsWith("utf-16");
       return isUsual ? nextLoad(url, context) : { format, source: text, shortCircuit: true };
     },

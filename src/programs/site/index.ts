@@ -1,7 +1,7 @@
 /** The course as a static site: pages and data that any server of files can hold. */
 import { createHash } from "node:crypto";
-import { mkdir, readdir, readFile, rm, writeFile } from "node:fs/promises";
-import { dirname, join } from "node:path";
+import { readFile } from "node:fs/promises";
+import { join } from "node:path";
 import { searchIndex } from "../lab/front/search-index.ts";
 import {
   declarationsFile,
@@ -17,7 +17,7 @@ import { packageRoot } from "../study/package-root.ts";
 import { declarations, readClient, type ClientFiles } from "./client-files.ts";
 import { framePolicy } from "../../notebook/ipynb/html/policy.ts";
 import { framePage } from "../lab/server/pages.ts";
-import { exercisePath, lessonPath, readAddress, type SiteAddress, SiteError } from "./address.ts";
+import { exercisePath, lessonPath, readAddress, type SiteAddress } from "./address.ts";
 import { readCourse, type SiteCourse } from "./course.ts";
 import { renderPage, type SitePage, exerciseList, exerciseText, header, lessonText } from "./text.ts";
 import { serviceWorkerScript, type OfflineFiles } from "./service-worker.ts";
@@ -26,7 +26,7 @@ import { numberText } from "../lab/shared/paths.ts";
 import { oldQuestions } from "../lab/shared/recall.ts";
 import { escapeHtml } from "../../notebook/ipynb/markdown.ts";
 import { siteParts, storyHtml } from "../lab/front/text.ts";
-import { existsSync } from "node:fs";
+import { writeFiles, type FileContent, type SiteFiles } from "./write-files.ts";
 
 export { readCourse } from "./course.ts";
 export { SiteError } from "./address.ts";
@@ -78,11 +78,6 @@ export async function writeCourse(
   const hidden = course.exercises.filter(({ reference }) => reference === null).length;
   return { lessons: course.lessons.length, exercises: course.exercises.length, files: files.size, hidden };
 }
-
-type FileContent = string | Buffer;
-
-/** All files of a site, by path. */
-type SiteFiles = ReadonlyMap<string, FileContent>;
 
 /** All of a site but the page's program, by path. Each file is made when it is asked for: a page quickly, all in seconds. */
 export function filesOf(
@@ -252,32 +247,4 @@ ${exerciseList(
 <footer class="colophon"><p>${licenceLinks(base)}</p></footer>
 </main></div>`,
   };
-}
-
-/** Lists the files of a site, so that the next one can replace them and nothing else. */
-const fileListName = "site-files.json";
-
-/**
- * Writes the files into a folder, and removes those of an earlier site that are no longer part of it.
- *
- * @throws SiteError if the folder holds anything that no site has put there.
- */
-async function writeFiles(folder: string, files: SiteFiles): Promise<void> {
-  const before = await earlierFiles(folder);
-  for (const path of before) if (!files.has(path)) await rm(join(folder, path), { force: true });
-  for (const [path, content] of files) {
-    const file = join(folder, path);
-    await mkdir(dirname(file), { recursive: true });
-    await writeFile(file, content);
-  }
-  await writeFile(join(folder, fileListName), `${JSON.stringify([...files.keys()].sort(), null, 1)}\n`);
-}
-
-async function earlierFiles(folder: string): Promise<readonly string[]> {
-  if (!existsSync(folder)) return [];
-  const list = join(folder, fileListName);
-  if (existsSync(list)) return JSON.parse(await readFile(list, "utf8")) as readonly string[];
-  const names = (await readdir(folder)).filter((name) => !name.startsWith(".") && name !== "CNAME");
-  if (names.length === 0) return [];
-  throw new SiteError(`${folder} holds other files (${names[0]}): choose an empty folder with --out.`);
 }

@@ -1,7 +1,7 @@
 import { fork, type ChildProcess } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import { catalogued, type PackedExercise } from "../../course/judge/index.ts";
-import { readText } from "../../notebook/files/index.ts";
+import { fileLimits, LimitError, readText } from "../../notebook/files/index.ts";
 import { suitableNode } from "../../notebook/runtime/node.js";
 import { processorTime } from "../grader/linux/child.ts";
 import {
@@ -49,7 +49,9 @@ export async function checkFile(
   file: string,
   { seed = 1, withLines = false, checker, ...options }: CheckOptions = {},
 ): Promise<Checked> {
-  const text = await readText(file).catch((error: NodeJS.ErrnoException) => error);
+  const text = await readText(file, fileLimits.source).catch((error: NodeJS.ErrnoException) => error);
+  if (text instanceof LimitError)
+    return { slug, file, printed: "", kind: "not judged", sentence: text.message };
   if (typeof text !== "string") {
     const sentence =
       text.code === "ENOENT"

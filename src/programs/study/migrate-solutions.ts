@@ -3,6 +3,7 @@ import { existsSync } from "node:fs";
 import { readdir } from "node:fs/promises";
 import { dirname, isAbsolute, join, relative, resolve } from "node:path";
 import { promisify } from "node:util";
+import * as v from "valibot";
 import { readText, SerialQueue, writeAtomically } from "../../notebook/files/index.ts";
 import { catalogue } from "../../course/judge/index.ts";
 import { courseExercises, defaultWorkFolder, exercisesHere } from "./folders.ts";
@@ -66,10 +67,7 @@ async function learnersTextsIn(folder: string): Promise<ReadonlyMap<string, stri
 /** Copies what has not been copied before: the learner may have gone on with the copy. @returns the files. */
 async function copyOnce(written: ReadonlyMap<string, string>, exercises: string): Promise<readonly string[]> {
   const note = join(exercises, ".taken-along.json");
-  const before = await readText(note).then(
-    (text) => JSON.parse(text) as readonly string[],
-    (): readonly string[] => [],
-  );
+  const before = await copiedBefore(note);
   const isKnown = (text: string): boolean => before.includes(idOf(text));
   const copies: string[] = [];
   for (const [name, text] of written) {
@@ -84,6 +82,17 @@ async function copyOnce(written: ReadonlyMap<string, string>, exercises: string)
   if (copies.length > 0)
     await writeAtomically(note, `${JSON.stringify([...before, ...[...written.values()].map(idOf)])}\n`);
   return copies;
+}
+
+/** The ids of the texts that were copied. Copying one again loses nothing, so a damaged note counts as empty. */
+async function copiedBefore(note: string): Promise<readonly string[]> {
+  if (!existsSync(note)) return [];
+  try {
+    return v.parse(v.array(v.string()), JSON.parse(await readText(note)));
+  } catch {
+    warn(`${note} is damaged, so it is written again; your earlier solutions may be copied a second time.`);
+    return [];
+  }
 }
 
 /** Without git, nobody pulls. */

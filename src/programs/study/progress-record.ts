@@ -1,20 +1,26 @@
 import * as v from "valibot";
 import { version } from "../../notebook/runtime/version.ts";
 
+/** JSON reads `1e999` as Infinity, and would write that back as null. */
+const number = v.pipe(v.number(), v.finite());
+
+/** A list of this length is built from the number of hints. */
+const maxHints = 1_000;
+
 const ofExercise = v.object({
   /** How often it was judged after a change. */
-  attempts: v.number(),
+  attempts: number,
   /** The most points so far, of how many. */
-  best: v.number(),
-  of: v.number(),
+  best: number,
+  of: number,
   /** ISO 8601; null until it passes for the first time. */
   passedAt: v.nullable(v.string()),
   /** The version of this package that let it pass last. Releases before 0.2.0 do not say it. */
   passedWith: v.optional(v.string()),
   /** How many hints were opened. */
-  hints: v.number(),
+  hints: v.pipe(number, v.maxValue(maxHints)),
   /** Which ones, counted from 0, in the order in which they were opened. Earlier versions open them one after the other. */
-  openHints: v.optional(v.array(v.number())),
+  openHints: v.optional(v.pipe(v.array(number), v.maxLength(maxHints))),
   solutionShown: v.boolean(),
 });
 

@@ -1,6 +1,13 @@
 import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { makeFolder, moveFile, readText, SerialQueue, writeAtomically } from "../../notebook/files/index.ts";
+import {
+  LimitError,
+  makeFolder,
+  moveFile,
+  readText,
+  SerialQueue,
+  writeAtomically,
+} from "../../notebook/files/index.ts";
 import {
   noProgress,
   parseProgress,
@@ -18,15 +25,18 @@ export function progressFile(): string {
 /** Nothing where there is no file. One that nobody can read is put aside under another name, not lost. */
 export async function readProgress(file: string = progressFile()): Promise<Progress> {
   if (!existsSync(file)) return noProgress;
-  const progress = await readText(file).then(parseProgress, () => null);
-  if (progress) return progress;
+  const progress = await readText(file).then(parseProgress, (error: unknown) =>
+    error instanceof LimitError ? error : null,
+  );
+  if (progress !== null && !(progress instanceof LimitError)) return progress;
+  const problem = progress === null ? "is no record of progress" : `cannot be read (${progress.reason})`;
   const aside = `${file}.unreadable`;
   const isAside = await moveFile(file, aside).then(
     () => true,
     () => false,
   );
   process.stderr.write(
-    `paxoslab: ${file} is no record of progress${isAside ? `, and is kept as ${aside}` : ""}. Your progress begins anew.\n`,
+    `paxoslab: ${file} ${problem}${isAside ? `, and is kept as ${aside}` : ""}. Your progress begins anew.\n`,
   );
   return noProgress;
 }

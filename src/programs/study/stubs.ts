@@ -1,4 +1,4 @@
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { copyFile, cp, readdir, rm, symlink } from "node:fs/promises";
 import { createRequire } from "node:module";
 import { basename, dirname, join, resolve } from "node:path";
@@ -7,6 +7,7 @@ import { isDeepStrictEqual } from "node:util";
 import {
   makeFolder,
   readText,
+  readTextSync,
   retryWhileLocked,
   writeAtomically,
   textDigest,
@@ -152,7 +153,7 @@ export async function solutionText(slug: string): Promise<string> {
 
 /** What the grader compares submissions with, hidden or not. A text is empty if its file is missing. */
 export function givenTexts(slug: string): { readonly stub: string; readonly solution: string } {
-  const textOf = (file: string): string => (existsSync(file) ? readFileSync(file, "utf8") : "");
+  const textOf = (file: string): string => (existsSync(file) ? readTextSync(file) : "");
   return { stub: textOf(join(handedOut(slug), `${slug}.ts`)), solution: textOf(solutionPath(slug)) };
 }
 
@@ -173,12 +174,14 @@ const noteName = ".handed-out.json";
 /** Whether the file still has a text that the course has put there. */
 async function isAsHandedOut(file: string): Promise<boolean> {
   const text = await readText(file);
-  return (await noteIn(dirname(file)))[basename(file)] === digestOf(text) || isOfCourse(text);
+  return (await noteIn(dirname(file)))?.[basename(file)] === digestOf(text) || isOfCourse(text);
 }
 
 /** Gives a learner the course's text of today in each file that they have not touched, and notes it. */
 export async function updateUntouched(folder: string, files: ExerciseFiles): Promise<void> {
   const before = await noteIn(folder);
+  if (before === null)
+    process.stderr.write(`paxoslab: ${join(folder, noteName)} is damaged, so it is written again.\n`);
   const note = { ...before };
   for (const [name, text] of Object.entries(files)) {
     const file = join(folder, name);
@@ -195,12 +198,13 @@ export async function updateUntouched(folder: string, files: ExerciseFiles): Pro
     await writeAtomically(join(folder, noteName), `${JSON.stringify(note)}\n`);
 }
 
-/** Nothing is known where there is no note, or a damaged one: then all files are the learner's own. */
-async function noteIn(folder: string): Promise<Partial<Record<string, string>>> {
+/** Null if it is damaged. Without a note, a file is the learner's own unless the course has ever handed out its text. */
+async function noteIn(folder: string): Promise<Partial<Record<string, string>> | null> {
+  if (!existsSync(join(folder, noteName))) return {};
   try {
     return { ...(JSON.parse(await readText(join(folder, noteName))) as Record<string, string>) };
   } catch {
-    return {};
+    return null;
   }
 }
 
@@ -217,7 +221,7 @@ export const idOf = (text: string): string => {
 
 /** Each text that the course has ever handed out, by file: a stub or a visible test. Today's is the last one. */
 export function textsOfCourse(): ReadonlyMap<string, readonly string[]> {
-  const lines = readFileSync(join(packageRoot, "exercises/handed-out.txt"), "utf8").trim().split(/\r?\n/);
+  const lines = readTextSync(join(packageRoot, "exercises/handed-out.txt")).trim().split("\n");
   return new Map(
     lines.map((line) => {
       const [file = "", ...ids] = line.split(" ");

@@ -1,14 +1,14 @@
 /** A workshop: the static course, and a room that knows who is where. */
 import { createHash } from "node:crypto";
 import { existsSync } from "node:fs";
-import { readFile, readdir, rm, stat, writeFile } from "node:fs/promises";
+import { readdir, rm, stat, writeFile } from "node:fs/promises";
 import { isIPv6 } from "node:net";
 import { networkInterfaces } from "node:os";
 import { join, resolve } from "node:path";
 import staticFiles from "@fastify/static";
 import Fastify from "fastify";
 import { catalogue as exercises } from "../../course/judge/catalogue.ts";
-import { makeFolder, readText } from "../../notebook/files/index.ts";
+import { fileLimits, makeFolder, readBytes, readText } from "../../notebook/files/index.ts";
 import { LabStartError, listen, answerErrors } from "../lab/server/http.ts";
 import type { SiteCourse } from "../site/course.ts";
 import { courseNotebooks, readCourse, writeCourse } from "../site/index.ts";
@@ -149,7 +149,7 @@ async function addExercisesOf(file: string): Promise<void> {
     hiddenSolutionsIn,
     readCourse: validate,
   } = await import("../grader/index.ts");
-  const text = await readText(file);
+  const text = await readText(file, fileLimits.course);
   await addExercises(exercisesIn(text, file), file);
   // A misspelt key must not publish the solutions.
   validate(text, file);
@@ -158,7 +158,10 @@ async function addExercisesOf(file: string): Promise<void> {
 
 /** Serves the pages of the room. */
 async function serverOf(folder: string, tls: Network["tls"]) {
-  const https = tls && { cert: await readFile(tls.cert), key: await readFile(tls.key) };
+  const https = tls && {
+    cert: await readBytes(tls.cert, fileLimits.certificate),
+    key: await readBytes(tls.key, fileLimits.certificate),
+  };
   const app = Fastify({ forceCloseConnections: true, logger: { level: "error" }, ...(https && { https }) });
   answerErrors(app);
   app.addHook("onRequest", async (request, reply) => {
@@ -213,7 +216,7 @@ async function prepareSite(course: SiteCourse, folder: string): Promise<void> {
   // In the site: who deletes it deletes the mark.
   const mark = join(site, ".prepared-from");
   const wanted = await fingerprint(course);
-  const found = await readFile(mark, "utf8").catch(() => null);
+  const found = await readText(mark).catch(() => null);
   if (found === wanted) return;
   await rm(mark, { force: true });
   await writeCourse(course, { out: site, base: "/", isWorkshop: true });

@@ -6,7 +6,7 @@ import { nearest } from "../../protocols/core/nearest.ts";
 import { existsSync } from "node:fs";
 import { readdir } from "node:fs/promises";
 import { basename, join, resolve } from "node:path";
-import { readText } from "../../notebook/files/index.ts";
+import { fileLimits, readText } from "../../notebook/files/index.ts";
 import { courseNotebooks } from "../site/index.ts";
 import type { RoomStore } from "./store.ts";
 
@@ -153,7 +153,7 @@ export async function planText(wanted: string): Promise<PlanText> {
   const plan = plans.find(({ name }) => name === wanted);
   if (plan) return plan;
   if (existsSync(wanted))
-    return { name: basename(wanted), text: await readText(wanted), path: resolve(wanted) };
+    return { name: basename(wanted), text: await readText(wanted, fileLimits.plan), path: resolve(wanted) };
   if (!isName) throw new RangeError(`There is no file ${wanted}.`);
   const names = plans.map(({ name }) => name);
   const meant = nearest(wanted, names);
@@ -168,7 +168,9 @@ export async function keptPlan(store: RoomStore): Promise<PlanText | null> {
   if (kept === undefined) return null;
   const plan = JSON.parse(kept) as PlanText;
   // The instructor may have changed the file since.
-  return plan.path !== null && existsSync(plan.path) ? { ...plan, text: await readText(plan.path) } : plan;
+  return plan.path !== null && existsSync(plan.path)
+    ? { ...plan, text: await readText(plan.path, fileLimits.plan) }
+    : plan;
 }
 
 export function keepPlan(store: RoomStore, { name, text, path }: PlanText): void {

@@ -141,6 +141,10 @@ export class Room {
     return (this.#reported.get(participant.id) ?? 0) + Buffer.byteLength(JSON.stringify(reports));
   }
 
+  hasSpaceFor(reports: readonly SentDeed[]): boolean {
+    return this.#store.hasSpaceFor(reports);
+  }
+
   /** Takes what is not known yet. */
   async report(participant: Participant, reports: readonly SentDeed[]): Promise<void> {
     const at = this.#clock();

@@ -129,6 +129,11 @@ function addParticipantRoutes(app: FastifyInstance, room: Room, limits: Limits):
     const sent = all.filter((_, nth) => doubts[nth] === null);
     if (room.sizeWith(who, sent) > limits.reports)
       throw new HttpError(413, "You have sent more than a room can keep. Your work stays in this browser.");
+    if (!room.hasSpaceFor(sent))
+      throw new HttpError(
+        413,
+        "This room is full, and takes no more answers. Your work stays in this browser.",
+      );
     await room.report(who, sent);
     return { ok: true, leftOut: doubts.filter((doubt) => doubt !== null) };
   });

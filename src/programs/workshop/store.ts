@@ -1,6 +1,7 @@
 import { chmodSync, closeSync, existsSync, openSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
+import { requireCount, requireSize } from "../../notebook/files/limits.ts";
 import type { Move, SentDeed } from "../lab/host/room.ts";
 import type { RoomEvent } from "./room/state.ts";
 
@@ -14,16 +15,50 @@ interface StoredEvent {
 /** The file that keeps the room of a folder. */
 export const storeIn = (folder: string): string => join(folder, "room.sqlite");
 
+/** Opening a room replays all its events in memory. Its participants' work stays on the disk, and does not count. */
+const eventLimit = { kind: "the events of a room", bytes: 2 ** 30, count: 1_000_000 } as const;
+
+/** The share of the limits that reports may fill. The rest lets people join and the instructor go on. */
+const shareOfReports = 0.9;
+
 /**
  * What the room keeps on disk. Events are only ever added, and the state follows from them, so a room that was killed is
  * as it was. What is written in {@link transaction} is on the disk when that returns.
  */
 export class RoomStore {
   readonly #database: DatabaseSync;
+  readonly #events: { count: number; bytes: number };
 
+  /** @throws RangeError if the file is damaged or exceeds the limits. */
   constructor(file: string) {
     keepPrivate(file);
     this.#database = new DatabaseSync(file);
+    try {
+      this.#createTables();
+      this.#events = {
+        ...this.#database
+          .prepare("SELECT count(*) AS count, total(octet_length(data)) AS bytes FROM events")
+          .get(),
+      } as { count: number; bytes: number };
+      requireCount(file, this.#events.count, eventLimit.count, "events");
+      requireSize(file, this.#events.bytes, eventLimit);
+    } catch (cause) {
+      this.#database.close();
+      if (cause instanceof RangeError) throw cause;
+      const advice = "Restore it from a backup, or start a new room in another folder with --data";
+      throw new RangeError(`${file} cannot be opened: ${(cause as Error).message}. ${advice}.`, { cause });
+    }
+  }
+
+  /** Whether the room could still be opened with these reports added. */
+  hasSpaceFor(reports: readonly SentDeed[]): boolean {
+    return (
+      this.#events.count + reports.length <= shareOfReports * eventLimit.count &&
+      this.#events.bytes + Buffer.byteLength(JSON.stringify(reports)) <= shareOfReports * eventLimit.bytes
+    );
+  }
+
+  #createTables(): void {
     this.#database.exec(`
       PRAGMA journal_mode = WAL;
       PRAGMA synchronous = FULL;
@@ -69,9 +104,12 @@ export class RoomStore {
     const { kind, at } = event;
     const participant = event.kind === "moved" ? null : event.participant;
     const data = event.kind === "joined" ? event.name : event.kind === "reported" ? event.report : event.move;
+    const text = JSON.stringify(data);
     this.#database
       .prepare("INSERT INTO events (kind, at, participant, data) VALUES (?, ?, ?, ?)")
-      .run(kind, at, participant, JSON.stringify(data));
+      .run(kind, at, participant, text);
+    this.#events.count += 1;
+    this.#events.bytes += Buffer.byteLength(text);
   }
 
   /** Who is known by which key; only digests of the keys are kept. */

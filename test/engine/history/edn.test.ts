@@ -46,7 +46,8 @@ it.each([
   ["[{:a 1}\n {:b 2]", 'Line 2: "]" closes what "{" began on line 2'],
   ["{:a 1}}", 'Line 1: there is a "}" too many'],
   ["{:a 1 :b}", "Line 1: the map that begins there has a key without a value (:b)"],
-  ["[".repeat(5_000), "Line 1: more than 1000 brackets are open"],
+  ["[".repeat(5_000), "Line 1: values are nested more than 1,000 levels deep"],
+  ["'".repeat(5_000), "Line 1: values are nested more than 1,000 levels deep"],
 ])("%j is refused, with its line", (text, words) => {
   expect(() => readEdn(text)).toThrow(words);
 });

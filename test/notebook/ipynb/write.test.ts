@@ -161,7 +161,9 @@ describe("files", () => {
     await writeFile(path, "");
     await truncate(path, 600 * 1024 * 1024);
     const start = process.memoryUsage().rss;
-    await expect(readNotebook(path)).rejects.toThrow(/has 600 MB, and notebooks are read up to 256 MB: /);
+    await expect(readNotebook(path)).rejects.toThrow(
+      /it is 600 MB, and the limit for a notebook is 256 MB; /,
+    );
     expect(process.memoryUsage().rss - start).toBeLessThan(100 * 1024 * 1024);
   });
 

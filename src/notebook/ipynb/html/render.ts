@@ -1,5 +1,3 @@
-import { readFile } from "node:fs/promises";
-import { extname, resolve } from "node:path";
 import Anser from "anser";
 import {
   createMarkdown,
@@ -15,7 +13,6 @@ import {
   isFolded,
   isJsonMime,
   isObject,
-  pictureTypes,
   type Cell,
   type CodeCell,
   type JsonObject,
@@ -23,6 +20,7 @@ import {
   type Notebook,
   type Output,
 } from "../types.ts";
+import { inlineImages } from "./images.ts";
 import { overwriteLines } from "../terminal-lines.ts";
 import {
   katexStyle,
@@ -94,34 +92,6 @@ function contents(headings: readonly Heading[]): string {
 ${items.join("\n")}
 </ul></details>
 <script>if (innerWidth < 1152) document.currentScript.previousElementSibling.open = false</script></nav>`;
-}
-
-/** Embeds images with relative paths in the page. Images that cannot be read keep their path. */
-async function inlineImages(html: string, folder: string | undefined): Promise<string> {
-  if (folder === undefined) return html;
-  const found = new Map<string, string>();
-  for (const [, path] of html.matchAll(relativeImage)) {
-    const data = path === undefined ? undefined : await dataUri(folder, path);
-    if (path !== undefined && data !== undefined) found.set(path, data);
-  }
-  return html.replaceAll(relativeImage, (tag, path: string) =>
-    tag.replace(path, () => found.get(path) ?? path),
-  );
-}
-
-/** Matches a `src` that has no scheme and does not start with a slash. */
-const relativeImage = /<img\b[^>]*?\bsrc="((?![a-z][a-z+.-]*:|[/#])[^"]+)"/gi;
-
-async function dataUri(folder: string, path: string): Promise<string | undefined> {
-  const mime = pictureTypes[extname(path).toLowerCase()];
-  if (mime === undefined) return undefined;
-  try {
-    // A path that somebody typed may have a broken escape.
-    const bytes = await readFile(resolve(folder, decodeURI(path)));
-    return `data:${mime};base64,${bytes.toString("base64")}`;
-  } catch {
-    return undefined;
-  }
 }
 
 /** @param headings receives the headings of a Markdown cell. */

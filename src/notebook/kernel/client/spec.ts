@@ -1,10 +1,12 @@
 import { accessSync, constants, existsSync, globSync, statSync } from "node:fs";
-import { readdir, readFile, rm, writeFile } from "node:fs/promises";
+import { readdir, rm, writeFile } from "node:fs/promises";
 import { createRequire } from "node:module";
 import { homedir } from "node:os";
 import { delimiter, dirname, extname, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { makeFolder } from "../../files/disk.ts";
+import { LimitError } from "../../files/limits.ts";
+import { readJsonText } from "../../files/read.ts";
 import { lastingNode } from "../../runtime/lasting-node.ts";
 import { typesVariable, type TypesMode } from "../service/types-mode.ts";
 import { KernelNotFoundError } from "./errors.ts";
@@ -121,7 +123,9 @@ async function readSpecsOf(
     names.map(async (name) => {
       const resourceDir = join(kernelsDir, name);
       const path = join(resourceDir, "kernel.json");
-      const text = await readFile(path, "utf8").catch(() => undefined);
+      const text = await readJsonText(path).catch((error: unknown) => {
+        if (error instanceof LimitError) onProblem(error.message);
+      });
       if (text === undefined) return undefined;
       try {
         return parseSpec(name.toLowerCase(), text, resourceDir);

@@ -1,4 +1,5 @@
-import { readFile } from "node:fs/promises";
+import { fileLimits, LimitError } from "../../files/limits.ts";
+import { readJsonText } from "../../files/read.ts";
 import type { JsonObject } from "./message.ts";
 
 /**
@@ -42,8 +43,9 @@ const unreadable: Readonly<Record<string, string>> = {
 export async function readConnectionFile(path: string): Promise<ConnectionInfo> {
   let text: string;
   try {
-    text = await readFile(path, "utf8");
+    text = await readJsonText(path, fileLimits.connection);
   } catch (cause) {
+    if (cause instanceof LimitError) throw new ConnectionFileError(cause.message, { cause });
     const { code } = cause as NodeJS.ErrnoException;
     const why = (code !== undefined && unreadable[code]) || `reading it failed (${code ?? String(cause)})`;
     throw new ConnectionFileError(`Cannot use the connection file ${path}: ${why}.`, { cause });

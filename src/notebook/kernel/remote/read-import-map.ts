@@ -1,7 +1,8 @@
 // Loaded by its path when a folder has a deno.json.
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { parse } from "jsonc-parser";
+import { readTextSync } from "../../files/read.ts";
 import { FetchedModules } from "./fetched.ts";
 import { isAddress } from "./specifier.ts";
 
@@ -23,7 +24,7 @@ interface ImportMapFile {
 
 /** The names of a deno.json or of its `importMap`. They may have comments. @param url where an `importMap` comes from. */
 export function readImportMap(path: string, url?: string): ImportMapFile {
-  const text = existsSync(path) ? readFileSync(path, "utf8") : "";
+  const text = existsSync(path) ? readTextSync(path) : "";
   const { imports, scopes, importMap } = (parse(text, [], { allowTrailingComma: true }) ?? {}) as {
     readonly imports?: Names;
     readonly scopes?: Readonly<Record<string, Names | undefined>>;

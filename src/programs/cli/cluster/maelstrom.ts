@@ -1,5 +1,6 @@
 // Loaded only as a node of Maelstrom, where nothing but messages may be printed.
-import { createInterface } from "node:readline";
+import { fileLimits, LimitError, requireJsonLimits } from "../../../notebook/files/index.ts";
+import { linesOf } from "../../../notebook/files/lines.ts";
 import { createRandom, type Service, type Vocabulary } from "../../../protocols/core/index.ts";
 import { loadProtocol } from "../../cluster/node/load-protocol.ts";
 import type { ProtocolSource } from "../../cluster/node/messages.ts";
@@ -15,17 +16,22 @@ export async function runMaelstromNode(what: string | undefined): Promise<void> 
   // Only messages may go to standard output.
   console.log = console.info = console.debug = console.error;
   const node = new MaelstromNode(source);
-  for await (const line of createInterface({ input: process.stdin })) {
-    const message = envelopeIn(line);
-    if (message === null) process.stderr.write(`paxoslab: this line is no message of Maelstrom: ${line}\n`);
-    else void node.receive(message).catch(fail);
+  try {
+    for await (const line of linesOf(process.stdin, "Standard input")) {
+      requireJsonLimits("A line of standard input", line, fileLimits.line);
+      const message = envelopeIn(line);
+      if (message === null) process.stderr.write(`paxoslab: this line is no message of Maelstrom: ${line}\n`);
+      else void node.receive(message).catch(fail);
+    }
+  } catch (error) {
+    fail(error);
   }
   // Timers of the protocol would go on.
   process.exit(clusterExitCode.ok);
 }
 
 function fail(error: unknown): void {
-  if (error instanceof FileError)
+  if (error instanceof FileError || error instanceof LimitError)
     process.exit(report(new CliError(error.message, clusterExitCode.file, { cause: error })));
   report(error);
   process.exit(clusterExitCode.brokenStep);

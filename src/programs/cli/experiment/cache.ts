@@ -5,8 +5,14 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { parseSync } from "oxc-parser";
 import type { Code, Measured, Measures, RunResult } from "../../../course/experiments/index.ts";
-import { keyOf, type PlannedRun } from "../../../course/experiments/plan.ts";
-import { makeFolder, withUnixLineEnds } from "../../../notebook/files/index.ts";
+import { isMeasured, keyOf, type PlannedRun } from "../../../course/experiments/plan.ts";
+import {
+  fileLimits,
+  LimitError,
+  makeFolder,
+  readBytesSync,
+  withUnixLineEnds,
+} from "../../../notebook/files/index.ts";
 import { dynamicRequests } from "../../../notebook/kernel/language/declarations.ts";
 import { version } from "../../../notebook/runtime/version.ts";
 
@@ -29,6 +35,8 @@ interface Line {
 export class Cache {
   readonly #folder: string;
   readonly #known: ReadonlyMap<string, Line["measures"]>;
+  /** A sentence about each damaged file. The runs that it has lost count as not done. */
+  readonly warnings: string[] = [];
   #file: number | null = null;
 
   /**
@@ -40,7 +48,7 @@ export class Cache {
     this.#folder = join(folder, `${experiment}-${sha256.slice(0, 32)}`);
     this.#known = withCacheError(() => {
       makeFolder(this.#folder);
-      return new Map(linesIn(this.#folder).map(({ key, measures }) => [key, measures]));
+      return new Map(this.#lines().map(({ key, measures }) => [key, measures]));
     });
   }
 
@@ -63,6 +71,29 @@ export class Cache {
     if (this.#file !== null) closeSync(this.#file);
     this.#file = null;
   }
+
+  #lines(): readonly Line[] {
+    return readdirSync(this.#folder)
+      .filter((name) => name.endsWith(".jsonl"))
+      .flatMap((name) => this.#linesIn(join(this.#folder, name)));
+  }
+
+  #linesIn(file: string): readonly Line[] {
+    try {
+      const texts =
+        readBytesSync(file, fileLimits.cache)
+          .toString()
+          .match(/[^\n]+/g) ?? [];
+      const lines = texts.flatMap((text) => tryParse(text) ?? []);
+      if (lines.length < texts.length)
+        this.warnings.push(`${file} is damaged. The runs that it has lost are computed again.`);
+      return lines;
+    } catch (error) {
+      if (!(error instanceof LimitError)) throw error;
+      this.warnings.push(`${error.message} Its runs are computed again.`);
+      return [];
+    }
+  }
 }
 
 function withCacheError<T>(work: () => T): T {
@@ -73,18 +104,11 @@ function withCacheError<T>(work: () => T): T {
   }
 }
 
-function linesIn(folder: string): readonly Line[] {
-  return readdirSync(folder)
-    .filter((file) => file.endsWith(".jsonl"))
-    .flatMap((file) => readFileSync(join(folder, file), "utf8").split("\n"))
-    .flatMap((text) => tryParse(text) ?? []);
-}
-
-/** Null for a line that was not completely written. */
+/** Null for a line that is damaged, or was not completely written. */
 function tryParse(text: string): Line | null {
   try {
     const line = JSON.parse(text) as Partial<Line> | null;
-    return typeof line?.key === "string" && typeof line.measures === "object" ? (line as Line) : null;
+    return typeof line?.key === "string" && isMeasured(line.measures) ? (line as Line) : null;
   } catch {
     return null;
   }

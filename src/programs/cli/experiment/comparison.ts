@@ -1,4 +1,3 @@
-import { readFile } from "node:fs/promises";
 import {
   compareDesigns,
   compareSweeps,
@@ -13,7 +12,7 @@ import {
 } from "../../../course/experiments/index.ts";
 import type { TableFigure } from "../../../course/figures/index.ts";
 import { table } from "../../../course/figures/table.ts";
-import { decodeText } from "../../../notebook/files/index.ts";
+import { fileLimits, readJsonText } from "../../../notebook/files/index.ts";
 import { CliError, fileTrouble } from "../errors.ts";
 import { experimentExitCode } from "../exit-codes.ts";
 
@@ -98,7 +97,7 @@ export function seedsNeededText(sweep: Sweep, { comparisons }: ComparisonReport,
 /** A result in a file. It may have been saved by a program on Windows. */
 export async function readSweep(name: string): Promise<NamedSweep> {
   try {
-    return { name, sweep: parseJson(decodeText(await readFile(name)).text) };
+    return { name, sweep: parseJson(await readJsonText(name, fileLimits.sweep)) };
   } catch (error) {
     const sentence =
       error instanceof SweepError

@@ -47,6 +47,9 @@ export async function runSweep(task: SweepTask): Promise<SweepResult> {
   const find = (run: PlannedRun): RunResult | null => earlier.get(keyOf(run)) ?? cache?.find(run) ?? null;
   const results = plan.runs.flatMap((run) => find(run) ?? []);
   const todo = plan.runs.filter((run) => find(run) === null);
+  // Once the lost runs have been computed again, the damage no longer matters.
+  if (todo.length > 0)
+    for (const warning of cache?.warnings ?? []) process.stderr.write(`paxoslab: ${warning}\n`);
   const known = results.length;
   const progress = (): Progress => ({ total: plan.runs.length, known, computed: results.length - known });
   try {

@@ -1,8 +1,15 @@
 import { existsSync } from "node:fs";
-import { readFile } from "node:fs/promises";
 import { basename, dirname, join, resolve } from "node:path";
 import { catalogue, loadExercise } from "../../../course/judge/index.ts";
-import { decodeText, decodingNote } from "../../../notebook/files/index.ts";
+import {
+  decodeText,
+  decodingNote,
+  fileLimits,
+  readBytes,
+  readText,
+  type FileLimit,
+} from "../../../notebook/files/index.ts";
+import { requireCount } from "../../../notebook/files/limits.ts";
 import {
   addExercises,
   exercisesIn,
@@ -31,7 +38,7 @@ export const fileError = (sentence: string, cause?: unknown): CliError =>
 
 /** Reads `--course`, and adds the exercises that it brings to those of the package. */
 export async function courseIn(file: string): Promise<Course> {
-  const text = await readUserFile(file, (text) => text);
+  const text = await readUserFile(file, (text) => text, fileLimits.course);
   const folders = orFileError(() => exercisesIn(text, file));
   await addExercises(folders, file).catch(asFileError);
   for (const folder of folders) await warnOfCopiedExample(resolve(dirname(file), folder));
@@ -46,7 +53,7 @@ export async function courseIn(file: string): Promise<Course> {
 async function warnOfCopiedExample(folder: string): Promise<void> {
   const [task, stub] = [join(folder, "README.md"), join(folder, `${basename(folder)}.ts`)];
   const hasExample = async (file: string): Promise<boolean> =>
-    existsSync(file) && (await readFile(file, "utf8")).includes("nextTicket");
+    existsSync(file) && (await readText(file)).includes("nextTicket");
   if ((await hasExample(task)) && !(await hasExample(stub)))
     warn(`${task} still has the task of the example, nextTicket: write your own there.`);
 }
@@ -85,8 +92,12 @@ export function withCourseRules(
 }
 
 /** Reads a file that an instructor has written, and takes it apart; a RangeError becomes an answer. */
-export async function readUserFile<T>(file: string, read: (text: string, file: string) => T): Promise<T> {
-  const bytes = await readFile(file).catch((error: unknown) => {
+export async function readUserFile<T>(
+  file: string,
+  read: (text: string, file: string) => T,
+  limit: FileLimit = fileLimits.report,
+): Promise<T> {
+  const bytes = await readBytes(file, limit).catch((error: unknown) => {
     throw cannotBeRead(file, error, gradeExitCode.file);
   });
   const decoded = decodeText(bytes);
@@ -111,7 +122,16 @@ function asFileError(error: unknown): never {
 }
 
 /** Reads `--roster`, before anything is graded. */
-export const rosterIn = (file: string): Promise<readonly Member[]> => readUserFile(file, readRoster);
+export const rosterIn = (file: string): Promise<readonly Member[]> =>
+  readUserFile(file, readLimitedRoster, fileLimits.roster);
+
+function readLimitedRoster(text: string, file: string): readonly Member[] {
+  // Empty rows do not count: a spreadsheet may add a million of them.
+  requireCount(file, text.match(/[^\s,;"].*/g)?.length ?? 0, maxRosterRows, "rows");
+  return readRoster(text, file);
+}
+
+const maxRosterRows = 100_000;
 
 /** Gives every member of the class a row, and names those who are no members. */
 export function withWholeRoster(report: ClassReport, members: readonly Member[]): ClassReport {

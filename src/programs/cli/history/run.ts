@@ -1,5 +1,4 @@
-import { constants } from "node:buffer";
-import { readFile, stat, writeFile } from "node:fs/promises";
+import { writeFile } from "node:fs/promises";
 import { basename, extname } from "node:path";
 import { getHeapStatistics } from "node:v8";
 import { gunzipSync } from "node:zlib";
@@ -11,7 +10,15 @@ import {
   type AnySpecification,
   type RecordedHistory,
 } from "../../../engine/history/index.ts";
-import { decodeText, withUnixLineEnds } from "../../../notebook/files/index.ts";
+import { isLog } from "../../../engine/history/jepsen.ts";
+import {
+  decodeText,
+  fileLimits,
+  LimitError,
+  readBytes,
+  withUnixLineEnds,
+} from "../../../notebook/files/index.ts";
+import { inMegabytes } from "../../../notebook/files/limits.ts";
 import { usableMemory } from "../../../notebook/runtime/memory.ts";
 import {
   checkLinearizability,
@@ -79,29 +86,31 @@ async function load(file: string, own: AnySpecification | undefined): Promise<Re
     requireHeap(text);
     return readHistory(withUnixLineEnds(text), own);
   } catch (error) {
+    if (error instanceof LimitError)
+      throw new CliError(error.message, historyExitCode.file, { cause: error });
     const why = error instanceof HistoryError ? error.message : `It cannot be read: ${fileTrouble(error)}.`;
     throw new CliError(`${file}: ${why}`, historyExitCode.file, { cause: error });
   }
 }
 
-/** The text of a file, which may be packed. @throws HistoryError if it is longer than a string of Node can be. */
+/** The text of a file, which may be compressed. @throws LimitError */
 async function readWhole(file: string): Promise<string> {
-  const maxLength = constants.MAX_STRING_LENGTH;
-  const tooLong = new HistoryError(
-    `It has more than ${Math.floor(maxLength / 1e6)} MB of text, which is the limit: judge a part, such as one key.`,
-  );
-  if ((await stat(file)).size > maxLength) throw tooLong;
-  const bytes = await readFile(file);
+  const { bytes: max, kind, advice } = fileLimits.history;
+  const bytes = await readBytes(file, fileLimits.history);
   const isPacked = bytes[0] === 0x1f && bytes[1] === 0x8b;
   try {
-    return decodeText(isPacked ? gunzipSync(bytes, { maxOutputLength: maxLength }) : bytes).text;
+    return decodeText(isPacked ? gunzipSync(bytes, { maxOutputLength: max }) : bytes).text;
   } catch (error) {
-    throw (error as NodeJS.ErrnoException).code === "ERR_BUFFER_TOO_LARGE" ? tooLong : error;
+    if ((error as NodeJS.ErrnoException).code !== "ERR_BUFFER_TOO_LARGE") throw error;
+    throw new LimitError(
+      file,
+      `it unpacks to more than ${inMegabytes(max)}, the limit for ${kind}; ${advice}`,
+    );
   }
 }
 
 /** Bytes of the heap that it takes to read and judge a history, as measured with registers. */
-const heapFor = { character: 3, call: 1_800 };
+const heapFor = { character: 3, call: 1_800, token: 60 };
 /** The part of the heap that only holds new objects, in bytes. */
 const youngGeneration = 192 * 2 ** 20;
 
@@ -110,15 +119,28 @@ function requireHeap(text: string): void {
   // Every format has one of these words once for each call.
   let calls = 0;
   for (const _ of text.matchAll(/[:"]invoke/g)) calls++;
-  const needed = heapFor.character * text.length + heapFor.call * calls;
   const { heap_size_limit: limit } = getHeapStatistics();
   const heap = Math.max(limit - youngGeneration, limit / 8);
+  // A text with few calls may still have many values. Of a log, only the lines with calls are parsed.
+  const mayHaveTooMany = (heapFor.character + heapFor.token) * text.length > heap && !isLog(text);
+  const tokens = mayHaveTooMany ? countTokens(text) : 0;
+  const needed = heapFor.character * text.length + Math.max(heapFor.call * calls, heapFor.token * tokens);
   if (needed <= heap) return;
+  const what =
+    heapFor.call * calls >= heapFor.token * tokens ? counted(calls, "call") : counted(tokens, "value");
   const megabytes = (bytes: number): number => Math.ceil(bytes / 2 ** 20);
   throw new HistoryError(
-    `Its ${counted(calls, "call")} need about ${megabytes(needed)} MB of memory, and Node may use ${megabytes(heap)}: ` +
+    `Its ${what} need about ${megabytes(needed)} MB of memory, and Node may use ${megabytes(heap)}: ` +
       `judge a part, such as one key, or set NODE_OPTIONS=--max-old-space-size=${megabytes(1.5 * needed)}.`,
   );
+}
+
+/** The number of words and brackets. */
+function countTokens(text: string): number {
+  const token = /[()[\]{}]|[^\s,()[\]{}]+/g;
+  let count = 0;
+  while (token.test(text)) count++;
+  return count;
 }
 
 /** The default export; or of a file with a model, what its `linearizability` judges by. */

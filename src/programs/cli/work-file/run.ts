@@ -1,9 +1,9 @@
 import { resolve } from "node:path";
-import { readText, writeAtomically } from "../../../notebook/files/index.ts";
+import { fileLimits, readText, writeAtomically } from "../../../notebook/files/index.ts";
 import * as folders from "../../lab/server/work-folder.ts";
 import { exercisesHere, migrateSolutions } from "../../study/index.ts";
 import { defaultWorkFolder } from "../../study/folders.ts";
-import { CliError } from "../errors.ts";
+import { cannotBeRead, CliError } from "../errors.ts";
 import { workExitCode } from "../exit-codes.ts";
 
 /** @throws CliError */
@@ -19,8 +19,10 @@ export async function saveWork(file: string, folder = defaultWorkFolder()): Prom
 /** Resolves with the exit code. @throws CliError */
 export async function openWork(file: string, folder = defaultWorkFolder()): Promise<number> {
   return orCliError(async () => {
-    const text = await readText(resolve(file));
-    const { changed, problems } = await folders.openWork(await foldersWith(folder), text);
+    const text = await readText(resolve(file), fileLimits.workFile).catch((error: unknown) => {
+      throw cannotBeRead(file, error, workExitCode.file);
+    });
+    const { changed, problems } = await folders.openWork(await foldersWith(folder), text, file);
     console.log(
       changed.length === 1
         ? "1 file is new here. What it replaced is kept beside it."

@@ -1,6 +1,6 @@
 import type { FastifyInstance } from "fastify";
+import { fileLimits } from "../../../notebook/files/index.ts";
 import { routes, type BodyField, type Calls } from "../host/calls.ts";
-import { maxLesson } from "./work-folder.ts";
 
 /** Makes a route for each call of the page. */
 export function answerCalls(app: FastifyInstance, calls: Calls): void {
@@ -29,11 +29,14 @@ export function answerCalls(app: FastifyInstance, calls: Calls): void {
   }
 }
 
-/** In bytes, where a megabyte is too little. The command line takes larger work files. */
+/** In bytes, where the default of one megabyte is too little: the page must be able to save what it can open. */
 const bodyLimits: Partial<Record<keyof Calls, number>> = {
-  saveLesson: maxLesson,
-  keepCells: maxLesson,
-  openWork: 256 * 1024 * 1024,
+  saveLesson: fileLimits.notebook.bytes,
+  keepCells: fileLimits.notebook.bytes,
+  saveSolution: fileLimits.text.bytes,
+  keepAttempt: fileLimits.text.bytes,
+  // Quoting the text for the request can double its length.
+  openWork: fileLimits.workFile.bytes,
 };
 
 /** What each field must look like (JSON Schema); Fastify answers 400 with a sentence when it does not. */

@@ -1,7 +1,8 @@
 /** What the servers of the lab and of a workshop share: errors as answers, security headers, and finding a port. */
 import type { Socket, AddressInfo } from "node:net";
-import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
+import { errorCodes, type FastifyInstance, type FastifyReply, type FastifyRequest } from "fastify";
 import type { Duplex } from "node:stream";
+import { inMegabytes, LimitError } from "../../../notebook/files/limits.ts";
 
 /** The caller's mistake, as the HTTP status and the sentence to answer with. */
 export class HttpError extends Error {
@@ -46,6 +47,13 @@ export function answerMalformedHttp(error: NodeJS.ErrnoException, socket: Socket
 /** Errors in the form Jupyter clients read: a status and `{message}`. */
 export function answerErrors(app: FastifyInstance): void {
   app.setErrorHandler(async (error: Error & { statusCode?: number }, request, reply) => {
+    if (error instanceof errorCodes.FST_ERR_CTP_BODY_TOO_LARGE)
+      return answer(
+        reply,
+        413,
+        `The request is larger than ${inMegabytes(request.routeOptions.bodyLimit)}, which is the limit.`,
+      );
+    if (error instanceof LimitError) return answer(reply, 500, error.message);
     const status = error.statusCode ?? 500;
     // What we answer in a sentence is no surprise to us; anything else is, and its stack is wanted.
     if (!(error instanceof HttpError) && status >= 500) request.log.error(error);

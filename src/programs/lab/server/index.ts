@@ -13,7 +13,7 @@ import { migrateSolutions } from "../../study/migrate-solutions.ts";
 import { buildServer } from "./server.ts";
 import { createHash } from "node:crypto";
 import envPaths from "env-paths";
-import { literal, number, object, optional, pipe, regex, safeParse, string, type InferOutput } from "valibot";
+import { literal, number, object, optional, pipe, regex, parse, string, type InferOutput } from "valibot";
 import writeFileAtomic from "write-file-atomic";
 
 export { hubSettings } from "./hub/index.ts";
@@ -133,13 +133,16 @@ const hasModes = process.platform !== "win32";
  * the lab gets a new one.
  */
 export async function lastStart(starts: string, work: string): Promise<LastStart | null> {
+  const file = await fileFor(starts, work).catch(() => null);
+  if (file === null || !existsSync(file)) return null;
   try {
-    const file = await fileFor(starts, work);
     const { mode } = await stat(file);
     if (hasModes && (mode & 0o077) !== 0) return null;
-    const found = safeParse(schema, JSON.parse(await readText(file)));
-    return found.success ? found.output : null;
+    return parse(schema, JSON.parse(await readText(file)));
   } catch {
+    process.emitWarning(
+      `${file} is damaged, so the lab starts with a new token; links from earlier starts no longer work.`,
+    );
     return null;
   }
 }

@@ -1,4 +1,5 @@
-import { readFile, realpath, stat } from "node:fs/promises";
+import { realpath, stat } from "node:fs/promises";
+import { fileLimits, readBytes } from "../../../notebook/files/index.ts";
 import { extname, join, sep } from "node:path";
 import Fastify, { type FastifyInstance } from "fastify";
 import { pictureTypes } from "../../../notebook/ipynb/types.ts";
@@ -136,7 +137,7 @@ function servePictures(app: FastifyInstance, lessons: string, notebooks: OwnNote
       .type(type)
       .header("content-security-policy", policy)
       .header("cache-control", "no-cache")
-      .send(await readFile(file));
+      .send(await readBytes(file, fileLimits.picture));
   });
 }
 

@@ -1,9 +1,12 @@
 /** What a learner keeps on a disk: copies of lessons, solutions, and all of it as one file. */
 import { existsSync } from "node:fs";
-import { readdir, stat, copyFile, readFile } from "node:fs/promises";
+import { readdir, stat, copyFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import {
+  fileLimits,
+  readBytes,
   readText,
+  reasonOf,
   SerialQueue,
   writeAtomically,
   makeFolder,
@@ -18,6 +21,7 @@ import type { OpenedWork, SavedWork } from "../host/host.ts";
 import {
   damagedIn,
   isWork,
+  limitOf,
   openWorkFile,
   workFile,
   type Work,
@@ -39,18 +43,22 @@ export interface WorkFolders {
 /** All work as one file. What is damaged or cannot be read is named, and does not keep the rest from being saved. */
 export async function saveWork(folders: WorkFolders): Promise<SavedWork & { readonly count: number }> {
   const { work, problems } = await workIn(folders);
-  return { text: workFile(work), count: work.size, problems: [...problems, ...damagedIn(work)] };
+  return { text: workFile(work), count: work.size, problems: [...problems.values(), ...damagedIn(work)] };
 }
 
 /** Takes in the work of such a file, and keeps what it replaces. @throws Error in a sentence. */
-export async function openWork(folders: WorkFolders, text: string): Promise<OpenedWork> {
-  const { work } = await workIn(folders);
-  const { kept, written, problems } = openWorkFile(work, text, new Date());
+export async function openWork(folders: WorkFolders, text: string, name?: string): Promise<OpenedWork> {
+  const { work, problems: unreadable } = await workIn(folders);
+  const { kept, written, problems } = openWorkFile(work, text, new Date(), name);
   // Nothing is replaced before it is kept.
   for (const [path, own] of kept) await write(path, own, folders);
   const changed: string[] = [];
   const failures: string[] = [];
   for (const [path, brought] of written) {
+    if (unreadable.has(path)) {
+      failures.push(`${unreadable.get(path)} It was not replaced, because no backup could be made.`);
+      continue;
+    }
     try {
       await write(path, brought, folders);
       changed.push(path);
@@ -81,20 +89,21 @@ function placeOf(path: string, { work, exercises }: WorkFolders): string {
 
 interface WorkOnDisk {
   readonly work: Work;
-  readonly problems: readonly string[];
+  /** Why a file cannot be read, by its path in the work. */
+  readonly problems: ReadonlyMap<string, string>;
 }
 
 async function workIn(folders: WorkFolders): Promise<WorkOnDisk> {
   const work = new Map<string, string>();
-  const problems: string[] = [];
+  const problems = new Map<string, string>();
   for (const path of await pathsIn(folders)) {
     const file = placeOf(path, folders);
     try {
       // A pipe would keep its reader waiting for ever.
       if (!(await stat(file)).isFile()) throw new Error("it is not a file");
-      if (!(await isStub(path, file))) work.set(path, await readText(file));
+      if (!(await isStub(path, file))) work.set(path, await readText(file, limitOf(path)));
     } catch (error) {
-      problems.push(`${file} cannot be read: ${(error as Error).message}.`);
+      problems.set(path, `${file} cannot be read: ${reasonOf(error)}.`);
     }
   }
   return { work, problems };
@@ -121,9 +130,6 @@ async function namesIn(folder: string): Promise<readonly string[]> {
   return (await readdir(folder)).sort();
 }
 
-/** The largest working copy, in bytes: many figures, not a film. */
-export const maxLesson = 64 * 1024 * 1024;
-
 /** The learner's copies of the lessons as files in their work folder. */
 export class CopiesOnDisk implements CopyStore {
   readonly folder: string;
@@ -141,7 +147,8 @@ export class CopiesOnDisk implements CopyStore {
 
   /** Empty for a file that cannot be read: `read` says why. */
   async text(slug: string): Promise<string | null> {
-    return existsSync(this.fileOf(slug)) ? readFile(this.fileOf(slug), "utf8").catch(() => "") : null;
+    const file = this.fileOf(slug);
+    return existsSync(file) ? readBytes(file, fileLimits.notebook).then(String, () => "") : null;
   }
 
   async read(slug: string): Promise<Notebook | null> {
@@ -196,7 +203,7 @@ export function filesIn(exercises: string): SolutionFiles {
   const read = async (slug: string, name: string): Promise<string | null> =>
     readText(join(folderOf(slug), name)).catch((error: NodeJS.ErrnoException) => {
       if (error.code === "ENOENT" || error.code === "ENOTDIR") return null;
-      throw new HttpError(500, `${join(folderOf(slug), name)} cannot be read: ${error.message}.`);
+      throw new HttpError(500, `${join(folderOf(slug), name)} cannot be read: ${reasonOf(error)}.`);
     });
   return {
     place: (slug) => shownPath(solutionFile(slug, exercises)),

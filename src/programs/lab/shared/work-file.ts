@@ -1,3 +1,12 @@
+import {
+  fileLimits,
+  inMegabytes,
+  maxCellsInPage,
+  requireCount,
+  requireJsonLimits,
+  requireSize,
+  type FileLimit,
+} from "../../../notebook/files/limits.ts";
 import { parseNotebook } from "../../../notebook/ipynb/parse.ts";
 import { version } from "../../../notebook/runtime/version.ts";
 import {
@@ -15,15 +24,28 @@ export type Work = ReadonlyMap<string, string>;
 
 const format = "paxoslab work";
 
-/** All work as one file, which another browser or `paxoslab work open` reads. */
+/** Stands for the file in messages if its name is unknown. */
+const unnamed = "The work file";
+
+/** All work as one file, which another browser or `paxoslab work open` reads. @throws RangeError if they could not. */
 export function workFile(work: Work): string {
   const files = Object.fromEntries([...work].sort(([a], [b]) => (a < b ? -1 : 1)));
-  return `${JSON.stringify({ format, version: 1, paxoslab: version, files }, null, 1)}\n`;
+  try {
+    requireCount(unnamed, work.size, maxFiles, "files");
+    const text = `${JSON.stringify({ format, version: 1, paxoslab: version, files }, null, 1)}\n`;
+    requireSize(unnamed, new Blob([text]).size, fileLimits.workFile);
+    return text;
+  } catch (cause) {
+    const limits = `${inMegabytes(fileLimits.workFile.bytes)} and ${maxFiles.toLocaleString("en")} files`;
+    throw new RangeError(`A work file holds at most ${limits}; delete some backups, and save again.`, {
+      cause,
+    });
+  }
 }
 
 /** All texts of such a file, damaged ones too. @throws Error in a sentence if the text is no such file. */
 export function readWorkFile(text: string): Work {
-  const entries = Object.entries(filesIn(text));
+  const entries = Object.entries(filesIn(text, unnamed));
   return new Map(
     entries.filter((entry): entry is [string, string] => isWork(entry[0]) && typeof entry[1] === "string"),
   );
@@ -40,10 +62,10 @@ interface TakenIn {
 }
 
 /** Takes in the texts of a work file that can be used. @throws Error in a sentence if the text is no such file. */
-export function openWorkFile(here: Work, text: string, now: Date): TakenIn {
+export function openWorkFile(here: Work, text: string, now: Date, name = unnamed): TakenIn {
   const brought = new Map<string, string>();
   const problems: string[] = [];
-  for (const [path, content] of Object.entries(filesIn(text))) {
+  for (const [path, content] of Object.entries(filesIn(text, name))) {
     const problem = whyUnusable(path, content);
     if (problem === null) brought.set(path, content as string);
     else problems.push(problem);
@@ -66,29 +88,44 @@ function whyUnusable(path: string, content: unknown): string | null {
   const name = path.replaceAll(/\p{Cc}/gu, "\uFFFD");
   if (!isWork(path)) return `${name} is no file of a learner's work.`;
   if (typeof content !== "string") return `${name} is no text.`;
+  // Once it is written, its own reader has to accept it.
+  const tooLarge = problemOf(() => requireSize(name, new Blob([content]).size, limitOf(path)));
+  if (tooLarge !== null) return tooLarge;
   if (path === progressName)
     return parseProgress(content) === null ? `${name} is no record of progress.` : null;
   if (path === memoryFile)
     return parseMemory(content) === null ? `${name} is no record of old questions.` : null;
-  return path.startsWith("lessons/") ? whyNoNotebook(content, path.slice("lessons/".length)) : null;
+  if (!path.startsWith("lessons/")) return null;
+  const file = path.slice("lessons/".length);
+  return problemOf(() =>
+    requireCount(file, parseNotebook(content, file).cells.length, maxCellsInPage, "cells"),
+  );
 }
 
-function whyNoNotebook(text: string, name: string): string | null {
+function problemOf(check: () => void): string | null {
   try {
-    parseNotebook(text, name);
+    check();
     return null;
   } catch (error) {
     return (error as Error).message;
   }
 }
 
-function filesIn(text: string): Readonly<Record<string, unknown>> {
+/** The limit of one file of a learner's work. */
+export const limitOf = (path: string): FileLimit =>
+  path.endsWith(".ipynb") ? fileLimits.notebook : fileLimits.text;
+
+const maxFiles = 20_000;
+
+function filesIn(text: string, name: string): Readonly<Record<string, unknown>> {
+  requireJsonLimits(name, text, fileLimits.workFile);
   const { format: found, version: form, files } = parsed(text);
   if (found !== format || typeof files !== "object" || files === null) {
     throw new Error("This is not a file with work from Paxos Lab.");
   }
   if (form !== 1)
     throw new Error("This file comes from a newer version of the course: update this one first.");
+  requireCount(name, Object.keys(files).length, maxFiles, "files");
   return files as Readonly<Record<string, unknown>>;
 }
 

@@ -48,5 +48,5 @@ it("names the limit of a file that no string can hold", async () => {
   const file = join(folder, "huge.edn");
   await writeFile(file, "");
   await truncate(file, 600e6);
-  await expect(judgeHistory(file, {})).rejects.toThrow("more than 536 MB of text, which is the limit");
+  await expect(judgeHistory(file, {})).rejects.toThrow("it is 573 MB, and the limit for a history is 512 MB");
 });

@@ -1,5 +1,6 @@
 import { useEffect, useState } from "preact/hooks";
 import { nullable, string } from "valibot";
+import { fileLimits, requireJsonLimits, requireSize } from "../../../../notebook/files/limits.ts";
 import { homeAddress } from "../address.ts";
 import { keep, kept } from "../model/browser-store.ts";
 import { announceArrival } from "../model/tabs.ts";
@@ -30,9 +31,12 @@ export function WorkFile() {
     return { sentence: `All your work is in ${workFileName}.${but}`, problems };
   };
   const open = async (input: HTMLInputElement): Promise<News> => {
-    const text = await input.files?.[0]?.text();
+    const file = input.files?.[0];
     input.value = "";
-    if (text === undefined) return { sentence: "", problems: [] };
+    if (file === undefined) return { sentence: "", problems: [] };
+    requireSize(file.name, file.size, fileLimits.workFileInPage);
+    const text = await file.text();
+    requireJsonLimits(file.name, text, fileLimits.workFileInPage);
     const { changed, problems } = await work.open(text);
     if (changed.length > 0) announceArrival(changed);
     return { sentence: whatCame(changed.length, problems.length), problems };

@@ -17,6 +17,7 @@ import {
   SerialQueue,
   writeAtomically,
 } from "../../../../notebook/files/index.ts";
+import { LimitError, maxCellsInPage } from "../../../../notebook/files/limits.ts";
 import { handedOut } from "../../../study/index.ts";
 import { packageRoot } from "../../../study/package-root.ts";
 import { searchIndex } from "../../front/search-index.ts";
@@ -60,7 +61,7 @@ export function lessonCalls(parts: CourseParts) {
     searchIndex: searchIndexOf(catalogue),
     async lesson(slug) {
       const lesson = await (notebooks.has(slug) ? notebooks.read(slug) : calls.lesson(slug));
-      if (lesson.cells.length > mostCells)
+      if (lesson.cells.length > maxCellsInPage)
         throw tooManyCells(lesson.file ?? `${lesson.slug}.ipynb`, lesson.cells.length);
       return lesson;
     },
@@ -94,14 +95,11 @@ async function courseIn({ catalogue, disk, copies, exercises: folder }: CoursePa
   };
 }
 
-/** Beyond this the page takes long to open, and a browser much memory. */
-const mostCells = 10_000;
-
 function tooManyCells(file: string, count: number): HttpError {
   const inWords = (cells: number): string => cells.toLocaleString("en");
   return new HttpError(
     413,
-    `${file} has ${inWords(count)} cells, and this page shows up to ${inWords(mostCells)}. ` +
+    `${file} has ${inWords(count)} cells, and this page shows up to ${inWords(maxCellsInPage)}. ` +
       "Split the notebook, or run it with `paxoslab run`.",
   );
 }
@@ -163,11 +161,13 @@ function recallCalls({ catalogue, disk, copies }: CourseParts): Pick<Calls, "rec
 /** A file that nobody can read is kept under another name. Only the distances are lost: the answers are in the lessons. */
 async function readMemory(file: string): Promise<Memory> {
   if (!existsSync(file)) return noMemory;
-  const memory = await readText(file).then(parseMemory, () => null);
-  if (memory !== null) return memory;
+  const memory = await readText(file).then(parseMemory, (error: unknown) =>
+    error instanceof LimitError ? error : null,
+  );
+  if (memory !== null && !(memory instanceof LimitError)) return memory;
   await moveFile(file, `${file}.unreadable`);
   process.emitWarning(
-    `${file} could not be read, and is kept as ${file}.unreadable. Old questions begin anew.`,
+    `${file} could not be read${memory ? ` (${memory.reason})` : ""}, and is kept as ${file}.unreadable. Old questions begin anew.`,
   );
   return noMemory;
 }

@@ -1,5 +1,6 @@
 import type { Stats } from "node:fs";
 import { stat } from "node:fs/promises";
+import { fileLimits, isDeeperThan, maxJsonDepth, tooDeep } from "../../../../notebook/files/limits.ts";
 import type { FastifyInstance } from "fastify";
 import {
   NotebookFormatError,
@@ -10,7 +11,6 @@ import {
 import { HttpError } from "../http.ts";
 import type { LessonFile } from "./catalogue.ts";
 import { lessonCells } from "../../shared/cells.ts";
-import { maxLesson } from "../work-folder.ts";
 import type { CourseParts } from "./calls.ts";
 
 interface PathParams {
@@ -71,7 +71,7 @@ export function addContentsRoutes(
 
   app.put<{ Params: PathParams; Body: SaveBody | null }>(
     "/api/contents/*",
-    { bodyLimit: maxLesson },
+    { bodyLimit: fileLimits.notebook.bytes },
     async ({ params, body }) => {
       const lesson = await lessonAt(params["*"]);
       if (body?.type !== "notebook") throw new HttpError(400, "Only notebooks can be saved here.");
@@ -127,6 +127,7 @@ function refuse(): never {
 }
 
 function notebookIn({ content }: SaveBody, path: string): Notebook {
+  if (isDeeperThan(maxJsonDepth, content)) throw new HttpError(400, tooDeep(path).message);
   try {
     return parseNotebook(JSON.stringify(content ?? null), path);
   } catch (error) {

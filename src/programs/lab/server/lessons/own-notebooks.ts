@@ -1,8 +1,14 @@
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { readdir, realpath, stat, writeFile } from "node:fs/promises";
 import { homedir } from "node:os";
 import { basename, dirname, join, resolve, sep } from "node:path";
-import { makeFolder, SerialQueue, writeAtomically } from "../../../../notebook/files/index.ts";
+import {
+  makeFolder,
+  readTextSync,
+  reasonOf,
+  SerialQueue,
+  writeAtomically,
+} from "../../../../notebook/files/index.ts";
 import { textDigest } from "../../../../notebook/files/text.ts";
 import {
   serializeNotebook,
@@ -219,13 +225,9 @@ async function create(path: string): Promise<void> {
 function readList(file: string): readonly string[] {
   if (!existsSync(file)) return [];
   try {
-    return (JSON.parse(readFileSync(file, "utf8")) as readonly unknown[]).filter(
-      (path) => typeof path === "string",
-    );
+    return (JSON.parse(readTextSync(file)) as readonly unknown[]).filter((path) => typeof path === "string");
   } catch (error) {
-    process.emitWarning(
-      `${file} cannot be read, so the start page lists no notebooks: ${(error as Error).message}`,
-    );
+    process.emitWarning(`${file} cannot be read, so the start page lists no notebooks: ${reasonOf(error)}`);
     return [];
   }
 }

@@ -1,0 +1,102 @@
+/** Every file that a user can choose or change is read through this module, so that none is read beyond its limit. */
+import { readFileSync, statSync, type Stats } from "node:fs";
+import { open, stat, type FileHandle } from "node:fs/promises";
+import { retryWhileLocked } from "./disk.ts";
+import {
+  fileLimits,
+  LimitError,
+  requireJsonLimits,
+  requireSize,
+  tooLarge,
+  type FileLimit,
+} from "./limits.ts";
+import { decodeText, withUnixLineEnds } from "./text.ts";
+
+/**
+ * Reads a text file in the encoding of its editor, with `\n` as line breaks.
+ *
+ * @throws LimitError, or the error of the file system.
+ */
+export async function readText(path: string, limit: FileLimit = fileLimits.text): Promise<string> {
+  return withUnixLineEnds(decodeText(await readBytes(path, limit)).text);
+}
+
+/** Reads a text, and checks that it is safe to parse as JSON. @throws LimitError, or the error of the file system. */
+export async function readJsonText(path: string, limit: FileLimit = fileLimits.text): Promise<string> {
+  const text = await readText(path, limit);
+  requireJsonLimits(path, text, limit);
+  return text;
+}
+
+/**
+ * Reads a file, unless it exceeds the limit. Retries for a moment if another program has locked it.
+ *
+ * @param checkStart receives the first bytes, and may throw so that a large file of the wrong kind is read no further.
+ * @throws LimitError, or the error of the file system.
+ */
+export async function readBytes(
+  path: string,
+  limit: FileLimit,
+  checkStart?: (start: Buffer) => void,
+): Promise<Buffer> {
+  // Before opening it, because opening a pipe waits for a writer.
+  const size = checkedSize(path, await retryWhileLocked(() => stat(path)), limit);
+  await using file = await retryWhileLocked(() => open(path));
+  // One byte more than the size reveals the end. A pipe has no size and a file may grow, so the bytes are counted too.
+  let buffer = Buffer.allocUnsafe(size + 1);
+  let length = 0;
+  if (checkStart !== undefined) {
+    buffer = Buffer.allocUnsafe(Math.max(buffer.length, startBytes));
+    length = await fill(file, buffer.subarray(0, startBytes));
+    checkStart(buffer.subarray(0, length));
+  }
+  const full: Buffer[] = [];
+  for (let total = 0; ; total += length, length = 0) {
+    length += await fill(file, buffer.subarray(length));
+    if (total + length > limit.bytes) throw tooLarge(path, limit);
+    if (length < buffer.length) {
+      const last = buffer.subarray(0, length);
+      return full.length === 0 ? last : Buffer.concat([...full, last]);
+    }
+    full.push(buffer);
+    buffer = Buffer.allocUnsafe(chunkBytes);
+  }
+}
+
+/** Like {@link readBytes}, but for regular files only, and without retries. */
+export function readBytesSync(path: string, limit: FileLimit): Buffer {
+  checkedSize(path, statSync(path), { ...limit, allowsPipes: false });
+  return readFileSync(path);
+}
+
+/** Like {@link readText}, but for regular files only, and without retries. */
+export function readTextSync(path: string, limit: FileLimit = fileLimits.text): string {
+  return withUnixLineEnds(decodeText(readBytesSync(path, limit)).text);
+}
+
+const startBytes = 4_096;
+const chunkBytes = 2 ** 20;
+
+/** Node reads less than 2 GB in one call. */
+const maxBytesPerCall = 2 ** 30;
+
+/** The size of a regular file, and 0 for anything else. Reading a folder fails later, with the system's own error. */
+function checkedSize(path: string, found: Stats, limit: FileLimit): number {
+  if (found.isFile()) {
+    requireSize(path, found.size, limit);
+    return found.size;
+  }
+  if (found.isDirectory() || limit.allowsPipes === true) return 0;
+  throw new LimitError(path, "it is a pipe or a device, not a regular file");
+}
+
+/** Reads until the buffer is full or the file ends, and returns the number of bytes. */
+async function fill(file: FileHandle, buffer: Buffer): Promise<number> {
+  let length = 0;
+  while (length < buffer.length) {
+    const { bytesRead } = await file.read(buffer.subarray(length, length + maxBytesPerCall));
+    if (bytesRead === 0) break;
+    length += bytesRead;
+  }
+  return length;
+}

@@ -1,0 +1,47 @@
+import { extname, resolve } from "node:path";
+import { fileLimits, inMegabytes, LimitError } from "../../files/limits.ts";
+import { readBytes } from "../../files/read.ts";
+import { pictureTypes } from "../types.ts";
+
+/** Matches a `src` that has no scheme and does not start with a slash. */
+const relativeImage = /<img\b[^>]*?\bsrc="((?![a-z][a-z+.-]*:|[/#])[^"]+)"/gi;
+
+/** The size of all embedded images of one page. An image counts each time that it is shown. */
+const maxEmbedded = 192 * 2 ** 20;
+
+/** Embeds images with relative paths in the page. Images that cannot be read, or exceed a limit, keep their path. */
+export async function inlineImages(html: string, folder: string | undefined): Promise<string> {
+  if (folder === undefined) return html;
+  const uses = new Map<string, number>();
+  for (const [, path] of html.matchAll(relativeImage)) uses.set(path!, (uses.get(path!) ?? 0) + 1);
+  const found = new Map<string, string>();
+  let embedded = 0;
+  for (const [path, count] of uses) {
+    const data = await dataUri(folder, path);
+    if (data === undefined) continue;
+    if (embedded + count * data.length > maxEmbedded) {
+      process.emitWarning(
+        `The page links to ${path} and the images after it, because it embeds at most ${inMegabytes(maxEmbedded)}.`,
+      );
+      break;
+    }
+    embedded += count * data.length;
+    found.set(path, data);
+  }
+  return html.replaceAll(relativeImage, (tag, path: string) =>
+    tag.replace(path, () => found.get(path) ?? path),
+  );
+}
+
+async function dataUri(folder: string, path: string): Promise<string | undefined> {
+  const mime = pictureTypes[extname(path).toLowerCase()];
+  if (mime === undefined) return undefined;
+  try {
+    // A path that somebody typed may have a broken escape.
+    const bytes = await readBytes(resolve(folder, decodeURI(path)), fileLimits.picture);
+    return `data:${mime};base64,${bytes.toString("base64")}`;
+  } catch (error) {
+    if (error instanceof LimitError) process.emitWarning(`${error.message} The page links to it instead.`);
+    return undefined;
+  }
+}

@@ -1,0 +1,58 @@
+import { existsSync } from "node:fs";
+import { mkdir, readdir, rm, writeFile } from "node:fs/promises";
+import { dirname, join } from "node:path";
+import * as v from "valibot";
+import { readText } from "../../notebook/files/index.ts";
+import { SiteError } from "./address.ts";
+
+export type FileContent = string | Buffer;
+
+/** All files of a site, by path. */
+export type SiteFiles = ReadonlyMap<string, FileContent>;
+
+/** Lists the files of a site, so that the next one can replace them and nothing else. */
+const fileListName = "site-files.json";
+
+/**
+ * Writes the files into a folder, and removes those of an earlier site that are no longer part of it.
+ *
+ * @throws SiteError if the folder holds anything that no site has put there.
+ */
+export async function writeFiles(folder: string, files: SiteFiles): Promise<void> {
+  const before = await earlierFiles(folder);
+  for (const path of before) if (!files.has(path)) await rm(join(folder, path), { force: true });
+  for (const [path, content] of files) {
+    const file = join(folder, path);
+    await mkdir(dirname(file), { recursive: true });
+    await writeFile(file, content);
+  }
+  await writeFile(join(folder, fileListName), `${JSON.stringify([...files.keys()].sort(), null, 1)}\n`);
+}
+
+async function earlierFiles(folder: string): Promise<readonly string[]> {
+  if (!existsSync(folder)) return [];
+  const list = join(folder, fileListName);
+  if (existsSync(list)) return listedIn(list);
+  const names = (await readdir(folder)).filter((name) => !name.startsWith(".") && name !== "CNAME");
+  if (names.length === 0) return [];
+  throw new SiteError(`${folder} holds other files (${names[0]}): choose an empty folder with --out.`);
+}
+
+/** These files may be deleted, so none of them may lie outside the folder. */
+const fileList = v.array(
+  v.pipe(
+    v.string(),
+    v.check((path) => path !== "" && !path.split(/[\\/]/).includes("..")),
+  ),
+);
+
+async function listedIn(list: string): Promise<readonly string[]> {
+  try {
+    return v.parse(fileList, JSON.parse(await readText(list)));
+  } catch {
+    process.stderr.write(
+      `paxoslab: ${list} is damaged, so it is written again. Files that only the earlier site had stay in the folder.\n`,
+    );
+    return [];
+  }
+}

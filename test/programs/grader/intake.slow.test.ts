@@ -128,24 +128,11 @@ describe("a solution is found", () => {
     expect(await only(await file(ending, ending === ".tar" ? bytes : gzipSync(bytes)))).toEqual(text());
   });
 
-  it("in a notebook, in the cells that are tagged", async () => {
+  it("in a notebook, in the cell that is tagged", async () => {
     const other = { cell_type: "code", source: ["no"], metadata: { tags: [] } };
-    const path = await notebook(tagged(["const a = 1;"]), other, tagged(["const b = 2;"]));
-    const wanted = { kind: "text", exercise: "acceptor", text: "const a = 1;\n\nconst b = 2;" };
-    expect(await only(path)).toMatchObject(wanted);
-    expect(await only(join(path, "homework.ipynb"))).toMatchObject(wanted);
-  });
-
-  it("in a notebook, whose cells export without saying so", async () => {
-    const source = ["function acceptorRole() {\n", "  const x = 1;\n", "}\n", "export const other = 1;"];
-    expect(await only(await notebook(tagged(source)))).toMatchObject({
-      text: `${source.join("")}\n\nexport { acceptorRole };\n`,
-    });
-  });
-
-  it("in a notebook, whose cells export in a list of several lines", async () => {
-    const source = "function acceptorRole() {}\nexport {\n  acceptorRole,\n};";
-    expect(await only(await notebook(tagged(source)))).toMatchObject({ text: source });
+    const path = await notebook(tagged([code]), other);
+    expect(await only(path)).toMatchObject(text());
+    expect(await only(join(path, "homework.ipynb"))).toMatchObject(text());
   });
 
   it("in a notebook of the format that Jupyter had until 2015", async () => {
@@ -154,9 +141,10 @@ describe("a solution is found", () => {
     expect(await only(path)).toMatchObject(text());
   });
 
-  it("not in a notebook that has two of them", async () => {
-    const path = await notebook(tagged(code), tagged(code));
-    expect(await only(path)).toMatchObject(problem(/declares acceptorRole in two cells tagged/));
+  it("not in a lesson, which declares such names for its own examples", async () => {
+    const cells = [{ cell_type: "code", source: code, metadata: { nbgrader: { grade_id: "02-example" } } }];
+    const path = await folder({ "lesson.ipynb": JSON.stringify({ cells, metadata: { paxoslab: {} } }) });
+    expect(await only(path)).toMatchObject(problem(/has no cell that declares a solution/));
   });
 
   it.each([
@@ -211,8 +199,10 @@ describe("a solution is found", () => {
     const cells = sources.map((source) => ({ cell_type: "code", source, metadata: {} }));
     const found = await only(await folder({ "colab.ipynb": JSON.stringify({ cells }) }));
     expect(found).toMatchObject({
-      text: `${sources.slice(2).join("\n\n")}\n\nexport { acceptorRole };\n`,
-      note: "colab.ipynb has no tag exercise:acceptor; cells that declare the solution were read.",
+      text: `${sources.slice(2).join("\n")}\n`,
+      note:
+        "colab.ipynb has no tag exercise:acceptor; cells that declare the solution were read. " +
+        "The definition of acceptorRole in cell 5 was graded, not the one in cell 1.",
     });
   });
 

@@ -10,6 +10,7 @@ import { lastAttempts, type HandedIn } from "../intake/read-submission.ts";
 import type { Isolation } from "../isolation.ts";
 import type { Member } from "./roster.ts";
 import { SandboxError } from "../judging/answers.ts";
+import { doubtAbout, inOwnFile } from "./own-file.ts";
 import { withSameNames, type Joined } from "./people.ts";
 import { allPoints, ofSubmittedExercises, withMissing } from "./grades.ts";
 import { likenessFields, type ExerciseTexts } from "./likeness.ts";
@@ -155,12 +156,15 @@ async function gradesOf(
     const { exercise } = handedIn;
     const result = await resultOf(student, handedIn, options);
     const note = handedIn.kind === "text" ? noteOf(handedIn, result) : "";
+    const doubt =
+      handedIn.kind === "text" && result.kind === "judged" ? doubtAbout(result.verdict, handedIn) : null;
     grades.push({
       student,
       exercise,
       of: allPoints(exercise, grades),
       result,
       ...(note !== "" && { note }),
+      ...(doubt !== null && { doubt }),
       ...(handedIn.kind === "text" && handedIn.file !== undefined && { file: handedIn.file }),
       ...(handedIn.kind === "text" && isCompared && { program: handedIn.text }),
       ...(handedIn.kind === "text" && isCompared && given && likenessFields(handedIn.text, given(exercise))),
@@ -187,7 +191,9 @@ async function resultOf(student: string, handedIn: HandedIn, options: ClassOptio
       return { kind: "not readable", sentence: handedIn.sentence };
     case "text": {
       const { exercise, text } = handedIn;
-      return storedOrJudged({ exercise, text, seed: studentSeed(options.seed, student, exercise) }, options);
+      const seed = studentSeed(options.seed, student, exercise);
+      const result = await storedOrJudged({ exercise, text, seed }, options);
+      return result.kind === "judged" ? { ...result, verdict: inOwnFile(result.verdict, handedIn) } : result;
     }
   }
 }

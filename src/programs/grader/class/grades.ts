@@ -78,14 +78,17 @@ export function classSeedsText(report: ClassReport): string {
 export const gradingText = (report: ClassReport): string =>
   `${classSeedsText(report)}; isolation: ${isolationsOf(report).join(", ") || "nothing was run"}.`;
 
-/** Problems for the instructor: files without a known student, and unreadable submissions. */
+/** Problems for the instructor: files without a known student, unreadable submissions, and grades in doubt. */
 export function problemsToReview({ grades, leftOut = [] }: ClassReport): readonly string[] {
   const unread = new Set(
     grades.flatMap(({ student, result }) =>
       result.kind === "not readable" ? [`${student}: ${result.sentence}`] : [],
     ),
   );
-  return [...leftOut.map(({ path, because }) => `${path}: ${because}`), ...unread];
+  const doubts = grades.flatMap(({ student, exercise, doubt }) =>
+    doubt === undefined ? [] : [`${student}, ${exercise}: ${doubt}`],
+  );
+  return [...leftOut.map(({ path, because }) => `${path}: ${because}`), ...unread, ...doubts];
 }
 
 /** Adds the rows of students who have handed in nothing for an exercise. */

@@ -94,6 +94,8 @@ const grade = object({
   result,
   /** How the solution was found or decoded, if that needed a guess. */
   note: optionalText,
+  /** Why a person must look at this grade, although the solution was judged. */
+  doubt: optionalText,
   /** The text that was judged, to compare it with others. Of a group, only one member has it. */
   program: optionalText,
   /** Equal for programs that differ only in comments, layout and names; absent for short ones. */

@@ -3,6 +3,7 @@ import { createHash } from "node:crypto";
 import { extname } from "node:path";
 import { decodeText, decodingNote } from "../../../notebook/files/index.ts";
 import type { SubmittedFile } from "../class/schema.ts";
+import type { NotebookProgram } from "../prepare/notebook-program.ts";
 
 /** A file in a folder or an archive, not read yet. */
 export interface Entry {
@@ -132,6 +133,8 @@ export interface Text {
   /** How it was found or decoded, if that needed a guess. */
   readonly note?: string;
   readonly file?: SubmittedFile;
+  /** How the text was put together, if the file is a notebook. */
+  readonly notebook?: Pick<NotebookProgram, "lines" | "choices">;
 }
 
 /**

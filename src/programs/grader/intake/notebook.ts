@@ -1,13 +1,112 @@
+/** Finds the solution of an exercise in the notebooks of a submission. */
 import * as v from "valibot";
-import { loadExercise, type AnyPort } from "../../../course/judge/index.ts";
-import { declares, isExported } from "../prepare/source-text.ts";
-import { IntakeProblem } from "./entry.ts";
+import { allowedImports } from "../../../course/judge/imports.ts";
+import { catalogue, loadExercise } from "../../../course/judge/index.ts";
+import type { Cell } from "../prepare/cells.ts";
+import type { NotebookProgram } from "../prepare/notebook-program.ts";
+import { Preparer } from "../prepare/preparer.ts";
+import { tooDeep } from "../prepare/read.ts";
+import { declares } from "../prepare/source-text.ts";
+import { mostNotebookBytes } from "./contents.ts";
+import { IntakeProblem, mostBytes, textOf, type Entry, type Text } from "./entry.ts";
+import { isNotebook } from "./naming.ts";
+import { attemptIn, foldersOf, studentFileFilter } from "./pick.ts";
+
+/** The tag of a cell that holds a solution. */
+export const tagOf = (slug: string): string => `exercise:${slug}`;
+
+/**
+ * The solution in the newest notebook that has one; null if none does.
+ *
+ * @param wanted `tagged` reads the notebooks in which a cell has the tag of the exercise, or its name as nbgrader's grade_id.
+ * `untagged` reads the others: Colab, for example, drops tags.
+ * @throws IntakeProblem if a notebook cannot be read.
+ */
+export async function solutionInNotebooks(
+  slug: string,
+  entries: readonly Entry[],
+  wanted: "tagged" | "untagged",
+): Promise<Text | null> {
+  const isTheirs = studentFileFilter(entries.map(({ path }) => path));
+  const attemptOf = ({ path }: Entry): string => attemptIn(foldersOf(path));
+  const notebooks = entries
+    .filter(({ path, kind }) => kind === "file" && isNotebook(path) && isTheirs(path))
+    .sort((a, b) => (attemptOf(a) > attemptOf(b) ? -1 : Number(attemptOf(a) < attemptOf(b))));
+  for (const [nth, entry] of notebooks.entries()) {
+    const found = await solutionIn(slug, entry, wanted);
+    if (found === null) continue;
+    const { text, lines, file } = found;
+    const choices = [...found.choices];
+    for (const other of notebooks.slice(nth + 1).filter((one) => attemptOf(one) === attemptOf(entry))) {
+      const its = await solutionIn(slug, other, wanted).catch(asUnreadable);
+      if (its !== null && its.text !== text) choices.push(`${other.path} is there, too, and was not graded.`);
+    }
+    const untagged = `${entry.path} has no tag ${tagOf(slug)}; cells that declare the solution were read.`;
+    const note = [...(wanted === "untagged" ? [untagged] : []), ...choices].join(" ");
+    return { text, ...(file && { file }), ...(note !== "" && { note }), notebook: { lines, choices } };
+  }
+  return null;
+}
+
+/** A second notebook that cannot be read may hold a solution as well. */
+function asUnreadable(error: unknown): { readonly text: null } {
+  if (error instanceof IntakeProblem) return { text: null };
+  throw error;
+}
+
+/** Its process starts with the first notebook, and ends with this one. */
+const preparer = new Preparer(mostBytes);
+
+async function solutionIn(
+  slug: string,
+  entry: Entry,
+  wanted: "tagged" | "untagged",
+): Promise<(NotebookProgram & Text) | null> {
+  const { text, file } = await textOf(entry, mostNotebookBytes);
+  const { code, isLesson } = parseNotebook(text, entry.path);
+  const isTagged = code.some(({ slugs }) => slugs.includes(slug));
+  const { port } = await loadExercise(slug);
+  const { exports } = port;
+  // A lesson declares some of these names for its own examples.
+  const mayHaveSolution =
+    !isLesson && exports.every((name) => code.some(({ source }) => source.includes(name)));
+  if (wanted === "tagged" ? !isTagged : isTagged || !mayHaveSolution) return null;
+  const exerciseOf = await classifier(slug, exports);
+  const cells = code.map((cell): Cell => ({ ...cell, exercise: exerciseOf(cell) }));
+  const program = await preparer.extract({ cells, exports, modules: Object.keys(allowedImports(port)) });
+  if (program === null) throw new IntakeProblem(tooDeep(entry.path));
+  return isTagged || program.isComplete ? { ...program, ...(file && { file }) } : null;
+}
+
+/** A cell belongs to an exercise by its tag, or else by declaring what the exercise asks for. */
+async function classifier(
+  slug: string,
+  exports: readonly string[],
+): Promise<(cell: CodeCell) => Cell["exercise"]> {
+  const all = await Promise.all(catalogue.map((entry) => loadExercise(entry.slug)));
+  return ({ slugs, source }) => {
+    if (slugs.length > 0) return slugs.includes(slug) ? "this" : "other";
+    const isDeclared = (name: string): boolean => declares(name)(source);
+    // Some exercises ask for functions of the same names.
+    if (exports.every(isDeclared)) return "this";
+    return all.some(({ port }) => port.exports.every(isDeclared)) ? "other" : null;
+  };
+}
+
+interface CodeCell extends Omit<Cell, "exercise"> {
+  /** The exercises that it is tagged for. */
+  readonly slugs: readonly string[];
+}
+
+const lines = v.union([v.string(), v.array(v.string())]);
 
 const schema = v.looseObject({
+  metadata: v.fallback(v.looseObject({ paxoslab: v.optional(v.unknown()) }), {}),
   cells: v.array(
     v.looseObject({
       cell_type: v.string(),
-      source: v.union([v.string(), v.array(v.string())]),
+      source: lines,
+      execution_count: v.fallback(v.nullable(v.number()), null),
       metadata: v.optional(
         v.looseObject({
           tags: v.optional(v.array(v.string())),
@@ -18,87 +117,8 @@ const schema = v.looseObject({
   ),
 });
 
-/** The tag of a cell that holds a solution. */
-export const tagOf = (slug: string): string => `exercise:${slug}`;
-
-/**
- * The solution in a notebook: the joined code of all cells with the tag of the exercise, or with its name as
- * nbgrader's grade_id; null if there are none.
- *
- * @throws IntakeProblem if it is not a notebook.
- */
-export async function solutionIn(slug: string, text: string, name: string): Promise<string | null> {
-  const sources = codeIn(text, name)
-    .filter(
-      ({ tags, gradeId }) => gradeId === slug || tags.some((tag) => tag.trim().toLowerCase() === tagOf(slug)),
-    )
-    .map(({ source }) => source);
-  if (sources.length === 0) return null;
-  const { port } = await loadExercise(slug);
-  const twice = port.exports.find((wanted) => sources.filter(declares(wanted)).length > 1);
-  if (twice !== undefined) {
-    throw new IntakeProblem(`${name} declares ${twice} in two cells tagged ${tagOf(slug)}; tag one of them.`);
-  }
-  return withExports(sources.join("\n\n"), port);
-}
-
-/**
- * The solution in a notebook whose cells have lost their tags, as in Colab: the last cells that declare what the exercise asks
- * for, with the cells whose names they use; null if something is not declared.
- *
- * @throws IntakeProblem if it is not a notebook.
- */
-export async function untaggedSolutionIn(slug: string, text: string, name: string): Promise<string | null> {
-  const { port } = await loadExercise(slug);
-  const all = codeIn(text, name);
-  // A lesson still has its marks, and declares some of these names for itself.
-  if (
-    all.some(({ tags, gradeId }) => gradeId !== undefined || tags.some((tag) => tag.startsWith("exercise:")))
-  )
-    return null;
-  const cells = all.map(({ source }) => source);
-  const last = port.exports.map((wanted) => cells.findLastIndex(declares(wanted)));
-  if (last.includes(-1)) return null;
-  const taken = new Set(last);
-  const isUsed = (names: readonly string[]): boolean =>
-    [...taken].some((nth) => names.some((one) => new RegExp(`\\b${one}\\b`).test(cells[nth]!)));
-  const isDeclared = (names: readonly string[]): boolean =>
-    [...taken].some((nth) => namesDeclaredIn(cells[nth]!).some((one) => names.includes(one)));
-  for (let nth = cells.length - 1; nth >= 0; nth--) {
-    const names = namesDeclaredIn(cells[nth]!);
-    if (taken.has(nth) || isDeclared(names) || !isUsed(names)) continue;
-    taken.add(nth);
-    // This cell may use names of cells further down.
-    nth = cells.length;
-  }
-  return withExports(cells.filter((_, nth) => taken.has(nth)).join("\n\n"), port);
-}
-
-const topLevel =
-  /^(?:export\s+)?(?:async\s+)?(?:function|const|let|var|class|interface|type|enum)[\s*]+(\w+)/gm;
-const imported = /^import\s+(?:type\s+)?([^"';]+?)\s+from\b/gm;
-
-/** The names that a cell declares or imports. */
-function namesDeclaredIn(code: string): readonly string[] {
-  const imports = [...code.matchAll(imported)].flatMap(
-    ([, list]) => list!.match(/\w+(?=\s*(?:[,}]|$))/g) ?? [],
-  );
-  return [...[...code.matchAll(topLevel)].map(([, name]) => name!), ...imports];
-}
-
-interface Cell {
-  readonly source: string;
-  readonly tags: readonly string[];
-  /** Of nbgrader. */
-  readonly gradeId?: string | undefined;
-}
-
 const oldFormat = v.looseObject({
-  worksheets: v.array(
-    v.looseObject({
-      cells: v.array(v.looseObject({ input: v.optional(v.union([v.string(), v.array(v.string())])) })),
-    }),
-  ),
+  worksheets: v.array(v.looseObject({ cells: v.array(v.looseObject({ input: v.optional(lines) })) })),
 });
 
 /** Until 2015 (nbformat 3), a notebook had worksheets, and the code of a cell was its `input`. */
@@ -109,20 +129,23 @@ function inCurrentFormat(notebook: unknown): unknown {
   return { cells: cells.map(({ input, ...cell }) => ({ source: input ?? "", ...cell })) };
 }
 
-function codeIn(text: string, name: string): readonly Cell[] {
+function parseNotebook(
+  text: string,
+  name: string,
+): { readonly code: readonly CodeCell[]; readonly isLesson: boolean } {
   const parsed = v.safeParse(v.pipe(v.string(), v.parseJson(), v.transform(inCurrentFormat), schema), text);
   if (!parsed.success) throw new IntakeProblem(`${name} is not a notebook that Jupyter could open.`);
-  return parsed.output.cells
-    .filter(({ cell_type }) => cell_type === "code")
-    .map(({ source, metadata }) => ({
-      source: typeof source === "string" ? source : source.join(""),
-      tags: metadata?.tags ?? [],
-      gradeId: metadata?.nbgrader?.grade_id,
-    }));
-}
-
-/** Adds the `export` statement that a module needs and a cell does not. */
-function withExports(code: string, { exports }: AnyPort): string {
-  const silent = exports.filter((name) => declares(name)(code) && !isExported(name, code));
-  return silent.length === 0 ? code : `${code}\n\nexport { ${silent.join(", ")} };\n`;
+  const {
+    cells,
+    metadata: { paxoslab },
+  } = parsed.output;
+  const code = cells.flatMap(({ cell_type, source, execution_count: count, metadata }, nth) => {
+    if (cell_type !== "code") return [];
+    const tags = metadata?.tags?.map((tag) => tag.trim().toLowerCase()) ?? [];
+    const slugs = catalogue
+      .map(({ slug }) => slug)
+      .filter((slug) => slug === metadata?.nbgrader?.grade_id || tags.includes(tagOf(slug)));
+    return { number: nth + 1, source: [source].flat().join(""), count, slugs };
+  });
+  return { code, isLesson: paxoslab !== undefined && cells.some(({ metadata }) => metadata?.nbgrader) };
 }

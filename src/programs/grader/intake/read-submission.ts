@@ -1,12 +1,12 @@
 import { basename } from "node:path";
 import { loadExercise } from "../../../course/judge/index.ts";
-import { contentsOf, mostNotebookBytes, archiveProblemIn, type Part } from "./contents.ts";
+import { contentsOf, archiveProblemIn, type Part } from "./contents.ts";
 import { IntakeProblem, mostBytes, textOf, kindByEnding, type Entry, type Text } from "./entry.ts";
 import type { SubmissionTime } from "../class/schema.ts";
 import { isNotebook, isWebPage, solutionNameOf } from "./naming.ts";
 import { declares } from "../prepare/source-text.ts";
-import { solutionIn, tagOf, untaggedSolutionIn } from "./notebook.ts";
-import { attemptIn, pick, pickByContent, studentFileFilter, foldersOf } from "./pick.ts";
+import { solutionInNotebooks, tagOf } from "./notebook.ts";
+import { pick, pickByContent, studentFileFilter } from "./pick.ts";
 import sanitizeHtml from "sanitize-html";
 
 /** What a student submitted for one exercise. */
@@ -92,9 +92,9 @@ async function handedInFor(
   try {
     const found =
       (await pick(exercise, entries)) ??
-      (await inNotebooks(exercise, entries, solutionIn)) ??
+      (await solutionInNotebooks(exercise, entries, "tagged")) ??
       (await pickByContent(exercise, entries, slugs)) ??
-      (await inNotebooks(exercise, entries, untaggedSolutionIn)) ??
+      (await solutionInNotebooks(exercise, entries, "untagged")) ??
       (await inWebPages(exercise, entries));
     if (found !== null) return handedInAs(exercise, found);
     const obstacle = await archiveProblemIn(entries);
@@ -105,28 +105,6 @@ async function handedInFor(
     if (error instanceof IntakeProblem) return { kind: "problem", exercise, sentence: error.message };
     throw error;
   }
-}
-
-async function inNotebooks(
-  exercise: string,
-  entries: readonly Entry[],
-  find: typeof solutionIn,
-): Promise<Text | null> {
-  const isTheirs = studentFileFilter(entries.map(({ path }) => path));
-  const attemptOf = ({ path }: Entry): string => attemptIn(foldersOf(path));
-  const notebooks = entries
-    .filter(({ path, kind }) => kind === "file" && isNotebook(path) && isTheirs(path))
-    .sort((a, b) => (attemptOf(a) > attemptOf(b) ? -1 : Number(attemptOf(a) < attemptOf(b))));
-  for (const entry of notebooks) {
-    const { path } = entry;
-    const notebook = await textOf(entry, mostNotebookBytes);
-    const text = await find(exercise, notebook.text, path);
-    if (text === null) continue;
-    const { file } = notebook;
-    const note = `${path} has no tag ${tagOf(exercise)}; cells that declare the solution were read.`;
-    return { text, ...(file !== undefined && { file }), ...(find === untaggedSolutionIn && { note }) };
-  }
-  return null;
 }
 
 function handedInAs(exercise: string, { text, ...found }: Text): HandedIn {

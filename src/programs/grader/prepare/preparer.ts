@@ -2,6 +2,7 @@ import { fork, type ChildProcess } from "node:child_process";
 import { extname } from "node:path";
 import { SerialQueue } from "../../../notebook/files/serial-queue.ts";
 import { processorTime } from "../linux/child.ts";
+import type { NotebookProgram, NotebookRequest } from "./notebook-program.ts";
 import type { PrepareRequest } from "./process.ts";
 import { tooDeep, type SourceRules, type Prepared } from "./read.ts";
 
@@ -25,13 +26,20 @@ export class Preparer {
     this.#most = most;
   }
 
-  prepare(text: string, rules: SourceRules): Promise<Prepared> {
+  async prepare(text: string, rules: SourceRules): Promise<Prepared> {
     const { file } = rules;
-    if (text.length > this.#most) {
-      const sentence = `${file} has ${text.length} characters; at most ${this.#most} are read.`;
-      return Promise.resolve({ kind: "fault", fault: { kind: "does not load", sentence } });
-    }
-    return this.#queue.run(() => this.#read({ text, rules }));
+    const fault = (sentence: string): Prepared => ({
+      kind: "fault",
+      fault: { kind: "does not load", sentence },
+    });
+    if (text.length > this.#most)
+      return fault(`${file} has ${text.length} characters; at most ${this.#most} are read.`);
+    return (await this.#queue.run(() => this.#ask<Prepared>({ text, rules }))) ?? fault(tooDeep(file));
+  }
+
+  /** The solution in the cells of a notebook; null if they crash the parser. */
+  extract(request: NotebookRequest): Promise<NotebookProgram | null> {
+    return this.#queue.run(() => this.#ask<NotebookProgram>(request));
   }
 
   close(): void {
@@ -39,10 +47,11 @@ export class Preparer {
     this.#process = null;
   }
 
-  async #read(order: PrepareRequest): Promise<Prepared> {
+  /** Null if the process crashes or takes too long. */
+  async #ask<Answer>(order: PrepareRequest): Promise<Answer | null> {
     const child = (this.#process ??= start());
-    const { promise, resolve } = Promise.withResolvers<Prepared | null>();
-    const onMessage = (prepared: unknown): void => resolve(prepared as Prepared);
+    const { promise, resolve } = Promise.withResolvers<Answer | null>();
+    const onMessage = (answer: unknown): void => resolve(answer as Answer);
     const onExit = (): void => resolve(null);
     child.on("message", onMessage).on("exit", onExit);
     const timer = setTimeout(onExit, timeoutMs);
@@ -52,14 +61,14 @@ export class Preparer {
       if (used() - before > mostProcessorMs) onExit();
     }, checkIntervalMs);
     child.send(order);
-    const prepared = await promise;
+    const answer = await promise;
     clearTimeout(timer);
     clearInterval(watch);
     child.off("message", onMessage).off("exit", onExit);
-    if (prepared !== null) return prepared;
+    if (answer !== null) return answer;
     child.kill("SIGKILL");
     this.#process = null;
-    return { kind: "fault", fault: { kind: "does not load", sentence: tooDeep(order.rules.file) } };
+    return null;
   }
 }
 

@@ -1,12 +1,12 @@
-/** The process that compiles submissions one after the other, and may crash. `Preparer` starts it by its path. */
+/** The process that parses submissions one after the other, and may crash. `Preparer` starts it by its path. */
+import { notebookProgram, type NotebookRequest } from "./notebook-program.ts";
 import { prepareSubmission, type SourceRules } from "./read.ts";
 
-export interface PrepareRequest {
-  readonly text: string;
-  readonly rules: SourceRules;
-}
+export type PrepareRequest = { readonly text: string; readonly rules: SourceRules } | NotebookRequest;
 
-process.on("message", ({ text, rules }: PrepareRequest) => {
-  process.send!(prepareSubmission(text, rules));
+process.on("message", (request: PrepareRequest) => {
+  process.send!(
+    "cells" in request ? notebookProgram(request) : prepareSubmission(request.text, request.rules),
+  );
 });
 process.on("disconnect", () => process.exit(0));

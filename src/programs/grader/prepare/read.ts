@@ -225,7 +225,7 @@ function statefulVariables(program: Program): readonly string[] {
 }
 
 /** Where a name stands whose value is changed, or something in it; and the fields of `this` that a method changes. */
-function changesIn(program: Program): {
+export function changesIn(program: Program): {
   readonly places: ReadonlySet<number>;
   readonly fields: ReadonlySet<string>;
 } {

@@ -156,7 +156,12 @@ function detailsIn(report: ClassReport): Sections {
     const its = seedsOf(own);
     return Object.keys(its).length > 0 ? [[student, ...exercises.map((slug) => `${its[slug] ?? "–"}`)]] : [];
   });
-  const unread = leftOut.map(({ path, because }) => [path, because]);
+  const unread = [
+    ...leftOut.map(({ path, because }) => [path, because]),
+    ...grades.flatMap(({ student, file, doubt }) =>
+      doubt === undefined ? [] : [[`${student}: ${file?.path}`, doubt]],
+    ),
+  ];
   return [
     section("No points, because", ["student", "exercise", "problem"], problemsIn(grades)),
     section("Files to look at", ["file", "because"], unread),

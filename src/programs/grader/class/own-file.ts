@@ -1,0 +1,54 @@
+/** The judge sees every solution as `acceptor.ts`. This module relates its verdict to the file that the student handed in. */
+import type { Verdict } from "../../../course/judge/index.ts";
+import type { Text } from "../intake/entry.ts";
+
+/** Makes the messages of a verdict name the student's file, and in a notebook the cell. */
+export function inOwnFile(verdict: Verdict, { file, notebook }: Text): Verdict {
+  const judgedAs = `${verdict.exercise}.ts`;
+  if (file === undefined || file.path.endsWith(judgedAs)) return verdict;
+  const inCell = (place: string, line: string): string => {
+    const origin = notebook?.lines[Math.min(Number(line), notebook.lines.length) - 1];
+    return origin === undefined ? place : `cell ${origin.cell}, line ${origin.line}`;
+  };
+  const reworded = <T extends { readonly sentence: string }>(said: T): T =>
+    said.sentence.includes(judgedAs)
+      ? {
+          ...said,
+          sentence: said.sentence
+            .replaceAll(/\bline (\d+)(?=\))/g, inCell)
+            .replaceAll(judgedAs, () => file.path),
+        }
+      : said;
+  return {
+    ...verdict,
+    disqualified: verdict.disqualified && reworded(verdict.disqualified),
+    cases: verdict.cases.map((one) => {
+      const { outcome } = one;
+      if (outcome.kind === "failed")
+        return { ...one, outcome: { ...outcome, finding: reworded(outcome.finding) } };
+      if (outcome.kind === "misbehaved")
+        return { ...one, outcome: { ...outcome, fault: reworded(outcome.fault) } };
+      return one;
+    }),
+  };
+}
+
+/** Why a person must look at a notebook: it may have lost points through the way it was read. Null if there is no such reason. */
+export function doubtAbout(verdict: Verdict, { file, notebook }: Text): string | null {
+  if (notebook === undefined || verdict.points === verdict.of) return null;
+  const { disqualified, cases, points, of } = verdict;
+  const faults = cases.flatMap(({ outcome }) => (outcome.kind === "misbehaved" ? [outcome.fault] : []));
+  const fault =
+    disqualified?.kind === "does not load"
+      ? disqualified
+      : faults.find(({ sentence }) => sentence.includes("ReferenceError"));
+  const reasons = [
+    ...(fault === undefined ? [] : [fault.sentence]),
+    ...notebook.choices.slice(0, maxChoices),
+  ];
+  if (reasons.length === 0) return null;
+  return `${reasons.join(" ")} That gives ${points} of ${of} points. If ${file?.path} deserves more, correct it and grade again.`;
+}
+
+/** The note of the grade has all of them. */
+const maxChoices = 3;

@@ -57,11 +57,11 @@ export function parseRecording(text: string): Recording {
 }
 
 /** A random walk, which finds the longest counterexamples, takes at most 1,000 steps. */
-export const maxActions = 10_000;
+const maxActions = 10_000;
 
 function isSubject(subject: RecordedSubject | undefined): boolean {
   if (subject?.kind === "file") return typeof subject.path === "string";
-  return subject?.kind === "model" && typeof subject.name === "string" && subject.settings !== null;
+  return subject?.kind === "model" && typeof subject.name === "string" && subject.settings instanceof Object;
 }
 
 /** What each kind of action needs; those that are numbers name nodes. */

@@ -2,7 +2,8 @@
 export { decodeText, decodingNote, withUnixLineEnds, textDigest } from "./text.ts";
 export { setImportRules } from "./import-rules.ts";
 export { makeFolder, moveFile, writeAtomically, retryWhileLocked, isSamePath } from "./disk.ts";
-export { readBytes, readBytesSync, readJsonText, readText, readTextSync } from "./read.ts";
+export { readBytes, readJsonText, readText } from "./read.ts";
+export { readBytesSync, readTextSync } from "./read-sync.ts";
 export { fileLimits, LimitError, reasonOf, requireJsonLimits, type FileLimit } from "./limits.ts";
 export { csvOf, csvTable } from "./spreadsheet.ts";
 export { SerialQueue } from "./serial-queue.ts";

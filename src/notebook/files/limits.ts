@@ -20,6 +20,7 @@ const longestString = 512 * megabyte - 24;
 export const fileLimits = {
   text: { kind: "a text file", bytes: 16 * megabyte },
   source: { kind: "source code", bytes: 16 * megabyte, allowsPipes: true },
+  module: { kind: "a module", bytes: longestString },
   connection: { kind: "a connection file", bytes: megabyte, allowsPipes: true },
   certificate: { kind: "a certificate or key", bytes: megabyte, allowsPipes: true },
   notebook: {
@@ -38,6 +39,7 @@ export const fileLimits = {
   course: { kind: "a course file", bytes: 2 * megabyte, allowsPipes: true },
   plan: { kind: "a workshop plan", bytes: megabyte, allowsPipes: true },
   roster: { kind: "a roster", bytes: 16 * megabyte, allowsPipes: true },
+  gradescopeList: { kind: "Gradescope's list of submissions", bytes: 32 * megabyte },
   attachment: { kind: "a file of an exercise", bytes: 64 * megabyte },
   report: { kind: "a grading report", bytes: longestString, allowsPipes: true, values: 50_000_000 },
   savedRun: { kind: "a saved run", bytes: 64 * megabyte, allowsPipes: true },

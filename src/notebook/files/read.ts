@@ -1,15 +1,8 @@
-/** Every file that a user can choose or change is read through this module, so that none is read beyond its limit. */
-import { readFileSync, statSync, type Stats } from "node:fs";
+/** Every file that a user can choose or change is read here or in read-sync.ts, so that none is read beyond its limit. */
 import { open, stat, type FileHandle } from "node:fs/promises";
 import { retryWhileLocked } from "./disk.ts";
-import {
-  fileLimits,
-  LimitError,
-  requireJsonLimits,
-  requireSize,
-  tooLarge,
-  type FileLimit,
-} from "./limits.ts";
+import { fileLimits, requireJsonLimits, tooLarge, type FileLimit } from "./limits.ts";
+import { checkedSize } from "./read-sync.ts";
 import { decodeText, withUnixLineEnds } from "./text.ts";
 
 /**
@@ -63,32 +56,11 @@ export async function readBytes(
   }
 }
 
-/** Like {@link readBytes}, but for regular files only, and without retries. */
-export function readBytesSync(path: string, limit: FileLimit): Buffer {
-  checkedSize(path, statSync(path), { ...limit, allowsPipes: false });
-  return readFileSync(path);
-}
-
-/** Like {@link readText}, but for regular files only, and without retries. */
-export function readTextSync(path: string, limit: FileLimit = fileLimits.text): string {
-  return withUnixLineEnds(decodeText(readBytesSync(path, limit)).text);
-}
-
 const startBytes = 4_096;
 const chunkBytes = 2 ** 20;
 
 /** Node reads less than 2 GB in one call. */
 const maxBytesPerCall = 2 ** 30;
-
-/** The size of a regular file, and 0 for anything else. Reading a folder fails later, with the system's own error. */
-function checkedSize(path: string, found: Stats, limit: FileLimit): number {
-  if (found.isFile()) {
-    requireSize(path, found.size, limit);
-    return found.size;
-  }
-  if (found.isDirectory() || limit.allowsPipes === true) return 0;
-  throw new LimitError(path, "it is a pipe or a device, not a regular file");
-}
 
 /** Reads until the buffer is full or the file ends, and returns the number of bytes. */
 async function fill(file: FileHandle, buffer: Buffer): Promise<number> {

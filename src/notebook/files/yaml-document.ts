@@ -17,11 +17,17 @@ import {
 
 const maxDepth = 100;
 
-/** An alias counts as all the values that it repeats, because nine lines of aliases can repeat a billion. */
-const maxValues = 1_000_000;
+export interface YamlLimits {
+  /** Keys, values, punctuation and comments. The library parses only a few hundred thousand of them a second. */
+  readonly tokens: number;
+  /** An alias counts as all the values that it repeats, because nine lines of aliases can repeat a billion. */
+  readonly values: number;
+  /** The library finds the anchor of each alias by a linear search. */
+  readonly aliases: number;
+}
 
-/** The library finds the anchor of each alias by a linear search. */
-const maxAliases = 5_000;
+/** For files that people write by hand. */
+const defaultLimits: YamlLimits = { tokens: 200_000, values: 1_000_000, aliases: 5_000 };
 
 /**
  * Parses YAML within limits on nesting, values and aliases, so that it is safe to convert without the library's own limit on
@@ -29,22 +35,30 @@ const maxAliases = 5_000;
  *
  * @throws RangeError that names the limit, or a key that appears twice.
  */
-export function parseYamlDocument(text: string, options: ParseOptions & SchemaOptions = {}): Document {
-  requireShallow(text);
+export function parseYamlDocument(
+  text: string,
+  options: ParseOptions & SchemaOptions = {},
+  limits = defaultLimits,
+): Document {
+  checkTokens(text, limits.tokens);
   const lineCounter = new LineCounter();
   // The library's check for duplicate keys takes quadratic time.
   const document = parseDocument(text, { ...options, lineCounter, uniqueKeys: false });
-  if (document.errors.length === 0) new Measurer(lineCounter).measure(document.contents);
+  if (document.errors.length === 0) new Measurer(lineCounter, limits).measure(document.contents);
   return document;
 }
 
 const beyond = (what: string): RangeError => new RangeError(`It ${what}, which is the limit.`);
 const tooDeep = (): RangeError => beyond(`is nested more than ${maxDepth} levels deep`);
 
-/** Stops at the first token that is too deep, before the recursive part of the library sees it. */
-function requireShallow(text: string): void {
+/** Stops at the first token that is too deep or too many, before the slow and recursive part of the library sees it. */
+function checkTokens(text: string, max: number): void {
   const parser = new Parser();
+  let count = 0;
   for (const token of new Lexer().lex(text)) {
+    // The lexer's own markers are control characters.
+    if (/[^\s\p{Cc}]/u.test(token) && ++count > max)
+      throw beyond(`has more than ${max.toLocaleString("en")} keys, values and punctuation marks`);
     Array.from(parser.next(token));
     // The stack also holds the document and the current scalar.
     if (parser.stack.length > maxDepth + 2) throw tooDeep();
@@ -62,15 +76,18 @@ const endless: Extent = { values: 1, depth: Infinity };
 
 class Measurer {
   readonly #lines: LineCounter;
+  readonly #limits: YamlLimits;
   readonly #anchors = new Map<string, Extent>();
   #aliases = 0;
 
-  constructor(lines: LineCounter) {
+  constructor(lines: LineCounter, limits: YamlLimits) {
+    this.#limits = limits;
     this.#lines = lines;
   }
 
   /** @throws RangeError */
   measure(node: unknown): Extent {
+    const { aliases: maxAliases, values: maxValues } = this.#limits;
     if (isAlias(node)) {
       if (++this.#aliases > maxAliases)
         throw beyond(`has more than ${maxAliases.toLocaleString("en")} aliases`);

@@ -1,8 +1,9 @@
 import { execFile } from "node:child_process";
+import { statSync } from "node:fs";
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { dirname, join, resolve } from "node:path";
-import { readText } from "../../notebook/files/index.ts";
+import { fileLimits, readText } from "../../notebook/files/index.ts";
 import { codeFrame } from "../../notebook/kernel/language/position.ts";
 import { languageOf, ProjectConfigs } from "../../notebook/kernel/project/config.ts";
 import type { ProjectConfig } from "../../notebook/kernel/project/read-config.ts";
@@ -42,6 +43,8 @@ export async function typeErrorsIn(
   { maySketch = true }: TypeOptions = {},
 ): Promise<readonly TypeDiagnostic[]> {
   const file = resolve(path);
+  // The compiler has no limit of its own. Whoever loads such a file reports its size.
+  if ((statSync(file, { throwIfNoEntry: false })?.size ?? 0) > fileLimits.source.bytes) return [];
   const config = new ProjectConfigs().for(dirname(file));
   if (!(await hasTypes(file, config))) return [];
   const folder = await mkdtemp(join(tmpdir(), "paxoslab-types-"));

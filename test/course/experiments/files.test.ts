@@ -174,3 +174,19 @@ describe("whole sweeps, merged", () => {
     expect(() => mergeShards(sweeps)).toThrow(words);
   });
 });
+
+describe("a result that was edited", () => {
+  const written = JSON.parse(formatJson(sweepHere(dictated([1])))) as object;
+  const run = { parameters: { text: "", is: true, factor: 0.1 }, seed: 1 };
+
+  it.each([
+    [{ seeds: { first: 1, count: 1e9 } }, "a sweep has at most 1,000,000"],
+    [{ seeds: { first: 1, count: 1e6 }, parameters: { text: ["a".repeat(1_000)] } }, "larger than 512 MB"],
+    [{ shard: { index: 0, count: 0 } }, "There is no shard 0/0"],
+    [{ runs: [null] }, "its run 1 needs parameters"],
+    [{ runs: [{ ...run, measures: { number: "1" } }] }, "a number or null for each measure"],
+    [{ runs: [{ ...run, measures: {} }] }, "a number or null for each measure"],
+  ])("is rejected before its runs are listed (%#)", (change, sentence) => {
+    expect(() => parseJson(JSON.stringify({ ...written, ...change }))).toThrow(sentence);
+  });
+});

@@ -1,5 +1,6 @@
 import { expect, it } from "vitest";
 import { parseYaml } from "../../../src/notebook/files/yaml.ts";
+import { parseYamlDocument } from "../../../src/notebook/files/yaml-document.ts";
 
 it("reads YAML with the spaces of a web page and the back-ticks of a chat", () => {
   expect(parseYaml("```yaml\ntitle:\u00A0An evening\nsteps: [1, 2]\n```\n")).toEqual({
@@ -15,4 +16,29 @@ it.each([
   ["{ student: Rao, Asha }", 'Line 1: a text with a comma needs quotes: "Rao, Asha"'],
 ])("says how to write %s", (text, sentence) => {
   expect(() => parseYaml(text)).toThrow(new RangeError(sentence));
+});
+
+it("reads an alias that is used for every student of a large class", () => {
+  const text = `date: &monday 2026-10-05\nextensions: [${"*monday, ".repeat(2_000)}]`;
+  expect(parseYaml(text)).toEqual({ date: "2026-10-05", extensions: Array(2_000).fill("2026-10-05") });
+});
+
+const doublings = Array.from({ length: 30 }, (_, nth) => `a${nth + 1}: &a${nth + 1} [*a${nth}, *a${nth}]`);
+
+it.each([
+  ["aliases that multiply", `a0: &a0 x\n${doublings.join("\n")}`, "It has more than 1,000,000 values with"],
+  ["an alias inside its own anchor", "a: &a [*a]", "It is nested more than 100 levels deep"],
+  ["too many aliases", `[&a x, ${"*a, ".repeat(5_001)}]`, "It has more than 5,000 aliases"],
+  ["deep brackets", "[".repeat(100_000), "It is nested more than 100 levels deep"],
+  ["deep lists", `${"- ".repeat(100_000)}x`, "It is nested more than 100 levels deep"],
+  ["a key that appears twice", "a: 1\nb:\n  a: 2\na: 3", "Map keys must be unique at line 4, column 1."],
+  ["an alias before its anchor", "a: *b\nc: &b 1", 'Line 1: put the text in quotes: a: "*b"'],
+])("rejects %s", (_, text, sentence) => {
+  expect(() => parseYaml(text)).toThrow(sentence);
+});
+
+it("stops at the first token beyond the limit", () => {
+  const limits = { tokens: 5, values: 100, aliases: 0 };
+  expect(parseYamlDocument("[1, 2]", {}, limits).toJS()).toEqual([1, 2]);
+  expect(() => parseYamlDocument("[1, 2, 3]", {}, limits)).toThrow("It has more than 5 keys, values and");
 });

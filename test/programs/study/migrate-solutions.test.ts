@@ -94,3 +94,13 @@ it("a path among the course's own exercises stands for the learner's", async () 
   expect(await learnersPath("exercises")).toBe(join(clone, "work/exercises"));
   expect(await learnersPath(join(clone, "mine/ballots.ts"))).toBe(join(clone, "mine/ballots.ts"));
 });
+
+it("a damaged note of what was copied is written again, with a warning", async () => {
+  await write("exercises/quorum/quorum.ts", "// mine\n");
+  await start();
+  const note = await read("work/exercises/.taken-along.json");
+  await write("work/exercises/.taken-along.json", note.slice(0, 5));
+  expect(await start()).toContain(".taken-along.json is damaged, so it is written again");
+  expect(await read("work/exercises/.taken-along.json")).toBe(note);
+  expect(await read("work/exercises/quorum/quorum.ts")).toBe("// mine\n");
+});

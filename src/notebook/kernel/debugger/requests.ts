@@ -1,4 +1,5 @@
-import { readFile } from "node:fs/promises";
+import { fileLimits } from "../../files/limits.ts";
+import { readBytes } from "../../files/read.ts";
 import type { DebugProtocol } from "@vscode/debugprotocol";
 import type { JsonObject } from "../messaging/message.ts";
 import { Arguments, DebugRequestError, pageOf, threadId } from "./dap.ts";
@@ -62,7 +63,8 @@ const handlers: Readonly<Record<string, Handler>> = {
   /** The text of a cell or a file. */
   async source(given, { scripts }) {
     const path = given.object("source").text("path");
-    const content = scripts.sourceOfCell(path) ?? (await readFile(path, "utf8").catch(() => undefined));
+    const content =
+      scripts.sourceOfCell(path) ?? (await readBytes(path, fileLimits.text).then(String, () => undefined));
     if (content === undefined) throw new DebugRequestError(`There is no source "${path}".`);
     return { content, mimeType: "application/typescript" };
   },

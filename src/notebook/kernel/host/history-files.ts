@@ -1,6 +1,8 @@
-import { open, readdir, readFile, rm, stat, type FileHandle } from "node:fs/promises";
+import { open, readdir, rm, stat, type FileHandle } from "node:fs/promises";
 import { join } from "node:path";
 import { makeFolder } from "../../files/disk.ts";
+import { fileLimits } from "../../files/limits.ts";
+import { readBytes } from "../../files/read.ts";
 
 /** One line of a file: a cell's input, or its result. */
 export type HistoryRecord =
@@ -62,7 +64,7 @@ export class SessionFiles {
 
   /** The cells of a session; none if its file has been deleted. */
   async read(session: number): Promise<readonly HistoryEntry[]> {
-    const text = await readFile(this.#path(session), "utf8").catch(emptyIfMissing);
+    const text = await readBytes(this.#path(session), fileLimits.cache).catch(emptyIfMissing);
     const entries = new Map<number, HistoryEntry>();
     for (const record of recordsIn(String(text))) {
       const before = entries.get(record.line);

@@ -1,8 +1,9 @@
 // TypeScript has two kinds of decorators, which look the same where they are used: those of the standard, and the older
 // `experimentalDecorators`, which tslab turns on. Without a setting, their definitions tell which kind is meant.
-import { globSync, readFileSync } from "node:fs";
+import { globSync } from "node:fs";
 import { join, resolve } from "node:path";
 import type { Node } from "oxc-parser";
+import { readModule } from "../../files/read-sync.ts";
 import { findFile } from "../project/find-file.ts";
 import { folderOfPackage, packageOf } from "../project/packages.ts";
 import type { LanguageOptions } from "./compile.ts";
@@ -73,10 +74,10 @@ function isLegacyText(text: string): boolean {
 
 function isLegacyModule(specifier: string, folder: string): boolean {
   const file = specifier.startsWith(".") ? findFile(resolve(folder, specifier)) : undefined;
-  if (file !== undefined) return isLegacyText(readFileSync(file, "utf8"));
+  if (file !== undefined) return isLegacyText(readModule(file));
   // Most packages have the older kind; those that know the standard name its types.
   const cwd = folderOfPackage(packageOf(specifier) ?? specifier, folder);
   if (cwd === undefined) return true;
   const types = globSync("**/*.d.{ts,mts,cts}", { cwd, exclude: ["**/node_modules"] });
-  return !types.some((path) => signOfStandard.test(readFileSync(join(cwd, path), "utf8")));
+  return !types.some((path) => signOfStandard.test(readModule(join(cwd, path))));
 }

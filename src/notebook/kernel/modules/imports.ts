@@ -1,7 +1,8 @@
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { createRequire, registerHooks, type ResolveFnOutput } from "node:module";
 import { basename, extname, join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
+import { readModule } from "../../files/read-sync.ts";
 import { ProjectConfigs } from "../project/config.ts";
 import { asNoCell } from "../worker/current-cell.ts";
 import type { RemoteImports } from "../remote/remote-imports.ts";
@@ -208,10 +209,7 @@ function isCommonJsFile({ url, format }: ResolveFnOutput): boolean {
   if (!url.startsWith("file:") || format === "module") return false;
   if (url.includes("/node_modules/")) return format === "commonjs" || format === undefined || format === null;
   if (url.endsWith(".cjs")) return true;
-  return (
-    /\.c?[jt]sx?$/.test(url) &&
-    !/^\s*(?:import|export)\b(?!\s*=)/m.test(readFileSync(fileURLToPath(url), "utf8"))
-  );
+  return /\.c?[jt]sx?$/.test(url) && !/^\s*(?:import|export)\b(?!\s*=)/m.test(readModule(fileURLToPath(url)));
 }
 
 /** Compiled `experimentalDecorators` call these. */

@@ -1,13 +1,13 @@
 // Loaded by its path when a cell imports JSON.
-import { readFileSync } from "node:fs";
 import { parse, type ParseError } from "jsonc-parser";
+import { readModule } from "../../files/read-sync.ts";
 
 /**
  * Compiles JSON to an ES module that exports the value, and each of its properties by name. @throws
  * SyntaxError
  */
 export function jsonModule(path: string): string {
-  const text = readFileSync(path, "utf8").replace(/^\uFEFF/, "");
+  const text = readModule(path).replace(/^\uFEFF/, "");
   const value = valueOf(text, path);
   const names =
     typeof value === "object" && value !== null && !Array.isArray(value) ? Object.keys(value) : [];

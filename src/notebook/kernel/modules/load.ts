@@ -1,7 +1,8 @@
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { findPackageJSON, type LoadFnOutput, type LoadHookContext } from "node:module";
 import { dirname, extname } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
+import { readModule } from "../../files/read-sync.ts";
 import type { CompiledModule, SourceFile } from "../language/module.ts";
 import { languageOf, type ProjectConfigs } from "../project/config.ts";
 import { isModulePackage } from "../project/packages.ts";
@@ -68,7 +69,7 @@ export class Loader {
   loadFetched(url: string, file: FetchedModule | undefined): LoadFnOutput | undefined {
     if (!file) return undefined;
     if (file.lang === "json") return module(loadLate("modules/json-module").jsonModule(file.path));
-    const source = readFileSync(file.path, "utf8");
+    const source = readModule(file.path);
     const found = this.#tryCompile(url, {
       source,
       address: url,
@@ -89,7 +90,7 @@ export class Loader {
   #compile(url: string, path: string, isRequired: boolean): LoadFnOutput | undefined {
     const extension = extname(path) as keyof typeof langs;
     const lang = langs[extension];
-    const source = readFileSync(path, "utf8");
+    const source = readModule(path);
     const isModule =
       extension.startsWith(".m") || (!extension.startsWith(".c") && this.#isInModulePackage(dirname(path)));
     if (lang === "js" && !(isModule ? needsCompiler.module : needsCompiler.script).test(source))
@@ -139,9 +140,7 @@ export class Loader {
     if (path === undefined || !isUsers(pathToFileURL(path).href)) return false;
     if (/\.[mc]?tsx?$/.test(path)) return !this.#typeExports().mayExport(specifier, name, parent);
     const declarations = path.replace(/\.([mc]?)jsx?$/, ".d.$1ts");
-    return (
-      path.endsWith(".json") || !(existsSync(declarations) || readFileSync(path, "utf8").includes("@typedef"))
-    );
+    return path.endsWith(".json") || !(existsSync(declarations) || readModule(path).includes("@typedef"));
   }
 
   /** Call this before a cell imports something, since a package.json may have changed. */

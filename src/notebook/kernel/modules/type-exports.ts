@@ -1,6 +1,7 @@
 // Loaded by its path when a module imports types.
-import { readFileSync, statSync } from "node:fs";
+import { statSync } from "node:fs";
 import type { Program } from "oxc-parser";
+import { readModule } from "../../files/read-sync.ts";
 import { exportNameOf } from "../language/declarations.ts";
 import { parse } from "../language/parse.ts";
 
@@ -41,7 +42,7 @@ export class TypeExports {
     // Forms of export that are not read here.
     const unread =
       name === "default" ? /\bexport\s*(?:=|default\b)/ : /\bexport\s*(?:=|(?:declare|import)\b|type\s*\*)/;
-    if (named.has(name) || unread.test(readFileSync(path, "utf8"))) return true;
+    if (named.has(name) || unread.test(readModule(path))) return true;
     return all.some((other) => this.mayExport(other, name, path, seen));
   }
 
@@ -65,7 +66,7 @@ export class TypeExports {
     const known = this.#files.get(path);
     if (known?.stamp === stamp) return known;
     const lang = path.endsWith("x") ? "tsx" : "ts";
-    const { program } = parse(readFileSync(path, "utf8"), lang);
+    const { program } = parse(readModule(path), lang);
     const exports = { stamp, ...exportsIn(program) };
     this.#files.set(path, exports);
     return exports;

@@ -1,6 +1,7 @@
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { findPackageJSON, isBuiltin } from "node:module";
 import { dirname, join } from "node:path";
+import { readModule } from "../../files/read-sync.ts";
 
 /** The package name at the start of a specifier; undefined for paths, URLs and built-in modules. */
 export function packageOf(specifier: string): string | undefined {
@@ -104,7 +105,7 @@ interface Manifest {
 /** The package.json of a folder; undefined if it cannot be read. */
 export function manifestOf(folder: string): Manifest | undefined {
   try {
-    return JSON.parse(readFileSync(join(folder, "package.json"), "utf8")) as Manifest;
+    return JSON.parse(readModule(join(folder, "package.json"))) as Manifest;
   } catch {
     return undefined;
   }

@@ -1,4 +1,5 @@
 // Loaded by its path when a folder has a tsconfig.json.
+import { statSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import {
   createFilesMatcher,
@@ -7,11 +8,14 @@ import {
   type TsConfigJson,
   type TsConfigResult,
 } from "get-tsconfig";
+import { fileLimits, reasonOf } from "../../files/limits.ts";
+import { checkedSize } from "../../files/read-sync.ts";
 import { ownPackage, packageOf } from "./packages.ts";
 
 /** Reads the tsconfig.json that applies to the files of a folder. */
 export function readConfig(path: string, folder: string): ProjectConfig {
   try {
+    checkedSize(path, statSync(path), fileLimits.text);
     const config = parseTsconfig(path);
     const chosen = referencedFor(join(folder, "cell.tsx"), { path, config }) ?? { path, config };
     const match = createPathsMatcher(chosen);
@@ -23,7 +27,7 @@ export function readConfig(path: string, folder: string): ProjectConfig {
       ...problemOf(chosen),
     };
   } catch (error) {
-    const problem = `${path} cannot be used: ${(error as Error).message}`;
+    const problem = `${path} cannot be used: ${reasonOf(error)}`;
     return { path, options: {}, placesFor: () => [], problem };
   }
 }

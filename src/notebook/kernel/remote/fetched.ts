@@ -1,8 +1,9 @@
 import { createHash } from "node:crypto";
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { dirname, extname, join, resolve } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import envPaths from "env-paths";
+import { readModule } from "../../files/read-sync.ts";
 import { makeFolder, writeAtomically } from "../../files/disk.ts";
 import { staticRequests } from "../language/declarations.ts";
 import { connectionProblem, RemoteError, withoutNetwork, isRemote } from "./specifier.ts";
@@ -30,7 +31,7 @@ export class FetchedModules {
 
   find(url: string): FetchedModule | undefined {
     try {
-      const found = JSON.parse(readFileSync(this.#recordOf(url), "utf8")) as FetchedModule;
+      const found = JSON.parse(readModule(this.#recordOf(url))) as FetchedModule;
       return existsSync(found.path) ? found : undefined;
     } catch {
       return undefined;

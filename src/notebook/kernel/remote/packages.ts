@@ -1,8 +1,9 @@
 import { spawn } from "node:child_process";
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { appendFile, writeFile } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { text } from "node:stream/consumers";
+import { readModule } from "../../files/read-sync.ts";
 import { makeFolder } from "../../files/disk.ts";
 import { npmCommand } from "../../runtime/npm.js";
 import { folderOfPackage, manifestOf, typesOf } from "../project/packages.ts";
@@ -122,7 +123,7 @@ function fits(prefix: string, name: string, range: string): boolean {
   const path = join(prefix, rangesFile);
   return (
     isInRange(version, range) ??
-    (existsSync(path) && readFileSync(path, "utf8").split("\n").includes(`${name}@${range}`))
+    (existsSync(path) && readModule(path).split("\n").includes(`${name}@${range}`))
   );
 }
 

@@ -2,7 +2,7 @@
 import { existsSync } from "node:fs";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { parse } from "jsonc-parser";
-import { readTextSync } from "../../files/read.ts";
+import { readTextSync } from "../../files/read-sync.ts";
 import { FetchedModules } from "./fetched.ts";
 import { isAddress } from "./specifier.ts";
 

@@ -1,7 +1,7 @@
 import type { ResolveFnOutput, ResolveHookContext } from "node:module";
-import { readFileSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
+import { readModule } from "../../files/read-sync.ts";
 import type { JsxOptions } from "../language/compile.ts";
 import { dynamicRequests, staticRequests } from "../language/declarations.ts";
 import { readCell, parse } from "../language/parse.ts";
@@ -120,7 +120,7 @@ export class RemoteImports {
     const path = findFile(place);
     if (path === undefined || seen.has(path) || !/\.[mc]?[jt]sx?$/.test(path)) return new Set();
     seen.add(path);
-    const source = readFileSync(path, "utf8");
+    const source = readModule(path);
     if (!mayImport.test(source)) return new Set();
     return this.#needsOf(source, path.endsWith("x") ? "tsx" : "ts", dirname(path), seen).needed;
   }
@@ -192,7 +192,7 @@ export function typesOfPackage({ installed, name }: RemotePackage, folder: strin
   const file = `.types-${installed.replaceAll(/[^\w.-]/g, "_")}.d.ts`;
   const module = JSON.stringify(installed);
   // `export *` leaves out what `export =` exports.
-  const text = /(?:^|;)\s*export\s*=/m.test(readFileSync(declaration, "utf8"))
+  const text = /(?:^|;)\s*export\s*=/m.test(readModule(declaration))
     ? `import all = require(${module}); export = all;`
     : `export * from ${module}; export { default } from ${module};`;
   return { path: join(folder, file), text };

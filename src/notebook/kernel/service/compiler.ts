@@ -1,7 +1,8 @@
-import { existsSync, readFileSync, realpathSync } from "node:fs";
+import { existsSync, realpathSync } from "node:fs";
 import { createRequire, findPackageJSON } from "node:module";
 import { dirname, join, extname, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
+import { readModule } from "../../files/read-sync.ts";
 import type { LanguageOptions } from "../language/compile.ts";
 import type { ProjectConfig } from "../project/read-config.ts";
 import type { TypeFile } from "../remote/remote-imports.ts";
@@ -49,7 +50,7 @@ function joinedOptions(): { readonly typeRoots: readonly string[]; readonly path
   const folder = realpathSync(joinedDeclarations);
   const language = [join(folder, "typescript", "index.d.ts")];
   const node = [join(folder, "node", "index.d.ts")];
-  const modules = JSON.parse(readFileSync(moduleList, "utf8")) as readonly string[];
+  const modules = JSON.parse(readModule(moduleList)) as readonly string[];
   return {
     typeRoots: [folder],
     paths: {
@@ -180,7 +181,7 @@ interface Manifest {
 function pathsOfOwnPackage(folder: string): Readonly<Record<string, readonly string[]>> {
   const path = findPackageJSON(import.meta.url);
   if (path === undefined) return {};
-  const { name, exports = {} } = JSON.parse(readFileSync(path, "utf8")) as Manifest;
+  const { name, exports = {} } = JSON.parse(readModule(path)) as Manifest;
   try {
     createRequire(join(folder, "cell.mts")).resolve(`${name}/package.json`);
     return {};

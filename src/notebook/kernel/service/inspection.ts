@@ -1,4 +1,3 @@
-import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import type {
   Hover,
@@ -7,6 +6,7 @@ import type {
   SignatureHelp,
   SignatureInformation,
 } from "vscode-languageserver-types";
+import { readModule } from "../../files/read-sync.ts";
 import { withUnixLineEnds } from "../../files/text.ts";
 import { withCellLabels } from "./cell-diagnostics.ts";
 import { withoutAlias } from "./completion.ts";
@@ -106,7 +106,7 @@ async function declarationAt(
   if (slot === undefined) {
     // Compares only the name, since the compiler writes drive letters in lower case and Node in upper case.
     if (path.includes(service.project.draft.name)) return undefined;
-    const text = withUnixLineEnds(readFileSync(path, "utf8"));
+    const text = withUnixLineEnds(readModule(path));
     return quoted(`${path}:${start.line + 1}`, text, start.line);
   }
   const cell = service.notebook.cellIn(slot);

@@ -1,7 +1,8 @@
-import { lstatSync, statSync, readFileSync } from "node:fs";
+import { lstatSync, statSync } from "node:fs";
 import { createRequire, isBuiltin } from "node:module";
 import { dirname, join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
+import { readModule } from "../../files/read-sync.ts";
 import { dynamicRequests, staticRequests } from "../language/declarations.ts";
 import { findFile, firstFound, stampOf } from "../project/find-file.ts";
 import type { Project } from "./project.ts";
@@ -107,7 +108,7 @@ function event(path: string, type: keyof typeof changeType): FileEvent {
 }
 
 function specifiersOf(path: string): readonly string[] {
-  return /\.[mc]?[jt]sx?$/.test(path) ? specifiersIn(readFileSync(path, "utf8")) : [];
+  return /\.[mc]?[jt]sx?$/.test(path) ? specifiersIn(readModule(path)) : [];
 }
 
 /** The specifiers of all imports and exports that are string literals. */

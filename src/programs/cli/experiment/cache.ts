@@ -1,5 +1,5 @@
 import { createHash, randomUUID } from "node:crypto";
-import { closeSync, openSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { closeSync, openSync, readdirSync, writeFileSync } from "node:fs";
 import { createRequire, findPackageJSON, isBuiltin } from "node:module";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
@@ -11,6 +11,7 @@ import {
   LimitError,
   makeFolder,
   readBytesSync,
+  readTextSync,
   withUnixLineEnds,
 } from "../../../notebook/files/index.ts";
 import { dynamicRequests } from "../../../notebook/kernel/language/declarations.ts";
@@ -134,7 +135,7 @@ export function codeOf(file: string): Code {
 function* partsOf(file: string, seen: Set<string>): Generator<string | Buffer> {
   if (seen.has(file)) return;
   seen.add(file);
-  const bytes = readFileSync(file);
+  const bytes = readBytesSync(file, fileLimits.module);
   if (!/\.(?:[mc]?[jt]s|json)$/.test(file)) return yield bytes;
   // A clone on Windows may have other line ends for the same code.
   const source = withUnixLineEnds(bytes.toString());
@@ -167,7 +168,7 @@ function resolveImport(specifier: string, importer: string): string | Manifest |
   try {
     if (/^[./#]/.test(specifier)) return require.resolve(specifier);
     const path = findPackageJSON(specifier, pathToFileURL(importer));
-    const manifest = path === undefined ? null : (JSON.parse(readFileSync(path, "utf8")) as Manifest);
+    const manifest = path === undefined ? null : (JSON.parse(readTextSync(path)) as Manifest);
     return manifest?.name === "paxoslab" ? require.resolve(specifier) : manifest;
   } catch {
     // The import is never reached; otherwise the module would not have loaded.

@@ -135,11 +135,19 @@ function requireHeap(text: string): void {
   );
 }
 
-/** The number of words and brackets. */
+/** About the number of values: the words and brackets of a text. A regular expression would take several times as long. */
 function countTokens(text: string): number {
-  const token = /[()[\]{}]|[^\s,()[\]{}]+/g;
-  let count = 0;
-  while (token.test(text)) count++;
+  const [space, comma] = [" ".charCodeAt(0), ",".charCodeAt(0)];
+  const isBracket = new Uint8Array(128);
+  for (const bracket of "()[]{}") isBracket[bracket.charCodeAt(0)] = 1;
+  let [count, isInWord] = [0, false];
+  for (let at = 0; at < text.length; at++) {
+    const code = text.charCodeAt(at);
+    const isGap = code <= space || code === comma;
+    const standsAlone = isBracket[code] === 1;
+    if (standsAlone || (!isGap && !isInWord)) count++;
+    isInWord = !isGap && !standsAlone;
+  }
   return count;
 }
 

@@ -1,9 +1,9 @@
 import * as v from "valibot";
 import { createHash } from "node:crypto";
 import { existsSync } from "node:fs";
-import { open, readFile, type FileHandle } from "node:fs/promises";
+import { open, type FileHandle } from "node:fs/promises";
 import { catalogue } from "../../../course/judge/index.ts";
-import { SerialQueue } from "../../../notebook/files/serial-queue.ts";
+import { fileLimits, readBytes, SerialQueue } from "../../../notebook/files/index.ts";
 import { version } from "../../../notebook/runtime/version.ts";
 import type { Graded, Submission } from "../graders.ts";
 import type { Isolation } from "../isolation.ts";
@@ -34,7 +34,7 @@ export class VerdictFile {
   /** @param path null to store nothing. */
   static async open(path: string | null): Promise<VerdictFile> {
     if (path === null) return new VerdictFile([], null);
-    const text = existsSync(path) ? await readFile(path, "utf8") : "";
+    const text = existsSync(path) ? String(await readBytes(path, fileLimits.cache)) : "";
     const file = await open(path, "a");
     // Ends an incomplete line that an interrupted run may have left.
     try {

@@ -1,8 +1,9 @@
 import { existsSync } from "node:fs";
 import { stat } from "node:fs/promises";
 import { basename, join } from "node:path";
-import { parseDocument } from "yaml";
-import { contentsOf, mostNotebookBytes, type Part } from "./contents.ts";
+import { fileLimits, LimitError, tooLarge } from "../../../notebook/files/limits.ts";
+import { parseYamlDocument, type YamlLimits } from "../../../notebook/files/yaml-document.ts";
+import { contentsOf, type Part } from "./contents.ts";
 import { isSkipped } from "./entry.ts";
 import {
   groupByStudent,
@@ -247,11 +248,26 @@ async function submittersAmong(items: readonly Item[]): Promise<Metadata | null>
   if (list === undefined) return null;
   const { entries, close } = await contentsOf(list.part);
   try {
-    const text = new TextDecoder().decode(await entries[0]!.read(mostNotebookBytes));
-    // All values stay strings, so that times keep their form.
-    return v.parse(metadata, parseDocument(text, { schema: "failsafe" }).toJS());
+    const { path } = list.part;
+    const name = basename(path) === gradescopeFile ? path : `${gradescopeFile} in ${path}`;
+    const bytes = await entries[0]!.read(fileLimits.gradescopeList.bytes);
+    if (bytes.length > fileLimits.gradescopeList.bytes) throw tooLarge(name, fileLimits.gradescopeList);
+    return v.parse(metadata, parseList(new TextDecoder().decode(bytes), name));
   } finally {
     close();
+  }
+}
+
+/** The list also holds the results of every submission. */
+const listLimits: YamlLimits = { tokens: 5_000_000, values: 10_000_000, aliases: 50_000 };
+
+/** @throws LimitError */
+function parseList(text: string, name: string): unknown {
+  try {
+    // All values stay strings, so that times keep their form.
+    return parseYamlDocument(text, { schema: "failsafe" }, listLimits).toJS();
+  } catch (error) {
+    throw new LimitError(name, (error as Error).message.replace(/^It /, "it ").replace(/\.$/, ""));
   }
 }
 

@@ -1,4 +1,4 @@
-import { mkdir, readdir, readFile, symlink, writeFile } from "node:fs/promises";
+import { mkdir, readdir, readFile, stat, symlink, truncate, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { beforeAll, expect, test } from "vitest";
 import type { OpenedWork, SavedWork } from "../../../../src/programs/lab/host/host.ts";
@@ -74,4 +74,21 @@ test("a work file brings what can be used", async () => {
   expect(await ask("/lab/api/work", { text: "rain" })).toMatchObject({
     message: "This is not a file with work from Paxos Lab.",
   });
+});
+
+test("a work file does not replace a solution that is too large to back up", async () => {
+  const file = server.path("exercises/acceptor/acceptor.ts");
+  await truncate(file, 17 * 2 ** 20);
+  const files = { "exercises/acceptor/acceptor.ts": "// brought" };
+  const text = JSON.stringify({ format: "paxoslab work", version: 1, files });
+  expect(await ask<OpenedWork>("/lab/api/work", { text })).toEqual({
+    changed: [],
+    problems: [expect.stringMatching(/acceptor\.ts cannot be read: it is 17 MB.* It was not replaced/)],
+  });
+  expect((await stat(file)).size).toBe(17 * 2 ** 20);
+});
+
+test("a request that is too large is told the limit", async () => {
+  const answer = await ask<{ message: string }>("/api/sessions", { path: "a".repeat(2 ** 20) });
+  expect(answer.message).toBe("The request is larger than 1 MB, which is the limit.");
 });

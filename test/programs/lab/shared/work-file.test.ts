@@ -131,3 +131,30 @@ it("keeps a damaged record of progress beside the one that comes", () => {
   expect(written.get("progress.json.unreadable")).toBe("{half");
   expect(written.get("progress.json")).toContain('"attempts": 3');
 });
+
+const notebookWith = (fields: string): string => `{"nbformat": 4, "cells": [], ${fields}}`;
+const cell = '{"cell_type": "raw", "source": "", "metadata": {}}';
+
+it.each([
+  ["lessons/a.ipynb", notebookWith(`"a": ${"[".repeat(5_000)}${"]".repeat(5_000)}`), "nested more than 500"],
+  ["lessons/b.ipynb", notebookWith(`"cells": [${Array(10_001).fill(cell).join()}]`), "it has 10,001 cells"],
+  ["exercises/quorum/quorum.ts", " ".repeat(2 ** 24 + 1), "the limit for a text file is 16 MB"],
+  ["progress.json", progress(1, null).replace(/"hints":\d+/, '"hints":1e9'), "no record of progress"],
+  ["progress.json", progress(7, null).replace('"attempts":7', '"attempts":1e999'), "no record of progress"],
+])("does not replace %s by a text that could not be opened afterwards (%#)", (path, text, problem) => {
+  const opened = openWorkFile(new Map([[path, "mine"]]), workFile(new Map([[path, text]])), now);
+  expect(opened).toEqual({
+    kept: new Map(),
+    written: new Map(),
+    problems: [expect.stringContaining(problem)],
+  });
+});
+
+it("neither writes nor opens more than 20,000 files", () => {
+  const work = new Map(Array.from({ length: 20_001 }, (_, nth) => [`backups/${nth}.ipynb`, ""]));
+  expect(() => workFile(work)).toThrow("A work file holds at most 512 MB and 20,000 files");
+  const text = JSON.stringify({ format: "paxoslab work", version: 1, files: Object.fromEntries(work) });
+  expect(() => openWorkFile(new Map(), text, now, "work.json")).toThrow(
+    "work.json cannot be read: it has 20,001 files, and the limit is 20,000.",
+  );
+});

@@ -1,0 +1,110 @@
+import { execFileSync } from "node:child_process";
+import { truncate, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { Readable } from "node:stream";
+import { beforeEach, describe, expect, it } from "vitest";
+import {
+  fileLimits,
+  readBytes,
+  readText,
+  readTextSync,
+  requireJsonLimits,
+} from "../../../src/notebook/files/index.ts";
+import { linesOf } from "../../../src/notebook/files/lines.ts";
+import { folderOfTest } from "../../folders.ts";
+import { needsPosix } from "../../needs.ts";
+
+const megabyte = 2 ** 20;
+const list = { kind: "a list", bytes: 3 * megabyte, allowsPipes: true };
+
+let file: string;
+beforeEach(() => void (file = join(folderOfTest(), "list")));
+
+async function writeZeros(size: number): Promise<void> {
+  await writeFile(file, "");
+  await truncate(file, size);
+}
+
+describe("the size of a file", () => {
+  it.each([0, 1, list.bytes])("may be %d bytes", async (size) => {
+    await writeZeros(size);
+    expect((await readBytes(file, list)).length).toBe(size);
+  });
+
+  it.each([
+    [list.bytes + 1, "it is 4 MB, and the limit for a list is 3 MB"],
+    [700 * megabyte, "it is 700 MB, and the limit for a list is 3 MB"],
+  ])("may not be %d bytes", async (size, reason) => {
+    await writeZeros(size);
+    await expect(readBytes(file, list)).rejects.toThrow(`${file} cannot be read: ${reason}.`);
+  });
+
+  it("has a limit even if the caller names none", async () => {
+    await writeZeros(17 * megabyte);
+    await expect(readText(file)).rejects.toThrow("the limit for a text file is 16 MB");
+    expect(() => readTextSync(file)).toThrow("the limit for a text file is 16 MB");
+  });
+});
+
+describe("a pipe or a device", needsPosix, () => {
+  it.each([5, 4_096, 2 * megabyte + 5])("is read whole if it brings %d bytes", async (size) => {
+    execFileSync("mkfifo", [file]);
+    const sent = Buffer.alloc(size, "0123456");
+    let start = "";
+    const reading = readBytes(file, list, (bytes) => void (start = bytes.toString("utf8", 0, 5)));
+    await writeFile(file, sent);
+    expect((await reading).equals(sent)).toBe(true);
+    expect(start).toBe("01234");
+  });
+
+  it("is read no further than the limit", async () => {
+    await expect(readBytes("/dev/zero", list)).rejects.toThrow(
+      "it is larger than 3 MB, the limit for a list",
+    );
+  });
+
+  it("is not waited for in the place of a file that the program looks for itself", async () => {
+    execFileSync("mkfifo", [file]);
+    await expect(readText(file)).rejects.toThrow("it is a pipe or a device, not a regular file");
+    expect(() => readTextSync(file)).toThrow("it is a pipe or a device, not a regular file");
+  });
+});
+
+describe("JSON", () => {
+  const check =
+    (text: string, values = 1_000) =>
+    () =>
+      requireJsonLimits("a.json", text, { ...list, values });
+
+  it("may be nested 500 levels deep, and no deeper", () => {
+    expect(check("[".repeat(500) + "]".repeat(500))).not.toThrow();
+    expect(check("[".repeat(501) + "]".repeat(501))).toThrow(
+      "a.json cannot be read: it is nested more than 500 levels deep, which is the limit.",
+    );
+  });
+
+  it("has a limited number of values", () => {
+    expect(check('{"a": [1, 2]}', 4)).not.toThrow();
+    expect(check('{"a": [1, 2, 3]}', 4)).toThrow("it has more than 4 values");
+  });
+
+  it("may have any brackets inside its strings", () => {
+    const brackets = "[".repeat(600);
+    expect(check(JSON.stringify([`"${brackets}`, "\\", brackets]))).not.toThrow();
+    expect(check(`["\\\\", ${brackets}`)).toThrow("nested more than 500");
+  });
+});
+
+describe("the lines of a stream", () => {
+  it("may be split anywhere, even inside a character", async () => {
+    const chunks = [...Buffer.from("café\r\n\nchai")].map((byte) => Buffer.of(byte));
+    expect(await Array.fromAsync(linesOf(Readable.from(chunks), "The input"))).toEqual(["café", "", "chai"]);
+  });
+
+  it("must end", async () => {
+    const chunks = Array<Buffer>(fileLimits.line.bytes / megabyte + 1).fill(Buffer.alloc(megabyte));
+    await expect(Array.fromAsync(linesOf(Readable.from(chunks), "The input"))).rejects.toThrow(
+      "The input cannot be read: it has a line of more than 64 MB, which is the limit.",
+    );
+  });
+});

@@ -1,0 +1,34 @@
+import { writeFileSync } from "node:fs";
+import { DatabaseSync } from "node:sqlite";
+import { expect, it } from "vitest";
+import type { SentDeed } from "../../../src/programs/lab/host/room.ts";
+import { RoomStore, storeIn } from "../../../src/programs/workshop/store.ts";
+import { folderOfTest } from "../../folders.ts";
+
+it("a damaged room is reported with advice", () => {
+  const file = storeIn(folderOfTest());
+  writeFileSync(file, "This is not a database. ".repeat(100));
+  expect(() => new RoomStore(file)).toThrow(/room\.sqlite cannot be opened: .* Restore it from a backup/);
+});
+
+function addEvents(file: string, count: number): void {
+  using database = new DatabaseSync(file);
+  database.exec(`
+    WITH RECURSIVE numbers (n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM numbers WHERE n < ${count})
+    INSERT INTO events (kind, at, data) SELECT '', 0, '' FROM numbers`);
+}
+
+it("a room stops taking reports before it has too many events to be opened", () => {
+  const file = storeIn(folderOfTest());
+  const report: SentDeed = { page: "a page", number: 1, deed: { kind: "hand", question: "Why?" } };
+  new RoomStore(file).close();
+  addEvents(file, 899_999);
+  const store = new RoomStore(file);
+  expect(store.hasSpaceFor([report])).toBe(true);
+  store.append({ kind: "reported", at: 0, participant: 1, report });
+  expect(store.hasSpaceFor([report])).toBe(false);
+  store.close();
+
+  addEvents(file, 100_001);
+  expect(() => new RoomStore(file)).toThrow("it has 1,000,001 events, and the limit is 1,000,000.");
+});

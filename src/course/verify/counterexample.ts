@@ -31,6 +31,7 @@ import {
   type TraceEvent,
 } from "../../engine/sim/index.ts";
 import { outcomeAfter } from "../../engine/check/reference/semantics.ts";
+import { muted } from "../../engine/check/surroundings.ts";
 import { storyLines, type DrawnLap } from "./drawn-run.ts";
 import { phrasesOf } from "./story.ts";
 import { timingOf, type Timing } from "./timing.ts";
@@ -71,7 +72,7 @@ export function counterexample<V extends Vocabulary>(
   violation: Violation<V>,
   phrases: Partial<Phrasebook<V>> | undefined = phrasesOf(model),
 ): Counterexample<V> {
-  const run = playIn(model, violation.script, violation.loop);
+  const run = muted(() => playIn(model, violation.script, violation.loop));
   if (run.violation?.property !== violation.property) {
     throw new ModelFault(
       `The checker found "${violation.property}" broken, and the simulator, which plays the same script, did not: the ` +
@@ -87,7 +88,7 @@ export function counterexample<V extends Vocabulary>(
     problem: problemIn(run) ?? violation.problem,
     timing:
       violation.loop === undefined && model.time === undefined
-        ? timingOf(model, violation.script, violation.property)
+        ? muted(() => timingOf(model, violation.script, violation.property))
         : "possible",
     ...(model.time && { clocks: clocksInWords(model, violation.script) }),
     run,

@@ -1,10 +1,12 @@
 // How a search shows itself in a notebook: a line of progress, and then the verdict as HTML.
 import { ModelFault, StepFault, type Model } from "../../engine/check/index.ts";
+import { unlessInterrupted } from "../../engine/check/interruption.ts";
 import type { Phrasebook, Vocabulary } from "../../protocols/core/index.ts";
 import type { JudgedCalls } from "../../protocols/properties/index.ts";
 import { escapeHtml, historyTimeline, spaceTimeHtml } from "../figures/index.ts";
 import { verdictStyle } from "../figures/verdict-style.ts";
 import type { Counterexample } from "./counterexample.ts";
+import { followUpSeconds, stopCondition } from "./deadline.ts";
 import { drawnRun, type RunToDraw } from "./drawn-run.ts";
 import { progressInWords, type Progress } from "./effort.ts";
 import { exampleRuns, runsHtml } from "./example-runs.ts";
@@ -31,9 +33,14 @@ export function whatHappened<V extends Vocabulary>(
   return `<details class="happened"><summary>What happens in typical runs</summary>${runs}</details>`;
 }
 
+const tooSlow =
+  "Sampling typical runs took too long. <code>exampleRuns(model)</code> and <code>--runs</code> have no time limit.";
+
 function told<V extends Vocabulary>(model: Model<V>, phrases?: Partial<Phrasebook<V>>): string {
   try {
-    return runsHtml(exampleRuns(model, phrases && { phrases }));
+    const shouldStop = stopCondition({ seconds: followUpSeconds });
+    const runs = unlessInterrupted(() => exampleRuns(model, phrases && { phrases }), shouldStop);
+    return runs === undefined ? `<p>${tooSlow}</p>` : runsHtml(runs);
   } catch (error) {
     // A run can lead beyond what a search that was cut short has seen.
     if (!(error instanceof StepFault || error instanceof ModelFault)) throw error;
@@ -137,7 +144,8 @@ export class NotebookProgress {
   #shownAt = 0;
 
   show(progress: Progress): void {
-    const { seconds } = progress;
+    const { seconds, warning } = progress;
+    if (warning !== undefined) this.#display?.({ "text/plain": warning }, { raw: true });
     if (this.#display === null || seconds < quiet || seconds - this.#shownAt < interval) return;
     this.#shownAt = seconds;
     const words = { "text/plain": progressInWords(progress) };

@@ -10,6 +10,8 @@ export interface Progress {
   readonly waiting?: Waiting;
   /** What grows, if the search may never end, in a sentence. */
   readonly growth?: string;
+  /** A limit that the search cannot honour, in a sentence. Reported once, before the search starts. */
+  readonly warning?: string;
   readonly seconds: number;
   readonly statesPerSecond: number;
   readonly bytes: number;
@@ -175,7 +177,7 @@ function networkBounds(network: NonNullable<Model<Vocabulary>["network"]>): read
   return [
     kind === "fifo" ? "messages of a link keep their order" : "messages overtake each other freely",
     ...(loss === 0 ? [] : [`${atMost(loss)} lost`]),
-    ...(duplication === 0 ? [] : [`${atMost(duplication)} delivered twice`]),
+    duplication === 0 ? "no message arrives twice" : `${atMost(duplication)} delivered twice`,
   ];
 }
 

@@ -21,6 +21,8 @@ import {
   type Vocabulary,
 } from "../../protocols/core/index.ts";
 import { escapeHtml, shortened, withDisplay } from "../figures/index.ts";
+import { checkpoint } from "../../engine/check/interruption.ts";
+import { explainingFaults } from "./faulty-run.ts";
 import { sentenceFor } from "./story.ts";
 import { storyLines, timeOf } from "./drawn-run.ts";
 import { judgesCalls, type JudgedCalls } from "../../protocols/properties/index.ts";
@@ -49,7 +51,7 @@ export function exampleRuns<V extends Vocabulary>(
   model: Model<V>,
   { runs: count = 5, seed = 1, phrases }: ExampleOptions<V> = {},
 ): ExampleRuns {
-  const { scripts, sample, steps } = typicalRuns(model, count, seed);
+  const { scripts, sample, steps } = explainingFaults(model, () => typicalRuns(model, count, seed));
   const runs = scripts.map((script) => toldRun(model, script, phrases));
   const examples: ExampleRuns = { protocol: model.protocol.name, runs, sample, steps };
   return withDisplay(examples, () => ({
@@ -120,6 +122,7 @@ function toldRun<V extends Vocabulary>(
   for (const action of script) {
     // A run ends where a property breaks.
     if (before.broken !== null) break;
+    checkpoint();
     const after = apply(model, before.state, action);
     const step = steps.length + 1;
     seen.push(...after.seen.map(({ node, event }) => ({ step, node, event })));

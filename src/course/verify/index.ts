@@ -18,8 +18,8 @@ export {
   type ToldStep,
 } from "./example-runs.ts";
 export { asTest, type ModelSource, parseRecording, RecordingError, type Recording } from "./recording.ts";
+export { search } from "./search.ts";
 export {
-  search,
   verify,
   type VerifyOptions,
   verificationResult,

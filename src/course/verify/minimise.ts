@@ -25,6 +25,7 @@ export function minimise<V extends Vocabulary>(
   limits: Limits,
 ): Minimised<V> {
   for (const smaller of smallerModels(model)) {
+    if (limits.shouldStop?.() === true) break;
     const found = breaks(smaller, violation.property, limits);
     if (found !== null) return minimise(smaller, found, limits);
   }

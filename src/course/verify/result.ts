@@ -120,6 +120,7 @@ export function grounds<V extends Vocabulary>(verdict: VerificationResult<V>): r
     ...sightings(verdict),
     ...(report.waiting === undefined ? [] : [inSight(report.waiting)]),
     ...(report.growth === null ? [] : [report.growth]),
+    ...(report.warning === undefined ? [] : [report.warning]),
     ...(report.walks === undefined ? [] : walksInWords(report.walks)),
     ...(report.states === 0
       ? leftToSearch({ eventually: report.undecided?.map((name) => ({ name })) ?? [] })

@@ -1,4 +1,5 @@
 import { namesOf, type Model, type Outcome } from "../../engine/check/index.ts";
+import { muted } from "../../engine/check/surroundings.ts";
 import {
   inWords,
   type Phrasebook,
@@ -97,7 +98,7 @@ export function stateLines<V extends Vocabulary>(
   phrases: Partial<Phrasebook<V>> = {},
 ): readonly string[] {
   const steps = new Map<number, StepTaken<V>>();
-  originOf(trace)?.repeat({ onStep: (step) => steps.set(step.event, step) });
+  muted(() => originOf(trace)?.repeat({ onStep: (step) => steps.set(step.event, step) }));
   if (steps.size === 0) return [];
   const name: Name = (node) => trace.names[node] ?? `node ${node}`;
   const seen: NodeSeen<V>[] = trace.names.map(() => ({ isUp: false, state: null, disk: null }));

@@ -1,5 +1,13 @@
 import { dependsOnTime } from "../../engine/check/surroundings.ts";
-import { type Model, apply, explore, initialOutcome } from "../../engine/check/index.ts";
+import { checkpoint, unlessInterrupted } from "../../engine/check/interruption.ts";
+import {
+  type Model,
+  apply,
+  explore,
+  initialOutcome,
+  ModelFault,
+  StepFault,
+} from "../../engine/check/index.ts";
 import {
   type Protocol,
   type Script,
@@ -17,6 +25,7 @@ import { play, type StepTaken } from "../../engine/sim/index.ts";
 import { at, isDue, nextMoment } from "../../engine/check/reference/time.ts";
 import type { SystemState } from "../../protocols/core/model.ts";
 import { isPossible } from "../player/too-late.ts";
+import { followUpSeconds, stopCondition } from "./deadline.ts";
 
 /**
  * Whether what a search has found can happen in real time. In a search, clocks stand still and timers ring in any order. `unknown`: a
@@ -143,12 +152,13 @@ class TimeBounds {
   }
 }
 
-/** How many states to look at. It takes about a second. */
-const most = { guided: 2_000, whole: 20_000 };
+/** How many states each search may look at. In the guided one, each message in flight counts as another state. */
+const most = { guided: 50_000, whole: 20_000 };
 
 /**
  * Whether exact clocks allow a run that breaks the same property as this script, which they do not allow as it is. `perhaps`: that was
- * too much to find out.
+ * too much to find out. The answer is only a remark on a known violation, so it has a deadline, and faults in other runs do not
+ * replace that violation.
  *
  * @param spans how long the timers in the script run.
  */
@@ -160,14 +170,22 @@ export function allowsOtherOrder<V extends Vocabulary>(
 ): "yes" | "perhaps" | "no" {
   const { eventually: _, fairness: _fairness, symmetry: __, listeners: ___, ...rest } = model;
   if (rest.timers === "when quiet") return "perhaps";
-  if (happensWithMoreRings({ ...rest, time: { tick: seconds(3_600) } }, script, property)) return "yes";
-  const tick = spans.reduce(greatestCommonDivisor, 0) || milliseconds(1);
-  const { ended, violation } = explore(
-    { ...rest, time: { tick } },
-    { states: most.whole, surroundings: "not watched" },
-  );
-  if (violation !== null) return violation.property === property ? "yes" : "perhaps";
-  return ended === "exhausted" ? "no" : "perhaps";
+  const answer = (): "yes" | "perhaps" | "no" => {
+    if (happensWithMoreRings({ ...rest, time: { tick: seconds(3_600) } }, script, property)) return "yes";
+    const tick = spans.reduce(greatestCommonDivisor, 0) || milliseconds(1);
+    const limits = { states: most.whole, memory: 2 ** 26, surroundings: "not watched" } as const;
+    const { ended, violation } = explore({ ...rest, time: { tick } }, limits);
+    if (violation !== null) return violation.property === property ? "yes" : "perhaps";
+    return ended === "exhausted" ? "no" : "perhaps";
+  };
+  try {
+    return unlessInterrupted(answer, stopCondition({ seconds: followUpSeconds })) ?? "perhaps";
+  } catch (error) {
+    // A RangeError says that messages have piled up beyond what a state can hold.
+    if (error instanceof StepFault || error instanceof ModelFault || error instanceof RangeError)
+      return "perhaps";
+    throw error;
+  }
 }
 
 const greatestCommonDivisor = (a: number, b: number): number =>
@@ -180,11 +198,14 @@ function happensWithMoreRings<V extends Vocabulary>(
   property: string,
 ): boolean {
   const open = [{ state: initialOutcome(model).state, next: 0 }];
-  for (let looked = 0; looked < most.guided && open.length > 0; looked++) {
+  for (let looked = 0; open.length > 0;) {
     const { state, next } = open.pop()!;
     const wanted = script[next]!;
     const ahead: typeof open = [];
     for (let moment: SystemState<V> | null = state; moment !== null; moment = later(model, moment)) {
+      checkpoint();
+      looked += 1 + moment.inFlight.length;
+      if (looked > most.guided) return false;
       for (const action of [wanted, ...ringsIn(moment)]) {
         if (!isPossible(moment, action) || !isDue(model, moment, action)) continue;
         const outcome = apply(model, moment, { ...action, at: moment.time!.now });

@@ -8,39 +8,27 @@ import {
   type SavedSearch,
 } from "../../engine/check/index.ts";
 import { askInOtherOrders } from "../../engine/check/engine/stepper.ts";
+import { Interruption, interruptWhen } from "../../engine/check/interruption.ts";
 import { requireKeys } from "../../engine/check/schema.ts";
 import type { Phrasebook, Protocol, Vocabulary } from "../../protocols/core/index.ts";
 import { invariantsOf } from "../../protocols/core/model.ts";
 import { escapeHtml, withDisplay } from "../figures/index.ts";
 import { counterexample, type Counterexample } from "./counterexample.ts";
+import { followUpSeconds, stopCondition } from "./deadline.ts";
 import { NotebookProgress, resultHtml, whatHappened } from "./display.ts";
 import { boundsOf, doubtsAbout, type Progress } from "./effort.ts";
+import { explainingFaults } from "./faulty-run.ts";
+import { search, type Drivable, type SearchOptions } from "./search.ts";
 import { outcomeOf, resultText, type Outcome, type VerificationResult } from "./result.ts";
 import {
   localWalker,
   reportOfWalks,
   shareWalks,
-  slice,
-  yieldToEventLoop,
   usualWalks,
   WalksBeside,
   type Walker,
   type WalkOptions,
 } from "./walk.ts";
-
-export interface SearchOptions {
-  /** The depth of the deepest states to explore. */
-  readonly depth?: number;
-  readonly states?: number;
-  readonly megabytes?: number;
-  readonly seconds?: number;
-  /** Called with the progress several times a second. By default a line in the notebook shows it. */
-  readonly onProgress?: (progress: Progress) => void;
-  /** Ends the search early, with what it has found by then. */
-  readonly signal?: AbortSignal;
-  /** Threads that may help with a large search. */
-  readonly help?: NonNullable<Limits["help"]>;
-}
 
 export interface VerifyOptions<V extends Vocabulary> extends SearchOptions {
   /** How this protocol is spoken of, for counterexamples. */
@@ -71,6 +59,7 @@ const optionKeys: Readonly<Record<keyof VerifyOptions<Vocabulary>, true>> = {
   seconds: true,
   onProgress: true,
   signal: true,
+  shouldStop: true,
   again: true,
   resume: true,
   keep: true,
@@ -105,81 +94,46 @@ export async function verify<V extends Vocabulary>(
     onProgress = (progress: Progress): void => line.show(progress),
     ...others
   } = options;
-  const limits = { ...others, onProgress };
-  let exploration: Explorer<V> | null = null;
-  const begin = (within: Limits): Explorer<V> => (exploration = explorer(model, within, resume));
-  const beside = new WalksBeside(walkers);
+  const shouldStop = stopCondition(options);
+  let exploration!: Explorer<V>;
+  const begin = (within: Limits): Drivable<Report<V>> => {
+    exploration = explorer(model, within, resume);
+    return {
+      advance: (states) => explainingFaults(model, () => exploration.advance(states)),
+      report: () => exploration.report(),
+      willBeSaved: keep !== undefined,
+    };
+  };
+  const beside = new WalksBeside(walkers, { shouldStop, megabytes: options.megabytes });
   const meanwhile = (progress: Progress): boolean => walks !== "off" && beside.follow(progress);
-  const searched = await search(begin, limits, meanwhile).finally(() => beside.end());
-  const report = await beside.addTo(searched.report);
+  const searched = await search(begin, { ...others, onProgress }, meanwhile).finally(() => beside.end());
+  let report = await beside.addTo(searched.report);
   line.end();
-  const searcher = exploration as Explorer<V> | null;
-  if (again !== undefined && searcher?.askAgain !== undefined)
-    await askInOtherOrders((copy) => searcher.askAgain!(copy), again);
-  const { violation, ended } = report;
-  if (violation === null && ended !== "exhausted") await keep?.(searcher?.save?.() ?? null);
-  const found = violation && counterexample(model, violation, phrases);
+  const { violation } = report;
+  if (again !== undefined) {
+    const deadline = stopCondition({ shouldStop, seconds: violation === null ? Infinity : followUpSeconds });
+    const isChecked = await checkWithFreshCopies(exploration, again, deadline);
+    if (!isChecked && report.ended === "exhausted") report = { ...report, ended: "stopped" };
+  }
+  if (violation === null && report.ended !== "exhausted") await keep?.(exploration.save?.() ?? null);
+  const found = violation && interruptWhen(shouldStop, () => counterexample(model, violation, phrases));
   return verificationResult({ ...searched, model, report, counterexample: found, phrases });
 }
 
-/** A search that can be driven: an explorer of a model, or one of a specification. */
-interface Drivable<Found> {
-  advance(states: number): boolean;
-  report(): Found;
-}
-
-type Effort = Pick<Report<Vocabulary>, "states" | "depth" | "bytes" | "waiting"> &
-  Partial<Pick<Report<Vocabulary>, "growth">>;
-
-export interface SearchResult<Found> {
-  readonly report: Found;
-  readonly seconds: number;
-  /** How many states it had when it was taken up. */
-  readonly before: number;
-}
-
-/**
- * Runs a search to its end, or until a limit stops it.
- *
- * @param meanwhile called several times a second with the milliseconds since the last time; returns whether to stop.
- */
-export async function search<Found extends Effort>(
-  begin: (limits: Limits) => Drivable<Found>,
-  options: SearchOptions,
-  meanwhile: (progress: Progress, milliseconds: number) => boolean = () => false,
-): Promise<SearchResult<Found>> {
-  const { depth, states, megabytes, seconds = Infinity, signal, onProgress, help } = options;
-  const start = performance.now();
-  const elapsed = (): number => (performance.now() - start) / 1000;
-  const exploration = begin({
-    ...(depth === undefined ? {} : { depth }),
-    ...(states === undefined ? {} : { states }),
-    ...(megabytes === undefined ? {} : { memory: megabytes * 2 ** 20 }),
-    ...(help && { help }),
-    shouldStop: () => elapsed() >= seconds || signal?.aborted === true,
-  });
-  const before = exploration.report().states;
-  for (let batch = 200, isGoing = true; isGoing;) {
-    const since = performance.now();
-    isGoing = exploration.advance(batch);
-    const took = performance.now() - since;
-    batch = Math.max(1, Math.round(batch * Math.min(2, slice / Math.max(took, 1))));
-    const progress = progressOf(exploration.report(), elapsed(), before);
-    onProgress?.(progress);
-    await yieldToEventLoop();
-    if (isGoing && meanwhile(progress, took)) break;
+/** Looks for data that the protocol keeps in its module. Returns false if it was stopped first. */
+async function checkWithFreshCopies<V extends Vocabulary>(
+  exploration: Explorer<V>,
+  again: () => Promise<Protocol<V>>,
+  shouldStop: () => boolean,
+): Promise<boolean> {
+  if (shouldStop()) return false;
+  try {
+    await askInOtherOrders((copy) => interruptWhen(shouldStop, () => exploration.askAgain?.(copy)), again);
+    return true;
+  } catch (error) {
+    if (error instanceof Interruption) return false;
+    throw error;
   }
-  return { report: exploration.report(), seconds: elapsed(), before };
-}
-
-function progressOf(
-  { states, depth, bytes, waiting, growth }: Effort,
-  seconds: number,
-  before: number,
-): Progress {
-  const statesPerSecond = seconds === 0 ? 0 : (states - before) / seconds;
-  const outlook = { ...(waiting && { waiting }), ...(growth && { growth }) };
-  return { states, depth, ...outlook, seconds, bytes, statesPerSecond };
 }
 
 /**
@@ -195,12 +149,13 @@ export async function walk<V extends Vocabulary>(
 ): Promise<VerificationResult<V>> {
   const { phrases, walkers = [localWalker(model)], ...plan } = options;
   const start = performance.now();
+  const shouldStop = stopCondition(plan);
   const walked = reportOfWalks(await shareWalks(walkers, plan));
   const seconds = (performance.now() - start) / 1000;
   const findings = { model, seconds, phrases };
   const { violation, walks, gaps } = walked;
   if (violation !== null) {
-    const found = counterexample(model, violation, phrases);
+    const found = interruptWhen(shouldStop, () => counterexample(model, violation, phrases));
     return verificationResult({ ...findings, report: walked, counterexample: found });
   }
   const report: Report<V> = {

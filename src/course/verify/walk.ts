@@ -6,7 +6,11 @@ import {
   type WalkEffort,
   type WalkReport,
 } from "../../engine/check/index.ts";
+import { defaultMemory } from "../../engine/check/engine/limits.ts";
+import { interruptWhen } from "../../engine/check/interruption.ts";
 import type { Phrasebook, Script, Vocabulary } from "../../protocols/core/index.ts";
+import { stopCondition } from "./deadline.ts";
+import { explainingFaults } from "./faulty-run.ts";
 
 /** Which random walks to take. They come in batches, and each batch has a seed. */
 export interface WalkPlan {
@@ -17,9 +21,13 @@ export interface WalkPlan {
   /** Stop after so many walks. By default 100,000. */
   readonly walks?: number;
   readonly seconds?: number;
+  /** The memory for the tables of all walkers together. By default 2,048. */
+  readonly megabytes?: number;
   /** Called several times a second with the number of walks so far. */
   readonly onProgress?: (progress: { readonly walks: number; readonly seed: number }) => void;
   readonly signal?: AbortSignal;
+  /** Like `signal`, but polled, so it also works in the middle of a walk. */
+  readonly shouldStop?: () => boolean;
   /** Asked before each batch: whether it is still of interest. */
   readonly isWanted?: (seed: number) => boolean;
 }
@@ -36,6 +44,11 @@ export type Walker<V extends Vocabulary> = (plan: WalkPlan) => Promise<readonly 
 
 export const usualWalks = 100_000;
 
+const defaultMegabytes = defaultMemory / 2 ** 20;
+
+/** How long a violation may wait for its walk to be shortened, and then for other walkers to finish lower seeds. */
+const shorteningSeconds = 5;
+
 /** How long walks and searches work before they yield to the event loop, in milliseconds. */
 export const slice = 50;
 
@@ -46,22 +59,22 @@ const firstWalks = 1_000;
 
 /** A walker on this thread. @param isBesideSearch whether a search shares the thread. */
 export function localWalker<V extends Vocabulary>(model: Model<V>, isBesideSearch = false): Walker<V> {
-  return async ({ seed = 1, stride = 1, walks = usualWalks, seconds = Infinity, ...plan }) => {
-    const end = performance.now() + 1000 * seconds;
+  return async ({ seed = 1, stride = 1, walks = usualWalks, megabytes = defaultMegabytes, ...plan }) => {
+    const shouldStop = stopCondition(plan);
     const batches: WalkReport<V>[] = [];
-    let [taken, since, isStopped] = [0, performance.now(), plan.signal?.aborted === true];
-    for (let next = seed; taken < walks && !isStopped && plan.isWanted?.(next) !== false; next += stride) {
+    let [taken, since] = [0, performance.now()];
+    for (let next = seed; taken < walks && !shouldStop() && plan.isWanted?.(next) !== false; next += stride) {
       const batch = new Walks(model, next);
+      const shouldEnd = endOfBatch(batch, shouldStop, megabytes);
       const before = taken;
-      for (let isGoing = true; isGoing && taken < walks && !isStopped;) {
-        isGoing = batch.advance(isBesideSearch ? 1 : Math.min(5, walks - taken));
+      for (let isGoing = true; isGoing && taken < walks && !shouldStop();) {
+        isGoing = explainingFaults(model, () => interruptWhen(shouldEnd, () => batch.advance(1)));
         taken = before + batch.walks;
         if (performance.now() - since < (isBesideSearch && taken >= firstWalks ? slice / 10 : slice))
           continue;
         plan.onProgress?.({ walks: taken, seed: next });
         await yieldToEventLoop();
         since = performance.now();
-        isStopped = plan.signal?.aborted === true || since >= end;
       }
       const report = batch.report();
       batches.push(report);
@@ -71,17 +84,40 @@ export function localWalker<V extends Vocabulary>(model: Model<V>, isBesideSearc
   };
 }
 
+/** A batch ends when its tables are full, which frees them, or when it has shortened a violation for long enough. */
+function endOfBatch<V extends Vocabulary>(
+  batch: Walks<V>,
+  shouldStop: () => boolean,
+  megabytes: number,
+): () => boolean {
+  let shortening: (() => boolean) | undefined;
+  return () => {
+    if (shouldStop() || batch.bytes > megabytes * 2 ** 20) return true;
+    return batch.hasFound && (shortening ??= stopCondition({ seconds: shorteningSeconds }))();
+  };
+}
+
 /**
  * Lets walkers share the seeds of a plan. The violation with the lowest seed counts, so the run that is found does not depend on
  * the number of walkers. Resolves with the batches of the walker that found it, or else with all.
  */
 export async function shareWalks<V extends Vocabulary>(
   walkers: readonly Walker<V>[],
-  { seed = 1, stride = 1, walks = usualWalks, onProgress, signal, ...plan }: WalkPlan,
+  {
+    seed = 1,
+    stride = 1,
+    walks = usualWalks,
+    megabytes = defaultMegabytes,
+    onProgress,
+    signal,
+    ...plan
+  }: WalkPlan,
 ): Promise<readonly WalkReport<V>[]> {
   const taken = walkers.map(() => 0);
   /** Later seeds are of no interest. */
   let lastSeed = Infinity;
+  const overdue = new AbortController();
+  let timer: ReturnType<typeof setTimeout> | undefined;
   const walkPart = async (walker: Walker<V>, index: number): Promise<readonly WalkReport<V>[]> => {
     const stop = new AbortController();
     try {
@@ -90,7 +126,8 @@ export async function shareWalks<V extends Vocabulary>(
         seed: seed + index * stride,
         stride: stride * walkers.length,
         walks: Math.ceil((walks - index) / walkers.length),
-        signal: signal === undefined ? stop.signal : AbortSignal.any([signal, stop.signal]),
+        megabytes: megabytes / walkers.length,
+        signal: AbortSignal.any([stop.signal, overdue.signal, ...(signal ? [signal] : [])]),
         onProgress(progress) {
           if (progress.seed > lastSeed) stop.abort();
           taken[index] = progress.walks;
@@ -98,13 +135,14 @@ export async function shareWalks<V extends Vocabulary>(
         },
       });
       lastSeed = Math.min(lastSeed, seedOfViolation(batches));
+      if (lastSeed < Infinity) timer ??= setTimeout(() => overdue.abort(), 1000 * shorteningSeconds);
       return batches;
     } catch (error) {
-      lastSeed = -Infinity;
+      overdue.abort();
       throw error;
     }
   };
-  const parts = await Promise.all(walkers.map(walkPart));
+  const parts = await Promise.all(walkers.map(walkPart)).finally(() => clearTimeout(timer));
   return lastSeed < Infinity ? parts.find((part) => seedOfViolation(part) === lastSeed)! : parts.flat();
 }
 
@@ -122,17 +160,24 @@ export const isLong = ({ states, seconds }: { readonly states: number; readonly 
 export class WalksBeside<V extends Vocabulary> {
   readonly #walkers: readonly Walker<V>[];
   readonly #end = new AbortController();
+  readonly #plan: WalkPlan;
   #batches: Promise<readonly WalkReport<V>[]> | null = null;
   #hasFoundFault = false;
 
-  constructor(walkers: readonly Walker<V>[]) {
+  /** @param limits those of the search. The walks get a tenth of its memory on top. */
+  constructor(
+    walkers: readonly Walker<V>[],
+    limits: { shouldStop: () => boolean; megabytes: number | undefined },
+  ) {
+    const { shouldStop, megabytes = defaultMegabytes } = limits;
     this.#walkers = walkers;
+    this.#plan = { walks: Infinity, signal: this.#end.signal, shouldStop, megabytes: megabytes / 10 };
   }
 
   /** Takes in how far the search is. Returns whether it can stop: a walk has broken a property, or has thrown. */
   follow(progress: Parameters<typeof isLong>[0]): boolean {
     if (this.#batches === null && isLong(progress)) {
-      this.#batches = shareWalks(this.#walkers, { walks: Infinity, signal: this.#end.signal });
+      this.#batches = shareWalks(this.#walkers, this.#plan);
       this.#batches.then(
         (batches) => (this.#hasFoundFault = seedOfViolation(batches) < Infinity),
         // `addTo` throws the error.

@@ -1,6 +1,7 @@
 import type { Protocol, ScriptAction, Vocabulary } from "../../protocols/core/index.ts";
 import type { Model, SystemState } from "../../protocols/core/model.ts";
 import { gapsIn, growthIn, type Looks } from "./engine/diagnosis.ts";
+import { warningAbout } from "./engine/limits.ts";
 import { ProtocolSpace } from "./engine/protocol-space.ts";
 import { QuotientSpace } from "./engine/quotient-space.ts";
 import { ChangedModelError, dataOf, restore, tablesOf, type SavedSearch } from "./engine/saved-search.ts";
@@ -10,6 +11,7 @@ import { sinkOf } from "./engine/space.ts";
 import type { StateRules } from "./engine/state-questions.ts";
 import { stay, type Arrival } from "./engine/state-store.ts";
 import { guarded, type GuardedModel } from "./guards.ts";
+import { unlessInterrupted } from "./interruption.ts";
 import { LivenessExplorer } from "./liveness/liveness-explorer.ts";
 import { outcomeAfter } from "./reference/semantics.ts";
 import type { Explorer, Limits, Report, StateSource, Violation } from "./report.ts";
@@ -177,9 +179,14 @@ export class SafetyExplorer<V extends Vocabulary> implements Explorer<V> {
   /** Finds what needs a search that has ended. */
   #lookBack(): void {
     const { model, space, search } = this.#attempt;
+    const checkPremises = (): true => {
+      space.parts.stepper.askAgain();
+      space.parts.observers.requireBlindness();
+      return true;
+    };
+    const areChecked = unlessInterrupted(checkPremises, this.#limits.shouldStop) ?? false;
+    if (!areChecked && search.ended === "exhausted") search.ended = "stopped";
     const { ended, states, outsideSteps: outside } = search;
-    space.parts.stepper.askAgain();
-    space.parts.observers.requireBlindness();
     this.#gaps = ended === "exhausted" ? gapsIn(model, space.parts, { states, outside }) : [];
     this.#growth = ended === "exhausted" || ended === "violation" ? null : this.#growthSoFar();
   }
@@ -202,6 +209,7 @@ export class SafetyExplorer<V extends Vocabulary> implements Explorer<V> {
     const { space, search, sightings } = this.#attempt;
     const { waiting, ended, omissionProbability } = search;
     const sources = this.#sourcesOfStates();
+    const warning = warningAbout(this.#limits);
     return {
       states: search.states,
       generated: search.generated,
@@ -216,6 +224,7 @@ export class SafetyExplorer<V extends Vocabulary> implements Explorer<V> {
       gaps: this.#gaps ?? [],
       growth: this.#growth,
       ...(sources && { sources }),
+      ...(warning && { warning }),
       handlerCalls: space.parts.stepper.calls,
       bytes: search.bytes,
     };

@@ -34,10 +34,11 @@ export interface Limits {
   readonly states?: number;
   /**
    * How many bytes the search may use; by default 2 GiB. When it needs more, it keeps only a fingerprint of each state (see
-   * `omissionProbability` of the report), and stops when these take as much.
+   * `omissionProbability` of the report), and stops when these take as much. Stored states never take more than 3.25 GiB; with a
+   * higher limit, the report has a `warning` from the start.
    */
   readonly memory?: number;
-  /** Called every few thousand states, for deadlines and stop buttons. */
+  /** For deadlines and stop buttons. Called often, at the latest after each state for which the model's code had to run. */
   readonly shouldStop?: () => boolean;
   /**
    * By default, a step that reads the machine's clock or draws a random number is an error. `not watched` is for steps
@@ -91,6 +92,8 @@ export interface Report<V extends Vocabulary> {
   readonly growth: string | null;
   /** Of a search that a limit ended, or of a large one: what multiplies the states, the strongest first. */
   readonly sources?: readonly StateSource[];
+  /** If the search cannot honour one of its limits: why, in a sentence. It is there before the first `advance`. */
+  readonly warning?: string;
   /** The random walks, if some were taken. */
   readonly walks?: WalkEffort;
   /** The number of calls of the protocol's code. */

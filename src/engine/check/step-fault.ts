@@ -16,7 +16,7 @@ interface Circumstances {
   readonly outcome?: number | undefined;
 }
 
-/** `step` broke its contract. The message is one sentence with the state and the input. */
+/** `step` broke its contract. The first line of the message is a sentence with the state and the input. */
 export class StepFault extends Error {
   override readonly name = "StepFault";
   readonly fault: FaultKind;
@@ -29,13 +29,13 @@ export class StepFault extends Error {
   readonly script: Script<Vocabulary> | null;
   readonly #circumstances: Circumstances;
 
-  constructor(circumstances: Circumstances, options?: ErrorOptions & { script?: Script<Vocabulary> }) {
+  constructor(
+    circumstances: Circumstances,
+    options?: ErrorOptions & { script?: Script<Vocabulary>; lines?: readonly string[] },
+  ) {
     const { protocol, fault, detail, node, state, input } = circumstances;
-    super(
-      `${protocol} ${fault} at node ${node}, in state ${shown(state)}, ` +
-        `on input ${shown(input)}: ${detail}`,
-      options,
-    );
+    const sentence = `${protocol} ${fault} at node ${node}, in state ${shown(state)}, on input ${shown(input)}: ${detail}`;
+    super([sentence, ...(options?.lines ?? [])].join("\n"), options);
     this.fault = fault;
     this.detail = detail;
     this.node = node;
@@ -43,6 +43,12 @@ export class StepFault extends Error {
     this.input = input;
     this.script = options?.script ?? null;
     this.#circumstances = circumstances;
+  }
+
+  /** This fault with more lines in its message. */
+  withLines(lines: readonly string[]): StepFault {
+    const { cause, script } = this;
+    return new StepFault(this.#circumstances, { cause, ...(script && { script }), lines });
   }
 
   /** This fault with the run that leads to it. */

@@ -10,7 +10,7 @@ import {
 import { unfrozenCopy, PlainDataError } from "./canonical.ts";
 import { requirePlainData, shown, thrown } from "./plain-data.ts";
 import { StepFault, type FaultKind } from "./step-fault.ts";
-import { askPurely } from "./surroundings.ts";
+import { askPurely, muted } from "./surroundings.ts";
 
 /** The arguments of a step. */
 export interface StepQuestion<V extends Vocabulary> {
@@ -108,7 +108,7 @@ function changes<V extends Vocabulary>(
 ): boolean {
   const copies = unfrozenCopy({ state, input });
   try {
-    protocol.step(copies.state, copies.input, { self, now, choose });
+    muted(() => protocol.step(copies.state, copies.input, { self, now, choose }));
   } catch {
     // Errors do not matter here, only what it did before.
   }

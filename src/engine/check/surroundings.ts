@@ -74,6 +74,11 @@ let takeDown: readonly (() => void)[] = [];
 /** Whether a pure call is in progress, and the first impure call in it. */
 let isAsking = false;
 let found: string | null = null;
+let calls = 0;
+let isMuted = false;
+
+/** How often a model's code has been called. A search checks its limits whenever this has changed. */
+export const modelCalls = (): number => calls;
 
 /**
  * Records impure calls until the returned function is called.
@@ -81,7 +86,7 @@ let found: string | null = null;
  * @param others further functions to watch on this host.
  */
 export function watchSurroundings(others: readonly ImpureFunction[] = []): () => void {
-  if (watchers++ === 0) takeDown = impureFunctions().map(watch);
+  if (watchers++ === 0) takeDown = [...impureFunctions().map(watch), ...allowPrinting()];
   const extra = others.map(watch);
   return () => {
     for (const undo of extra) undo();
@@ -103,12 +108,62 @@ export function whileWatched<T>(work: () => T): T {
 export function askPurely<T>(question: () => T): { readonly answer: T; readonly impurity: string | null } {
   const isOuter = !isAsking;
   isAsking = true;
+  calls++;
   if (isOuter) found = null;
   try {
     const answer = question();
     return { answer, impurity: found };
   } finally {
     if (isOuter) isAsking = false;
+  }
+}
+
+/** Does the work without the output of the model's code, so that a step that is repeated as a test prints only once. */
+export function muted<T>(work: () => T): T {
+  const wasMuted = isMuted;
+  isMuted = true;
+  try {
+    return work();
+  } finally {
+    isMuted = wasMuted;
+  }
+}
+
+/** The host's console reads clocks and environment variables, which cannot affect the result of a step that prints. */
+function allowPrinting(): readonly (() => void)[] {
+  const consoleMethods = [
+    "log",
+    "info",
+    "debug",
+    "warn",
+    "error",
+    "trace",
+    "dir",
+    "table",
+    "assert",
+    "count",
+  ];
+  const printers = [
+    ...[...consoleMethods, "group", "groupEnd"].map((key) => [at("console"), key] as const),
+    ...["process.stdout", "process.stderr"].map((path) => [at(path), "write"] as const),
+  ];
+  return printers.flatMap(([owner, key]) => {
+    const original: unknown = owner && Reflect.get(owner, key);
+    if (owner === null || typeof original !== "function") return [];
+    const wasOwn = Object.hasOwn(owner, key);
+    Reflect.set(owner, key, new Proxy(original, { apply: print }));
+    return () => (wasOwn ? Reflect.set(owner, key, original) : Reflect.deleteProperty(owner, key));
+  });
+}
+
+function print(printer: () => unknown, self: unknown, given: unknown[]): unknown {
+  if (isMuted) return true;
+  const wasAsking = isAsking;
+  isAsking = false;
+  try {
+    return Reflect.apply(printer, self, given);
+  } finally {
+    isAsking = wasAsking;
   }
 }
 

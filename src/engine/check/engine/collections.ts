@@ -104,7 +104,9 @@ export class IntList {
 
   makeRoom(count: number): void {
     if (this.length + count <= this.#cells.length) return;
-    const longer = new Int32Array(2 * (this.length + count));
+    // A long list grows in small steps, because doubling would overshoot a memory limit.
+    const needed = this.length + count;
+    const longer = new Int32Array(needed + Math.max(Math.min(needed, 2 ** 16), needed >> 3));
     longer.set(this.#cells);
     this.#cells = longer;
   }

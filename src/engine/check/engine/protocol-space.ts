@@ -1,5 +1,6 @@
 import type { ScriptAction, Vocabulary } from "../../../protocols/core/index.ts";
 import type { Model, SystemState } from "../../../protocols/core/model.ts";
+import { unlessInterrupted } from "../interruption.ts";
 import type { Core } from "./core.ts";
 import { Filter, type NumberedStep, type Sink, type Space } from "./space.ts";
 import { flat, folded, decode, Parts, startNodes } from "./parts.ts";
@@ -72,8 +73,9 @@ export class ProtocolSpace<V extends Vocabulary> implements Space<ScriptAction<V
     const { link } = parts.events;
     messages.sort(parts.kind === "fifo" ? (a, b) => link[a]! - link[b]! : (a, b) => a - b);
     if (maySkipDeadMessages(this.#model)) {
-      const live = new LiveMessageAnalysis(this.#model, parts).liveness(hosts, messages);
-      if (live !== null) parts.locals.leaveOutDead(live);
+      const analysis = new LiveMessageAnalysis(this.#model, parts);
+      const live = unlessInterrupted(() => analysis.liveness(hosts, messages));
+      if (live) parts.locals.leaveOutDead(live);
     }
     // With the budget of the model, which has the id 0.
     const vector = folded(parts, Int32Array.from([...hosts, memory, 0, ...messages]));

@@ -1,16 +1,10 @@
+import { checkpoint, Interruption, interruptWhen, uninterrupted } from "../interruption.ts";
 import type { Ending, Waiting, Limits } from "../report.ts";
-import { Core, mostCoreBytes, OutOfMemoryError, type Help, type Post } from "./core.ts";
+import { Core, mostCoreBytes, OutOfMemoryError } from "./core.ts";
+import { CheckSchedule, defaultMemory, unsettledBytes } from "./limits.ts";
+import { SecondThread } from "./second-thread.ts";
 import { findStep, type NumberedStep, type Sink, type Space } from "./space.ts";
 import { StateStore, type Arrival, type SavedStates } from "./state-store.ts";
-
-/** The default memory limit, in bytes. */
-export const defaultMemory = 2 ** 31;
-
-/** How many states to expand between checks of time and memory. */
-const period = 4_096;
-
-/** From so many states on, a second thread is worth its start. */
-const worthHelp = 10_000;
 
 /** How many states a sample has at least, if there are so many. */
 const sampleSize = { spread: 800, first: 2_500 };
@@ -31,14 +25,11 @@ export interface Interest {
 export class Search<Step> implements Sink {
   readonly #space: Space<Step>;
   readonly #limits: Required<Omit<Limits, "surroundings" | "help">>;
-  readonly #help: Help | undefined;
+  readonly #secondThread: SecondThread | undefined;
   readonly #interest: Interest;
   readonly #core: Core;
   readonly #store: StateStore;
-  /** Undefined until the second thread is wanted. */
-  #helpers: readonly Post[] | undefined;
-  /** At which state the second thread was called last. */
-  #calledAt = -Infinity;
+  readonly #checks = new CheckSchedule();
   #initial: Int32Array = new Int32Array(0);
   /** Some of the states, from the time when all were whole; null while they are. */
   #samples: Record<"spread" | "first", readonly Int32Array[]> | null = null;
@@ -46,6 +37,8 @@ export class Search<Step> implements Sink {
   /** States before this one have at most depth {@link #level}. */
   #levelEnd = 1;
   #level = 1;
+  /** Whether the search was interrupted in the middle of a state. */
+  #isTorn = false;
 
   // The last step offered.
   #how = 0;
@@ -68,7 +61,7 @@ export class Search<Step> implements Sink {
     const { depth = Infinity, states = Infinity, memory = defaultMemory, shouldStop = () => false } = limits;
     this.#space = space;
     this.#limits = { depth, states, memory, shouldStop };
-    this.#help = limits.help;
+    this.#secondThread = limits.help && new SecondThread(core, limits.help);
     this.#interest = interest;
     this.#core = core;
     this.#store = new StateStore(core, limits.help?.portion);
@@ -107,13 +100,7 @@ export class Search<Step> implements Sink {
   advance(states: number): boolean {
     if (this.ended !== "unfinished") return false;
     try {
-      if (this.states === 0) this.#begin();
-      for (const end = this.#next + states; this.#next < end && this.ended === "unfinished";) {
-        if (this.#next === this.#levelEnd) this.#enterLevel();
-        this.ended = this.#reasonToStop();
-        if (this.ended === "unfinished")
-          this.#expand(Math.min(end, this.#levelEnd, this.#next + period - (this.#next % period)));
-      }
+      this.#advanceTo(this.#next + states);
       this.#settle();
       if (this.ended !== "unfinished") this.#core.calls.dismiss();
     } catch (error) {
@@ -123,8 +110,28 @@ export class Search<Step> implements Sink {
     return this.ended === "unfinished";
   }
 
+  #advanceTo(end: number): void {
+    const isFull = (): boolean => this.#space.bytes > this.#limits.memory;
+    try {
+      interruptWhen(isFull, () => {
+        if (this.states === 0) this.#begin();
+        while (this.#next < end && this.ended === "unfinished") {
+          if (this.#next === this.#levelEnd) this.#enterLevel();
+          this.ended = this.#reasonToStop();
+          if (this.ended === "unfinished") this.#expand(Math.min(end, this.#levelEnd));
+        }
+      });
+    } catch (error) {
+      if (!(error instanceof Interruption)) throw error;
+      this.#isTorn = true;
+      if (this.violation === null) this.ended = isFull() ? "memory limit" : "stopped";
+    }
+  }
+
   #begin(): void {
-    this.#space.begin(this);
+    // A space may analyse the protocol before its first state, and gives that up when it is interrupted.
+    const shouldStop = (): boolean => (this.#isTorn ||= this.#limits.shouldStop());
+    interruptWhen(shouldStop, () => this.#space.begin(this));
     this.#settle();
     this.#initial = this.#store.vector(0);
   }
@@ -142,55 +149,57 @@ export class Search<Step> implements Sink {
     this.#levelEnd = this.states;
   }
 
-  /** Expands the states before this one, or fewer if the search has to end. */
+  /** Expands the states before this one, or fewer if the search has to end or to check its limits. */
   #expand(until: number): void {
     const { calls } = this.#core;
     const { isExpanded } = this.#interest;
     const isOwn = this.#space.core === this.#core;
-    if (isOwn && isExpanded === undefined && this.#space.handOver?.(this) === true) {
-      this.#next = calls.run(until, this.#limits.states);
-      this.generated += calls.takeGenerated();
-      this.outsideSteps += calls.takeOutside();
-      return;
-    }
-    while (this.#next < until && this.ended === "unfinished" && calls.hasReached(this.#limits.states) === 0) {
-      const length = this.#store.takeNext();
-      this.#space.expand(this.#store.taken, length, this, isOwn);
-      isExpanded?.(this.#store.taken, length, this.#next);
-      this.#next++;
-    }
+    const isHandedOver = isOwn && isExpanded === undefined && this.#space.handOver?.(this) === true;
+    do {
+      if (isHandedOver) {
+        this.#next = calls.run(this.#next + 1, this.#limits.states);
+        this.generated += calls.takeGenerated();
+      } else {
+        const length = this.#store.takeNext();
+        this.#space.expand(this.#store.taken, length, this, isOwn);
+        isExpanded?.(this.#store.taken, length, this.#next);
+        this.#next++;
+      }
+    } while (
+      !this.#isCheckDue &&
+      this.#next < until &&
+      this.ended === "unfinished" &&
+      calls.hasReached(this.#limits.states) === 0
+    );
+    if (isHandedOver) this.outsideSteps += calls.takeOutside();
+  }
+
+  get #isCheckDue(): boolean {
+    return this.#interest.isExpanded !== undefined || this.#checks.isDue(this.#next + this.generated);
   }
 
   #reasonToStop(): Ending {
-    const { depth, states, shouldStop } = this.#limits;
+    const { depth, states, memory, shouldStop } = this.#limits;
     if (this.#next === this.#levelEnd) return "exhausted";
     if (this.#level >= depth) return "depth limit";
     if (this.#core.calls.hasReached(states) === 1) return "state limit";
-    this.#callHelper();
-    if (this.#next % period !== 0) return "unfinished";
+    this.#secondThread?.callIfNeeded(this.#next);
+    if (!this.#isCheckDue) return "unfinished";
+    this.#checks.restart(this.#next + this.generated);
+    if (this.#isTorn || shouldStop()) return "stopped";
+    checkpoint();
+    if (this.#freeBytes > unsettledBytes(memory)) return "unfinished";
     // Near the limit it waits for the second thread, so that the search ends at the same state with it and without it.
-    if (this.#isAbove(3 / 4)) this.#settle();
-    if (this.#samples === null && this.#isAbove(1)) {
+    this.#settle();
+    if (this.#samples === null && this.#freeBytes < 0) {
       this.#samples = { spread: this.sample("spread"), first: this.sample("first") };
       this.#core.calls.compact();
     }
-    if (this.#isAbove(1)) return "memory limit";
-    return shouldStop() ? "stopped" : "unfinished";
+    return this.#freeBytes < 0 ? "memory limit" : "unfinished";
   }
 
-  #isAbove(share: number): boolean {
-    return this.bytes > share * this.#limits.memory || this.#store.bytes > share * mostCoreBytes;
-  }
-
-  /** The second thread leaves when it has had nothing to do for a while. So it is called again, but gets time to come. */
-  #callHelper(): void {
-    const { calls, order } = this.#core;
-    const help = this.#help;
-    if (help === undefined || order === null || this.states < (help.from ?? worthHelp)) return;
-    if (this.#next < this.#calledAt + 64 * period || calls.helped() === 1) return;
-    this.#calledAt = this.#next;
-    this.#helpers ??= help.start();
-    this.#helpers[0]?.(order);
+  get #freeBytes(): number {
+    return Math.min(this.#limits.memory - this.bytes, mostCoreBytes - this.#store.bytes);
   }
 
   /** Some of the states, in the order in which they were found: some from everywhere, or the first ones. */
@@ -203,7 +212,7 @@ export class Search<Step> implements Sink {
 
   /** All that it takes to go on later; null if it has only fingerprints of its states, or has lost some. */
   save(): SavedStates | null {
-    if (this.#samples !== null || this.ended === "memory limit") return null;
+    if (this.#samples !== null || this.#isTorn || this.ended === "memory limit") return null;
     return {
       ...this.#store.save(this.#next),
       next: this.#next,
@@ -235,7 +244,9 @@ export class Search<Step> implements Sink {
     const steps: NumberedStep[] = [];
     let vector = this.#initial;
     for (const next of this.#store.wayTo(state)) {
-      const step = findStep(this.#space, vector, (found) => this.#store.recognises(next, found.vector));
+      const step = uninterrupted(() =>
+        findStep(this.#space, vector, (found) => this.#store.recognises(next, found.vector)),
+      );
       if (step === null) throw new Error("A state in the store cannot be reached from its parent.");
       steps.push({ how: step.how, what: step.what });
       vector = step.vector;
@@ -257,6 +268,9 @@ export class Search<Step> implements Sink {
   }
 
   offer(vector: Int32Array, length: number, how: number, what: number): void {
+    // An invariant has just been evaluated, which may be as slow as a step.
+    if (this.#checks.hasCalledModel() && this.#initial.length > 0) checkpoint();
+    this.#checks.countVector(length);
     this.#store.offer(vector, length, how, what);
     this.known(how, what, 1);
   }

@@ -11,8 +11,9 @@ import {
 } from "../../../protocols/core/index.ts";
 import { along, mostOutcomes } from "../../../protocols/core/outcomes.ts";
 import { unfrozenCopy, PlainDataError, reversedCopy } from "../canonical.ts";
+import { checkpoint } from "../interruption.ts";
 import { ModelFault } from "../step-fault.ts";
-import { dependsOnTime, WatchedClock, askPurely } from "../surroundings.ts";
+import { dependsOnTime, WatchedClock, askPurely, muted } from "../surroundings.ts";
 import { requirePlainData, thrown } from "../plain-data.ts";
 import { faultOf, inPlace, takeStep, type StepQuestion } from "../step.ts";
 import type { Interner } from "./collections.ts";
@@ -134,7 +135,8 @@ export class Stepper<V extends Vocabulary> {
     const question = { node, state, input, now };
     const next = this.#ask(this.#protocol, question);
     this.#steps++;
-    if (this.#steps <= alwaysProbed || this.#steps % probedEvery === 0) this.#probe({ ...question, next });
+    if (this.#steps <= alwaysProbed || this.#steps % probedEvery === 0)
+      muted(() => this.#probe({ ...question, next }));
     this.#asked.add({ node, state, input, now, next });
     return next;
   }
@@ -147,7 +149,8 @@ export class Stepper<V extends Vocabulary> {
    */
   askAgain(protocol: Protocol<V> = this.#protocol): void {
     for (const asked of this.#asked.lastFirst()) {
-      if (isSame(this.#ask(protocol, asked), asked.next)) continue;
+      const again = muted(() => this.#ask(protocol, asked));
+      if (isSame(again, asked.next)) continue;
       throw faultOf(protocol, asked, "is not deterministic", memory);
     }
   }
@@ -173,6 +176,8 @@ export class Stepper<V extends Vocabulary> {
   #ask(protocol: Protocol<V>, question: Omit<Asked<V>, "next">): readonly Next[] {
     const outcomes: Next[] = [];
     for (let picks: readonly number[] | null = []; picks !== null;) {
+      // Starts are never interrupted, so that every search has an initial state.
+      if (question.input.kind !== "start") checkpoint();
       const asked = outcomes.length === 0 ? question : { ...question, outcome: outcomes.length };
       if (outcomes.length === mostOutcomes)
         throw faultOf(
@@ -251,7 +256,7 @@ export async function askInOtherOrders<V extends Vocabulary>(
   const apart = Math.max(1, Math.ceil(asked.length / copies));
   for (const question of asked.filter((_, nth) => nth % apart === 0)) {
     const copy = await again();
-    copy.step(...question);
+    muted(() => copy.step(...question));
     askAgain(copy);
   }
 }

@@ -2,6 +2,7 @@ import { isBarred, type FairGraph, type Part, fairComponents } from "./fair-comp
 import type { Vocabulary } from "../../../protocols/core/index.ts";
 import type { Eventually } from "../../../protocols/core/model.ts";
 import type { StateGraph } from "./state-graph.ts";
+import { checkpoint } from "../interruption.ts";
 import { decode } from "../engine/parts.ts";
 import { StateQuestion } from "../engine/state-questions.ts";
 
@@ -78,6 +79,7 @@ function nearest(
   /** For each state, the state and the edge before it. */
   const before = new Map<number, readonly [number, number] | null>([[from, null]]);
   for (const [state] of before) {
+    checkpoint();
     for (let edge = starts[state]!; edge < starts[state + 1]!; edge++) {
       const verdict = judge(edge);
       if (verdict === "goal") return pathTo(before, state, edge);
@@ -114,8 +116,10 @@ export function waitingFor<V extends Vocabulary>(
   const { parts } = graph.space;
   const isDone = new StateQuestion(parts.hosts, holds);
   const isDue = whenever && new StateQuestion(parts.hosts, whenever);
-  const answer = (question: StateQuestion<V>, state: number): boolean =>
-    question.answer(graph.hosts(state), () => decode(parts, graph.vector(state)));
+  const answer = (question: StateQuestion<V>, state: number): boolean => {
+    checkpoint();
+    return question.answer(graph.hosts(state), () => decode(parts, graph.vector(state)));
+  };
   const waits = Uint8Array.from({ length: graph.size }, (_, state) =>
     graph.isBeyond(state) || answer(isDone, state) ? 0 : 1,
   );
@@ -136,6 +140,7 @@ export function waitingFor<V extends Vocabulary>(
         level.push(state);
       }
     }
+    checkpoint();
     const next: number[] = [];
     for (const from of level) {
       for (let edge = starts[from]!; edge < starts[from + 1]!; edge++) {

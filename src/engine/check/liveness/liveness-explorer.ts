@@ -1,6 +1,7 @@
 import type { Protocol, Script, Vocabulary } from "../../../protocols/core/index.ts";
 import type { Explorer, Limits, Ending, Report, Violation } from "../report.ts";
-import { defaultMemory } from "../engine/search.ts";
+import { defaultMemory } from "../engine/limits.ts";
+import { checkpoint, unlessInterrupted } from "../interruption.ts";
 import { guarded } from "../guards.ts";
 import type { Eventually, Model } from "../../../protocols/core/model.ts";
 import { StateGraph, type Edges, sending } from "./state-graph.ts";
@@ -69,9 +70,24 @@ export class LivenessExplorer<V extends Vocabulary> implements Explorer<V> {
 
   /** Returns whether there is more to look at. */
   #look(states: number): boolean {
+    const isGoing = unlessInterrupted(() => this.#extendGraph(states), this.#limits.shouldStop);
+    if (isGoing === undefined) {
+      this.#ended = "stopped";
+      this.#result = { violation: null, undecided: [], neverDue: [] };
+    }
+    // The first search may go on, and needs the memory.
+    if (this.#ended !== null && this.#result?.violation === null) this.#graph = null;
+    return isGoing ?? false;
+  }
+
+  #extendGraph(states: number): boolean {
     const graph = (this.#graph ??= new StateGraph(this.#model));
-    this.#ended = this.#reasonToStop(graph);
-    const isGoing = this.#ended === null && graph.advance(states, this.#nextLook);
+    const search = this.#safety.report();
+    let isGoing = true;
+    for (let count = 0; isGoing && count < states && graph.size < this.#nextLook; count++) {
+      this.#ended = this.#reasonToStop(graph, search);
+      isGoing = this.#ended === null && graph.advance(1);
+    }
     if (isGoing && graph.size < this.#nextLook) return true;
     this.#nextLook = 4 * graph.size;
     const result = livenessOf(this.#model, graph);
@@ -79,14 +95,13 @@ export class LivenessExplorer<V extends Vocabulary> implements Explorer<V> {
     return isGoing;
   }
 
-  #reasonToStop({ size, bytes }: StateGraph<V>): Ending | null {
-    const { memory = defaultMemory, states = Infinity, shouldStop } = this.#limits;
-    const search = this.#safety.report();
+  #reasonToStop({ size, bytes }: StateGraph<V>, search: Report<V>): Ending | null {
+    checkpoint();
+    const { memory = defaultMemory, states = Infinity } = this.#limits;
     const isCutShort = search.ended !== "exhausted" && search.ended !== "unfinished";
     if (isCutShort && size >= search.states) return search.ended;
     if (size >= states) return "state limit";
-    if (bytes + search.bytes > memory) return "memory limit";
-    return shouldStop?.() === true ? "stopped" : null;
+    return bytes + search.bytes > memory ? "memory limit" : null;
   }
 }
 
@@ -238,6 +253,7 @@ class FairStateGraph<V extends Vocabulary> implements FairGraph {
   }
 
   demandedAt(state: number): readonly number[] {
+    checkpoint();
     const { nodes, budgets, events, hosts, budgetSlot } = this.#graph.space.parts;
     const vector = this.#graph.vector(state);
     const demanded = this.#arrivals(vector);

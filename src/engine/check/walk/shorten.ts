@@ -2,6 +2,7 @@ import type { Vocabulary } from "../../../protocols/core/index.ts";
 import { type NumberedStep, type Sink, type Space } from "../engine/space.ts";
 import { Search } from "../engine/search.ts";
 import { stay } from "../engine/state-store.ts";
+import { checkpoint, unlessInterrupted } from "../interruption.ts";
 import type { Cursor, Wrong } from "./cursor.ts";
 
 /** A run that ends with a violation. */
@@ -13,10 +14,10 @@ export interface WrongRun {
 /** How many states the search among the steps of a run may see. */
 const mostStates = 20_000;
 
-/** A shorter run that breaks the same property. */
+/** A shorter run that breaks the same property; after an interruption, the shortest one found until then. */
 export function shorten<V extends Vocabulary>(cursor: Cursor<V>, run: WrongRun): WrongRun {
   const shorter = withoutNeedless(cursor, run);
-  return amongItsSteps(cursor, shorter) ?? shorter;
+  return unlessInterrupted(() => amongItsSteps(cursor, shorter)) ?? shorter;
 }
 
 /**
@@ -31,7 +32,9 @@ function withoutNeedless<V extends Vocabulary>(cursor: Cursor<V>, run: WrongRun)
     // From the end: what comes late depends on more.
     for (let end = steps.length; end > 0 && shorter === null; end -= part) {
       const start = Math.max(0, end - part);
-      const found = retrace(cursor, steps.toSpliced(start, end - start), wrong.property);
+      const rest = steps.toSpliced(start, end - start);
+      const found = unlessInterrupted(() => retrace(cursor, rest, wrong.property));
+      if (found === undefined) return shortest;
       if (found !== null && found.steps.length < steps.length) shorter = found;
     }
     if (shorter !== null) shortest = shorter;
@@ -49,6 +52,7 @@ function retrace<V extends Vocabulary>(
   const taken: NumberedStep[] = [];
   let state = cursor.start;
   for (let next = 0; ;) {
+    checkpoint();
     const wrong = cursor.look(state);
     if (wrong?.property === property) {
       return { steps: wrong.step === null ? taken : [...taken, wrong.step], wrong };

@@ -2,6 +2,7 @@ import { createRandom, type Random, type Script, type Vocabulary } from "../../.
 import { stepKind, cutShort } from "../engine/step-kind.ts";
 import type { NumberedStep } from "../engine/space.ts";
 import { guarded } from "../guards.ts";
+import { checkpoint } from "../interruption.ts";
 import type { Model } from "../../../protocols/core/model.ts";
 import { requireValid } from "../validate.ts";
 import { Cursor } from "./cursor.ts";
@@ -61,6 +62,7 @@ function randomRun<V extends Vocabulary>(cursor: Cursor<V>, random: Random): rea
   const { choices } = cursor;
   const steps: NumberedStep[] = [];
   for (let state = cursor.start; steps.length < longest;) {
+    checkpoint();
     cursor.blaming(steps, () => cursor.look(state));
     if (choices.count === 0) break;
     const choice = random.integer(0, choices.count - 1);

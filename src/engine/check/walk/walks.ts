@@ -1,10 +1,11 @@
 import { createRandom, type Random, type Script, type Vocabulary } from "../../../protocols/core/index.ts";
 import type { NumberedStep } from "../engine/space.ts";
 import { guarded, type GuardedModel } from "../guards.ts";
+import { checkpoint, unlessInterrupted } from "../interruption.ts";
 import type { Model } from "../../../protocols/core/model.ts";
 import type { Sighting, Violation, WalkEffort } from "../report.ts";
 import { requireValid } from "../validate.ts";
-import { whileWatched } from "../surroundings.ts";
+import { modelCalls, whileWatched } from "../surroundings.ts";
 import { Cursor, type Choices } from "./cursor.ts";
 import { shorten, type WrongRun } from "./shorten.ts";
 import { cutShort, nextOutcome, stepKind } from "../engine/step-kind.ts";
@@ -46,6 +47,7 @@ export class Walks<V extends Vocabulary> {
   #steps = 0;
   /** How many states it has looked at: those that it visited, and their neighbours. */
   #states = 0;
+  #isInterrupted = false;
 
   /** @throws RangeError if the model is invalid. */
   constructor(model: Model<V>, seed: number) {
@@ -70,11 +72,12 @@ export class Walks<V extends Vocabulary> {
   advance(walks: number): boolean {
     return whileWatched(() => {
       for (let count = 0; count < walks && !this.#isOver; count++) {
-        const wrong = this.#walk();
+        const wrong = unlessInterrupted(() => this.#walk());
         this.#walks++;
-        if (wrong !== null) this.#explain(wrong);
+        if (wrong === undefined) this.#isInterrupted = true;
+        else if (wrong !== null) this.#explain(wrong);
       }
-      if (this.#isOver) this.#cursor.space.parts.stepper.askAgain();
+      if (this.#isOver) unlessInterrupted(() => this.#cursor.space.parts.stepper.askAgain());
       return !this.#isOver;
     });
   }
@@ -84,7 +87,19 @@ export class Walks<V extends Vocabulary> {
     return this.#walks;
   }
 
+  /** Whether a walk has broken a property. It is true while that walk is being shortened. */
+  get hasFound(): boolean {
+    return this.#found !== null;
+  }
+
+  /** The size of the batch's tables. */
+  get bytes(): number {
+    const { bytes, parts } = this.#cursor.space;
+    return bytes + parts.core.calls.bytes();
+  }
+
   get #isOver(): boolean {
+    if (this.#isInterrupted) return true;
     return this.#violation !== null || this.#walks >= mostWalks || this.#states >= mostStates;
   }
 
@@ -116,8 +131,11 @@ export class Walks<V extends Vocabulary> {
     const steps: NumberedStep[] = [];
     const seen = new Set<number>();
     let state = cursor.start;
+    let calls = -1;
     this.#steering.begin();
     while (steps.length < longest && this.#states < mostStates) {
+      if (modelCalls() !== calls) checkpoint();
+      calls = modelCalls();
       this.#lookAround(state, steps, seen);
       const wrong = cursor.blaming(steps, () => cursor.look(state));
       if (wrong !== null) return { steps: wrong.step === null ? steps : [...steps, wrong.step], wrong };
@@ -157,10 +175,10 @@ export class Walks<V extends Vocabulary> {
   }
 
   #explain(run: WrongRun): void {
+    this.#found = { seed: this.#seed, steps: run.steps.length };
     const { steps, wrong } = shorten(this.#cursor, run);
     const { kind, property, problem } = wrong;
     this.#violation = { kind, property, problem, script: this.#cursor.script(steps) };
-    this.#found = { seed: this.#seed, steps: run.steps.length };
   }
 }
 

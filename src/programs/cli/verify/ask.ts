@@ -17,6 +17,8 @@ export interface Task<Kind extends Method["kind"] = Method["kind"]> {
   readonly minimise: boolean;
   /** Whether the verdict is wanted as HTML too. */
   readonly html: boolean;
+  /** Whether standard output is reserved for JSON, so that the model's code has to print to standard error. */
+  readonly json: boolean;
   /** Where a counterexample is to be written as a test, if it is. */
   readonly test: string | undefined;
 }
@@ -67,11 +69,14 @@ export type Progress = string | { readonly walks: number; readonly seed: number 
 
 export type FromThread =
   | { readonly kind: "progress"; readonly progress: Progress }
+  | { readonly kind: "notice"; readonly text: string }
   | { readonly kind: "answer"; readonly answer: Answer<Method["kind"]> }
   | { readonly kind: "failed"; readonly sentence: string; readonly exitCode: number };
 
 interface AskOptions {
   readonly onProgress?: (progress: Progress) => void;
+  /** Gets what the user should know before the answer is there. */
+  readonly onNotice?: (text: string) => void;
   /** Asks for what has been found so far. */
   readonly stop?: AbortSignal | undefined;
   /** Ends the thread without an answer: its reason is thrown. */
@@ -81,24 +86,30 @@ interface AskOptions {
 /** Starts a thread for the task, and ends it. @throws CliError */
 export async function ask<Kind extends Method["kind"]>(
   task: Task<Kind>,
-  { onProgress, stop, kill }: AskOptions = {},
+  { onProgress, onNotice, stop, kill }: AskOptions = {},
 ): Promise<Answer<Kind>> {
   const { promise, resolve, reject } = Promise.withResolvers<Answer<Kind>>();
   const call = new CurrentCall();
   const worker = new Worker(new URL(`./thread${extname(import.meta.url)}`, import.meta.url), {
     workerData: { task, call: call.buffer },
+    stdout: task.json,
     // A search creates much that is soon garbage: with more room for it, it is up to a tenth faster.
     ...(task.method.kind === "search" && { resourceLimits: { maxYoungGenerationSizeMb: 192 } }),
   });
+  if (task.json) worker.stdout.pipe(process.stderr, { end: false });
   worker.on("message", (message: FromThread) => {
     if (message.kind === "progress") onProgress?.(message.progress);
+    else if (message.kind === "notice") onNotice?.(message.text);
     else if (message.kind === "answer") resolve(message.answer as Answer<Kind>);
     else reject(new CliError(message.sentence, message.exitCode));
   });
   worker.on("error", (error) => reject(isOutOfMemory(error) ? outOfMemory(error) : error));
   // An answer arrives before this event.
   worker.on("exit", () => reject(new CliError(leftEarly, verifyExitCode.file)));
-  stop?.addEventListener("abort", () => worker.postMessage("stop"));
+  stop?.addEventListener("abort", () => {
+    call.requestStop();
+    worker.postMessage("stop");
+  });
   kill?.addEventListener("abort", () => reject(kill.reason));
   const pulse = setInterval(() => {
     const hanging = call.hangingFor(task.stepSeconds);
@@ -152,8 +163,8 @@ interface HangingCall {
   readonly seed: number;
 }
 
-/** The numbers before the text: its length, 0 if no call is under way; which call it is; and the seed of the storm. */
-const cell = { length: 0, nth: 1, seed: 2 } as const;
+/** The numbers before the text: its length, 0 if no call is under way; which call it is; the seed of the storm; and whether to stop. */
+const cell = { length: 0, nth: 1, seed: 2, stop: 3 } as const;
 /** In place of the length: a call is under way, and there is no text. */
 const onlyCounted = -1;
 
@@ -167,7 +178,7 @@ export class CurrentCall {
 
   constructor(buffer = new SharedArrayBuffer(2 ** 16)) {
     this.buffer = buffer;
-    this.#head = new Int32Array(buffer, 0, 3);
+    this.#head = new Int32Array(buffer, 0, 4);
     this.#text = new Uint8Array(buffer, this.#head.byteLength);
   }
 
@@ -189,6 +200,15 @@ export class CurrentCall {
         return transition;
       },
     };
+  }
+
+  /** Unlike a message, this reaches a thread that is busy. */
+  requestStop(): void {
+    Atomics.store(this.#head, cell.stop, 1);
+  }
+
+  get isStopRequested(): boolean {
+    return Atomics.load(this.#head, cell.stop) === 1;
   }
 
   beginStorm(seed: number): void {

@@ -48,9 +48,16 @@ export function searchJson(found: VerificationResult<Vocabulary>): object {
 
 function countsOf(report: Report<Vocabulary>): object {
   const { states, generated, depth, ended, outside, handlerCalls, bytes, deadMessages } = report;
-  const { waiting, readsClock, growth, sources } = report;
+  const { waiting, readsClock, growth, sources, warning } = report;
   const counts = { states, generated, depth, ended, outside, handlerCalls, bytes, deadMessages };
-  return { ...counts, ...(waiting && { waiting }), readsClock, growth, ...(sources && { sources }) };
+  return {
+    ...counts,
+    ...(waiting && { waiting }),
+    readsClock,
+    growth,
+    ...(sources && { sources }),
+    ...(warning && { warning }),
+  };
 }
 
 /** Of random walks that broke no property. */
@@ -129,7 +136,8 @@ function contentOf(bytes: Buffer): unknown {
 /** The verdict is worth more than the file: what goes wrong here is only told. */
 export async function writeSearch(path: string, saved: SavedSearch | null): Promise<void> {
   if (saved === null) {
-    const why = "a search that has outgrown --max-memory cannot be saved";
+    const why =
+      "a search cannot be saved if it has outgrown --max-memory, or was stopped before its first step";
     process.stderr.write(`Nothing was written to ${path}: ${why}.\n`);
     return;
   }

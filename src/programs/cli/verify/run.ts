@@ -57,7 +57,15 @@ export async function verify(what: string | undefined, flags: VerifyFlags): Prom
   await requireWritable([flags.save, flags.saveSearch, flags.test, flags.html], verifyExitCode.file);
   const { stepSeconds, test } = flags;
   const [minimise, html] = [flags.minimise === true, flags.html !== undefined];
-  const task = { subject, method: methodOf(flags, recording), stepSeconds, test, minimise, html };
+  const task = {
+    subject,
+    method: methodOf(flags, recording),
+    stepSeconds,
+    test,
+    minimise,
+    html,
+    json: flags.json === true,
+  };
   const asked = askUntilInterrupted(task);
   const checked = subject.kind === "file" && flags.types ? typeErrorsIn(subject.path) : [];
   const { verdict, wasInterrupted } = await asked.catch(async (error: unknown) => {
@@ -115,6 +123,10 @@ async function askUntilInterrupted(
   try {
     const verdict = await ask(task, {
       onProgress: (progress) => typeof progress === "string" && line.show(() => progress),
+      onNotice(text) {
+        line.clear();
+        process.stderr.write(`${text}\n`);
+      },
       stop: stop.signal,
       kill: kill.signal,
     });
@@ -159,8 +171,9 @@ function methodOf(flags: VerifyFlags, recording: Recording | null): Task<Judging
   if (flags.runs !== undefined) return { kind: "runs", runs: flags.runs, seed };
   if (typeof walk === "number") {
     const seconds = maxSeconds === undefined ? {} : { seconds: maxSeconds };
+    const megabytes = maxMemory === undefined ? {} : { megabytes: maxMemory };
     const threads = Math.min(walk, flags.threads ?? availableParallelism());
-    return { kind: "walk", threads, plan: { seed, walks: walk, ...seconds } };
+    return { kind: "walk", threads, plan: { seed, walks: walk, ...seconds, ...megabytes } };
   }
   if (runs !== undefined) return { kind: "storms", runs, seed };
   if (flags.seed !== undefined) {
@@ -170,6 +183,11 @@ function methodOf(flags: VerifyFlags, recording: Recording | null): Task<Judging
   const given = Object.entries(limits).filter(([, limit]) => limit !== undefined);
   const { resume, saveSearch, threads: wanted = availableParallelism() } = flags;
   const threads = Math.min(wanted, mostThreads);
+  if (flags.threads !== undefined && wanted > threads) {
+    process.stderr.write(
+      `A search uses at most ${threads} threads, not ${wanted}: one expands states, and one stores them.\n`,
+    );
+  }
   const options = { ...Object.fromEntries(given), ...(walk === false && { walks: "off" as const }) };
   return { kind: "search", threads, options, resume, saveSearch };
 }

@@ -7,18 +7,14 @@ import { parentPort, Worker, workerData } from "node:worker_threads";
 import { displayOf } from "../../../course/figures/index.ts";
 import {
   asTest,
-  counterexample,
   exampleRuns,
   exampleText,
   explorerView,
   isVacuous,
-  minimise,
   outcomeOf,
   progressInWords,
   resultText,
   search,
-  SettingError,
-  verificationResult,
   verify,
   walk,
   type AnyModel,
@@ -28,23 +24,16 @@ import {
   type VerifyOptions,
   type Walker,
 } from "../../../course/verify/index.ts";
+import { stopCondition } from "../../../course/verify/deadline.ts";
 import { specificationText } from "../../../course/verify/result.ts";
 import { localWalker } from "../../../course/verify/walk.ts";
 import { subjectNamed } from "../../../course/verify/whole-protocols.ts";
-import {
-  ChangedModelError,
-  messageSetExplorer,
-  ModelFault,
-  StepFault,
-  SymmetryError,
-  type Post,
-} from "../../../engine/check/index.ts";
-import { watchSurroundings } from "../../../engine/check/surroundings.ts";
+import { messageSetExplorer, type Post } from "../../../engine/check/index.ts";
+import { interruptWhen } from "../../../engine/check/interruption.ts";
+import { muted, watchSurroundings } from "../../../engine/check/surroundings.ts";
 import type { Vocabulary } from "../../../protocols/core/index.ts";
-import { faultInFile, FileError } from "../../protocol-file/import.ts";
 import { loadModel } from "../../protocol-file/exported-model.ts";
 import { badUsage, CliError } from "../errors.ts";
-import { verifyExitCode } from "../exit-codes.ts";
 import {
   ask,
   CurrentCall,
@@ -55,6 +44,7 @@ import {
   type Task,
   type Verdict,
 } from "./ask.ts";
+import { explain } from "./errors.ts";
 import {
   readSearch,
   recordingOf,
@@ -64,6 +54,7 @@ import {
   walksJson,
   writeSearch,
 } from "./formats.ts";
+import { minimised, type Remaining } from "./minimised.ts";
 import { replay } from "./replay.ts";
 import { runStorms } from "./storms.ts";
 
@@ -76,6 +67,8 @@ const stop = new AbortController();
 const { signal } = stop;
 const send = (message: FromThread): void => parentPort!.postMessage(message);
 const sendLine = (progress: string): void => send({ kind: "progress", progress });
+const notify = (text: string): void => send({ kind: "notice", text });
+const shouldStop = (): boolean => call.isStopRequested;
 parentPort!.on("message", () => stop.abort());
 
 /** The functions of Node's own modules that draw at random; the clocks are those of the global objects. */
@@ -91,7 +84,11 @@ async function answer(method: Method): Promise<Answer<Method["kind"]>> {
     return explorerView(modelOf(subject, "--explore"), { script: method.script }).data;
   if (method.kind === "share of walks") {
     const walker = localWalker(modelOf(subject, "--walk"));
-    return walker({ ...method.plan, signal, onProgress: (progress) => send({ kind: "progress", progress }) });
+    return walker({
+      ...method.plan,
+      shouldStop,
+      onProgress: (progress) => send({ kind: "progress", progress }),
+    });
   }
   const verdict = await judge(subject, method);
   const { unknownExports = [] } = subject;
@@ -153,9 +150,11 @@ async function searchIn(
   const options: VerifyOptions<Vocabulary> = {
     ...method.options,
     ...(threads > 1 && { help: { start: () => startHelpers(threads - 1) } }),
-    onProgress: (progress) => sendLine(progressLine(progress)),
-    signal,
+    onProgress: (progress) =>
+      progress.warning ? notify(progress.warning) : sendLine(progressLine(progress)),
+    shouldStop,
   };
+  const deadline = stopCondition(options);
   if (subject.kind === "specification" && resume === undefined && saveSearch === undefined) {
     const { report, seconds } = await search((limits) => messageSetExplorer(subject.spec, limits), options);
     const json = specificationJson(subject.spec, report, seconds);
@@ -176,7 +175,7 @@ async function searchIn(
     ...(resume !== undefined && { resume: await readSearch(resume) }),
     ...(saveSearch !== undefined && { keep: async (saved) => writeSearch(saveSearch, saved) }),
   });
-  return verdictOf(subject, model, found);
+  return verdictOf(subject, model, found, { ...options, shouldStop: deadline });
 }
 
 function progressLine(progress: Progress): string {
@@ -190,13 +189,15 @@ async function walkIn(
   { threads, plan }: Extract<Method, { kind: "walk" }>,
 ): Promise<Verdict> {
   const model = modelOf(subject, "--walk");
+  const deadline = stopCondition({ ...plan, shouldStop });
   const found = await walk(model, {
     ...plan,
     walkers: [localWalker(model), ...Array.from({ length: threads - 1 }, () => threadWalker)],
     onProgress: ({ walks }) => sendLine(`${walks.toLocaleString("en")} random walks`),
     signal,
+    shouldStop,
   });
-  const verdict = verdictOf(subject, model, found);
+  const verdict = verdictOf(subject, model, found, { ...plan, shouldStop: deadline });
   const { ended, readsClock } = found.report;
   if (ended === "violation") return verdict;
   // Walks that are all taken have done what was asked, though states are left.
@@ -209,11 +210,14 @@ async function walkIn(
   return { ...verdict, outcome, json: walksJson(found, outcome, plan) };
 }
 
-const threadWalker: Walker<Vocabulary> = async ({ onProgress, signal: stop, ...plan }) =>
-  ask(
+const threadWalker: Walker<Vocabulary> = async ({ onProgress, signal: stop, ...rest }) => {
+  // A function cannot be sent to another thread, which `signal` stops instead.
+  const { shouldStop: _, ...plan } = rest;
+  return ask(
     { ...task, method: { kind: "share of walks", plan } },
     { stop, onProgress: (progress) => typeof progress === "object" && onProgress?.(progress) },
   );
+};
 
 /** If its thread runs out of memory, the search goes on without it. */
 const walkerBesideSearch: Walker<Vocabulary> = async (plan) =>
@@ -222,30 +226,23 @@ const walkerBesideSearch: Walker<Vocabulary> = async (plan) =>
     throw error;
   });
 
-function verdictOf({ form }: Loaded, model: AnyModel, result: VerificationResult<Vocabulary>): Verdict {
-  const found = task.minimise ? minimised(model, result) : result;
+function verdictOf(
+  { form }: Loaded,
+  model: AnyModel,
+  result: VerificationResult<Vocabulary>,
+  remaining: Remaining,
+): Verdict {
+  const follow = <T>(work: () => T): T => interruptWhen(remaining.shouldStop, () => muted(work));
+  const found = task.minimise ? follow(() => minimised(model, result, remaining, notify)) : result;
   const { outcome, counterexample: run } = found;
   return {
     outcome: isVacuous(found) ? "vacuous" : outcome.kind,
     text: resultText(found),
-    ...htmlOf(found),
+    ...follow(() => htmlOf(found)),
     json: searchJson(found),
     ...(run && { recording: recordingOf(run, task.subject) }),
     ...(run && form !== "builder" && { test: asTest(run, sourceOf(task, form === "default")) }),
   };
-}
-
-/** The result with the shortest counterexample that has the fewest faults and requests. */
-function minimised(model: AnyModel, found: VerificationResult<Vocabulary>): VerificationResult<Vocabulary> {
-  const { report, seconds } = found;
-  if (report.violation === null) return found;
-  const less = minimise(model, report.violation, { states: Math.max(100_000, 4 * report.states) });
-  return verificationResult({
-    model: less.model,
-    report: { ...report, violation: less.violation },
-    seconds,
-    counterexample: counterexample(less.model, less.violation),
-  });
 }
 
 const htmlOf = (result: object): Pick<Verdict, "html"> =>
@@ -264,32 +261,22 @@ function startHelpers(count: number): readonly Post[] {
   });
 }
 
-/** What the user can mend, in a sentence; anything else is our own bug and is thrown on. */
-function explain(error: unknown): CliError {
-  const { brokenStep, file } = verifyExitCode;
-  if (error instanceof CliError) return error;
-  if (error instanceof StepFault || error instanceof ModelFault)
-    return new CliError(error.message, brokenStep);
-  if (error instanceof SettingError) return badUsage(error.message);
-  if (error instanceof ChangedModelError)
-    return new CliError(`The search cannot go on: ${error.message}`, file);
-  if (error instanceof FileError) return new CliError(error.message, file);
-  if (task.subject.kind === "file") {
-    const { path } = task.subject;
-    // Checked before RangeError, which an endless recursion in the file throws too.
-    const fault = faultInFile(error);
-    if (fault !== null) return new CliError(`${path}: ${fault}`, brokenStep);
-    if (error instanceof RangeError || error instanceof SymmetryError)
-      return new CliError(`${path}: ${error.message}`, file);
+async function lastMessage(): Promise<FromThread> {
+  try {
+    return { kind: "answer", answer: await answer(task.method) };
+  } catch (error) {
+    const { message, exitCode } = explain(error, task);
+    return { kind: "failed", sentence: message, exitCode };
   }
-  throw error;
 }
 
 try {
-  send({ kind: "answer", answer: await answer(task.method) });
-} catch (error) {
-  const { message, exitCode } = explain(error);
-  send({ kind: "failed", sentence: message, exitCode });
+  const message = await lastMessage();
+  // The thread is terminated after its last message, and what the model has printed would be lost.
+  for (const stream of [process.stdout, process.stderr]) {
+    if (stream.writableLength > 0) await new Promise((resolve) => stream.write("", resolve));
+  }
+  send(message);
 } finally {
   parentPort!.removeAllListeners();
 }

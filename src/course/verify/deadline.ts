@@ -1,0 +1,16 @@
+/** When work has to end. */
+export interface Deadline {
+  readonly seconds?: number | undefined;
+  /** Ends the work early, with what it has found by then. */
+  readonly signal?: AbortSignal | undefined;
+  readonly shouldStop?: (() => boolean) | undefined;
+}
+
+/** A function that tells whether to stop. The seconds count from now. */
+export function stopCondition({ seconds = Infinity, signal, shouldStop }: Deadline): () => boolean {
+  const end = performance.now() + 1000 * seconds;
+  return () => performance.now() >= end || signal?.aborted === true || shouldStop?.() === true;
+}
+
+/** How long each analysis may delay a violation that is already known, in seconds. */
+export const followUpSeconds = 2;

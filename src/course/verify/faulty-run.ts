@@ -1,0 +1,43 @@
+// The run that leads to a step that breaks its contract, in words.
+import { guardedModel, StepFault, type Model } from "../../engine/check/index.ts";
+import { muted, whileWatched } from "../../engine/check/surroundings.ts";
+import { tell } from "../../engine/sim/index.ts";
+import type { Protocol, Script, Vocabulary } from "../../protocols/core/index.ts";
+import { playIn } from "./counterexample.ts";
+import { datedLines, storyLines } from "./drawn-run.ts";
+import { phrasesOf } from "./story.ts";
+
+/** Does the work. If a step breaks its contract, the message of the error gets the run that leads there. */
+export function explainingFaults<V extends Vocabulary, T>(model: Model<V>, work: () => T): T {
+  try {
+    return work();
+  } catch (error) {
+    if (!(error instanceof StepFault) || error.script === null || error.script.length === 0) throw error;
+    const story = storyOf(model, error.script as Script<V>);
+    throw error.withLines(["", "The last step of this run is the one that fails:", ...storyLines(story)]);
+  }
+}
+
+function storyOf<V extends Vocabulary>(model: Model<V>, script: Script<V>): readonly string[] {
+  const { nodes, network, requests } = model;
+  const protocol = ignoringFaults(guardedModel(model).protocol);
+  const unchecked = { protocol, nodes, ...(network && { network }), ...(requests && { requests }) };
+  const { trace, impossible } = whileWatched(() => muted(() => playIn(unchecked, script)));
+  const told = tell(trace, phrasesOf(model));
+  const lines = model.time === undefined ? told.map(({ text }) => text) : datedLines(told);
+  // A protocol that is not deterministic may take another course this time.
+  return impossible === null ? lines : [...lines, impossible];
+}
+
+/** A protocol whose faulty steps do nothing, so that the simulator can play a run to its end. */
+const ignoringFaults = <V extends Vocabulary>(protocol: Protocol<V>): Protocol<V> => ({
+  ...protocol,
+  step(state, input, context) {
+    try {
+      return protocol.step(state, input, context);
+    } catch (error) {
+      if (error instanceof StepFault) return { state, effects: [] };
+      throw error;
+    }
+  },
+});

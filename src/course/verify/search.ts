@@ -1,0 +1,89 @@
+// Drives a search in slices of time, so that it can show its progress and be stopped.
+import type { Limits, Report } from "../../engine/check/index.ts";
+import { interruptWhen } from "../../engine/check/interruption.ts";
+import type { Vocabulary } from "../../protocols/core/index.ts";
+import { stopCondition } from "./deadline.ts";
+import type { Progress } from "./effort.ts";
+import { slice, yieldToEventLoop } from "./walk.ts";
+
+export interface SearchOptions {
+  /** The depth of the deepest states to explore. */
+  readonly depth?: number;
+  readonly states?: number;
+  readonly megabytes?: number;
+  readonly seconds?: number;
+  /** Called with the progress several times a second. By default a line in the notebook shows it. */
+  readonly onProgress?: (progress: Progress) => void;
+  /** Ends the search early, with what it has found by then. */
+  readonly signal?: AbortSignal;
+  /** Like `signal`, but polled, so it also works while the search blocks the event loop. */
+  readonly shouldStop?: () => boolean;
+  /** Threads that may help with a large search. */
+  readonly help?: NonNullable<Limits["help"]>;
+}
+
+/** A search that can be driven: an explorer of a model, or one of a specification. */
+export interface Drivable<Found> {
+  advance(states: number): boolean;
+  report(): Found;
+  /** Whether the search will be saved. Then it has to complete the state that it is expanding before it stops. */
+  readonly willBeSaved?: boolean;
+}
+
+type Effort = Pick<Report<Vocabulary>, "states" | "depth" | "bytes" | "waiting"> &
+  Partial<Pick<Report<Vocabulary>, "growth" | "warning">>;
+
+export interface SearchResult<Found> {
+  readonly report: Found;
+  readonly seconds: number;
+  /** How many states it had when it was taken up. */
+  readonly before: number;
+}
+
+/**
+ * Runs a search to its end, or until a limit stops it.
+ *
+ * @param meanwhile called several times a second with the milliseconds since the last time; returns whether to stop.
+ */
+export async function search<Found extends Effort>(
+  begin: (limits: Limits) => Drivable<Found>,
+  options: SearchOptions,
+  meanwhile: (progress: Progress, milliseconds: number) => boolean = () => false,
+): Promise<SearchResult<Found>> {
+  const { depth, states, megabytes, onProgress, help } = options;
+  const shouldStop = stopCondition(options);
+  const start = performance.now();
+  const elapsed = (): number => (performance.now() - start) / 1000;
+  const exploration = begin({
+    ...(depth === undefined ? {} : { depth }),
+    ...(states === undefined ? {} : { states }),
+    ...(megabytes === undefined ? {} : { memory: megabytes * 2 ** 20 }),
+    ...(help && { help }),
+    shouldStop,
+  });
+  const initial = exploration.report();
+  const { states: before, warning } = initial;
+  if (warning !== undefined) onProgress?.({ ...progressOf(initial, elapsed(), before), warning });
+  const shouldInterrupt = exploration.willBeSaved === true ? (): boolean => false : shouldStop;
+  for (let batch = 4, isGoing = true; isGoing;) {
+    const since = performance.now();
+    isGoing = interruptWhen(shouldInterrupt, () => exploration.advance(batch));
+    const took = performance.now() - since;
+    batch = Math.max(1, Math.round(batch * Math.min(batch < 200 ? 8 : 2, slice / Math.max(took, 1))));
+    const progress = progressOf(exploration.report(), elapsed(), before);
+    onProgress?.(progress);
+    await yieldToEventLoop();
+    if (isGoing && meanwhile(progress, took)) break;
+  }
+  return { report: exploration.report(), seconds: elapsed(), before };
+}
+
+function progressOf(
+  { states, depth, bytes, waiting, growth }: Effort,
+  seconds: number,
+  before: number,
+): Progress {
+  const statesPerSecond = seconds === 0 ? 0 : (states - before) / seconds;
+  const outlook = { ...(waiting && { waiting }), ...(growth && { growth }) };
+  return { states, depth, ...outlook, seconds, bytes, statesPerSecond };
+}

@@ -1,0 +1,47 @@
+// What a thread reports when its task fails.
+import { isAbsolute, relative } from "node:path";
+import { fileURLToPath } from "node:url";
+import { SettingError } from "../../../course/verify/index.ts";
+import { ChangedModelError, ModelFault, StepFault, SymmetryError } from "../../../engine/check/index.ts";
+import { faultInFile, FileError } from "../../protocol-file/import.ts";
+import { badUsage, CliError } from "../errors.ts";
+import { verifyExitCode } from "../exit-codes.ts";
+import type { Task } from "./ask.ts";
+
+/** What the user can mend, in a sentence; anything else is our own bug and is thrown on. */
+export function explain(error: unknown, { subject }: Task): CliError {
+  const { brokenStep, file } = verifyExitCode;
+  if (error instanceof CliError) return error;
+  if (error instanceof StepFault || error instanceof ModelFault)
+    return new CliError(`${locationOf(error.cause)}${error.message}`, brokenStep);
+  if (error instanceof SettingError) return badUsage(error.message);
+  if (error instanceof ChangedModelError)
+    return new CliError(`The search cannot go on: ${error.message}`, file);
+  if (error instanceof FileError) return new CliError(error.message, file);
+  if (subject.kind === "file") {
+    const { path } = subject;
+    // Checked before RangeError, which an endless recursion in the file throws too.
+    const fault = faultInFile(error);
+    if (fault !== null) return new CliError(`${path}: ${fault}`, brokenStep);
+    if (error instanceof RangeError || error instanceof SymmetryError)
+      return new CliError(`${path}: ${error.message}`, file);
+  }
+  throw error;
+}
+
+/** The folder of this package's code. */
+const home = fileURLToPath(new URL("../../../", import.meta.url));
+
+/** Where the user's code threw, as "lock.ts:12:5: ". Empty if the error has no stack, or none of the user's code in it. */
+function locationOf(thrown: unknown): string {
+  const stack = thrown instanceof Error ? (thrown.stack ?? "") : "";
+  for (const [, inParentheses, bare, position] of stack.matchAll(
+    /^ +at (?:.*? \((.+)|(.+))(:\d+:\d+)\)?$/gm,
+  )) {
+    const script = (inParentheses ?? bare)!;
+    const file = script.startsWith("file:") ? fileURLToPath(script) : script;
+    const isUsers = isAbsolute(file) && !file.startsWith(home) && !/[/\\]node_modules[/\\]/.test(file);
+    if (isUsers) return `${relative(".", file)}${position}: `;
+  }
+  return "";
+}

@@ -1,0 +1,40 @@
+import {
+  counterexample,
+  headline,
+  minimise,
+  verificationResult,
+  type AnyModel,
+  type VerificationResult,
+} from "../../../course/verify/index.ts";
+import type { Vocabulary } from "../../../protocols/core/index.ts";
+
+/** What is left of the limits of a search or of walks, for the work that follows. */
+export interface Remaining {
+  readonly shouldStop: () => boolean;
+  readonly megabytes?: number;
+}
+
+/** The result with the shortest counterexample that has the fewest faults and requests. `notify` gets the verdict first. */
+export function minimised(
+  model: AnyModel,
+  found: VerificationResult<Vocabulary>,
+  { shouldStop, megabytes }: Remaining,
+  notify: (text: string) => void,
+): VerificationResult<Vocabulary> {
+  const { report, seconds } = found;
+  if (report.violation === null) return found;
+  notify(`${headline(found)}\nMinimising the counterexample (Ctrl-C: print the smallest one so far).`);
+  const less = minimise(model, report.violation, {
+    states: Math.max(100_000, 4 * report.states),
+    shouldStop,
+    ...(megabytes !== undefined && { memory: megabytes * 2 ** 20 }),
+  });
+  if (shouldStop()) notify("Minimising was stopped, so there may be a smaller counterexample.");
+  if (less.model === model) return found;
+  return verificationResult({
+    model: less.model,
+    report: { ...report, violation: less.violation },
+    seconds,
+    counterexample: counterexample(less.model, less.violation),
+  });
+}

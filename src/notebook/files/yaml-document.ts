@@ -18,7 +18,7 @@ import {
 const maxDepth = 100;
 
 export interface YamlLimits {
-  /** Keys, values, punctuation and comments. The library parses only a few hundred thousand of them a second. */
+  /** Keys, values, punctuation, comments and line breaks. The library parses only a few hundred thousand of them a second. */
   readonly tokens: number;
   /** An alias counts as all the values that it repeats, because nine lines of aliases can repeat a billion. */
   readonly values: number;
@@ -57,8 +57,10 @@ function checkTokens(text: string, max: number): void {
   let count = 0;
   for (const token of new Lexer().lex(text)) {
     // The lexer's own markers are control characters.
-    if (/[^\s\p{Cc}]/u.test(token) && ++count > max)
-      throw beyond(`has more than ${max.toLocaleString("en")} keys, values and punctuation marks`);
+    if (/\n|[^\s\p{Cc}]/u.test(token) && ++count > max)
+      throw beyond(
+        `has more than ${max.toLocaleString("en")} tokens (keys, values, punctuation marks and line breaks)`,
+      );
     Array.from(parser.next(token));
     // The stack also holds the document and the current scalar.
     if (parser.stack.length > maxDepth + 2) throw tooDeep();

@@ -1,5 +1,6 @@
-import { readTranslation, type Translation } from "../../notebook/ipynb/index.ts";
+import { NotebookFileError, readTranslation, type Translation } from "../../notebook/ipynb/index.ts";
 import { catalogue as allExercises, type CatalogueEntry } from "../../course/judge/catalogue.ts";
+import { HttpError } from "../lab/server/http.ts";
 import { readTask } from "../lab/server/exercises/task.ts";
 import { Catalogue, type LessonFile } from "../lab/server/lessons/catalogue.ts";
 import { isOfCourse, isSolutionHidden, solutionText, stubText } from "../study/stubs.ts";
@@ -34,8 +35,14 @@ export async function readCourse(notebooks: string): Promise<SiteCourse> {
   const lessons: SiteLesson[] = [];
   for (const lesson of await catalogue.list()) {
     if ("problem" in lesson) throw new SiteError(lesson.problem);
-    const hinglish = await readTranslation(catalogue.fileOf(lesson.slug), "hinglish");
-    lessons.push({ ...(await catalogue.read(lesson.slug)), hinglish });
+    try {
+      const hinglish = await readTranslation(catalogue.fileOf(lesson.slug), "hinglish");
+      lessons.push({ ...(await catalogue.read(lesson.slug)), hinglish });
+    } catch (error) {
+      // The list has read only the title of a large notebook.
+      if (!(error instanceof HttpError || error instanceof NotebookFileError)) throw error;
+      throw new SiteError(error.message, { cause: error });
+    }
   }
   if (lessons.length === 0) throw new SiteError(`There is no notebook (*.ipynb) in ${notebooks}.`);
   return { lessons, exercises: await Promise.all(allExercises.map(readExercise)) };

@@ -64,6 +64,7 @@ export async function startWorkshop(options: WorkshopOptions): Promise<Workshop>
   const { network, lastPort, reuseNotice } = networkOf(options);
   const { host = "0.0.0.0", port, tls } = network;
   const ownAddress = network.address === undefined ? null : publicAddress(network.address);
+  const https = tls && (await readCertificate(tls));
   const given = options.plan === undefined ? null : await planText(options.plan);
   const courseFile = options.course === undefined ? rememberedIn(folder, "course") : resolve(options.course);
   if (courseFile !== undefined) await addExercisesOf(courseFile);
@@ -92,7 +93,7 @@ export async function startWorkshop(options: WorkshopOptions): Promise<Workshop>
   // The room's address has the port, which is known only when the server listens.
   let address = "";
   const room = new Room(store, { ...settings, address: () => address });
-  const app = await serverOf(folder, tls);
+  const app = await serverOf(folder, https);
   await addRoomRoutes(app, room);
   addEveningRoutes(app, room, store, plan);
   app.addHook("onClose", async () => room.close());
@@ -156,12 +157,18 @@ async function addExercisesOf(file: string): Promise<void> {
   hideSolutions(hiddenSolutionsIn(text, file));
 }
 
+interface Certificate {
+  readonly cert: Buffer;
+  readonly key: Buffer;
+}
+
+const readCertificate = async ({ cert, key }: NonNullable<Network["tls"]>): Promise<Certificate> => ({
+  cert: await readBytes(cert, fileLimits.certificate),
+  key: await readBytes(key, fileLimits.certificate),
+});
+
 /** Serves the pages of the room. */
-async function serverOf(folder: string, tls: Network["tls"]) {
-  const https = tls && {
-    cert: await readBytes(tls.cert, fileLimits.certificate),
-    key: await readBytes(tls.key, fileLimits.certificate),
-  };
+async function serverOf(folder: string, https: Certificate | undefined) {
   const app = Fastify({ forceCloseConnections: true, logger: { level: "error" }, ...(https && { https }) });
   answerErrors(app);
   app.addHook("onRequest", async (request, reply) => {

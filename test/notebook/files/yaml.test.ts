@@ -40,5 +40,5 @@ it.each([
 it("stops at the first token beyond the limit", () => {
   const limits = { tokens: 5, values: 100, aliases: 0 };
   expect(parseYamlDocument("[1, 2]", {}, limits).toJS()).toEqual([1, 2]);
-  expect(() => parseYamlDocument("[1, 2, 3]", {}, limits)).toThrow("It has more than 5 keys, values and");
+  expect(() => parseYamlDocument("[1, 2, 3]", {}, limits)).toThrow("It has more than 5 tokens");
 });

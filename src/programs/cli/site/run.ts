@@ -1,6 +1,5 @@
 import { resolve } from "node:path";
 import { LimitError } from "../../../notebook/files/index.ts";
-import { NotebookFileError } from "../../../notebook/ipynb/index.ts";
 import { SiteError, writeSite } from "../../site/index.ts";
 import { CliError } from "../errors.ts";
 import { siteExitCode } from "../exit-codes.ts";
@@ -36,12 +35,7 @@ export async function runSite({ out, base, source, notebooks, course }: SiteFlag
       );
   } catch (error) {
     const isOfFiles = error instanceof Error && "syscall" in error;
-    if (
-      error instanceof SiteError ||
-      error instanceof LimitError ||
-      error instanceof NotebookFileError ||
-      isOfFiles
-    ) {
+    if (error instanceof SiteError || error instanceof LimitError || isOfFiles) {
       throw new CliError(error.message, siteExitCode.file, { cause: error });
     }
     throw error;

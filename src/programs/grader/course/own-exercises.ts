@@ -1,7 +1,8 @@
 /** Exercises that a course adds to those of the package. */
-import { existsSync } from "node:fs";
+import { existsSync, statSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
 import { build, type BuildOptions, type Plugin } from "esbuild";
+import { fileLimits, requireSize } from "../../../notebook/files/limits.ts";
 import {
   addCourseExercise,
   loadExercise,
@@ -34,6 +35,7 @@ async function pack(folder: string): Promise<PackedExercise> {
     );
   if (!existsSync(file))
     throw new RangeError(`There is no file ${file}, which says how "${slug}" is judged.`);
+  requireSize(file, statSync(file).size, fileLimits.source);
   try {
     return { slug, folder, script: await bundled(file, { logLevel: "silent", tsconfigRaw: "{}" }) };
   } catch (error) {

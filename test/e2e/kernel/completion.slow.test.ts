@@ -14,8 +14,8 @@ interface CompleteReply {
 }
 
 /** Completes the code at the mark; the protocol counts code points. */
-async function complete(marked: string, more = {}): Promise<CompleteReply> {
-  const content = await ask("complete_request", { ...place(marked), ...more });
+async function complete(marked: string): Promise<CompleteReply> {
+  const content = await ask("complete_request", place(marked));
   return content as unknown as CompleteReply;
 }
 
@@ -35,10 +35,7 @@ function place(marked: string): { readonly code: string; readonly cursor_pos: nu
 
 it("knows what earlier cells declare, with types", async () => {
   await run("/** All of them. */ const members = ['Ada']; class Vote { for = 1; against = 2 }");
-  expect((await complete("memb¦")).metadata._jupyter_types_experimental).toEqual([
-    { text: "members", type: "variable", start: 0, end: 4 },
-  ]);
-  expect(await complete("memb¦", { signatures: true })).toEqual({
+  expect(await complete("memb¦")).toEqual({
     status: "ok",
     matches: ["members"],
     cursor_start: 0,

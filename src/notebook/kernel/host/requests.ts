@@ -93,15 +93,10 @@ function cursorIn(code: string, { message }: Envelope): number {
   throw new RequestError(`${message.header.msg_type}: cursor_pos must be a number from 0.`);
 }
 
-/**
- * The completions at the cursor, with the types that JupyterLab shows beside them. Signatures take the compiler longer
- * than the list, and Jupyter's pages do not show them: a page asks for them with `signatures: true`.
- */
+/** The completions at the cursor, with the types that JupyterLab shows beside them, and signatures for short lists. */
 const complete: Handler = async (request, { types }) => {
   const code = textField(request, "code");
-  const { proposals, start, end } = await completionsAt(types.service, code, cursorIn(code, request), {
-    withSignatures: request.message.content["signatures"] === true,
-  });
+  const { proposals, start, end } = await completionsAt(types.service, code, cursorIn(code, request));
   const place = { start: toCodePoints(code, start), end: toCodePoints(code, end) };
   return {
     status: "ok",

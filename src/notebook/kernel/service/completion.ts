@@ -16,7 +16,6 @@ export async function complete(
   service: LanguageService,
   source: string,
   cursor: number,
-  { withSignatures = true } = {},
 ): Promise<Completion> {
   const magic = completeMagic(source, cursor);
   if (magic) return magic;
@@ -29,7 +28,7 @@ export async function complete(
     );
     const items = answer === null || !("items" in answer) ? (answer ?? []) : answer.items;
     const fitting = fittingItems(items, (item) => source.slice(startOf(item, source) ?? wordStart, cursor));
-    if (!withSignatures || fitting.length > signaturesAtMost) return fitting;
+    if (fitting.length > signaturesAtMost) return fitting;
     return Promise.all(
       fitting.map(async (item) => draft.request<CompletionItem>("completionItem/resolve", item)),
     );

@@ -95,7 +95,7 @@ export class KernelLink implements Kernel {
   /** What could stand at `cursor`, in code units. Kernels such as ours answer while a cell runs, too. */
   async complete(code: string, cursor: number): Promise<Completions | null> {
     return this.#complete(async () => {
-      const place = { code, cursor_pos: toCodePoints(code, cursor), signatures: true };
+      const place = { code, cursor_pos: toCodePoints(code, cursor) };
       const reply = await this.#connection?.requestComplete(place);
       return reply ? completionsOf(reply.content, code) : null;
     });

@@ -59,7 +59,7 @@ export interface CommitCosts {
   readonly messages: number;
   readonly bytes: number;
   /** The messages by their kind. */
-  readonly sent: Readonly<Record<string, number>>;
+  readonly sent?: Readonly<Record<string, number>>;
 }
 
 /** What both protocols have in common. */
@@ -110,7 +110,7 @@ export function commitTrial({ protocol, f, seed }: CommitTrialOptions): CommitRe
   };
 }
 
-export function commitCosts(protocol: CommitProtocol, f: number): CommitCosts {
+export function commitCosts(protocol: CommitProtocol, f: number): Required<CommitCosts> {
   const delay = milliseconds(1);
   const network: Network = constantNetwork(delay, "fifo");
   const wire = new WireMeter<Committing>();

@@ -28,9 +28,10 @@ export function messageLens<M extends { readonly kind: string }>(table: MessageT
 /** The part of a lens for metrics that follows the commands of clients. */
 export const commandLens = {
   asked: ({ client, sequence }: Execute) => ({ session: client, sequence }),
-  settled: (decision: { readonly kind: string }) => {
+  // oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- Lets a caller pass a literal with more fields.
+  settled: <Decision extends { readonly kind: string }>(decision: Decision) => {
     if (decision.kind !== "answered") return null;
-    const { client, sequence } = decision as Answered;
+    const { client, sequence } = decision as Decision & Answered;
     return { session: client, sequence };
   },
 };

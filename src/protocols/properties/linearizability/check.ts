@@ -33,7 +33,7 @@ export type LinearizabilityVerdict<Result> =
   | {
       readonly kind: "not linearizable";
       readonly steps: number;
-      readonly counterexample: Counterexample<Result>;
+      readonly counterexample: Required<Counterexample<Result>>;
     }
   /** The search reached its limit of steps, so the answer is unknown. */
   | {
@@ -65,7 +65,7 @@ export function checkLinearizability<State, Operation, Result>(
     case "not linearizable": {
       const { part, stuckAt } = decision;
       const counterexample = cutDown(erased, part, stuckAt, Math.min(maxSteps, defaultSteps));
-      return { kind, steps, counterexample: counterexample as Counterexample<Result> };
+      return { kind, steps, counterexample: counterexample as Required<Counterexample<Result>> };
     }
     case "unknown":
       return { kind, steps, undecided: decision.undecided };

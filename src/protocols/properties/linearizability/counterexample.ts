@@ -66,7 +66,7 @@ export function cutDown(
   part: Part,
   stuckAt: Task | undefined,
   maxSteps: number,
-): Counterexample<unknown> {
+): Required<Counterexample<unknown>> {
   let stepsLeft = maxSteps;
   const ask: Ask = (tasks, most = Infinity) => {
     // The preparation of a search costs about one step for each task.

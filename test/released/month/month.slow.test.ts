@@ -56,8 +56,26 @@ describe.each(releases)("a month of work with %s", (commit) => {
       expect(troubles(after)).toEqual([]);
     });
 
-    it("so it is if the lessons are opened in another order", async () => {
-      expect(troubles(await update(lessons.toReversed(), join(folder, "reversed")))).toEqual([]);
+    /** The lessons of each note that is in more than one. */
+    const repeated = (updated: Copies) =>
+      month.deeds
+        .filter(({ kind }) => kind === "note")
+        .map(({ text }) => [
+          text,
+          ...[...updated.keys()].filter((slug) =>
+            updated.get(slug)!.cells.some(({ source }) => source === text),
+          ),
+        ])
+        .filter(([, ...slugs]) => slugs.length > 1);
+
+    it("each note is in one lesson only", () => {
+      expect(repeated(after)).toEqual([]);
+    });
+
+    it("both hold if the lessons are opened in another order", async () => {
+      const reversed = await update(lessons.toReversed(), join(folder, "reversed"));
+      expect(troubles(reversed)).toEqual([]);
+      expect(repeated(reversed)).toEqual([]);
     });
 
     if (commit === "a66399b5")
@@ -69,8 +87,7 @@ describe.each(releases)("a month of work with %s", (commit) => {
             )
             .map(([slug]) => slug);
         expect(withNote("may-forget")).toEqual(["06b-what-to-forget"]);
-        expect(withNote("rules-table")).toContain("06c-alarms");
-        expect(withNote("rules-table")).not.toContain("a2-bytes");
+        expect(withNote("rules-table")).toEqual(["06c-alarms"]);
       });
 
     it("lessons name those that their sections come from", () => {

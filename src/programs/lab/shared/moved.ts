@@ -29,6 +29,8 @@ export interface Origin {
   readonly lesson: LessonVersion | null;
   /** The lesson is gone, and another lesson is its successor: only the sections that have moved here bring cells along. */
   readonly hasOtherSuccessor?: boolean;
+  /** For the successor of a lesson that is gone: the other lessons that took sections of it. */
+  readonly otherHeirs?: readonly Heir[];
 }
 
 /** The lessons that sections of this one come from: `paxoslab.from` in its metadata, and its own earlier names. */
@@ -57,7 +59,7 @@ export interface Arrivals {
 /**
  * Finds the learner's cells that belong to this lesson today. Many lessons have a cell `title` or `exercise`: only those
  * come that the other lesson has no more, and whose text or answer fits. The learner's own cells come with the one behind
- * which they stand. From a lesson that is gone, all that the learner wrote comes to its successor.
+ * which they stand. From a lesson that is gone, the successor also gets whatever no other lesson takes.
  *
  * @param copy the learner's copy of this lesson. What it knows already does not come again.
  */
@@ -79,6 +81,7 @@ export function arrivals(
     if (before === null) continue;
     const stays = new Set(withIds(origin.lesson?.notebook.cells ?? []).map(({ id }) => id));
     const isGone = origin.lesson === null && !settled.includes(origin.slug);
+    const elsewhere = isGone ? takenByOthers(origin) : null;
     let behind: string | null = null;
     for (const cell of cellsBefore(origin.copy)) {
       const { id, source } = cell;
@@ -95,8 +98,8 @@ export function arrivals(
         }
       } else if (stays.has(id) || beginsSection(cell)) behind = null;
       const isOfSection = behind !== null && isLearnersId(id);
-      const comes =
-        origin.lesson === null ? isGone && (isOfSection || !origin.hasOtherSuccessor) : isOfSection;
+      const isLeftOver = !origin.hasOtherSuccessor && !elsewhere?.has(id);
+      const comes = origin.lesson === null ? isGone && (isOfSection || isLeftOver) : isOfSection;
       const own = isLearnersId(id) ? id : `${learnerPrefix}${id}`.slice(0, 64);
       if (!comes || !isLearners || isKnown(own) || source.trim() === "") continue;
       arrived.push({ cell: { ...cell, id: own }, behind });
@@ -105,6 +108,9 @@ export function arrivals(
   }
   return hasAny ? { arrived, textsOf: (id) => texts.get(id) } : null;
 }
+
+const takenByOthers = ({ otherHeirs = [], ...origin }: Origin): ReadonlySet<string> =>
+  departures({ ...origin, hasOtherSuccessor: true }, otherHeirs);
 
 /** Sections move as a whole. */
 const beginsSection = ({ id, cell_type: type, source }: NamedCell): boolean =>
@@ -136,7 +142,9 @@ export function departures(origin: Origin, heirs: readonly Heir[]): ReadonlySet<
   const own = withIds(origin.copy.cells).filter(({ id }) => !stays.has(id));
   const gone = heirs.flatMap(({ lesson, copy }) => {
     const there = new Map(withIds(copy?.cells ?? []).map(({ id, source }) => [id, source]));
-    const isThere = ({ id, source }: NamedCell): boolean => there.get(id) === source;
+    // A note that has arrived may have been edited or deleted since.
+    const settled = copy === null ? [] : settledIn(copy);
+    const isThere = ({ id, source }: NamedCell): boolean => there.get(id) === source || settled.includes(id);
     const goes = arrivals(copy, lesson, [origin])?.arrived ?? [];
     return [...own.filter(isThere), ...goes.map(({ cell }) => cell)].map(({ id }) => id);
   });

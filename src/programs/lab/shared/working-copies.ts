@@ -189,16 +189,24 @@ export class WorkingCopies {
   async #neighbours({ slug, notebook }: CourseLesson, isChanged: boolean): Promise<Neighbours> {
     const origins = await readable(originsOf(slug, notebook), async (name): Promise<Origin | null> => {
       const copy = await this.#store.read(name);
+      if (copy === null) return null;
+      const lesson = await this.#lessons.find(name);
       const hasOtherSuccessor = (successors[name] ?? slug) !== slug;
-      return copy && { slug: name, copy, lesson: await this.#lessons.find(name), hasOtherSuccessor };
+      const otherHeirs = lesson === null && successors[name] === slug ? await this.#heirsOf(name, slug) : [];
+      return { slug: name, copy, lesson, hasOtherSuccessor, otherHeirs };
     });
-    const lessons = isChanged ? await this.#lessons.list() : [];
-    const takers = lessons.filter((one) => one.slug !== slug && one.origins?.includes(slug));
-    const heirs = await readable(takers, async (heir): Promise<Heir | null> => {
+    return { origins, heirs: isChanged ? await this.#heirsOf(slug, slug) : [] };
+  }
+
+  /** The lessons that have sections of `origin`, apart from one. */
+  async #heirsOf(origin: string, except: string): Promise<readonly Heir[]> {
+    const takers = (await this.#lessons.list()).filter(
+      (one) => one.slug !== except && one.origins?.includes(origin),
+    );
+    return readable(takers, async (heir): Promise<Heir | null> => {
       const lesson = await this.#lessons.find(heir.slug);
       return lesson && { slug: heir.slug, lesson, copy: await this.#store.read(heir.slug) };
     });
-    return { origins, heirs };
   }
 
   /** Where a missing name may be declared: in the lesson, in backups, or where its sections have gone or come from. */

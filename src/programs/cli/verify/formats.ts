@@ -1,5 +1,4 @@
 // What `paxoslab verify` writes for programs: verdicts as JSON, recordings, tests, and saved searches.
-import { readFile } from "node:fs/promises";
 import { dirname, relative, sep } from "node:path";
 import { deserialize, serialize } from "node:v8";
 import {
@@ -13,7 +12,8 @@ import {
   type WalkPlan,
 } from "../../../course/verify/index.ts";
 import type { MessageSetReport, Report, SavedSearch } from "../../../engine/check/index.ts";
-import { writeAtomically } from "../../../notebook/files/index.ts";
+import { fileLimits, readBytes, writeAtomically } from "../../../notebook/files/index.ts";
+import { inMegabytes } from "../../../notebook/files/limits.ts";
 import { inWords, type Vocabulary } from "../../../protocols/core/index.ts";
 import { cannotBeRead, CliError, fileTrouble } from "../errors.ts";
 import { verifyExitCode } from "../exit-codes.ts";
@@ -116,12 +116,19 @@ export function sourceOf({ subject, test }: Task, isDefault: boolean): ModelSour
 }
 
 export async function readSearch(path: string): Promise<SavedSearch> {
-  const bytes = await readFile(path).catch((error: unknown) => {
-    throw cannotBeRead(path, error, verifyExitCode.file);
+  const wrongKind = new CliError(
+    `${path} is no saved search: --save-search writes one.`,
+    verifyExitCode.file,
+  );
+  const checkStart = (start: Buffer): void => {
+    if (!start.includes("paxoslab-search")) throw wrongKind;
+  };
+  const bytes = await readBytes(path, fileLimits.savedSearch, checkStart).catch((error: unknown) => {
+    throw error === wrongKind ? error : cannotBeRead(path, error, verifyExitCode.file);
   });
   const found = Object(contentOf(bytes)) as Partial<SavedSearch>;
   if (found.format === "paxoslab-search" && found.version === 1) return found as SavedSearch;
-  throw new CliError(`${path} is no saved search: --save-search writes one.`, verifyExitCode.file);
+  throw wrongKind;
 }
 
 /** Null if it was not written by {@link writeSearch}. */
@@ -142,7 +149,13 @@ export async function writeSearch(path: string, saved: SavedSearch | null): Prom
     return;
   }
   try {
-    await writeAtomically(path, serialize(saved));
+    const bytes = serialize(saved);
+    const { bytes: max, kind } = fileLimits.savedSearch;
+    if (bytes.length > max)
+      throw new RangeError(
+        `it would be ${inMegabytes(bytes.length)}, and the limit for ${kind} is ${inMegabytes(max)}`,
+      );
+    await writeAtomically(path, bytes);
     process.stderr.write(`Wrote ${path}: go on with --resume ${path}\n`);
   } catch (error) {
     process.stderr.write(`${path} cannot be written: ${fileTrouble(error)}.\n`);

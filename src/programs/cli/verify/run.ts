@@ -1,6 +1,6 @@
 import { availableParallelism } from "node:os";
 import type { Recording, Settings } from "../../../course/verify/index.ts";
-import { readText } from "../../../notebook/files/index.ts";
+import { fileLimits, readJsonText } from "../../../notebook/files/index.ts";
 import { knobNames } from "../../../protocols/core/family.ts";
 import { families } from "../../../protocols/models.ts";
 import { badUsage, cannotBeRead, CliError } from "../errors.ts";
@@ -205,7 +205,7 @@ function requireSearch({ saveSearch, resume, ...flags }: VerifyFlags): void {
 async function readRecording(path: string): Promise<Recording> {
   const { parseRecording, RecordingError } = await import("../../../course/verify/recording.ts");
   try {
-    return parseRecording(await readText(path));
+    return parseRecording(await readJsonText(path, fileLimits.savedRun));
   } catch (error) {
     if (error instanceof RecordingError) {
       throw new CliError(`${path} is no counterexample: ${error.message}`, verifyExitCode.file);

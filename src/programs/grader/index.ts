@@ -3,6 +3,7 @@ export { comparedWith } from "./class/compare.ts";
 export { oneLine } from "../../course/judge/sentences.ts";
 export { gradeClass, studentsIn, type ClassOptions } from "./class/grade-class.ts";
 export {
+  isMarked,
   marksOf,
   problemsToReview,
   pointsText,
@@ -10,7 +11,11 @@ export {
   problemOf,
   withoutUnsubmitted,
 } from "./class/grades.ts";
-export { withDisplayNames, withNames, withRoster } from "./class/members.ts";
+export { attemptsOf } from "./class/attempts.ts";
+export { withDisplayNames } from "./class/members.ts";
+export { changedSince } from "./class/unjudged.ts";
+export { withRoster, type Rostered } from "./class/with-roster.ts";
+export { ownTimes } from "./class/work.ts";
 export { mergeReports } from "./class/people.ts";
 export { memberOf, readRoster, type Member } from "./class/roster.ts";
 export { parseReport, type ClassReport, type Grade, type Result } from "./class/schema.ts";
@@ -19,11 +24,14 @@ export { VerdictFile, VerdictsNotWritten } from "./class/verdict-file.ts";
 export { addExercises } from "./course/own-exercises.ts";
 export { type Course, type Homework, exercisesIn, hiddenSolutionsIn, readCourse } from "./course/course.ts";
 export { Semester, type GradedHomework } from "./course/semester.ts";
-export { unknownTimes } from "./course/late.ts";
+export { doubtsAboutClass } from "./course/class-doubts.ts";
+export { doubtsAboutWithdrawn, type Doubt } from "./course/doubts.ts";
 export { withCourse } from "./course/with-course.ts";
 export { Graders, type Graded, type Submission } from "./graders.ts";
 export { NoSuchPath } from "./intake/class.ts";
-export { isArchive } from "./intake/naming.ts";
+export { otherExerciseText } from "./intake/hand-in.ts";
+export { isArchive, solutionNameOf } from "./intake/naming.ts";
+export { readParts } from "./intake/read-submission.ts";
 export {
   checkRequirements,
   type Requirement,

@@ -19,6 +19,8 @@ export interface CheckOptions extends JudgingOptions {
   readonly seed?: number;
   /** Whether to find out which lines of the module make the messages that it sends. */
   readonly withLines?: boolean;
+  /** The solution, if it has been extracted from the file already. */
+  readonly text?: string;
   /** A process that waits for this exercise; without, one is started. */
   readonly checker?: PreparedChecker;
 }
@@ -47,9 +49,10 @@ export function prepareChecker(slug: string): PreparedChecker {
 export async function checkFile(
   slug: string,
   file: string,
-  { seed = 1, withLines = false, checker, ...options }: CheckOptions = {},
+  { seed = 1, withLines = false, checker, text: extracted, ...options }: CheckOptions = {},
 ): Promise<Checked> {
-  const text = await readText(file, fileLimits.source).catch((error: NodeJS.ErrnoException) => error);
+  const text =
+    extracted ?? (await readText(file, fileLimits.source).catch((error: NodeJS.ErrnoException) => error));
   if (text instanceof LimitError)
     return { slug, file, printed: "", kind: "not judged", sentence: text.message };
   if (typeof text !== "string") {

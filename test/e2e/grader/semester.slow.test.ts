@@ -44,7 +44,7 @@ const courseAt = (now: number, hasComplained = false): string =>
         ? []
         : joiners.flatMap(({ email }) => ["hw1", "hw2"].map((homework) => ({ student: email, homework }))),
     adjust: hasComplained
-      ? [{ student: complains.email, exercise: "quorum", points: 2, because: "complaint" }]
+      ? [{ student: complains.email, exercise: "quorum", bonus: 2, because: "complaint" }]
       : [],
   });
 
@@ -78,9 +78,7 @@ describe("a semester", { ...needs(whyNoBubblewrap()), timeout: 1_800_000 }, () =
     const wanted = enrolled(now).map((student) => {
       const due = student.work.slice(0, now + 1).flatMap((work, nth) => {
         if (work === null) return [];
-        // Canvas only says "late".
-        const days =
-          student === ill && nth === 3 ? 0 : Math.min(work.days, student.platform === "canvas" ? 1 : 7);
+        const days = student === ill && nth === 3 ? 0 : work.days;
         const byHand = hasComplained && student === complains && nth === 1 ? 200 : 0;
         const rule = nth >= 5 ? { perDay: 200, most: 2 } : { perDay: 100, most: 3 };
         return { judged: [hundredths(student, nth)], days, byHand, ...rule };
@@ -150,7 +148,7 @@ describe("a semester", { ...needs(whyNoBubblewrap()), timeout: 1_800_000 }, () =
     const { code, stderr } = await semester("total");
     expect(stderr.match(/.* → /g)).toEqual([expect.stringContaining(`${complains.name}, quorum`)]);
     // Those who have left are named for each of their four pieces of homework.
-    expect([code, stderr.match(/not in the totals/g)?.length]).toEqual([5, 4]);
+    expect([code, stderr.match(/not certain whose/g)?.length]).toEqual([5, 4]);
     await expectTotals(7, true);
     for (const nth of exercises.keys()) await expectUploads(nth, 7);
   });

@@ -90,6 +90,7 @@ export async function download(
   const tables = {
     worksheet: "Identifier,Full name,Email address,Maximum grade,Last modified (submission)\n",
     classroom: "github_username,submission_timestamp\n",
+    times: "Email,Name,Handed in\n",
     metadata: "",
   };
   for (const one of students) {
@@ -101,6 +102,8 @@ export async function download(
       tables.worksheet += `Participant ${moodleId(one, homework)},${name},${email},100,${(way === "moodle" && at) || "-"}\n`;
     if (at === null) continue;
     if (way === "github") tables.classroom += `gh${nth}x,${at}\n`;
+    // Canvas only says "late".
+    if (way === "canvas" && work.days > 0) tables.times += `${email},${name},${at}\n`;
     if (way === "gradescope")
       tables.metadata += `submission_${nth}:\n  :submitters:\n  - :name: ${name}\n    :email: ${email}\n  :created_at: ${at}\n`;
     const lastFirst = name.split(" ").toReversed().join("").replace(/['-]/g, "").toLowerCase();
@@ -120,7 +123,12 @@ export async function download(
   await mkdir(folder, { recursive: true });
   for (const [name, its] of Object.entries(archives))
     await writeFile(join(folder, `${name}-submissions.zip`), await zip(its));
-  const loose = { ...mail, "worksheet.csv": tables.worksheet, "classroom.csv": tables.classroom };
+  const loose = {
+    ...mail,
+    "worksheet.csv": tables.worksheet,
+    "classroom.csv": tables.classroom,
+    "times.csv": tables.times,
+  };
   for (const [name, text] of Object.entries(loose)) await writeFile(join(folder, name), text);
 }
 

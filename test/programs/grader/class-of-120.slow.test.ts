@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { beforeAll, expect, it } from "vitest";
 import { classIn } from "../../../src/programs/grader/intake/class.ts";
 import { lastAttempts } from "../../../src/programs/grader/intake/read-submission.ts";
-import { Graders, readRoster, withNames, withRoster } from "../../../src/programs/grader/index.ts";
+import { Graders, readRoster, withRoster } from "../../../src/programs/grader/index.ts";
 import { folderOfSuite } from "../../folders.ts";
 import { classOf120, platforms, type Submitted } from "./class-of-120.ts";
 import { zip, unjudged } from "./fixtures.ts";
@@ -72,8 +72,8 @@ it("and each is found on the roster, also two with the same name", () => {
   const grades = right.map(({ student, exercise }) => unjudged(student, exercise));
   const { report, notOnRoster } = withRoster({ version: 1, seed: 7, exercises: slugs, grades }, members);
   expect(notOnRoster).toEqual([]);
-  expect(report.grades).toHaveLength(120);
-  const named = new Map(withNames(report, members).grades.map((grade) => [grade.student, grade]));
+  const named = new Map(report.grades.map((grade) => [grade.student, grade]));
+  expect(named.size).toBe(120);
   for (const { student, name, email, account } of right) {
     const grade = named.get(student)!;
     expect(grade.name, student).toBe(name);

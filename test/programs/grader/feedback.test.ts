@@ -1,14 +1,7 @@
 import { describe, expect, it } from "vitest";
-import {
-  memberOf,
-  readCourse,
-  render,
-  withCourse,
-  withNames,
-  type Grade,
-} from "../../../src/programs/grader/index.ts";
+import { memberOf, readCourse, render, withCourse, type Grade } from "../../../src/programs/grader/index.ts";
 import { recipientInCanvas, recipientInMoodle } from "./importers.ts";
-import { reportOf, textIn, pagesIn } from "./fixtures.ts";
+import { withNames, reportOf, textIn, pagesIn } from "./fixtures.ts";
 import { right, absent, six } from "./class-of-six.ts";
 const file = { path: "acceptor.ts", size: 1234, sha256: "9f86d081" };
 

@@ -7,10 +7,12 @@ import { assert } from "vitest";
 import { ZipFile } from "yazl";
 import {
   render,
+  withRoster,
   type ClassReport,
   type Classroom50Context,
   type Format,
   type Grade,
+  type Member,
 } from "../../../src/programs/grader/index.ts";
 
 /** Contents by their paths. */
@@ -54,6 +56,13 @@ export const reportOf = (...grades: readonly Grade[]): ClassReport => ({
   exercises: [...new Set(grades.map(({ exercise }) => exercise))],
   grades,
 });
+
+/** The rows of a report with the names of a roster, without those of members who have handed in nothing. */
+export function withNames(report: ClassReport, members: readonly Member[]): ClassReport {
+  const students = new Set(report.grades.map(({ student }) => student));
+  const { grades } = withRoster(report, members).report;
+  return { ...report, grades: grades.filter(({ student }) => students.has(student)) };
+}
 
 /** The variables of Classroom 50's runner. */
 export const runner: Classroom50Context = {

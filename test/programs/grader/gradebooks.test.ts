@@ -3,14 +3,13 @@ import { parse } from "valibot";
 import {
   memberOf,
   render,
-  withNames,
   type ClassReport,
   type Format,
   type Grade,
 } from "../../../src/programs/grader/index.ts";
 import { uploadedToCanvas, uploadedToMoodle, type Gradebook } from "./importers.ts";
 import { classroom50Result } from "./published.ts";
-import { reportOf, textIn } from "./fixtures.ts";
+import { withNames, reportOf, textIn } from "./fixtures.ts";
 
 /** What somebody gets for an exercise of 20 points; null for nothing handed in. */
 const graded = (student: string, exercise: string, points: number | null): Grade => ({

@@ -2,10 +2,10 @@ import { describe, expect, it } from "vitest";
 import {
   mergeReports,
   readRoster,
-  withNames,
   type ClassReport,
   type Grade,
 } from "../../../src/programs/grader/index.ts";
+import { withNames } from "./fixtures.ts";
 
 /** A report of one piece of homework; Moodle's downloads have names such as `Asha Rao_4711`. */
 function homework(exercise: string, students: readonly (string | Partial<Grade>)[], seed = 7): ClassReport {

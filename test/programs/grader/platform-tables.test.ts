@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { readRoster, withNames } from "../../../src/programs/grader/index.ts";
-import { reportOf, unjudged } from "./fixtures.ts";
+import { readRoster } from "../../../src/programs/grader/index.ts";
+import { withNames, reportOf, unjudged } from "./fixtures.ts";
 
 const nameOnRoster = (student: string, table: string): string | undefined =>
   withNames(reportOf(unjudged(student, "ballots")), readRoster(table, "table.csv")).grades[0]!.name;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { readRoster, withNames, withRoster, type ClassReport } from "../../../src/programs/grader/index.ts";
+import { readRoster, withRoster, type ClassReport } from "../../../src/programs/grader/index.ts";
 import { unjudged, reportOf } from "./fixtures.ts";
 
 const studentsIn = (text: string): readonly string[] =>
@@ -115,11 +115,11 @@ describe("a class with its roster", () => {
     const numbers = readRoster("ID,Handed in\n4711,2026-12-13 09:30\n0042,\n", "roster.csv");
     const { report: whole, notOnRoster } = withRoster(report(["Asha Rao_4711"]), numbers);
     expect(notOnRoster).toEqual([]);
-    expect(withNames(whole, numbers).grades).toMatchObject([
+    expect(whole.grades).toMatchObject([
       { student: "0042" },
       { student: "Asha Rao_4711", number: "4711", handedIn: { at: "2026-12-13 09:30" } },
     ]);
-    expect(withNames(whole, numbers).grades[1]).not.toHaveProperty("name");
+    expect(whole.grades[1]).not.toHaveProperty("name");
   });
 
   it("does not guess whose time it is, if two students have the same name", () => {

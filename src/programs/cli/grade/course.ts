@@ -14,17 +14,16 @@ import {
   addExercises,
   exercisesIn,
   hiddenSolutionsIn,
-  withDisplayNames,
   mergeReports,
   oneLine,
   readCourse,
   readRoster,
-  unknownTimes,
   withCourse,
   withRoster,
   type ClassReport,
   type Course,
   type Member,
+  type Rostered,
 } from "../../grader/index.ts";
 import { hideSolutions } from "../../study/stubs.ts";
 import { cannotBeRead, CliError } from "../errors.ts";
@@ -72,23 +71,24 @@ export function refuseUnknownStudents(
     const grades = its.map((student) => ({ student, exercise, of: 0, result }));
     return { version: 1, seed: 0, exercises: [exercise], grades };
   });
-  orFileError(() => withCourse(withRoster(mergeReports(reports, members), members).report, course, members));
+  orFileError(() => {
+    const { report, rows } = withRoster(mergeReports(reports, members), members);
+    // Every member may be named, even if only the files will tell which submission is theirs.
+    const everybody = new Map([...members.map((member) => [member, member.student] as const), ...rows]);
+    withCourse(report, course, members, everybody);
+  });
 }
 
-/** The report with the points of the course; says which changes by hand have no place in it, and whose times are not known. */
-export function withCourseRules(
-  report: ClassReport,
-  course: Course,
-  members: readonly Member[],
-): ClassReport {
+/** The report with the points of the course; says which changes by hand have no place in it. */
+export function withCourseRules(report: ClassReport, course: Course, rostered: Rostered | null): ClassReport {
+  if (rostered === null && course.owners.length > 0)
+    warn(`"owners" in ${course.file} has no effect without --roster.`);
   const elsewhere = course.adjust.filter(({ exercise }) => !report.exercises.includes(exercise));
   if (elsewhere.length > 0) {
     const said = elsewhere.map(({ student, exercise }) => oneLine(`${student}, ${exercise}`));
     warn(`changes of exercises that are not in this report: ${said.join("; ")}.`);
   }
-  const marked = orFileError(() => withCourse(report, course, members));
-  for (const sentence of unknownTimes(withDisplayNames(report), course, members)) warn(sentence);
-  return marked;
+  return orFileError(() => withCourse(report, course, rostered?.roster.members, rostered?.rows));
 }
 
 /** Reads a file that an instructor has written, and takes it apart; a RangeError becomes an answer. */
@@ -122,21 +122,25 @@ function asFileError(error: unknown): never {
 }
 
 /** Reads `--roster`, before anything is graded. */
-export const rosterIn = (file: string): Promise<readonly Member[]> =>
-  readUserFile(file, readLimitedRoster, fileLimits.roster);
+export const rosterIn = (file: string, mayBeEmpty = false): Promise<readonly Member[]> =>
+  readUserFile(file, (text) => readLimitedRoster(text, file, mayBeEmpty), fileLimits.roster);
 
-function readLimitedRoster(text: string, file: string): readonly Member[] {
+function readLimitedRoster(text: string, file: string, mayBeEmpty: boolean): readonly Member[] {
   // Empty rows do not count: a spreadsheet may add a million of them.
   requireCount(file, text.match(/[^\s,;"].*/g)?.length ?? 0, maxRosterRows, "rows");
-  return readRoster(text, file);
+  return readRoster(text, file, mayBeEmpty);
 }
 
 const maxRosterRows = 100_000;
 
 /** Gives every member of the class a row, and names those who are no members. */
-export function withWholeRoster(report: ClassReport, members: readonly Member[]): ClassReport {
-  const { report: whole, notOnRoster } = withRoster(report, members);
-  const names = notOnRoster.map((name) => oneLine(name)).join("; ");
-  if (notOnRoster.length > 0) warn(`not on the roster, and graded all the same: ${names}.`);
-  return whole;
+export function withWholeRoster(
+  report: ClassReport,
+  members: readonly Member[],
+  course: Course | null = null,
+): Rostered {
+  const rostered = orFileError(() => withRoster(report, members, course?.owners));
+  const names = rostered.notOnRoster.map((name) => oneLine(name)).join("; ");
+  if (names !== "") warn(`not on the roster, and graded all the same: ${names}.`);
+  return rostered;
 }

@@ -97,14 +97,16 @@ export async function writeReport(
   { isQuiet = false, assignment }: { readonly isQuiet?: boolean; readonly assignment?: string } = {},
 ): Promise<void> {
   const maximum = members.find((member) => member.maximum !== undefined)?.maximum;
-  const rendered = renderOrRefuse(report, format, {
+  const isUpload = format === "canvas" || format === "moodle" || format === "feedback";
+  const grades = report.grades.filter(({ isUnassigned }) => !(isUpload && isUnassigned));
+  const rendered = renderOrRefuse({ ...report, grades }, format, {
     madeAt: new Date(),
     ...(maximum !== undefined && { maximum }),
     ...(assignment !== undefined && { assignment }),
   });
   if (isQuiet) return write(rendered, out!, isQuiet);
   if (format === "canvas" || format === "moodle")
-    warnOfUnknownStudents(studentsUnknownTo(format, report), format);
+    warnOfUnknownStudents(studentsUnknownTo(format, { ...report, grades }), format);
   if (rendered.kind === "text" && out === undefined) process.stdout.write(rendered.text);
   else await write(rendered, out!);
   const notes = rendered.kind === "pages" ? [] : (rendered.notes ?? []);

@@ -12,13 +12,11 @@ import {
   mergeReports,
   NoSuchPath,
   oneLine,
-  problemsToReview,
   parseReport,
   pointsText,
   randomClassSeed,
   strongestIsolation,
   studentsIn,
-  withNames,
   withoutUnsubmitted,
   VerdictFile,
   type Member,
@@ -41,6 +39,7 @@ import {
   warn,
   fileError,
 } from "./course.ts";
+import { doubtsOfRun, exitCodeOf } from "./doubts.ts";
 import { writeReport, formatsOfOne, validateFlags, verdictFileFor, type GradeFlags } from "./deliver.ts";
 import { dirname } from "node:path";
 import { makeFolder, retryWhileLocked } from "../../../notebook/files/index.ts";
@@ -70,32 +69,21 @@ export async function grade(paths: readonly string[], flags: GradeFlags): Promis
   // Another shard may have what this one lacks.
   const isWhole = flags.shard === undefined && flags.exercise === undefined;
   const touched = isWhole ? withoutUnsubmitted(report) : report;
-  const everybody = members === null ? touched : withNames(withWholeRoster(touched, members), members);
-  const all = course === null ? everybody : withCourseRules(everybody, course, members ?? []);
+  const rostered = members === null ? null : withWholeRoster(touched, members, course);
+  const everybody = rostered?.report ?? touched;
+  const all = course === null ? everybody : withCourseRules(everybody, course, rostered);
   // Free late days may have been used for exercises that this report leaves out.
   const marked = flags.from === true ? onlyExercises(all, flags) : all;
   await writeReport(earlier === null ? marked : withEarlier(marked, earlier, flags), flags, members ?? []);
   // Platforms that run the grader for each submission take any other code for a broken grader, and show no report.
   const doubts = formatsOfOne.includes(flags.format)
     ? []
-    : problemsToReview(withDisplayNames(withNames(report, members ?? [])));
+    : doubtsOfRun({ report, marked, rostered, course, earlier }, flags);
   const code = exitCodeOf(report, doubts);
   // All of it is in the report; where something is missing, the next run goes on from here.
   if (code !== gradeExitCode.notJudged && verdicts !== null)
     await retryWhileLocked(() => rm(verdicts, { force: true }));
   return code;
-}
-
-/** Also says why it is not 0. */
-export function exitCodeOf({ grades }: ClassReport, doubts: readonly string[]): number {
-  const failed = grades.filter(({ result }) => result.kind === "not judged");
-  if (failed.length > 0) {
-    warn(`${failed.length} could not be judged, through no fault of their own: grade again.`);
-    return gradeExitCode.notJudged;
-  }
-  if (doubts.length === 0) return gradeExitCode.ok;
-  warn(`somebody must look at this:${doubts.map((text) => `\n  ${oneLine(text, 1_000)}`).join("")}`);
-  return gradeExitCode.look;
 }
 
 function chosenExercises({ exercise }: GradeFlags): readonly string[] {
@@ -164,7 +152,11 @@ export async function gradeSubmissions(
   paths: readonly string[],
   exercises: readonly string[],
   flags: GradeFlags,
-  { place, members }: { readonly place: string | null; readonly members: readonly Member[] },
+  {
+    place,
+    members,
+    earlierSeed,
+  }: { readonly place: string | null; readonly members: readonly Member[]; readonly earlierSeed?: number },
 ): Promise<ClassReport | null> {
   const isolation = await isolationFor(flags);
   if (flags.seed !== undefined && !isProtectedSeed(flags.seed) && !isSingle(flags)) warn(unprotectedSeedText);
@@ -182,7 +174,7 @@ export async function gradeSubmissions(
     return await gradeClass({
       paths,
       exercises,
-      seed: flags.seed ?? verdicts.seed ?? randomClassSeed(),
+      seed: flags.seed ?? verdicts.seed ?? earlierSeed ?? randomClassSeed(),
       graders,
       isolation,
       jobs,

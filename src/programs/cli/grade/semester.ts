@@ -1,38 +1,45 @@
 /** `paxoslab semester`: everything in the folder `grades` follows from the verdicts, the course file and the roster. */
-import { existsSync, readdirSync } from "node:fs";
-import { readFile } from "node:fs/promises";
+import { existsSync } from "node:fs";
+import { readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { makeFolder } from "../../../notebook/files/index.ts";
-import { isTime, momentOf } from "../../grader/course/times.ts";
+import { isTime } from "../../grader/course/times.ts";
 import {
   comparedWith,
+  doubtsAboutWithdrawn,
+  isMarked,
   marksOf,
-  problemsToReview,
   readCourse,
   Semester,
-  unknownTimes,
-  type Course,
+  type ClassReport,
+  type Doubt,
+  type Grade,
   type GradedHomework,
   type Homework,
-  type Member,
 } from "../../grader/index.ts";
 import { badUsage } from "../errors.ts";
 import { gradeExitCode } from "../exit-codes.ts";
-import { courseIn, orFileError, rosterIn, warn, fileError } from "./course.ts";
+import { orFileError, warn, fileError } from "./course.ts";
 import { writeReport, write, type GradeFlags } from "./deliver.ts";
-import { differencesText, exitCodeOf, gradeSubmissions, readReports } from "./run.ts";
+import { exitCodeOf } from "./doubts.ts";
+import { differencesText, gradeSubmissions } from "./run.ts";
+import {
+  doubtsIn,
+  doubtsInUngraded,
+  filesOf,
+  isTable,
+  placesIn,
+  settingIn,
+  storedReport,
+  withTables,
+  type Setting,
+} from "./semester-folder.ts";
+
+export { placesIn };
 
 export interface SemesterFlags extends Pick<GradeFlags, "seed" | "allowWeakIsolation"> {
   readonly folder: string;
 }
-
-/** What the folder of a semester holds. */
-export const placesIn = (folder: string) => ({
-  course: join(folder, "course.yaml"),
-  roster: join(folder, "class.csv"),
-  submissions: join(folder, "submissions"),
-  grades: join(folder, "grades"),
-});
 
 const example = new URL("../../../../docs/example-semester.yaml", import.meta.url);
 const firstDayOfExample = "2026-10-05";
@@ -55,73 +62,67 @@ export async function initSemester(day: string, { folder }: SemesterFlags): Prom
 When ${first} is due, put its download into ${join(submissions, first)}, and run: paxoslab semester grade ${first}`);
 }
 
-interface Setting {
-  readonly places: ReturnType<typeof placesIn>;
-  readonly course: Course;
-  readonly roster: readonly Member[];
-}
-
-async function settingIn(folder: string): Promise<Setting> {
-  const places = placesIn(folder);
-  const course = existsSync(places.course) ? await courseIn(places.course) : null;
-  if (course === null || course.homework.length === 0)
-    throw fileError(`There is no ${places.course} with "homework": paxoslab semester init writes one.`);
-  if (
-    course.keepUntil !== null &&
-    momentOf(course.keepUntil, { zone: "", ofDay: "23:59:59", order: course.dates })! < Date.now()
-  )
-    warn(`the names were to be kept until ${course.keepUntil}. To delete them: paxoslab forget ${folder}`);
-  return { places, course, roster: await rosterIn(places.roster) };
-}
-
 /** Judges what has not been judged yet. @returns the exit code. */
 export async function gradeHomework(name: string, flags: SemesterFlags): Promise<number> {
   const setting = await settingIn(flags.folder);
-  const { places, course } = setting;
-  const homework = course.homework.find((one) => one.name === name);
-  if (homework === undefined)
+  const { file, homework } = setting.course;
+  if (!homework.some((one) => one.name === name))
     throw badUsage(
-      `${course.file} has no homework "${name}"; it has ${course.homework.map((one) => one.name).join(", ")}.`,
+      `${file} has no homework "${name}"; it has ${homework.map((one) => one.name).join(", ")}.`,
     );
-  // The file of verdicts stays, so a second run has the same seed, and judges only other files.
-  const place = join(places.grades, name, "verdicts.jsonl");
-  const report = await gradeSubmissions(
-    [join(places.submissions, name)],
-    homework.exercises,
-    { ...flags, format: "json" },
-    { place, members: [] },
-  );
-  if (report === null) return gradeExitCode.interrupted;
-  const leftOut = (report.leftOut ?? []).filter(({ path }) => !isTable(path));
-  await writeReport({ ...report, leftOut }, { format: "json", out: judgedFile(homework, setting) }, [], {
-    isQuiet: true,
-  });
-  return update(setting, name);
+  return update(setting, flags, name);
 }
 
-/** Judges nothing. @returns the exit code. */
-export const writeTotal = async ({ folder }: SemesterFlags): Promise<number> =>
-  update(await settingIn(folder), null);
+/** Judges only homework whose stored verdicts are damaged or lost. @returns the exit code. */
+export const writeTotal = async (flags: SemesterFlags): Promise<number> =>
+  update(await settingIn(flags.folder), flags, null);
 
-const isTable = (name: string): boolean => /\.[ct]sv$/i.test(name);
+/** Null if it was interrupted. @param stored a report of an earlier run, whose seed is kept. */
+async function judge(
+  homework: Homework,
+  setting: Setting,
+  flags: SemesterFlags,
+  stored: ClassReport | null,
+): Promise<ClassReport | null> {
+  const files = filesOf(homework, setting);
+  // The file of verdicts stays, so a second run has the same seed, and judges only other files.
+  const judged = await gradeSubmissions(
+    [files.submissions],
+    homework.exercises,
+    { ...flags, format: "json" },
+    { place: files.verdicts, members: [], ...(stored !== null && { earlierSeed: stored.seed }) },
+  );
+  if (judged === null) return null;
+  const report = { ...judged, leftOut: (judged.leftOut ?? []).filter(({ path }) => !isTable(path)) };
+  await writeReport(report, { format: "json", out: files.judged }, [], { isQuiet: true });
+  return report;
+}
 
-const judgedFile = ({ name }: Homework, { places }: Setting): string =>
-  join(places.grades, name, "judged.json");
+/** A homework with its grades of the last run. */
+type Stored = GradedHomework & { readonly earlier: ClassReport | null };
 
-async function gradedIn(setting: Setting): Promise<readonly GradedHomework[]> {
-  const graded: GradedHomework[] = [];
-  for (const homework of setting.course.homework.filter((one) => existsSync(judgedFile(one, setting)))) {
-    const { name, exercises } = homework;
-    const report = await readReports([judgedFile(homework, setting)]);
-    const added = exercises.find((slug) => !report.exercises.includes(slug));
-    if (added !== undefined)
-      throw fileError(`${name} was graded without ${added}: run paxoslab semester grade ${name} again.`);
-    const folder = join(setting.places.submissions, name);
-    if (!existsSync(folder))
-      throw fileError(`There is no ${folder}: put it back, since its tables say who was late.`);
-    const tables = readdirSync(folder).filter((file) => isTable(file) && !file.startsWith("."));
-    const sheets = await Promise.all(tables.sort().map((file) => rosterIn(join(folder, file))));
-    graded.push({ ...homework, report, sheets: sheets.flat() });
+/** Null if judging was interrupted. @param fresh the homework to judge. */
+async function gradedIn(
+  setting: Setting,
+  flags: SemesterFlags,
+  fresh: string | null,
+): Promise<readonly Stored[] | null> {
+  const graded: Stored[] = [];
+  for (const homework of setting.course.homework) {
+    const files = filesOf(homework, setting);
+    const isFresh = homework.name === fresh;
+    if (!isFresh && !existsSync(files.judged) && !existsSync(files.grades)) continue;
+    if (!isFresh && !existsSync(files.judged))
+      warn(`${files.judged} is missing, and will be computed again.`);
+    const [judged, earlier] = [await storedReport(files.judged), await storedReport(files.grades)];
+    // --seed is meant for the homework that was named.
+    const { seed: _, ...unseeded } = flags;
+    const report =
+      isFresh || judged === null
+        ? await judge(homework, setting, isFresh ? flags : unseeded, judged ?? earlier)
+        : judged;
+    if (report === null) return null;
+    graded.push({ ...(await withTables(homework, report, earlier, setting)), earlier });
   }
   if (graded.length > 0) return graded;
   throw badUsage(
@@ -129,23 +130,26 @@ async function gradedIn(setting: Setting): Promise<readonly GradedHomework[]> {
   );
 }
 
-/** Writes the totals, and the files of each homework that has changed. @param fresh the one that was just judged. */
-async function update(setting: Setting, fresh: string | null): Promise<number> {
+/** Writes the totals, and the files of each homework that has changed. @param fresh the homework to judge. */
+async function update(setting: Setting, flags: SemesterFlags, fresh: string | null): Promise<number> {
   const { places, course, roster } = setting;
-  const graded = await gradedIn(setting);
+  const graded = await gradedIn(setting, flags, fresh);
+  if (graded === null) return gradeExitCode.interrupted;
   const semester = orFileError(() => new Semester(graded, course, roster));
-  const doubts: string[] = [];
+  const doubts: Doubt[] = [];
+  const list = ({ name }: Homework, its: readonly Doubt[]): void =>
+    void doubts.push(...its.map((doubt) => ({ ...doubt, text: `${name}: ${doubt.text}` })));
   for (const homework of graded) {
-    const report = semester.reportOf(homework);
     const isAsked = fresh === null || fresh === homework.name;
-    await writeHomework(semester, homework, join(places.grades, homework.name), {
-      isAsked,
-      isQuiet: fresh !== homework.name,
-    });
-    if (!isAsked) continue;
-    doubts.push(...semester.doubtsAbout(homework));
-    if (fresh !== null)
-      doubts.push(...problemsToReview(report), ...unknownTimes(report, course, homework.sheets));
+    const its = doubtsIn(semester, homework, setting);
+    if (isAsked) list(homework, its);
+    else if (its.length > 0)
+      warn(`${homework.name} still has open questions, which paxoslab semester total lists.`);
+    const { folder } = filesOf(homework, setting);
+    list(
+      homework,
+      await writeHomework(semester, homework, folder, { isAsked, isQuiet: fresh !== homework.name }),
+    );
   }
   await write({ kind: "text", text: semester.totals() }, join(places.grades, "total.csv"));
   if (fresh === null) {
@@ -155,36 +159,77 @@ async function update(setting: Setting, fresh: string | null): Promise<number> {
     const open = course.homework.filter(({ name }) => !graded.some((one) => one.name === name));
     if (open.length > 0)
       warn(`not graded yet, and not in the totals: ${open.map(({ name }) => name).join(", ")}.`);
+    for (const homework of open) list(homework, doubtsInUngraded(homework, setting));
   }
   return exitCodeOf(semester.report, doubts);
 }
 
+/** @returns the changes that an upload cannot express. */
 async function writeHomework(
   semester: Semester,
-  homework: GradedHomework,
+  homework: Stored,
   folder: string,
   { isAsked, isQuiet }: { readonly isAsked: boolean; readonly isQuiet: boolean },
-): Promise<void> {
+): Promise<readonly Doubt[]> {
   const report = semester.reportOf(homework);
-  const stored = join(folder, "grades.json");
-  const earlier = existsSync(stored) ? await readReports([stored]) : null;
-  if (!isAsked && JSON.stringify(earlier?.grades.map(marksOf)) === JSON.stringify(report.grades.map(marksOf)))
-    return;
+  const { earlier } = homework;
+  const contentOf = ({ grades, timed }: ClassReport): string =>
+    JSON.stringify([grades.map((grade) => [grade.student, marksOf(grade)]), timed]);
+  if (!isAsked && earlier !== null && contentOf(earlier) === contentOf(report)) return [];
   await writeReport(report, { format: "html", out: join(folder, "pages") }, [], { isQuiet });
-  for (const platform of ["moodle", "canvas"] as const) {
-    const its = semester.reportFor(platform, homework);
-    if (its === null) continue;
-    await writeReport(its, { format: platform, out: join(folder, `${platform}.csv`) }, homework.sheets, {
-      isQuiet,
-      assignment: homework.name,
-    });
-    await writeReport(its, { format: "feedback", out: join(folder, `${platform}-feedback.zip`) }, [], {
-      isQuiet,
-    });
-  }
-  const changes = earlier === null ? "" : differencesText(comparedWith(report, earlier));
+  const hasUploads = await writeUploads(semester, homework, folder, isQuiet);
+  const now = byPerson(report, report);
+  const before = earlier === null ? now : byPerson(earlier, report);
+  const changes = differencesText(comparedWith(now, before));
   if (changes !== "")
     warn(`points of ${homework.name} have changed; give back the files in ${folder} again:${changes}`);
   // Last, so that an interrupted run tells the changes again.
-  await writeReport(report, { format: "json", out: stored }, [], { isQuiet: true });
+  await writeReport(report, { format: "json", out: join(folder, "grades.json") }, [], { isQuiet: true });
+  return hasUploads ? doubtsAboutWithdrawn(now.grades, before.grades) : [];
+}
+
+/** @returns whether the homework has been on a platform. */
+async function writeUploads(
+  semester: Semester,
+  homework: GradedHomework,
+  folder: string,
+  isQuiet: boolean,
+): Promise<boolean> {
+  let hasUploads = false;
+  for (const platform of ["moodle", "canvas"] as const) {
+    const [grades, feedback] = [join(folder, `${platform}.csv`), join(folder, `${platform}-feedback.zip`)];
+    const report = semester.reportFor(platform, homework);
+    hasUploads ||= existsSync(grades);
+    // Files of an earlier run would still hold grades that no longer count.
+    if (!report?.grades.some(isMarked)) {
+      await Promise.all([grades, feedback].map((file) => rm(file, { force: true })));
+      continue;
+    }
+    await writeReport(report, { format: platform, out: grades }, homework.sheets, {
+      isQuiet,
+      assignment: homework.name,
+    });
+    await writeReport(report, { format: "feedback", out: feedback }, [], { isQuiet });
+  }
+  return hasUploads;
+}
+
+/**
+ * Prepares a report for a comparison by person instead of by submission. A student's name gains or loses its email
+ * address when a namesake joins or leaves, so the names are taken from the current report.
+ */
+function byPerson(report: ClassReport, current: ClassReport): ClassReport {
+  const names = new Map(
+    current.grades.flatMap(({ email, student }) => (email === undefined ? [] : [[email, student]])),
+  );
+  const students = new Set(current.grades.map(({ student }) => student));
+  const nameOf = ({ student, email = "" }: Grade): string =>
+    students.has(student) ? student : (names.get(email) ?? student);
+  return {
+    ...report,
+    grades: report.grades.map(({ handedInAs: _handedInAs, ...grade }) => ({
+      ...grade,
+      student: nameOf(grade),
+    })),
+  };
 }

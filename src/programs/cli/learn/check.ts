@@ -1,7 +1,8 @@
-import { existsSync } from "node:fs";
+import { existsSync, statSync } from "node:fs";
 import { basename, join } from "node:path";
 import { catalogue, catalogued, isPass } from "../../../course/judge/index.ts";
 import { isSamePath } from "../../../notebook/files/index.ts";
+import { otherExerciseText, readParts, solutionNameOf } from "../../grader/index.ts";
 import {
   afterAttempt,
   checkedText,
@@ -18,7 +19,7 @@ import {
 import { stricterTaskNotice, untouched } from "../../study/progress-record.ts";
 import { badUsage, CliError } from "../errors.ts";
 import { checkExitCode } from "../exit-codes.ts";
-import { courseIn } from "../grade/course.ts";
+import { courseIn, warn } from "../grade/course.ts";
 import { knownTypeErrors, typeErrorsText } from "../type-errors.ts";
 import { shownPath } from "../../study/folders.ts";
 
@@ -33,10 +34,45 @@ export async function checkOnce(what: string, { seed = "1", course }: CheckFlags
     throw badUsage(`--seed is a whole number; got "${seed}".`);
   }
   if (course !== undefined) await courseIn(course);
-  const { slug, file } = await exerciseAndFile(what);
+  const submitted = await solutionsIn(what);
+  const codes: number[] = [];
+  for (const solution of submitted.length > 0 ? submitted : [await exerciseAndFile(what)])
+    codes.push(await checkSolution(solution, Number(seed)));
+  return Math.max(...codes);
+}
+
+interface Solution {
+  readonly slug: string;
+  readonly file: string;
+  /** As the grader has extracted it from the file. */
+  readonly text?: string;
+}
+
+/** Reads a file that is not simply named after an exercise, as `grade` would read it. Empty if it has no solution. */
+async function solutionsIn(file: string): Promise<readonly Solution[]> {
+  const slugs = catalogue.map(({ slug }) => slug);
+  if (slugs.includes(basename(file, ".ts")) || !statSync(file, { throwIfNoEntry: false })?.isFile())
+    return [];
+  const named = solutionNameOf(file)?.exercise;
+  const found = await readParts([{ path: file }], named === undefined ? slugs : [named]);
+  const solutions = found.flatMap((one) =>
+    one.kind === "text" ? { slug: one.exercise, file, text: one.text } : [],
+  );
+  const problem = found.find((one) => one.kind === "problem");
+  if (solutions.length === 0 && problem !== undefined && named !== undefined)
+    throw new CliError(problem.sentence, checkExitCode.notPassed);
+  for (const { slug, text } of solutions) {
+    const misnamed = otherExerciseText(slug, text);
+    if (misnamed !== null) warn(`${file}: ${misnamed}`);
+  }
+  return solutions;
+}
+
+async function checkSolution({ slug, file, text }: Solution, seed: number): Promise<number> {
   const [typeErrors, checked] = await Promise.all([
-    typeErrorsFirst(file),
-    checkFile(slug, file, { seed: Number(seed) }),
+    // Imports do not resolve where a submission was saved, and the grader ignores types.
+    text === undefined ? typeErrorsFirst(file) : "",
+    checkFile(slug, file, { seed, ...(text !== undefined && { text }) }),
   ]);
   const place = isLearnersFile(slug, file) ? `\nYour text: ${shownPath(file)}\n` : "";
   process.stdout.write(`${typeErrors}${checkedText(checked)}\n${place}`);
@@ -66,13 +102,15 @@ export async function typeErrorsFirst(file: string): Promise<string> {
 const isLearnersFile = (slug: string, file: string): boolean =>
   isSamePath(file, solutionFile(slug, exercisesHere()));
 
-async function exerciseAndFile(what: string): Promise<{ readonly slug: string; readonly file: string }> {
+async function exerciseAndFile(what: string): Promise<Solution> {
   const slug = basename(what, ".ts");
   if (!catalogue.some((entry) => entry.slug === slug)) {
     if (existsSync(join(what, "judge.ts")))
       throw badUsage(
         `${what} has a judge.ts: add it to "exercises" in course.yaml, and give --course course.yaml.`,
       );
+    if (solutionNameOf(what) !== null && /\.\w+$/.test(what) && !existsSync(what))
+      throw new CliError(`There is no file ${what}.`, checkExitCode.noFile);
     const names = catalogue.map((entry) => entry.slug).join(", ");
     throw badUsage(
       `"${what}" names no exercise: give one of ${names}, or a file called like one, such as mine/acceptor.ts.`,

@@ -3,10 +3,10 @@ import { loadExercise } from "../../../course/judge/index.ts";
 import { version } from "../../../notebook/runtime/version.ts";
 import type { Graders, Submission } from "../graders.ts";
 import { classIn, type IntakeOptions } from "../intake/class.ts";
-import { claimedPoints } from "../intake/hand-in.ts";
+import { claimedPoints, otherExerciseText } from "../intake/hand-in.ts";
 import type { StudentSubmission } from "../intake/items.ts";
 import { isNamedByPlatform } from "../intake/naming.ts";
-import { lastAttempts, type HandedIn } from "../intake/read-submission.ts";
+import { lastAttempts, type Attempt as ReadAttempt, type HandedIn } from "../intake/read-submission.ts";
 import type { Isolation } from "../isolation.ts";
 import type { Member } from "./roster.ts";
 import { SandboxError } from "../judging/answers.ts";
@@ -14,7 +14,7 @@ import { doubtAbout, inOwnFile } from "./own-file.ts";
 import { withSameNames, type Joined } from "./people.ts";
 import { allPoints, ofSubmittedExercises, withMissing } from "./grades.ts";
 import { likenessFields, type ExerciseTexts } from "./likeness.ts";
-import type { ClassReport, Grade, Result } from "./schema.ts";
+import type { Attempt, ClassReport, Grade, Result } from "./schema.ts";
 import { studentSeed } from "./seeds.ts";
 import { keyOf, type VerdictFile } from "./verdict-file.ts";
 
@@ -55,11 +55,11 @@ export async function gradeClass(options: ClassOptions): Promise<ClassReport> {
   });
   await options.verdicts.begin(seed);
   const mine = all.filter((_, place) => place % shard.count === shard.index);
-  // The members of a group have one submission, which is like itself.
+  // The members of a group have one submission, which gets the same questions for all and is like itself.
   const firsts = new Map(all.toReversed().map((found) => [placeOf(found), found]));
   let done = 0;
   const grades = await inParallel(options.jobs, mine, async (found) => {
-    const its = await gradesOf(found, options, !options.isSingle && firsts.get(placeOf(found)) === found);
+    const its = await gradesOf(found, firsts.get(placeOf(found))!, options);
     onProgress?.(++done, mine.length);
     return { source: sourceOf(found), student: found.student, grades: its };
   });
@@ -141,39 +141,59 @@ async function inParallel<T, R>(
   return results;
 }
 
+/** @param first the first member of the student's group, or else the student. */
 async function gradesOf(
   { student, parts }: StudentSubmission,
+  first: StudentSubmission,
   options: ClassOptions,
-  isCompared: boolean,
 ): Promise<readonly Grade[]> {
   options.signal?.throwIfAborted();
-  const { given } = options;
   const grades: Grade[] = [];
   const { path, within = path, email } = parts.at(-1)!;
   const download = basename(within);
-  for (const { handedIn, when } of await lastAttempts(parts, options.exercises)) {
-    options.signal?.throwIfAborted();
-    const { exercise } = handedIn;
-    const result = await resultOf(student, handedIn, options);
-    const note = handedIn.kind === "text" ? noteOf(handedIn, result) : "";
-    const doubt =
-      handedIn.kind === "text" && result.kind === "judged" ? doubtAbout(result.verdict, handedIn) : null;
+  const isCompared = !options.isSingle && first.student === student;
+  for (const last of await lastAttempts(parts, options.exercises)) {
+    const { exercise } = last.handedIn;
+    const attempts: Attempt[] = [];
+    for (const one of [last, ...(last.earlier ?? [])])
+      attempts.push(await attemptOf(one, first.student, isCompared, options));
+    const [attempt, ...others] = attempts;
     grades.push({
       student,
       exercise,
       of: allPoints(exercise, grades),
-      result,
-      ...(note !== "" && { note }),
-      ...(doubt !== null && { doubt }),
-      ...(handedIn.kind === "text" && handedIn.file !== undefined && { file: handedIn.file }),
-      ...(handedIn.kind === "text" && isCompared && { program: handedIn.text }),
-      ...(handedIn.kind === "text" && isCompared && given && likenessFields(handedIn.text, given(exercise))),
+      ...attempt!,
       ...(isNamedByPlatform(download) && { download }),
       ...(email !== undefined && { email: email.toLowerCase() }),
-      ...(when !== undefined && { handedIn: when }),
+      ...(others.length > 0 && { others }),
     });
   }
   return grades;
+}
+
+async function attemptOf(
+  { handedIn, when }: ReadAttempt,
+  student: string,
+  isCompared: boolean,
+  options: ClassOptions,
+): Promise<Attempt> {
+  options.signal?.throwIfAborted();
+  const result = await resultOf(student, handedIn, options);
+  const time = when !== undefined && { handedIn: when };
+  if (handedIn.kind !== "text") return { result, ...time };
+  const { exercise, text, file } = handedIn;
+  const misnamed = otherExerciseText(exercise, text);
+  const note = misnamed ?? noteOf(handedIn, result);
+  const doubt = misnamed ?? (result.kind === "judged" ? doubtAbout(result.verdict, handedIn) : null);
+  return {
+    result,
+    ...(note !== "" && { note }),
+    ...(doubt !== null && { doubt }),
+    ...(file !== undefined && { file }),
+    ...(isCompared && { program: text }),
+    ...(isCompared && options.given && likenessFields(text, options.given(exercise))),
+    ...time,
+  };
 }
 
 /** The points in a file from the exercise page count for nothing, but its author expects them. */

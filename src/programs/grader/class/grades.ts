@@ -91,11 +91,16 @@ export function problemsToReview({ grades, leftOut = [] }: ClassReport): readonl
   return [...leftOut.map(({ path, because }) => `${path}: ${because}`), ...unread, ...doubts];
 }
 
-/** Adds the rows of students who have handed in nothing for an exercise. */
+/**
+ * Adds the rows of students who have handed in nothing for an exercise.
+ *
+ * @param known rows from which to take the maximum of each exercise.
+ */
 export function withMissing(
   exercises: readonly string[],
   grades: readonly Grade[],
   students: readonly string[] = [...new Set(grades.map(({ student }) => student))],
+  known: readonly Grade[] = grades,
 ): readonly Grade[] {
   const there = new Set(grades.map(({ student, exercise }) => JSON.stringify([student, exercise])));
   const missing = students.flatMap((student) =>
@@ -104,7 +109,7 @@ export function withMissing(
       .map((exercise): Grade => ({
         student,
         exercise,
-        of: allPoints(exercise, grades),
+        of: allPoints(exercise, known),
         result: { kind: "not handed in" },
       })),
   );

@@ -1,5 +1,6 @@
 import { catalogue } from "../../../course/judge/index.ts";
-import { isUnambiguous, findMember, sameName, namesText } from "./members.ts";
+import { Directory, identityIn, matchJoined } from "./matching.ts";
+import { namesText } from "./members.ts";
 import { normalizedName, type Member } from "./roster.ts";
 import type { Grade, ClassReport } from "./schema.ts";
 import { classSeedOf, inOrder, withMissing } from "./grades.ts";
@@ -72,6 +73,8 @@ interface Submitter {
   readonly name: string;
   readonly email: string | undefined;
   readonly member: Member | undefined;
+  /** Whether the name fits several members of the roster, or contradicts it. */
+  readonly isInDoubt: boolean;
 }
 
 /** The grades of one or several pieces of homework, and sentences for the instructor. */
@@ -89,9 +92,10 @@ export interface Joined {
 export function withSameNames(parts: readonly (readonly Grade[])[], roster: readonly Member[]): Joined {
   // Numbers without names belong to one assignment.
   const members = roster.filter(({ student, number }) => student !== number);
+  const directory = new Directory(members);
   const homework = homeworkIn(parts);
   const areApart = homework.length > 1;
-  const all = (areApart ? homework : parts).flatMap((its, nth) => submittersIn(its, nth, members));
+  const all = (areApart ? homework : parts).flatMap((its, nth) => submittersIn(its, nth, directory));
   const byName = Map.groupBy(all, ({ name }) => normalizedName(name));
   if (!areApart)
     return { grades: parts.flat(), notes: parts.length < 2 ? [] : notJoinedWarning(all, byName) };
@@ -119,19 +123,13 @@ function homeworkIn(parts: readonly (readonly Grade[])[]): readonly (readonly Gr
   return found;
 }
 
-function submittersIn(
-  grades: readonly Grade[],
-  homework: number,
-  members: readonly Member[],
-): readonly Submitter[] {
+function submittersIn(grades: readonly Grade[], homework: number, roster: Directory): readonly Submitter[] {
   const short = shortNames(grades);
   return [...Map.groupBy(grades, ({ student }) => student)].map(([student, its]) => {
     const email = its.find((grade) => grade.email !== undefined)?.email;
-    const called = findMember(student, members);
-    const member =
-      members.find((one) => email !== undefined && one.email === email) ??
-      (called !== undefined && isUnambiguous(called, student, members) ? called : undefined);
-    return { homework, student, name: short(student), email, member };
+    const { members, basis, candidates } = matchJoined(identityIn(student, its), roster);
+    const member = basis === "group" ? undefined : members[0];
+    return { homework, student, name: short(student), email, member, isInDoubt: candidates.length > 0 };
   });
 }
 
@@ -157,7 +155,7 @@ function shortNames(grades: readonly Grade[]): (student: string) => string {
 
 /** A text that is equal for the same person. */
 function keyOf(
-  { student, name, email, member }: Submitter,
+  { student, name, email, member, isInDoubt }: Submitter,
   namesakes: readonly Submitter[],
   members: readonly Member[],
 ): string {
@@ -166,7 +164,7 @@ function keyOf(
   const areSeveral =
     emails.size > 1 ||
     namesakes.length > new Set(namesakes.map(({ homework }) => homework)).size ||
-    members.filter(sameName(name)).length > 1;
+    isInDoubt;
   const [address = email] = areSeveral ? [] : emails;
   if (address !== undefined) return `email ${address}`;
   return areSeveral ? `student ${student}` : `name ${normalizedName(name)}`;

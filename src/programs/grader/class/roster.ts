@@ -1,3 +1,4 @@
+import { basename } from "node:path";
 import Papa from "papaparse";
 import { withUnixLineEnds } from "../../../notebook/files/index.ts";
 import { isTime, withoutZone, zoneOf } from "../course/times.ts";
@@ -11,11 +12,19 @@ export interface Member {
   readonly names: readonly string[];
   /** The name with its last words first, normalized too. */
   readonly turned: readonly string[];
+  /** The words of the name, normalized; empty if the row has no name. */
+  readonly words: readonly string[];
+  /** Email addresses, accounts and student numbers, in lower case. */
+  readonly logins: readonly string[];
   /** The platform's number for the student. */
   readonly number: string | null;
   readonly email?: string;
   /** The account at GitHub, with which the names of repositories end; in lower case. */
   readonly account?: string;
+  /** The group whose submission counts for the student. */
+  readonly group?: string;
+  /** The name of the file that has this row. */
+  readonly table?: string;
   /** The time of the submission, as written in the roster. */
   readonly handedInAt?: string;
   /** The maximum grade of the assignment, which Moodle's grading worksheet has in each row. */
@@ -34,9 +43,10 @@ const deepestHeader = 20;
  * commas, semicolons or tabs, and a title may precede the header. A list of names without a header is
  * accepted too.
  *
+ * @param mayBeEmpty accepts a header without rows, as in a table of times whose last row was deleted.
  * @throws RangeError if there are no names.
  */
-export function readRoster(text: string, file: string): readonly Member[] {
+export function readRoster(text: string, file: string, mayBeEmpty = false): readonly Member[] {
   if (text.startsWith("PK\u0003\u0004"))
     throw new RangeError(`${file} is an Excel workbook, not a text file; save it as CSV.`);
   const rows = rowsOf(text);
@@ -51,9 +61,9 @@ export function readRoster(text: string, file: string): readonly Member[] {
   }
   const roles = rolesOf(rows[header]!);
   const members = studentRows(rows[header]!, rows.slice(header + 1))
-    .map((row) => memberOf(cellsOf(row, roles, rows[header]!)))
+    .map((row) => ({ ...memberOf(cellsOf(row, roles, rows[header]!)), table: basename(file) }))
     .filter(({ student }) => student !== "" && !isNotAStudent(student));
-  if (members.length > 0) return members;
+  if (members.length > 0 || mayBeEmpty) return members;
   throw new RangeError(`${file} has a header and no students below it.`);
 }
 
@@ -117,7 +127,15 @@ function cellsOf(row: readonly string[], roles: readonly (Role | null)[], titles
   const times = row.flatMap((text, nth) => (roles[nth] === "time" ? [inZoneOf(titles[nth]!, text)] : []));
   const time = times.find(isWrittenTime) ?? times.find((text) => /\d/.test(text)) ?? "";
   const unreadTimes = titles.filter((_, nth) => roles[nth] === null && isWrittenTime(row[nth] ?? ""));
-  return { ...one, time, account: cell("account"), maximum: cell("maximum"), others, unreadTimes };
+  return {
+    ...one,
+    time,
+    account: cell("account"),
+    group: cell("group"),
+    maximum: cell("maximum"),
+    others,
+    unreadTimes,
+  };
 }
 
 /** A time, and no number that Excel could mean as one. */
@@ -140,6 +158,7 @@ export function memberOf({
   number = "",
   time = "",
   account = "",
+  group = "",
   maximum = "",
   others = [],
   unreadTimes = [],
@@ -150,6 +169,7 @@ export function memberOf({
   const email = others.find((text) => text.includes("@")) ?? "";
   const instead = (digits === null ? number : participant.trim()) || account || email;
   const called = name || `${first} ${last}`.trim() || instead || (digits ?? "");
+  const isNameless = `${name}${first}${last}` === "" && digits !== null;
   // "Rao, Asha" also means "Asha Rao", and the first part of an email address is often an account name.
   const turned = called.split(",").toReversed().join(" ");
   const names = [called, turned, `${last} ${first}`, account, ...others].flatMap((text) => [
@@ -161,7 +181,11 @@ export function memberOf({
     student: digits === null || called === digits ? called : `${called}_${digits}`,
     names: [...new Set(names.map(normalizedName))].filter((text) => text !== ""),
     turned: lastWordsFirst(called).map(normalizedName),
+    // Moodle's word for a participant replaces the name in an anonymous download.
+    words: isNameless ? [] : [called, transliterated(called), participant].flatMap(wordsIn),
+    logins: [account, ...others].filter((text) => text !== "").map((text) => text.toLowerCase()),
     number: digits,
+    ...(group !== "" && { group }),
     ...(email !== "" && { email: email.toLowerCase() }),
     ...(account !== "" && { account: account.toLowerCase() }),
     // Moodle has a dash for students without a submission.
@@ -170,6 +194,25 @@ export function memberOf({
     ...((participant !== "" || maximum !== "") && digits !== null && { isOfMoodle: true }),
     ...(unreadTimes.length > 0 && { unreadTimes }),
   };
+}
+
+const wordsIn = (name: string): readonly string[] =>
+  name
+    .split(/[\s,-]+/)
+    .map(normalizedName)
+    .filter((word) => word !== "");
+
+export const withoutNumber = (student: string): string => student.replace(/_\d+$/, "");
+
+/** A comma before one of these does not mean that the last name comes first. */
+const nameSuffix = /^(?:[JS]r\.?|II|III|IV)$/;
+
+/** `Rao, Asha_4711` is Asha Rao. */
+export function nameOf(member: Member): string {
+  const called = member.number === null ? member.student : withoutNumber(member.student);
+  const [last = "", first = "", ...more] = called.split(/\s*,\s*/);
+  if (nameSuffix.test(first) && more.length === 0) return called;
+  return first === "" ? last : [`${first} ${last}`, ...more].join(", ");
 }
 
 /** `O'Neil Ben` for `Ben O'Neil`; nobody knows how many words belong to the last name. */

@@ -57,6 +57,8 @@ const marks = object({
   cases: v.exactOptional(list(v.number())),
   /** The points added or subtracted, with reasons. */
   changes: list(object({ points: v.number(), because: v.string() })),
+  /** How many of the added points may exceed the maximum. */
+  bonus: v.exactOptional(v.number()),
   /** The final points. */
   points: v.number(),
 });
@@ -77,20 +79,11 @@ const submissionTime = object({
   isLate: v.exactOptional(v.literal(true)),
 });
 
-const grade = object({
-  /** As the folder or the platform names the student: `raoasha_4711`. */
-  student: v.string(),
-  /** The name on the roster: `Asha Rao`. */
-  name: optionalText,
-  /** The platform's number on the roster. */
-  number: optionalText,
-  /** On the roster, or as the platform says it. It tells two students with the same name apart. */
-  email: optionalText,
+const attemptEntries = {
   /** The student's name when the homework was graded, on which the questions depend, if the joined report has another. */
   handedInAs: optionalText,
-  exercise: slug,
-  /** The largest number of points. */
-  of: v.number(),
+  /** The name of the group's submission, on which the questions depend. */
+  group: optionalText,
   result,
   /** How the solution was found or decoded, if that needed a guess. */
   note: optionalText,
@@ -104,9 +97,31 @@ const grade = object({
   isPublished: v.exactOptional(v.literal(true)),
   /** Reports of older versions do not have it. */
   file: v.exactOptional(file),
+  handedIn: v.exactOptional(submissionTime),
+};
+
+/** One submission for an exercise. */
+const attempt = object(attemptEntries);
+
+const grade = object({
+  /** As the folder or the platform names the student: `raoasha_4711`. */
+  student: v.string(),
+  /** The name on the roster: `Asha Rao`. */
+  name: optionalText,
+  /** The platform's number on the roster. */
+  number: optionalText,
+  /** On the roster, or as the platform says it. It tells two students with the same name apart. */
+  email: optionalText,
+  exercise: slug,
+  /** The largest number of points. */
+  of: v.number(),
+  ...attemptEntries,
   /** The name of the student's last file or folder in the download of a platform. */
   download: optionalText,
-  handedIn: v.exactOptional(submissionTime),
+  /** The student's other attempts at the exercise. A course counts the one that is best after its rules. */
+  others: v.exactOptional(list(attempt)),
+  /** The submission contradicts the roster. It counts for nobody, and uploads leave it out. */
+  isUnassigned: v.exactOptional(v.literal(true)),
   /** Absent without a course. */
   marks: v.exactOptional(marks),
 });
@@ -127,6 +142,15 @@ const comparison = object({
 /** A file among the submissions that was not graded, or that somebody must look at. */
 const leftOut = object({ path: v.string(), because: v.string() });
 
+/** The files that a submission had when a table first gave it this time. */
+const timedFiles = object({
+  submission: v.string(),
+  at: v.string(),
+  table: v.string(),
+  /** The SHA-256 digest for each exercise; empty without a file. */
+  files: v.record(v.string(), v.string()),
+});
+
 const report = object({
   version: v.literal(1),
   /** The version of this package that has graded. Releases before 0.2.0 do not say it. */
@@ -143,6 +167,8 @@ const report = object({
   /** What the instructor should know of the class as a whole, as sentences. */
   notes: v.exactOptional(list(v.string())),
   leftOut: v.exactOptional(list(leftOut)),
+  /** In a semester: what the next run needs to notice a table that is older than the download, or newer. */
+  timed: v.exactOptional(list(timedFiles)),
   /** The differences to an earlier grading, if one was given. */
   compared: v.exactOptional(comparison),
 });
@@ -150,6 +176,8 @@ const report = object({
 /** The grades of a class. The same submissions and seed give the same report. */
 export type ClassReport = v.InferOutput<typeof report>;
 export type Grade = v.InferOutput<typeof grade>;
+export type Attempt = v.InferOutput<typeof attempt>;
+export type TimedFiles = v.InferOutput<typeof timedFiles>;
 export type Result = Grade["result"];
 export type Marks = v.InferOutput<typeof marks>;
 export type Change = Marks["changes"][number];

@@ -1,5 +1,5 @@
-import { catalogue } from "../../../course/judge/index.ts";
 import { rounded } from "../class/grades.ts";
+import type { Decision } from "../class/owners.ts";
 import {
   fieldsOf,
   inFile,
@@ -8,7 +8,7 @@ import {
   numberIn,
   parsed,
   requireKnown,
-  textIn,
+  slugs,
   orderOf,
   timeOf,
   daysIn,
@@ -16,6 +16,16 @@ import {
   numberAndUnit,
   type Fields,
 } from "./fields.ts";
+import {
+  adjustment,
+  decision,
+  excuse,
+  extension,
+  type Adjustment,
+  type Dates,
+  type Exemption,
+  type Extension,
+} from "./records.ts";
 import type { DayOrder } from "./times.ts";
 
 /** The grading rules of a course, from a file that the instructor writes. */
@@ -46,6 +56,8 @@ export interface Course {
   readonly adjust: readonly Adjustment[];
   /** Exercises that do not count for single students. */
   readonly excused: readonly Exemption[];
+  /** Whose the submissions are that the roster leaves in doubt. */
+  readonly owners: readonly Decision[];
   /** The day after which `paxoslab semester` asks the instructor to delete the names, as written. */
   readonly keepUntil: string | null;
 }
@@ -67,26 +79,6 @@ export interface LateRule {
   /** Days for which a student loses nothing, in the whole course. */
   readonly free: number;
 }
-
-interface Exemption {
-  readonly student: string;
-  readonly exercises: readonly string[];
-  readonly because: string | null;
-}
-
-export interface Extension extends Exemption {
-  /** As written. */
-  readonly until: string;
-}
-
-interface Adjustment {
-  readonly student: string;
-  readonly exercise: string;
-  readonly points: number;
-  readonly because: string;
-}
-
-const slugs = (): readonly string[] => catalogue.map(({ slug }) => slug);
 
 /** The exercises whose solutions learners do not get. Those that the course adds must be known. @throws RangeError */
 export const hiddenSolutionsIn = (text: string, file: string): readonly string[] =>
@@ -116,7 +108,7 @@ function titleIn(value: unknown): string {
 }
 
 const keys =
-  "title exercises hideSolutions homework points deadline dates grace late extensions excused weights unsafe adjust keepUntil";
+  "title exercises hideSolutions homework points deadline dates grace late extensions excused weights unsafe adjust owners keepUntil";
 
 /** Parses a course in YAML or JSON. @throws RangeError with the problem and its position. */
 export const readCourse = (text: string, file: string): Course =>
@@ -157,6 +149,7 @@ export const readCourse = (text: string, file: string): Course =>
       weights: new Map(Object.entries(byExercise(weights, "weights")).map(weightsIn)),
       unsafe: unsafeOf(unsafe),
       adjust: entries("adjust", adjustment),
+      owners: entries("owners", decision),
       keepUntil: keepUntil === undefined ? null : timeOf(keepUntil, "keepUntil", order),
     };
   });
@@ -218,40 +211,6 @@ function lateRule(value: unknown, place: string, known: readonly string[]): Late
   };
 }
 
-type Dates = Pick<Course, "homework" | "deadlines" | "dates">;
-
-const exemptionKeys = ["student", "exercise", "homework", "because"];
-
-/** Without an exercise or a homework, it holds for all exercises. */
-function exemption(fields: Fields, place: string, { homework }: Dates): Exemption {
-  const text = (key: string): string | null =>
-    (fields[key] ?? "") === "" ? null : textIn(fields, key, place);
-  const [exercise, name] = [text("exercise"), text("homework")];
-  if (exercise !== null) requireKnown(exercise, slugs(), "exercise", place);
-  const names = homework.map((one) => one.name);
-  if (name !== null) requireKnown(name, names, "homework", place);
-  const exercises =
-    exercise === null ? (homework.find((one) => one.name === name)?.exercises ?? slugs()) : [exercise];
-  return { student: textIn(fields, "student", place), exercises, because: text("because") };
-}
-
-function excuse(value: unknown, place: string, known: Dates): Exemption {
-  const fields = fieldsOf(value, place, exemptionKeys);
-  if (!fields["exercise"] && !fields["homework"])
-    throw new RangeError(`${place} needs "homework" or "exercise".`);
-  return exemption(fields, place, known);
-}
-
-function extension(value: unknown, place: string, known: Dates): Extension {
-  const fields = fieldsOf(value, place, [...exemptionKeys, "until"]);
-  const its = exemption(fields, place, known);
-  if (!its.exercises.some((slug) => known.deadlines.has(slug))) {
-    const which = its.exercises.length === slugs().length ? "" : ` of ${its.exercises.join(", ")}`;
-    throw new RangeError(`${place}: there is no deadline${which} to extend.`);
-  }
-  return { ...its, until: timeOf(textIn(fields, "until", place), `until in ${place}`, known.dates) };
-}
-
 function weightsIn([slug, value]: readonly [string, unknown]): [string, ReadonlyMap<string, number>] {
   if (!isFields(value))
     throw new RangeError(`weights of ${slug} must hold cases with numbers, as "never choose two plans: 5".`);
@@ -274,15 +233,4 @@ function unsafeOf(value: unknown): Course["unsafe"] {
       throw new RangeError("unsafe must be a share such as 50%, or one for each exercise.");
     }),
   );
-}
-
-function adjustment(value: unknown, place: string): Adjustment {
-  const fields = fieldsOf(value, place, ["student", "exercise", "points", "because"]);
-  const text = (key: string): string => textIn(fields, key, place);
-  const [student, exercise, because] = [text("student"), text("exercise"), text("because")];
-  requireKnown(exercise, slugs(), "exercise", place);
-  const points = numberIn(text("points"));
-  if (Number.isNaN(points))
-    throw new RangeError(`points in ${place} must be a number, for example +2 or -1.5.`);
-  return { student, exercise, points, because };
 }

@@ -1,10 +1,13 @@
 /** Reads the values of a course file. Each function throws a RangeError that names the place. */
+import { catalogue } from "../../../course/judge/index.ts";
 import { parseYaml } from "../../../notebook/files/yaml.ts";
 import { nearest } from "../../../protocols/core/nearest.ts";
 import { isTime, twoMeanings, type DayOrder } from "./times.ts";
 
 /** What stands in a file of a course: names with values, which are all texts. */
 export type Fields = Readonly<Record<string, unknown>>;
+
+export const slugs = (): readonly string[] => catalogue.map(({ slug }) => slug);
 
 /** Says in which file a problem is. @throws RangeError */
 export function inFile<T>(file: string, work: () => T): T {

@@ -1,18 +1,17 @@
-import { oneLine } from "../../../course/judge/sentences.ts";
+import { attemptsOf, isHandedIn } from "../class/attempts.ts";
 import { rounded } from "../class/grades.ts";
-import { namesText } from "../class/members.ts";
 import type { Change, Grade, Marks, ClassReport } from "../class/schema.ts";
-import { platformOf } from "../intake/naming.ts";
 import type { Member } from "../class/roster.ts";
 import { dayInMs } from "./fields.ts";
-import type { Course, Extension, LateRule } from "./course.ts";
-import { momentOf, zoneOf, isTime, orderAmong, twoMeanings, type DayOrder } from "./times.ts";
+import type { Course, LateRule } from "./course.ts";
+import type { Extension } from "./records.ts";
+import { momentOf, zoneOf, orderAmong, twoMeanings, type DayOrder } from "./times.ts";
 
-/** What a student has handed in for an exercise, and its points before anything is taken off for being late. */
+/** One attempt at an exercise, and its points before anything is taken off for being late. */
 export interface Judged extends Pick<Marks, "judged" | "of"> {
   readonly grade: Grade;
-  /** The points that the instructor adds or takes off by hand. */
-  readonly byHand: number;
+  /** The final points, after the instructor's adjustments, for those that the late rule leaves. */
+  readonly adjusted: (points: number) => number;
 }
 
 export interface LateRules {
@@ -32,48 +31,82 @@ interface Arrival extends Judged {
   readonly late: LateRule | null;
 }
 
-/** What the deadlines change for one student, by exercise. */
-export function lateChanges(
-  all: readonly Judged[],
+/** The attempt that counts for an exercise, and what the deadline changes for it. */
+export interface Choice {
+  /** Its index among the attempts. */
+  readonly attempt: number;
+  readonly changes: readonly Change[];
+}
+
+/** The attempts at one exercise. They share their deadline. */
+type Attempts = readonly Arrival[];
+
+/**
+ * Spends one student's free days and chooses among their attempts. Each depends on the other, so both are decided together.
+ *
+ * @param all the attempts at each exercise.
+ * @returns a choice for each exercise that was handed in.
+ */
+export function chooseAttempts(
+  all: readonly (readonly Judged[])[],
   rules: LateRules,
-): ReadonlyMap<string, readonly Change[]> {
+): ReadonlyMap<string, Choice> {
   const arrivals = all
-    .filter(({ grade }) => grade.result.kind !== "not handed in")
-    .map((one) => ({ ...arrival(one, rules), late: ruleFor(one.grade.exercise, rules.course) }))
-    .sort((a, b) => (a.until ?? Infinity) - (b.until ?? Infinity));
-  const homework = [...Map.groupBy(arrivals, ({ until, grade }) => until ?? grade.exercise).values()];
+    .filter(([first]) => isHandedIn(first!.grade))
+    .map((attempts): Attempts =>
+      attempts.map((one) => ({
+        ...arrival(one, rules),
+        late: lateRuleFor(one.grade.exercise, rules.course),
+      })),
+    )
+    .sort(([a], [b]) => (a!.until ?? Infinity) - (b!.until ?? Infinity));
+  const homework = [...Map.groupBy(arrivals, ([first]) => first!.until ?? first!.grade.exercise).values()];
   const budget = rules.course.late?.free ?? 0;
-  const free = allocateFreeDays(homework, budget);
+  const allocated = allocateFreeDays(homework, budget);
+  const chosen = homework.flatMap((together, nth) =>
+    together.map((attempts) => ({
+      attempts,
+      free: allocated[nth]!,
+      best: bestOf(attempts, allocated[nth]!),
+    })),
+  );
   const use: FreeDays = {
     budget,
-    sum: free.reduce((sum, days) => sum + days, 0),
-    exercises: homework
-      .filter((_, nth) => free[nth]! > 0)
-      .flatMap((together) => together.flatMap(({ days, grade }) => (days > 0 ? grade.exercise : []))),
+    sum: allocated.reduce((sum, days) => sum + days, 0),
+    exercises: chosen.flatMap(({ best, free }) => (free > 0 && best.days > 0 ? best.grade.exercise : [])),
   };
   return new Map(
-    homework.flatMap((together, nth) =>
-      together.map((one) => [one.grade.exercise, [...one.told, ...penalties(one, free[nth]!, use)]]),
-    ),
+    chosen.map(({ attempts, best, free }) => [
+      best.grade.exercise,
+      { attempt: attempts.indexOf(best), changes: [...best.told, ...penalties(best, free, use)] },
+    ]),
   );
 }
 
-const ruleFor = (exercise: string, { homework, late }: Course): LateRule | null =>
+export const lateRuleFor = (exercise: string, { homework, late }: Course): LateRule | null =>
   homework.find(({ exercises }) => exercises.includes(exercise))?.late ?? late;
+
+const pointsLeft = (one: Arrival, free: number): number => rounded(one.judged - costOf(one, free));
+
+/** Of attempts with equal points, the one that is least late counts. */
+const bestOf = (attempts: Attempts, free: number): Arrival =>
+  attempts.toSorted((a, b) => pointsLeft(b, free) - pointsLeft(a, free) || a.days - b.days)[0]!;
 
 /**
  * How many free days each piece of homework gets, so that the student has the most points. Of equal uses, the one with the
  * fewest days counts, and then the one that helps earlier homework.
  */
-function allocateFreeDays(homework: readonly (readonly Arrival[])[], budget: number): readonly number[] {
+function allocateFreeDays(homework: readonly (readonly Attempts[])[], budget: number): readonly number[] {
   /** For each number of used days, the best use for the homework so far. */
   let best: readonly Allocation[] = [{ cents: 0, free: [] }];
   for (const together of homework) {
-    const longest = Math.max(...together.map(({ days }) => days));
+    const longest = Math.max(...together.flat().map(({ days }) => days));
     const next: Allocation[] = [];
     for (const [used, before] of best.entries())
       for (let free = 0; free <= Math.min(longest, budget - used); free++) {
-        const points = together.map((one) => Math.max(0, one.judged - costOf(one, free) + one.byHand));
+        const points = together
+          .map((attempts) => bestOf(attempts, free))
+          .map((one) => one.adjusted(pointsLeft(one, free)));
         const cents = points.reduce((sum, its) => sum + Math.round(its * 100), before.cents);
         if (cents >= (next[used + free]?.cents ?? 0))
           next[used + free] = { cents, free: [...before.free, free] };
@@ -121,8 +154,29 @@ function arrival(one: Judged, { course, extensions, order }: LateRules): Omit<Ar
     const because = `not known if late: the time "${handedIn.at}" cannot be read`;
     return { ...one, days: 0, until, told: [{ points: 0, because }] };
   }
-  const after = (end: number): number => (at <= end + course.grace ? 0 : Math.ceil((at - end) / dayInMs));
+  const after = (end: number): number => daysAfter(end, at, course);
   return { ...one, days: after(until), until, told: after(endOf(deadline)) > 0 ? extended : [] };
+}
+
+const daysAfter = (end: number, at: number, { grace }: Course): number =>
+  at <= end + grace ? 0 : Math.ceil((at - end) / dayInMs);
+
+/** How late a time is for the first of these exercises that has a deadline; null without one, or if the time is unreadable. */
+export function daysLateIn(
+  course: Course | null,
+  exercises: readonly string[],
+  rows: readonly Member[],
+): (time: string) => number | null {
+  const [deadline] = exercises.flatMap((slug) => course?.deadlines.get(slug) ?? []);
+  if (course === null || deadline === undefined) return () => null;
+  const order = course.dates ?? orderAmong(rows.flatMap(({ handedInAt }) => handedInAt ?? []));
+  const zone = zoneOf(deadline);
+  return (time) => {
+    const at = momentOf(time, { zone, ofDay: "00:00:00", order });
+    return at === null
+      ? null
+      : daysAfter(momentOf(deadline, { zone, ofDay: "23:59:59", order })!, at, course);
+  };
 }
 
 const extensionText = ({ until, because }: Extension): string =>
@@ -164,8 +218,10 @@ function freeDaysText(free: number, days: number): string {
  */
 export function dayOrderOf(report: ClassReport, course: Course, members: readonly Member[]): DayOrder | null {
   if (course.dates !== null) return course.dates;
-  const timed = withDeadline(report, course).flatMap(({ student, handedIn }) =>
-    handedIn?.at === undefined ? [] : [{ student, at: handedIn.at }],
+  const timed = withDeadline(report, course).flatMap((grade) =>
+    attemptsOf(grade).flatMap(({ handedIn }) =>
+      handedIn?.at === undefined ? [] : { student: grade.student, at: handedIn.at },
+    ),
   );
   const order = orderAmong([
     ...timed.map(({ at }) => at),
@@ -183,49 +239,3 @@ export function dayOrderOf(report: ClassReport, course: Course, members: readonl
 /** Submissions for which it matters when they came. */
 const withDeadline = ({ grades }: ClassReport, { deadlines }: Course): readonly Grade[] =>
   grades.filter(({ exercise, result }) => deadlines.has(exercise) && result.kind !== "not handed in");
-
-/** Who is never late, because nobody knows when they handed in: sentences for the instructor of a class. */
-export function unknownTimes(
-  report: ClassReport,
-  course: Course,
-  members: readonly Member[],
-): readonly string[] {
-  const grades = withDeadline(report, course);
-  const students = new Set(grades.map(({ student }) => student));
-  if (students.size < 2) return [];
-  // Canvas marks late submissions, so its others are on time.
-  const timeless = studentsOf(
-    grades.filter(({ handedIn, download = "" }) => !handedIn && platformOf(download) !== "canvas"),
-  );
-  const unread = grades.filter(
-    ({ handedIn }) => handedIn?.at !== undefined && !isReadable(handedIn.at, course),
-  );
-  const [first] = unread;
-  const sentences: string[] = [];
-  if (first !== undefined)
-    sentences.push(
-      `when these handed in cannot be read, so they are not late: ${namesText(studentsOf(unread))}. ` +
-        `Instead of ${JSON.stringify(first.handedIn!.at)}, write 2026-12-01 23:59.`,
-    );
-  if (timeless.length === students.size)
-    sentences.push(
-      `${course.file} has a deadline, and nobody is late: no submission has a time. ${advice(members)}`,
-    );
-  else if (timeless.length > 0)
-    sentences.push(`these submissions have no time, so they are not late: ${namesText(timeless)}.`);
-  return sentences;
-}
-
-const isReadable = (at: string, { dates }: Course): boolean =>
-  [dates, "day first", "month first"].some((order) => isTime(at, order as DayOrder | null));
-
-const studentsOf = (grades: readonly Grade[]): readonly string[] => [
-  ...new Set(grades.map(({ student }) => student)),
-];
-
-function advice(members: readonly Member[]): string {
-  const titles = [...new Set(members.flatMap(({ unreadTimes }) => unreadTimes ?? []))];
-  if (titles.length === 0) return 'Give a roster with a column "Handed in".';
-  const columns = titles.map((title) => `"${oneLine(title)}"`).join(", ");
-  return `The roster has times in ${columns}: call the right column "Handed in".`;
-}

@@ -1,11 +1,26 @@
 /** Joins the homework of a semester by its roster, and parts it again for the platforms. */
 import { csvTable } from "../../../notebook/files/index.ts";
-import { rounded, totalOf, byStudent, pointsOf, withMissing } from "../class/grades.ts";
-import { namesText, nameOf, withoutNumber, isUnambiguous, findMember } from "../class/members.ts";
-import type { ClassReport, Grade } from "../class/schema.ts";
-import { platformOf, type Platform } from "../intake/naming.ts";
-import type { Member } from "../class/roster.ts";
+import { isHandedIn } from "../class/attempts.ts";
+import { rounded, totalOf, byStudent, marksOf, withMissing } from "../class/grades.ts";
+import { Directory } from "../class/matching.ts";
+import { accountsIn, isHeldBack, withoutRivals, type Account } from "../class/owners.ts";
+import { nameOf, normalizedName, type Member } from "../class/roster.ts";
+import type { ClassReport, Grade, TimedFiles } from "../class/schema.ts";
+import { collectWork, gradesOf, type Collected } from "../class/work.ts";
+import type { Platform } from "../intake/naming.ts";
 import type { Course, Homework } from "./course.ts";
+import {
+  doubtsAboutGroups,
+  doubtsAboutOwners,
+  doubtsAboutPoints,
+  doubtsAboutTables,
+  doubtsAboutTimes,
+  type Doubt,
+  type Places,
+} from "./doubts.ts";
+import { inFile } from "./fields.ts";
+import { daysLateIn } from "./late.ts";
+import { staleTimes } from "./stale-times.ts";
 import { withCourse } from "./with-course.ts";
 
 export interface GradedHomework extends Homework {
@@ -13,21 +28,11 @@ export interface GradedHomework extends Homework {
   readonly report: ClassReport;
   /** The rows of the tables among the submissions, such as Moodle's grading worksheet. */
   readonly sheets: readonly Member[];
+  /** From the homework's report of the last run. */
+  readonly timed?: readonly TimedFiles[];
+  /** The submissions that were added, changed or removed after the report was made. */
+  readonly changed?: readonly string[];
 }
-
-/** What somebody has handed in under one name, for one homework. */
-interface Account {
-  readonly homework: string;
-  /** As the platform writes it. */
-  readonly student: string;
-  readonly platform: Platform | null;
-  readonly email: string | undefined;
-  /** Empty for a row of Moodle's worksheet without a submission. */
-  readonly grades: readonly Grade[];
-}
-
-/** An account with the name of its owner in the semester. */
-type OwnedAccount = Account & { readonly owner: string };
 
 export class Semester {
   /** All graded homework with the marks of the course, under the names of the roster. */
@@ -35,84 +40,135 @@ export class Semester {
   /** The different name of each member of the roster, in its order. */
   readonly members: ReadonlyMap<Member, string>;
   readonly #graded: readonly GradedHomework[];
-  readonly #accounts: readonly OwnedAccount[];
+  readonly #course: Course;
+  readonly #roster: Directory;
+  /** By the name of the homework. */
+  readonly #collected: ReadonlyMap<string, Collected>;
+  /** The name in the reports of each submission that counts for no member. */
+  readonly #strangers: ReadonlyMap<Account, string>;
 
   /** @throws RangeError as {@link withCourse} does. */
-  constructor(graded: readonly GradedHomework[], course: Course, roster: readonly Member[]) {
-    this.#graded = graded;
+  constructor(graded: readonly GradedHomework[], course: Course, members: readonly Member[]) {
+    const roster = new Directory(members);
+    [this.#graded, this.#course, this.#roster] = [graded, course, roster];
     this.members = namesOf(roster);
-    this.#accounts = graded.flatMap((one) => withOwners(accountsIn(one), this.members));
-    const exercises = graded.flatMap((one) => one.exercises);
-    const best = [...this.#handedIn().values()].map((its) =>
-      its.reduce((a, b) => (pointsOf(b) > pointsOf(a) ? b : a)),
+    const matched = graded.flatMap((one) => {
+      const sources = { roster, tables: one.sheets, decisions: course.owners, homework: one.name };
+      return inFile(course.file, () => accountsIn(submissionsIn(one), sources));
+    });
+    const accounts = Map.groupBy(withoutRivals(matched, roster), ({ homework }) => homework);
+    this.#collected = new Map(
+      graded.map(({ name, sheets }) => [name, collectWork(accounts.get(name) ?? [], sheets, roster)]),
     );
-    const people = new Set([
-      ...this.members.values(),
-      ...this.#accounts.flatMap((one) => (one.grades.length > 0 ? one.owner : [])),
+    const collected = [...this.#collected.values()];
+    this.#strangers = new Map(collected.flatMap((one) => strangersIn(one, this.members)));
+    const handedIn = collected.flatMap(({ work, strangers }) => [
+      ...work.flatMap((one) => gradesOf(one, this.members.get(one.member)!)),
+      ...strangers.flatMap(({ account, grades }) =>
+        grades.map((grade) => ({
+          ...grade,
+          student: this.#strangers.get(account)!,
+          handedInAs: account.student,
+          ...(account.identity.email !== undefined && { email: account.identity.email }),
+        })),
+      ),
     ]);
-    const grades = withMissing(exercises, best, [...people]);
+    const exercises = graded.flatMap((one) => one.exercises);
+    const people = new Set([...this.members.values(), ...this.#strangers.values()]);
+    const emails = new Map([...this.members].map(([{ email }, name]) => [name, email]));
+    const grades = withMissing(exercises, handedIn, [...people]).map((grade) => {
+      const email = emails.get(grade.student);
+      return email === undefined ? grade : { ...grade, email };
+    });
     const seeds = Object.fromEntries(
       graded.flatMap((one) => one.exercises.map((slug) => [slug, one.report.seed])),
     );
-    this.report = withCourse(
-      { version: 1, seed: graded[0]!.report.seed, seeds, exercises, grades },
-      course,
-      roster,
-    );
-  }
-
-  /** The submissions of each person and exercise: one, unless somebody has used two ways. */
-  #handedIn(homework?: string): ReadonlyMap<string, readonly Grade[]> {
-    const grades = this.#accounts
-      .filter((one) => (homework ?? one.homework) === one.homework)
-      .flatMap(({ owner, grades: its }) =>
-        its.map((grade) => ({ ...grade, student: owner, handedInAs: grade.student })),
-      )
-      .filter(({ result }) => result.kind !== "not handed in");
-    return Map.groupBy(grades, ({ student, exercise }) => `${student}, ${exercise}`);
+    const report: ClassReport = { version: 1, seed: graded[0]!.report.seed, seeds, exercises, grades };
+    this.report = withCourse(report, course, members, this.members);
   }
 
   /** The report of one homework, for everybody who is on the roster or has handed it in. */
-  reportOf({ name, exercises, report }: GradedHomework): ClassReport {
-    const people = new Set([...this.members.values(), ...this.#accountsOf(name).map(({ owner }) => owner)]);
+  reportOf(homework: GradedHomework): ClassReport {
+    const { name, exercises, report } = homework;
+    const strangers = this.#collected.get(name)!.strangers.map(({ account }) => this.#strangers.get(account));
+    const people = new Set([...this.members.values(), ...strangers]);
     const grades = this.report.grades.filter(
       (one) => exercises.includes(one.exercise) && people.has(one.student),
     );
-    return { ...report, title: [this.report.title, name].filter(Boolean).join(", "), exercises, grades };
+    const title = [this.report.title, name].filter(Boolean).join(", ");
+    const { timed } = this.#staleTimes(homework);
+    return { ...report, title, exercises, grades, ...(timed.length > 0 && { timed }) };
   }
 
-  #accountsOf = (homework: string): readonly OwnedAccount[] =>
-    this.#accounts.filter((one) => one.homework === homework);
+  #staleTimes({ name, exercises, timed = [], changed = [] }: GradedHomework): ReturnType<typeof staleTimes> {
+    // The tables may already be about files that the report does not have.
+    if (changed.length > 0) return { timed, doubts: () => [] };
+    return staleTimes(this.#collected.get(name)!.work, exercises, timed, this.#roster);
+  }
 
   /** The report of one homework under the names of a platform; null if nobody has used it. */
   reportFor(platform: Platform, homework: GradedHomework): ClassReport | null {
-    const accounts = this.#accountsOf(homework.name).filter((one) => one.platform === platform);
+    const accounts = this.#collected
+      .get(homework.name)!
+      .accounts.filter((one) => one.identity.platform === platform);
     if (accounts.length === 0) return null;
     const report = this.reportOf(homework);
-    const grades = accounts.flatMap(({ student, owner, grades: [first] }) =>
-      report.grades
-        .filter((grade) => grade.student === owner)
-        .map((grade) => ({ ...grade, student, name: owner, download: first?.download ?? "" })),
+    const gradesOfOwner = new Map(byStudent(report.grades));
+    const inWorksheet = new Set(
+      accounts.flatMap(({ rows, match, isGroup }) => (rows.length > 0 && !isGroup ? match.members : [])),
     );
+    const grades = accounts
+      .flatMap((account) => this.#recipients(account, inWorksheet))
+      .flatMap(({ student, owner, download }) =>
+        (gradesOfOwner.get(owner) ?? []).map((grade) => ({ ...grade, student, name: owner, download })),
+      );
     return { ...report, grades };
   }
 
-  /** What the instructor must look at, as sentences. */
-  doubtsAbout({ name }: GradedHomework): readonly string[] {
-    const members = new Set(this.members.values());
-    const unknown = this.#accountsOf(name).filter(
-      ({ owner, grades }) => grades.length > 0 && !members.has(owner),
+  /** Who gets the grade of a submission on its platform, under which name. */
+  #recipients(account: Account, inWorksheet: ReadonlySet<Member>): readonly Recipient[] {
+    const { student, identity, match, rows, isGroup } = account;
+    const download = account.grades.find((grade) => grade.download !== undefined)?.download ?? "";
+    const [member] = match.members;
+    if (member === undefined) {
+      const owner = this.#strangers.get(account);
+      return owner === undefined || isHeldBack(account) ? [] : [{ student, owner, download }];
+    }
+    if (identity.platform === "moodle") {
+      // The members of a group get their grades through their own rows of the worksheet.
+      const hasOtherRow = rows.length === 0 && inWorksheet.has(member);
+      return isGroup || hasOtherRow ? [] : [{ student, owner: this.members.get(member)!, download }];
+    }
+    return match.members.map((one) => ({
+      student: isGroup ? [normalizedName(nameOf(one)), one.number].filter(Boolean).join("_") : student,
+      owner: this.members.get(one)!,
+      download: !isGroup || one.number === identity.number ? download : "",
+    }));
+  }
+
+  /** What the instructor must decide or correct before the points of this homework are certain. */
+  doubtsAbout(homework: GradedHomework, places: Places): readonly Doubt[] {
+    const collected = this.#collected.get(homework.name)!;
+    const { grades } = this.reportOf(homework);
+    const counted = byStudent(grades.filter((grade) => marksOf(grade).of > 0));
+    const exercisesOf = new Map(
+      counted.map(([student, its]) => [student, its.map(({ exercise }) => exercise)]),
     );
-    const twice = [...this.#handedIn(name)].filter(([, its]) => its.length > 1);
-    const strangers =
-      `${name}: not in the totals, since the roster has nobody of this name, or several: ${namesText(unknown.map(({ student }) => student))}. ` +
-      "Email addresses tell who it is, in the roster and in the platform's table or the file's name.";
+    // Nothing depends on the files and times of somebody who is excused.
+    const work = collected.work.filter(({ member }) => exercisesOf.has(this.members.get(member)!));
+    const submitted = work.flatMap(({ member, entries }) => {
+      const student = this.members.get(member)!;
+      const its = entries.flatMap((entry) => entry.grades.map((grade) => ({ ...grade, student })));
+      return its.filter(({ exercise }) => exercisesOf.get(student)!.includes(exercise));
+    });
+    const daysLate = daysLateIn(this.#course, homework.exercises, homework.sheets);
     return [
-      ...(unknown.length === 0 ? [] : [strangers]),
-      ...twice.map(
-        ([whose, its]) =>
-          `${whose}: handed in as ${its.map((one) => one.handedInAs).join(" and as ")}; the better one counts.`,
-      ),
+      ...doubtsAboutOwners(collected.accounts, { ...collected, work }, this.#roster, places),
+      ...doubtsAboutGroups(collected.accounts, homework.sheets),
+      ...doubtsAboutTables({ ...collected, work }, this.#roster, places, daysLate),
+      ...doubtsAboutTimes(submitted, this.#course, places, homework.sheets),
+      ...this.#staleTimes(homework).doubts(places),
+      ...doubtsAboutPoints(grades, this.#course),
     ];
   }
 
@@ -134,14 +190,17 @@ export class Semester {
   }
 }
 
+interface Recipient {
+  /** As the platform writes it. */
+  readonly student: string;
+  /** The student in the semester's reports. */
+  readonly owner: string;
+  readonly download: string;
+}
+
 /** Members with the same name are told apart by their addresses. @throws RangeError if nothing tells them apart. */
-function namesOf(roster: readonly Member[]): ReadonlyMap<Member, string> {
-  const namesakes = Map.groupBy(roster, nameOf);
-  const names = roster.map((member): [Member, string] => {
-    const name = nameOf(member);
-    const more = namesakes.get(name)!.length === 1 ? null : (member.email ?? member.account ?? member.number);
-    return [member, more === null ? name : `${name} ${more}`];
-  });
+function namesOf(roster: Directory): ReadonlyMap<Member, string> {
+  const names = roster.members.map((member): [Member, string] => [member, roster.label(member)]);
   const twice = [...Map.groupBy(names, ([, name]) => name)].find(([, its]) => its.length > 1);
   if (twice === undefined) return new Map(names);
   throw new RangeError(
@@ -149,72 +208,24 @@ function namesOf(roster: readonly Member[]): ReadonlyMap<Member, string> {
   );
 }
 
-/** Moodle's number belongs to the assignment. On a roster, it may be the number of somebody else. */
-const stableName = ({ student, platform }: Pick<Account, "student" | "platform">): string =>
-  platform === "moodle" ? withoutNumber(student) : student;
-
-/** Undefined if the list has nobody of this name, or several. */
-function memberFor(
-  account: Omit<Account, "homework" | "grades">,
-  list: readonly Member[],
-): Member | undefined {
-  const name = stableName(account);
-  const called = findMember(name, list);
-  const byEmail = list.find(({ email }) => email !== undefined && email === account.email);
-  return byEmail ?? (called !== undefined && isUnambiguous(called, name, list) ? called : undefined);
+/** By the names under which they were judged, since judging joins equal names in different downloads. */
+function submissionsIn({ exercises, report }: GradedHomework): ReadonlyMap<string, readonly Grade[]> {
+  const grades = report.grades.filter(
+    (grade) => exercises.includes(grade.exercise) && (isHandedIn(grade) || grade.download !== undefined),
+  );
+  return Map.groupBy(grades, ({ student, handedInAs }) => handedInAs ?? student);
 }
 
-/** The accounts of a homework, with the addresses and times of its tables. */
-function accountsIn({ name: homework, exercises, report, sheets }: GradedHomework): readonly Account[] {
-  const { worksheet = [], others = [] } = Object.groupBy(sheets, (row) =>
-    row.isOfMoodle ? "worksheet" : "others",
-  );
-  const idle = new Set(worksheet);
-  const accounts = byStudent(report.grades.filter(({ exercise }) => exercises.includes(exercise))).map(
-    ([student, its]): Account => {
-      const platform = platformOf(its[0]!.download ?? "");
-      const own = worksheet.find(({ number }) => platform === "moodle" && student.endsWith(`_${number}`));
-      if (own !== undefined) idle.delete(own);
-      const known = { student, platform, email: own?.email ?? its[0]!.email };
-      const row = memberFor(known, others);
-      const at = row?.handedInAt ?? own?.handedInAt;
-      const grades = its.map((grade) => (at === undefined ? grade : { ...grade, handedIn: { at } }));
-      return { ...known, homework, email: known.email ?? row?.email, grades };
-    },
-  );
-  // Who has sent the homework by mail gets the grade in Moodle, too.
-  return [
-    ...accounts,
-    ...[...idle].map(({ student, email }): Account => ({
-      homework,
-      student,
-      platform: "moodle",
-      email,
-      grades: [],
-    })),
-  ];
-}
-
-function withOwners(
-  accounts: readonly Account[],
-  members: ReadonlyMap<Member, string>,
-): readonly OwnedAccount[] {
-  const found = accounts.map((account) => ({ account, member: memberFor(account, [...members.keys()]) }));
-  const isProven = ({ account, member }: (typeof found)[number]): boolean =>
-    account.platform === "canvas"
-      ? account.student.endsWith(`_${member?.number}`)
-      : account.email === (member?.email ?? "");
-  const proven = new Set(found.filter(isProven).map(({ member }) => member));
+/** Names that differ from each other and from those of the members, and stay the same from homework to homework. */
+function strangersIn({ strangers }: Collected, members: ReadonlyMap<Member, string>): [Account, string][] {
   const taken = new Set(members.values());
-  return found.map((one) => {
-    const { account, member } = one;
-    // Somebody who has left the course may have the name of a member, with another address or number.
-    const isOther =
-      proven.has(member) && !isProven(one) && (account.email !== undefined || account.platform === "canvas");
-    if (member !== undefined && !isOther) return { ...account, owner: members.get(member)! };
+  const stableName = ({ identity, student }: Account): string =>
+    identity.platform === "moodle" ? identity.name : student;
+  const namesakes = Map.groupBy(strangers, ({ account }) => stableName(account));
+  return strangers.map(({ account }) => {
     const name = stableName(account);
     const isShared =
-      taken.has(name) || accounts.some((other) => other !== account && stableName(other) === name);
-    return { ...account, owner: isShared ? `${account.student} (not on the roster)` : name };
+      taken.has(name) || namesakes.get(name)!.length > 1 || account.match.candidates.length > 0;
+    return [account, isShared ? `${account.student} (not on the roster)` : name];
   });
 }

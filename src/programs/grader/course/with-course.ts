@@ -1,43 +1,44 @@
 import { earnedPoints, loadedExercise, type Verdict } from "../../../course/judge/index.ts";
-import { nearest } from "../../../protocols/core/nearest.ts";
+import { attemptsOf, withAttempts } from "../class/attempts.ts";
 import { rounded, pointsOf } from "../class/grades.ts";
 import type { Change, ClassReport, Grade, Marks } from "../class/schema.ts";
-import { findMember, memberByName, memberByReversedName } from "../class/members.ts";
-import { memberOf, normalizedName, type Member } from "../class/roster.ts";
+import type { Member } from "../class/roster.ts";
+import { withRoster } from "../class/with-roster.ts";
 import type { Course } from "./course.ts";
 import { inFile } from "./fields.ts";
-import { dayOrderOf, lateChanges, type LateRules } from "./late.ts";
+import { chooseAttempts, dayOrderOf, type LateRules } from "./late.ts";
+import type { Adjustment } from "./records.ts";
+import { resolveStudents } from "./students.ts";
 
 /**
  * Applies the rules of a course, and replaces earlier ones.
  *
+ * @param rows the name of each member in the report.
  * @throws RangeError for unknown students and cases, and for times that may mean two days.
  */
 export function withCourse(
   report: ClassReport,
   course: Course,
   members: readonly Member[] = [],
+  rows: ReadonlyMap<Member, string> = withRoster(report, members).rows,
 ): ClassReport {
   const students = Map.groupBy(report.grades, ({ student }) => student);
   const { adjust, extensions, excused } = course;
   const rules = inFile(course.file, () => {
-    const meant = resolveStudents({ adjust, extensions, excused }, report.grades, members);
+    const meant = resolveStudents({ adjust, extensions, excused }, report.grades, members, rows);
+    refuseAmbiguousSet(adjust, meant);
     const weights = new Map([...course.weights.keys()].map((slug) => [slug, weightsFor(slug, course)]));
     return { meant, weights, order: dayOrderOf(report, course, members) };
   });
   const grades = [...students].flatMap(([student, its]) => {
     const isTheirs = (one: { readonly student: string }): boolean => rules.meant.get(one.student) === student;
     const own = { course, order: rules.order, extensions: extensions.filter(isTheirs) };
-    const byHand = (exercise: string): readonly Change[] =>
-      adjust
-        .filter((one) => isTheirs(one) && one.exercise === exercise)
-        .map(({ points, because }) => ({ points, because }));
     const excuseOf = ({ exercise }: Grade) =>
       excused.find((one) => isTheirs(one) && one.exercises.includes(exercise));
     const counted = withMarks(
       its.filter((grade) => !excuseOf(grade)),
       own,
-      { byHand, weights: rules.weights },
+      { adjust: adjust.filter(isTheirs), weights: rules.weights },
     );
     return its.map(
       (grade) =>
@@ -56,111 +57,84 @@ function asExcused(grade: Grade, reason: string | null): Grade {
 }
 
 interface OtherRules {
-  readonly byHand: (exercise: string) => readonly Change[];
+  /** Of this student. */
+  readonly adjust: readonly Adjustment[];
   readonly weights: ReadonlyMap<string, ReadonlyMap<string, number> | null>;
 }
 
-/** The grades of one student: first what is unsafe, then what is late, then what is changed by hand. */
+/** The grades of one student: first what is unsafe, then what is late, then which attempt counts, then what is changed by hand. */
 function withMarks(
   grades: readonly Grade[],
   rules: LateRules,
-  { byHand, weights }: OtherRules,
+  { adjust, weights }: OtherRules,
 ): readonly Grade[] {
   const { course } = rules;
-  const worth = grades.map((judged) => {
-    const grade = withJudgesCap(judged, !course.unsafe.has(judged.exercise));
-    const of = course.points.get(grade.exercise) ?? grade.of;
-    const points = scaled(grade, of, weights.get(grade.exercise) ?? null);
-    return { grade, of, ...points, cap: capIfUnsafe(grade, { ...points, of }, course) };
-  });
-  const late = lateChanges(
-    worth.map(({ judged, cap, ...one }) => ({
-      ...one,
-      judged: sum(judged, cap),
-      byHand: sum(0, byHand(one.grade.exercise)),
-    })),
+  const adjustmentsOf = ({ exercise }: Grade) => adjust.filter((one) => one.exercise === exercise);
+  const worth = grades.map((whole) =>
+    attemptsOf(whole).map((attempt) => {
+      const grade = withJudgesCap(withAttempts(whole, [attempt]), !course.unsafe.has(whole.exercise));
+      const of = course.points.get(grade.exercise) ?? grade.of;
+      const points = scaled(grade, of, weights.get(grade.exercise) ?? null);
+      return { grade, of, ...points, cap: capIfUnsafe(grade, { ...points, of }, course) };
+    }),
+  );
+  const choices = chooseAttempts(
+    worth.map((attempts) =>
+      attempts.map(({ grade, of, judged, cap }) => ({
+        grade,
+        of,
+        judged: sum(judged, cap),
+        adjusted: (points: number) => Math.max(0, sum(points, byHand(adjustmentsOf(grade), points))),
+      })),
+    ),
     rules,
   );
-  return worth.map(({ grade, cap, ...points }) => {
-    const changes = [...cap, ...(late.get(grade.exercise) ?? []), ...byHand(grade.exercise)];
-    const marks: Marks = { ...points, changes, points: Math.max(0, sum(points.judged, changes)) };
-    return { ...grade, marks };
+  return worth.map((attempts) => {
+    const { attempt = 0, changes: late = [] } = choices.get(attempts[0]!.grade.exercise) ?? {};
+    const { grade, cap, ...points } = attempts[attempt]!;
+    const others = attempts.filter((_, nth) => nth !== attempt).flatMap((one) => attemptsOf(one.grade));
+    const choice =
+      others.length === 0 ? [] : [{ points: 0, because: `the best of ${attempts.length} submissions` }];
+    const ruled = [...choice, ...cap, ...late];
+    const changes = [...ruled, ...byHand(adjustmentsOf(grade), sum(points.judged, ruled))];
+    const bonus = sum(
+      0,
+      adjustmentsOf(grade).filter(({ kind }) => kind === "bonus"),
+    );
+    const marks: Marks = {
+      ...points,
+      changes,
+      ...(bonus > 0 && { bonus }),
+      points: Math.max(0, sum(points.judged, changes)),
+    };
+    return { ...grade, ...(others.length > 0 && { others }), marks };
   });
+}
+
+/** Points that are set appear as their difference to those before, so that the changes still add up. */
+const byHand = (adjustments: readonly Adjustment[], before: number): readonly Change[] =>
+  adjustments.map(({ kind, points, because }) =>
+    kind === "set"
+      ? { points: rounded(points - before), because: `set to ${points}: ${because}` }
+      : { points, because },
+  );
+
+/** Nothing says whether other adjustments come before or after points are set. Only a bonus clearly comes on top. */
+function refuseAmbiguousSet(adjust: readonly Adjustment[], meant: ReadonlyMap<string, string>): void {
+  const regular = adjust.filter(({ kind }) => kind !== "bonus");
+  const groups = Map.groupBy(
+    regular,
+    ({ student, exercise }) => `${meant.get(student) ?? student}, ${exercise}`,
+  );
+  for (const [whose, its] of groups)
+    if (its.length > 1 && its.some(({ kind }) => kind === "set"))
+      throw new RangeError(
+        `adjust sets the points of ${whose}, and also changes them in another entry: keep one.`,
+      );
 }
 
 const sum = (judged: number, changes: readonly Change[]): number =>
   rounded(changes.reduce((total, { points }) => total + points, judged));
-
-interface Named {
-  readonly student: string;
-}
-
-/**
- * Finds the students whom a course names.
- *
- * @param rules the parts of the course that name somebody, by their keys.
- * @param grades the report, with the students' names in it and in the reports of single pieces of homework.
- * @param members the roster, if there is one; its email addresses and accounts are accepted too.
- * @returns for each written name, the one in the report.
- * @throws RangeError for an unknown name, with the most similar one.
- */
-function resolveStudents(
-  rules: Readonly<Record<string, readonly Named[]>>,
-  grades: readonly Grade[],
-  members: readonly Member[],
-): ReadonlyMap<string, string> {
-  const students = [...new Set(grades.map(({ student }) => student))];
-  const found = new Map<string, string>();
-  const written = Object.entries(rules).flatMap(([key, named]) =>
-    named.map(({ student }) => ({ student, key })),
-  );
-  for (const { student, key } of written) {
-    const namesakes = members.filter(({ names }) => names.includes(normalizedName(student)));
-    if (namesakes.length > 1 && !students.includes(student))
-      throw new RangeError(
-        `The roster has ${namesakes.length} students "${student}" (${key}): write the email address.`,
-      );
-    const exact = grades.find((grade) => grade.student === student || grade.handedInAs === student)?.student;
-    const its = exact === undefined ? findStudents(student, students, members) : [exact];
-    if (its.length > 1)
-      throw new RangeError(`"${student}" may be any of these: ${its.join("; ")}. Write the whole name.`);
-    if (its.length === 1) found.set(student, its[0]!);
-    // When one submission is graded again, the other students are not there.
-    else if (students.length > 1) throw new RangeError(unknownStudentText(student, key, students));
-  }
-  return found;
-}
-
-function findStudents(
-  written: string,
-  students: readonly string[],
-  members: readonly Member[],
-): readonly string[] {
-  const onRoster = findMember(written, members) ?? members.find(({ number }) => number === written);
-  const wanted = [
-    memberOf({ name: written, number: written }),
-    ...(onRoster === undefined ? [] : [onRoster]),
-  ];
-  const named = students.filter((student) => memberByName(student, wanted) !== undefined);
-  return named.length > 0
-    ? named
-    : students.filter((student) => memberByReversedName(student, wanted) !== undefined);
-}
-
-function unknownStudentText(written: string, key: string, students: readonly string[]): string {
-  const names = new Map(
-    students.flatMap((student) => {
-      const plain = student.replace(/(_\d+)+$/, "");
-      return [plain, student].map((name): [string, string] => [name, student]);
-    }),
-  );
-  const { names: forms, turned } = memberOf({ name: written });
-  const meant = [written, ...forms, ...turned]
-    .map((form) => nearest(form, [...names.keys()]))
-    .find((name) => name !== null);
-  const advice = meant === undefined ? "." : `; did you mean "${names.get(meant)}"?`;
-  return `There is no student "${written}" (${key})${advice}`;
-}
 
 /**
  * The points of each case of an exercise, by its name, where a course weighs them in another way than the judge.

@@ -31,6 +31,8 @@ export async function readParts(
 export interface Attempt {
   readonly handedIn: HandedIn;
   readonly when?: SubmissionTime;
+  /** The last solution of each earlier time, since a late rule may make it worth more. */
+  readonly earlier?: readonly Attempt[];
 }
 
 /** The last attempt at each exercise, with its time. */
@@ -48,7 +50,10 @@ export async function lastAttempts(
   const last = slugs.map((exercise, place): Attempt => {
     const attempts = read.map((its) => its.attempts[place]!);
     const its = attempts.find(({ handedIn }) => handedIn.kind !== "nothing");
-    return its ?? { handedIn: { kind: "nothing", exercise } };
+    if (its === undefined) return { handedIn: { kind: "nothing", exercise } };
+    const solutions = attempts.filter((one) => one === its || one.handedIn.kind === "text");
+    const [, ...others] = Map.groupBy(solutions, ({ when }) => JSON.stringify(when)).values();
+    return others.length === 0 ? its : { ...its, earlier: others.map(([one]) => one!) };
   });
   const sentence = read.map(({ instead }) => instead).find((one) => one !== null);
   if (sentence === undefined || last.some(({ handedIn }) => handedIn.kind !== "nothing")) return last;

@@ -48,6 +48,28 @@ it.each([
   expect(() => readCourse(text, "course.yaml")).toThrow(sentence);
 });
 
+it("files under grades that are damaged or lost are computed again, with the same seed", async () => {
+  await put({
+    "course.yaml": homework,
+    "class.csv": "Asha Rao\n",
+    "submissions/hw1/raoasha_1_2_ballots.ts": right,
+  });
+  const flags = { folder, allowWeakIsolation: true } as const;
+  await gradeHomework("hw1", flags);
+  const files = ["judged.json", "grades.json", "canvas.csv", "../total.csv"].map(
+    (name) => `grades/hw1/${name}`,
+  );
+  const contentOf = async (file: string): Promise<unknown> =>
+    file.endsWith(".json") ? JSON.parse(await read(file)) : read(file);
+  const before = await Promise.all(files.map(contentOf));
+  for (const damaged of [files, ["grades/hw1/judged.json", "grades/hw1/verdicts.jsonl"]]) {
+    await put(Object.fromEntries(damaged.map((file) => [file, '{"vers'])));
+    expect(await writeTotal(flags)).toBe(0);
+    expect(await Promise.all(files.map(contentOf))).toEqual(before);
+  }
+  expect(said).toMatch(/judged\.json is damaged, and will be computed again.*grades\.json is damaged/s);
+});
+
 it("nobody gets the work of a namesake, and the better of two submissions counts", async () => {
   await put({
     "course.yaml": `${homework}points: { ballots: 10 }\nkeepUntil: 2020-01-01`,
@@ -61,9 +83,7 @@ it("nobody gets the work of a namesake, and the better of two submissions counts
     (await read("grades/total.csv")).match(/\w+(?=\n)/g)!.slice(1);
   expect(await points()).toEqual(["100", "0", "0"]);
   expect(await read("grades/hw1/moodle.csv")).toContain("Participant 1,Asha Rao,10,");
-  expect(said).toMatch(
-    /kept until 2020.*nobody of this name, or several: Bela Sen_2\..*Asha Rao, ballots: handed in as/s,
-  );
+  expect(said).toMatch(/kept until 2020.*submission: "Bela Sen_2".* fits several students/s);
 
   await put({
     "submissions/hw1/sheet.csv": "Identifier,Full name,Email\nParticipant 2,Bela Sen,b2@uni.example\n",

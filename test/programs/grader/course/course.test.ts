@@ -1,11 +1,11 @@
 import { assert, describe, expect, it } from "vitest";
 import { ownerOf } from "../../../../src/programs/grader/intake/naming.ts";
 import {
+  doubtsAboutClass,
   marksOf,
   parseReport,
   readCourse,
   readRoster,
-  unknownTimes,
   withCourse,
   withRoster,
   type ClassReport,
@@ -17,6 +17,8 @@ import { right, wrong, absent, classOf } from "../class-of-six.ts";
 const course = (text: string): ReturnType<typeof readCourse> => readCourse(text, "course.yaml");
 const pointsIn = (report: ClassReport, text: string): readonly number[] =>
   withCourse(report, course(text)).grades.map((grade) => marksOf(grade).points);
+
+const places = { roster: "roster.csv", course: "course.yaml" };
 
 describe("points of a course", () => {
   it("are the judge's share on another scale", () => {
@@ -128,21 +130,21 @@ describe("when something was handed in", () => {
       points: right.of,
       changes: [{ points: 0, because: `not known if late: the time "the 1st" cannot be read` }],
     });
-    expect(unknownTimes(report, rules, [])).toEqual([
-      expect.stringMatching(/cannot be read, so they are not late: Asha\. Instead of "the 1st", write/),
-      "these submissions have no time, so they are not late: Bela.",
+    expect(doubtsAboutClass(report, null, rules, places)).toMatchObject([
+      { text: expect.stringContaining("have no time"), lines: ["Bela"] },
+      { text: expect.stringMatching(/cannot be read.*Instead of "the 1st", write/), lines: ["Asha"] },
     ]);
   });
 
   it("is missed if nobody has a time, and the roster's columns with times are named", () => {
     const report = classOf([{ student: "Asha" }, { student: "Bela" }]);
     const roster = readRoster("Name,Moment\nAsha,2026-12-02 10:00\nBela,\n", "roster.csv");
-    expect(unknownTimes(report, course("deadline: 2026-12-01"), roster)).toMatchInlineSnapshot(`
-      [
-        "course.yaml has a deadline, and nobody is late: no submission has a time. The roster has times in "Moment": call the right column "Handed in".",
-      ]
-    `);
-    expect(unknownTimes(report, course("points: { acceptor: 20 }"), roster)).toEqual([]);
+    const doubtsWith = (rules: string) =>
+      doubtsAboutClass(report, withRoster(report, roster), course(rules), places);
+    expect(doubtsWith("deadline: 2026-12-01")).toMatchObject([
+      { text: expect.stringMatching(/There are times in "Moment".*"Handed in"/), lines: ["Asha", "Bela"] },
+    ]);
+    expect(doubtsWith("points: { acceptor: 20 }")).toEqual([]);
   });
 });
 

@@ -1,0 +1,67 @@
+/** Tells the instructor what to look at after grading. */
+import {
+  attemptsOf,
+  doubtsAboutClass,
+  doubtsAboutWithdrawn,
+  oneLine,
+  problemsToReview,
+  withDisplayNames,
+  type ClassReport,
+  type Course,
+  type Doubt,
+  type Rostered,
+} from "../../grader/index.ts";
+import { gradeExitCode } from "../exit-codes.ts";
+import { warn } from "./course.ts";
+import type { GradeFlags } from "./deliver.ts";
+
+interface Run {
+  /** As it was judged. */
+  readonly report: ClassReport;
+  /** With the roster and the course applied. */
+  readonly marked: ClassReport;
+  readonly rostered: Rostered | null;
+  readonly course: Course | null;
+  /** The report of `--compare`. */
+  readonly earlier: ClassReport | null;
+}
+
+/** Warns of the mild doubts of `paxoslab grade`. @returns the others. */
+export function doubtsOfRun(
+  { report, marked, rostered, course, earlier }: Run,
+  flags: GradeFlags,
+): readonly Doubt[] {
+  const names = new Map(rostered?.report.grades.map(({ student, name }) => [student, name]));
+  const grades = report.grades.map((grade) => {
+    const name = names.get(grade.student);
+    return name === undefined ? grade : { ...grade, name };
+  });
+  const places = {
+    roster: flags.roster ?? "a roster (--roster)",
+    course: flags.course ?? "a course file (--course)",
+  };
+  const isUpload = flags.format === "moodle" || flags.format === "canvas";
+  const shared = earlier?.grades.filter(({ exercise }) => marked.exercises.includes(exercise)) ?? [];
+  const doubts: readonly Doubt[] = [
+    ...problemsToReview(withDisplayNames({ ...report, grades })).map((text) => ({ text })),
+    ...doubtsAboutClass(marked, rostered, course, places),
+    ...(isUpload ? doubtsAboutWithdrawn(marked.grades, shared) : []),
+  ];
+  for (const doubt of doubts) if (doubt.isMild) warn(textOf(doubt, "  "));
+  return doubts.filter(({ isMild }) => !isMild);
+}
+
+const maxLength = 1_000;
+
+const textOf = ({ text, lines = [] }: Doubt, indent: string): string =>
+  [text, ...lines].map((line) => oneLine(line, maxLength)).join(`\n${indent}`);
+
+/** Also says why it is not 0. */
+export function exitCodeOf({ grades }: ClassReport, doubts: readonly Doubt[]): number {
+  if (doubts.length > 0)
+    warn(`somebody must look at this:${doubts.map((doubt) => `\n  ${textOf(doubt, "    ")}`).join("")}`);
+  const failed = grades.flatMap(attemptsOf).filter(({ result }) => result.kind === "not judged");
+  if (failed.length === 0) return doubts.length === 0 ? gradeExitCode.ok : gradeExitCode.look;
+  warn(`${failed.length} could not be judged, through no fault of their own: grade again.`);
+  return gradeExitCode.notJudged;
+}

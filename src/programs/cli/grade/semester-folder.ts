@@ -1,0 +1,125 @@
+/** Reads the folder of a semester, and finds what is in doubt in it. */
+import { existsSync, readdirSync } from "node:fs";
+import { join } from "node:path";
+import { loadExercise } from "../../../course/judge/index.ts";
+import { momentOf } from "../../grader/course/times.ts";
+import {
+  changedSince,
+  ownTimes,
+  parseReport,
+  problemsToReview,
+  type ClassReport,
+  type Course,
+  type Doubt,
+  type GradedHomework,
+  type Homework,
+  type Member,
+  type Semester,
+} from "../../grader/index.ts";
+import { CliError } from "../errors.ts";
+import { courseIn, fileError, readUserFile, rosterIn, warn } from "./course.ts";
+
+/** What the folder of a semester holds. */
+export const placesIn = (folder: string) => ({
+  course: join(folder, "course.yaml"),
+  roster: join(folder, "class.csv"),
+  submissions: join(folder, "submissions"),
+  grades: join(folder, "grades"),
+});
+
+export interface Setting {
+  readonly places: ReturnType<typeof placesIn>;
+  readonly course: Course;
+  readonly roster: readonly Member[];
+}
+
+export async function settingIn(folder: string): Promise<Setting> {
+  const places = placesIn(folder);
+  const course = existsSync(places.course) ? await courseIn(places.course) : null;
+  if (course === null || course.homework.length === 0)
+    throw fileError(`There is no ${places.course} with "homework": paxoslab semester init writes one.`);
+  if (
+    course.keepUntil !== null &&
+    momentOf(course.keepUntil, { zone: "", ofDay: "23:59:59", order: course.dates })! < Date.now()
+  )
+    warn(`the names were to be kept until ${course.keepUntil}. To delete them: paxoslab forget ${folder}`);
+  return { places, course, roster: await rosterIn(places.roster) };
+}
+
+/** The files of one homework. All of those under `grades` can be computed again from the submissions. */
+export function filesOf({ name }: Homework, { places }: Setting) {
+  const folder = join(places.grades, name);
+  return {
+    submissions: join(places.submissions, name),
+    folder,
+    verdicts: join(folder, "verdicts.jsonl"),
+    judged: join(folder, "judged.json"),
+    grades: join(folder, "grades.json"),
+  };
+}
+
+export const isTable = (name: string): boolean => /\.[ct]sv$/i.test(name);
+
+/** Reads a report that an earlier run has written; null if it is missing or damaged. */
+export async function storedReport(file: string): Promise<ClassReport | null> {
+  if (!existsSync(file)) return null;
+  try {
+    const report = await readUserFile(file, parseReport);
+    await Promise.all(report.exercises.map(loadExercise));
+    return report;
+  } catch (error) {
+    // Any other error, such as a missing permission, would also prevent writing the file again.
+    if (!(error instanceof CliError && error.cause instanceof RangeError)) throw error;
+    warn(`${file} is damaged, and will be computed again.`);
+    return null;
+  }
+}
+
+/**
+ * Adds the homework's tables to its verdicts, and finds the files that have changed since.
+ *
+ * @param earlier the grades of the last run.
+ */
+export async function withTables(
+  homework: Homework,
+  report: ClassReport,
+  earlier: ClassReport | null,
+  setting: Setting,
+): Promise<GradedHomework> {
+  const { name, exercises } = homework;
+  const added = exercises.find((slug) => !report.exercises.includes(slug));
+  if (added !== undefined)
+    throw fileError(`${name} was graded without ${added}: run paxoslab semester grade ${name} again.`);
+  const folder = filesOf(homework, setting).submissions;
+  if (!existsSync(folder))
+    throw fileError(`There is no ${folder}: put it back, since its tables say who was late.`);
+  const tables = readdirSync(folder).filter((file) => isTable(file) && !file.startsWith("."));
+  const sheets = await Promise.all(tables.sort().map((file) => rosterIn(join(folder, file), true)));
+  const changed = await changedSince(report, [folder], exercises);
+  return { ...homework, report, sheets: sheets.flat(), timed: earlier?.timed ?? [], changed };
+}
+
+/** Everything that could make the points of a graded homework wrong. */
+export function doubtsIn(semester: Semester, homework: GradedHomework, setting: Setting): readonly Doubt[] {
+  const { course, roster } = setting.places;
+  const times = join(filesOf(homework, setting).submissions, ownTimes);
+  const doubts = semester.doubtsAbout(homework, { course, roster, homework: { name: homework.name, times } });
+  const { changed: lines = [], report } = homework;
+  const text = `These submissions were added, changed or removed after the homework was judged. ${gradeAdvice(homework)}:`;
+  return [
+    ...(lines.length === 0 ? [] : [{ text, lines }]),
+    ...problemsToReview(report).map((problem) => ({ text: problem })),
+    ...doubts,
+  ];
+}
+
+const gradeAdvice = ({ name }: Homework): string => `Run "paxoslab semester grade ${name}"`;
+
+/** Submissions of a homework that has never been graded. */
+export function doubtsInUngraded(homework: Homework, setting: Setting): readonly Doubt[] {
+  const folder = filesOf(homework, setting).submissions;
+  const hasFiles = existsSync(folder) && readdirSync(folder).some((file) => !file.startsWith("."));
+  return hasFiles
+    ? [{ text: `${folder} has files that have not been judged. ${gradeAdvice(homework)}.` }]
+    : [];
+}

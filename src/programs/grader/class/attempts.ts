@@ -1,0 +1,25 @@
+/** A student may hand in an exercise several times. A grade holds the attempt that counts, and keeps the others. */
+import type { Attempt, Grade } from "./schema.ts";
+
+export const isHandedIn = ({ result }: Pick<Grade, "result">): boolean => result.kind !== "not handed in";
+
+/** Separates what belongs to the student and the exercise from what belongs to the attempt that counts. */
+function split(grade: Grade): readonly [Omit<Grade, keyof Attempt>, Attempt] {
+  const { student, name, number, email, isUnassigned, exercise, of, download, ...rest } = grade;
+  const { marks: _marks, others: _others, ...attempt } = rest;
+  const optional = Object.entries({ name, number, email, isUnassigned, download });
+  return [
+    { student, exercise, of, ...Object.fromEntries(optional.filter(([, value]) => value !== undefined)) },
+    attempt,
+  ];
+}
+
+/** The attempt that counts comes first. */
+export const attemptsOf = (grade: Grade): readonly Attempt[] => [split(grade)[1], ...(grade.others ?? [])];
+
+/** Replaces the attempts of a grade, of which the first counts. Earlier marks are dropped. */
+export const withAttempts = (grade: Grade, [first, ...others]: readonly Attempt[]): Grade => ({
+  ...split(grade)[0],
+  ...first!,
+  ...(others.length > 0 && { others }),
+});

@@ -1,0 +1,245 @@
+/** Finds a name on a roster. This is the only place that decides whether two names mean the same student. */
+import { platformOf, type Platform } from "../intake/naming.ts";
+import { nameOf, normalizedName, type Member } from "./roster.ts";
+import type { Grade } from "./schema.ts";
+
+/** What a submission, a row of a table or a course file says about a student. */
+export interface Identity {
+  /** Without the number and the email address; empty if there is nothing else. */
+  readonly name: string;
+  /** The text from which the name was read, which may also be an account or a repository. */
+  readonly written: string;
+  readonly email: string | undefined;
+  readonly number: string | undefined;
+  /** Who assigned the number. Moodle has a new number for each assignment, and others for groups. */
+  readonly platform: Platform | null;
+}
+
+export interface Match {
+  /** One student, or the members of a group; empty if it is not known who is meant. */
+  readonly members: readonly Member[];
+  readonly basis: "decision" | "identifier" | "name" | "group" | "unknown" | "ambiguous" | "contradiction";
+  /** Who may be meant, if that is in doubt. */
+  readonly candidates: readonly Member[];
+  /** Why the instructor must look at it, as a sentence. A match can have both members and a doubt. */
+  readonly doubt?: string;
+  /** What precedes the account or the group in the name of a repository. */
+  readonly prefix?: string;
+}
+
+/** Reads names such as `Asha Rao_4711`, `raoasha_4711` and `Asha Rao asha@uni.example`. */
+export function identityOf(student: string, platform: Platform | null = null, email?: string): Identity {
+  const written = student.replace(/ \(\d+\)$/, "");
+  const [, rest = written, address] = /^(.*?)\s*<?([^\s@<]+@[^\s>]+)>?$/.exec(written) ?? [];
+  const [, name = rest, number] =
+    /^(.+?)(?:_late)?_(\d+)(?:_\d+)*$/i.exec(rest) ?? /^()(\d+)$/.exec(rest) ?? [];
+  return { name, written, email: (email ?? address)?.toLowerCase(), number, platform };
+}
+
+/** The identity of a student in a report. */
+export function identityIn(student: string, grades: readonly Grade[]): Identity {
+  const download = grades.find((grade) => grade.download !== undefined)?.download ?? "";
+  return identityOf(student, platformOf(download), grades.find(({ email }) => email !== undefined)?.email);
+}
+
+/** For looking up a row of one table in another. */
+export const identityOfRow = (row: Member): Identity => ({
+  name: row.student === row.number ? "" : nameOf(row),
+  written: row.account ?? row.student,
+  email: row.email,
+  number: row.isOfMoodle ? undefined : (row.number ?? undefined),
+  platform: null,
+});
+
+/** For lists that span several assignments, where a number of Moodle could be that of somebody else. */
+export const withoutMoodleNumber = (identity: Identity): Identity =>
+  identity.platform === "moodle" ? { ...identity, written: identity.name, number: undefined } : identity;
+
+/** Matches a student of a report that joins several assignments, which may call them exactly as the roster does. */
+export function matchJoined(identity: Identity, roster: Directory): Match {
+  const match = roster.match(identity);
+  return match.members[0]?.student === identity.written ? match : roster.match(withoutMoodleNumber(identity));
+}
+
+export const unmatched = (
+  basis: "unknown" | "ambiguous" | "contradiction",
+  candidates: readonly Member[],
+  doubt: string,
+): Match => ({ members: [], basis, candidates, doubt });
+
+const matched = (members: readonly Member[], basis: Match["basis"]): Match => ({
+  members,
+  basis,
+  candidates: [],
+});
+
+type Lookup = (key: string | undefined) => readonly Member[];
+
+/** A roster or a platform's table, indexed by everything that can identify a student. */
+export class Directory {
+  readonly members: readonly Member[];
+  readonly #title: string;
+  readonly #by: Readonly<
+    Record<"email" | "number" | "login" | "fullName" | "name" | "turnedName" | "group", Lookup>
+  >;
+
+  /** @param title what messages call the list. */
+  constructor(members: readonly Member[], title = "the roster") {
+    const index = (keysOf: (member: Member) => readonly (string | null | undefined)[]): Lookup => {
+      const entries = members.flatMap((member) =>
+        [...new Set(keysOf(member))].map((key) => ({ key, member })),
+      );
+      const byKey = Map.groupBy(entries, ({ key }) => key);
+      return (key) => (key ? (byKey.get(key) ?? []).map(({ member }) => member) : []);
+    };
+    this.members = members;
+    this.#title = title;
+    this.#by = {
+      email: index(({ logins }) => logins.filter((login) => login.includes("@"))),
+      number: index(({ number }) => [number]),
+      // Messages write a namesake as the name with an identifier, and the instructor may copy that.
+      login: index((member) => [...member.logins, longLabel(member)?.toLowerCase()]),
+      fullName: index((member) => [normalizedName(nameOf(member))]),
+      name: index(({ names }) => names),
+      turnedName: index(({ turned }) => turned),
+      group: index(({ group = "" }) => [normalizedName(group)]),
+    };
+  }
+
+  /** An identifier outweighs a name, and a name never counts against an identifier. */
+  match(identity: Identity): Match {
+    const named = this.#named(identity);
+    const group = named.length === 0 ? this.#by.group(normalizedName(identity.name)) : [];
+    if (group.length > 0 && identity.email === undefined) return this.#asGroup(identity, group);
+    const [member, ...others] = this.#identified(identity, named);
+    if (member === undefined)
+      return named.length > 0 ? this.#byName(identity, named) : this.#byEnding(identity);
+    if (others.length === 0) return this.#confirmed(identity, member, named);
+    return this.#ambiguous([member, ...others]);
+  }
+
+  /** The member in a message. Namesakes are told apart by an identifier. */
+  label = (member: Member): string => {
+    const name = nameOf(member);
+    const isShared = this.#by
+      .fullName(normalizedName(name))
+      .some((one) => one !== member && nameOf(one) === name);
+    return (isShared && longLabel(member)) || name;
+  };
+
+  labels = (members: readonly Member[]): string => members.map(this.label).join("; ");
+
+  #named({ name, written, platform }: Identity): readonly Member[] {
+    const key = normalizedName(name);
+    const tiers = [this.#by.fullName(key), this.#by.name(key), this.#by.turnedName(key)];
+    // Canvas puts the last name first, so `liwei` may be Li Wei or Wei Li.
+    const found =
+      platform === "canvas" ? [...new Set(tiers.flat())] : tiers.find((members) => members.length > 0);
+    return found?.length ? found : this.#by.name(normalizedName(written));
+  }
+
+  #identified(identity: Identity, named: readonly Member[]): readonly Member[] {
+    const { email, number, written, platform } = identity;
+    // An instructor's own table may have Moodle's numbers, which only the name can confirm.
+    const numbered = this.#by
+      .number(number)
+      .filter(
+        (one) =>
+          hasSameNumbering(identity, one) ||
+          named.includes(one) ||
+          one.student === one.number ||
+          identity.name === "",
+      );
+    const login = platform === null ? this.#by.login(written.toLowerCase()) : [];
+    const found = [this.#by.email(email), numbered, login];
+    return found.find((members) => members.length > 0) ?? [];
+  }
+
+  /** Compares the name with the member to whom an identifier points. */
+  #confirmed(identity: Identity, member: Member, named: readonly Member[]): Match {
+    const sure = matched([member], "identifier");
+    const isSimilar = sharesWord(identity.name, member);
+    if (named.includes(member) || (named.length === 0 && isSimilar)) return sure;
+    const isByEmail = this.#by.email(identity.email).includes(member);
+    if (named.length === 0 && isByEmail) return sure;
+    const identifier = isByEmail ? identity.email : (identity.number ?? identity.written);
+    const owner = `In ${this.#title}, ${identifier} is ${this.label(member)}`;
+    const candidates = [member, ...named];
+    const doubt =
+      named.length > 0
+        ? `${owner}, but the name is that of ${this.labels(named)}.`
+        : `${owner}, whose name is different. A group needs a column "Group" in a table.`;
+    // Moodle numbers groups separately, so its number alone proves nothing.
+    const isForeign = member.isOfMoodle === true && !isByEmail;
+    return isForeign || (named.length > 0 && !isSimilar)
+      ? unmatched("contradiction", candidates, doubt)
+      : { ...sure, candidates, doubt };
+  }
+
+  #byName(identity: Identity, named: readonly Member[]): Match {
+    const possible = named.filter((member) => conflictOf(identity, member) === null);
+    if (possible.length === 1) return matched(possible, "name");
+    if (possible.length > 1) return this.#ambiguous(possible);
+    const conflicts = named.map((member) => `${this.label(member)} ${conflictOf(identity, member)}`);
+    return unmatched("contradiction", named, `In ${this.#title}, ${conflicts.join("; ")}.`);
+  }
+
+  /** A repository is named after the assignment and the account or the group: `homework-1-asha`. */
+  #byEnding({ written }: Identity): Match {
+    for (const { index } of written.matchAll(/-(?=.*\p{L})/gu)) {
+      const [prefix, ending] = [written.slice(0, index + 1), written.slice(index + 1).toLowerCase()];
+      const members = this.#by.login(ending);
+      if (members.length > 1) return this.#ambiguous(members);
+      if (members.length === 1) return { ...matched(members, "identifier"), prefix };
+      // Tutorial groups have names such as "A".
+      const group = ending.length > 2 ? this.#by.group(normalizedName(ending)) : [];
+      if (group.length > 0) return { ...matched(group, "group"), prefix };
+    }
+    return unmatched("unknown", [], `Nobody in ${this.#title} has this name.`);
+  }
+
+  /** Canvas names a group's file after the group, with the number of one member. */
+  #asGroup(identity: Identity, group: readonly Member[]): Match {
+    if (identity.platform !== "canvas" || group.some((member) => conflictOf(identity, member) === null))
+      return matched(group, "group");
+    const doubt = `In ${this.#title}, no member of this group has the ID ${identity.number}: ${this.labels(group)}.`;
+    return unmatched("contradiction", group, doubt);
+  }
+
+  #ambiguous = (candidates: readonly Member[]): Match =>
+    unmatched(
+      "ambiguous",
+      candidates,
+      `It fits several students in ${this.#title}: ${this.labels(candidates)}.`,
+    );
+}
+
+function longLabel(member: Member): string | undefined {
+  const identifier = member.email ?? member.account ?? member.number;
+  return identifier === null ? undefined : `${nameOf(member)} ${identifier}`;
+}
+
+/** Whether the two numbers come from the same source, so that they can be compared. */
+function hasSameNumbering({ number, platform }: Identity, member: Member): boolean {
+  if (number === undefined || member.number === null) return false;
+  if (platform === null) return number.length === member.number.length;
+  return (platform === "moodle") === (member.isOfMoodle === true);
+}
+
+/** How an identifier rules out a member with the right name; null if none does. */
+function conflictOf(identity: Identity, member: Member): string | null {
+  const { email, number } = identity;
+  if (email !== undefined && member.email !== undefined && !member.logins.includes(email))
+    return `has the address ${member.email}, not ${email}`;
+  if (hasSameNumbering(identity, member) && number !== member.number)
+    return `has the ID ${member.number}, not ${number}`;
+  return null;
+}
+
+/** Whether a name can be another spelling of the member's, or theirs before a marriage. A missing name always can. */
+function sharesWord(name: string, { words }: Member): boolean {
+  const whole = normalizedName(name);
+  const isPart = (word: string): boolean =>
+    word.length > 2 ? whole.includes(word) : whole.startsWith(word) || whole.endsWith(word);
+  return whole === "" || whole === "participant" || words.length === 0 || words.some(isPart);
+}

@@ -1,0 +1,245 @@
+/** Decides whose each submission of a class is, from the roster, the platforms' tables and the instructor's decisions. */
+import { oneLine } from "../../../course/judge/sentences.ts";
+import { claimedAuthor } from "../intake/hand-in.ts";
+import { isHandedIn } from "./attempts.ts";
+import {
+  Directory,
+  identityIn,
+  identityOf,
+  identityOfRow,
+  matchJoined,
+  unmatched,
+  withoutMoodleNumber,
+  type Identity,
+  type Match,
+} from "./matching.ts";
+import type { Member } from "./roster.ts";
+import type { Grade } from "./schema.ts";
+
+/** An entry of `owners` in a course file. */
+export interface Decision {
+  /** As reports name it: `chenwei_5005`. */
+  readonly submission: string;
+  readonly exercises: readonly string[];
+  /** Empty for a submission that counts for nobody. */
+  readonly students: readonly string[];
+}
+
+/** What was handed in for one homework under one name. */
+export interface Account {
+  readonly student: string;
+  /** With the email address from the platform's table, if that has one. */
+  readonly identity: Identity;
+  /** Empty for a row of Moodle's worksheet without a submission. */
+  readonly grades: readonly Grade[];
+  /** Its rows in the homework's tables. A group has one for each member. */
+  readonly rows: readonly Member[];
+  readonly match: Match;
+  readonly isGroup: boolean;
+  /** The name of the homework in a semester; otherwise empty. */
+  readonly homework: string;
+}
+
+export interface Sources {
+  readonly roster: Directory;
+  /** The rows of the homework's tables. Without them, the roster is about this homework and serves as its table. */
+  readonly tables?: readonly Member[];
+  readonly decisions?: readonly Decision[];
+  readonly homework?: string;
+  /** Whether the grades are of several assignments, each with its own numbers in Moodle. */
+  readonly isJoined?: boolean;
+}
+
+/**
+ * Matches the submissions of one homework. Pass the result through {@link withoutRivals}.
+ *
+ * @throws RangeError if a decision names a student who is not on the roster.
+ */
+export function accountsIn(
+  submissions: Iterable<readonly [student: string, grades: readonly Grade[]]>,
+  sources: Sources,
+): readonly Account[] {
+  const { roster, tables, homework = "" } = sources;
+  const { worksheet = [], others = [] } = Object.groupBy(tables ?? [], (row) =>
+    row.isOfMoodle ? "worksheet" : "others",
+  );
+  // Two copies of a worksheet have a row for the same participant.
+  const participants = Map.groupBy(worksheet, ({ number }) => number);
+  const lists = {
+    worksheet: new Directory(
+      [...participants.values()].map((rows) => rows.at(-1)!),
+      "Moodle's worksheet",
+    ),
+    others: new Directory(others, "the homework's table"),
+  };
+  const accounts = [...submissions].map(([student, grades]): Account => {
+    const identity = identityIn(student, grades);
+    const found = tables === undefined ? onRoster(identity, sources) : throughTables(identity, roster, lists);
+    const rows = found.rows.flatMap((row) => (row.isOfMoodle && participants.get(row.number)) || row);
+    const match = decided(student, grades, sources) ?? withAuthorChecked(found.match, grades, roster);
+    // A folder of Moodle that only the instructor can place may have the number of a group.
+    const isUnconfirmed =
+      identity.platform === "moodle" && found.match.basis === "unknown" && rows.length === 0;
+    const isGroup = found.match.basis === "group" || match.members.length > (isUnconfirmed ? 0 : 1);
+    return { student, grades, homework, identity: found.identity, rows, match, isGroup };
+  });
+  // Members of a group, and students who have sent their work by email, get their grade in Moodle too.
+  const used = new Set(accounts.flatMap(({ rows, isGroup }) => (isGroup ? [] : rows)));
+  const idle = lists.worksheet.members
+    .filter((row) => !used.has(row))
+    .map((row): Account => {
+      const { student, number } = row;
+      const identity = identityOf(student, "moodle", row.email);
+      const match = roster.match(identityOfRow(row));
+      return {
+        student,
+        grades: [],
+        homework,
+        identity,
+        rows: participants.get(number)!,
+        match,
+        isGroup: false,
+      };
+    });
+  return withTablesAsked(withPrefixesChecked([...accounts, ...idle], roster), lists.others, roster);
+}
+
+/**
+ * Whether a submission without an owner stays out of uploads. Its number still identifies a namesake or a newcomer on
+ * the platform, unless it contradicts the roster or may be that of a group in Moodle.
+ */
+export const isHeldBack = ({ match: { basis }, identity, rows }: Account): boolean =>
+  basis === "unknown" ? identity.platform === "moodle" && rows.length === 0 : basis !== "ambiguous";
+
+type Found = Pick<Account, "identity" | "rows" | "match">;
+
+function onRoster(identity: Identity, { roster, isJoined = false }: Sources): Found {
+  if (!isJoined) return { identity, rows: [], match: roster.match(identity) };
+  return { identity: withoutMoodleNumber(identity), rows: [], match: matchJoined(identity, roster) };
+}
+
+/** A table of the homework links a number, an account or a group to the email address that the roster knows. */
+function throughTables(
+  identity: Identity,
+  roster: Directory,
+  lists: { readonly worksheet: Directory; readonly others: Directory },
+): Found {
+  const inWorksheet = identity.platform === "moodle" ? lists.worksheet.match(identity) : null;
+  if (inWorksheet?.basis === "contradiction") return { identity, rows: [], match: inWorksheet };
+  const direct = roster.match(withoutMoodleNumber(identity));
+  const isLinked = (match: Match | null): boolean =>
+    match !== null && match.members.length > 0 && (match.basis !== "name" || direct.basis === "unknown");
+  const link = [inWorksheet, lists.others.match(identity)].find(isLinked);
+  if (!link) return { identity, rows: [], match: direct };
+  const rows = link.members;
+  if (link !== inWorksheet && link.basis !== "group" && direct.basis === "identifier")
+    return { identity, rows, match: direct };
+  const matches = rows.map((row) => roster.match(identityOfRow(row)));
+  if (link.basis === "group") return { identity, rows, match: { ...link, ...groupOf(matches, rows) } };
+  // A table with only numbers or accounts says nothing that the roster could use.
+  const match = matches[0]!.basis === "unknown" ? direct : matches[0]!;
+  return {
+    identity: { ...identity, email: identity.email ?? rows[0]!.email },
+    rows,
+    match: { ...match, ...(link.prefix !== undefined && { prefix: link.prefix }) },
+  };
+}
+
+/** Members who have left the course do not keep the others from getting their points. */
+function groupOf(matches: readonly Match[], rows: readonly Member[]): Partial<Match> {
+  const members = [...new Set(matches.flatMap((match) => match.members))];
+  const doubts = matches.flatMap(({ doubt }, nth) =>
+    doubt === undefined ? [] : `Its member ${rows[nth]!.student}: ${doubt}`,
+  );
+  const candidates = matches.flatMap((match) => match.candidates);
+  return { members, candidates, ...(doubts.length > 0 && { doubt: doubts.join(" ") }) };
+}
+
+function decided(student: string, grades: readonly Grade[], sources: Sources): Match | undefined {
+  const { roster, decisions = [] } = sources;
+  const decision = decisions.findLast(
+    ({ submission, exercises }) =>
+      submission === student && grades.some(({ exercise }) => exercises.includes(exercise)),
+  );
+  if (decision === undefined) return undefined;
+  const members = decision.students.flatMap((written) => {
+    const { members, doubt } = roster.match(identityOf(written));
+    if (members.length > 0) return members;
+    throw new RangeError(`"${written}" (owners): ${doubt} Write the email address, or "nobody".`);
+  });
+  return { members: [...new Set(members)], basis: "decision", candidates: [] };
+}
+
+/** The last line of a file from the exercise page names its author, who may be another student. */
+function withAuthorChecked(match: Match, grades: readonly Grade[], roster: Directory): Match {
+  if (match.members.length === 0 || match.doubt !== undefined) return match;
+  for (const author of grades.flatMap(({ program = "" }) => claimedAuthor(program) ?? [])) {
+    const { members, candidates } = roster.match(identityOf(author));
+    const authors = [...members, ...candidates];
+    if (authors.length === 0 || authors.some((one) => match.members.includes(one))) continue;
+    const doubt = `The file's last line says that it is by ${roster.labels(authors)}.`;
+    return { ...match, candidates: authors, doubt };
+  }
+  return match;
+}
+
+/** `lab-1-bela-rao` also ends in the account `rao`, but the other repositories begin with `lab-1-`. */
+function withPrefixesChecked(accounts: readonly Account[], roster: Directory): readonly Account[] {
+  const prefixes = [...new Set(accounts.flatMap(({ match }) => match.prefix ?? []))];
+  return accounts.map((account) => {
+    const { prefix = "", members } = account.match;
+    const shorter = prefixes.find((other) => other !== prefix && prefix.startsWith(other));
+    if (shorter === undefined) return account;
+    const doubt = `It ends in the account of ${roster.labels(members)}, but other repositories suggest the account ${account.student.slice(shorter.length)}.`;
+    return { ...account, rows: [], match: unmatched("contradiction", members, doubt) };
+  });
+}
+
+/** A table that lists only one of two namesakes tells whose a file is, unless that student has another submission. */
+function withTablesAsked(
+  accounts: readonly Account[],
+  table: Directory,
+  roster: Directory,
+): readonly Account[] {
+  const served = new Set(
+    accounts.flatMap(({ grades, match }) => (grades.some(isHandedIn) ? match.members : [])),
+  );
+  const isOpen = ({ match, grades }: Account): boolean => match.basis === "ambiguous" && grades.length > 0;
+  return accounts.map((account) => {
+    const [row] = isOpen(account) ? table.match(account.identity).members : [];
+    const [member] = row === undefined ? [] : roster.match(identityOfRow(row)).members;
+    if (member === undefined || served.has(member) || !account.match.candidates.includes(member))
+      return account;
+    const rivals = accounts.filter((one) => isOpen(one) && one.match.candidates.includes(member));
+    return rivals.length > 1
+      ? account
+      : { ...account, match: { members: [member], basis: "name", candidates: [] } };
+  });
+}
+
+/**
+ * One student cannot have two numbers on a platform or two email addresses. If a name leads from two of them to the
+ * same member, one belongs to a namesake who is not on the roster, so the name proves nothing.
+ */
+export function withoutRivals(accounts: readonly Account[], roster: Directory): readonly Account[] {
+  const claims = accounts.flatMap((account) => account.match.members.map((member) => ({ member, account })));
+  const byMember = Map.groupBy(claims, ({ member }) => member);
+  return accounts.map((account) => {
+    const { members, basis } = account.match;
+    if (basis === "decision" || basis === "identifier") return account;
+    const rival = members.flatMap((one) => byMember.get(one)!).find((one) => areRivals(account, one.account));
+    if (rival === undefined) return account;
+    const doubt = `${oneLine(rival.account.student)} also fits ${roster.labels(members)}, with another number or address.`;
+    return { ...account, match: unmatched(account.isGroup ? "contradiction" : "ambiguous", members, doubt) };
+  });
+}
+
+function areRivals(one: Account, other: Account): boolean {
+  const [a, b] = [one.identity, other.identity];
+  const differ = (key: "email" | "number"): boolean => !!a[key] && !!b[key] && a[key] !== b[key];
+  const { isGroup } = one;
+  if (isGroup !== other.isGroup) return false;
+  if (!isGroup && differ("email")) return true;
+  const isSameNumbering = one.homework === other.homework || (a.platform === "canvas" && !isGroup);
+  return a.platform === b.platform && isSameNumbering && differ("number");
+}

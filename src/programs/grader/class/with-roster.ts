@@ -1,0 +1,117 @@
+/** Applies a roster to the report of `paxoslab grade`, whose rows keep the names that the platform gave them. */
+import { isHandedIn } from "./attempts.ts";
+import { byStudent, withMissing } from "./grades.ts";
+import { Directory } from "./matching.ts";
+import { accountsIn, isHeldBack, withoutRivals, type Account, type Decision } from "./owners.ts";
+import { nameOf, type Member } from "./roster.ts";
+import type { ClassReport, Grade } from "./schema.ts";
+import { collectWork, gradesOf, type Collected, type Work } from "./work.ts";
+
+export interface Rostered extends Collected {
+  readonly report: ClassReport;
+  readonly roster: Directory;
+  /** The name of each member's rows in the report. */
+  readonly rows: ReadonlyMap<Member, string>;
+  /** Students who are graded and uploaded although the roster has nobody like them. */
+  readonly notOnRoster: readonly string[];
+}
+
+/**
+ * Gives each member of the roster their submissions, name and time, and a row if they have handed in nothing.
+ *
+ * @throws RangeError if a decision names a student who is not on the roster.
+ */
+export function withRoster(
+  report: ClassReport,
+  members: readonly Member[],
+  decisions: readonly Decision[] = [],
+): Rostered {
+  const roster = new Directory(members);
+  const isJoined = report.seeds !== undefined || spansAssignments(report.grades);
+  const accounts = withoutRivals(
+    accountsIn(byStudent(report.grades), { roster, decisions, isJoined }),
+    roster,
+  );
+  // A roster with times is about one homework.
+  const collected = collectWork(accounts, isJoined ? [] : members, roster);
+  const unassigned = accounts.filter(({ match }) => match.members.length === 0);
+  const rows = rowNames(collected.work, accounts);
+  const assigned = collected.work.flatMap((work) => {
+    const student = rows.get(work.member);
+    return student === undefined ? [] : gradesOf(work, student);
+  });
+  const grades = [...assigned, ...unassigned.flatMap(asUnassigned)];
+  const whole = withMissing(report.exercises, grades, [...rows.values()], report.grades);
+  const memberOf = new Map([...rows].map(([member, student]) => [student, member]));
+  const downloads = new Map(
+    accounts.map(({ student, grades: its }) => [student, its.find((one) => one.download)]),
+  );
+  const named = whole.map((grade) => {
+    const member = memberOf.get(grade.student);
+    const download = downloads.get(grade.student)?.download;
+    return member === undefined ? grade : { ...withName(grade, member), ...(download && { download }) };
+  });
+  const unknown = unassigned.filter((one) => one.match.basis === "unknown" && !isHeldBack(one));
+  const notOnRoster = unknown.map(({ student }) => student);
+  return { ...collected, report: { ...report, grades: named }, roster, rows, notOnRoster };
+}
+
+/** Whether a student has other names in other exercises, as in a report that joins several pieces of homework. */
+const spansAssignments = (grades: readonly Grade[]): boolean =>
+  grades.some(({ handedInAs, others }) => handedInAs !== undefined && others === undefined);
+
+function withName(grade: Grade, member: Member): Grade {
+  const { isUnassigned: _, ...rest } = grade;
+  return {
+    ...rest,
+    // A roster may have numbers and no names.
+    ...(member.student !== member.number && { name: nameOf(member) }),
+    ...(member.number !== null && { number: member.number }),
+    ...(member.email !== undefined && { email: member.email }),
+  };
+}
+
+function asUnassigned(account: Account): readonly Grade[] {
+  const [name, ...others] = new Set(account.match.candidates.map(nameOf));
+  const isNamesake = account.match.basis === "ambiguous" && others.length === 0;
+  return account.grades.map(({ isUnassigned: _earlier, ...grade }) => ({
+    ...grade,
+    ...(isNamesake && { name: name! }),
+    ...(isHeldBack(account) && { isUnassigned: true }),
+  }));
+}
+
+/** A different name for each member who needs a row: the platform's, which has the number for uploads, or the roster's. */
+function rowNames(work: readonly Work[], accounts: readonly Account[]): ReadonlyMap<Member, string> {
+  const own = Map.groupBy(
+    accounts.filter(({ match, isGroup }) => match.members.length === 1 && !isGroup),
+    ({ match }) => match.members[0]!,
+  );
+  const ambiguous = accounts.filter(({ match }) => match.basis === "ambiguous");
+  const taken = new Set(accounts.map(({ student }) => student));
+  const rank = ({ identity, grades }: Account): number =>
+    2 * Number(identity.platform !== null) + Number(grades.some(isHandedIn));
+  const names = work.flatMap(({ member, entries }): [Member, string][] => {
+    const [account] = (own.get(member) ?? [])
+      .filter((one) => !hasForeignNumber(one, member))
+      .sort((a, b) => rank(b) - rank(a));
+    if (account !== undefined) return [[member, account.student]];
+    // If two namesakes have handed in, neither is missing, although it is open who wrote what.
+    const possible = ambiguous.filter(({ match }) => match.candidates.includes(member));
+    if (entries.length === 0 && possible.length >= (possible[0]?.match.candidates.length ?? Infinity))
+      return [];
+    const name = unusedName(member.student, taken);
+    taken.add(name);
+    return [[member, name]];
+  });
+  return new Map(names);
+}
+
+const hasForeignNumber = ({ identity: { platform, number } }: Account, member: Member): boolean =>
+  platform === "moodle" && member.isOfMoodle === true && number !== undefined && number !== member.number;
+
+function unusedName(student: string, taken: ReadonlySet<string>): string {
+  let called = student;
+  for (let nth = 2; taken.has(called); nth++) called = `${student} (${nth})`;
+  return called;
+}

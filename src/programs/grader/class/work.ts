@@ -1,0 +1,183 @@
+/** Collects the submissions of each student for one homework, with the times that its tables give them. */
+import { attemptsOf, isHandedIn, withAttempts } from "./attempts.ts";
+import { pointsOf } from "./grades.ts";
+import { identityOfRow, type Directory } from "./matching.ts";
+import type { Account } from "./owners.ts";
+import { platformOf } from "../intake/naming.ts";
+import type { Member } from "./roster.ts";
+import type { Attempt, Grade } from "./schema.ts";
+
+/** The table in which an instructor corrects times. It outweighs all other sources. */
+export const ownTimes = "times.csv";
+
+/** A submission with its time. */
+export interface Entry {
+  readonly account: Account;
+  /** Only those that were handed in. */
+  readonly grades: readonly Grade[];
+  /** The row from which it has its time. */
+  readonly row?: Member;
+}
+
+export interface Work {
+  readonly member: Member;
+  readonly entries: readonly Entry[];
+  /** Rows that say that the student has handed in something of which there is no file. */
+  readonly withoutFile: readonly Member[];
+  /** Times that differ for the same submission. The last one counts. */
+  readonly rivalTimes: readonly (readonly string[])[];
+  /** The number of the student's rows in {@link ownTimes}. */
+  readonly corrections: number;
+  /** A row that could be about any of several submissions. */
+  readonly unplaced?: Member;
+}
+
+export interface Collected {
+  readonly accounts: readonly Account[];
+  /** For each member of the roster, in its order. */
+  readonly work: readonly Work[];
+  /** The submissions that count for no member. */
+  readonly strangers: readonly Entry[];
+  /** Rows with a time that belong to no member and no submission. */
+  readonly strayRows: readonly Member[];
+}
+
+/** Whether nothing says if the attempt was on time. Canvas marks late files, so its others were. */
+export const lacksTime = ({ handedIn }: Attempt, { download = "" }: Grade): boolean =>
+  handedIn?.at === undefined && (handedIn?.isLate === true || platformOf(download) !== "canvas");
+
+const hasTime = ({ handedInAt }: Member): boolean => handedInAt !== undefined;
+const isSubmitted = ({ grades }: Account): boolean => grades.some(isHandedIn);
+const isOfMoodle = ({ identity }: Account): boolean => identity.platform === "moodle";
+const entryOf = (account: Account): Entry => ({ account, grades: account.grades.filter(isHandedIn) });
+
+/** @param tables the rows of the homework's tables, which may be those of the roster. */
+export function collectWork(
+  accounts: readonly Account[],
+  tables: readonly Member[],
+  roster: Directory,
+): Collected {
+  const accountsOf = byMember(accounts, ({ match }) => match.members);
+  const linked = new Map(accounts.flatMap((account) => account.rows.map((row) => [row, account])));
+  const members = new Set(roster.members);
+  const ownersOf = (row: Member): readonly Member[] => {
+    if (members.has(row)) return [row];
+    const owners = row.isOfMoodle ? [] : roster.match(identityOfRow(row)).members;
+    return owners.length > 0 ? owners : (linked.get(row)?.match.members ?? []);
+  };
+  const rowsOf = byMember(tables.filter(hasTime), ownersOf);
+  // Folders that were renamed by hand get their times from a worksheet that serves as the roster.
+  const isRenamed = !accounts.some(isOfMoodle);
+  const inDoubt = new Set(accounts.filter(isSubmitted).flatMap(({ match }) => match.candidates));
+  const work = roster.members.map((member): Work => {
+    const { worksheet = [], others = [] } = Object.groupBy(rowsOf.get(member) ?? [], (row) =>
+      row.isOfMoodle && !isRenamed ? "worksheet" : "others",
+    );
+    const found = workOf(member, accountsOf.get(member) ?? [], worksheet, others);
+    // The missing file may be one whose owner is in doubt, which is listed already.
+    return inDoubt.has(member) ? { ...found, withoutFile: [] } : found;
+  });
+  const isStray = (row: Member): boolean => {
+    const account = linked.get(row);
+    return account === undefined || (!isSubmitted(account) && account.match.candidates.length > 0);
+  };
+  return {
+    accounts,
+    work,
+    strangers: accounts
+      .filter((account) => isSubmitted(account) && account.match.members.length === 0)
+      .map((account) => timed(entryOf(account), account.rows.findLast(hasTime))),
+    strayRows: tables.filter((row) => hasTime(row) && ownersOf(row).length === 0 && isStray(row)),
+  };
+}
+
+function byMember<T>(all: readonly T[], membersOf: (one: T) => readonly Member[]): ReadonlyMap<Member, T[]> {
+  const found = new Map<Member, T[]>();
+  for (const one of all)
+    for (const member of membersOf(one)) found.set(member, [...(found.get(member) ?? []), one]);
+  return found;
+}
+
+/** @param worksheet the student's rows in Moodle's worksheet, which are only about a submission in Moodle. */
+function workOf(
+  member: Member,
+  accounts: readonly Account[],
+  worksheet: readonly Member[],
+  rows: readonly Member[],
+): Work {
+  const submitted = accounts.filter(isSubmitted);
+  const worksheetOf = (account: Account): readonly Member[] => (isOfMoodle(account) ? worksheet : []);
+  const entries = submitted.map((account) => timed(entryOf(account), worksheetOf(account).at(-1)));
+  const corrections = rows.filter(({ table }) => table === ownTimes);
+  const row = corrections.at(-1) ?? rows.at(-1);
+  const targets = row === undefined ? [] : targetsAmong(entries);
+  const rivalTimes = entries.map((entry) => {
+    const { account } = entry;
+    if (!targets.includes(entry)) return timesIn(worksheetOf(account));
+    if (corrections.length > 0) return timesIn(corrections);
+    const own = needsTime(entry) ? undefined : account.grades.find(isHandedIn)!.handedIn?.at;
+    return [...(own === undefined ? [] : [own]), ...timesIn([...worksheetOf(account), ...rows])];
+  });
+  return {
+    member,
+    entries: entries.map((entry) => (targets.includes(entry) ? timed(entry, row) : entry)),
+    withoutFile: [...(submitted.some(isOfMoodle) ? [] : worksheet), ...(entries.length === 0 ? rows : [])],
+    corrections: corrections.length,
+    rivalTimes: rivalTimes.filter((times) => new Set(times).size > 1),
+    ...(row !== undefined && entries.length > 1 && targets.length !== 1 && { unplaced: row }),
+  };
+}
+
+const timesIn = (rows: readonly Member[]): readonly string[] => rows.map(({ handedInAt }) => handedInAt!);
+
+const needsTime = ({ grades }: Entry): boolean =>
+  grades.some((grade) => attemptsOf(grade).some((attempt) => lacksTime(attempt, grade)));
+
+/** A row is about the submissions that lack a time. Without any, it corrects the only one, or the worksheet. */
+function targetsAmong(entries: readonly Entry[]): readonly Entry[] {
+  const timeless = entries.filter(needsTime);
+  if (timeless.length > 0) return timeless;
+  return entries.length === 1 ? entries : entries.filter(({ row }) => row !== undefined);
+}
+
+/** Gives the row's time to the attempts that lack one, or else to the last attempt. */
+function timed(entry: Entry, row: Member | undefined): Entry {
+  if (row === undefined) return entry;
+  const isLacking = needsTime(entry);
+  const handedIn = { at: row.handedInAt! };
+  const grades = entry.grades.map((grade) => {
+    const attempts = attemptsOf(grade).map((attempt, nth) =>
+      (isLacking ? lacksTime(attempt, grade) : nth === 0) ? { ...attempt, handedIn } : attempt,
+    );
+    return { ...withAttempts(grade, attempts), ...(grade.marks && { marks: grade.marks }) };
+  });
+  return { ...entry, grades, row };
+}
+
+/**
+ * One grade for each exercise that a student has handed in. The attempt with the most points comes first; a course
+ * chooses again after its rules.
+ *
+ * @param student the name of the student's rows.
+ */
+export function gradesOf({ member, entries }: Work, student: string): readonly Grade[] {
+  const grades = entries.flatMap(({ account, grades: its }) =>
+    its.map((grade): Grade => {
+      const attempts = attemptsOf(grade).map((attempt) => creditedTo(student, member, account, attempt));
+      return { ...withAttempts(grade, attempts), ...(grade.marks && { marks: grade.marks }), student };
+    }),
+  );
+  return [...Map.groupBy(grades, ({ exercise }) => exercise).values()].map((its) => {
+    const sorted = its.toSorted((a, b) => pointsOf(b) - pointsOf(a));
+    return its.length === 1 ? its[0]! : withAttempts(sorted[0]!, sorted.flatMap(attemptsOf));
+  });
+}
+
+/** Records under which name an attempt was judged. A group's number must not pass for that of a member. */
+function creditedTo(student: string, member: Member, account: Account, attempt: Attempt): Attempt {
+  if (!account.isGroup)
+    return student === account.student ? attempt : { handedInAs: account.student, ...attempt };
+  // Only one member has the program, or the group would be listed for copying from itself.
+  const { program: _program, likeness: _likeness, isPublished: _isPublished, ...shared } = attempt;
+  return { ...(account.match.members[0] === member ? attempt : shared), group: account.student };
+}

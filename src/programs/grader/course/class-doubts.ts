@@ -1,0 +1,51 @@
+/** The doubts of `paxoslab grade`, where roster and course file are both optional. */
+import { marksOf } from "../class/grades.ts";
+import { withDisplayNames } from "../class/members.ts";
+import { isHeldBack } from "../class/owners.ts";
+import type { ClassReport } from "../class/schema.ts";
+import type { Rostered } from "../class/with-roster.ts";
+import type { Course } from "./course.ts";
+import {
+  doubtsAboutOwners,
+  doubtsAboutPoints,
+  doubtsAboutTables,
+  doubtsAboutTimes,
+  type Doubt,
+  type Places,
+} from "./doubts.ts";
+import { daysLateIn } from "./late.ts";
+
+/** @param report with the roster and the course applied. */
+export function doubtsAboutClass(
+  report: ClassReport,
+  rostered: Rostered | null,
+  course: Course | null,
+  places: Places,
+): readonly Doubt[] {
+  const counted = report.grades.filter((grade) => marksOf(grade).of > 0);
+  const ofCourse = course === null ? [] : doubtsAboutPoints(withDisplayNames(report).grades, course);
+  if (rostered === null)
+    return course === null ? [] : [...doubtsAboutTimes(counted, course, places, []), ...ofCourse];
+  const { roster, rows, accounts, strangers } = rostered;
+  const keys = new Set(counted.map(({ student, exercise }) => `${student}\n${exercise}`));
+  const counts = (student: string | undefined, exercise: string): boolean =>
+    keys.has(`${student}\n${exercise}`);
+  const work = rostered.work.filter(({ member }) =>
+    report.exercises.some((slug) => counts(rows.get(member), slug)),
+  );
+  const submitted = work.flatMap(({ member, entries }) =>
+    entries
+      .flatMap(({ grades }) => grades.filter(({ exercise }) => counts(rows.get(member), exercise)))
+      .map((grade) => ({ ...grade, student: roster.label(member) })),
+  );
+  const uploaded = strangers.flatMap(({ account, grades }) => (isHeldBack(account) ? [] : grades));
+  // Whoever is merely missing from the roster is graded all the same, with a warning.
+  const open = accounts.filter((one) => one.match.basis !== "unknown" || isHeldBack(one));
+  const daysLate = daysLateIn(course, report.exercises, roster.members);
+  return [
+    ...doubtsAboutOwners(open, { ...rostered, work }, roster, places),
+    ...doubtsAboutTables({ ...rostered, work }, roster, places, daysLate),
+    ...(course === null ? [] : doubtsAboutTimes([...submitted, ...uploaded], course, places, roster.members)),
+    ...ofCourse,
+  ];
+}

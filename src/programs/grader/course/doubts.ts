@@ -1,0 +1,240 @@
+/** Lists every guess and every disagreement between the inputs, each with the edit that settles it. */
+import { oneLine } from "../../../course/judge/sentences.ts";
+import { csvTable } from "../../../notebook/files/index.ts";
+import { attemptsOf, isHandedIn } from "../class/attempts.ts";
+import { isMarked, marksOf, rounded } from "../class/grades.ts";
+import type { Directory } from "../class/matching.ts";
+import { namesText } from "../class/members.ts";
+import type { Account } from "../class/owners.ts";
+import type { Member } from "../class/roster.ts";
+import type { Grade } from "../class/schema.ts";
+import { lacksTime, ownTimes, type Collected } from "../class/work.ts";
+import type { Course } from "./course.ts";
+import { lateRuleFor } from "./late.ts";
+import { isTime, type DayOrder } from "./times.ts";
+
+export interface Doubt {
+  readonly text: string;
+  /** What it is about, one item on each line. Where possible, the lines can be pasted into the file to edit. */
+  readonly lines?: readonly string[];
+  /** Whether `paxoslab grade` only warns of it, and still exits with 0. */
+  readonly isMild?: true;
+}
+
+/** The files that advice refers to. */
+export interface Places {
+  readonly roster: string;
+  readonly course: string;
+  /** In a semester: the name of the homework, and its table of times. Otherwise times are in the roster. */
+  readonly homework?: { readonly name: string; readonly times: string };
+}
+
+/**
+ * Asks for the times of some students, in the table that is really read.
+ *
+ * @param lead the text up to and including the verb of the request.
+ */
+export function askForTimes(lead: string, students: readonly string[], { homework, roster }: Places): Doubt {
+  const unique = [...new Set(students)];
+  if (homework === undefined)
+    return { text: `${lead} their times in a column "Handed in" of ${roster}:`, lines: unique };
+  const table = csvTable([["Name", "Handed in"], ...unique.map((student) => [student, "YYYY-MM-DD HH:MM"])]);
+  return { text: `${lead} their times in ${homework.times}:`, lines: table.trimEnd().split(/\r?\n/) };
+}
+
+/** Submissions whose owner is in doubt, as entries for `owners` in the course file. */
+export function doubtsAboutOwners(
+  accounts: readonly Account[],
+  { work }: Collected,
+  roster: Directory,
+  places: Places,
+): readonly Doubt[] {
+  const open = accounts.filter(({ match, grades }) => match.doubt !== undefined && grades.some(isHandedIn));
+  if (open.length === 0) return [];
+  const entries = open.map(({ student, identity, homework, match, isGroup, grades }) => {
+    // A student's number in Canvas is the same for every homework.
+    const isLasting = identity.platform === "canvas" && !isGroup && match.members.length === 0;
+    const scope = homework === "" || isLasting ? "" : ` homework: ${homework},`;
+    const mayBeMixed =
+      match.basis === "ambiguous" &&
+      !grades.some(({ download }) => download) &&
+      grades.length + (grades[0]!.others?.length ?? 0) > 1;
+    const hint = mayBeMixed
+      ? " If its files are from different students, put the email address into their names instead."
+      : "";
+    const counts = match.members.length === 0 ? "nobody" : roster.labels(match.members);
+    return `- { submission: ${JSON.stringify(student)},${scope} student: WHO } # ${match.doubt} For now it counts for ${counts}.${hint}`;
+  });
+  const idle = work.flatMap(({ member, entries: its }) => (its.length === 0 ? roster.label(member) : []));
+  return [
+    {
+      text:
+        `It is not certain whose these submissions are. Correct ${places.roster}, or add these lines under "owners:" in ` +
+        `${places.course} and replace WHO with a name, an email address, a list of them, or "nobody":`,
+      lines: [...entries, ...(idle.length === 0 ? [] : [`# Without a submission: ${namesText(idle)}.`])],
+    },
+  ];
+}
+
+/** Moodle imports a grade by the participant's number, which the folder of a group does not have. */
+export function doubtsAboutGroups(accounts: readonly Account[], tables: readonly Member[]): readonly Doubt[] {
+  const lines = accounts
+    .filter(
+      ({ isGroup, identity, match }) => isGroup && identity.platform === "moodle" && match.members.length > 0,
+    )
+    .map(({ student }) => student);
+  const text =
+    "The grades for these submissions cannot be uploaded. Add Moodle's grading worksheet to the homework's folder:";
+  return lines.length === 0 || tables.some(({ isOfMoodle }) => isOfMoodle) ? [] : [{ text, lines }];
+}
+
+/** Tables that disagree with the files or with each other. */
+export function doubtsAboutTables(
+  { work, strayRows }: Collected,
+  roster: Directory,
+  places: Places,
+  daysLate: (time: string) => number | null,
+): readonly Doubt[] {
+  const rowText = (student: string, { handedInAt, table }: Member): string =>
+    `${student}: ${handedInAt} in ${table}`;
+  const withoutFile = work.flatMap(({ member, withoutFile: rows }) =>
+    rows.map((row) => rowText(roster.label(member), row)),
+  );
+  const unplaced = work.flatMap(({ member, unplaced: row, entries }) =>
+    row === undefined
+      ? []
+      : `${rowText(roster.label(member), row)}, for ${entries.map(({ account }) => account.student).join(" or ")}`,
+  );
+  const rivals = work.flatMap(({ member, rivalTimes }) =>
+    rivalTimes
+      .filter((times) => new Set(times.map(daysLate)).size > 1)
+      .map((times): Doubt => {
+        const student = roster.label(member);
+        const text = `${student} has different times for one submission, of which the last counts: ${times.join("; ")}.`;
+        return places.homework === undefined
+          ? { text: `${text} If that is wrong, correct ${places.roster}.`, isMild: true }
+          : askForTimes(
+              `${text} If ${ownTimes} has several rows for them, delete the wrong ones. Otherwise, give`,
+              [student],
+              places,
+            );
+      }),
+  );
+  const listed = [
+    {
+      text: "These students have a time but no file. Download the submissions again, or delete the time from the table:",
+      lines: withoutFile,
+    },
+    {
+      text: `These rows fit no student in ${places.roster}, or several. Correct their name or email address, or delete them:`,
+      lines: strayRows.map((row) => rowText([row.student, row.email].filter(Boolean).join(" "), row)),
+    },
+    {
+      text:
+        "These times could be those of several submissions. Put the date into the name of each file that came " +
+        'by email, as in "Asha Rao 2026-10-13 ballots.ts", and delete the row if no file needs it:',
+      lines: unplaced,
+    },
+  ];
+  return [...listed.filter(({ lines }) => lines.length > 0), ...rivals];
+}
+
+/**
+ * Submissions whose lateness is guessed.
+ *
+ * @param grades under the names by which a table can refer to the students.
+ * @param tables their rows may have times in a column with an unknown title.
+ */
+export function doubtsAboutTimes(
+  grades: readonly Grade[],
+  course: Course,
+  places: Places,
+  tables: readonly Member[],
+): readonly Doubt[] {
+  const attempts = grades.filter(isHandedIn).flatMap((grade) =>
+    attemptsOf(grade).map((attempt) => ({
+      ...grade,
+      ...attempt,
+      lacksTime: lacksTime(attempt, grade),
+      time: attempt.handedIn,
+    })),
+  );
+  const studentsOf = (its: readonly Grade[]): readonly string[] => its.map(({ student }) => student);
+  const due = attempts.filter(({ exercise }) => course.deadlines.has(exercise));
+  const guessed = attempts.filter((one) => one.lacksTime && one.time && lateRuleFor(one.exercise, course));
+  const timeless = due.filter((one) => one.lacksTime && one.time === undefined);
+  const unread = due.filter(({ time }) => time?.at !== undefined && !isReadable(time.at, course));
+  const doubts: Doubt[] = [];
+  if (guessed.length > 0) {
+    const needsDeadline = guessed.some(({ exercise }) => !course.deadlines.has(exercise));
+    const text =
+      "Canvas marks these students as late without saying how late, so one day is assumed, or none with an extension." +
+      (needsDeadline ? ` Set a deadline in ${course.file}.` : "");
+    doubts.push(askForTimes(`${text} Give`, studentsOf(guessed), places));
+  }
+  if (timeless.length > 0) {
+    const text = `These students' submissions have no time, so they count as on time.${unreadColumnsText(tables)}`;
+    doubts.push({ ...askForTimes(`${text} Give`, studentsOf(timeless), places), isMild: true });
+  }
+  if (unread.length > 0) {
+    const example = JSON.stringify(unread[0]!.time!.at);
+    const text = `These students' times cannot be read, so they count as on time. Instead of ${example}, write 2026-12-01 23:59.`;
+    doubts.push({ ...askForTimes(`${text} Give`, studentsOf(unread), places), isMild: true });
+  }
+  return doubts;
+}
+
+const isReadable = (at: string, { dates }: Course): boolean =>
+  [dates, "day first", "month first"].some((order) => isTime(at, order as DayOrder | null));
+
+function unreadColumnsText(rows: readonly Member[]): string {
+  const titles = [...new Set(rows.flatMap(({ unreadTimes }) => unreadTimes ?? []))];
+  if (titles.length === 0) return "";
+  const columns = titles.map((title) => `"${oneLine(title)}"`).join(", ");
+  return ` There are times in ${columns}, which are read if you call the right column "Handed in".`;
+}
+
+/**
+ * Adjustments that may not mean what they do.
+ *
+ * @param grades with the marks of the course.
+ */
+export function doubtsAboutPoints(grades: readonly Grade[], { adjust, file }: Course): readonly Doubt[] {
+  const exercises = new Set(grades.map(({ exercise }) => exercise));
+  const unsigned = adjust
+    .filter(({ kind, exercise }) => kind === "unsigned" && exercises.has(exercise))
+    .map(
+      ({ student, exercise, points }) => `${student}, ${exercise}: "points: +${points}" or "set: ${points}"`,
+    );
+  const tooHigh = grades.flatMap((grade) => {
+    const { points, of, bonus = 0 } = marksOf(grade);
+    return points > rounded(of + bonus) ? `${grade.student}, ${grade.exercise}: ${points} of ${of}` : [];
+  });
+  return [
+    {
+      text: `These points under "adjust:" in ${file} have no sign, and were added. Say whether to add or to set them:`,
+      lines: unsigned,
+    },
+    {
+      text: `These grades are above the maximum. Correct "adjust:" in ${file}, or write "bonus" for the points that may exceed it:`,
+      lines: tooHigh,
+    },
+  ].filter(({ lines }) => lines.length > 0);
+}
+
+/** An upload has no row for a student without a grade, so the platform keeps the grade from an earlier upload. */
+export function doubtsAboutWithdrawn(grades: readonly Grade[], earlier: readonly Grade[]): readonly Doubt[] {
+  const gradedIn = (all: readonly Grade[]): ReadonlySet<string> =>
+    new Set(
+      all.flatMap((grade) =>
+        isMarked(grade) && marksOf(grade).of > 0 && !grade.isUnassigned ? grade.student : [],
+      ),
+    );
+  const [before, now] = [gradedIn(earlier), gradedIn(grades)];
+  const students = new Set(grades.map(({ student }) => student));
+  const lines = [...students].filter((student) => before.has(student) && !now.has(student));
+  const text =
+    "These students no longer have a grade, which an upload cannot express. " +
+    "If you have uploaded their earlier grade, remove it by hand on the platform:";
+  return lines.length === 0 ? [] : [{ text, lines }];
+}

@@ -1,0 +1,64 @@
+/**
+ * A table and a download are fetched separately, so one may be older than the other. Neither says when it was made:
+ * only an earlier run shows that a file has changed without its time, or a time without its file.
+ */
+import type { Directory } from "../class/matching.ts";
+import { nameOf } from "../class/roster.ts";
+import type { TimedFiles } from "../class/schema.ts";
+import type { Work } from "../class/work.ts";
+import { askForTimes, type Doubt, type Places } from "./doubts.ts";
+
+/**
+ * @param earlier what the last run has returned as `timed`.
+ * @returns the files that belong to each time. A pair in doubt is kept as it was, so that the doubt lasts until it is settled.
+ */
+export function staleTimes(
+  work: readonly Work[],
+  exercises: readonly string[],
+  earlier: readonly TimedFiles[],
+  roster: Directory,
+): { readonly timed: readonly TimedFiles[]; readonly doubts: (places: Places) => readonly Doubt[] } {
+  const known = new Map(earlier.map((one) => [one.submission, one]));
+  const found = work.flatMap(({ member, entries, corrections }) =>
+    entries.flatMap(({ account, grades, row }) => {
+      if (row === undefined) return [];
+      const digestOf = (slug: string): string =>
+        grades.find((one) => one.exercise === slug)?.file?.sha256 ?? "";
+      const now: TimedFiles = {
+        submission: account.isGroup
+          ? `${account.student}: ${member.email ?? nameOf(member)}`
+          : account.student,
+        at: row.handedInAt!,
+        // Another row among the corrections confirms the time for the present files.
+        table: row.isOfMoodle ? worksheet : `${row.table}${corrections > 1 ? ` (row ${corrections})` : ""}`,
+        files: Object.fromEntries(exercises.map((slug) => [slug, digestOf(slug)])),
+      };
+      const then = known.get(now.submission) ?? now;
+      const stale = stalePart(then, now);
+      return { student: roster.label(member), stale, timed: stale === null ? now : then };
+    }),
+  );
+  const doubts = (places: Places): readonly Doubt[] =>
+    (["time", "file"] as const).flatMap((part) => {
+      const students = found.flatMap(({ student, stale }) => (stale === part ? student : []));
+      return students.length === 0 ? [] : askForTimes(texts[part], students, places);
+    });
+  return { timed: found.map(({ timed }) => timed), doubts };
+}
+
+/** Each download of Moodle's worksheet may have another file name. */
+const worksheet = "Moodle's worksheet";
+
+const texts = {
+  time: "These students' files have changed, but their times have not. If the table is older than the download, replace it. Otherwise, confirm",
+  file: "These students' times in Moodle's worksheet have changed, but their files have not. If the download is older than the worksheet, replace it. Otherwise, confirm",
+};
+
+function stalePart(then: TimedFiles, now: TimedFiles): "time" | "file" | null {
+  if (then.table !== now.table) return null;
+  const hasOtherFile = Object.entries(now.files).some(
+    ([slug, digest]) => (then.files[slug] ?? digest) !== digest,
+  );
+  if (then.at === now.at) return hasOtherFile ? "time" : null;
+  return !hasOtherFile && now.table === worksheet ? "file" : null;
+}

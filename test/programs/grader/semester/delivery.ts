@@ -1,0 +1,197 @@
+/** Turns a generated semester into the files that platforms, students and the instructor would make of it. */
+import { stringify } from "yaml";
+import { programWith } from "./prepared.ts";
+import {
+  deduction,
+  extensionDays,
+  keepsDrafts,
+  namesakesOf,
+  pointsSet,
+  type Homework,
+  type Mishap,
+  type Person,
+  type Submission,
+  type Truth,
+} from "./truth.ts";
+
+export type Texts = Readonly<Record<string, string>>;
+
+const dayOf = ({ nth }: Homework, daysLate: number): Date =>
+  new Date(Date.UTC(2026, 9, 11 + 14 * nth + daysLate));
+const dateOf = (homework: Homework, daysLate: number): string =>
+  dayOf(homework, daysLate).toISOString().slice(0, 10);
+export const timeOf = (homework: Homework, { daysLate }: Submission): string =>
+  `${dateOf(homework, daysLate)} 10:00`;
+
+const table = (...rows: readonly (readonly unknown[])[]): string =>
+  rows.map((row) => `${row.join(",")}\n`).join("");
+
+export const rosterOf = ({ enrolled }: Truth): string =>
+  table(
+    ["Name", "Email", "ID", "GitHub username", "Username"],
+    ...enrolled.map(({ name, email, id, account }) => [name, email, id, account, `u${id}`]),
+  );
+
+export function courseOf({ homework, enrolled, favours, late }: Truth): string {
+  const amounts = {
+    deduction: { points: -deduction },
+    set: { set: pointsSet },
+    unsigned: { points: pointsSet },
+  };
+  const due = (its: Homework, days: number): string => `${dateOf(its, days)} 23:59 Z`;
+  return stringify({
+    homework: Object.fromEntries(
+      homework.map((one) => [one.name, { exercises: one.exercises, deadline: due(one, 0) }]),
+    ),
+    points: Object.fromEntries(homework.flatMap(({ exercises }) => exercises.map((slug) => [slug, 10]))),
+    late: { ...late, perDay: `${10 * late.perDay}%` },
+    excused: enrolled
+      .filter(({ from }) => from > 0)
+      .map(({ email }) => ({ student: email, homework: "hw1" })),
+    extensions: favours
+      .filter(({ kind }) => kind === "extension")
+      .map(({ person, homework: its }) => ({
+        student: person.email,
+        homework: its.name,
+        until: due(its, extensionDays),
+      })),
+    adjust: favours.flatMap(({ person, homework: its, kind }) =>
+      kind === "extension"
+        ? []
+        : { student: person.email, exercise: its.exercises[0], ...amounts[kind], because: "oral exam" },
+    ),
+  });
+}
+
+/** Moodle has new numbers for each assignment. Here they collide with the numbers of groups and of Canvas. */
+export const participantOf = (person: Person, { nth, teams }: Homework): number =>
+  5001 + ((teams.flat().indexOf(person) + nth + 1) % teams.flat().length);
+
+const teamNames = ["Team Red", "Team Blue", "Team Green"];
+const placeOf = (person: Person, { teams }: Homework): number =>
+  teams.findIndex((team) => team.includes(person));
+const teamOf = (person: Person, homework: Homework): string => teamNames[placeOf(person, homework)]!;
+const squeezed = (name: string): string => name.replaceAll(/[ '-]/g, "").toLowerCase();
+
+/** What precedes the name of the exercise in the platform's download. */
+function prefixOf(homework: Homework, { authors, daysLate, serial }: Submission): string {
+  const person = authors[0]!;
+  const { name, id, account } = person;
+  const { hasGroups } = homework;
+  switch (homework.platform) {
+    case "moodle":
+      return hasGroups
+        ? `${teamOf(person, homework)}_${5001 + placeOf(person, homework)}_assignsubmission_file/`
+        : `${name.replace("'", "")}_${participantOf(person, homework)}_assignsubmission_file/`;
+    case "canvas": {
+      const owner = hasGroups ? teamOf(person, homework) : name.split(" ").toReversed().join("");
+      return `${squeezed(owner)}${daysLate > 0 ? "_LATE" : ""}_${id}_${serial}_`;
+    }
+    case "gradescope":
+      return `export/submission_${serial}/`;
+    case "github":
+      return `ds-${homework.name}-${account}/`;
+    case "blackboard":
+      return `Homework ${homework.nth + 1}_u${id}_attempt_${dateOf(homework, daysLate)}-10-00-00_`;
+    case "brightspace": {
+      const day = dayOf(homework, daysLate);
+      return `${id - 4900}-77 - ${name} - ${day.getUTCMonth() === 9 ? "Oct" : "Nov"} ${day.getUTCDate()}, 2026 1000 AM/`;
+    }
+  }
+}
+
+const programsOf = (homework: Homework, { serial, points }: Submission, prefix: string): [string, string][] =>
+  homework.exercises.map((slug, nth) => [`${prefix}${slug}.ts`, programWith(points[nth]!, serial)]);
+
+/** The platform as it was at the deadline, or in the end. */
+export type Moment = "deadline" | "end";
+
+export function onPlatform({ submissions, platform }: Homework, moment: Moment): readonly Submission[] {
+  const isThere = ({ daysLate, isDraft }: Submission): boolean =>
+    moment === "deadline" ? daysLate === 0 : !isDraft || keepsDrafts(platform);
+  return submissions.filter((one) => !one.isEmail && isThere(one));
+}
+
+export function downloadOf(homework: Homework, moment: Moment): Texts {
+  const submissions = onPlatform(homework, moment);
+  const files = submissions.flatMap((one) => programsOf(homework, one, prefixOf(homework, one)));
+  if (homework.platform !== "gradescope" || submissions.length === 0) return Object.fromEntries(files);
+  const metadata = submissions.map((one) => [
+    `submission_${one.serial}`,
+    {
+      ":submitters": one.authors.map(({ name, email }) => ({ ":name": name, ":email": email })),
+      ":created_at": `${timeOf(homework, one)} Z`,
+    },
+  ]);
+  return {
+    ...Object.fromEntries(files),
+    "export/submission_metadata.yml": stringify(Object.fromEntries(metadata)),
+  };
+}
+
+/** The instructor saves attachments under the sender's name and date, with the address if two have that name. */
+export function emailsOf(homework: Homework, { people }: Truth, mishap: Mishap | null): Texts {
+  const files = homework.submissions
+    .filter(({ isEmail }) => isEmail)
+    .flatMap((one) => {
+      const person = one.authors[0]!;
+      const needsAddress = namesakesOf(person, people).length > 0 && mishap !== "email without an address";
+      const name = mishap === "email with a misspelt name" ? `${person.name}h` : person.name;
+      const date = mishap === "email without a date" ? "-" : dateOf(homework, one.daysLate);
+      const sender = needsAddress ? `${name} ${person.email}` : name;
+      return programsOf(homework, one, `${sender} ${date} `);
+    });
+  return Object.fromEntries(files);
+}
+
+export function tablesOf(homework: Homework, moment: Moment, mishap: Mishap | null): Texts {
+  const people = homework.teams.flat();
+  const submissionOf = (person: Person) =>
+    onPlatform(homework, moment).findLast(({ authors }) => authors.includes(person));
+  const timeFor = (person: Person): string =>
+    submissionOf(person) ? timeOf(homework, submissionOf(person)!) : "-";
+  const hasGroups = homework.hasGroups && mishap !== "no column of groups";
+  const group = (person: Person | null): readonly string[] =>
+    hasGroups ? [person ? teamOf(person, homework) : "Group"] : [];
+  const late = people.filter((person) => submissionOf(person)?.daysLate);
+  const tables: Partial<Record<Homework["platform"], Texts>> = {
+    moodle: {
+      "worksheet.csv": table(
+        [
+          "Identifier",
+          "Full name",
+          "Email address",
+          ...group(null),
+          "Maximum grade",
+          "Last modified (submission)",
+        ],
+        ...people.map((one) => [
+          `Participant ${participantOf(one, homework)}`,
+          one.name,
+          one.email,
+          ...group(one),
+          10,
+          timeFor(one),
+        ]),
+      ),
+    },
+    canvas:
+      late.length === 0
+        ? {}
+        : { "times.csv": table(["Name", "Handed in"], ...late.map((one) => [one.email, timeFor(one)])) },
+    github: {
+      "classroom.csv": table(
+        ["github_username", "submission_timestamp"],
+        ...people.map((one) => [one.account, timeFor(one)]),
+      ),
+    },
+  };
+  const groups = table(
+    ["Name", "Email", "ID", "Group"],
+    ...people.map((one) => [one.name, one.email, one.id, ...group(one)]),
+  );
+  return {
+    ...(mishap !== "no times" && tables[homework.platform]),
+    ...(homework.platform === "canvas" && hasGroups && { "groups.csv": groups }),
+  };
+}

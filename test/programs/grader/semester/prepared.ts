@@ -1,0 +1,51 @@
+/** Grades real folders of submissions without running them. */
+import { loadedExercise } from "../../../../src/course/judge/index.ts";
+import { isTable } from "../../../../src/programs/cli/grade/semester-folder.ts";
+import {
+  gradeClass,
+  VerdictFile,
+  type ClassReport,
+  type Graders,
+} from "../../../../src/programs/grader/index.ts";
+
+/** A program that gets so many tenths of the points. */
+export const programWith = (tenths: number, serial = 0): string =>
+  `export const submission = [${serial}, ${tenths}];\n`;
+
+const isolation = { kind: "quickjs" } as const;
+
+/** Gives the points that a program asks for. The number of questions carries the submission's serial number. */
+const preparedGraders: Pick<Graders, "grade"> = {
+  async grade({ exercise, text, seed }) {
+    const [questions, tenths] = JSON.parse(/\[.*\]/.exec(text)![0]) as [number, number];
+    const of = loadedExercise(exercise).cases.reduce((sum, { points }) => sum + points, 0);
+    const points = (of * tenths) / 10;
+    const cases = [{ name: "prepared", why: "", of: points, outcome: { kind: "passed" } } as const];
+    const verdict = {
+      exercise,
+      seed,
+      points,
+      of,
+      cases,
+      disqualified: null,
+      behavesLike: null,
+      questions,
+      harm: null,
+    };
+    return { verdict, isolation, took: 0 };
+  },
+};
+
+export async function judgePrepared(folder: string, exercises: readonly string[]): Promise<ClassReport> {
+  const [graders, verdicts] = [preparedGraders as Graders, await VerdictFile.open(null)];
+  const report = await gradeClass({
+    paths: [folder],
+    exercises,
+    seed: 7,
+    graders,
+    isolation,
+    jobs: 8,
+    verdicts,
+  });
+  return { ...report, leftOut: (report.leftOut ?? []).filter(({ path }) => !isTable(path)) };
+}

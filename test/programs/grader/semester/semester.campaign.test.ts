@@ -1,0 +1,27 @@
+import { expect, it } from "vitest";
+import { folderOfSuite } from "../../../folders.ts";
+import { violationsIn, type Counts } from "./property.ts";
+import { mishaps, platforms } from "./truth.ts";
+
+const folder = folderOfSuite();
+
+it(
+  "in 10,000 semesters, every student has the true total or a listed doubt",
+  { timeout: 3_600_000 },
+  async () => {
+    const counts: Counts = {};
+    const violations: string[] = [];
+    for (let seed = 0; seed < 10_000; seed++) violations.push(...(await violationsIn(seed, folder, counts)));
+    console.log(counts);
+    expect(violations).toEqual([]);
+    const kinds = [
+      ...Object.keys(mishaps),
+      ...platforms,
+      "moodle groups",
+      "canvas groups",
+      "gradescope groups",
+      "clean semesters",
+    ];
+    expect(kinds.filter((kind) => (counts[kind] ?? 0) < 100)).toEqual([]);
+  },
+);

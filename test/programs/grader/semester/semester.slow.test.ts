@@ -1,0 +1,31 @@
+import { expect, it } from "vitest";
+import { folderOfSuite } from "../../../folders.ts";
+import type { Outcome } from "./instructor.ts";
+import { violationsIn, type Counts } from "./property.ts";
+import type { Truth } from "./truth.ts";
+
+const folder = folderOfSuite();
+const seeds = Array.from({ length: 20 }, (_, seed) => seed);
+
+it("every student has the true total or a listed doubt, and following the advice settles all doubts", async () => {
+  const counts: Counts = {};
+  for (const seed of seeds) expect(await violationsIn(seed, folder, counts)).toEqual([]);
+  expect(counts["clean semesters"]).toBeGreaterThan(0);
+  expect(counts["listed students with a wrong total"]).toBeGreaterThan(0);
+});
+
+it.each<[string, (outcome: Outcome, truth: Truth) => Outcome["doubts"], RegExp]>([
+  ["lists nobody", () => [], /silently, .* points instead of/],
+  [
+    "lists everybody",
+    (_, { homework, enrolled }) =>
+      homework.map((one) => ({ text: "", lines: enrolled.map(({ email }) => email), homework: one })),
+    /needlessly, .* is listed/,
+  ],
+])("a grader that %s does not satisfy that", async (_, doubtsOf, violation) => {
+  const tamper = (outcome: Outcome, truth: Truth): Outcome => ({
+    ...outcome,
+    doubts: doubtsOf(outcome, truth),
+  });
+  expect((await violationsIn(1, folder, {}, tamper)).join("\n")).toMatch(violation);
+});

@@ -1,0 +1,214 @@
+/** Generates a semester as it really happened, and computes its totals without any code of the grader. */
+import { createRandom, type Random } from "../../../../src/protocols/core/index.ts";
+
+export interface Person {
+  readonly name: string;
+  readonly email: string;
+  /** The number in Canvas, which is also the roster's ID. */
+  readonly id: number;
+  readonly account: string;
+  /** The first and the last homework, counted from 0, in which the student takes part. */
+  readonly from: number;
+  readonly to: number;
+}
+
+export interface Submission {
+  readonly serial: number;
+  /** Several for a group. */
+  readonly authors: readonly Person[];
+  /** Out of 10, for each exercise of the homework. */
+  readonly points: readonly number[];
+  readonly daysLate: number;
+  readonly isEmail: boolean;
+  /** A first version. Most platforms drop it when the next one comes. */
+  readonly isDraft: boolean;
+}
+
+export const platforms = ["moodle", "canvas", "gradescope", "github", "blackboard", "brightspace"] as const;
+export type Platform = (typeof platforms)[number];
+
+/** What can go wrong when a homework is delivered, and on which platforms. */
+export const mishaps = {
+  "stale table": ["moodle", "github"],
+  "stale download": ["moodle"],
+  "not judged again": platforms,
+  "no times": ["moodle", "canvas", "github"],
+  "no column of groups": ["moodle", "canvas"],
+  "email without a date": platforms,
+  "email with a misspelt name": platforms,
+  "email without an address": platforms,
+} as const;
+export type Mishap = keyof typeof mishaps;
+
+export interface Homework {
+  readonly nth: number;
+  readonly name: string;
+  readonly exercises: readonly string[];
+  readonly platform: Platform;
+  /** Everybody who takes part, alone unless the homework is done in groups. */
+  readonly teams: readonly (readonly Person[])[];
+  readonly hasGroups: boolean;
+  readonly submissions: readonly Submission[];
+  readonly mishap: Mishap | null;
+}
+
+/** An entry of the course file about one student and one homework. */
+export interface Favour {
+  readonly person: Person;
+  readonly homework: Homework;
+  /** `unsigned` is meant as `set`, but written as `points: 5`. */
+  readonly kind: "extension" | "deduction" | "set" | "unsigned";
+}
+
+export interface Truth {
+  readonly people: readonly Person[];
+  /** Who is on the roster at the end. */
+  readonly enrolled: readonly Person[];
+  readonly homework: readonly Homework[];
+  readonly favours: readonly Favour[];
+  readonly late: { readonly perDay: number; readonly most: number; readonly free: number };
+}
+
+const names = [
+  "Asha Rao",
+  "Wei Chen",
+  "Zoë Müller",
+  "Ben O'Neil",
+  "Ольга Иванова",
+  "Ana-María Nuñez",
+  "Dev Rao",
+  "राम शर्मा",
+];
+const exercises = [["ballots", "quorum"], ["acceptor"], ["learner"]];
+
+export const keepsDrafts = (platform: Platform): boolean =>
+  platform === "blackboard" || platform === "brightspace";
+
+export const namesakesOf = (person: Person, people: readonly Person[]): readonly Person[] =>
+  people.filter((other) => other !== person && other.name === person.name);
+
+export function truthOf(seed: number): Truth {
+  const random = createRandom(seed, "semester");
+  const last = random.integer(1, 2);
+  const isTidy = random.chance(0.3);
+  const chosen = random.shuffle(names).slice(0, random.integer(3, 5));
+  const all = random.chance(0.6) ? random.shuffle([...chosen, chosen[0]!]) : chosen;
+  const people = all.map((name, nth): Person => ({
+    name,
+    email: `s${nth}@uni.example`,
+    id: 5001 + nth,
+    account: `user${nth}x`,
+    from: nth === 0 && random.chance(0.4) ? 1 : 0,
+    to: nth === 1 && !isTidy && random.chance(0.5) ? random.integer(0, last - 1) : last,
+  }));
+  const homework = exercises
+    .slice(0, last + 1)
+    .map((_, nth) => homeworkOf(nth, people, last, isTidy, random));
+  const enrolled = people.filter(({ to }) => to === last);
+  const kinds = [
+    "extension",
+    "extension",
+    "deduction",
+    "set",
+    ...(isTidy ? [] : ["unsigned" as const]),
+  ] as const;
+  const favours = enrolled
+    .filter(() => random.chance(0.3))
+    .map((person) => ({
+      person,
+      homework: random.pick(homework.slice(person.from)),
+      kind: random.pick(kinds),
+    }));
+  const late = { perDay: random.integer(1, 3), most: random.integer(1, 4), free: random.integer(0, 4) };
+  return { people, enrolled, homework, favours, late };
+}
+
+function homeworkOf(
+  nth: number,
+  people: readonly Person[],
+  last: number,
+  isTidy: boolean,
+  random: Random,
+): Homework {
+  // If a file has nothing but the name, nobody could tell a student from a namesake who has left.
+  const hasLostNamesake = people.some((one) => one.to < last && namesakesOf(one, people).length > 0);
+  const platform = random.pick(platforms.filter((one) => one !== "brightspace" || !hasLostNamesake));
+  const hasGroups = ["moodle", "canvas", "gradescope"].includes(platform) && random.chance(0.35);
+  const possible = (Object.keys(mishaps) as Mishap[]).filter(
+    (mishap) =>
+      (mishaps[mishap] as readonly Platform[]).includes(platform) &&
+      (hasGroups || mishap !== "no column of groups") &&
+      !(
+        hasLostNamesake &&
+        (mishap === "email without an address" || (mishap === "no times" && platform === "moodle"))
+      ),
+  );
+  const present = random.shuffle(people.filter(({ from, to }) => from <= nth && nth <= to));
+  const teams = [...Map.groupBy(present, (_, place) => (hasGroups ? Math.floor(place / 2) : place)).values()];
+  let serial = 100 * nth;
+  const submit = (
+    authors: readonly Person[],
+    daysLate: number,
+    kind: Partial<Submission> = {},
+  ): Submission => ({
+    serial: ++serial,
+    authors,
+    points: exercises[nth]!.map(() => random.integer(0, 10)),
+    daysLate,
+    isEmail: false,
+    isDraft: false,
+    ...kind,
+  });
+  const onPlatform = teams
+    .filter((_, place) => place === 0 || random.chance(0.85))
+    .flatMap((team) => {
+      const daysLate = random.chance(0.4) ? random.integer(1, 6) : 0;
+      const hasDraft = daysLate > 0 && random.chance(0.6);
+      return [...(hasDraft ? [submit(team, 0, { isDraft: true })] : []), submit(team, daysLate)];
+    });
+  const emailDays = random.shuffle([0, 1, 2, 3, 4, 5, 6, 7, 8]);
+  const emails = present
+    .filter(() => random.chance(0.25))
+    // The dates of two emails differ, so that namesakes never overwrite each other's file.
+    .map((person, place) => submit([person], emailDays[place]!, { isEmail: true }));
+  return {
+    nth,
+    name: `hw${nth + 1}`,
+    exercises: exercises[nth]!,
+    platform,
+    teams,
+    hasGroups,
+    submissions: [...onPlatform, ...emails],
+    mishap: !isTidy && random.chance(0.6) ? random.pick(possible) : null,
+  };
+}
+
+export const extensionDays = 3;
+export const pointsSet = 5;
+export const deduction = 2;
+
+/** Tries every way to spend the free days, and every submission for each exercise. */
+export function trueTotal(person: Person, { homework, favours, late }: Truth): number {
+  const pointsIn = (its: Homework, free: number): number => {
+    const favour = favours.find((one) => one.person === person && one.homework === its)?.kind;
+    const submissions = its.submissions.filter(
+      ({ authors, isDraft }) => authors.includes(person) && (!isDraft || keepsDrafts(its.platform)),
+    );
+    const each = its.exercises.map((_, place) => {
+      const left = submissions.map(({ points, daysLate }) => {
+        const paid = Math.max(0, daysLate - free - (favour === "extension" ? extensionDays : 0));
+        return paid > late.most ? 0 : points[place]! - paid * late.perDay;
+      });
+      if (place === 0 && (favour === "set" || favour === "unsigned")) return pointsSet;
+      return Math.max(0, Math.max(0, ...left) - (place === 0 && favour === "deduction" ? deduction : 0));
+    });
+    return each.reduce((sum, points) => sum + points);
+  };
+  const best = ([first, ...later]: readonly Homework[], free: number): number =>
+    first === undefined
+      ? 0
+      : Math.max(
+          ...Array.from({ length: free + 1 }, (_, used) => pointsIn(first, used) + best(later, free - used)),
+        );
+  return best(homework.slice(person.from), late.free);
+}

@@ -43,7 +43,8 @@ export const fileLimits = {
   attachment: { kind: "a file of an exercise", bytes: 64 * megabyte },
   report: { kind: "a grading report", bytes: longestString, allowsPipes: true, values: 50_000_000 },
   savedRun: { kind: "a saved run", bytes: 64 * megabyte, allowsPipes: true },
-  savedSearch: { kind: "a saved search", bytes: 4_096 * megabyte, allowsPipes: true },
+  // Node reads and writes less than 2 GB in one call.
+  savedSearch: { kind: "a saved search", bytes: 2_047 * megabyte, allowsPipes: true },
   history: {
     kind: "a history",
     bytes: longestString,

@@ -59,14 +59,11 @@ export async function readBytes(
 const startBytes = 4_096;
 const chunkBytes = 2 ** 20;
 
-/** Node reads less than 2 GB in one call. */
-const maxBytesPerCall = 2 ** 30;
-
 /** Reads until the buffer is full or the file ends, and returns the number of bytes. */
 async function fill(file: FileHandle, buffer: Buffer): Promise<number> {
   let length = 0;
   while (length < buffer.length) {
-    const { bytesRead } = await file.read(buffer.subarray(length, length + maxBytesPerCall));
+    const { bytesRead } = await file.read(buffer.subarray(length));
     if (bytesRead === 0) break;
     length += bytesRead;
   }

@@ -61,8 +61,8 @@ it("paxoslab site names an oversized lesson", async () => {
 });
 
 it.each([
-  [5_000, "it is 5,000 MB, and the limit for a saved search is 4,096 MB."],
-  [3_000, "is no saved search"],
+  [5_000, "it is 5,000 MB, and the limit for a saved search is 2,047 MB."],
+  [2_000, "is no saved search"],
 ])(
   "a file of %d MB is rejected as a saved search without being read",
   needsPosix,

@@ -1,5 +1,6 @@
 import {
-  sameData,
+  groupedBy,
+  milliseconds,
   type Input,
   type NodeId,
   type Property,
@@ -16,6 +17,7 @@ import {
   type Model,
   type Sometimes,
 } from "../../engine/check/index.ts";
+import { sameText } from "../../engine/check/canonical.ts";
 import type { StepInvariant, TimeBounds } from "../../protocols/core/model.ts";
 import { SettingError, type FamilyMember } from "../../protocols/core/family.ts";
 import {
@@ -50,13 +52,13 @@ export function anyStormTest<V extends Vocabulary>(test: StormTest<V>): AnyStorm
 }
 
 /**
- * Storms in which may happen what the model allows: its requests, each now or later or not at all, and faults
+ * Storms in which may happen what the model allows: its requests, in the order that it demands, and faults
  * of the kinds it has. What is too large to explore can at least be tried at random.
  *
  * @throws SettingError if the model has timers that only ring when it is quiet.
  */
 export function asStorms<V extends Vocabulary>(model: Model<V>): StormProfile<V> {
-  const { requests = [], crashes, timers } = model;
+  const { crashes, timers } = model;
   if (timers === "when quiet") {
     throw new SettingError('Random storms cannot keep to `timers: "when quiet"`; leave out one of the two.');
   }
@@ -75,12 +77,38 @@ export function asStorms<V extends Vocabulary>(model: Model<V>): StormProfile<V>
       diskLoss: crashes?.disk === "may be lost" ? 0.5 : 0,
     },
     strikes: mayCrash && crashes.strikes !== "between steps" ? 3 : 0,
-    requests: (_, calm: Time, random: Random): readonly Scheduled<V>[] =>
-      requests
-        .filter(() => random.chance(0.9))
-        .map((request) => ({ at: random.integer(0, calm), action: { kind: "request", ...request } })),
+    requests: (_, calm, random) => drawRequests(model, calm, random),
   };
 }
+
+/** Unordered requests come at any time, and a few never. Ordered ones wait for their turn, so that none is skipped. */
+function drawRequests<V extends Vocabulary>(
+  { requests = [], requestOrder = "any" }: Model<V>,
+  calm: Time,
+  random: Random,
+): readonly Scheduled<V>[] {
+  if (requestOrder === "any") {
+    return requests
+      .filter(() => random.chance(0.9))
+      .map((request) => ({ at: random.integer(0, calm), action: { kind: "request", ...request } }));
+  }
+  // In a burst, clients call again at once and their calls overlap. Otherwise the calls are spread among the faults.
+  const isBurst = random.chance(0.5);
+  const from = isBurst ? random.integer(0, calm) : 0;
+  const until = isBurst ? from + burstLength : calm;
+  const waitsFor = requestOrder === "listed" ? "node" : "reply";
+  return [...groupedBy(requests, ({ node }) => node).values()].flatMap((own) => {
+    const times = own.map(() => random.integer(from, until)).sort((a, b) => a - b);
+    return own.map((request, index) => ({
+      at: times[index]!,
+      action: { kind: "request", ...request },
+      waitsFor,
+    }));
+  });
+}
+
+/** About one round trip in the stormy network. */
+const burstLength = milliseconds(20);
 
 /** In a model, the drift is one of the time that a clock takes; in a storm, one of its speed. */
 const speedDrift = ({ drift = 0 }: TimeBounds): number => drift / (1 + drift);
@@ -219,12 +247,12 @@ class RequestDesk<V extends Vocabulary> {
   mayAsk(node: NodeId, request: V["request"]): boolean {
     if (this.#awaited.has(node)) return false;
     const candidates = this.#order === "any" ? this.#left : [this.#left.find((other) => other.node === node)];
-    return candidates.some((left) => left !== undefined && sameData(left, { node, request }));
+    return candidates.some((left) => left !== undefined && sameText(left, { node, request }));
   }
 
   note(node: NodeId, input: Input<V>, { effects }: Transition<V>): void {
     if (input.kind === "request") {
-      const index = this.#left.findIndex((left) => sameData(left, { node, request: input.request }));
+      const index = this.#left.findIndex((left) => sameText(left, { node, request: input.request }));
       this.#left = this.#left.toSpliced(index, 1);
       if (this.#order === "one at a time") this.#awaited.add(node);
     }

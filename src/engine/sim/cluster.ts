@@ -15,6 +15,7 @@ import {
 import type { StepInvariant } from "../../protocols/core/model.ts";
 import { Host, type Job } from "./host.ts";
 import { inputOf, type Incoming, type Sent } from "./event-queue.ts";
+import { isolated } from "./isolation.ts";
 import { PropertyMonitor, type BrokenProperty } from "./property-monitor.ts";
 import type { Decided, DropReason, InputEvent, TraceEvent } from "./trace.ts";
 
@@ -103,7 +104,10 @@ export class Cluster<V extends Vocabulary> {
   constructor(options: ClusterOptions<V>) {
     const { protocol, names, clockRates, choose } = options;
     this.#options = options;
-    this.hosts = names.map((_, node) => new Host(protocol, node, clockRates[node] ?? 1, choose));
+    const keepsStates = (options.stepInvariants?.length ?? 0) > 0;
+    this.hosts = names.map(
+      (_, node) => new Host(isolated(protocol, keepsStates), node, clockRates[node] ?? 1, choose),
+    );
     this.monitor = new PropertyMonitor(options.properties, options.stepInvariants);
     this.#isWatched = options.keepsTrace || options.observer !== undefined;
   }

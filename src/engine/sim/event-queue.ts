@@ -1,6 +1,7 @@
 import TinyQueue from "tinyqueue";
 import type { Input, NodeId, Time, Vocabulary } from "../../protocols/core/index.ts";
-import type { NetworkFault, NodeFault } from "../../protocols/core/schedule.ts";
+import type { NetworkFault, NodeFault, Scheduled } from "../../protocols/core/schedule.ts";
+import { normalised } from "./copy.ts";
 import type { EffectEvent } from "./trace.ts";
 
 /** An event that will happen. */
@@ -31,6 +32,7 @@ export interface ClientRequest<V extends Vocabulary> extends Due {
   readonly kind: "request";
   readonly node: NodeId;
   readonly request: V["request"];
+  readonly waitsFor?: Scheduled<V>["waitsFor"];
 }
 
 /** What reaches a node: a message, the end of a timer, or a request. */
@@ -49,7 +51,7 @@ export function inputOf<V extends Vocabulary>(incoming: Incoming<V>): Handled<V>
     case "timer":
       return { kind: "timer", timer: incoming.timer };
     case "request":
-      return { kind: "request", request: incoming.request };
+      return { kind: "request", request: normalised(incoming.request) };
   }
 }
 

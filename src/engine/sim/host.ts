@@ -6,13 +6,14 @@ import type {
   Effect,
   Input,
   NodeId,
-  Protocol,
   Time,
   Transition,
   Vocabulary,
 } from "../../protocols/core/index.ts";
 import { inOutcome } from "../../protocols/core/outcomes.ts";
+import { copyOf } from "./copy.ts";
 import type { Handled, PendingInput, WorkDone } from "./event-queue.ts";
+import type { NodeCode } from "./isolation.ts";
 import type { Served } from "./trace.ts";
 
 const nothing: readonly never[] = [];
@@ -20,7 +21,7 @@ const nothing: readonly never[] = [];
 /** A machine with one process of the protocol on it: memory, disk, clock, timers. */
 export class Host<V extends Vocabulary> {
   readonly node: NodeId;
-  readonly #protocol: Protocol<V>;
+  readonly #code: NodeCode<V>;
   readonly #clockRate: number;
   readonly #draw: Chooser | undefined;
   #state: V["state"] | null = null;
@@ -47,8 +48,8 @@ export class Host<V extends Vocabulary> {
   busyTime: Duration = 0;
 
   /** @param draw makes the choices of steps; without it, a script does. */
-  constructor(protocol: Protocol<V>, node: NodeId, clockRate: number, draw?: Chooser) {
-    this.#protocol = protocol;
+  constructor(code: NodeCode<V>, node: NodeId, clockRate: number, draw?: Chooser) {
+    this.#code = code;
     this.node = node;
     this.#clockRate = clockRate;
     this.#draw = draw;
@@ -57,8 +58,8 @@ export class Host<V extends Vocabulary> {
 
   /** A copy for a trial run, without the queued inputs, and with draws of its own. */
   copy(draw: Chooser): Host<V> {
-    const copy = new Host(this.#protocol, this.node, this.#clockRate, draw);
-    copy.#state = this.#state;
+    const copy = new Host(this.#code, this.node, this.#clockRate, draw);
+    copy.#state = copyOf(this.#state);
     copy.#timers = new Map(this.#timers);
     copy.disk = this.disk;
     copy.isUp = this.isUp;
@@ -76,7 +77,7 @@ export class Host<V extends Vocabulary> {
   }
 
   boot(): void {
-    this.#state = this.#protocol.initial(this.node);
+    this.#state = this.#code.initial(this.node);
     this.isUp = true;
   }
 
@@ -115,11 +116,11 @@ export class Host<V extends Vocabulary> {
     if (this.#draw !== undefined) {
       this.chosen = nothing;
       this.context = { self, now: shown, choose: this.#choose };
-      return this.#protocol.step(this.#state, input, this.context);
+      return this.#code.step(this.#state, input, this.context);
     }
     const { result, chosen } = inOutcome(this.outcome, (choose) => {
       this.context = { self, now: shown, choose };
-      return this.#protocol.step(this.#state, input, this.context);
+      return this.#code.step(this.#state, input, this.context);
     });
     this.chosen = chosen;
     return result;

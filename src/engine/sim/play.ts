@@ -11,6 +11,7 @@ import {
   type TimerSpan,
   type Vocabulary,
 } from "../../protocols/core/index.ts";
+import { normalised } from "./copy.ts";
 import type { Host } from "./host.ts";
 import type { Sent } from "./event-queue.ts";
 import { report, withOrigin, type Run } from "./run.ts";
@@ -179,7 +180,7 @@ class Playing<V extends Vocabulary> implements Environment<V> {
   /** The message of this action; of several equal ones, the one that was sent first. */
   #find({ from, to, message }: InFlight<V>, stays: boolean): Sent<V> | undefined {
     const index = this.#inFlight.findIndex(
-      (sent) => sent.node === from && sent.to === to && sameData(sent.message, message),
+      (sent) => sent.node === from && sent.to === to && sameData(sent.message, normalised(message)),
     );
     const sent = this.#inFlight[index];
     if (sent !== undefined && !stays) this.#inFlight.splice(index, 1);

@@ -11,6 +11,7 @@ import {
 } from "../../protocols/core/index.ts";
 import type { CrashBefore, MessageFault, NetworkFault, NodeFault } from "../../protocols/core/schedule.ts";
 import { Cluster, type Environment, type Referee } from "./cluster.ts";
+import { normalised } from "./copy.ts";
 import {
   allOf,
   EventQueue,
@@ -25,6 +26,7 @@ import type { Host } from "./host.ts";
 import { calmNetwork } from "./network.ts";
 import { ProgressGuard, usualStepLimit, type Progress } from "./progress/guard.ts";
 import { outlookFor } from "./progress/outlook.ts";
+import { RequestQueues } from "./request-queues.ts";
 import { report, withOrigin, type Ending, type Run } from "./run.ts";
 import { canRepeat, namesOf, nounFor, requireSound, requireSoundAction, type Setup } from "./setup.ts";
 import { asPending, CountedRules, scheduleOrder, Timetable } from "./timetable.ts";
@@ -62,6 +64,7 @@ class Simulation<V extends Vocabulary> implements Environment<V> {
   readonly #cluster: Cluster<V>;
   readonly #eventQueue: Queue<Pending<V>>;
   readonly #partitions = new Partitions();
+  readonly #waitingRequests = new RequestQueues<V>();
   readonly #transport: Transport;
   readonly #timerRandom: Random;
   readonly #crashRules: CountedRules<CrashBefore<V>, Effect<V>>;
@@ -87,7 +90,7 @@ class Simulation<V extends Vocabulary> implements Environment<V> {
     this.#messageFaults = new CountedRules(
       setup.messageFaults,
       (fault, from, { to, message }) =>
-        fault.from === from && fault.to === to && sameData(fault.message, message),
+        fault.from === from && fault.to === to && sameData(normalised(fault.message), message),
     );
     this.#cluster = new Cluster({
       protocol: setup.protocol,
@@ -158,6 +161,7 @@ class Simulation<V extends Vocabulary> implements Environment<V> {
       if (cluster.steps - cluster.lastProgressStep >= untilIdle && this.#timetable.isOver)
         return "step limit";
       if (cluster.steps >= this.#guard.next && this.#guard.isHopeless()) return "no progress";
+      if (this.#waitingRequests.submitNext(this.#processor, cluster.now)) continue;
       const next = this.#eventQueue.pop();
       if (next === undefined) return "quiet";
       if (next.at > untilTime) {
@@ -200,10 +204,11 @@ class Simulation<V extends Vocabulary> implements Environment<V> {
     this.#processor.receive(host, arrival);
   }
 
-  /** A request to a node that is down is lost. */
+  /** A request to a node that is down is lost, unless it waits. */
   #request(demand: ClientRequest<V>): void {
     const host = this.#cluster.host(demand.node);
-    if (host.isUp) this.#processor.receive(host, demand);
+    if (demand.waitsFor !== undefined) this.#waitingRequests.add(host, demand);
+    else if (host.isUp) this.#processor.receive(host, demand);
   }
 
   #applyFault(fault: NodeFault | NetworkFault): void {
@@ -271,6 +276,7 @@ class Simulation<V extends Vocabulary> implements Environment<V> {
   }
 
   onDecision(decided: Decided<V>): void {
+    this.#waitingRequests.onDecision(decided.node);
     const { clients } = this.#setup;
     if (clients === undefined) return;
     for (const scheduled of clients(decided)) {

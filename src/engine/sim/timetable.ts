@@ -75,9 +75,12 @@ export class Timetable<V extends Vocabulary> {
   }
 }
 
-export function asPending<V extends Vocabulary>({ at, action }: Scheduled<V>, order: number): Pending<V> {
+export function asPending<V extends Vocabulary>(
+  { at, action, waitsFor }: Scheduled<V>,
+  order: number,
+): Pending<V> {
   return action.kind === "request"
-    ? { at, order, kind: "request", node: action.node, request: action.request }
+    ? { at, order, kind: "request", node: action.node, request: action.request, waitsFor }
     : { at, order, kind: "fault", fault: action };
 }
 

@@ -33,7 +33,7 @@ export interface Model<V extends Vocabulary> {
    * function alone is called by its own text.
    */
   readonly invariants?: readonly (NamedPredicate<V> | StatePredicate<V>)[];
-  /** What must be true of the states of a node before and after each of its steps, such as "a term never falls". */
+  /** What must be true of a node's states before and after each step, such as "no step lowers the term". A crash is not a step. */
   readonly stepInvariants?: readonly StepInvariant<V>[];
   /** What must be seen at least once. Without it, the other properties may hold vacuously. */
   readonly sometimes?: readonly Sometimes<V>[];

@@ -4,6 +4,12 @@ import type { Duration, Effect, NodeId, Time, Vocabulary } from "./index.ts";
 export interface Scheduled<V extends Vocabulary> {
   readonly at: Time;
   readonly action: Action<V>;
+  /**
+   * Makes `at` the earliest time of a request. With `node`, the request waits until its node is running instead of being
+   * lost. With `reply`, it also waits for the node's first decision after the previous such request. Requests that wait
+   * at one node keep their order.
+   */
+  readonly waitsFor?: "node" | "reply";
 }
 
 /** A request or a fault. */

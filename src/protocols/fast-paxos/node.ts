@@ -9,6 +9,7 @@ import {
   type Participation,
   type Protocol,
 } from "../core/index.ts";
+import { markPure } from "../core/purity.ts";
 import { perNode } from "../core/parts.ts";
 import { onPeerVote, onPhase1a, onPhase2a, onProposal } from "./acceptor.ts";
 import {
@@ -56,13 +57,14 @@ export function fastPaxos<V>(configuration: Configuration<V>): Protocol<FastPaxo
 export function fastPaxos(configuration: Configuration): Protocol<FastPaxos> {
   const common = settingsOf(configuration);
   const at = perNode(common);
-  return {
+  const protocol: Protocol<FastPaxos> = {
     name: configuration.rounds === "classic" ? "Paxos, in the words of Fast Paxos" : "Fast Paxos",
     phrases: fastPaxosPhrases,
     initial: () => blank,
     step: (state, input, { self }) => step(state, input, at(self)),
     needs: () => needsOf(common),
   };
+  return markPure(protocol, configuration.rules);
 }
 
 /** A round can begin, and its votes can choose a value. */

@@ -1,11 +1,10 @@
-import { digestOf, signatures } from "../byzantine/signatures.ts";
+import { digestOf } from "../byzantine/signatures.ts";
 import {
   and,
   andThen,
   emptyArray,
   itemAt,
   itemsFrom,
-  milliseconds,
   needsAny,
   nodes,
   retryTimer,
@@ -18,6 +17,7 @@ import {
   type Protocol,
   type Transition,
 } from "../core/index.ts";
+import { markPure } from "../core/purity.ts";
 import { perNode } from "../core/parts.ts";
 import {
   genesisQC,
@@ -34,7 +34,7 @@ import type { Forward, Generic, Message, Reply } from "./messages.ts";
 import { collectorOf, enter, keepPace, leaderOf, onViewTimer, viewOf } from "./pacemaker.ts";
 import { hotStuffPhrases } from "./phrases.ts";
 import { emptyPool, withCommand } from "./pool.ts";
-import { soundRules } from "./rules.ts";
+import { settingsOf } from "./settings.ts";
 import { askForMissing, attach, learn, onBlocks, onCatchUp, onMissing, replay, replyTo } from "./update.ts";
 import {
   send,
@@ -79,33 +79,14 @@ export function hotStuff(configuration: Configuration): Protocol<HotStuff> {
     pool: emptyPool,
     waiting: emptyArray,
   };
-  return {
+  const protocol: Protocol<HotStuff> = {
     name: "HotStuff",
     phrases: hotStuffPhrases,
     initial: () => initial,
     step: (state, input, { self }) => step(state, input, at(self)),
     needs: () => [needsAny(common.group.quorum, nodes(common.group.nodes))],
   };
-}
-
-/** @throws RangeError for a number that makes no sense. */
-function settingsOf(configuration: Configuration): Omit<NodeSettings, "self"> {
-  const { group, service, batch = 64, tenure = 1, votesTo = "leader" } = configuration;
-  for (const [setting, value] of Object.entries({ batch, tenure })) {
-    if (value >= 1 && Number.isInteger(value)) continue;
-    throw new RangeError(`${setting} must be a whole number of at least 1; got ${value}.`);
-  }
-  const usual = { timeout: milliseconds(150), doublings: 4, retry: milliseconds(300) };
-  return {
-    group,
-    service,
-    batch,
-    tenure,
-    votesTo,
-    timing: { ...usual, ...configuration.timing },
-    authentication: configuration.authentication ?? signatures,
-    rules: { ...soundRules, ...configuration.rules },
-  };
+  return markPure(protocol, configuration.service, configuration.rules);
 }
 
 /** What must survive a crash is on disk before any message leaves: no vote can be forgotten. */

@@ -11,6 +11,7 @@ import {
   type Input,
   type Protocol,
 } from "../core/index.ts";
+import { markPure } from "../core/purity.ts";
 import { perNode } from "../core/parts.ts";
 import { onAccept, onPrepare } from "./acceptor.ts";
 import { onCampaignTimer, onNack, onPromise } from "./candidate.ts";
@@ -52,7 +53,7 @@ export function joinedLog(configuration: JoinedConfiguration): Protocol<JoinedLo
     leading: null,
     leader: null,
   };
-  return {
+  const protocol: Protocol<JoinedLog> = {
     name: "the joined log",
     initial: () => fresh,
     step(state, input, { self }) {
@@ -64,6 +65,7 @@ export function joinedLog(configuration: JoinedConfiguration): Protocol<JoinedLo
     },
     needs: () => needsQuorums(common.quorums),
   };
+  return markPure(protocol, configuration.service, configuration.parts, configuration.joints);
 }
 
 /** The replica executes once more what is known to be chosen. */

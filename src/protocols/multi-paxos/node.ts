@@ -15,6 +15,7 @@ import {
   type Time,
   type Transition,
 } from "../core/index.ts";
+import { markPure } from "../core/purity.ts";
 import { perNode } from "../core/parts.ts";
 import { onAccept, onPrepare } from "./acceptor.ts";
 import { isIdle, onExecute, onForwarded, onReconfigure, submitWaiting } from "./clients.ts";
@@ -63,13 +64,14 @@ export function multiPaxos(configuration: Configuration): Protocol<MultiPaxos> {
     wanted: emptyArray,
     reads: emptyArray,
   };
-  return {
+  const protocol: Protocol<MultiPaxos> = {
     name: "Multi-Paxos",
     phrases: multiPaxosPhrases,
     initial: () => initial,
     step: (state, input, { self, now }) => step(state, input, now, at(self)),
     needs: (states) => needsQuorums(quorumsKnownTo(states, common)),
   };
+  return markPure(protocol, configuration.service, configuration.rules);
 }
 
 /**

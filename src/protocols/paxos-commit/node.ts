@@ -10,6 +10,7 @@ import {
   type NodeId,
   type Protocol,
 } from "../core/index.ts";
+import { markPure } from "../core/purity.ts";
 import { begin, onInquire, onPhase1b, onPhase2b, takeOver, takeOverTimer } from "./leader.ts";
 import {
   type Accepted,
@@ -35,13 +36,13 @@ import { paxosCommitPhrases } from "./phrases.ts";
  * fewer messages.
  */
 export function paxosCommit<V>(options: PaxosCommitOptions): Protocol<PaxosCommit<V>> {
-  return {
+  return markPure({
     name: "Paxos Commit",
     phrases: paxosCommitPhrases,
     initial: () => blank,
     step: (state, input, { self }) => step(state, input, self, options),
     needs: () => [needsAny(1, options.leaders, "leader"), needsMajority(options.acceptors)],
-  };
+  });
 }
 
 const blank: NodeState<never> = {

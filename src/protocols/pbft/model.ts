@@ -8,6 +8,7 @@ import {
   type Protocol,
   type Service,
 } from "../core/index.ts";
+import { markPure } from "../core/purity.ts";
 import type { Model, Sometimes } from "../core/model.ts";
 import { byzantineGroup, sayingAll, withFaulty, type Letter } from "../byzantine/index.ts";
 import { among, appliedInOrder, logAgreement } from "../properties/index.ts";
@@ -49,11 +50,11 @@ export const pbftFamily = family({
 });
 
 /** The corporation's resolutions, numbered in order; every ward has a copy. */
-export const resolutionBook: Service<readonly string[], string, string> = {
+export const resolutionBook: Service<readonly string[], string, string> = markPure({
   name: "book of resolutions",
   initial: [],
   apply: (book, plan) => ({ state: [...book, plan], result: `resolution ${book.length + 1}: ${plan}` }),
-};
+});
 
 export type ResolutionPbft = Pbft<readonly string[], string, string>;
 

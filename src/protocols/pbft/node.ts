@@ -16,6 +16,7 @@ import {
   type Protocol,
   type Transition,
 } from "../core/index.ts";
+import { markPure } from "../core/purity.ts";
 import { perNode } from "../core/parts.ts";
 import { onPrePrepare, onRequest, onVote, order } from "./agreement.ts";
 import { executeReady, onCheckpoint, onCommitted, onStateTransfer } from "./execution.ts";
@@ -49,13 +50,14 @@ export function pbft(configuration: Configuration): Protocol<Pbft> {
   const common = settingsOf(configuration);
   const at = perNode(common);
   const initial = blank(common);
-  return {
+  const protocol: Protocol<Pbft> = {
     name: "PBFT",
     phrases: pbftPhrases,
     initial: () => initial,
     step: (state, input, { self }) => step(state, input, at(self)),
     needs: () => [needsAny(common.group.quorum, nodes(common.group.nodes))],
   };
+  return markPure(protocol, configuration.service, configuration.rules);
 }
 
 function settingsOf(configuration: Configuration): Settings {

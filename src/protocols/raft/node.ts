@@ -14,6 +14,7 @@ import {
   type Protocol,
   type Transition,
 } from "../core/index.ts";
+import { markPure } from "../core/purity.ts";
 import { perNode } from "../core/parts.ts";
 import { logAccess, onConfirmReply, onReadIndex, submitAll, withReadIndex } from "./clients.ts";
 import {
@@ -71,13 +72,14 @@ export function raft(configuration: Configuration): Protocol<Raft> {
     reads: emptyArray,
     wanted: null,
   };
-  return {
+  const protocol: Protocol<Raft> = {
     name: "Raft",
     phrases: raftPhrases,
     initial: () => initial,
     step: (state, input, { self }) => step(state, input, at(self)),
     needs: (states) => [needsMajority(latestMembers(states) ?? common.members)],
   };
+  return markPure(protocol, configuration.service, configuration.rules);
 }
 
 /** @throws RangeError for a number that makes no sense. */

@@ -1,4 +1,5 @@
 import type { Service } from "../core/index.ts";
+import { markPure } from "../core/purity.ts";
 
 export type KeyValueCommand = { readonly key: string } & (
   | { readonly kind: "get" }
@@ -13,7 +14,7 @@ export type KeyValueCommand = { readonly key: string } & (
 export type KeyValueState = Readonly<Record<string, string>>;
 
 /** A map from keys to texts: a get returns the text or null, a cas whether it put, all others "ok". */
-export const keyValueStore: Service<KeyValueState, KeyValueCommand, string | null | boolean> = {
+export const keyValueStore: Service<KeyValueState, KeyValueCommand, string | null | boolean> = markPure({
   name: "key-value store",
   initial: {},
   apply(state, command) {
@@ -33,7 +34,7 @@ export const keyValueStore: Service<KeyValueState, KeyValueCommand, string | nul
         return { state: { ...state, [key]: command.value }, result: true };
     }
   },
-};
+});
 
 function without(state: KeyValueState, key: string): KeyValueState {
   return Object.fromEntries(Object.entries(state).filter(([other]) => other !== key));
@@ -65,7 +66,7 @@ export type LedgerState = Readonly<Record<string, number>>;
  * The opening balance is no setting: it is the command in log position 0, and every copy of the book begins with it.
  * (So it is with the logs that Megastore replicates: Baker and others, 2011.)
  */
-export const wardLedger: Service<LedgerState, LedgerCommand, LedgerResult> = {
+export const wardLedger: Service<LedgerState, LedgerCommand, LedgerResult> = markPure({
   name: "ward ledger",
   initial: {},
   apply(book, command) {
@@ -87,7 +88,7 @@ export const wardLedger: Service<LedgerState, LedgerCommand, LedgerResult> = {
         return { state: book, result: totalOf(book) };
     }
   },
-};
+});
 
 /** Commands for models. Whichever withdrawal comes second is refused. */
 export const payments: readonly LedgerCommand[] = [

@@ -12,6 +12,7 @@ import {
   type Transition,
   type Time,
 } from "../core/index.ts";
+import { markPure } from "../core/purity.ts";
 import { acceptorRole } from "./acceptor.ts";
 import { learnerRole, type LearnerState } from "./learner.ts";
 import type { Chosen, Decision, Message, RoleTransition } from "./messages.ts";
@@ -43,13 +44,14 @@ export function singleDecree<V>(configuration: Configuration<V>): Protocol<Singl
     acceptor: settings.acceptor.initial,
     learner: settings.learner.initial,
   };
-  return {
+  const protocol: Protocol<SingleDecree<V>> = {
     name: "single-decree Paxos",
     initial: () => initial,
     step: (state, input, context) => step(state, input, context, settings),
     needs: () => needsQuorums(quorums),
     phrases: singleDecreePhrases,
   };
+  return markPure(protocol, configuration.roles);
 }
 
 type Settings<V> = Required<Omit<Configuration<V>, "roles">> & Roles<V>;

@@ -17,6 +17,7 @@ import {
   type Service,
   type Transition,
 } from "../core/index.ts";
+import { markPure } from "../core/purity.ts";
 import { perNode } from "../core/parts.ts";
 import { becomeBackup, logAccess, onCommit, onGetState, onNewState, onPrepare } from "./backup.ts";
 import { adopt, wholeHistory } from "./history.ts";
@@ -74,13 +75,14 @@ export function viewstampedReplication(configuration: Configuration): Protocol<V
     recoveries: 0,
     waiting: emptyArray,
   };
-  return {
+  const protocol: Protocol<Vocabulary> = {
     name: "Viewstamped Replication",
     phrases: replicationPhrases,
     initial: () => initial,
     step: (state, input, { self }) => step(state, input, at(self)),
     needs: () => [needsAny(common.failures + 1, nodes(common.replicas))],
   };
+  return markPure(protocol, configuration.service, configuration.rules);
 }
 
 /** @throws RangeError for a number that makes no sense. */

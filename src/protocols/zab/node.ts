@@ -17,6 +17,7 @@ import {
   type Service,
   type Transition,
 } from "../core/index.ts";
+import { markPure } from "../core/purity.ts";
 import { perNode } from "../core/parts.ts";
 import { logAccess, onAck, onCommit, onPropose, propose } from "./broadcast.ts";
 import { countVote, onHeartbeatTimer, onNotification, onPing, startElection } from "./election.ts";
@@ -53,13 +54,14 @@ export function zab(configuration: Configuration): Protocol<Zab> {
     round: 0,
     waiting: emptyArray,
   };
-  return {
+  const protocol: Protocol<Zab> = {
     name: "Zab",
     phrases: zabPhrases,
     initial: () => initial,
     step: (state, input, { self }) => step(state, input, at(self)),
     needs: () => [needsAny(common.quorum, nodes(common.processes))],
   };
+  return markPure(protocol, configuration.service, configuration.rules);
 }
 
 /** @throws RangeError for a number that makes no sense. */

@@ -75,7 +75,9 @@ test.each<readonly [string, Partial<Model<Desk>>, Property<Desk>]>([
   ],
 ])("a storm with a referee heeds %s", (_, changes, property) => {
   const bounded = { ...model, ...changes };
-  const storms = { protocol, properties: [property], storms: asStorms(bounded), runs: 150 };
+  // Requests are drawn in any order, as in the storms that earlier releases saved.
+  const profile = asStorms({ ...bounded, requestOrder: "any" });
+  const storms = { protocol, properties: [property], storms: profile, runs: 150 };
   expect(swarm(storms).failure).not.toBeNull();
   expect(swarm({ ...storms, referee: () => refereeOf(bounded) }).failure).toBeNull();
 });

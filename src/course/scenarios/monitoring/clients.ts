@@ -11,6 +11,7 @@ import {
   type Time,
   type Vocabulary,
 } from "../../../protocols/core/index.ts";
+import { markPure } from "../../../protocols/core/purity.ts";
 import {
   logEventIn,
   multiPaxos,
@@ -36,11 +37,11 @@ import {
 } from "../../../engine/sim/index.ts";
 
 /** A counter: each command adds a number, so the sum shows how many were executed. */
-export const counter: Service<number, number, number> = {
+export const counter: Service<number, number, number> = markPure({
   name: "tally",
   initial: 0,
   apply: (sum, more) => ({ state: sum + more, result: sum + more }),
-};
+});
 
 /** A replicated counter with its safety properties and its monitoring. */
 export interface CounterSystem<V extends Vocabulary> {

@@ -16,8 +16,9 @@ import { figureCell, markdownCell, reportPage } from "../report-page.ts";
  * What came of a run, for a terminal.
  *
  * @param stronger a command that tests more.
+ * @param unchecked the names of the model's properties that the run did not check.
  */
-export function verdictText(run: ClusterRun, stronger: string): string {
+export function verdictText(run: ClusterRun, stronger: string, unchecked: readonly string[] = []): string {
   const { words, nodes, faults, verdict } = run;
   const lines = [
     `${count(nodes, "node")} ran ${words}. ${summaryOf(run)}`,
@@ -27,7 +28,15 @@ export function verdictText(run: ClusterRun, stronger: string): string {
     ...(verdict.kind === "linearizable" ? coverageText(run, stronger) : []),
   ];
   if (verdict.kind === "not linearizable") lines.push("", ...violationLines(run));
-  return lines.join("\n");
+  return [...lines, ...uncheckedLines(unchecked)].join("\n");
+}
+
+function uncheckedLines(names: readonly string[]): readonly string[] {
+  if (names.length === 0) return [];
+  const list = names.map((name) => `"${name}"`).join(", ");
+  return [
+    `Not checked, because a cluster sees only the calls of clients: ${list}. Use \`paxoslab verify\` for ${names.length === 1 ? "it" : "them"}.`,
+  ];
 }
 
 function faultText({ words, from, to, underWay, hitsUnsynced }: Fault): string {
@@ -195,10 +204,11 @@ const seconds = (moment: number): string => `${(moment / 1_000).toFixed(2)} s`;
 const time = (span: number): string => formatDuration(milliseconds(Math.round(span)));
 
 /** The run as a page that needs nothing else: faults, throughput and verdict, and the calls that fit no order. */
-export async function reportHtml(run: ClusterRun): Promise<string> {
+export async function reportHtml(run: ClusterRun, unchecked: readonly string[] = []): Promise<string> {
   const cells = [
     markdownCell(`# ${headline(run)}`),
     markdownCell(`${run.nodes} nodes ran ${escapeMarkdown(run.words)}. ${summaryOf(run)}`),
+    ...uncheckedLines(unchecked).map((line) => markdownCell(escapeMarkdown(line))),
     figureCell(clusterTimeline(recordOf(run), { title: "Answers of the cluster, and what went wrong" })),
     ...(run.verdict.kind === "not linearizable"
       ? [

@@ -24,9 +24,10 @@ export async function runCluster(what: string | undefined, flags: ClusterFlags):
     const run = await startAndRun(setting, flags, stop.signal, line);
     if (run === null) return clusterExitCode.interrupted;
     line.clear();
-    process.stdout.write(`${verdictText(run, strongerCommand(what, flags, setting))}\n`);
+    process.stdout.write(`${verdictText(run, strongerCommand(what, flags, setting), setting.unchecked)}\n`);
     if (history !== undefined) await writeNamed(history, historyOf(run), clusterExitCode.file, writeFile);
-    if (html !== undefined) await writeNamed(html, await reportHtml(run), clusterExitCode.file, writeFile);
+    if (html !== undefined)
+      await writeNamed(html, await reportHtml(run, setting.unchecked), clusterExitCode.file, writeFile);
     if (run.verdict.kind === "not linearizable") return clusterExitCode.violated;
     // A user who has switched the faults off does not expect them to test anything.
     const isUntested =

@@ -39,6 +39,8 @@ export interface Setting {
   readonly timeout?: ClusterRunOptions["timeout"];
   /** Servers of a user's own may replace one that fails only once: then a longer run tests no more. */
   readonly mayFailOverOnce?: boolean;
+  /** The names of the properties in the user's file that a cluster cannot check. */
+  readonly unchecked?: readonly string[];
 }
 
 const usualNodes = 5;
@@ -57,13 +59,15 @@ export async function settingFor(what: string | undefined, flags: ClusterFlags):
   }
   const source = await sourceOf(what);
   // What is wrong with a file is said once, before any node starts.
-  const { servers } = source.kind === "file" ? await loadProtocol(source, nodes, services.ledger) : {};
-  if (servers !== undefined) return ownServersSetting(servers, source, flags);
+  const { servers, unchecked = [] } =
+    source.kind === "file" ? await loadProtocol(source, nodes, services.ledger) : {};
+  if (servers !== undefined) return { ...ownServersSetting(servers, source, flags), unchecked };
   return {
     nodes,
     start: () => startOwnCluster({ nodes, seed, source, service: "ledger" }),
     workload: ledgerWorkload,
     nemesis,
+    unchecked,
   };
 }
 

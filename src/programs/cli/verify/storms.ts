@@ -13,10 +13,11 @@ import {
   type AnyModel,
 } from "../../../course/verify/index.ts";
 import { doubtsAbout, timesSeen } from "../../../course/verify/effort.ts";
+import { StormActivity } from "../../../course/verify/storm-activity.ts";
 import { guardedModel, type GuardedModel, type GuardedProperty } from "../../../engine/check/index.ts";
 import { swarmStepwise, tell, type StormFailure } from "../../../engine/sim/index.ts";
 import type { Vocabulary } from "../../../protocols/core/index.ts";
-import { invariantsOf } from "../../../protocols/core/model.ts";
+import { constraintOf, invariantsOf } from "../../../protocols/core/model.ts";
 import type { Verdict } from "./ask.ts";
 
 interface StormOptions {
@@ -47,6 +48,7 @@ export async function runStorms(
   const { runs, seed, onProgress, signal, onStorm } = options;
   const { nodes } = test.storms;
   const sightings = new StormSightings(test.sometimes);
+  const activity = whole === undefined ? new StormActivity(model) : null;
   const timers = { set: new Set<string>(), rung: new Set<string>() };
   let steps = 0;
   const protocol: typeof test.protocol = {
@@ -63,13 +65,16 @@ export async function runStorms(
   const search = swarmStepwise({
     ...test,
     protocol,
-    properties: [...test.properties, sightings.property],
+    properties: [...test.properties, sightings.property, ...(activity ? [activity.property] : [])],
     untilSteps: mostSteps,
     untilIdle: idleSteps * (typeof nodes === "number" ? nodes : nodes.length),
     trace: "off",
     from: seed,
     runs,
-    onRun: () => sightings.next(),
+    onRun() {
+      sightings.next();
+      activity?.endStorm();
+    },
   });
   for (let done = 0, since = performance.now(); ;) {
     onStorm(seed + sightings.counts.storms);
@@ -78,7 +83,7 @@ export async function runStorms(
     if (failure !== null) return failed(failure, count, phrasesOf(model));
     if (step.done === true || signal.aborted) {
       const silent = model.timers === "off" ? [] : [...timers.set].filter((timer) => !timers.rung.has(timer));
-      return survived(test, { ...sightings.counts, steps, silent }, options, model);
+      return survived(test, { ...sightings.counts, steps, silent, activity }, options, model);
     }
     if (count === done || performance.now() - since < 50) continue;
     done = count;
@@ -103,35 +108,64 @@ interface GuardedTest extends AnyStormTest {
     Pick<Partial<GuardedProperty<Vocabulary>>, "gap">)[];
 }
 
+interface Observed extends SightingCounts {
+  readonly steps: number;
+  /** The timers that were set and never fired. */
+  readonly silent: readonly string[];
+  /** Null if the storms have their own requests instead of the model's. */
+  readonly activity: StormActivity<Vocabulary> | null;
+}
+
 function survived(
   test: GuardedTest,
-  seen: SightingCounts & { readonly steps: number; readonly silent: readonly string[] },
+  seen: Observed,
   { runs: asked, seed }: StormOptions,
   model: AnyModel,
 ): Verdict {
-  const { storms: count, decided, sometimes, steps, silent } = seen;
+  const { storms: count, decided, sometimes, steps, silent, activity } = seen;
   const unseen = sometimes.filter(({ storms }) => storms === 0).map(({ name }) => name);
   const { properties } = test;
   const open = properties.flatMap(({ gap }) => gap?.() ?? []);
   const gaps = doubtsAbout({
     properties: [...properties, ...(test.stepInvariants ?? [])],
     unseen,
-    gaps: open,
+    gaps: [...open, ...(activity?.gaps ?? [])],
     steps,
     silent,
   });
+  const ofStates = [...invariantsOf(model), ...test.sometimes.filter((one) => "state" in one)];
+  const unchecked = [...ofStates, ...(model.eventually ?? [])].map(({ name }) => name);
+  const constraint = constraintOf(model);
   const outcome = count < asked ? "bound reached" : gaps.length > 0 ? "vacuous" : "held";
   return {
     outcome,
     text: [
       ...gaps.map((gap) => `VACUOUS: ${gap}`),
       `Nothing wrong in ${count.toLocaleString("en")} random storms (seeds ${seed} to ${seed + count - 1}). ` +
-        "That is evidence and no proof: a storm is one run of very many.",
+        (gaps.length > 0
+          ? "That says little, for the reasons above."
+          : "That is evidence and no proof: a storm is one run of very many."),
       `Something was decided in ${decided.toLocaleString("en")} of them.`,
+      ...(activity?.summary ?? []),
       ...timesSeen(sometimes.map(({ name, storms }) => [name, storms])),
-      ...leftToSearch(model, invariantsOf(model)),
+      ...leftToSearch(model, ofStates),
+      ...(constraint === null ? [] : [`Storms do not stop at the constraint "${constraint.name}".`]),
+      ...((test.stepInvariants?.length ?? 0) > 0 && (model.crashes?.most ?? 0) > 0
+        ? ["Step invariants do not compare the state before a crash with the state after it."]
+        : []),
     ].join("\n"),
-    json: { kind: "random", outcome, gaps, storms: count, decided, sometimes, seed, violation: null },
+    json: {
+      kind: "random",
+      outcome,
+      gaps,
+      storms: count,
+      decided,
+      sometimes,
+      ...activity?.counts,
+      unchecked,
+      seed,
+      violation: null,
+    },
   };
 }
 

@@ -8,6 +8,7 @@ import {
   type Service,
   type Vocabulary,
 } from "../../../protocols/core/index.ts";
+import { invariantsOf } from "../../../protocols/core/model.ts";
 import {
   joinedLog,
   type Joints,
@@ -16,6 +17,7 @@ import {
   type ReplicaPart,
 } from "../../../protocols/joined-log/index.ts";
 import { multiPaxos, type Value } from "../../../protocols/multi-paxos/index.ts";
+import { judgesCalls } from "../../../protocols/properties/index.ts";
 import { keyValueStore, wardLedger } from "../../../protocols/services/index.ts";
 import type { AcceptorRole, ProposerRole } from "../../../protocols/single-decree/index.ts";
 import { built, builderIn, modelIn, timing, type ClusterSetup } from "../../protocol-file/exported-model.ts";
@@ -30,6 +32,8 @@ export interface LoadedProtocol {
   readonly words: string;
   /** What a file says of its own clients; absent if the protocol runs any service. */
   readonly servers?: Servers;
+  /** The names of the properties in the file that a cluster cannot check. */
+  readonly unchecked?: readonly string[];
 }
 
 /** What the nodes can run on their log. */
@@ -70,9 +74,20 @@ async function fromFile(path: string, setup: ClusterSetup): Promise<LoadedProtoc
   if (builder !== null) return named(built(builder, setup, path), path);
   const exported = module["protocol"] ?? module["default"];
   const model = isProtocol(exported) && !hasModel(module) ? null : modelOf(module, path);
-  if (isProtocol(exported) && (model === null || takesAnyCommand(model))) return named(exported, path);
+  if (isProtocol(exported) && (model === null || takesAnyCommand(model)))
+    return { ...named(exported, path), unchecked: model === null ? [] : uncheckedIn(model) };
   const servers = serversOf(model!, path);
-  return { ...named(servers.protocol, path), servers };
+  return { ...named(servers.protocol, path), servers, unchecked: uncheckedIn(model!) };
+}
+
+/** A cluster sees only the calls of clients, and judges them by the first `linearizability`. */
+function uncheckedIn(model: Model<Vocabulary>): readonly string[] {
+  const { properties = [], stepInvariants = [], eventually = [], sometimes = [] } = model;
+  const judged = properties.find(judgesCalls);
+  const others = properties.filter((property) => property !== judged);
+  return [...others, ...invariantsOf(model), ...stepInvariants, ...eventually, ...sometimes].map(
+    ({ name }) => name,
+  );
 }
 
 const named = (protocol: Protocol<Vocabulary>, path: string): LoadedProtocol => ({

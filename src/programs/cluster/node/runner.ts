@@ -9,6 +9,7 @@ import type {
   TimerSpan,
   Vocabulary,
 } from "../../../protocols/core/index.ts";
+import { isolated, type NodeCode } from "../../../engine/sim/isolation.ts";
 import { isAnswer } from "../../protocol-file/import.ts";
 
 /** Where a node writes. It says how often it was written to, and how many of these writes are safe. */
@@ -40,6 +41,7 @@ type Outward<V extends Vocabulary> = Extract<Effect<V>, { readonly kind: "send" 
  */
 export class NodeRunner<V extends Vocabulary> {
   readonly #options: NodeRunnerOptions<V>;
+  readonly #code: NodeCode<V>;
   readonly #timers = new Map<string, NodeJS.Timeout>();
   #state: V["state"];
   /** What waits for the disk: each effect with the number of writes before it. */
@@ -47,15 +49,17 @@ export class NodeRunner<V extends Vocabulary> {
 
   constructor(options: NodeRunnerOptions<V>) {
     this.#options = options;
-    this.#state = options.protocol.initial(options.self);
+    // The journal and the outbox hold on to data while the node takes further steps.
+    this.#code = isolated(options.protocol);
+    this.#state = this.#code.initial(options.self);
   }
 
   step(input: Input<V>): void {
-    const { protocol, self, random, onError } = this.#options;
+    const { self, random, onError } = this.#options;
     const choose: Chooser = (options) => random.pick(options);
     try {
       const context = { self, now: Math.round(performance.now() * 1_000), choose };
-      const { state, effects } = protocol.step(this.#state, input, context);
+      const { state, effects } = this.#code.step(this.#state, input, context);
       this.#state = state;
       for (const effect of effects) this.#perform(effect);
     } catch (error) {
@@ -73,7 +77,8 @@ export class NodeRunner<V extends Vocabulary> {
     const { journal } = this.#options;
     switch (effect.kind) {
       case "persist":
-        journal.write(effect.value);
+        // JSON has no `undefined`.
+        journal.write(effect.value ?? null);
         return;
       case "set-timer":
         this.#setTimer(effect.timer, effect.after);

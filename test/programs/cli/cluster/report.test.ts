@@ -41,6 +41,13 @@ const trial = (calls: ClusterRun["calls"], faults: ClusterRun["faults"]): Cluste
 const stronger = "npx paxoslab cluster run --for 60s";
 
 describe("the verdict on a cluster", () => {
+  it("ends with the properties that it did not check", () => {
+    const text = verdictText(trial([write, balance], enough), stronger, ["one leader", "progress"]);
+    expect(text.split("\n").at(-1)).toMatchInlineSnapshot(
+      `"Not checked, because a cluster sees only the calls of clients: "one leader", "progress". Use \`paxoslab verify\` for them."`,
+    );
+  });
+
   it("says what a run has tested", () => {
     const tested = trial([write, balance], enough);
     expect(headline(tested)).toMatchInlineSnapshot(`"Linearizable, and no acknowledged write was lost"`);

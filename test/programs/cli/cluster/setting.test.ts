@@ -40,6 +40,28 @@ it("a file says itself how many servers there are, and a single one has no links
   await expect(settingFor(store, { ...others, nemesis: ["cut"] })).rejects.toThrow("leave out the fault cut");
 });
 
+it("lists the properties of a file that a cluster cannot check", async ({ onTestFinished }) => {
+  const pair = new URL("../../../../docs/examples/pair.js", import.meta.url);
+  const folder = await mkdtemp(join(tmpdir(), "setting-"));
+  onTestFinished(() => rm(folder, { recursive: true }));
+  const file = join(folder, "more.js");
+  await writeFile(
+    file,
+    `import pair from ${JSON.stringify(pair.href)};
+    const named = (name) => [{ name, holds: () => true }];
+    export default {
+      ...pair,
+      properties: [...pair.properties, { name: "property", initial: 0, observe: () => 0, violation: () => null }],
+      invariants: named("invariant"),
+      stepInvariants: named("step invariant"),
+      eventually: named("eventually"),
+      sometimes: [{ name: "sometimes", event: () => true }],
+    };`,
+  );
+  const { unchecked } = await settingFor(file, { ...flags, nodes: 2 });
+  expect(unchecked).toEqual(["property", "invariant", "step invariant", "eventually", "sometimes"]);
+});
+
 it("a file says how long its clients wait, and which nodes may crash", async ({ onTestFinished }) => {
   const pair = await readFile(new URL("../../../../docs/examples/pair.js", import.meta.url), "utf8");
   const folder = await mkdtemp(join(tmpdir(), "setting-"));

@@ -1,0 +1,135 @@
+import {
+  inWords,
+  type NodeId,
+  type Observation,
+  type Property,
+  type Vocabulary,
+} from "../../protocols/core/index.ts";
+import { namesOf, type Model } from "../../protocols/core/model.ts";
+import { judgesCalls, requestsAndDecisions, type ClientLens } from "../../protocols/properties/index.ts";
+import { count } from "../figures/index.ts";
+
+/** What the clients of a model achieved, summed over all storms. */
+export interface ActivityCounts {
+  /** The number of requests in the model, times the number of storms. */
+  readonly requests: number;
+  readonly submitted: number;
+  /** Null if the model does not say what counts as an answer. */
+  readonly answered: number | null;
+  /** The storms in which almost nothing happened. */
+  readonly idleStorms: number;
+}
+
+/** A storm whose clients got stuck before this share of their requests was completed is no evidence. */
+const minShare = 1 / 4;
+
+/** Counts the requests and answers in storms of a model, to tell whether the storms exercised the protocol. */
+export class StormActivity<V extends Vocabulary> {
+  readonly #model: Model<V>;
+  readonly #lens: ClientLens<V, unknown, unknown> | null;
+  /** Whether a property judges the answer to each request, so that a request without an answer tests little. */
+  readonly #needsAnswers: boolean;
+  /** In the current storm: the id of each client's open call, and the counts for each node. */
+  readonly #open = new Map<number, unknown>();
+  #submitted: number[];
+  #answered: number[];
+  /** For each node, the most requests that it completed in one storm. */
+  #furthest: readonly number[];
+  readonly #total = { storms: 0, submitted: 0, answered: 0, idleStorms: 0 };
+
+  constructor(model: Model<V>) {
+    this.#model = model;
+    const lens = model.properties?.find(judgesCalls)?.judges?.lens ?? null;
+    const waits = model.requestOrder === "one at a time";
+    this.#lens = waits ? requestsAndDecisions : lens;
+    this.#needsAnswers = waits && lens === requestsAndDecisions;
+    this.#furthest = this.#zeros();
+    this.#submitted = this.#zeros();
+    this.#answered = this.#zeros();
+  }
+
+  /** Observes a storm, and is never violated. */
+  get property(): Property<V, null> {
+    return {
+      name: "activity",
+      initial: null,
+      observe: (_, node, event) => {
+        this.#observe(node, event);
+        return null;
+      },
+      violation: () => null,
+    };
+  }
+
+  #observe(node: NodeId, event: Observation<V>): void {
+    if (event.kind === "request") this.#submitted[node]!++;
+    const seen = this.#lens?.(node, event) ?? null;
+    if (seen === null) return;
+    if (seen.kind === "invoke") this.#open.set(seen.client, seen.call);
+    else if (this.#open.get(seen.client) === seen.call && this.#open.delete(seen.client))
+      this.#answered[node]!++;
+  }
+
+  endStorm(): void {
+    const { requests = [] } = this.#model;
+    const [submitted, answered] = [sum(this.#submitted), sum(this.#answered)];
+    const completed = this.#lens === null ? submitted : answered;
+    // Calls that block by design, as on a lock that is never released, have at least all been made.
+    const isStuck = submitted < requests.length && completed < minShare * requests.length;
+    this.#total.storms++;
+    this.#total.submitted += submitted;
+    this.#total.answered += answered;
+    if (requests.length > 0 && (completed === 0 || isStuck)) this.#total.idleStorms++;
+    const reached = this.#needsAnswers ? this.#answered : this.#submitted;
+    this.#furthest = this.#furthest.map((most, node) => Math.max(most, reached[node]!));
+    this.#submitted = this.#zeros();
+    this.#answered = this.#zeros();
+    this.#open.clear();
+  }
+
+  get counts(): ActivityCounts {
+    const { storms, submitted, answered, idleStorms } = this.#total;
+    const requests = storms * (this.#model.requests?.length ?? 0);
+    return { requests, submitted, answered: this.#lens === null ? null : answered, idleStorms };
+  }
+
+  /** The counts in words; nothing for a model without requests. */
+  get summary(): readonly string[] {
+    const { requests, submitted, answered, idleStorms } = this.counts;
+    if (requests === 0) return [];
+    const number = (value: number): string => value.toLocaleString("en");
+    const answers =
+      answered === null ? "" : `, and ${number(answered)} ${answered === 1 ? "was" : "were"} answered`;
+    return [
+      `Clients made ${number(submitted)} of ${count(requests, answered === null ? "request" : "call")}${answers}.`,
+      ...(idleStorms === 0
+        ? []
+        : [`Not counted as evidence: ${count(idleStorms, "storm")} in which almost nothing happened.`]),
+    ];
+  }
+
+  /** Why the storms together are no evidence, a sentence for each reason. */
+  get gaps(): readonly string[] {
+    const { requests = [], requestOrder = "any" } = this.#model;
+    const { storms, idleStorms } = this.#total;
+    const outcome = this.#needsAnswers ? "answered" : "made";
+    const unreached = namesOf(this.#model).flatMap((name, node) => {
+      const own = requests.filter((request) => request.node === node);
+      const index = this.#furthest[node]!;
+      if (requestOrder === "any" || index >= own.length) return [];
+      return [
+        `Request ${index + 1} of ${own.length} at ${name} was not ${outcome} in any storm: ${inWords(own[index]!.request)}.`,
+      ];
+    });
+    if (unreached.length > 0 || idleStorms < storms) return unreached;
+    return [
+      `Almost nothing happened in any storm: hardly a request was ${this.#lens === null ? "made" : "answered"}.`,
+    ];
+  }
+
+  #zeros(): number[] {
+    return namesOf(this.#model).map(() => 0);
+  }
+}
+
+const sum = (numbers: readonly number[]): number => numbers.reduce((total, number) => total + number, 0);

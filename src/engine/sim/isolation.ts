@@ -1,0 +1,95 @@
+import {
+  inWords,
+  type Context,
+  type Effect,
+  type Input,
+  type NodeId,
+  type Protocol,
+  type Transition,
+  type Vocabulary,
+} from "../../protocols/core/index.ts";
+import { isKnownPure } from "../../protocols/core/purity.ts";
+import { copyOf, normalised } from "./copy.ts";
+
+/** The code that one node runs. */
+export type NodeCode<V extends Vocabulary> = Pick<Protocol<V>, "initial" | "step">;
+
+/**
+ * The protocol for one node, isolated unless it is known never to change data in place.
+ *
+ * @param keepsStates also protects the state before each step, for step invariants. This costs a copy of the whole state.
+ */
+export function isolated<V extends Vocabulary>(protocol: Protocol<V>, keepsStates = false): NodeCode<V> {
+  return isKnownPure(protocol) ? protocol : new IsolatedNode(protocol, keepsStates);
+}
+
+/**
+ * Gives a node memory of its own, as a process has. Whatever enters or leaves the node is copied, so a step
+ * that changes its state in place cannot alter the disk, a message in flight, or the state of another node.
+ */
+class IsolatedNode<V extends Vocabulary> implements NodeCode<V> {
+  readonly #protocol: Protocol<V>;
+  readonly #keepsStates: boolean;
+  /** The latest copies. Their successors share the unchanged parts, which keeps traces and journals small. */
+  #lastPersisted: unknown;
+  #lastSent: unknown;
+
+  constructor(protocol: Protocol<V>, keepsStates: boolean) {
+    this.#keepsStates = keepsStates;
+    this.#protocol = protocol;
+  }
+
+  /** `initial` may return the same object for every node and every restart. */
+  initial(self: NodeId): V["state"] {
+    return copyOf(this.#protocol.initial(self));
+  }
+
+  /** @throws RangeError if the step returns an effect of an unknown kind. */
+  step(state: V["state"], input: Input<V>, context: Context): Transition<V> {
+    const own = this.#keepsStates ? copyOf(state) : state;
+    const transition = this.#protocol.step(own, copyOfInput(input), context);
+    const effects: Effect<V>[] = [];
+    let previous: Effect<V> | undefined;
+    for (const effect of transition.effects) {
+      effects.push(this.#copyOfEffect(effect, previous, context.self));
+      previous = effect;
+    }
+    return { state: normalised(transition.state, state), effects };
+  }
+
+  #copyOfEffect(effect: Effect<V>, previous: Effect<V> | undefined, self: NodeId): Effect<V> {
+    switch (effect?.kind) {
+      case "send": {
+        const isBroadcast = previous?.kind === "send" && previous.message === effect.message;
+        if (!isBroadcast) this.#lastSent = copyOf(effect.message, this.#lastSent);
+        return { kind: "send", to: effect.to, message: this.#lastSent };
+      }
+      case "persist":
+        this.#lastPersisted = copyOf(effect.value, this.#lastPersisted);
+        return { kind: "persist", value: this.#lastPersisted };
+      case "decide":
+        return { kind: "decide", decision: copyOf(effect.decision) };
+      case "set-timer":
+      case "cancel-timer":
+        return effect;
+      default:
+        throw new RangeError(
+          `${this.#protocol.name} returns an unknown effect at node ${self}: ${inWords(effect)}. ` +
+            `The kind of an effect is "send", "persist", "set-timer", "cancel-timer" or "decide".`,
+        );
+    }
+  }
+}
+
+function copyOfInput<V extends Vocabulary>(input: Input<V>): Input<V> {
+  switch (input.kind) {
+    case "start":
+      return { kind: "start", persisted: copyOf(input.persisted) };
+    case "message":
+      return { kind: "message", from: input.from, message: copyOf(input.message) };
+    case "request":
+      return { kind: "request", request: copyOf(input.request) };
+    case "timer":
+      return input;
+  }
+}

@@ -1,0 +1,106 @@
+import { describe, expect, test } from "vitest";
+import type { AnyModel } from "../../../../src/course/verify/index.ts";
+import { withClients, type ClientCall, type ClientReply } from "../../../../src/engine/check/index.ts";
+import { runStorms } from "../../../../src/programs/cli/verify/storms.ts";
+import { unchanged, type Protocol, type Vocabulary } from "../../../../src/protocols/core/index.ts";
+import {
+  linearizability,
+  register,
+  type RegisterOperation,
+} from "../../../../src/protocols/properties/index.ts";
+
+interface Server extends Vocabulary {
+  readonly state: number;
+  readonly message: ClientCall<RegisterOperation<number>> | ClientReply<number | "ok">;
+}
+
+/** One client writes 1 to 6 and then reads. The server may forget one of the writes, or ignore one of the calls. */
+function sevenCalls({ forgets = 0, ignores = 0 } = {}): AnyModel {
+  const server: Protocol<Server> = {
+    name: "server",
+    initial: () => 0,
+    step(state, input) {
+      if (input.kind !== "message" || input.message.kind !== "call") return unchanged(state);
+      const { sequence, operation } = input.message;
+      if (sequence === ignores) return unchanged(state);
+      const isWrite = operation.kind === "write";
+      return {
+        state: isWrite && sequence !== forgets ? operation.value : state,
+        effects: [
+          {
+            kind: "send",
+            to: input.from,
+            message: { kind: "reply", sequence, result: isWrite ? "ok" : state },
+          },
+        ],
+      };
+    },
+  };
+  const writes = [1, 2, 3, 4, 5, 6].map((value) => ({ kind: "write", value }) as const);
+  const model = withClients(server, { servers: 1, clients: { Bandra: [...writes, { kind: "read" }] } });
+  return { ...model, properties: [linearizability(register(0))] } as unknown as AnyModel;
+}
+
+const storms = (model: AnyModel) =>
+  runStorms(model, undefined, {
+    runs: 20,
+    seed: 1,
+    signal: new AbortController().signal,
+    onProgress() {},
+    onStorm() {},
+  });
+
+test("clients call again after each reply, so storms find a server that forgets its sixth write", async () => {
+  const { outcome, text } = await storms(sevenCalls({ forgets: 6 }));
+  expect(outcome).toBe("violated");
+  expect(text).toContain("read → 5");
+});
+
+test("the summary says how many calls were answered, and how many storms are no evidence", async () => {
+  const { outcome, text, json } = await storms(sevenCalls());
+  expect(outcome).toBe("held");
+  expect(json).toMatchObject({ requests: 140, unchecked: [] });
+  expect(text).toMatchInlineSnapshot(`
+    "Nothing wrong in 20 random storms (seeds 1 to 20). That is evidence and no proof: a storm is one run of very many.
+    Something was decided in 11 of them.
+    Clients made 65 of 140 calls, and 50 were answered.
+    Not counted as evidence: 11 storms in which almost nothing happened."
+  `);
+});
+
+describe("storms are vacuous", () => {
+  test.each([1, 4, 7])("if none gets past call %i", async (ignores) => {
+    const { outcome, text } = await storms(sevenCalls({ ignores }));
+    expect(outcome).toBe("vacuous");
+    expect(text).toContain(`VACUOUS: Request ${ignores} of 7 at Bandra was not answered in any storm`);
+  });
+
+  test("if unordered calls are made and none is answered", async () => {
+    const protocol: Protocol<Vocabulary> = { name: "deaf", initial: () => 0, step: unchanged };
+    const { outcome, json } = await storms({ ...sevenCalls(), protocol, requestOrder: "any" });
+    expect(outcome).toBe("vacuous");
+    expect(json).toMatchObject({ answered: 0, idleStorms: 20 });
+  });
+});
+
+test("the summary names everything that storms do not check", async () => {
+  const always = () => true;
+  const { text, json } = await storms({
+    ...sevenCalls(),
+    invariants: [{ name: "an invariant", holds: always }],
+    sometimes: [{ name: "a state", state: always }],
+    eventually: [{ name: "progress", holds: always }],
+    constraint: { name: "a bound", holds: always },
+    stepInvariants: [{ name: "a step invariant", holds: always }],
+    crashes: { most: 1, nodes: [1] },
+  });
+  expect(json).toMatchObject({ unchecked: ["an invariant", "a state", "progress"] });
+  expect(text.split("\n").slice(-4)).toMatchInlineSnapshot(`
+    [
+      "Only a search looks at runs that never end. In those, this was not checked: "progress".",
+      "Storms know no state of the whole system. This was not checked: "an invariant", "a state".",
+      "Storms do not stop at the constraint "a bound".",
+      "Step invariants do not compare the state before a crash with the state after it.",
+    ]
+  `);
+});

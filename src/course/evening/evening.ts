@@ -8,6 +8,8 @@ import {
 } from "../../protocols/core/index.ts";
 import { answersTo, askingForOwnPlan, isCall, type Paxos, type Pending } from "./answers.ts";
 import {
+  eveningFormat,
+  eveningLimits,
   plans,
   scripts,
   type Answer,
@@ -52,7 +54,7 @@ export class Evening {
   /** How many of them the script has sent, and not the instructor. */
   #scripted = 0;
 
-  constructor({ kind, wards, people, seed, moves = [] }: EveningSetup & Partial<SavedEvening>) {
+  constructor({ kind, wards, people, seed }: EveningSetup) {
     this.setup = { kind, wards, people, seed };
     this.wards = new Wards(wards);
     this.people = people;
@@ -64,11 +66,16 @@ export class Evening {
     this.#seats = [...this.#random.shuffle(nodes(wards).slice(1)), 0];
     this.#propose(0);
     this.#settle();
-    for (const move of moves) this.take(move);
   }
 
   get saved(): SavedEvening {
-    return { format: "paxoslab evening 1", ...this.setup, moves: [...this.#moves] };
+    const chosen = this.wards.chosen.map(({ plan }) => plan);
+    return { format: eveningFormat, ...this.setup, moves: [...this.#moves], chosen };
+  }
+
+  /** Whether play has reached its limit. Nothing is delivered any more, and the evening can only be ended. */
+  get isFull(): boolean {
+    return this.wards.cluster.events.length + this.#moves.length > eveningLimits.events;
   }
 
   /** With more people than wards, some share one. */
@@ -82,6 +89,7 @@ export class Evening {
 
   /** @returns whether the move counts. One that comes too late, or twice, changes nothing. */
   take(move: EveningMove): boolean {
+    if (this.#moves.length >= eveningLimits.moves) return false;
     if (move.kind === "sit") this.people++;
     else if (!(move.kind === "reply" ? this.#reply(move.seat, move.reply) : this.#press(move.kind)))
       return false;
@@ -106,7 +114,7 @@ export class Evening {
       return true;
     }
     const calls = this.calls[this.wardAt(seat)]!;
-    if (this.phase !== "playing" || calls[0]?.number !== reply.call) return false;
+    if (this.phase !== "playing" || this.isFull || calls[0]?.number !== reply.call) return false;
     const transition = this.answersTo(calls[0].sent).get(reply.answer);
     if (transition === undefined) return false;
     this.answered++;
@@ -116,6 +124,7 @@ export class Evening {
 
   #press(press: Press): boolean {
     if (this.phase !== (press === "tell" ? "asking" : "playing")) return false;
+    if (this.isFull && press !== "ask" && press !== "tell") return false;
     const { wards } = this;
     switch (press) {
       case "flood":
@@ -140,7 +149,8 @@ export class Evening {
           this.#call(ward, { kind: "timer", timer: "retry" });
         break;
       case "hurry":
-        for (const calls of this.calls) while (calls.length > 0) this.#answerAsMachine(calls.shift()!.sent);
+        for (const calls of this.calls)
+          while (calls.length > 0 && !this.isFull) this.#answerAsMachine(calls.shift()!.sent);
         break;
       case "ask":
       case "tell":
@@ -231,7 +241,7 @@ export class Evening {
 
   /** Goes on until only people can. */
   #settle(): void {
-    for (;;) {
+    while (!this.isFull) {
       const sent = this.wards.onTheWay.shift();
       if (sent !== undefined) this.#arrive(sent);
       else if (!this.#sendNextCaller() && !this.#letMachineAnswer()) return;

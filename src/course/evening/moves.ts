@@ -85,16 +85,32 @@ const move = v.variant("kind", [
 ]);
 export type EveningMove = v.InferOutput<typeof move>;
 
+/**
+ * Names the rules by which moves are replayed. A change that gives any move another effect needs a new format, and must
+ * keep these rules for the files and rooms that have this one: test/released replays recorded evenings.
+ */
+export const eveningFormat = "paxoslab evening 1";
+
+/**
+ * An evening of 227 people takes about 8,000 events and moves, and 4,000 more for each further rival. Beyond `events`,
+ * play stops; `moves` leaves room for those that end the evening.
+ */
+export const eveningLimits = { events: 150_000, moves: 200_000 } as const;
+
 export const savedSchema = v.object({
-  format: v.literal("paxoslab evening 1"),
+  format: v.literal(eveningFormat),
+  /** The release that wrote the file. Missing up to 0.2.0. */
+  paxoslab: v.exactOptional(v.string()),
   kind: v.picklist(eveningKinds),
   wards: wardCount,
   /** How many have a seat at the beginning. */
   people: v.pipe(count, v.maxValue(10_000)),
   seed: count,
   moves: v.array(move),
+  /** The plans that were chosen, which a replay must reproduce. Missing up to 0.2.0. */
+  chosen: v.exactOptional(v.array(v.string())),
 });
 
 /** All of an evening follows from this: in the room, after a restart of its server, and at home. */
 export type SavedEvening = v.InferOutput<typeof savedSchema>;
-export type EveningSetup = Omit<SavedEvening, "format" | "moves">;
+export type EveningSetup = Pick<SavedEvening, "kind" | "wards" | "people" | "seed">;

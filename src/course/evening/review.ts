@@ -7,8 +7,8 @@ import { beginningOf, stepsOf } from "../player/steps.ts";
 import { Store } from "../player/store.ts";
 import { mistakeIn } from "../player/turns.ts";
 import { refuses, type Paxos } from "./answers.ts";
-import { Evening } from "./evening.ts";
 import { plans, type SavedEvening } from "./moves.ts";
+import { replayed } from "./saved.ts";
 import { endingOf } from "./views.ts";
 import type { Wards } from "./wards.ts";
 
@@ -36,7 +36,7 @@ const weather: Partial<Record<TraceEvent["kind"], string>> = {
 };
 
 export function review(saved: SavedEvening): Review {
-  const evening = new Evening(saved);
+  const evening = replayed(saved);
   const { wards } = evening;
   const { names, chosen } = wards;
   const { events } = wards.cluster;

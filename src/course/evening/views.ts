@@ -47,6 +47,7 @@ export interface BoardView extends Common {
   readonly believers: number;
   readonly isFlooded: boolean;
   readonly isLossy: boolean;
+  readonly isFull: boolean;
   readonly wards: readonly WardDot[];
   readonly tallies: readonly { readonly ballot: string; readonly plan: string; readonly votes: number }[];
   readonly beliefs: readonly (readonly [belief: string, count: number])[];
@@ -138,6 +139,7 @@ export function boardView(evening: Evening, viewer: "projector" | "instructor"):
     believers: said.length,
     isFlooded: wards.isFlooded,
     isLossy: wards.isLossy,
+    isFull: evening.isFull,
     wards: wards.cluster.hosts.map(({ node, isUp, disk }) => ({
       name: wards.names[node]!,
       hasPerson: ofPeople.has(node),

@@ -42,6 +42,7 @@ export const fileLimits = {
   gradescopeList: { kind: "Gradescope's list of submissions", bytes: 32 * megabyte },
   attachment: { kind: "a file of an exercise", bytes: 64 * megabyte },
   report: { kind: "a grading report", bytes: longestString, allowsPipes: true, values: 50_000_000 },
+  evening: { kind: "a saved evening", bytes: 16 * megabyte, values: 2_000_000 },
   savedRun: { kind: "a saved run", bytes: 64 * megabyte, allowsPipes: true },
   // Node reads and writes less than 2 GB in one call.
   savedSearch: { kind: "a saved search", bytes: 2_047 * megabyte, allowsPipes: true },

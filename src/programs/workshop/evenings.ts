@@ -4,8 +4,16 @@ import { EventEmitter } from "node:events";
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import * as v from "valibot";
 import { Evening } from "../../course/evening/evening.ts";
-import { pressSchema, replySchema, type EveningMove, type EveningSetup } from "../../course/evening/moves.ts";
+import {
+  eveningFormat,
+  pressSchema,
+  replySchema,
+  type EveningMove,
+  type EveningSetup,
+} from "../../course/evening/moves.ts";
+import { EveningError, requireFormat } from "../../course/evening/saved.ts";
 import { boardView, wardView } from "../../course/evening/views.ts";
+import { version } from "../../notebook/runtime/version.ts";
 import { createRandom } from "../../protocols/core/index.ts";
 import type { EveningNews, PlannedCluster } from "../lab/host/room.ts";
 import { HttpError } from "../lab/server/http.ts";
@@ -16,7 +24,13 @@ import { WriteBatches, type RoomStore } from "./store.ts";
 
 /** A line of the log. Who has which seat stays here: a saved run does not tell. */
 type LogEntry = { readonly step: number } & (
-  | { readonly setup: EveningSetup; readonly participants: readonly number[] }
+  | {
+      readonly setup: EveningSetup;
+      readonly participants: readonly number[];
+      /** The rules of the evening, and the release that began it. Both are missing up to 0.2.0. */
+      readonly format?: string;
+      readonly paxoslab?: string;
+    }
   | { readonly move: EveningMove; readonly participant?: number }
 );
 
@@ -31,6 +45,8 @@ interface PlayedEvening {
 /** The latest evening of each step. It follows from the log alone, so a room that was killed goes on where it was. */
 class Evenings {
   readonly byStep = new Map<number, PlayedEvening>();
+  /** By step: why its stored evening could not be replayed. The log keeps it, and the step can be played again. */
+  readonly rejected = new Map<number, string>();
   readonly changes = new EventEmitter().setMaxListeners(0);
   readonly #store: RoomStore;
   readonly #batches: WriteBatches;
@@ -64,7 +80,23 @@ class Evenings {
     for (this.#length = 0; ; this.#length++) {
       const text = this.#store.remembered(`evening ${this.#length}`);
       if (text === undefined) return;
-      this.#take(JSON.parse(text) as LogEntry);
+      this.#replay(JSON.parse(text) as LogEntry);
+    }
+  }
+
+  /** The log has only entries that counted, so one that does not count now would give another evening. */
+  #replay(entry: LogEntry): void {
+    if ("setup" in entry) this.rejected.delete(entry.step);
+    else if (this.rejected.has(entry.step)) return;
+    try {
+      if ("setup" in entry) requireFormat(entry.format ?? "paxoslab evening 1", entry.paxoslab);
+      if (this.#take(entry)) return;
+      const isFull = this.byStep.get(entry.step)?.evening.isFull;
+      throw new EveningError(isFull ? "it is longer than the limit" : "one of its moves does not fit");
+    } catch (error) {
+      if (!(error instanceof EveningError)) throw error;
+      this.byStep.delete(entry.step);
+      this.rejected.set(entry.step, error.message);
     }
   }
 
@@ -101,12 +133,13 @@ interface ClusterStep {
 const replyRequest = v.object({ round: v.number(), reply: replySchema });
 const pressRequest = v.variant("kind", [pressSchema, v.object({ kind: v.literal("begin") })]);
 
+/** @returns a warning for each stored evening that cannot be replayed. */
 export function addEveningRoutes(
   app: FastifyInstance,
   room: Room,
   store: RoomStore,
   plan: Plan | null,
-): void {
+): readonly string[] {
   const evenings = new Evenings(store);
   const lastAsked = new Map<number, number>();
   const stepOf = ({ params }: StepRequest): ClusterStep => {
@@ -152,8 +185,16 @@ export function addEveningRoutes(
     );
     // Not from the seed: a saved run shall not tell who had which ward.
     const participants = createRandom(randomInt(2 ** 32)).shuffle(present);
-    return { counts: await evenings.add({ step, setup: setupFor(cluster, present.length), participants }) };
+    const setup = setupFor(cluster, present.length);
+    return {
+      counts: await evenings.add({ step, setup, participants, format: eveningFormat, paxoslab: version }),
+    };
   });
+
+  return Array.from(
+    evenings.rejected,
+    ([step, why]) => `The evening of step ${step + 1} cannot be opened: ${why}. You can play it again.`,
+  );
 }
 
 /** By default, everybody has a ward of their own, and the number of wards is odd. */

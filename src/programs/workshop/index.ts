@@ -95,7 +95,7 @@ export async function startWorkshop(options: WorkshopOptions): Promise<Workshop>
   const room = new Room(store, { ...settings, address: () => address });
   const app = await serverOf(folder, https);
   await addRoomRoutes(app, room);
-  addEveningRoutes(app, room, store, plan);
+  const eveningWarnings = addEveningRoutes(app, room, store, plan);
   app.addHook("onClose", async () => room.close());
   const found = await listen(app, { host, port, last: lastPort }, usualPort).catch(async (error: unknown) => {
     await app.close();
@@ -110,6 +110,7 @@ export async function startWorkshop(options: WorkshopOptions): Promise<Workshop>
     instructorAddress: `${address}instructor/#${room.secrets.instructorKey}`,
     warnings: [
       ...(plan ? [...plan.warnings, ...shortSteps(plan, { lessons, exercises })] : []),
+      ...eveningWarnings,
       ...(reuseNotice === null ? [] : [reuseNotice]),
       ...(hasMoved
         ? [`Port ${lastPort} of the last start is taken: open pages do not find the room on ${found}.`]

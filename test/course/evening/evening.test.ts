@@ -14,6 +14,7 @@ import {
 } from "../../../src/protocols/core/index.ts";
 import { singleDecreeSafety, type SingleDecree } from "../../../src/protocols/single-decree/index.ts";
 import { byTheCard } from "./by-the-card.ts";
+import { openEvening } from "../../../src/course/evening/saved.ts";
 
 interface Room {
   readonly kind: EveningKind;
@@ -140,7 +141,7 @@ it("is the same evening after its moves are played again", () => {
     const faults: readonly Press[] = [...weather, "forget", "liar"];
     const kind = seed % 2 ? "liar" : "free";
     const evening = played({ kind, wards: 3 + (seed % 4), people: 3, seed, faults, slips: 0.3 });
-    const again = new Evening(JSON.parse(JSON.stringify(evening.saved)) as Evening["saved"]);
+    const again = openEvening(JSON.parse(JSON.stringify(evening.saved)));
     expect(again.wards.cluster.events).toEqual(evening.wards.cluster.events);
     expect(review(evening.saved).playback.lanes.length).toBeLessThanOrEqual(5);
   }

@@ -57,7 +57,20 @@ describe("an evening alone", needs(whyNoBrowser), () => {
     }
 
     await open.setInputFiles(import.meta.filename);
-    await page.getByText("evening.slow.test.ts is no evening").waitFor();
+    await page.getByText("evening.slow.test.ts cannot be opened").waitFor();
+    const presses = Array.from({ length: 2000 }, (_, nth) => ({
+      kind: ["rival", "retry", "hurry"][nth % 3],
+    }));
+    const endless = {
+      ...new Evening({ kind: "rules", wards: 227, people: 1, seed: 1 }).saved,
+      moves: presses,
+    };
+    await open.setInputFiles({
+      name: "long.json",
+      mimeType: "application/json",
+      buffer: Buffer.from(JSON.stringify(endless)),
+    });
+    await page.getByText(/long\.json cannot be opened.*150,000/).waitFor();
     await page.getByLabel("Number of wards").selectOption("227");
     await page.getByText("114 of 227 wards decide").waitFor();
     await look("many");

@@ -9,6 +9,7 @@ import type { Room } from "../../../src/programs/workshop/room.ts";
 import { byTheCard } from "../../course/evening/by-the-card.ts";
 import { folderOfTest } from "../../folders.ts";
 import { openRoom } from "./course.ts";
+import type { RoomStore } from "../../../src/programs/workshop/store.ts";
 
 const planWith = (step: string) =>
   readPlan(`title: Mine\nsteps:\n  - { minutes: 5, ${step} }`, "mine.yaml", { lessons: [], exercises: [] });
@@ -18,11 +19,13 @@ let room: Room;
 let folder: string;
 let keys: readonly string[];
 
-function open(): void {
+let store: RoomStore;
+
+function open(): readonly string[] {
   const plan = planWith("cluster: liar");
   const opened = openRoom(folder, plan);
-  ({ app, room } = opened);
-  addEveningRoutes(app, room, opened.store, plan);
+  ({ app, room, store } = opened);
+  return addEveningRoutes(app, room, opened.store, plan);
 }
 
 async function ask(path: string, key: string, payload?: object) {
@@ -126,4 +129,22 @@ it.each([
   ["cluster: free, question: Why not?", /a cluster needs a step of its own/],
 ])("refuses a plan with %s", (step, sentence) => {
   expect(() => planWith(step)).toThrow(sentence);
+});
+
+it.each([
+  ["has a move that does not fit", { step: 0, move: { kind: "tell" } }, /step 1 .* does not fit/],
+  [
+    "has the rules of a later release",
+    { step: 0, setup: {}, format: "paxoslab evening 2", paxoslab: "9.0.0" },
+    /paxoslab 9\.0\.0/,
+  ],
+])("a stored evening that %s is reported, and can be played again", async (_, entry, warning) => {
+  store.remember("evening 1", JSON.stringify(entry));
+  await app.close();
+  expect(open()).toEqual([expect.stringMatching(warning)]);
+  expect(await board(room.secrets.instructorKey)).toBeNull();
+  await press("begin");
+  await app.close();
+  expect(open()).toEqual([]);
+  expect((await board(room.secrets.instructorKey)).phase).toBe("playing");
 });

@@ -1,15 +1,17 @@
 /** The evenings of a workshop for one person, who is a ward and the instructor. Loaded late. */
 import { useEffect, useState } from "preact/hooks";
-import { safeParse } from "valibot";
+import { unknown } from "valibot";
 import { Evening } from "../../../../course/evening/evening.ts";
 import {
   eveningKinds,
-  savedSchema,
   scripts,
   type EveningMove,
   type EveningSetup,
 } from "../../../../course/evening/moves.ts";
+import { EveningError, openEvening } from "../../../../course/evening/saved.ts";
 import { boardView, wardView } from "../../../../course/evening/views.ts";
+import { fileLimits, LimitError, requireJsonLimits, requireSize } from "../../../../notebook/files/limits.ts";
+import { version } from "../../../../notebook/runtime/version.ts";
 import { keep, kept } from "../model/browser-store.ts";
 import { Button } from "../ui/controls.tsx";
 import { Header } from "../ui/header.tsx";
@@ -21,20 +23,45 @@ const keptName = `paxoslab:evening:${homeAddress}`;
 const fresh = ({ kind, wards }: Pick<EveningSetup, "kind" | "wards">): Evening =>
   new Evening({ kind, wards, people: 1, seed: crypto.getRandomValues(new Uint32Array(1))[0]! });
 
-function keptEvening(): Evening {
-  const saved = kept(keptName, savedSchema);
+interface Shown {
+  readonly evening: Evening;
+  /** Why another evening could not be opened. */
+  readonly problem?: string;
+}
+
+function keptEvening(): Shown {
+  const saved = kept(keptName, unknown());
   // Among three wards, the answers of one decide.
-  return saved === null ? fresh({ kind: "free", wards: 3 }) : new Evening(saved);
+  const first = fresh({ kind: "free", wards: 3 });
+  try {
+    return { evening: saved === null ? first : openEvening(saved) };
+  } catch (error) {
+    return { evening: first, problem: problemWith("Your last evening", error) };
+  }
+}
+
+async function eveningIn(file: File): Promise<Evening> {
+  requireSize(file.name, file.size, fileLimits.evening);
+  const text = await file.text();
+  requireJsonLimits(file.name, text, fileLimits.evening);
+  return openEvening(JSON.parse(text));
+}
+
+function problemWith(name: string, error: unknown): string {
+  if (error instanceof LimitError) return error.message;
+  const reason =
+    error instanceof EveningError ? error.message : `it is not a saved evening (${(error as Error).message})`;
+  return `${name} cannot be opened: ${reason}.`;
 }
 
 export function EveningPage() {
   // An evening changes in place: the object around it says that it has.
-  const [{ evening }, setShown] = useState(() => ({ evening: keptEvening() }));
+  const [{ evening, problem }, setShown] = useState(keptEvening);
   useEffect(() => {
     document.title = "Be a ward · Paxos Lab";
   }, []);
   const show = (next: Evening): void => {
-    keep(keptName, next.saved);
+    keep(keptName, { ...next.saved, paxoslab: version });
     setShown({ evening: next });
   };
   const take = (move: EveningMove): void => {
@@ -52,7 +79,12 @@ export function EveningPage() {
         <p>
           Answer your calls; machines play the other wards. When your telephone stays quiet, end the evening.
         </p>
-        <Choice setup={evening.setup} show={show} />
+        <Choice
+          setup={evening.setup}
+          problem={problem}
+          show={show}
+          fail={(why) => setShown({ evening, problem: why })}
+        />
         <div class="halves">
           {evening.people === 1 && (
             <Phone view={wardView(evening, 0)} reply={(reply) => take({ kind: "reply", seat: 0, reply })} />
@@ -71,17 +103,20 @@ export function EveningPage() {
   );
 }
 
+interface ChoiceProps {
+  readonly setup: EveningSetup;
+  readonly problem: string | undefined;
+  readonly show: (next: Evening) => void;
+  readonly fail: (problem: string) => void;
+}
+
 /** Another evening: a fresh one, or one from a file. */
-function Choice({ setup, show }: { readonly setup: EveningSetup; readonly show: (next: Evening) => void }) {
-  const [problem, setProblem] = useState("");
-  useEffect(() => setProblem(""), [setup]);
+function Choice({ setup, problem, show, fail }: ChoiceProps) {
   const open = async (input: HTMLInputElement): Promise<void> => {
     const [file] = input.files ?? [];
     if (file === undefined) return;
-    const read = safeParse(savedSchema, await new Response(file).json().catch(() => null));
+    await eveningIn(file).then(show, (error: unknown) => fail(problemWith(file.name, error)));
     input.value = "";
-    setProblem(read.success ? "" : `${file.name} is no evening: choose a file from “Save the run”.`);
-    if (read.success) show(new Evening(read.output));
   };
   return (
     <div class="choice">
@@ -110,7 +145,7 @@ function Choice({ setup, show }: { readonly setup: EveningSetup; readonly show: 
           onChange={({ currentTarget }) => void open(currentTarget)}
         />
       </label>
-      {problem !== "" && <p role="alert">{problem}</p>}
+      {problem !== undefined && <p role="alert">{problem}</p>}
     </div>
   );
 }

@@ -206,7 +206,7 @@ interface ControlsProps {
 }
 
 /** The instructor's buttons. The dark one is the way on. */
-export function Controls({ view: { phase, isFlooded, isLossy, wards }, press }: ControlsProps) {
+export function Controls({ view: { phase, isFlooded, isLossy, isFull, wards }, press }: ControlsProps) {
   const isIdle: Partial<Record<Press, boolean>> = {
     flood: isFlooded,
     lose: isLossy,
@@ -220,8 +220,11 @@ export function Controls({ view: { phase, isFlooded, isLossy, wards }, press }: 
   );
   return (
     <div class="controls">
-      {phase === "playing" && <p>{faults.map((kind) => button(kind, "danger"))}</p>}
-      {phase === "playing" && <p>{remedies.map((kind) => button(kind))}</p>}
+      {phase === "playing" && isFull && (
+        <p role="alert">This evening has reached the limit on its length, and can only be ended.</p>
+      )}
+      {phase === "playing" && !isFull && <p>{faults.map((kind) => button(kind, "danger"))}</p>}
+      {phase === "playing" && !isFull && <p>{remedies.map((kind) => button(kind))}</p>}
       {/* A second click on “Tell” must not begin again. */}
       {phase === "told" && <p class="soft">The run is below. To play again replaces it: save it first.</p>}
       <p>

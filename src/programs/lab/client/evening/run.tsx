@@ -2,6 +2,7 @@
 import { useEffect, useMemo, useRef } from "preact/hooks";
 import type { SavedEvening } from "../../../../course/evening/moves.ts";
 import { review } from "../../../../course/evening/review.ts";
+import { version } from "../../../../notebook/runtime/version.ts";
 import { mountPlayer, stepForward } from "../player/mount.tsx";
 import { Button, download } from "../ui/controls.tsx";
 
@@ -19,7 +20,8 @@ export function Run({ run }: { readonly run: SavedEvening }) {
     place.current!.scrollIntoView({ block: "start" });
     stepForward(place.current!);
   };
-  const save = () => download(new Blob([JSON.stringify(run)]), `evening-${run.kind}.json`);
+  const save = () =>
+    download(new Blob([JSON.stringify({ ...run, paxoslab: version })]), `evening-${run.kind}.json`);
   return (
     <section class="evening-run" aria-label="The run">
       <div class="choice">

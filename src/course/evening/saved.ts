@@ -1,0 +1,51 @@
+/** Opens saved evenings. A file holds only a seed and moves, so a replay must reproduce the evening exactly or fail. */
+import * as v from "valibot";
+import { Evening } from "./evening.ts";
+import { eveningFormat, eveningLimits, savedSchema, type SavedEvening } from "./moves.ts";
+
+/** The message is a clause that follows "FILE cannot be opened:". */
+export class EveningError extends Error {
+  override readonly name = "EveningError";
+}
+
+const stampSchema = v.object({
+  format: v.pipe(v.string(), v.startsWith("paxoslab evening ")),
+  paxoslab: v.optional(v.string()),
+  moves: v.optional(v.array(v.unknown()), []),
+});
+
+/** Validates the JSON of a saved evening, and replays it. @throws EveningError */
+export function openEvening(data: unknown): Evening {
+  const stamp = v.safeParse(stampSchema, data);
+  if (!stamp.success) throw new EveningError("it is not a saved evening; choose a file from “Save the run”");
+  const { format, paxoslab, moves } = stamp.output;
+  requireFormat(format, paxoslab);
+  if (moves.length > eveningLimits.moves) throw tooLong(eveningLimits.moves, "moves");
+  const read = v.safeParse(savedSchema, data, { abortEarly: true });
+  if (!read.success) throw new EveningError(`it is damaged at "${v.getDotPath(read.issues[0])}"`);
+  return replayed(read.output);
+}
+
+/** @throws EveningError unless this release has the rules that the format stands for. */
+export function requireFormat(format: string, release = "a later version"): void {
+  if (format !== eveningFormat)
+    throw new EveningError(`it was played under the rules of paxoslab ${release}, so update to that version`);
+}
+
+/** @throws EveningError if a move does not fit, or the evening ends differently than recorded. */
+export function replayed({ moves, chosen, ...setup }: SavedEvening): Evening {
+  const evening = new Evening(setup);
+  const misfit = moves.findIndex((move) => !evening.take(move));
+  // Files without `chosen` were written before there was a limit, and may go on where this replay has stopped.
+  if (evening.isFull && (misfit >= 0 || chosen === undefined))
+    throw tooLong(eveningLimits.events, "events and moves");
+  if (misfit >= 0)
+    throw new EveningError(`move ${misfit + 1} of ${moves.length} does not fit the moves before it`);
+  const outcome = evening.saved.chosen;
+  if (chosen !== undefined && JSON.stringify(chosen) !== JSON.stringify(outcome))
+    throw new EveningError("its moves lead to another result than the one that it records");
+  return evening;
+}
+
+const tooLong = (limit: number, things: string): EveningError =>
+  new EveningError(`it has more than ${limit.toLocaleString("en")} ${things}, which is the limit`);

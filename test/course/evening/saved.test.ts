@@ -1,0 +1,54 @@
+import { expect, it } from "vitest";
+import { Evening } from "../../../src/course/evening/evening.ts";
+import { eveningLimits } from "../../../src/course/evening/moves.ts";
+import { openEvening } from "../../../src/course/evening/saved.ts";
+
+const decided = new Evening({ kind: "rules", wards: 3, people: 0, seed: 1 });
+decided.take({ kind: "ask" });
+const { saved } = decided;
+
+it("records which plans were chosen", () => {
+  expect(saved.chosen).toEqual(["drains"]);
+  expect(openEvening(saved).saved).toEqual(saved);
+});
+
+it("says why a file cannot be opened", () => {
+  const files = {
+    "another file": { cells: [] },
+    "a move that does not fit": { ...saved, moves: [{ kind: "ask" }, { kind: "crash" }, { kind: "tell" }] },
+    "another result": { ...saved, chosen: ["pumps"] },
+    "an unknown move": { ...saved, moves: [{ kind: "dance" }] },
+    "a later format": { format: "paxoslab evening 2", paxoslab: "9.0.0" },
+    "too many moves": { ...saved, moves: Array(eveningLimits.moves + 1).fill({ kind: "sit" }) },
+  };
+  const reasons = Object.entries(files).map(([name, file]) => {
+    try {
+      return `${name} opens with ${openEvening(file).saved.moves.length} moves`;
+    } catch (error) {
+      return `${name}: ${(error as Error).message}`;
+    }
+  });
+  expect(reasons).toMatchInlineSnapshot(`
+    [
+      "another file: it is not a saved evening; choose a file from “Save the run”",
+      "a move that does not fit: move 2 of 3 does not fit the moves before it",
+      "another result: its moves lead to another result than the one that it records",
+      "an unknown move: it is damaged at "moves.0.kind"",
+      "a later format: it was played under the rules of paxoslab 9.0.0, so update to that version",
+      "too many moves: it has more than 200,000 moves, which is the limit",
+    ]
+  `);
+});
+
+it("stops live play at the limit, so that each evening can be opened again", () => {
+  const evening = new Evening({ kind: "rules", wards: 227, people: 1, seed: 1 });
+  const moves = Array.from({ length: 2000 }, (_, nth) => ({
+    kind: (["flood", "rival", "lose", "retry", "hurry"] as const)[nth % 5]!,
+  }));
+  for (const move of moves) evening.take(move);
+  expect(evening.isFull).toBe(true);
+  expect(evening.wards.cluster.events.length).toBeLessThan(1.1 * eveningLimits.events);
+  expect([evening.take({ kind: "ask" }), evening.take({ kind: "tell" })]).toEqual([true, true]);
+  expect(openEvening(evening.saved).phase).toBe("told");
+  expect(() => openEvening({ ...evening.saved, moves })).toThrow(/more than 150,000 events/);
+});

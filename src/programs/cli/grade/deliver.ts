@@ -1,10 +1,10 @@
 import { spawnSync } from "node:child_process";
 import { accessSync, constants, statSync, existsSync, realpathSync } from "node:fs";
-import { readFile, rm } from "node:fs/promises";
+import { rm } from "node:fs/promises";
 import { dirname, join, basename, isAbsolute, relative, resolve } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { ZipFile } from "yazl";
-import { makeFolder, writeAtomically } from "../../../notebook/files/index.ts";
+import { fileLimits, makeFolder, readText, writeAtomically } from "../../../notebook/files/index.ts";
 import {
   classroom50Needs,
   oneLine,
@@ -179,7 +179,7 @@ export async function zipped(files: readonly GeneratedFile[]): Promise<Buffer> {
 /** Writes the pages of a class, and removes those of students who are no longer in it. */
 export async function writePages(folder: string, pages: readonly Page[]): Promise<void> {
   makeFolder(folder);
-  const before = await readFile(join(folder, "index.html"), "utf8").catch(() => "");
+  const before = await readText(join(folder, "index.html"), fileLimits.report).catch(() => "");
   for (const { name, text } of pages) await writeAtomically(join(folder, name), text);
   // Names that differ in case alone are one file on Windows and macOS.
   const kept = new Set(pages.map(({ name }) => name.toLowerCase()));

@@ -1,5 +1,6 @@
 /** The report of a class, as the grader writes it in JSON and reads it back. Its types come from these schemas. */
 import * as v from "valibot";
+import { fileLimits, requireJsonLimits } from "../../../notebook/files/limits.ts";
 import { catalogue, type Verdict } from "../../../course/judge/index.ts";
 
 /** An object that keeps the fields of other versions when it is read. Its type has only the known ones. */
@@ -188,6 +189,7 @@ export type LeftOut = v.InferOutput<typeof leftOut>;
 
 /** Parses a report of the format json. @throws RangeError if it is something else. */
 export function parseReport(text: string, name: string): ClassReport {
+  requireJsonLimits(name, text, fileLimits.report);
   try {
     const parsed = v.safeParse(report, JSON.parse(text));
     if (parsed.success) return parsed.output;

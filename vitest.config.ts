@@ -14,6 +14,7 @@ process.env["NODE_COMPILE_CACHE"] ??= join(import.meta.dirname, "node_modules/.c
 
 /** Tests that add to the catalogue of exercises, or replace the package's folder. Each needs a process of its own. */
 const ownCatalogue = [
+  "test/programs/cli/grade/bundled-course",
   "test/programs/cli/new/run",
   "test/programs/grader/solutions",
   "test/programs/grader/course/own-exercise",

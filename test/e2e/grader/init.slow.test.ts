@@ -10,6 +10,7 @@ import { parse as parseYaml } from "yaml";
 import { openPromise } from "yauzl";
 import { init } from "../../../src/programs/cli/grade/init.ts";
 import { actions } from "../../../src/programs/cli/grade/templates.ts";
+import { isProtectedSeed } from "../../../src/programs/grader/index.ts";
 import { whyNoBubblewrap } from "../../programs/grader/bubblewrap.ts";
 import { gradescopeResults } from "../../programs/grader/published.ts";
 import { folderOfSuite } from "../../folders.ts";
@@ -129,7 +130,11 @@ describe("paxoslab grade --init actions", needs(whyNoBubblewrap()), () => {
     const checkout = join(root, "checkout");
     await mkdir(join(checkout, "exercises/ballots"), { recursive: true });
     await cp(fromCourse("exercises/ballots/ballots.ts"), join(checkout, "exercises/ballots/ballots.ts"));
-    for (const { path, content } of actions.make(Buffer.from("the package, packed"), ["ballots"], [])) {
+    const bundle = { exercises: ["ballots"], course: [], timeZone: "UTC", notApplied: [] };
+    for (const { path, content } of actions.make({
+      ...bundle,
+      tarball: Buffer.from("the package, packed"),
+    })) {
       await mkdir(dirname(join(checkout, path)), { recursive: true });
       await writeFile(join(checkout, path), content);
     }
@@ -166,6 +171,7 @@ describe("paxoslab grade --init actions", needs(whyNoBubblewrap()), () => {
     expect(existsSync(join(temp, "grades/pages/index.html"))).toBe(true);
     expect(JSON.parse(await readFile(join(temp, "grades/grades.json"), "utf8"))).toMatchObject({
       exercises: ["ballots"],
+      seed: expect.toSatisfy(isProtectedSeed),
     });
   });
 });

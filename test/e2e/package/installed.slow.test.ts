@@ -1,5 +1,5 @@
 import { execFileSync, spawnSync } from "node:child_process";
-import { cpSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { beforeAll, describe, expect, it } from "vitest";
 import { root } from "../../../dev/places.ts";
@@ -9,21 +9,20 @@ import { packPackage } from "../../../src/programs/cli/grade/pack.ts";
 import { folderOfSuite, writeFiles } from "../../folders.ts";
 
 const folder = folderOfSuite();
-let tarball: Uint8Array;
-beforeAll(async () => {
-  tarball = await packPackage(root);
-  writeFileSync(join(folder, "paxoslab.tgz"), tarball);
-});
+beforeAll(async () => writeFileSync(join(folder, "paxoslab.tgz"), await packPackage(root)));
 
 const tar = (...args: readonly string[]): string =>
   execFileSync("tar", args, { cwd: folder, encoding: "utf8" });
 
 /** Unpacks the package into a project, and returns a function that runs its command there without npm in the path. */
-function install(project: string, { withOptional }: { readonly withOptional: boolean }) {
+function install(
+  project: string,
+  { withOptional, archive = "paxoslab.tgz" }: { readonly withOptional: boolean; readonly archive?: string },
+) {
   const modules = join(folder, project, "node_modules");
   mkdirSync(join(modules, "paxoslab"), { recursive: true });
   writeFiles(join(folder, project), { "program.ts": "console.log(String(6 * 7));" });
-  tar("-xzf", "paxoslab.tgz", "--strip-components=1", "-C", `${project}/node_modules/paxoslab`);
+  tar("-xzf", archive, "--strip-components=1", "-C", `${project}/node_modules/paxoslab`);
   for (const name of [...Object.keys(manifest.dependencies), ...(withOptional ? ["@esbuild"] : [])]) {
     const [from, to] = [join(root, "node_modules", name), join(modules, name)];
     mkdirSync(dirname(to), { recursive: true });
@@ -39,7 +38,7 @@ function install(project: string, { withOptional }: { readonly withOptional: boo
     });
 }
 
-it("the tarball for autograders has the same files as that of npm pack", () => {
+it("the tarball of packPackage has the same files as that of npm pack", () => {
   const [npm, ...args] = npmCommand();
   const flags = ["--dry-run", "--json", "--ignore-scripts", "--foreground-scripts=false"];
   const output = execFileSync(npm, [...args, "pack", ...flags], {
@@ -62,10 +61,25 @@ describe("a complete installation", () => {
     expect(paxoslab("run", "program.ts")).toMatchObject({ status: 0, stdout: "42\n" });
   });
 
-  it("packs itself for grade --init, although it has no sources to build from", () => {
-    const { status, stderr } = paxoslab("grade", "--init", "actions", ".");
-    expect(status, stderr).toBe(0);
-    expect(readFileSync(join(folder, "complete/.github/paxoslab/paxoslab.tgz")).equals(tarball)).toBe(true);
+  it("packs a grader for grade --init that has no hidden solutions, and grades without them", () => {
+    const project = join(folder, "complete");
+    cpSync(join(root, "docs/example-course/tickets"), join(project, "tickets"), { recursive: true });
+    cpSync(join(project, "tickets/solution.ts"), join(project, "asha/tickets.ts"));
+    cpSync(join(root, "solutions/ballots/ballots.ts"), join(project, "asha/ballots.ts"));
+    writeFiles(project, { "course.yaml": "exercises: [tickets]\nhideSolutions: all\n" });
+    const packed = paxoslab("grade", "--init", "actions", ".", "--course", "course.yaml");
+    expect(packed.status, packed.stderr).toBe(0);
+    const bundle = join(project, ".github/paxoslab");
+    const archive = "complete/.github/paxoslab/paxoslab.tgz";
+    expect(tar("-tzf", archive)).not.toMatch(/^package\/(?:solutions|notebooks|docs)\/|\.(?:d\.ts|map)$/m);
+
+    const grader = install("runner", { withOptional: true, archive });
+    const flags = ["--course", join(bundle, "course/course.yaml"), "--allow-weak-isolation"];
+    const graded = grader("grade", join(project, "asha"), ...flags, "--format", "csv");
+    expect(graded.stdout.match(/^asha,\w+(?=,\d+,\d+,true,)/gm), graded.stderr).toEqual([
+      "asha,ballots",
+      "asha,tickets",
+    ]);
   });
 });
 

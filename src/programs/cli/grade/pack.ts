@@ -4,13 +4,26 @@ import { buffer } from "node:stream/consumers";
 import { gzipSync } from "node:zlib";
 import { pack } from "tar-stream";
 
+/** What only pages, editors and learners need. Declarations and hints also explain the solutions. */
+const notForGrading =
+  /\.(?:d\.ts|test\.ts)$|README\.md$|^dist\/(?:programs\/lab\/(?:page|player)|notebook\/kernel\/declarations)\//;
+
+/** Packs only what grading needs: no lessons, manual or pages, and none of the hidden solutions. */
+export const packGrader = (root: string, hiddenSolutions: readonly string[]): Promise<Uint8Array> =>
+  packPackage(root, (file) => {
+    const [top, slug = ""] = file.split("/");
+    if (top === "solutions") return !hiddenSolutions.includes(slug);
+    if (top === "dist") return !notForGrading.test(file);
+    return ["package.json", "LICENSE", "exercises/handed-out.txt"].includes(file);
+  });
+
 /**
  * Packs a built package into a tarball that npm can install. `npm pack` is of no use here, because npm 10 runs the
  * `prepare` script even with `--ignore-scripts`, and an installed package has no sources to build.
  */
-export async function packPackage(root: string): Promise<Uint8Array> {
+export async function packPackage(root: string, isIncluded = (_file: string) => true): Promise<Uint8Array> {
   const archive = pack();
-  for (const file of packageFiles(root)) {
+  for (const file of packageFiles(root).filter(isIncluded)) {
     // With a fixed time, the same files give the same tarball.
     archive.entry({ name: `package/${file}`, mtime: new Date(0) }, readFileSync(join(root, file)));
   }

@@ -41,6 +41,7 @@ import {
 } from "./course.ts";
 import { doubtsOfRun, exitCodeOf } from "./doubts.ts";
 import { writeReport, formatsOfOne, validateFlags, verdictFileFor, type GradeFlags } from "./deliver.ts";
+import { onPlatform } from "./platform-rules.ts";
 import { dirname } from "node:path";
 import { makeFolder, retryWhileLocked } from "../../../notebook/files/index.ts";
 import { rm } from "node:fs/promises";
@@ -71,7 +72,11 @@ export async function grade(paths: readonly string[], flags: GradeFlags): Promis
   const touched = isWhole ? withoutUnsubmitted(report) : report;
   const rostered = members === null ? null : withWholeRoster(touched, members, course);
   const everybody = rostered?.report ?? touched;
-  const all = course === null ? everybody : withCourseRules(everybody, course, rostered);
+  const ruled =
+    course !== null && formatsOfOne.includes(flags.format) && flags.from !== true
+      ? await onPlatform({ report: everybody, course }, flags.format, paths[0]!)
+      : { report: everybody, course };
+  const all = ruled.course === null ? everybody : withCourseRules(ruled.report, ruled.course, rostered);
   // Free late days may have been used for exercises that this report leaves out.
   const marked = flags.from === true ? onlyExercises(all, flags) : all;
   await writeReport(earlier === null ? marked : withEarlier(marked, earlier, flags), flags, members ?? []);

@@ -6,6 +6,20 @@ import { zipped, type GeneratedFile } from "./deliver.ts";
 /** Where the course's file lies among what is written, with the folders of its exercises beside it. */
 export const coursePath = "course/course.yaml";
 
+/** What a bundle is made of. */
+export interface Bundle {
+  /** The grader as a package for npm. */
+  readonly tarball: Uint8Array;
+  /** The exercises to grade; empty for all. */
+  readonly exercises: readonly string[];
+  /** The course file and the course's own exercises; empty without a course. */
+  readonly course: readonly GeneratedFile[];
+  /** The instructor's time zone, in which deadlines without an offset are meant. */
+  readonly timeZone: string;
+  /** Sentences about the rules of the course that the platform cannot apply. */
+  readonly notApplied: readonly string[];
+}
+
 /**
  * An autograder for Gradescope: a zip file with `setup.sh` and `run_autograder` at its root, as
  * gradescope-autograders.readthedocs.io ("Autograder Specifications") wants it.
@@ -13,24 +27,17 @@ export const coursePath = "course/course.yaml";
 export const gradescope = {
   places: ["autograder.zip", "README.md"],
 
-  async make(
-    tarball: Uint8Array,
-    exercises: readonly string[],
-    course: readonly GeneratedFile[],
-  ): Promise<readonly GeneratedFile[]> {
+  async make(bundle: Bundle): Promise<readonly GeneratedFile[]> {
+    const { tarball, course } = bundle;
     const zip = await zipped([
       { path: "setup.sh", content: setup, inZip: { mode: 0o100755 } },
-      {
-        path: "run_autograder",
-        content: runAutograder(exercises, course.length > 0),
-        inZip: { mode: 0o100755 },
-      },
+      { path: "run_autograder", content: runAutograder(bundle), inZip: { mode: 0o100755 } },
       { path: "paxoslab.tgz", content: tarball, inZip: { mode: 0o100644, compress: false } },
       ...course,
     ]);
     return [
       { path: "autograder.zip", content: zip },
-      { path: "README.md", content: gradescopeReadme(exercises, course) },
+      { path: "README.md", content: gradescopeReadme(bundle) },
     ];
   },
 } as const;
@@ -61,18 +68,20 @@ npm install --prefix "$autograder/grader" --omit=dev --ignore-scripts --no-audit
 "$autograder/grader/node_modules/.bin/paxoslab" --version
 `;
 
-const runAutograder = (exercises: readonly string[], hasCourse: boolean): string => `#!/usr/bin/env bash
+const runAutograder = ({ exercises, course, timeZone }: Bundle): string => `#!/usr/bin/env bash
 # For each submission. The places can be set from outside, to try this somewhere else.
 set -uo pipefail
 autograder="\${AUTOGRADER:-/autograder}"
 results="\${RESULTS:-$autograder/results/results.json}"
 paxoslab="\${PAXOSLAB:-$autograder/grader/node_modules/.bin/paxoslab}"
 export PATH="$autograder/node/bin:$PATH"
+# Deadlines without an offset are in this time zone.
+export TZ="${timeZone}"
 
 # Where bubblewrap works it is used all the same; the report says which isolation there was.
 grade() {
   "$paxoslab" grade "$autograder/submission" --single${exerciseFlags(exercises)} \\
-${hasCourse ? `    --course "$autograder/source/${coursePath}" \\\n` : ""}    --allow-weak-isolation --format gradescope --out "$results"
+${course.length > 0 ? `    --course "$autograder/source/${coursePath}" \\\n` : ""}    --allow-weak-isolation --format gradescope --out "$results"
 }
 
 # What could not be judged through no fault of the submission is tried again, and then gets no score rather than a wrong one.
@@ -85,18 +94,15 @@ fi
 const exerciseFlags = (exercises: readonly string[]): string =>
   exercises.length === 0 ? "" : ` --exercise ${exercises.join(" ")}`;
 
-const gradescopeReadme = (
-  exercises: readonly string[],
-  course: readonly GeneratedFile[],
-): string => `# Autograder for Gradescope
+const gradescopeReadme = (bundle: Bundle): string => `# Autograder for Gradescope
 
 Upload \`autograder.zip\` in the assignment's "Configure Autograder" (base image: Ubuntu 22.04 or later), and try it there with
 "Test Autograder".
 
-- Graded: ${exercises.length === 0 ? "every exercise for which there is a submission" : exercises.join(", ")}. Students hand in
+- Graded: ${bundle.exercises.join(", ") || "every exercise for which there is a submission"}. Students hand in
   \`SLUG.ts\` (in folders as they like), or a notebook with the solution in a cell tagged \`exercise:SLUG\`.
-${course.length === 0 ? "" : "- The zip holds your course file and its exercises. After a change to them, make the zip again and upload it.\n"}- Each submission gets different questions, from a random seed. The seed is in the submission's extra data, under
-  \`paxoslab.seed\`; with it, \`paxoslab grade FOLDER --single --seed SEED\` gives the same verdict on your own machine.
+${bundle.course.length === 0 ? "" : gradescopeTimes(bundle)}- Each submission gets different questions. The seed of each exercise is in the submission's extra data, under
+  \`paxoslab.seeds\`; with it, \`paxoslab check FILE --seed SEED\` repeats the verdict on your own machine.
 - **Isolation.** Gradescope's containers usually allow no namespaces, so bubblewrap does not work there. Submissions then run in an
   interpreter (QuickJS) inside the grader: one layer of isolation instead of three. \`run_autograder\` allows this with
   \`--allow-weak-isolation\`. Where bubblewrap works, it is used; the extra data says which it was, under
@@ -104,26 +110,42 @@ ${course.length === 0 ? "" : "- The zip holds your course file and its exercises
   \`paxoslab grade\` on a Linux machine of your own.
 - The image is built once, by \`setup.sh\`: it fetches Node from nodejs.org and the grader's dependencies from npm. The grader itself
   is in the zip.
+${contentsSection(bundle)}`;
+
+const gradescopeTimes = ({ timeZone }: Bundle): string => `\
+- The course's deadline and late rule apply to Gradescope's submission time. A deadline without an offset is in the time zone
+  ${timeZone}. Each submission is scored on its own, so a late one can score less than an earlier one.
+- To grant an extension, give the student a later due date in Gradescope. In a group, the longest extension counts.
 `;
+
+export const referenceNotice =
+  "The judge compares answers with a correct program, so the bundle contains one for every exercise, even if its solution is hidden.";
+
+const contentsSection = ({ notApplied }: Bundle): string => `
+## What the bundle contains
+
+It contains the grader, the solutions that the course does not hide with \`hideSolutions\`, and the course's rules for all students, without
+comments. After changing the course, write the bundle again with \`paxoslab grade --init\`.
+
+${referenceNotice}
+${notApplied.length === 0 ? "" : `\n## Rules that are not applied\n\n${notApplied.map((text) => `- ${text}\n`).join("")}`}`;
 
 const workflowPath = ".github/workflows/grade.yml";
 const ourFolder = ".github/paxoslab";
 const tarballPath = `${ourFolder}/paxoslab.tgz`;
+export const actionsCoursePath = `${ourFolder}/${coursePath}`;
 const readmePath = `${ourFolder}/README.md`;
 
 /** A workflow of GitHub Actions that grades what is checked out. */
 export const actions = {
-  places: [workflowPath, tarballPath, readmePath, join(ourFolder, coursePath)],
+  places: [workflowPath, tarballPath, readmePath, actionsCoursePath],
 
-  make(
-    tarball: Uint8Array,
-    exercises: readonly string[],
-    course: readonly GeneratedFile[],
-  ): readonly GeneratedFile[] {
+  make(bundle: Bundle): readonly GeneratedFile[] {
+    const { tarball, exercises, course, timeZone } = bundle;
     return [
-      { path: workflowPath, content: workflow(exercises, course.length > 0) },
+      { path: workflowPath, content: workflow(exercises, course.length > 0, timeZone) },
       { path: tarballPath, content: tarball },
-      { path: readmePath, content: readme },
+      { path: readmePath, content: readme + contentsSection(bundle) },
       ...course.map(({ path, content }) => ({ path: join(ourFolder, path), content })),
     ];
   },
@@ -132,6 +154,7 @@ export const actions = {
 const workflow = (
   exercises: readonly string[],
   hasCourse: boolean,
+  timeZone: string,
 ): string => `# Written by paxoslab grade --init actions; ${readmePath} says what to set.
 name: grade
 
@@ -147,6 +170,8 @@ env:
   SUBMISSIONS: .
   HOW: --single
   EXERCISES: ${exercises.length === 0 ? '""' : `--exercise ${exercises.join(" ")}`}
+  # Deadlines without an offset are in this time zone.
+  TZ: "${timeZone}"
 
 jobs:
   grade:
@@ -162,7 +187,7 @@ ${preparingSteps}
           # Other questions for every commit, the same when it is graded again; the secret cannot be told from the seed.
           seed=()
           if [ -n "$SECRET" ]; then
-            seed=(--seed "$((16#$(printf '%s %s' "$SECRET" "$GITHUB_SHA" | sha256sum | cut -c1-7)))")
+            seed=(--seed "commit $GITHUB_SHA $SECRET")
           fi
           paxoslab grade "$GITHUB_WORKSPACE/$SUBMISSIONS" $HOW $EXERCISES "\${seed[@]}"${courseFlag(hasCourse)} --format json --out grades/grades.json
       - name: Report
@@ -207,7 +232,7 @@ const preparingSteps = `\
         run: paxoslab doctor`;
 
 const courseFlag = (hasCourse: boolean): string =>
-  hasCourse ? ` --course "$GITHUB_WORKSPACE/${ourFolder}/${coursePath}"` : "";
+  hasCourse ? ` --course "$GITHUB_WORKSPACE/${actionsCoursePath}"` : "";
 
 const readme = `# Grading by GitHub Actions
 
@@ -218,12 +243,11 @@ const readme = `# Grading by GitHub Actions
   on it and on the commit: each commit gets different ones, and the same ones when it is graded again. Without the secret, each
   run draws them again. The report names the seed, which does not reveal the secret.
 - \`EXERCISES\` at the top of the workflow says what is graded.
-- A folder \`course\` beside this file holds the file of \`--course\` and its exercises, if there was one: change it there. It shows how
-  an exercise is judged and its solution, so keep it out of repositories that students can read.
+- A folder \`course\` beside this file holds the rules of \`--course\` and the judges of its own exercises. Everybody who can read this
+  repository can read them.
 - bubblewrap isolates submissions. \`paxoslab doctor\` stops the job where that does not work.
 - **In a repository that students can push to this is feedback and not a grade**: a student who can push can change the workflow, this
   tarball, and what they print. For grades, run it in a repository of the course, on a folder of submissions: set
   \`SUBMISSIONS: submissions\` and \`HOW: ""\`.
-- \`paxoslab.tgz\` is the grader as packed by npm; to renew it, delete it with the workflow and run \`paxoslab grade --init actions .\`
-  again.
+- \`paxoslab.tgz\` is the grader. To renew it, delete this folder and the workflow, and run \`paxoslab grade --init actions .\` again.
 `;

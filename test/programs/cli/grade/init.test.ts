@@ -23,7 +23,8 @@ async function complaintsOn(content: string): Promise<readonly string[]> {
 }
 
 const workflow = (exercises: readonly string[], course: readonly GeneratedFile[] = []): string => {
-  const made = actions.make(Buffer.from("the package, packed"), exercises, course);
+  const tarball = Buffer.from("the package, packed");
+  const made = actions.make({ tarball, exercises, course, timeZone: "Asia/Kolkata", notApplied: [] });
   return String(made.find(({ path }) => path.endsWith(".yml"))!.content);
 };
 

@@ -1,0 +1,116 @@
+/** The part of a course that goes into a bundle for Gradescope or GitHub Actions, where other people may read it. */
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { build } from "esbuild";
+import { stringify } from "yaml";
+import { catalogue, type PackedExercise } from "../../../course/judge/index.ts";
+import { fileLimits, readBytes } from "../../../notebook/files/index.ts";
+import { isFields, parsed, type Fields } from "../../grader/course/fields.ts";
+import { hiddenSolutionsIn, type Course } from "../../grader/index.ts";
+import { courseIn, readUserFile } from "./course.ts";
+import type { GeneratedFile } from "./deliver.ts";
+import { coursePath } from "./templates.ts";
+
+export interface BundledCourse {
+  readonly course: Course;
+  /** The course file and the course's own exercises, by their paths in the bundle. */
+  readonly files: readonly GeneratedFile[];
+  readonly hiddenSolutions: readonly string[];
+  /** The keys of the course file that are about single students, and are therefore missing from the bundle. */
+  readonly personalKeys: readonly string[];
+}
+
+/** The rules that hold for every student. Only listed keys are copied, so that a new key is private by default. */
+const sharedKeys = ["title", "homework", "points", "deadline", "dates", "grace", "late", "weights", "unsafe"];
+
+/** Keys that name no student, and that the bundle does not need as they are written. */
+const localKeys = ["exercises", "hideSolutions", "keepUntil"];
+
+/** @param graded the exercises that the bundle grades; empty for all. */
+export async function bundleCourse(file: string, graded: readonly string[]): Promise<BundledCourse> {
+  const course = await courseIn(file);
+  const text = await readUserFile(file, (text) => text, fileLimits.course);
+  const fields = parsed(text) as Fields;
+  const hiddenSolutions = hiddenSolutionsIn(text, file);
+  const { included = [], omitted = [] } = Object.groupBy(
+    catalogue.flatMap(({ packed }) => packed ?? []),
+    ({ slug }) => (graded.length === 0 || graded.includes(slug) ? "included" : "omitted"),
+  );
+  const rules = {
+    ...sharedRules(fields, slugsOf(omitted)),
+    ...(included.length > 0 && { exercises: slugsOf(included) }),
+  };
+  const exercises = await Promise.all(
+    included.map((one) => exerciseFiles(one, hiddenSolutions.includes(one.slug))),
+  );
+  return {
+    course,
+    files: [{ path: coursePath, content: yamlOf(rules) }, ...exercises.flat()],
+    hiddenSolutions,
+    personalKeys: Object.keys(fields).filter((key) => isPersonal(key) && !isEmpty(fields[key])),
+  };
+}
+
+const slugsOf = (exercises: readonly PackedExercise[]): readonly string[] =>
+  exercises.map(({ slug }) => slug);
+
+const isPersonal = (key: string): boolean => !sharedKeys.includes(key) && !localKeys.includes(key);
+
+const isEmpty = (value: unknown): boolean => value === "" || (Array.isArray(value) && value.length === 0);
+
+/** Written from the parsed values, so that no comment survives. */
+const yamlOf = (rules: Fields): string => stringify(rules, { schema: "failsafe", lineWidth: 0 });
+
+/** @param omitted exercises that the bundle lacks: its grader would reject a rule that mentions one. */
+function sharedRules(fields: Fields, omitted: readonly string[]): Fields {
+  const isKept = (slug: unknown): boolean => !omitted.includes(String(slug));
+  const keptHomework = ([name, homework]: [string, unknown]): readonly [string, Fields][] => {
+    const exercises = [(homework as Fields)["exercises"]].flat().filter(isKept);
+    return exercises.length === 0 ? [] : [[name, { ...(homework as Fields), exercises }]];
+  };
+  const kept = (key: string, value: unknown): unknown => {
+    if (!isFields(value) || key === "late") return value;
+    const entries = Object.entries(value);
+    return Object.fromEntries(
+      key === "homework" ? entries.flatMap(keptHomework) : entries.filter(([slug]) => isKept(slug)),
+    );
+  };
+  return Object.fromEntries(
+    sharedKeys.filter((key) => key in fields).map((key) => [key, kept(key, fields[key])]),
+  );
+}
+
+/** The judge, and the texts that the grader compares submissions with. Other files in the folder stay behind. */
+async function exerciseFiles(
+  { slug, folder }: PackedExercise,
+  isSolutionHidden: boolean,
+): Promise<readonly GeneratedFile[]> {
+  const names = [`${slug}.ts`, ...(isSolutionHidden ? [] : ["solution.ts"])];
+  const texts = names
+    .filter((name) => existsSync(join(folder, name)))
+    .map(async (name) => ({
+      path: name,
+      content: await readBytes(join(folder, name), fileLimits.attachment),
+    }));
+  return [
+    { path: "judge.ts", content: 'export { default } from "./judge.min.js";\n' },
+    { path: "judge.min.js", content: await minifiedJudge(folder) },
+    ...(await Promise.all(texts)),
+  ].map(({ path, content }) => ({ path: `course/${slug}/${path}`, content }));
+}
+
+/** The judge compares answers with those of the solution, so the solution is in it, without comments and local names. */
+async function minifiedJudge(folder: string): Promise<string> {
+  const { outputFiles } = await build({
+    entryPoints: [join(folder, "judge.ts")],
+    bundle: true,
+    write: false,
+    format: "esm",
+    platform: "node",
+    external: ["paxoslab/*"],
+    minify: true,
+    legalComments: "none",
+    tsconfigRaw: "{}",
+  });
+  return outputFiles[0]!.text;
+}

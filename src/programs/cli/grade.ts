@@ -103,7 +103,7 @@ export function addSemesterCommands(program: Command): void {
   program
     .command("forget")
     .description(
-      "delete the names of people: submissions, roster, reports, feedback files and rooms of workshops",
+      "delete the submissions, roster and grades of a semester, reports and workshop rooms; list where names remain",
     )
     .argument("<folder>", "the folder to search, with all folders in it")
     .option("--yes", "delete; without it, the command only lists")

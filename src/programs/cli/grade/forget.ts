@@ -1,92 +1,123 @@
-/** `paxoslab forget`: deletes what holds the names of people. It never follows a link. */
-import { existsSync } from "node:fs";
-import { open, readdir, rm } from "node:fs/promises";
-import { basename, join } from "node:path";
-import { parseDocument } from "yaml";
-import { readText, retryWhileLocked, writeAtomically } from "../../../notebook/files/index.ts";
-import { cannotBeRead, fileTrouble } from "../errors.ts";
+/** `paxoslab forget`: deletes our own files about people, and reports where their names still occur. */
+import { readdir, rm, rmdir } from "node:fs/promises";
+import { dirname, sep } from "node:path";
+import * as v from "valibot";
+import { retryWhileLocked, writeAtomically } from "../../../notebook/files/index.ts";
+import { oneLine } from "../../grader/index.ts";
+import { cannotBeRead, CliError, fileTrouble } from "../errors.ts";
 import { gradeExitCode } from "../exit-codes.ts";
-import { placesIn } from "./semester.ts";
-import { fileError } from "./course.ts";
-
-/** How the files of `grade` and `workshop` begin. Their names say nothing, since the instructor chooses them. */
-const fileSignatures: Readonly<Record<string, RegExp>> = {
-  "a report":
-    /^\{\n "version": 1,\n(?: "paxoslab": .*\n)? "seed": |^# Grades\n\n.*\d+ students?\n|^<\?xml .*\n<testsuites name="paxoslab">/,
-  "a page of grades":
-    /^<!doctype html>\n.*<style> :root \{ color-scheme: light dark; \} body \{ font: 16px.*\.points thead th/,
-  "a table of grades":
-    /^\uFEFF?(?:student,exercise,points,of,passed,|Student,ID,Section,|Identifier,Full name,Grade,Maximum grade,)/,
-  "feedback files": /^PK.{28,400}?_feedback\.(?:html|txt)/s,
-  "verdicts of a grading": /^\["seed of the class",/,
-  "results of a workshop": /^\uFEFF?participant,exercise,points,of,passed,/,
-};
-
-/** The keys of a course file whose entries name students. */
-const personalKeys = ["extensions", "excused", "adjust"];
-
-interface Found {
-  readonly path: string;
-  readonly what: string;
-  /** Replaces the file; without it, the file is deleted. */
-  readonly rest?: string;
-}
+import { fileError, readUserFile, rosterIn, warn } from "./course.ts";
+import { searchNames, type Occurrence, type SearchResult } from "./name-search.ts";
+import { ownedIn, type Owned } from "./own-files.ts";
 
 export async function forget(folder: string, isSure: boolean): Promise<void> {
-  const found = await namesIn(folder).catch((error: unknown) => {
+  const owned = await ownedIn(folder).catch((error: unknown) => {
     throw cannotBeRead((error as NodeJS.ErrnoException).path ?? folder, error, gradeExitCode.file);
   });
-  for (const { path, what, rest } of found) {
-    try {
-      if (isSure && rest !== undefined) await writeAtomically(path, rest);
-      else if (isSure) await retryWhileLocked(() => rm(path, { recursive: true, force: true }));
-    } catch (error) {
-      throw fileError(`${path} cannot be deleted: ${fileTrouble(error)}.`, error);
-    }
-    console.log(`${path}: ${what}`);
+  const names = await namesIn(owned);
+  const remaining = names.length === 0 ? null : await searchNames(folder, names, changesOf(owned));
+  for (const one of owned) {
+    if (isSure) await remove(one, folder);
+    console.log(`${one.place}: ${one.what}`);
   }
-  if (found.length === 0) console.log(`${folder} holds no semester, report or room.`);
+  if (owned.length === 0) console.log(`${folder} holds no semester, report or room.`);
   else if (isSure)
     console.log("\nDeleted. Copies elsewhere stay: downloads, backups, and what you have uploaded.");
   else
     console.log(
       "\nNothing is deleted yet. Close open rooms, and save the grades that you must keep. Then add --yes.",
     );
+  if (remaining !== null) console.log(searchText(remaining, names));
+  if (!owned.some(({ roster }) => roster !== undefined))
+    console.log(
+      "\nWithout a semester's roster, only the students in reports and in entries of course files are known. " +
+        "Look for other names yourself, also in the comments of course.yaml and in files for Moodle and Canvas.",
+    );
 }
 
-async function namesIn(folder: string): Promise<readonly Found[]> {
-  const found = [...(await inSemester(folder))];
-  for (const entry of await readdir(folder, { withFileTypes: true })) {
-    const path = join(folder, entry.name);
-    if (/^\.|^node_modules$/.test(entry.name) || found.some((one) => one.path === path)) continue;
-    if (entry.isDirectory()) found.push(...(await namesIn(path)));
-    const what = entry.isFile() ? await kindOf(path) : undefined;
-    if (what !== undefined) found.push({ path, what });
+async function remove({ place, paths, replacement }: Owned, root: string): Promise<void> {
+  try {
+    if (replacement !== undefined) await writeAtomically(place, replacement);
+    for (const path of paths) await retryWhileLocked(() => rm(path, { recursive: true, force: true }));
+    if (place !== root) await removeEmptyFolders(paths, place);
+  } catch (error) {
+    throw fileError(`${place} cannot be deleted: ${fileTrouble(error)}.`, error);
   }
-  return found;
 }
 
-/** The course file stays, for the next semester. */
-async function inSemester(folder: string): Promise<readonly Found[]> {
-  const { course, ...places } = placesIn(folder);
-  if (!existsSync(course)) return [];
-  const document = parseDocument(await readText(course), { schema: "failsafe" });
-  if (document.errors.length > 0)
-    throw Object.assign(new Error("it is not YAML; mend it first"), { path: course });
-  const keys = personalKeys.filter((key) => document.has(key));
-  for (const key of keys) document.delete(key);
-  const rest = document.toString({ lineWidth: 0 });
-  const own = document.has("homework") ? Object.entries(places).filter(([, path]) => existsSync(path)) : [];
-  return [
-    ...own.map(([what, path]) => ({ path, what: `the ${what} of a semester` })),
-    ...(keys.length === 0 ? [] : [{ path: course, what: `only its ${keys.join(", ")}`, rest }]),
-  ];
+/** Removes the folders from `top` downwards that the deletion of these paths has left empty. */
+async function removeEmptyFolders(deleted: readonly string[], top: string): Promise<void> {
+  const folders = new Set<string>();
+  for (const path of deleted)
+    for (let below = path; below.startsWith(top + sep); below = dirname(below)) folders.add(dirname(below));
+  for (const folder of [...folders].sort((a, b) => b.length - a.length))
+    if ((await readdir(folder)).length === 0) await retryWhileLocked(() => rmdir(folder));
 }
 
-async function kindOf(path: string): Promise<string | undefined> {
-  if (/^room\.sqlite(?:-wal|-shm)?$/.test(basename(path))) return "the room of a workshop";
-  await using file = await open(path);
-  const { buffer, bytesRead } = await file.read({ buffer: Buffer.alloc(4_096) });
-  const text = buffer.toString("utf8", 0, bytesRead);
-  return Object.keys(fileSignatures).find((what) => fileSignatures[what]!.test(text));
+const changesOf = (owned: readonly Owned[]): ReadonlyMap<string, string | null> =>
+  new Map<string, string | null>([
+    ...owned.flatMap(({ paths }) => paths.map((path) => [path, null] as const)),
+    ...owned.flatMap(({ place, replacement }) =>
+      replacement === undefined ? [] : [[place, replacement] as const],
+    ),
+  ]);
+
+/** Names and email addresses, without the numbers of platforms. Reports also have those who have left the roster. */
+async function namesIn(owned: readonly Owned[]): Promise<readonly string[]> {
+  const found: (readonly (string | undefined)[])[] = [];
+  for (const { roster, reports = [], students = [] } of owned) {
+    const members = roster === undefined ? [] : await rosterIn(roster).catch(withoutItsNames);
+    found.push(students, ...members.map(({ student, email }) => [student, email]));
+    for (const report of reports)
+      found.push(await readUserFile(report, namesInReport).catch(withoutItsNames));
+  }
+  const names = found.flat().map((name) => name?.replace(/_\d+$/, "") ?? "");
+  return [...new Set(names)].filter((name) => /\p{L}/u.test(name));
 }
+
+/** A damaged file must not prevent the deletion. */
+function withoutItsNames(error: unknown): readonly never[] {
+  if (!(error instanceof CliError)) throw error;
+  warn(`${error.message} Its names are not searched for.`);
+  return [];
+}
+
+/** Unlike `parseReport`, this accepts exercises of a course that has not been loaded. */
+const peopleInReport = v.pipe(
+  v.string(),
+  v.parseJson(),
+  v.object({
+    grades: v.array(
+      v.object({ student: v.string(), name: v.optional(v.string()), email: v.optional(v.string()) }),
+    ),
+  }),
+);
+
+function namesInReport(text: string, file: string): readonly (string | undefined)[] {
+  const { success, output } = v.safeParse(peopleInReport, text);
+  if (!success) throw new RangeError(`${file} is damaged.`);
+  return output.grades.flatMap(({ student, name, email }) => [student, name, email]);
+}
+
+function searchText({ occurrences, notSearched }: SearchResult, names: readonly string[]): string {
+  const indented = (lines: readonly string[]): string =>
+    lines.map((line) => `\n  ${oneLine(line, 500)}`).join("");
+  const found =
+    occurrences.length === 0
+      ? `\nThese names occur in no other file that could be searched: ${oneLine(firstOf(names, 3).join("; "), 500)}.`
+      : `\nThe names still occur in these files, which you must edit or delete yourself:${indented(occurrences.map(occurrenceText))}`;
+  return notSearched.length === 0 ? found : `${found}\n\nNot searched:${indented(firstOf(notSearched, 20))}`;
+}
+
+function occurrenceText({ place, lines, names }: Occurrence): string {
+  const where =
+    lines.length === 0
+      ? "its name"
+      : `${lines.length === 1 ? "line" : "lines"} ${firstOf(lines, 5).join(", ")}`;
+  return `${place} (${where}): ${firstOf(names, 3).join("; ")}`;
+}
+
+const firstOf = (items: readonly (string | number)[], count: number): readonly string[] => [
+  ...items.slice(0, count).map(String),
+  ...(items.length > count ? [`and ${items.length - count} more`] : []),
+];

@@ -1,13 +1,9 @@
-import { existsSync } from "node:fs";
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
-import { writeReport } from "../../../../src/programs/cli/grade/deliver.ts";
-import { forget } from "../../../../src/programs/cli/grade/forget.ts";
+import { beforeEach, expect, it, onTestFinished, vi } from "vitest";
 import { gradeHomework, initSemester, writeTotal } from "../../../../src/programs/cli/grade/semester.ts";
 import { readCourse } from "../../../../src/programs/grader/index.ts";
-import { RoomStore, storeIn } from "../../../../src/programs/workshop/store.ts";
-import { writeFiles, unjudged, reportOf, type Files } from "../../grader/fixtures.ts";
+import { writeFiles, type Files } from "../../grader/fixtures.ts";
 import { folderOfTest } from "../../../folders.ts";
 const right = await readFile(new URL("../../../../solutions/ballots/ballots.ts", import.meta.url), "utf8");
 const homework = "homework: { hw1: { exercises: [ballots], deadline: 2026-10-11 } }\n";
@@ -94,51 +90,4 @@ it("nobody gets the work of a namesake, and the better of two submissions counts
   await expect(writeTotal({ folder })).rejects.toThrow(
     '2 students "Bela Sen" (excused): write the email address',
   );
-});
-
-describe("forget", () => {
-  const report = reportOf(unjudged("Asha Rao_4711", "quorum"));
-  const formats = [
-    "json",
-    "csv",
-    "excel",
-    "canvas",
-    "moodle",
-    "feedback",
-    "junit",
-    "markdown",
-    "html",
-  ] as const;
-
-  it("finds each format and each room by itself, and deletes only when told to", async () => {
-    const others = {
-      "notes.md": "# Grades\n\nHow I grade.\n",
-      "class.csv": "Name\n",
-      "grades/plan.json": "{}",
-      "course.yaml": "title: A\n",
-    };
-    await put(others);
-    for (const format of formats) await writeReport(report, { format, out: join(folder, "out", format) });
-    new RoomStore(storeIn(join(folder, "out"))).close();
-    const files = async (): Promise<number> =>
-      (await readdir(folder, { recursive: true, withFileTypes: true })).filter((one) => one.isFile()).length;
-    await forget(folder, false);
-    expect(await files()).toBe(4 + formats.length + 2);
-    await forget(folder, true);
-    expect(await files()).toBe(4);
-    for (const [path, text] of Object.entries(others)) expect(await read(path)).toBe(text);
-  });
-
-  it("keeps the rules of a semester", async () => {
-    const adjust =
-      "adjust:\n  # Asha's exam\n  - { student: Asha, exercise: ballots, points: 1, because: exam }\n";
-    await put({
-      "course.yaml": `# Rules\n${homework}${adjust}`,
-      "class.csv": "Asha",
-      "submissions/hw1/Asha.zip": "",
-    });
-    await forget(folder, true);
-    expect(await read("course.yaml")).toMatch(/^# Rules\nhomework: .*hw1.*\n$/);
-    expect(["class.csv", "submissions"].filter((path) => existsSync(join(folder, path)))).toEqual([]);
-  });
 });

@@ -1,0 +1,156 @@
+/** Finds the places in a folder where the names of students occur. It never follows a link. */
+import { readdir, readFile, stat } from "node:fs/promises";
+import { join } from "node:path";
+import { buffer } from "node:stream/consumers";
+import { fromBufferPromise } from "yauzl";
+import { decodeText } from "../../../notebook/files/index.ts";
+import { fileTrouble } from "../errors.ts";
+
+export interface Occurrence {
+  /** A file, or an entry of a zip file. */
+  readonly place: string;
+  /** Counted from 1; empty if only the file's name matches. */
+  readonly lines: readonly number[];
+  readonly names: readonly string[];
+}
+
+export interface SearchResult {
+  readonly occurrences: Occurrence[];
+  /** Places, each with the reason in parentheses. */
+  readonly notSearched: string[];
+}
+
+/** Scripts that put no spaces around a name. Each of their characters counts as a word. */
+const unspaced = String.raw`\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}`;
+const wordPattern = new RegExp(String.raw`[${unspaced}]|[[\p{L}\p{M}\p{N}]--[${unspaced}]]+`, "gv");
+
+/** Without case, accents and HTML entities. */
+const wordsOf = (text: string): readonly string[] =>
+  text
+    .replace(/&#?\w+;/g, " ")
+    .normalize("NFKD")
+    .replace(/[\u0300-\u036F]/g, "")
+    .toLowerCase()
+    .match(wordPattern) ?? [];
+
+/** Matches whole words, however they are separated: Asha Rao also as `Rao, Asha`, `asha-rao` and `raoasha`. */
+class NameIndex {
+  readonly #names = new Map<string, string>();
+  readonly #prefixes = new Set<string>();
+
+  constructor(names: readonly string[]) {
+    for (const name of names) {
+      const words = wordsOf(name);
+      for (const first of words.keys()) {
+        const key = [...words.slice(first), ...words.slice(0, first)].join("");
+        this.#names.set(key, name);
+        for (let length = 1; length <= key.length; length++) this.#prefixes.add(key.slice(0, length));
+      }
+    }
+  }
+
+  namesIn(text: string): readonly string[] {
+    const words = wordsOf(text);
+    const found: string[] = [];
+    for (const first of words.keys()) {
+      let key = "";
+      for (let next = first; next < words.length && this.#prefixes.has(key + words[next]); next++) {
+        key += words[next];
+        if (this.#names.has(key)) found.push(this.#names.get(key)!);
+      }
+    }
+    return found;
+  }
+}
+
+const maxBytes = 32 * 2 ** 20;
+
+class NameSearch implements SearchResult {
+  readonly occurrences: Occurrence[] = [];
+  readonly notSearched: string[] = [];
+  readonly #whole: NameIndex;
+  /** An instructor's comments in a course file often have only a first name. Elsewhere, that would match too much. */
+  readonly #parts: NameIndex;
+  readonly #changes: ReadonlyMap<string, string | null>;
+
+  constructor(names: readonly string[], changes: ReadonlyMap<string, string | null>) {
+    const parts = names.filter((name) => !name.includes("@")).flatMap((name) => name.split(/[\s,]+/));
+    this.#whole = new NameIndex(names);
+    this.#parts = new NameIndex(parts.filter((part) => part.length > 2));
+    this.#changes = changes;
+  }
+
+  async folder(folder: string): Promise<void> {
+    for (const entry of await readdir(folder, { withFileTypes: true })) {
+      const path = join(folder, entry.name);
+      if (this.#changes.get(path) === null || entry.name === "node_modules") continue;
+      try {
+        if (entry.name === ".git") this.notSearched.push(`${path} (the history of a repository)`);
+        else if (entry.isDirectory()) await this.#subfolder(path, entry.name);
+        else if (entry.isFile()) await this.#file(path, entry.name);
+        else this.notSearched.push(`${path} (${entry.isSymbolicLink() ? "a link" : "not a regular file"})`);
+      } catch (error) {
+        this.notSearched.push(`${path} (${fileTrouble(error)})`);
+      }
+    }
+  }
+
+  async #subfolder(path: string, name: string): Promise<void> {
+    this.#text(path, name, "");
+    await this.folder(path);
+  }
+
+  async #file(path: string, name: string): Promise<void> {
+    const replacement = this.#changes.get(path);
+    if (typeof replacement === "string") return this.#text(path, name, replacement);
+    if ((await stat(path)).size > maxBytes) return this.#skip(path, name, "too large");
+    const bytes = await readFile(path);
+    // Workbooks and documents of office programs are zip files too.
+    if (bytes.toString("latin1", 0, 4) !== "PK\u0003\u0004") return this.#bytes(path, name, bytes);
+    this.#text(path, name, "");
+    const zip = await fromBufferPromise(bytes);
+    for await (const entry of zip.eachEntry()) {
+      const place = `${path} → ${entry.fileName}`;
+      if (entry.uncompressedSize > maxBytes) this.#skip(place, entry.fileName, "too large");
+      else this.#bytes(place, entry.fileName, await buffer(await zip.openReadStreamPromise(entry)));
+    }
+  }
+
+  #bytes(place: string, name: string, bytes: Uint8Array): void {
+    const { text } = decodeText(bytes);
+    if (text.includes("\0") || text.startsWith("%PDF")) this.#skip(place, name, "not a text file");
+    else this.#text(place, name, text);
+  }
+
+  #skip(place: string, name: string, reason: string): void {
+    this.#text(place, name, "");
+    this.notSearched.push(`${place} (${reason})`);
+  }
+
+  #text(place: string, name: string, text: string): void {
+    const names = new Set(this.#whole.namesIn(name));
+    const isYaml = /\.ya?ml$/.test(name);
+    const lines = text.split("\n").flatMap((line, index) => {
+      const whole = this.#whole.namesIn(line);
+      const found = whole.length > 0 || !isYaml ? whole : this.#parts.namesIn(/#.*/.exec(line)?.[0] ?? "");
+      for (const one of found) names.add(one);
+      return found.length === 0 ? [] : [index + 1];
+    });
+    if (names.size > 0) this.occurrences.push({ place, lines, names: [...names] });
+  }
+}
+
+/**
+ * Searches the names and contents of all files, including hidden ones and the entries of zip files.
+ *
+ * @param changes searches the folder as it will be: with these paths deleted (null), or with this text in them.
+ */
+export async function searchNames(
+  folder: string,
+  names: readonly string[],
+  changes: ReadonlyMap<string, string | null>,
+): Promise<SearchResult> {
+  const search = new NameSearch(names, changes);
+  await search.folder(folder);
+  return search;
+}

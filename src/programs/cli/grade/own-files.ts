@@ -1,0 +1,217 @@
+/** Finds the files with personal data that belong to this program, and that `forget` may therefore delete. */
+import { lstatSync } from "node:fs";
+import { open, readdir } from "node:fs/promises";
+import { join } from "node:path";
+import { parseDocument, stringify } from "yaml";
+import { fileLimits, readText } from "../../../notebook/files/index.ts";
+import { isFields, type Fields } from "../../grader/course/fields.ts";
+import { pagesLinkedIn } from "../../grader/index.ts";
+import { placesIn } from "./semester.ts";
+import { actionsCoursePath } from "./templates.ts";
+
+/** One line in the list of `forget`. */
+export interface Owned {
+  readonly place: string;
+  readonly what: string;
+  /** The files and folders to delete: the place itself, or some of its contents. */
+  readonly paths: readonly string[];
+  /** The text that replaces the file at the place. */
+  readonly replacement?: string;
+  /** The roster, or the reports in JSON, from which the names of the students can be read. */
+  readonly roster?: string;
+  readonly reports?: readonly string[];
+  /** The students that the deleted entries of a course file name. */
+  readonly students?: readonly string[];
+}
+
+/**
+ * Within a semester, a file belongs to us only by its place: anything else there was saved by the instructor, even if
+ * it is a copy of our report. Elsewhere, `grade --out` may have written anywhere, so reports are recognised by content.
+ */
+export const ownedIn = (folder: string): Promise<readonly Owned[]> => walk(folder, false, new Set());
+
+/** @param taken the paths that are to be deleted so far. The walk stays out of them, since students wrote some. */
+async function walk(folder: string, isInSemester: boolean, taken: Set<string>): Promise<readonly Owned[]> {
+  const course = await courseFileAt(placesIn(folder).course);
+  const homework = course === null ? [] : homeworkIn(course.fields);
+  const hasReports = !isInSemester && homework.length === 0;
+  const owned = [
+    ...(await ofSemester(folder, homework)),
+    ...(course === null ? [] : personalEntries(course)),
+    ...(await copyInBundle(folder)),
+    ...(await roomIn(folder)),
+    ...(hasReports ? entryFor(folder, "the pages of a grading", await pagesIn(folder)) : []),
+  ];
+  for (const path of owned.flatMap(({ paths }) => paths)) taken.add(path);
+  for (const entry of await readdir(folder, { withFileTypes: true })) {
+    const path = join(folder, entry.name);
+    if (/^\.|^node_modules$/.test(entry.name) || taken.has(path)) continue;
+    if (entry.isDirectory()) owned.push(...(await walk(path, !hasReports, taken)));
+    else if (entry.isFile() && hasReports) owned.push(...(await reportAt(path)));
+  }
+  return owned;
+}
+
+const entryFor = (
+  place: string,
+  what: string,
+  paths: readonly string[],
+  more: Partial<Owned> = {},
+): readonly Owned[] => (paths.length === 0 ? [] : [{ place, what, paths, ...more }]);
+
+// Unlike `stat`, these do not follow a link.
+const exists = (path: string): boolean => lstatSync(path, { throwIfNoEntry: false }) !== undefined;
+const isFile = (path: string): boolean => lstatSync(path, { throwIfNoEntry: false })?.isFile() === true;
+const isFolder = (path: string): boolean =>
+  lstatSync(path, { throwIfNoEntry: false })?.isDirectory() === true;
+
+/** What `semester` writes into the folder of a homework, beside `pages`. */
+const filesOfHomework = [
+  "verdicts.jsonl",
+  "judged.json",
+  "grades.json",
+  "moodle.csv",
+  "moodle-feedback.zip",
+  "canvas.csv",
+  "canvas-feedback.zip",
+];
+
+async function ofSemester(folder: string, homework: readonly string[]): Promise<readonly Owned[]> {
+  if (homework.length === 0) return [];
+  const { roster, submissions, grades } = placesIn(folder);
+  const present = isFolder(grades)
+    ? (await readdir(grades)).filter((name) => isFolder(join(grades, name)))
+    : [];
+  // A homework may have been graded, and then renamed or removed in the course file.
+  const graded = present.filter(
+    (name) => homework.includes(name) || isFile(join(grades, name, "judged.json")),
+  );
+  const written = graded.map(async (name) => [
+    ...filesOfHomework.map((file) => join(grades, name, file)),
+    ...(await pagesIn(join(grades, name, "pages"))),
+  ]);
+  const totals = isFolder(grades)
+    ? [join(grades, "total.csv"), ...(await pagesIn(join(grades, "total")))]
+    : [];
+  const files = [...(await Promise.all(written)).flat(), ...totals].filter(isFile);
+  const downloads = (isFolder(submissions) ? await readdir(submissions) : [])
+    .filter((name) => homework.includes(name) || graded.includes(name))
+    .map((name) => join(submissions, name));
+  const reports = graded.map((name) => join(grades, name, "judged.json")).filter(isFile);
+  return [
+    ...entryFor(roster, "the roster of a semester", [roster].filter(exists), { roster }),
+    ...entryFor(submissions, "the submissions of each homework", downloads),
+    ...entryFor(grades, "the files that paxoslab semester wrote", files, { reports }),
+  ];
+}
+
+/** The index of the format html, and the students' pages that it links to. */
+async function pagesIn(folder: string): Promise<readonly string[]> {
+  const index = join(folder, "index.html");
+  if (!isFolder(folder) || !isFile(index) || !(await headOf(index)).includes("<title>Grades</title>"))
+    return [];
+  const linked = pagesLinkedIn(await readText(index, fileLimits.report));
+  return linked.length === 0 ? [] : [index, ...linked.map((name) => join(folder, name)).filter(isFile)];
+}
+
+interface CourseFile {
+  readonly path: string;
+  readonly text: string;
+  readonly fields: Fields;
+}
+
+const documentOf = (text: string) => parseDocument(text, { schema: "failsafe" });
+
+async function courseFileAt(path: string): Promise<CourseFile | null> {
+  if (!isFile(path)) return null;
+  const text = await readText(path, fileLimits.course);
+  const document = documentOf(text);
+  if (document.errors.length > 0) throw Object.assign(new Error("it is not YAML; fix it first"), { path });
+  const fields: unknown = document.toJS();
+  return isFields(fields) ? { path, text, fields } : null;
+}
+
+/** Empty for a `course.yaml` of another program, even if that has a key `homework`. */
+function homeworkIn({ homework }: Fields): readonly string[] {
+  const entries = isFields(homework) ? Object.entries(homework) : [];
+  return entries.every(([, one]) => isFields(one) && "exercises" in one) ? entries.map(([name]) => name) : [];
+}
+
+/** The students that the entries of a list name, as those of `extensions` do. */
+const studentsIn = (value: unknown): readonly string[] =>
+  (Array.isArray(value) ? value : []).flatMap((entry: unknown) =>
+    isFields(entry) && typeof entry["student"] === "string" ? entry["student"] : [],
+  );
+
+const personalKeys = (fields: Fields): readonly string[] =>
+  ["extensions", "excused", "adjust"].filter((key) => studentsIn(fields[key]).length > 0);
+
+/** The course file stays for the next semester, with the instructor's comments. */
+function personalEntries({ path, text, fields }: CourseFile): readonly Owned[] {
+  const keys = personalKeys(fields);
+  if (keys.length === 0) return [];
+  const document = documentOf(text);
+  for (const key of keys) document.delete(key);
+  const replacement = document.toString({ lineWidth: 0 });
+  const students = keys.flatMap((key) => studentsIn(fields[key]));
+  return [{ place: path, what: `only its ${keys.join(", ")}`, paths: [], replacement, students }];
+}
+
+/** Release 0.2.0 copied the whole course file into the bundle for GitHub Actions. */
+async function copyInBundle(repository: string): Promise<readonly Owned[]> {
+  const path = join(repository, actionsCoursePath);
+  const copy = isFolder(join(repository, ".github")) ? await courseFileAt(path) : null;
+  if (copy === null) return [];
+  const keys = personalKeys(copy.fields);
+  const shared = Object.fromEntries(Object.entries(copy.fields).filter(([key]) => !keys.includes(key)));
+  const replacement = stringify(shared, { schema: "failsafe", lineWidth: 0 });
+  if (replacement === copy.text) return [];
+  const students = keys.flatMap((key) => studentsIn(copy.fields[key]));
+  return [{ place: path, what: "only its comments and students", paths: [], replacement, students }];
+}
+
+/** Until the first checkpoint, SQLite has the definitions of the tables only in its write-ahead log. */
+async function roomIn(folder: string): Promise<readonly Owned[]> {
+  const room = join(folder, "room.sqlite");
+  const files = [room, `${room}-wal`, `${room}-shm`].filter(isFile);
+  const heads = await Promise.all(files.map(headOf));
+  const isRoom = heads.some((head) =>
+    head.includes("CREATE TABLE keys (digest TEXT PRIMARY KEY, participant"),
+  );
+  return isRoom ? entryFor(room, "the room of a workshop", files) : [];
+}
+
+const jsonReport =
+  /^\{\n "version": 1,\n(?: "paxoslab": \S+\n)? "seed": .*?\n "exercises": \[.*?\n "grades": \[/s;
+
+/**
+ * How our own formats begin. The formats of platforms (canvas, moodle, feedback) are missing on purpose: the same file
+ * could come from the platform, or from another course.
+ */
+const signatures: Readonly<Record<string, readonly RegExp[]>> = {
+  "a report": [
+    jsonReport,
+    /^<\?xml .*\n<testsuites name="paxoslab">/,
+    /^# Grades\n\n.*\d+ students?\n\n\| student \|.*\| points \|\n/,
+    // Later releases add columns at the end.
+    /^\uFEFF?student,exercise,points,of,passed,result,problem,behaves like,isolation,seed,class seed,.*,sha256\b/,
+  ],
+  "the verdicts of a grading": [/^\["seed of the class",/],
+  "the results of a workshop": [
+    /^\uFEFF?participant,exercise,points,of,passed,questions answered,question,answer\r?\n/,
+  ],
+};
+
+async function reportAt(path: string): Promise<readonly Owned[]> {
+  const head = await headOf(path);
+  const what = Object.keys(signatures).find((kind) => signatures[kind]!.some((form) => form.test(head)));
+  return what === undefined
+    ? []
+    : entryFor(path, what, [path], jsonReport.test(head) ? { reports: [path] } : {});
+}
+
+async function headOf(path: string): Promise<string> {
+  await using file = await open(path);
+  const { buffer, bytesRead } = await file.read({ buffer: Buffer.alloc(65_536) });
+  return buffer.toString("utf8", 0, bytesRead);
+}

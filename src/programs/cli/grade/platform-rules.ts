@@ -35,7 +35,7 @@ export function rulesNotApplied(
           [byHand.length > 0, `${personal(byHand)} ${gradeExport}`],
           [
             hasDeadline && free > 0,
-            `Gradescope cannot count free late days across assignments, so each assignment grants all ${free}. ${gradeExport}`,
+            `Gradescope cannot count free late days across assignments, so each assignment grants all of them. ${gradeExport}`,
           ],
           [
             !hasDeadline && course.late !== null,

@@ -37,7 +37,7 @@ it("the rules that a platform cannot apply are listed with their remedies", asyn
     [
       "The entries of "extensions" name students, so the bundle omits them. Grant the extensions in Gradescope, whose due date for a student the autograder reads.",
       "The entries of "adjust" name students, so the bundle omits them. For final grades, export the submissions and grade them with paxoslab semester.",
-      "Gradescope cannot count free late days across assignments, so each assignment grants all 4. For final grades, export the submissions and grade them with paxoslab semester.",
+      "Gradescope cannot count free late days across assignments, so each assignment grants all of them. For final grades, export the submissions and grade them with paxoslab semester.",
     ]
   `);
   expect(rulesNotApplied("actions", course, [])).toMatchInlineSnapshot(`

@@ -47,9 +47,12 @@ export function doubtsOfRun(
     ...doubtsAboutClass(marked, rostered, course, places),
     ...(isUpload ? doubtsAboutWithdrawn(marked.grades, shared) : []),
   ];
-  for (const doubt of doubts) if (doubt.isMild) warn(textOf(doubt, "  "));
+  for (const doubt of doubts) if (doubt.isMild) warnOfDoubt(doubt);
   return doubts.filter(({ isMild }) => !isMild);
 }
+
+/** Lists a doubt without changing the exit code. */
+export const warnOfDoubt = (doubt: Doubt): void => warn(textOf(doubt, "  "));
 
 const maxLength = 1_000;
 

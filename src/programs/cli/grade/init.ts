@@ -9,6 +9,7 @@ import { gradeExitCode } from "../exit-codes.ts";
 import { bundleCourse } from "./bundled-course.ts";
 import { fileError, warn } from "./course.ts";
 import type { GradeFlags, GeneratedFile } from "./deliver.ts";
+import { warnOfDoubt } from "./doubts.ts";
 import { packGrader } from "./pack.ts";
 import { rulesNotApplied } from "./platform-rules.ts";
 import { gradescope, actions, referenceNotice } from "./templates.ts";
@@ -47,7 +48,7 @@ export async function init(
   });
   warn(hiddenSolutions.length === 0 ? solutionsNotice : referenceNotice);
   if (notApplied.length > 0)
-    warn(`some rules of ${course} are not applied there:${notApplied.map((text) => `\n  ${text}`).join("")}`);
+    warnOfDoubt({ text: `Some rules of ${course} are not applied on this platform:`, lines: notApplied });
 }
 
 const solutionsNotice =

@@ -6,7 +6,7 @@ import { parseDocument, stringify } from "yaml";
 import { fileLimits, readText } from "../../../notebook/files/index.ts";
 import { isFields, type Fields } from "../../grader/course/fields.ts";
 import { pagesLinkedIn } from "../../grader/index.ts";
-import { placesIn } from "./semester.ts";
+import { placesIn } from "./semester-folder.ts";
 import { actionsCoursePath } from "./templates.ts";
 
 /** One line in the list of `forget`. */
@@ -137,14 +137,15 @@ function homeworkIn({ homework }: Fields): readonly string[] {
   return entries.every(([, one]) => isFields(one) && "exercises" in one) ? entries.map(([name]) => name) : [];
 }
 
-/** The students that the entries of a list name, as those of `extensions` do. */
+/** The students that the entries of a list name. An entry of `owners` may name several, or "nobody". */
 const studentsIn = (value: unknown): readonly string[] =>
-  (Array.isArray(value) ? value : []).flatMap((entry: unknown) =>
-    isFields(entry) && typeof entry["student"] === "string" ? entry["student"] : [],
-  );
+  (Array.isArray(value) ? value : [])
+    .filter(isFields)
+    .flatMap((entry) => [entry["student"], entry["submission"]].flat())
+    .filter((name): name is string => typeof name === "string" && name !== "nobody");
 
 const personalKeys = (fields: Fields): readonly string[] =>
-  ["extensions", "excused", "adjust"].filter((key) => studentsIn(fields[key]).length > 0);
+  ["extensions", "excused", "adjust", "owners"].filter((key) => studentsIn(fields[key]).length > 0);
 
 /** The course file stays for the next semester, with the instructor's comments. */
 function personalEntries({ path, text, fields }: CourseFile): readonly Owned[] {

@@ -35,8 +35,6 @@ import {
   type Setting,
 } from "./semester-folder.ts";
 
-export { placesIn };
-
 export interface SemesterFlags extends Pick<GradeFlags, "seed" | "allowWeakIsolation"> {
   readonly folder: string;
 }

@@ -95,6 +95,7 @@ it("removes the students from the course file, and from its copy in a bundle of 
 adjust:
   # Bela's exam
   - { student: Bela Sen, exercise: ballots, points: +1, because: exam }
+owners: [{ submission: chenwei_5005, student: nobody }]
 `;
   const copy = "repo/.github/paxoslab/course/course.yaml";
   await writeFiles(folder, { "course.yaml": course, [copy]: course, "class.csv": "Name\nAsha Rao\n" });

@@ -12,6 +12,7 @@ import { ownedIn, type Owned } from "./own-files.ts";
 
 export async function forget(folder: string, isSure: boolean): Promise<void> {
   const owned = await ownedIn(folder).catch((error: unknown) => {
+    if (error instanceof CliError) throw error;
     throw cannotBeRead((error as NodeJS.ErrnoException).path ?? folder, error, gradeExitCode.file);
   });
   const names = await namesIn(owned);

@@ -2,10 +2,12 @@
 import { lstatSync } from "node:fs";
 import { open, readdir } from "node:fs/promises";
 import { join } from "node:path";
-import { parseDocument, stringify } from "yaml";
+import { stringify, type Document } from "yaml";
 import { fileLimits, readText } from "../../../notebook/files/index.ts";
-import { isFields, type Fields } from "../../grader/course/fields.ts";
+import { parseYamlDocument } from "../../../notebook/files/yaml-document.ts";
+import { inFile, isFields, type Fields } from "../../grader/course/fields.ts";
 import { pagesLinkedIn } from "../../grader/index.ts";
+import { orFileError } from "./course.ts";
 import { placesIn } from "./semester-folder.ts";
 import { actionsCoursePath } from "./templates.ts";
 
@@ -117,18 +119,17 @@ async function pagesIn(folder: string): Promise<readonly string[]> {
 interface CourseFile {
   readonly path: string;
   readonly text: string;
+  readonly document: Document;
   readonly fields: Fields;
 }
-
-const documentOf = (text: string) => parseDocument(text, { schema: "failsafe" });
 
 async function courseFileAt(path: string): Promise<CourseFile | null> {
   if (!isFile(path)) return null;
   const text = await readText(path, fileLimits.course);
-  const document = documentOf(text);
+  const document = orFileError(() => inFile(path, () => parseYamlDocument(text, { schema: "failsafe" })));
   if (document.errors.length > 0) throw Object.assign(new Error("it is not YAML; fix it first"), { path });
-  const fields: unknown = document.toJS();
-  return isFields(fields) ? { path, text, fields } : null;
+  const fields: unknown = document.toJS({ maxAliasCount: -1 });
+  return isFields(fields) ? { path, text, document, fields } : null;
 }
 
 /** Empty for a `course.yaml` of another program, even if that has a key `homework`. */
@@ -148,10 +149,9 @@ const personalKeys = (fields: Fields): readonly string[] =>
   ["extensions", "excused", "adjust", "owners"].filter((key) => studentsIn(fields[key]).length > 0);
 
 /** The course file stays for the next semester, with the instructor's comments. */
-function personalEntries({ path, text, fields }: CourseFile): readonly Owned[] {
+function personalEntries({ path, document, fields }: CourseFile): readonly Owned[] {
   const keys = personalKeys(fields);
   if (keys.length === 0) return [];
-  const document = documentOf(text);
   for (const key of keys) document.delete(key);
   const replacement = document.toString({ lineWidth: 0 });
   const students = keys.flatMap((key) => studentsIn(fields[key]));

@@ -100,10 +100,7 @@ function chosenExercises({ exercise }: GradeFlags): readonly string[] {
   return slugs.filter((slug) => exercise === undefined || exercise.includes(slug));
 }
 
-export async function readReports(
-  paths: readonly string[],
-  members: readonly Member[] = [],
-): Promise<ClassReport> {
+async function readReports(paths: readonly string[], members: readonly Member[] = []): Promise<ClassReport> {
   const reports: ClassReport[] = [];
   for (const path of paths) reports.push(await readUserFile(path, parseReport));
   await Promise.all(reports.flatMap((report) => report.exercises).map(loadExercise));

@@ -1,6 +1,7 @@
 import { checker } from "./checker.ts";
 import { cluster } from "./cluster/index.ts";
 import { grader } from "./grader/index.ts";
+import { similarity } from "./grader/similarity.ts";
 import { kernel } from "./kernel/index.ts";
 import { kernelSteps } from "./kernel/steps.ts";
 import { lab } from "./lab/index.ts";
@@ -32,6 +33,7 @@ const sections = {
   kernel,
   "kernel-steps": kernelSteps,
   grader,
+  similarity,
   lab,
   site,
   knobs,

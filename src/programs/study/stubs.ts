@@ -152,9 +152,14 @@ export async function solutionText(slug: string): Promise<string> {
 }
 
 /** What the grader compares submissions with, hidden or not. A text is empty if its file is missing. */
-export function givenTexts(slug: string): { readonly stub: string; readonly solution: string } {
+export function givenTexts(slug: string): Readonly<Record<"stub" | "task" | "solution", string>> {
   const textOf = (file: string): string => (existsSync(file) ? readTextSync(file) : "");
-  return { stub: textOf(join(handedOut(slug), `${slug}.ts`)), solution: textOf(solutionPath(slug)) };
+  const folder = handedOut(slug);
+  return {
+    stub: textOf(join(folder, `${slug}.ts`)),
+    task: textOf(join(folder, "README.md")),
+    solution: textOf(solutionPath(slug)),
+  };
 }
 
 /** Where the reference is. */

@@ -6,7 +6,12 @@ import { createHash } from "node:crypto";
 import type { Grade } from "./schema.ts";
 
 /** The texts that come with an exercise. Each is empty if the course has none. */
-export type ExerciseTexts = (exercise: string) => { readonly stub: string; readonly solution: string };
+export type ExerciseTexts = (exercise: string) => {
+  readonly stub: string;
+  readonly solution: string;
+  /** The README, whose hints students may quote in comments. */
+  readonly task?: string;
+};
 
 /** Shorter programs are equal by chance, unless their authors also wrote the same comments. */
 const minTokens = 80;

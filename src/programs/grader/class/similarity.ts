@@ -1,144 +1,220 @@
 /**
- * How much programs have in common. A program is a set of pieces: its expressions, without types and without the names that
- * its author has chosen. A set has no order, so it changes little when lines are moved or added.
+ * Finds the programs of a class that may be copies. An exercise forces much of a correct solution, so two programs are similar only
+ * if they share what few others have. docs/grading.md has the measurements behind the thresholds.
  */
-import { parser } from "@lezer/javascript";
+import { readProgram, wordsIn, type Program } from "./expressions.ts";
+import type { ExerciseTexts } from "./likeness.ts";
 
-// Submissions are not trusted. This parser reads any text, and deep brackets do not crash it.
-const typescript = parser.configure({ dialect: "ts" });
+/** A copy has at least this share of the original's expressions, and of its rare ones. */
+const minShare = 0.8;
+/** One unusual choice makes up to three nested expressions rare, so this stands for three choices. */
+const minRare = 9;
+/** Chance has one opportunity with the published solution, but one with every classmate. */
+const minRareOfPublished = 6;
+/** Fewer different programs do not show what is rare, and then only long programs are compared by their expressions. */
+const minDifferentPrograms = 8;
+const minRareInSmallClass = 25;
+/** Shorter programs may be the same text by chance. */
+const minExpressionsOfSameText = 12;
+/** Of comments and messages that both programs have. */
+const minWords = 8;
 
-export interface Program {
-  /** The offsets in the text at which each piece stands. */
-  readonly pieces: ReadonlyMap<string, readonly number[]>;
-  /** Each comment as its words. */
-  readonly comments: ReadonlySet<string>;
+export interface Authored {
+  readonly author: string;
+  readonly text: string;
 }
 
-/** A node of the syntax tree, written down to a depth of one, two and three levels. */
-type Shape = readonly [string, string, string];
-
-const leaf = (label: string): Shape => [label, label, label];
-
-function branch(label: string, parts: readonly Shape[], isSorted = false): Shape {
-  const around = (inside: string[]): string => `${label}(${(isSorted ? inside.sort() : inside).join()})`;
-  return [label, around(parts.map(([one]) => one)), around(parts.map(([, two]) => two))];
+/** A program without what everybody was given. */
+export interface Side extends Authored, Program {
+  /** Equal for programs with the same expressions. They count as one, so that copying does not make an expression common. */
+  readonly family: string;
 }
 
-const ignored =
-  /^(?:Type|.*Type$|.*Comment$|Import|Interface|ParamList|Equals|⚠)|^(?:[^\w]+|as|satisfies|const|let|var|new)$/;
-const withText = /^(?:Property(?:Name|Definition)|Number|BooleanLiteral|Spread|.*Op)$/;
-/** Statements can be moved into and out of these, so the piece around them does not look inside. */
-const opaque = /^(?:Block|ClassBody|SwitchBody|FunctionExpression)$/;
-const isPiece = /Expression$|^(?:ObjectPattern|ArrayPattern|ForOfSpec|ForSpec|TemplateString)$/;
-/** Operators that say the same, or the opposite with the branches exchanged. */
-const sameOperator: Readonly<Record<string, string>> = {
-  "===": "==",
-  "!==": "==",
-  "!=": "==",
-  ">": "<",
-  ">=": "<=",
-};
-const commutes = new Set(["==", "&&", "||", "+", "*"]);
-
-const wordsIn = (text: string): string => text.match(/[\p{L}\p{M}\d]+/gu)?.join(" ") ?? "";
-
-export function readProgram(text: string): Program {
-  const tree = typescript.parse(text);
-  const [ownNames, comments] = [new Set<string>(), new Set<string>()];
-  tree.iterate({
-    enter({ name, from, to }) {
-      if (name === "VariableDefinition") ownNames.add(text.slice(from, to));
-      if (name.endsWith("Comment")) comments.add(wordsIn(text.slice(from, to)));
-      return name !== "ImportDeclaration";
-    },
-  });
-  const pieces = new Map<string, number[]>();
-  const open: Shape[][] = [[]];
-  tree.iterate({
-    enter: ({ name }) => !ignored.test(name) && open.push([]) > 0,
-    leave({ name, from, to }) {
-      const parts = open.pop()!;
-      const shape = shapeOf(name, text.slice(from, to), parts, ownNames);
-      open.at(-1)!.push(shape);
-      // Brackets around a part add nothing, and neither does an empty list.
-      if (!isPiece.test(name) || parts.includes(shape) || shape[0] === shape[2]) return;
-      if (!pieces.has(shape[2])) pieces.set(shape[2], []);
-      pieces.get(shape[2])!.push(from);
-    },
-  });
-  return { pieces, comments };
-}
-
-function shapeOf(name: string, text: string, parts: readonly Shape[], ownNames: ReadonlySet<string>): Shape {
-  if (withText.test(name)) return leaf(text);
-  if (name === "String") return leaf(`"${text.slice(1, -1)}"`);
-  if (name === "TemplateString" && parts.length === 0) return branch(name, [leaf(wordsIn(text))]);
-  if (name.startsWith("Variable") && parts.length === 0) return leaf(ownNames.has(text) ? "x" : text);
-  if (opaque.test(name) || parts.length === 0) return leaf(name);
-  const [first, second, third] = parts as readonly [Shape, ...(Shape | undefined)[]];
-  switch (name) {
-    case "ParenthesizedExpression":
-    case "InstantiationExpression":
-      return first;
-    case "UnaryExpression":
-      return first[0] === "!" && second ? second : branch(name, parts);
-    case "PostfixExpression":
-      return second?.[0] === "!" ? first : branch(name, parts);
-    case "BinaryExpression": {
-      // `x as T` has no other part.
-      if (!second || !third) return first;
-      const operator = sameOperator[second[0]] ?? second[0];
-      return branch(
-        operator,
-        second[0].startsWith(">") ? [third, first] : [first, third],
-        commutes.has(operator),
-      );
-    }
-    case "MemberExpression":
-      return branch(`.${second?.[0]}`, [first]);
-    case "CallExpression":
-      return branch(`${first[0]}()`, parts);
-    case "Property":
-    case "PatternProperty":
-      // `{ ballot }` and `{ ballot: b }` are the same.
-      return second && second[0] !== "x"
-        ? branch(first[0], [second])
-        : leaf(first[0] === "x" ? text : first[0]);
-    default:
-      return branch(name, parts, /^(?:Object|Conditional)/.test(name));
-  }
-}
-
-/** Two programs are listed if so much of the smaller one is in the other one. docs/grading.md has the measurements. */
-const usualThreshold = 0.8;
-/** With less in common, programs are alike by chance, unless their authors also explain them in the same words. */
-const fewestPieces = 12;
-const fewestWords = 8;
-
-export interface Overlap {
-  readonly common: readonly string[];
-  /** The part of the smaller program that the other one has too, from 0 to 1. */
-  readonly share: number;
-  /** The number of words in comments that both have. */
+export interface Pair {
+  readonly sides: readonly [Side, Side];
+  readonly isSameText: boolean;
+  /** The rare expressions that both programs have. */
+  readonly rare: readonly string[];
+  /** The number of words in the rare comments and messages that both have. */
   readonly words: number;
 }
 
-/** What a program has beyond the stub, which counts for nobody. */
-export const withoutStub = (stub: Program, { pieces, comments }: Program): Program => ({
-  pieces: new Map([...pieces].filter(([piece]) => !stub.pieces.has(piece))),
-  comments: new Set([...comments].filter((comment) => !stub.comments.has(comment))),
-});
-
-export function overlapOf(one: Program, other: Program): Overlap {
-  const [small, large] = one.pieces.size <= other.pieces.size ? [one, other] : [other, one];
-  const common = [...small.pieces.keys()].filter((piece) => large.pieces.has(piece));
-  const words =
-    [...one.comments]
-      .filter((comment) => other.comments.has(comment))
-      .join(" ")
-      .match(/\S+/g)?.length ?? 0;
-  return { common, share: common.length / Math.max(1, small.pieces.size), words };
+export interface Comparison {
+  /** Each listed student with the published solution, or else with the most similar classmate. The strongest pair comes first. */
+  readonly pairs: readonly Pair[];
+  readonly isSmallClass: boolean;
+  /** The number of programs with so few rare expressions that a disguised copy of them would not be listed. */
+  readonly tooPlain: number;
 }
 
-export const isSimilar = ({ common, share, words }: Overlap, threshold = usualThreshold): boolean =>
-  share >= threshold && (common.length >= fewestPieces || words >= fewestWords);
+export const publishedAuthor = "the published solution";
+
+export function compareClass(programs: readonly Authored[], given: ReturnType<ExerciseTexts>): Comparison {
+  const sideOf = sideReader(given);
+  const published = sideOf({ author: publishedAuthor, text: given.solution });
+  const sides = programs.map(sideOf);
+  const { amongClassmates, withPublished, isSmallClass } = rulesFor(sides, published);
+  const best = new Map<Side, Pair>();
+  for (const side of sides) {
+    const pair = pairOf(side, published, withPublished);
+    if (pair !== null) best.set(side, pair);
+  }
+  const likePublished = new Set(best.keys());
+  for (const [one, other] of candidatesAmong(sides, amongClassmates)) {
+    const pair = pairOf(one, other, amongClassmates);
+    if (pair === null) continue;
+    for (const side of pair.sides.filter((its) => !likePublished.has(its)))
+      if (!best.has(side) || strongestFirst(pair, best.get(side)!) < 0) best.set(side, pair);
+  }
+  return {
+    pairs: [...new Set(best.values())].sort(strongestFirst),
+    isSmallClass,
+    tooPlain: sides.filter((side) => rareIn(side, amongClassmates).length < amongClassmates.minRare).length,
+  };
+}
+
+const strongestFirst = (a: Pair, b: Pair): number =>
+  Number(b.isSameText) - Number(a.isSameText) || b.rare.length - a.rare.length || b.words - a.words;
+
+function sideReader({ stub, task = "" }: ReturnType<ExerciseTexts>): (program: Authored) => Side {
+  const givenExpressions = readProgram(stub).expressions;
+  const givenWords = wordsIn(`${stub} ${task}`).toLowerCase();
+  return ({ author, text }) => {
+    const program = readProgram(text);
+    const expressions = new Map([...program.expressions].filter(([one]) => !givenExpressions.has(one)));
+    const phrases = new Set([...program.phrases].filter((one) => !givenWords.includes(one.toLowerCase())));
+    return {
+      author,
+      text,
+      expressions,
+      phrases,
+      skeleton: program.skeleton,
+      family: keyOf(expressions.keys()),
+    };
+  };
+}
+
+const keyOf = (items: Iterable<string>): string => [...items].sort().join("\n");
+const variantOf = ({ family, phrases }: Side): string => `${family}\0${keyOf(phrases)}`;
+
+interface Rule {
+  readonly isRare: (expression: string) => boolean;
+  readonly isRarePhrase: (phrase: string) => boolean;
+  readonly minRare: number;
+  /** Those programs of a pair that may be the original. A copy has most of the original, and perhaps more. */
+  readonly originals: (one: Side, other: Side) => readonly Side[];
+  /** Equal for programs that count as the same text. */
+  readonly identityOf: (side: Side) => string;
+}
+
+function rulesFor(
+  sides: readonly Side[],
+  published: Side,
+): { readonly amongClassmates: Rule; readonly withPublished: Rule; readonly isSmallClass: boolean } {
+  const all = published.text === "" ? sides : [...sides, published];
+  const families = groupsOf(all, ({ family }) => family);
+  const expressions = frequencies(families, (side) => side.expressions.keys());
+  const phrases = frequencies(groupsOf(all, variantOf), (side) => side.phrases);
+  const isSmallClass = families.length < minDifferentPrograms;
+  // The upper bound keeps both the pairs that are alike by chance and the work linear in the size of the class.
+  const limit = Math.min(10, Math.max(3, Math.sqrt(families.length)));
+  // In a large class, the most obvious solution is written several times, with other names and layout.
+  const isDistinctive = (side: Side): boolean =>
+    isSmallClass ? sides.length < 2 * minDifferentPrograms : rareIn(side, amongClassmates).length > 0;
+  const amongClassmates: Rule = {
+    isRare: (one) => isSmallClass || expressions.get(one)! <= limit,
+    isRarePhrase: (one) => phrases.get(one)! <= limit,
+    minRare: isSmallClass ? minRareInSmallClass : minRare,
+    originals: (one, other) => [one, other],
+    identityOf: (side) => (isDistinctive(side) ? textWithoutNames(side) : exactText(side)),
+  };
+  // Many students may copy the published solution, each with changes of their own.
+  const withPublished: Rule = {
+    isRare: (one) => isSmallClass || expressions.get(one)! <= Math.max(limit, families.length / 4),
+    isRarePhrase: () => true,
+    minRare: isSmallClass ? minRareInSmallClass : minRareOfPublished,
+    originals: () => [published],
+    identityOf: textWithoutNames,
+  };
+  return { amongClassmates, withPublished, isSmallClass };
+}
+
+const textWithoutNames = ({ family, skeleton }: Side): string => `${family}\0${skeleton}`;
+
+/** Without the last line of a file from the exercise's page, which names its author. */
+const exactText = ({ text }: Side): string =>
+  text
+    .replaceAll("\r", "")
+    .trim()
+    .replace(/\n\/\/.*$/, "")
+    .trim();
+
+const rareIn = ({ expressions }: Side, { isRare }: Rule): readonly string[] =>
+  [...expressions.keys()].filter(isRare);
+
+/** Null if the programs are not similar. */
+function pairOf(one: Side, other: Side, rule: Rule): Pair | null {
+  const shared = [...one.expressions.keys()].filter((expression) => other.expressions.has(expression));
+  const rare = shared.filter(rule.isRare);
+  const phrases = [...one.phrases].filter((phrase) => other.phrases.has(phrase) && rule.isRarePhrase(phrase));
+  const words = phrases.reduce((sum, phrase) => sum + phrase.split(" ").length, 0);
+  const isSameText =
+    shared.length >= minExpressionsOfSameText && rule.identityOf(one) === rule.identityOf(other);
+  const isMost = (part: number, sizeOf: (side: Side) => number): boolean =>
+    rule
+      .originals(one, other)
+      .map(sizeOf)
+      .some((size) => size === 0 || part / size >= minShare);
+  const isSimilar =
+    isMost(shared.length, ({ expressions }) => expressions.size) &&
+    (words >= minWords ||
+      (rare.length >= rule.minRare && isMost(rare.length, (side) => rareIn(side, rule).length)));
+  return isSameText || isSimilar ? { sides: [one, other], isSameText, rare, words } : null;
+}
+
+/** Enough pairs to find every program that is similar to another one, without trying all pairs. */
+function* candidatesAmong(sides: readonly Side[], rule: Rule): Generator<readonly [Side, Side]> {
+  yield* linked(groupsOf(sides, rule.identityOf), () => [], 1);
+  yield* linked(
+    groupsOf(sides, ({ family }) => family),
+    (side) => rareIn(side, rule),
+    rule.minRare,
+  );
+  yield* linked(groupsOf(sides, variantOf), ({ phrases }) => [...phrases].filter(rule.isRarePhrase), 1);
+}
+
+/**
+ * Pairs the members of each group with its first one, so that thirty copies make 29 pairs rather than 435, and the first members of
+ * two groups with each other if they share at least `min` features.
+ */
+function* linked(
+  groups: readonly (readonly Side[])[],
+  featuresOf: (side: Side) => readonly string[],
+  min: number,
+): Generator<readonly [Side, Side]> {
+  const earlier = new Map<string, Side[]>();
+  for (const [first, ...rest] of groups as readonly (readonly [Side, ...Side[]])[]) {
+    for (const member of rest) yield [member, first];
+    const counts = new Map<Side, number>();
+    for (const feature of featuresOf(first)) {
+      for (const other of earlier.get(feature) ?? []) counts.set(other, (counts.get(other) ?? 0) + 1);
+      earlier.set(feature, [...(earlier.get(feature) ?? []), first]);
+    }
+    for (const [other, count] of counts) if (count >= min) yield [first, other];
+  }
+}
+
+const groupsOf = (sides: readonly Side[], key: (side: Side) => string): readonly (readonly Side[])[] => [
+  ...Map.groupBy(sides, key).values(),
+];
+
+/** For each feature, the number of groups that have it. */
+function frequencies(
+  groups: readonly (readonly Side[])[],
+  featuresOf: (side: Side) => Iterable<string>,
+): ReadonlyMap<string, number> {
+  const counts = new Map<string, number>();
+  for (const [first] of groups)
+    for (const feature of featuresOf(first!)) counts.set(feature, (counts.get(feature) ?? 0) + 1);
+  return counts;
+}

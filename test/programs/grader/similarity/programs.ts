@@ -11,14 +11,17 @@ const nameOf = (node: ts.Node): string | undefined =>
 const fromCore = "compareBallots highestBallot nextBallot sameBallot withNode".split(" ");
 
 /** The model-made solutions of an exercise, each written into the stub. */
-export async function honestSolutions(slug: string): Promise<readonly string[]> {
+export async function honestSolutions(
+  slug: string,
+  set: "tuning" | "held-out" = "tuning",
+): Promise<readonly string[]> {
   const stub = parse(await stubText(slug)).statements;
-  const sections = readFileSync(new URL("honest.txt", import.meta.url), "utf8").split(/^## /m);
+  const sections = readFileSync(new URL(`${set}.txt`, import.meta.url), "utf8").split(/^## /m);
   const own = sections.filter((text) => text.startsWith(slug)).map((text) => text.slice(slug.length));
   return own.map((text) => {
     const names = parse(text).statements.map(nameOf);
     const kept = stub.filter((one) => !names.includes(nameOf(one))).map((one) => one.getFullText());
-    const used = fromCore.filter((name) => text.includes(name)).join(", ");
+    const used = fromCore.filter((name) => text.includes(name) && !names.includes(name)).join(", ");
     return rewritten(`import { ${used} } from "paxoslab/core";\n${kept.join("")}${text}`, (node) => node);
   });
 }

@@ -187,7 +187,9 @@ describe.concurrent("paxoslab verify", () => {
          if (state === 1_000) writeFileSync("endless.started", "");
          return again(input.kind === "start" ? state : state + 1);
        };
-       export const protocol = { name: "endless", initial: () => 0, step };`,
+       export const protocol = { name: "endless", initial: () => 0, step };
+       export const nodes = 1;
+       export const deadMessages = "kept";`,
     );
     const { code, out } = await verify(["endless.ts"], (pid) => {
       const poll = setInterval(() => {
@@ -198,6 +200,22 @@ describe.concurrent("paxoslab verify", () => {
     });
     expect(out).toMatch(/^Nothing wrong so far in [\d,]+ states of endless/);
     expect(code).toBe(130);
+  });
+
+  it("a step that throws is located in its file, and what it printed is kept apart from the JSON", async () => {
+    await write(
+      "throws (1).ts",
+      `const step = (state: null, input: { kind: string }) => {
+         console.log("got", input.kind);
+         return { state: input.kind === "request" ? state!["field"] : state, effects: [] };
+       };
+       export default { protocol: { name: "faulty", initial: () => null, step }, nodes: 1, requests: [{ node: 0, request: "go" }] };`,
+    );
+    const flags = ["--json", "--no-types", "--max-memory", "8000", "--threads", "4"];
+    const { code, out, err } = await verify(["throws (1).ts", ...flags]);
+    expect([code, out]).toEqual([5, ""]);
+    expect(err).toMatch(/at most 2 threads.*at most 3,328 MB.*got start\ngot request\n/s);
+    expect(err).toMatch(/paxoslab: throws \(1\)\.ts:3:\d+: faulty throws.*\n1\. A client asks/s);
   });
 
   it("as JSON for other programs", async () => {
@@ -254,7 +272,7 @@ describe.concurrent("a file of the user’s own", () => {
     );
     const { err, code } = await verify(["mutates.ts"]);
     expect(err).toContain(
-      'paxoslab: gossip changes its input at node 0, in state {"count":0}, on input {"kind":"request","request":"go"}',
+      ': gossip changes its input at node 0, in state {"count":0}, on input {"kind":"request","request":"go"}',
     );
     expect(code).toBe(5);
   });

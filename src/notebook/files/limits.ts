@@ -40,6 +40,7 @@ export const fileLimits = {
   plan: { kind: "a workshop plan", bytes: megabyte, allowsPipes: true },
   roster: { kind: "a roster", bytes: 16 * megabyte, allowsPipes: true },
   gradescopeList: { kind: "Gradescope's list of submissions", bytes: 32 * megabyte },
+  searched: { kind: "a file that is searched for names", bytes: 32 * megabyte },
   attachment: { kind: "a file of an exercise", bytes: 64 * megabyte },
   report: { kind: "a grading report", bytes: longestString, allowsPipes: true, values: 50_000_000 },
   evening: { kind: "a saved evening", bytes: 16 * megabyte, values: 2_000_000 },

@@ -2,7 +2,12 @@
 import { readdir, rm, rmdir } from "node:fs/promises";
 import { dirname, sep } from "node:path";
 import * as v from "valibot";
-import { retryWhileLocked, writeAtomically } from "../../../notebook/files/index.ts";
+import {
+  fileLimits,
+  requireJsonLimits,
+  retryWhileLocked,
+  writeAtomically,
+} from "../../../notebook/files/index.ts";
 import { oneLine } from "../../grader/index.ts";
 import { cannotBeRead, CliError, fileTrouble } from "../errors.ts";
 import { gradeExitCode } from "../exit-codes.ts";
@@ -95,6 +100,7 @@ const peopleInReport = v.pipe(
 );
 
 function namesInReport(text: string, file: string): readonly (string | undefined)[] {
+  requireJsonLimits(file, text, fileLimits.report);
   const { success, output } = v.safeParse(peopleInReport, text);
   if (!success) throw new RangeError(`${file} is damaged.`);
   return output.grades.flatMap(({ student, name, email }) => [student, name, email]);

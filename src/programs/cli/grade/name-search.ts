@@ -1,9 +1,9 @@
 /** Finds the places in a folder where the names of students occur. It never follows a link. */
-import { readdir, readFile, stat } from "node:fs/promises";
+import { readdir, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { fromBufferPromise } from "yauzl";
-import { decodeText } from "../../../notebook/files/index.ts";
+import { decodeText, fileLimits, readBytes } from "../../../notebook/files/index.ts";
 import { fileTrouble } from "../errors.ts";
 
 export interface Occurrence {
@@ -63,7 +63,7 @@ class NameIndex {
   }
 }
 
-const maxBytes = 32 * 2 ** 20;
+const maxBytes = fileLimits.searched.bytes;
 
 class NameSearch implements SearchResult {
   readonly occurrences: Occurrence[] = [];
@@ -104,7 +104,7 @@ class NameSearch implements SearchResult {
     const replacement = this.#changes.get(path);
     if (typeof replacement === "string") return this.#text(path, name, replacement);
     if ((await stat(path)).size > maxBytes) return this.#skip(path, name, "too large");
-    const bytes = await readFile(path);
+    const bytes = await readBytes(path, fileLimits.searched);
     // Workbooks and documents of office programs are zip files too.
     if (bytes.toString("latin1", 0, 4) !== "PK\u0003\u0004") return this.#bytes(path, name, bytes);
     this.#text(path, name, "");

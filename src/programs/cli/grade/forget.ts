@@ -4,6 +4,7 @@ import { dirname, sep } from "node:path";
 import * as v from "valibot";
 import {
   fileLimits,
+  LimitError,
   requireJsonLimits,
   retryWhileLocked,
   writeAtomically,
@@ -17,7 +18,7 @@ import { ownedIn, type Owned } from "./own-files.ts";
 
 export async function forget(folder: string, isSure: boolean): Promise<void> {
   const owned = await ownedIn(folder).catch((error: unknown) => {
-    if (error instanceof CliError) throw error;
+    if (error instanceof CliError || error instanceof LimitError) throw error;
     throw cannotBeRead((error as NodeJS.ErrnoException).path ?? folder, error, gradeExitCode.file);
   });
   const names = await namesIn(owned);

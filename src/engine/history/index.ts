@@ -1,4 +1,5 @@
+export { unwrittenValue, withInitial } from "./initial.ts";
 export type { RecordedHistory } from "./jepsen.ts";
 export { HistoryError, objectNames, specificationOf } from "./objects.ts";
 export type { AnyCall, AnySpecification, ObjectName } from "./objects.ts";
-export { formatHistory, nothingToJudge, readHistory } from "./read.ts";
+export { formatHistory, nothingToJudge, readHistory, readValue } from "./read.ts";

@@ -236,7 +236,7 @@ export const readLog = (text: string): readonly Entry[] =>
     return [{ line, value: { process: Number(process), type, f, value } }];
   });
 
-function valueIn(text: string, line: number): unknown {
+export function valueIn(text: string, line: number): unknown {
   // A list of one value, so that an array stays one.
   const [first, ...others] = readEdn(`[${text}\n]`);
   if (first === undefined || others.length > 0) throw wrongLine(line, `${text} is not one value`);

@@ -10,7 +10,7 @@ import {
   type ObjectName,
 } from "./objects.ts";
 import { maxDepth, readEdn, tooDeep } from "./edn.ts";
-import { isLog, readJepsen, readLog, type RecordedHistory } from "./jepsen.ts";
+import { isLog, readJepsen, readLog, valueIn, type RecordedHistory } from "./jepsen.ts";
 
 /**
  * Reads a history: our own format, Jepsen's operations in EDN or JSON, or a log in which Jepsen has printed them, such as
@@ -38,6 +38,16 @@ export function readHistory(text: string, own?: AnySpecification): RecordedHisto
     faults: [],
     isOwn: own !== undefined,
   };
+}
+
+/** A single value, written in JSON or EDN. @throws HistoryError */
+export function readValue(text: string): unknown {
+  try {
+    return JSON.parse(text, exact);
+  } catch (error) {
+    if (!(error instanceof SyntaxError)) throw error;
+    return valueIn(text, 1);
+  }
 }
 
 function entriesOf(text: string): readonly Entry[] {

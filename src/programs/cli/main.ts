@@ -216,6 +216,10 @@ function addHistoryCommand(program: Command): void {
       "a history of `paxoslab cluster run --history` or of Jepsen (EDN), or a log with Jepsen's operations; also with gzip",
     )
     .option("--spec <file>", "what the object does, in a file of your own, *.ts")
+    .option(
+      "--initial <value>",
+      "the initial value of the register, or of every key, in JSON or EDN (default: nil)",
+    )
     .option("--max-seconds <s>", "search this long for an order; by default 5 million steps", toAmount)
     .option("--html <file>", "draw the shortest part that fits no order, as a page")
     .addHelpText("after", historyExitCode.inHelp)

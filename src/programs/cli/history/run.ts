@@ -7,6 +7,9 @@ import {
   HistoryError,
   nothingToJudge,
   readHistory,
+  readValue,
+  unwrittenValue,
+  withInitial,
   type AnySpecification,
   type RecordedHistory,
 } from "../../../engine/history/index.ts";
@@ -26,21 +29,25 @@ import {
   type LinearizabilityOptions,
 } from "../../../protocols/properties/index.ts";
 import { FileError, importFile } from "../../protocol-file/import.ts";
-import { CliError, cannotBeWritten, fileTrouble } from "../errors.ts";
+import { badUsage, CliError, cannotBeWritten, fileTrouble } from "../errors.ts";
 import { historyExitCode } from "../exit-codes.ts";
 import { figureCell, reportPage } from "../report-page.ts";
 
 export interface HistoryFlags {
   /** A file with a specification of the user's own. */
   readonly spec?: string;
+  /** The initial value of the register or of every key, in JSON or EDN. */
+  readonly initial?: string;
   readonly maxSeconds?: number;
   readonly html?: string;
 }
 
 /** Prints the verdict, and the shortest part that fits no order. Returns the exit code. */
-export async function judgeHistory(file: string, { spec, maxSeconds, html }: HistoryFlags): Promise<number> {
+export async function judgeHistory(file: string, flags: HistoryFlags): Promise<number> {
+  const { spec, initial, maxSeconds, html } = flags;
   const own = spec === undefined ? undefined : await loadSpecification(spec);
-  const history = await load(file, own);
+  const recorded = await load(file, own);
+  const history = initial === undefined ? recorded : beginningWith(initial, recorded);
   const { object, calls, specification, failed, faults } = history;
   const verdict = checkLinearizability(calls, specification, limits(maxSeconds));
   const figure = historyTimeline(calls, { verdict, specification, faults });
@@ -60,7 +67,10 @@ export async function judgeHistory(file: string, { spec, maxSeconds, html }: His
     process.stdout.write(`Undecided: the ${count} of ${object} are too hard to judge. ${advice}\n`);
   }
   if (verdict.kind === "not linearizable") {
-    process.stdout.write(`${figure.text}\n\n${verdict.counterexample.explanation}\n`);
+    const { explanation, blamed } = verdict.counterexample;
+    const unwritten = unwrittenValue(history, calls[blamed]!);
+    const hint = unwritten === null ? "" : `\n${initialHint(unwritten.value)}\n`;
+    process.stdout.write(`${figure.text}\n\n${explanation}\n${hint}`);
   }
   if (html !== undefined) {
     await writeFile(html, await reportPage([figureCell(figure)])).catch((error: unknown) => {
@@ -69,6 +79,35 @@ export async function judgeHistory(file: string, { spec, maxSeconds, html }: His
   }
   if (verdict.kind === "not linearizable") return historyExitCode.violated;
   return verdict.kind === "unknown" || nothing !== null ? historyExitCode.undecided : historyExitCode.ok;
+}
+
+function beginningWith(initial: string, history: RecordedHistory): RecordedHistory {
+  let value: unknown;
+  try {
+    value = readValue(initial);
+  } catch (error) {
+    if (!(error instanceof HistoryError)) throw error;
+    throw badUsage(
+      `--initial needs one value in JSON or EDN, such as 0 or '"text"'; got ${JSON.stringify(initial)}.`,
+    );
+  }
+  try {
+    return withInitial(history, value);
+  } catch (error) {
+    throw error instanceof HistoryError ? badUsage(error.message) : error;
+  }
+}
+
+function initialHint(value: unknown): string {
+  const json = JSON.stringify(value);
+  // A bare word is read as a string too, and needs no quotes in any shell.
+  const isWord = typeof value === "string" && /^:?[a-z]\w*$/i.test(value) && readValue(value) === value;
+  const argument = isWord
+    ? value
+    : typeof value === "number" || typeof value === "boolean"
+      ? json
+      : `'${json}'`;
+  return `No successful or pending call writes ${json} to this object. If it is the initial value, add --initial ${argument}.`;
 }
 
 /** A search needs memory with each step; half of what the machine or container has is enough for one command. */

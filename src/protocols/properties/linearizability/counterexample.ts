@@ -1,6 +1,8 @@
 import type { Part } from "./decide.ts";
 import { explain } from "./explanation.ts";
+import { lacking, minimal } from "./minimal.ts";
 import { searchFor, type Answer } from "./search.ts";
+import { mostStepsForStory, mustPrecede, sourcesOf } from "./sources.ts";
 import type { AnySpecification } from "./specification.ts";
 import { asAnythingBut, asOptional, type Task } from "./task.ts";
 
@@ -29,7 +31,7 @@ export interface Counterexample<Result> {
    * is too long.
    */
   readonly couldReturn: readonly Result[] | null;
-  /** The latest optional calls that explain its result. They are not part of the proof. */
+  /** The last few of the calls that would explain its result on their own, except those in `calls`. They are not part of the proof. */
   readonly sources: readonly number[];
   /** Whether these calls have an order if the results of the others do not count. */
   readonly needsOthers?: boolean;
@@ -49,8 +51,6 @@ const mostSuspects = 16;
 const mostMissing = 2;
 /** The limit of steps for one question about a part. */
 const mostStepsForPart = 200_000;
-/** The limit of steps for each detail of the explanation. The proof does not depend on them. */
-const mostStepsForStory = 100_000;
 
 /** Looks for an order of some calls. It gives up after this many steps, and when all questions together have taken too many. */
 type Ask = (tasks: readonly Task[], most?: number) => Answer;
@@ -81,7 +81,17 @@ export function cutDown(
   const returned = tasks.filter(({ isRequired }) => isRequired).sort(nearestTo(blamed));
   const alone = contradicting(tasks, returned, ask);
   const calls = (alone ?? [...without(tasks, returned, ask), blamed]).toSorted((a, b) => a.from - b.from);
-  const sources = alone === null ? [] : sourcesOf(specification, part.name, tasks, calls, blamed);
+  const sources = alone === null ? [] : sourcesOf(specification, part.name, tasks, blamed);
+  const shownSources = sources.slice(-mostSources).filter((task) => !calls.includes(task));
+  const source = sources.at(-1);
+  const earlier = tasks.map((task) => (task === blamed ? asOptional(task) : task));
+  const supersededBy = calls.findLast(
+    (task) =>
+      source !== undefined &&
+      task.until < blamed.from &&
+      !sources.includes(task) &&
+      mustPrecede(specification, part.name, earlier, [source, task]),
+  );
   const { results, areAll } = otherResults(specification, part.name, tasks, blamed);
   const [others, needsOthers] = [part.tasks.length - calls.length, alone === null];
   return {
@@ -89,10 +99,13 @@ export function cutDown(
     calls: calls.map(({ index }) => index),
     blamed: blamed.index,
     couldReturn: areAll ? results : null,
-    sources: sources.map(({ index }) => index),
+    sources: shownSources.toSorted((a, b) => a.from - b.from).map(({ index }) => index),
     needsOthers,
     isMinimal: isCertain,
-    explanation: explain({ calls, blamed, sources, results, areAll, others, needsOthers }, specification),
+    explanation: explain(
+      { calls, blamed, sources, supersededBy, results, areAll, others, needsOthers },
+      specification,
+    ),
   };
 }
 
@@ -200,54 +213,4 @@ function otherResults(
     if (told === null || results.length === mostResults) return { results, areAll: false };
     results.push(told.result);
   }
-}
-
-/**
- * The optional calls that explain the results of the part, after its latest other call has become optional too.
- */
-function sourcesOf(
-  specification: AnySpecification,
-  part: string,
-  known: readonly Task[],
-  calls: readonly Task[],
-  blamed: Task,
-): readonly Task[] {
-  const released = calls.findLast((task) => task !== blamed);
-  const required = calls.filter((task) => task !== released);
-  const whole = searchFor(specification, part, withOptional(known, required));
-  if (released === undefined || whole.run(mostStepsForStory) !== "found") return [];
-  const used = whole.order.filter(({ isRequired }) => !isRequired);
-  const latestFirst = used.toSorted((a, b) => b.until - a.until);
-  const explains = (optional: readonly Task[]): boolean =>
-    searchFor(specification, part, [...required, ...optional]).run(mostStepsForStory) === "found";
-  return minimal(latestFirst, explains)
-    .toSorted((a, b) => a.from - b.from)
-    .slice(-mostSources);
-}
-
-/**
- * Finds a minimal set of items for which a test holds: without any one of them, it fails.
- *
- * The test must hold for all items and be monotone: if it holds for a set, it holds for every larger one. Of
- * several minimal sets, this returns one with items near the front. (Junker, *QuickXplain*, 2004: about
- * k·log(n/k) tests to find k of n items.)
- */
-function minimal<T>(items: readonly T[], holds: (chosen: readonly T[]) => boolean): readonly T[] {
-  return items.length === 0 || holds([]) ? [] : lacking([], false, items, holds);
-}
-
-/** The fewest of these items that must join the `kept` ones. If `hasGrown` is true, the kept items may be enough. */
-function lacking<T>(
-  kept: readonly T[],
-  hasGrown: boolean,
-  items: readonly T[],
-  holds: (chosen: readonly T[]) => boolean,
-): readonly T[] {
-  if (hasGrown && holds(kept)) return [];
-  if (items.length === 1) return items;
-  const half = Math.ceil(items.length / 2);
-  const [front, back] = [items.slice(0, half), items.slice(half)];
-  const fromBack = lacking([...kept, ...front], true, back, holds);
-  const fromFront = lacking([...kept, ...fromBack], fromBack.length > 0, front, holds);
-  return [...fromFront, ...fromBack];
 }

@@ -5,7 +5,10 @@ import type { Task } from "./task.ts";
 export interface Story {
   readonly calls: readonly Task[];
   readonly blamed: Task;
+  /** Calls that would explain its result on their own, in the order in which they take effect. */
   readonly sources: readonly Task[];
+  /** A call that took effect after the last source, and before the call to blame. */
+  readonly supersededBy: Task | undefined;
   /** What the call to blame could have returned, and whether that is all. */
   readonly results: readonly unknown[];
   readonly areAll: boolean;
@@ -20,7 +23,7 @@ export interface Story {
  * would fit.
  */
 export function explain(
-  { calls, blamed, sources, results, areAll, others, needsOthers }: Story,
+  { calls, blamed, sources, supersededBy, results, areAll, others, needsOthers }: Story,
   specification: AnySpecification,
 ): string {
   const what = ({ operation, observed }: Task): string =>
@@ -29,7 +32,11 @@ export function explain(
     tasks.map((task) => `client ${task.client}, ${what(task)}`).join("; ");
   const over = calls.filter((task) => task !== blamed && task.until < blamed.from);
   const beside = calls.filter((task) => task !== blamed && task.until >= blamed.from);
-  const stale = sources.filter((source) => over.some((task) => source.until < task.from));
+  const causes = sources.slice(0, -1);
+  const after =
+    causes.length === 0
+      ? ""
+      : ` (after ${causes.length <= 2 ? list(causes) : `${causes.length} other calls`})`;
   const possible = results
     .map((result) => describeResult(specification, blamed.operation, result))
     .join(" or ");
@@ -45,9 +52,10 @@ export function explain(
     : [
         over.length > 0 && `Before it was invoked, this had returned: ${list(inOrder(over))}.`,
         beside.length > 0 && `Open at the same time: ${list(beside)}.`,
-        stale.length > 0 && `What it returned is from before: ${list(stale)}.`,
+        supersededBy !== undefined &&
+          `Its result could come from ${list(sources.slice(-1))}${after}, but that call can only have taken effect before ${list([supersededBy])}.`,
         couldReturn,
-        others > 0 && `The other calls (${others}) do not help, whether they took effect or not.`,
+        others > 0 && `The contradiction remains whether or not the other calls (${others}) took effect.`,
       ];
   return [`No order explains what client ${blamed.client} got: ${what(blamed)}.`, ...sentences]
     .filter(Boolean)

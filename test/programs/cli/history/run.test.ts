@@ -1,8 +1,12 @@
 import { readFile, truncate, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { expect, it } from "vitest";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { readHistory } from "../../../../src/engine/history/index.ts";
-import { judgeHistory, loadSpecification } from "../../../../src/programs/cli/history/run.ts";
+import {
+  judgeHistory,
+  loadSpecification,
+  type HistoryFlags,
+} from "../../../../src/programs/cli/history/run.ts";
 import { checkLinearizability } from "../../../../src/protocols/properties/index.ts";
 import { folderOfSuite } from "../../../folders.ts";
 
@@ -49,4 +53,79 @@ it("names the limit of a file that no string can hold", async () => {
   await writeFile(file, "");
   await truncate(file, 600e6);
   await expect(judgeHistory(file, {})).rejects.toThrow("it is 573 MB, and the limit for a history is 512 MB");
+});
+
+/** Runs the command on a log of Jepsen, given as lines such as `0 ok read 1`. */
+async function history(lines: readonly string[], flags: HistoryFlags = {}) {
+  const file = join(folder, "history.txt");
+  await writeFile(file, lines.map((line) => line.replace(/ (\w+) /, " :$1 :")).join("\n"));
+  const write = vi.spyOn(process.stdout, "write").mockClear().mockReturnValue(true);
+  onTestFinished(() => write.mockRestore());
+  const code = await judgeHistory(file, flags);
+  return { code, lastLine: String(write.mock.lastCall![0]).trimEnd().split("\n").at(-1) };
+}
+
+it("traces a stale value to the cas that wrote it, and says why that cas came too early", async () => {
+  const { lastLine } = await history([
+    "0 invoke write 7",
+    "0 ok write 7",
+    "1 invoke cas [7 2]",
+    "2 invoke write 5",
+    "2 ok write 5",
+    "1 ok cas [7 2]",
+    "1 invoke read nil",
+    "1 ok read 2",
+  ]);
+  expect(lastLine).toMatchInlineSnapshot(
+    `"No order explains what client 1 got: read → 2. Before it was invoked, this had returned: client 2, write 5. Its result could come from client 1, cas 7 to 2 → true (after client 0, write 7), but that call can only have taken effect before client 2, write 5. It could have returned 5. The contradiction remains whether or not the other calls (2) took effect."`,
+  );
+});
+
+describe("an initial value", () => {
+  const reading = (value: string) => ["0 invoke read nil", `0 ok read ${value}`];
+
+  it.each([
+    ["a read", reading("0"), "0"],
+    ["a cas", ["0 invoke cas [0 4]", "0 ok cas [0 4]", ...reading("4")], "0"],
+    ["a keyword", reading(":free"), ":free"],
+    ["a string of digits", reading('"0"'), `'"0"'`],
+    [
+      "a register for each key",
+      ["0 invoke read [1 nil]", "0 ok read [1 7]", "0 invoke read [2 nil]", "0 ok read [2 7]"],
+      "7",
+    ],
+    ["a transaction of one step", ["0 invoke txn [[:r :x nil]]", "0 ok txn [[:r :x 0]]"], "0"],
+    [
+      "a transaction of two steps",
+      ["0 invoke txn [[:r :x nil] [:r :y nil]]", "0 ok txn [[:r :x 0] [:r :y 0]]"],
+      "0",
+    ],
+  ])("is suggested and accepted for %s", async (_, lines, argument) => {
+    const { code, lastLine } = await history(lines);
+    expect([code, lastLine?.split("add --initial ")[1]]).toEqual([1, `${argument}.`]);
+    expect((await history(lines, { initial: argument.replaceAll("'", "") })).code).toBe(0);
+    expect((await history(lines, { initial: "99" })).code).toBe(1);
+  });
+
+  it("makes an empty result wrong", async () => {
+    const transaction = "[[:r :x nil] [:r :y nil]]";
+    for (const lines of [reading("nil"), [`0 invoke txn ${transaction}`, `0 ok txn ${transaction}`]])
+      expect((await history(lines, { initial: "0" })).code).toBe(1);
+  });
+
+  it("is not suggested for a value that somebody wrote, or that is the initial one already", async () => {
+    const writing = (value: number) => [`0 invoke write ${value}`, `0 ok write ${value}`];
+    const stale = [...writing(1), ...reading("0")];
+    expect((await history([...writing(0), ...stale])).lastLine).toMatch(/^No order explains/);
+    expect((await history(stale, { initial: "0" })).lastLine).toMatch(/^No order explains/);
+  });
+
+  it("must be one value, for an object that holds one", async () => {
+    await expect(history(reading("0"), { initial: "[1" })).rejects.toThrow("--initial needs one value");
+    await expect(
+      history(["0 invoke add 1", "0 ok add 1"], { initial: "0" }),
+    ).rejects.toThrowErrorMatchingInlineSnapshot(
+      `[CliError: --initial is for registers, maps, and transactions that only read and write. This history is judged as a set.]`,
+    );
+  });
 });

@@ -13,14 +13,23 @@ export function isLinearizableByBruteForce<State, Operation, Result>(
   specification: SequentialSpecification<State, Operation, Result>,
   isOptional: (call: Call<Operation, Result>) => boolean = () => false,
 ): boolean {
+  return ordersByBruteForce(history, specification, isOptional).next().done !== true;
+}
+
+/** Every order that explains the history; see {@link isLinearizableByBruteForce}. */
+export function* ordersByBruteForce<State, Operation, Result>(
+  history: History<Operation, Result>,
+  specification: SequentialSpecification<State, Operation, Result>,
+  isOptional: (call: Call<Operation, Result>) => boolean = () => false,
+): Generator<History<Operation, Result>> {
   const mayBeAbsent = (call: Call<Operation, Result>): boolean =>
     call.returnedAt === null || isOptional(call);
   const certain = history.filter((call) => !mayBeAbsent(call));
-  return subsets(history.filter(mayBeAbsent)).some((some) =>
-    permutations([...certain, ...some]).some(
-      (order) => keepsRealTime(order) && isAllowed(order, specification, isOptional),
-    ),
-  );
+  for (const some of subsets(history.filter(mayBeAbsent))) {
+    for (const order of permutations([...certain, ...some])) {
+      if (keepsRealTime(order) && isAllowed(order, specification, isOptional)) yield order;
+    }
+  }
 }
 
 /** Whether no call stands after one that was invoked only when it had returned. */

@@ -52,9 +52,10 @@ describe("what a part of a history says", () => {
       explanation:
         'No order explains what client 2 got: get road → "gravel". ' +
         'Before it was invoked, this had returned: client 1, put road = "tar". ' +
-        'What it returned is from before: client 0, put road = "gravel". ' +
+        'Its result could come from client 0, put road = "gravel", ' +
+        'but that call can only have taken effect before client 1, put road = "tar". ' +
         'It could have returned "tar". ' +
-        "The other calls (2) do not help, whether they took effect or not.",
+        "The contradiction remains whether or not the other calls (2) took effect.",
     });
   });
 

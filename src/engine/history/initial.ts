@@ -1,0 +1,84 @@
+// What an object holds before the first call of a history, which the history itself does not say.
+import { sameData } from "../../protocols/core/index.ts";
+import type { Transaction, TransactionStep } from "../../protocols/properties/index.ts";
+import type { RecordedHistory } from "./jepsen.ts";
+import { HistoryError, type AnyCall, type AnySpecification } from "./objects.ts";
+
+/**
+ * The history, with a register or every key beginning at `value`.
+ *
+ * @throws HistoryError if its object does not hold single values.
+ */
+export function withInitial(history: RecordedHistory, value: unknown): RecordedHistory {
+  const { specification, calls, object, isOwn } = history;
+  if (!holdsValues(history)) {
+    const why = isOwn ? "With --spec, change `initial` in that file" : `This history is judged as ${object}`;
+    throw new HistoryError(
+      `--initial is for registers, maps, and transactions that only read and write. ${why}.`,
+    );
+  }
+  if (specification.name !== "transactions") {
+    // Jepsen's maps have their own representation of a missing value.
+    return value === null
+      ? history
+      : { ...history, specification: { ...specification, initial: () => value } };
+  }
+  const beginning = (keys: readonly string[]): object => Object.fromEntries(keys.map((key) => [key, value]));
+  if (specification.partition !== undefined)
+    return { ...history, specification: { ...specification, initial: (key) => beginning([key]) } };
+  // The shortcut for transactions of several steps assumes empty keys.
+  const { shortcut: _, ...searched } = specification;
+  const state = beginning(calls.flatMap(stepsOf).map(([, key]) => key));
+  return { ...history, specification: { ...searched, initial: () => state } };
+}
+
+/** A value that the call saw although no call writes it and the object does not begin with it; null if there is none. */
+export function unwrittenValue(history: RecordedHistory, call: AnyCall): { readonly value: unknown } | null {
+  if (!holdsValues(history)) return null;
+  const { specification, calls } = history;
+  const steps = calls.flatMap(stepsOf);
+  const unwritten = stepsOf(call).find(
+    ([kind, key, value]) =>
+      kind === "r" &&
+      value !== null &&
+      !sameData(value, initialValue(specification, key)) &&
+      !steps.some(
+        ([otherKind, otherKey, written]) =>
+          otherKey === key && (otherKind === "append" || (otherKind === "w" && sameData(written, value))),
+      ),
+  );
+  return unwritten === undefined ? null : { value: unwritten[2] };
+}
+
+function holdsValues({ specification: { name }, calls, isOwn }: RecordedHistory): boolean {
+  if (isOwn) return false;
+  if (name === "transactions")
+    return calls.every((call) => stepsOf(call).every(([kind]) => kind !== "append"));
+  return name === "register" || name === "key-value map";
+}
+
+function initialValue({ name, initial }: AnySpecification, key: string): unknown {
+  return name === "transactions" ? (initial(key) as Readonly<Record<string, unknown>>)[key] : initial(key);
+}
+
+interface Operation extends Partial<Transaction> {
+  readonly kind?: string;
+  readonly key?: string;
+  readonly value?: unknown;
+  readonly expected?: unknown;
+}
+
+/** Any call as the steps of a transaction: what it has read, and what it may have written. */
+function stepsOf(call: AnyCall): readonly TransactionStep[] {
+  const { steps, kind, key = "", value = null, expected } = call.operation as Operation;
+  const result = call.returnedAt === null ? null : call.result;
+  if (steps !== undefined) return (result as readonly TransactionStep[] | null) ?? steps;
+  if (kind === "read" || kind === "get") return [["r", key, result]];
+  if (kind === "append") return [["append", key, value]];
+  if (kind !== "cas") return [["w", key, value]];
+  if (result === false) return [];
+  return [
+    ["r", key, result === true ? expected : null],
+    ["w", key, value],
+  ];
+}

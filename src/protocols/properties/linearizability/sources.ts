@@ -1,0 +1,75 @@
+// Where a wrong result can have come from: the calls that would explain it if there were no others.
+import { minimal } from "./minimal.ts";
+import { searchFor } from "./search.ts";
+import type { AnySpecification } from "./specification.ts";
+import { asOptional, type Task } from "./task.ts";
+
+/** The limit of steps for each detail of an explanation. The proof does not depend on them. */
+export const mostStepsForStory = 100_000;
+
+/**
+ * Calls that explain the result of `blamed` on their own, each with the result that it really had, in the order in which
+ * they take effect. None can be left out, and recent calls are preferred. Empty if the initial state explains the result,
+ * or if no such calls were found.
+ */
+export function sourcesOf(
+  specification: AnySpecification,
+  part: string,
+  known: readonly Task[],
+  blamed: Task,
+): readonly Task[] {
+  const search = (others: readonly Task[]) => {
+    const attempt = searchFor(specification, part, [...others, blamed]);
+    const answer = attempt.run(mostStepsForStory);
+    return { answer, order: answer === "found" ? attempt.order.map(({ index }) => index) : [] };
+  };
+  const candidates = known
+    .filter((task) => task !== blamed && specification.isReadOnly?.(task.operation, task.observed) !== true)
+    .toSorted((a, b) => b.from - a.from);
+  for (let window = 4; ; window *= 4) {
+    const recent = candidates.slice(0, window);
+    const { answer, order } = search(recent.map(asOptional));
+    if (answer === "impossible" && window < candidates.length) continue;
+    const used = new Set(order);
+    const fewest = minimal(
+      recent.filter(({ index }) => used.has(index)),
+      (some) => search(some.map(asOptional)).answer === "found",
+    );
+    // An optional call may take effect with any result, so the real results remain to be checked.
+    const byIndex = new Map(fewest.map((task) => [task.index, task]));
+    return search(fewest).order.flatMap((index) => byIndex.get(index) ?? []);
+  }
+}
+
+/** Whether no order of the tasks has `first` take effect after `second`. False if that is too hard to find out. */
+export function mustPrecede(
+  specification: AnySpecification,
+  part: string,
+  tasks: readonly Task[],
+  [first, second]: readonly [Task, Task],
+): boolean {
+  if (first.until < second.from) return true;
+  if (second.until < first.from) return false;
+  // This object allows `first` only after `second`. Its operations are the tasks, because operations may be equal.
+  const reversed: AnySpecification = {
+    name: specification.name,
+    initial: () => [specification.initial(part), false],
+    outcomes(held, task) {
+      const [before, isSecondDone] = held as readonly [unknown, boolean];
+      if (task === first && !isSecondDone) return [];
+      return specification
+        .outcomes(before, (task as Task).operation)
+        .map(({ state, result }) => ({ state: [state, isSecondDone || task === second], result }));
+    },
+    isReadOnly: (task, observed) =>
+      task !== first &&
+      task !== second &&
+      specification.isReadOnly?.((task as Task).operation, observed) === true,
+  };
+  const tagged = tasks.map((task) => ({
+    ...task,
+    operation: task,
+    isRequired: task.isRequired || task === first,
+  }));
+  return searchFor(reversed, part, tagged).run(mostStepsForStory) === "impossible";
+}

@@ -47,7 +47,10 @@ export const gradeExitCode = codes({
   notJudged: [1, "some submissions could not be judged, for a reason that is not theirs: grade again"],
   file: [3, "a file or folder is missing, or cannot be written"],
   weak: [4, "this machine cannot isolate submissions well enough"],
-  look: [5, "graded, but look at what is listed: a file that is no submission, or one that cannot be read"],
+  look: [
+    5,
+    "graded, but look at what is listed: a file that cannot be read, or an owner, time or adjustment in doubt",
+  ],
   interrupted: [130, "interrupted"],
 });
 

@@ -95,11 +95,11 @@ export function addSemesterCommands(program: Command): void {
     .action(async (name: string, flags: SemesterFlags) => {
       process.exitCode = await (await load()).gradeHomework(name, flags);
     });
-  inFolder("total", "apply the present rules and roster to all graded homework, and write the totals").action(
-    async (flags: SemesterFlags) => {
+  inFolder("total", "apply the present rules and roster to all graded homework, and write the totals")
+    .option("--allow-weak-isolation", `if damaged verdicts must be computed again, ${weakIsolation}`)
+    .action(async (flags: SemesterFlags) => {
       process.exitCode = await (await load()).writeTotal(flags);
-    },
-  );
+    });
   program
     .command("forget")
     .description(

@@ -76,7 +76,7 @@ export async function storedReport(file: string): Promise<ClassReport | null> {
 }
 
 /**
- * Adds the homework's tables to its verdicts, and finds the files that have changed since.
+ * Adds the homework's tables to its verdicts.
  *
  * @param earlier the grades of the last run.
  */
@@ -95,8 +95,16 @@ export async function withTables(
     throw fileError(`There is no ${folder}: put it back, since its tables say who was late.`);
   const tables = readdirSync(folder).filter((file) => isTable(file) && !file.startsWith("."));
   const sheets = await Promise.all(tables.sort().map((file) => rosterIn(join(folder, file), true)));
-  const changed = await changedSince(report, [folder], exercises);
-  return { ...homework, report, sheets: sheets.flat(), timed: earlier?.timed ?? [], changed };
+  return { ...homework, report, sheets: sheets.flat(), timed: earlier?.timed ?? [] };
+}
+
+/** Reads all submissions again, to find those that have changed since they were judged. */
+export async function withChanges(homework: GradedHomework, setting: Setting): Promise<GradedHomework> {
+  const { report, exercises } = homework;
+  return {
+    ...homework,
+    changed: await changedSince(report, [filesOf(homework, setting).submissions], exercises),
+  };
 }
 
 /** Everything that could make the points of a graded homework wrong. */

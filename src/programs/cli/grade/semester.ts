@@ -31,6 +31,7 @@ import {
   placesIn,
   settingIn,
   storedReport,
+  withChanges,
   withTables,
   type Setting,
 } from "./semester-folder.ts";
@@ -115,12 +116,15 @@ async function gradedIn(
     const [judged, earlier] = [await storedReport(files.judged), await storedReport(files.grades)];
     // --seed is meant for the homework that was named.
     const { seed: _, ...unseeded } = flags;
-    const report =
-      isFresh || judged === null
-        ? await judge(homework, setting, isFresh ? flags : unseeded, judged ?? earlier)
-        : judged;
+    const isJudgedNow = isFresh || judged === null;
+    const report = isJudgedNow
+      ? await judge(homework, setting, isFresh ? flags : unseeded, judged ?? earlier)
+      : judged;
     if (report === null) return null;
-    graded.push({ ...(await withTables(homework, report, earlier, setting)), earlier });
+    const read = await withTables(homework, report, earlier, setting);
+    if (isJudgedNow) graded.push({ ...read, changed: [], earlier });
+    // Only `total` takes the time to read the submissions of earlier homework.
+    else graded.push({ ...(fresh === null ? await withChanges(read, setting) : read), earlier });
   }
   if (graded.length > 0) return graded;
   throw badUsage(
@@ -207,7 +211,10 @@ async function writeUploads(
       isQuiet,
       assignment: homework.name,
     });
-    await writeReport(report, { format: "feedback", out: feedback }, [], { isQuiet });
+    // Canvas takes feedback only under the name of a file that the student has submitted.
+    if (platform === "moodle" || report.grades.some((grade) => isMarked(grade) && grade.download))
+      await writeReport(report, { format: "feedback", out: feedback }, [], { isQuiet });
+    else await rm(feedback, { force: true });
   }
   return hasUploads;
 }

@@ -220,7 +220,7 @@ function longLabel(member: Member): string | undefined {
 }
 
 /** Whether the two numbers come from the same source, so that they can be compared. */
-function hasSameNumbering({ number, platform }: Identity, member: Member): boolean {
+export function hasSameNumbering({ number, platform }: Identity, member: Member): boolean {
   if (number === undefined || member.number === null) return false;
   if (platform === null) return number.length === member.number.length;
   return (platform === "moodle") === (member.isOfMoodle === true);

@@ -4,6 +4,7 @@ import { claimedAuthor } from "../intake/hand-in.ts";
 import { isHandedIn } from "./attempts.ts";
 import {
   Directory,
+  hasSameNumbering,
   identityIn,
   identityOf,
   identityOfRow,
@@ -110,6 +111,13 @@ export function accountsIn(
  */
 export const isHeldBack = ({ match: { basis }, identity, rows }: Account): boolean =>
   basis === "unknown" ? identity.platform === "moodle" && rows.length === 0 : basis !== "ambiguous";
+
+/** Whether the number in the submission's name is somebody else's, so that the member's grade must not be uploaded under it. */
+export const hasForeignNumber = ({ identity, match, isGroup }: Account, member: Member): boolean =>
+  (isGroup || match.basis === "decision") &&
+  identity.platform !== null &&
+  hasSameNumbering(identity, member) &&
+  identity.number !== member.number;
 
 type Found = Pick<Account, "identity" | "rows" | "match">;
 

@@ -2,7 +2,14 @@
 import { isHandedIn } from "./attempts.ts";
 import { byStudent, withMissing } from "./grades.ts";
 import { Directory } from "./matching.ts";
-import { accountsIn, isHeldBack, withoutRivals, type Account, type Decision } from "./owners.ts";
+import {
+  accountsIn,
+  hasForeignNumber,
+  isHeldBack,
+  withoutRivals,
+  type Account,
+  type Decision,
+} from "./owners.ts";
 import { nameOf, type Member } from "./roster.ts";
 import type { ClassReport, Grade } from "./schema.ts";
 import { collectWork, gradesOf, type Collected, type Work } from "./work.ts";
@@ -27,7 +34,7 @@ export function withRoster(
   decisions: readonly Decision[] = [],
 ): Rostered {
   const roster = new Directory(members);
-  const isJoined = report.seeds !== undefined || spansAssignments(report.grades);
+  const isJoined = spansAssignments(report);
   const accounts = withoutRivals(
     accountsIn(byStudent(report.grades), { roster, decisions, isJoined }),
     roster,
@@ -56,8 +63,9 @@ export function withRoster(
   return { ...collected, report: { ...report, grades: named }, roster, rows, notOnRoster };
 }
 
-/** Whether a student has other names in other exercises, as in a report that joins several pieces of homework. */
-const spansAssignments = (grades: readonly Grade[]): boolean =>
+/** Whether the report joins several pieces of homework, which have their own seeds or their own names for a student. */
+export const spansAssignments = ({ seeds, grades }: ClassReport): boolean =>
+  seeds !== undefined ||
   grades.some(({ handedInAs, others }) => handedInAs !== undefined && others === undefined);
 
 function withName(grade: Grade, member: Member): Grade {
@@ -106,9 +114,6 @@ function rowNames(work: readonly Work[], accounts: readonly Account[]): Readonly
   });
   return new Map(names);
 }
-
-const hasForeignNumber = ({ identity: { platform, number } }: Account, member: Member): boolean =>
-  platform === "moodle" && member.isOfMoodle === true && number !== undefined && number !== member.number;
 
 function unusedName(student: string, taken: ReadonlySet<string>): string {
   let called = student;

@@ -2,13 +2,16 @@
 import { attemptsOf, isHandedIn, withAttempts } from "./attempts.ts";
 import { pointsOf } from "./grades.ts";
 import { identityOfRow, type Directory } from "./matching.ts";
-import type { Account } from "./owners.ts";
+import { hasForeignNumber, type Account } from "./owners.ts";
 import { platformOf } from "../intake/naming.ts";
 import type { Member } from "./roster.ts";
 import type { Attempt, Grade } from "./schema.ts";
 
 /** The table in which an instructor corrects times. It outweighs all other sources. */
 export const ownTimes = "times.csv";
+
+/** Stands for the time of a file that Canvas has not marked as late. */
+export const onTimeInCanvas = "on time according to Canvas";
 
 /** A submission with its time. */
 export interface Entry {
@@ -115,8 +118,12 @@ function workOf(
     const { account } = entry;
     if (!targets.includes(entry)) return timesIn(worksheetOf(account));
     if (corrections.length > 0) return timesIn(corrections);
-    const own = needsTime(entry) ? undefined : account.grades.find(isHandedIn)!.handedIn?.at;
-    return [...(own === undefined ? [] : [own]), ...timesIn([...worksheetOf(account), ...rows])];
+    const isOfCanvas = account.identity.platform === "canvas";
+    const own = account.grades.find(isHandedIn)!.handedIn?.at ?? (isOfCanvas ? onTimeInCanvas : undefined);
+    return [
+      ...(own === undefined || needsTime(entry) ? [] : [own]),
+      ...timesIn([...worksheetOf(account), ...rows]),
+    ];
   });
   return {
     member,
@@ -162,7 +169,10 @@ function timed(entry: Entry, row: Member | undefined): Entry {
  */
 export function gradesOf({ member, entries }: Work, student: string): readonly Grade[] {
   const grades = entries.flatMap(({ account, grades: its }) =>
-    its.map((grade): Grade => {
+    its.map(({ download, ...rest }): Grade => {
+      // Canvas gives feedback to the student whose number is in the file's name.
+      const isOwn = download !== undefined && (isOfMoodle(account) || !hasForeignNumber(account, member));
+      const grade = { ...rest, ...(isOwn && { download }) };
       const attempts = attemptsOf(grade).map((attempt) => creditedTo(student, member, account, attempt));
       return { ...withAttempts(grade, attempts), ...(grade.marks && { marks: grade.marks }), student };
     }),

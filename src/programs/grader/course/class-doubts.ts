@@ -3,7 +3,7 @@ import { marksOf } from "../class/grades.ts";
 import { withDisplayNames } from "../class/members.ts";
 import { isHeldBack } from "../class/owners.ts";
 import type { ClassReport } from "../class/schema.ts";
-import type { Rostered } from "../class/with-roster.ts";
+import { spansAssignments, type Rostered } from "../class/with-roster.ts";
 import type { Course } from "./course.ts";
 import {
   doubtsAboutOwners,
@@ -24,8 +24,12 @@ export function doubtsAboutClass(
 ): readonly Doubt[] {
   const counted = report.grades.filter((grade) => marksOf(grade).of > 0);
   const ofCourse = course === null ? [] : doubtsAboutPoints(withDisplayNames(report).grades, course);
+  // The roster's times do not apply to a joined report.
+  const forTimes = spansAssignments(report)
+    ? { ...places, roster: "the roster with which you grade each homework" }
+    : places;
   if (rostered === null)
-    return course === null ? [] : [...doubtsAboutTimes(counted, course, places, []), ...ofCourse];
+    return course === null ? [] : [...doubtsAboutTimes(counted, course, forTimes, []), ...ofCourse];
   const { roster, rows, accounts, strangers } = rostered;
   const keys = new Set(counted.map(({ student, exercise }) => `${student}\n${exercise}`));
   const counts = (student: string | undefined, exercise: string): boolean =>
@@ -45,7 +49,9 @@ export function doubtsAboutClass(
   return [
     ...doubtsAboutOwners(open, { ...rostered, work }, roster, places),
     ...doubtsAboutTables({ ...rostered, work }, roster, places, daysLate),
-    ...(course === null ? [] : doubtsAboutTimes([...submitted, ...uploaded], course, places, roster.members)),
+    ...(course === null
+      ? []
+      : doubtsAboutTimes([...submitted, ...uploaded], course, forTimes, roster.members)),
     ...ofCourse,
   ];
 }

@@ -8,7 +8,7 @@ import { namesText } from "../class/members.ts";
 import type { Account } from "../class/owners.ts";
 import type { Member } from "../class/roster.ts";
 import type { Grade } from "../class/schema.ts";
-import { lacksTime, ownTimes, type Collected } from "../class/work.ts";
+import { lacksTime, onTimeInCanvas, ownTimes, type Collected } from "../class/work.ts";
 import type { Course } from "./course.ts";
 import { lateRuleFor } from "./late.ts";
 import { isTime, type DayOrder } from "./times.ts";
@@ -107,7 +107,9 @@ export function doubtsAboutTables(
   );
   const rivals = work.flatMap(({ member, rivalTimes }) =>
     rivalTimes
-      .filter((times) => new Set(times.map(daysLate)).size > 1)
+      .filter(
+        (times) => new Set(times.map((time) => (time === onTimeInCanvas ? 0 : daysLate(time)) ?? 0)).size > 1,
+      )
       .map((times): Doubt => {
         const student = roster.label(member);
         const text = `${student} has different times for one submission, of which the last counts: ${times.join("; ")}.`;
@@ -153,13 +155,13 @@ export function doubtsAboutTimes(
 ): readonly Doubt[] {
   const attempts = grades.filter(isHandedIn).flatMap((grade) =>
     attemptsOf(grade).map((attempt) => ({
-      ...grade,
-      ...attempt,
+      student: grade.student,
+      exercise: grade.exercise,
       lacksTime: lacksTime(attempt, grade),
       time: attempt.handedIn,
     })),
   );
-  const studentsOf = (its: readonly Grade[]): readonly string[] => its.map(({ student }) => student);
+  const studentsOf = (its: typeof attempts): readonly string[] => its.map(({ student }) => student);
   const due = attempts.filter(({ exercise }) => course.deadlines.has(exercise));
   const guessed = attempts.filter((one) => one.lacksTime && one.time && lateRuleFor(one.exercise, course));
   const timeless = due.filter((one) => one.lacksTime && one.time === undefined);
@@ -174,7 +176,12 @@ export function doubtsAboutTimes(
   }
   if (timeless.length > 0) {
     const text = `These students' submissions have no time, so they count as on time.${unreadColumnsText(tables)}`;
-    doubts.push({ ...askForTimes(`${text} Give`, studentsOf(timeless), places), isMild: true });
+    // The times in Moodle's worksheet are only about submissions in Moodle.
+    const isWorksheet = places.homework === undefined && tables.some(({ isOfMoodle }) => isOfMoodle);
+    const verb = isWorksheet
+      ? 'If a file came by email, put the date into its name, as in "Asha Rao 2026-10-13 ballots.ts". Otherwise, give'
+      : "Give";
+    doubts.push({ ...askForTimes(`${text} ${verb}`, studentsOf(timeless), places), isMild: true });
   }
   if (unread.length > 0) {
     const example = JSON.stringify(unread[0]!.time!.at);

@@ -3,7 +3,7 @@ import { csvTable } from "../../../notebook/files/index.ts";
 import { isHandedIn } from "../class/attempts.ts";
 import { rounded, totalOf, byStudent, marksOf, withMissing } from "../class/grades.ts";
 import { Directory } from "../class/matching.ts";
-import { accountsIn, isHeldBack, withoutRivals, type Account } from "../class/owners.ts";
+import { accountsIn, hasForeignNumber, isHeldBack, withoutRivals, type Account } from "../class/owners.ts";
 import { nameOf, normalizedName, type Member } from "../class/roster.ts";
 import type { ClassReport, Grade, TimedFiles } from "../class/schema.ts";
 import { collectWork, gradesOf, type Collected } from "../class/work.ts";
@@ -30,7 +30,7 @@ export interface GradedHomework extends Homework {
   readonly sheets: readonly Member[];
   /** From the homework's report of the last run. */
   readonly timed?: readonly TimedFiles[];
-  /** The submissions that were added, changed or removed after the report was made. */
+  /** The submissions that were added, changed or removed after the report was made; absent if nobody has looked. */
   readonly changed?: readonly string[];
 }
 
@@ -100,10 +100,11 @@ export class Semester {
     return { ...report, title, exercises, grades, ...(timed.length > 0 && { timed }) };
   }
 
-  #staleTimes({ name, exercises, timed = [], changed = [] }: GradedHomework): ReturnType<typeof staleTimes> {
+  #staleTimes({ name, exercises, timed = [], changed }: GradedHomework): ReturnType<typeof staleTimes> {
     // The tables may already be about files that the report does not have.
-    if (changed.length > 0) return { timed, doubts: () => [] };
-    return staleTimes(this.#collected.get(name)!.work, exercises, timed, this.#roster);
+    if (changed !== undefined && changed.length > 0) return { timed, doubts: () => [] };
+    const found = staleTimes(this.#collected.get(name)!.work, exercises, timed, this.#roster);
+    return changed === undefined ? { ...found, timed } : found;
   }
 
   /** The report of one homework under the names of a platform; null if nobody has used it. */
@@ -139,11 +140,11 @@ export class Semester {
       const hasOtherRow = rows.length === 0 && inWorksheet.has(member);
       return isGroup || hasOtherRow ? [] : [{ student, owner: this.members.get(member)!, download }];
     }
-    return match.members.map((one) => ({
-      student: isGroup ? [normalizedName(nameOf(one)), one.number].filter(Boolean).join("_") : student,
-      owner: this.members.get(one)!,
-      download: !isGroup || one.number === identity.number ? download : "",
-    }));
+    return match.members.map((one) => {
+      const isOwn = isGroup ? one.number === identity.number : !hasForeignNumber(account, one);
+      const called = isOwn ? student : [normalizedName(nameOf(one)), one.number].filter(Boolean).join("_");
+      return { student: called, owner: this.members.get(one)!, download: isOwn ? download : "" };
+    });
   }
 
   /** What the instructor must decide or correct before the points of this homework are certain. */

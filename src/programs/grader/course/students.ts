@@ -26,17 +26,8 @@ export function resolveStudents(
     named.map(({ student }) => ({ student, key })),
   );
   for (const { student, key } of written) {
-    const match = roster.match(identityOf(student));
-    const onRoster = match.basis === "group" ? [] : match.members.flatMap((member) => rows.get(member) ?? []);
-    if (match.basis === "ambiguous" && !isUniqueIn(grades, student))
-      throw new RangeError(
-        `The roster has ${match.candidates.length} students "${student}" (${key}): write the email address.`,
-      );
-    if (match.basis !== "group" && match.members.length > onRoster.length)
-      throw new RangeError(
-        `It is open which submission is that of "${student}" (${key}): say so under "owners".`,
-      );
-    const its = onRoster.length > 0 ? onRoster : findStudents(student, students);
+    const onRoster = isUniqueIn(grades, student) ? null : rowOnRoster(student, key, roster, rows);
+    const its = onRoster === null ? findStudents(student, students) : [onRoster];
     if (its.length > 1)
       throw new RangeError(`"${student}" may be any of these: ${its.join("; ")}. Write the whole name.`);
     if (its.length === 1) found.set(student, its[0]!);
@@ -51,6 +42,26 @@ export function resolveStudents(
       );
   }
   return found;
+}
+
+/** Null if the roster does not clearly have this student. */
+function rowOnRoster(
+  written: string,
+  key: string,
+  roster: Directory,
+  rows: ReadonlyMap<Member, string>,
+): string | null {
+  const { basis, members, candidates, doubt } = roster.match(identityOf(written));
+  if (basis === "ambiguous")
+    throw new RangeError(
+      `The roster has ${candidates.length} students "${written}" (${key}): write the email address.`,
+    );
+  if (basis === "group" || doubt !== undefined) return null;
+  const row = rows.get(members[0]!);
+  if (row !== undefined) return row;
+  throw new RangeError(
+    `It is not known which submission is that of "${written}" (${key}): say so under "owners".`,
+  );
 }
 
 /** A name with a platform's number tells namesakes apart, even if the roster does not know the number. */

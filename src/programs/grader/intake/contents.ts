@@ -193,7 +193,9 @@ function kindOf(entry: Dirent): Entry["kind"] {
 async function readFirst(place: string, most: number): Promise<Uint8Array> {
   const { O_RDONLY, O_NOFOLLOW, O_NONBLOCK } = constants;
   await using file = await open(place, O_RDONLY | (O_NOFOLLOW ?? 0) | (O_NONBLOCK ?? 0));
-  if (!(await file.stat()).isFile()) throw new IntakeProblem(`${basename(place)} is not a regular file.`);
-  const { buffer, bytesRead } = await file.read(Buffer.alloc(most + 1), 0, most + 1, 0);
+  const info = await file.stat();
+  if (!info.isFile()) throw new IntakeProblem(`${basename(place)} is not a regular file.`);
+  const length = Math.min(info.size, most) + 1;
+  const { buffer, bytesRead } = await file.read(Buffer.alloc(length), 0, length, 0);
   return buffer.subarray(0, bytesRead);
 }

@@ -19,7 +19,7 @@ const worksheet = (...rows: readonly string[]): string =>
 
 let [folder, said] = ["", ""];
 beforeEach(() => {
-  folder = folderOfTest();
+  [folder, said] = [folderOfTest(), ""];
   const spy = vi.spyOn(process.stderr, "write").mockImplementation((text) => {
     said += String(text).replaceAll(join(folder, "/"), "").replaceAll("\\", "/");
     return true;
@@ -131,6 +131,15 @@ describe("semester", () => {
     expect(await total()).toEqual([0, 7, 0]);
   });
 
+  it("lists a table that says late where Canvas does not", async () => {
+    await judged({
+      "raoasha_5001_1_ballots.ts": programWith(9),
+      "export.csv": "ID,Submitted at\n5001,2026-10-13 10:00\n",
+    });
+    expect(await total()).toEqual([5, 7, 0]);
+    expect(listed()).toContain("on time according to Canvas; 2026-10-13 10:00");
+  });
+
   it.each([
     [
       "points: 4",
@@ -193,6 +202,22 @@ describe("grade", () => {
     ]);
     expect(await upload("moodle", table.replace("Group", "Remark"))).toEqual([5]);
     expect(listed()).toContain('12 is Bela Sen, whose name is different. A group needs a column "Group"');
+  });
+
+  it("asks for the times in a roster if it has none", async () => {
+    await judged({
+      "raoasha_5001_1_ballots.ts": programWith(9),
+      "chenwei_LATE_5006_2_ballots.ts": programWith(10),
+    });
+    const [report, course, out] = ["grades/hw1/judged.json", "course.yaml", "upload.csv"].map((name) =>
+      join(folder, name),
+    );
+    const flags = { from: true, format: "canvas", course: course!, out: out! } as const;
+    expect(await grade([report!], flags)).toBe(5);
+    expect(listed()).toMatch(/in a column "Handed in" of a roster \(--roster\):\n +chenwei_5006\n$/);
+    await put({ "roster.csv": "Name,Handed in\nchenwei_5006,2026-10-14 10:00\n" });
+    expect(await grade([report!], { ...flags, roster: join(folder, "roster.csv") })).toBe(0);
+    expect(await read("upload.csv")).toContain(",5006,,7\n");
   });
 
   it("does not match a name against the roster's number", async () => {

@@ -12,8 +12,8 @@ const folder = folderOfSuite();
 const stub = stubText("ballots");
 
 /** What `paxoslab check` prints for this text. */
-async function printed(text: string): Promise<string> {
-  const file = join(folder, "ballots.ts");
+async function printed(text: string, name = "ballots.ts"): Promise<string> {
+  const file = join(folder, name);
   await writeFile(file, text);
   const write = vi.spyOn(process.stdout, "write").mockReturnValue(true);
   try {
@@ -36,6 +36,13 @@ it("says what is missing for a folder with a judge that no course file lists", a
   await writeFile(join(folder, "clocks/judge.ts"), "");
   await expect(checkOnce(join(folder, "clocks"), {})).rejects.toThrow('add it to "exercises" in course.yaml');
 });
+
+it.each(["Asha Rao - ballots.ts", "raoasha_LATE_5001_901_ballots-1.ts"])(
+  "reads %s as grade does",
+  async (name) => {
+    expect(await printed(await stub, name)).toMatch(/^Ballots: \d+ of 14 points/);
+  },
+);
 
 it("begins with a type error, and then with the verdict", async () => {
   expect(await printed(await stub)).toMatch(/^Ballots: \d+ of 14 points/);

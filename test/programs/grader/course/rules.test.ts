@@ -179,6 +179,18 @@ late: { perDay: 10%, most: 3, free: 4 }`;
   });
 });
 
+it("points that are set replace the late penalty, and only a bonus may be added to them", () => {
+  const entry = (amount: string): string =>
+    `\n  - { student: Asha, exercise: acceptor, ${amount}, because: exam }`;
+  const rules = `deadline: 2026-12-01\nlate: { perDay: 10% }\nadjust:${entry("set: 12")}`;
+  const report = classOf([at("2026-12-03")]);
+  expect(told(report, rules)).toEqual(["12; handed in 2 days late; set to 12: exam"]);
+  expect(told(report, rules + entry("bonus: 1"))).toEqual([expect.stringMatching(/^13;/)]);
+  expect(() => told(report, rules + entry("points: +1"))).toThrow(
+    /sets the points of Asha, acceptor, and also changes them/,
+  );
+});
+
 describe("cases", () => {
   assert(right.result.kind === "judged" && wrong.result.kind === "judged");
   const failed = wrong.result.verdict.cases.findIndex(({ outcome }) => outcome.kind === "failed");
@@ -243,6 +255,15 @@ it.each([
   ["extensions: [{ student: Asha, until: 2026-12-08 }]", /there is no deadline to extend/],
   ["deadline: 2026-12-01\nextensions: [{ student: Asha }]", /entry 1 of extensions needs "until"/],
   ["late: { perDay: 10%, free: some }", /free of late must be a whole number/],
+  [
+    "adjust: [{ student: Asha, exercise: acceptor, points: +1, set: 3, because: x }]",
+    /exactly one of "points", "set"/,
+  ],
+  [
+    "adjust: [{ student: Asha, exercise: acceptor, set: -3, because: x }]",
+    /set in entry 1 of adjust must be a number that is not negative/,
+  ],
+  ["owners: [{ submission: chenwei_5005 }]", /entry 1 of owners needs "student"/],
   ["weights: { acceptor: 3 }", /weights of acceptor must hold cases/],
 ])("is refused: %s", (text, sentence) => {
   expect(() => readCourse(text, "course.yaml")).toThrow(sentence);

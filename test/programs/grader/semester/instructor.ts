@@ -1,8 +1,15 @@
 /** Plays the instructor of a generated semester: fills its folder, grades it with prepared verdicts, and follows the advice. */
 import { appendFileSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { doubtsIn, settingIn, withTables } from "../../../../src/programs/cli/grade/semester-folder.ts";
 import {
+  doubtsIn,
+  placesIn,
+  withChanges,
+  withTables,
+} from "../../../../src/programs/cli/grade/semester-folder.ts";
+import {
+  readCourse,
+  readRoster,
   Semester,
   type ClassReport,
   type Doubt,
@@ -65,14 +72,22 @@ export class Instructor {
 
   /** `paxoslab semester total`, without writing its pages. */
   async total(): Promise<Outcome> {
-    const setting = await settingIn(this.#folder);
+    const places = placesIn(this.#folder);
+    const [course, roster] = [
+      readCourse(this.#read("course.yaml"), places.course),
+      readRoster(this.#read("class.csv"), places.roster),
+    ];
+    const setting = { places, course, roster };
     const homework = [...this.#judged.keys()];
     const graded: GradedHomework[] = [];
     for (const one of homework) {
       const earlier = this.#grades.get(one) ?? null;
       const read =
         this.#folders.get(one) ??
-        (await withTables(setting.course.homework[one.nth]!, this.#judged.get(one)!, earlier, setting));
+        (await withChanges(
+          await withTables(setting.course.homework[one.nth]!, this.#judged.get(one)!, earlier, setting),
+          setting,
+        ));
       this.#folders.set(one, read);
       graded.push({ ...read, timed: earlier?.timed ?? [] });
     }

@@ -11,7 +11,11 @@ it(
   async () => {
     const counts: Counts = {};
     const violations: string[] = [];
-    for (let seed = 0; seed < 10_000; seed++) violations.push(...(await violationsIn(seed, folder, counts)));
+    for (let seed = 0; seed < 10_000; seed += 10) {
+      // Ten at a time, because much of the time is spent waiting for files.
+      const batch = Array.from({ length: 10 }, (_, nth) => violationsIn(seed + nth, folder, counts));
+      violations.push(...(await Promise.all(batch)).flat());
+    }
     console.log(counts);
     expect(violations).toEqual([]);
     const kinds = [

@@ -25,7 +25,6 @@ import {
   play,
   problemIn,
   ScriptError,
-  tell,
   type Run,
   type Sentence,
   type TraceEvent,
@@ -33,6 +32,7 @@ import {
 import { outcomeAfter } from "../../engine/check/reference/semantics.ts";
 import { muted } from "../../engine/check/surroundings.ts";
 import { storyLines, type DrawnLap } from "./drawn-run.ts";
+import { tellWithDuplicates } from "./duplicates.ts";
 import { phrasesOf } from "./story.ts";
 import { timingOf, type Timing } from "./timing.ts";
 import { pacesIn, rightPace } from "../../engine/check/time/clocks.ts";
@@ -79,7 +79,7 @@ export function counterexample<V extends Vocabulary>(
         "model's functions answer differently each time, or the two have different semantics, which is a bug of paxoslab.",
     );
   }
-  const story = tell(run.trace, phrases);
+  const story = tellWithDuplicates(run.trace, phrases);
   const broken = model.properties?.find(({ name }) => name === violation.property);
   const seen = stepsSeen(run, story);
   const name = (node: NodeId): string => run.trace.names[node] ?? `node ${node}`;
@@ -181,7 +181,7 @@ function asWritten<V extends Vocabulary>(
 
 /** A played run for a console: its story, and what it breaks. */
 export function playedText<V extends Vocabulary>(run: PlayedRun<V>): string {
-  const story = storyLines(tell(run.trace).map(({ text }) => text));
+  const story = storyLines(tellWithDuplicates(run.trace).map(({ text }) => text));
   return [...story, "", endingOf(run)].join("\n");
 }
 

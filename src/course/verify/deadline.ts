@@ -14,3 +14,6 @@ export function stopCondition({ seconds = Infinity, signal, shouldStop }: Deadli
 
 /** How long each analysis may delay a violation that is already known, in seconds. */
 export const followUpSeconds = 2;
+
+/** How long a failing random run may be shortened, and how long other walkers may then take to finish lower seeds. */
+export const shorteningSeconds = 5;

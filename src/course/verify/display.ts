@@ -11,6 +11,7 @@ import { drawnRun, type RunToDraw } from "./drawn-run.ts";
 import { progressInWords, type Progress } from "./effort.ts";
 import { exampleRuns, runsHtml } from "./example-runs.ts";
 import {
+  adviceOn,
   factor,
   grounds,
   headline,
@@ -119,9 +120,10 @@ function sourceTable(sources: Sources = []): string {
     const bar = `<span class="bar" style="width:${((6 * times) / highest).toFixed(1)}em"></span>`;
     return `<tr><td>${bar}</td><td>${factor(times)}</td><td>${escapeHtml(part)}</td></tr>`;
   });
+  const advice = adviceOn(sources).map((text) => `<p>${escapeHtml(text)}</p>`);
   return rows.length === 0
     ? ""
-    : `<table class="sources"><caption>${sourcesTitle}</caption>${rows.join("")}</table>`;
+    : `<table class="sources"><caption>${sourcesTitle}</caption>${rows.join("")}</table>${advice.join("")}`;
 }
 
 /** What our kernel gives to cells: shows something and lets it be changed. */

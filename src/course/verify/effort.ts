@@ -24,7 +24,7 @@ export function progressInWords(progress: Progress): string {
     `${number(states)} states, depth ${depth}, ` +
     (waiting === undefined
       ? ""
-      : `${number(waiting.states)} waiting (${waiting.isGrowing ? "more and more" : "fewer and fewer"}), `) +
+      : `${number(waiting.states)} waiting (${waiting.isGrowing ? "more and more" : "not growing"}), `) +
     `${number(statesPerSecond)} a second, ` +
     `${number(bytes / 2 ** 20)} MB, ${formatSeconds(seconds)}`
   );

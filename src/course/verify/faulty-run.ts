@@ -1,10 +1,10 @@
 // The run that leads to a step that breaks its contract, in words.
 import { guardedModel, StepFault, type Model } from "../../engine/check/index.ts";
 import { muted, whileWatched } from "../../engine/check/surroundings.ts";
-import { tell } from "../../engine/sim/index.ts";
 import type { Protocol, Script, Vocabulary } from "../../protocols/core/index.ts";
 import { playIn } from "./counterexample.ts";
 import { datedLines, storyLines } from "./drawn-run.ts";
+import { tellWithDuplicates } from "./duplicates.ts";
 import { phrasesOf } from "./story.ts";
 
 /** Does the work. If a step breaks its contract, the message of the error gets the run that leads there. */
@@ -23,7 +23,7 @@ function storyOf<V extends Vocabulary>(model: Model<V>, script: Script<V>): read
   const protocol = ignoringFaults(guardedModel(model).protocol);
   const unchecked = { protocol, nodes, ...(network && { network }), ...(requests && { requests }) };
   const { trace, impossible } = whileWatched(() => muted(() => playIn(unchecked, script)));
-  const told = tell(trace, phrasesOf(model));
+  const told = tellWithDuplicates(trace, phrasesOf(model));
   const lines = model.time === undefined ? told.map(({ text }) => text) : datedLines(told);
   // A protocol that is not deterministic may take another course this time.
   return impossible === null ? lines : [...lines, impossible];

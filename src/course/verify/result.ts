@@ -118,7 +118,7 @@ export function grounds<V extends Vocabulary>(verdict: VerificationResult<V>): r
   return [
     `Properties: ${properties.length === 0 ? "none" : properties.join("; ")}.`,
     ...sightings(verdict),
-    ...(report.waiting === undefined ? [] : [inSight(report.waiting)]),
+    ...(report.waiting === undefined || report.states === 1 ? [] : [inSight(report.waiting, report.growth)]),
     ...(report.growth === null ? [] : [report.growth]),
     ...(report.warning === undefined ? [] : [report.warning]),
     ...(report.walks === undefined ? [] : walksInWords(report.walks)),
@@ -129,8 +129,12 @@ export function grounds<V extends Vocabulary>(verdict: VerificationResult<V>): r
 }
 
 /** How much is left of a search that a limit has ended. */
-const inSight = ({ states, isGrowing }: Waiting): string =>
-  `${count(states, "state")} found and not looked at yet: ${isGrowing ? "more and more, so the end is not in sight" : "fewer than before, so the search is coming to its end"}.`;
+function inSight({ states, isGrowing }: Waiting, growth: string | null): string {
+  const outlook = isGrowing
+    ? "more and more, so the end is not in sight"
+    : `no more than before${growth === null ? ", so the search may be coming to its end" : ""}`;
+  return `${count(states, "state")} found and not looked at yet: ${outlook}.`;
+}
 
 /** From so many states on, a search has a speed; before, it is the time to start. */
 const fewStates = 30_000;
@@ -247,5 +251,10 @@ export const factor = (times: number): string => `× ${times.toFixed(times < 10 
 /** What multiplies the states, as a table for a console. */
 function sourceLines(sources: Sources = []): readonly string[] {
   if (sources.length === 0) return [];
-  return [sourcesTitle, ...sources.map(({ part, times }) => `  ${factor(times).padEnd(6)} ${part}`)];
+  const rows = sources.map(({ part, times }) => `  ${factor(times).padEnd(6)} ${part}`);
+  return [sourcesTitle, ...rows, ...adviceOn(sources)];
 }
+
+/** How to get rid of the strongest source for which a way is known. */
+export const adviceOn = (sources: Sources): readonly string[] =>
+  sources.flatMap((source) => ("advice" in source ? [String(source.advice)] : [])).slice(0, 1);

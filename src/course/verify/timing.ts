@@ -4,6 +4,7 @@ import {
   type Model,
   apply,
   explore,
+  guardedModel,
   initialOutcome,
   ModelFault,
   StepFault,
@@ -153,7 +154,7 @@ class TimeBounds {
 }
 
 /** How many states each search may look at. In the guided one, each message in flight counts as another state. */
-const most = { guided: 50_000, whole: 20_000 };
+const most = { guided: 10_000, whole: 20_000 };
 
 /**
  * Whether exact clocks allow a run that breaks the same property as this script, which they do not allow as it is. `perhaps`: that was
@@ -171,7 +172,7 @@ export function allowsOtherOrder<V extends Vocabulary>(
   const { eventually: _, fairness: _fairness, symmetry: __, listeners: ___, ...rest } = model;
   if (rest.timers === "when quiet") return "perhaps";
   const answer = (): "yes" | "perhaps" | "no" => {
-    if (happensWithMoreRings({ ...rest, time: { tick: seconds(3_600) } }, script, property)) return "yes";
+    if (happensWithMoreRings(guardedModel({ ...rest, time: { tick: seconds(3_600) } }), script, property)) return "yes";
     const tick = spans.reduce(greatestCommonDivisor, 0) || milliseconds(1);
     const limits = { states: most.whole, memory: 2 ** 26, surroundings: "not watched" } as const;
     const { ended, violation } = explore({ ...rest, time: { tick } }, limits);

@@ -160,7 +160,7 @@ export async function walk<V extends Vocabulary>(
   }
   const report: Report<V> = {
     ...walked,
-    ended: walks.walks < (plan.walks ?? usualWalks) ? "stopped" : "walks ended",
+    ended: walks.walks < (plan.walks ?? usualWalks) || shouldStop() ? "stopped" : "walks ended",
     gaps: doubtsAbout({ properties: propertiesOf(model), unseen: [], gaps, steps: walks.steps }),
     undecided: (model.eventually ?? []).map(({ name }) => name),
   };

@@ -9,7 +9,7 @@ import {
 import { defaultMemory } from "../../engine/check/engine/limits.ts";
 import { interruptWhen } from "../../engine/check/interruption.ts";
 import type { Phrasebook, Script, Vocabulary } from "../../protocols/core/index.ts";
-import { stopCondition } from "./deadline.ts";
+import { shorteningSeconds, stopCondition } from "./deadline.ts";
 import { explainingFaults } from "./faulty-run.ts";
 
 /** Which random walks to take. They come in batches, and each batch has a seed. */
@@ -21,7 +21,7 @@ export interface WalkPlan {
   /** Stop after so many walks. By default 100,000. */
   readonly walks?: number;
   readonly seconds?: number;
-  /** The memory for the tables of all walkers together. By default 2,048. */
+  /** The memory for the tables of all walkers together. By default, each has 2,048. */
   readonly megabytes?: number;
   /** Called several times a second with the number of walks so far. */
   readonly onProgress?: (progress: { readonly walks: number; readonly seed: number }) => void;
@@ -45,9 +45,6 @@ export type Walker<V extends Vocabulary> = (plan: WalkPlan) => Promise<readonly 
 export const usualWalks = 100_000;
 
 const defaultMegabytes = defaultMemory / 2 ** 20;
-
-/** How long a violation may wait for its walk to be shortened, and then for other walkers to finish lower seeds. */
-const shorteningSeconds = 5;
 
 /** How long walks and searches work before they yield to the event loop, in milliseconds. */
 export const slice = 50;
@@ -103,15 +100,7 @@ function endOfBatch<V extends Vocabulary>(
  */
 export async function shareWalks<V extends Vocabulary>(
   walkers: readonly Walker<V>[],
-  {
-    seed = 1,
-    stride = 1,
-    walks = usualWalks,
-    megabytes = defaultMegabytes,
-    onProgress,
-    signal,
-    ...plan
-  }: WalkPlan,
+  { seed = 1, stride = 1, walks = usualWalks, megabytes, onProgress, signal, ...plan }: WalkPlan,
 ): Promise<readonly WalkReport<V>[]> {
   const taken = walkers.map(() => 0);
   /** Later seeds are of no interest. */
@@ -126,7 +115,7 @@ export async function shareWalks<V extends Vocabulary>(
         seed: seed + index * stride,
         stride: stride * walkers.length,
         walks: Math.ceil((walks - index) / walkers.length),
-        megabytes: megabytes / walkers.length,
+        ...(megabytes !== undefined && { megabytes: megabytes / walkers.length }),
         signal: AbortSignal.any([stop.signal, overdue.signal, ...(signal ? [signal] : [])]),
         onProgress(progress) {
           if (progress.seed > lastSeed) stop.abort();
@@ -169,7 +158,8 @@ export class WalksBeside<V extends Vocabulary> {
     walkers: readonly Walker<V>[],
     limits: { shouldStop: () => boolean; megabytes: number | undefined },
   ) {
-    const { shouldStop, megabytes = defaultMegabytes } = limits;
+    // Without a limit, what a walker finds must not depend on how many there are.
+    const { shouldStop, megabytes = defaultMegabytes * walkers.length } = limits;
     this.#walkers = walkers;
     this.#plan = { walks: Infinity, signal: this.#end.signal, shouldStop, megabytes: megabytes / 10 };
   }

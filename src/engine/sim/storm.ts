@@ -208,6 +208,8 @@ export interface Swarm<V extends Vocabulary> extends SystemUnderTest<V> {
   readonly runs: number;
   /** Called after every run, for example to count rare events. */
   readonly onRun?: (run: Run<V>) => void;
+  /** Asked before each attempt to shrink a failing storm. Once it is true, the smallest storm so far is reported. */
+  readonly shouldStopShrinking?: () => boolean;
 }
 
 /** The result of a swarm: how many storms ran, and the first one that broke a property. */
@@ -251,8 +253,11 @@ export function* swarmStepwise<V extends Vocabulary>(
   return { runs, failure: null };
 }
 
-function explain<V extends Vocabulary>(system: SystemUnderTest<V>, storm: Storm<V>): StormFailure<V> {
-  const shrunk = shrinkStorm(storm, (smaller) => runStorm(system, smaller).violation !== null);
+function explain<V extends Vocabulary>(system: Swarm<V>, storm: Storm<V>): StormFailure<V> {
+  const shrunk = shrinkStorm(
+    storm,
+    (smaller) => system.shouldStopShrinking?.() !== true && runStorm(system, smaller).violation !== null,
+  );
   const run = runStorm({ ...system, trace: "full" }, shrunk);
   if (run.violation === null) throw new Error("A shrunk storm fails by construction.");
   return { storm, shrunk, run, violation: run.violation };

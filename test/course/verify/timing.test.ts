@@ -97,6 +97,34 @@ it("a run that exact clocks allow in another order, with more timers that ring, 
   expect(hasty.counterexample!.timing).toBe("only with wrong clocks");
 });
 
+describe("the search for another order never costs the violation", () => {
+  /** Node 1 also has a timer, which does this. */
+  const withHeartbeat = (beat: (beats: number) => readonly unknown[]): Model<Shift> => {
+    const protocol = shift(50, 100);
+    const after = { min: milliseconds(30), max: milliseconds(30) };
+    const step: typeof protocol.step = (state, input, context) => {
+      if (context.self === 0 || input.kind === "message") return protocol.step(state, input, context);
+      const effects = [{ kind: "set-timer", timer: "beat", after }, ...beat(state.until)];
+      return { state: { until: state.until + 1 }, effects: effects as never };
+    };
+    return { ...model({ ...protocol, step }), deadMessages: "kept" };
+  };
+
+  it("if it meets a step that throws", async () => {
+    const result = await verify(withHeartbeat((beats) => (beats < 20 ? [] : expect.fail("too many beats"))));
+    expect(result.outcome.kind).toBe("violated");
+    expect(result.counterexample!.timing).toBe("not in this order");
+  });
+
+  it("if the deadline has passed", async () => {
+    let mostBeats = 0;
+    const beating = withHeartbeat((beats) => ((mostBeats = Math.max(mostBeats, beats)), []));
+    const result = await verify(beating, { shouldStop: () => mostBeats >= 20 });
+    expect(result.outcome.kind).toBe("violated");
+    expect([result.counterexample!.timing, mostBeats]).toEqual(["not in this order", 20]);
+  });
+});
+
 describe("a protocol that depends on its clock", () => {
   it("is neither violated nor held by a search", async () => {
     const protocol = byClock(shift(50, 100));

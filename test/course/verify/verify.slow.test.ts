@@ -158,7 +158,7 @@ describe("in a notebook", () => {
     Reflect.set(globalThis, publish, () => undefined);
     await verify(modelNamed("register-paxos", { clients: 3 }), { seconds: 1.3 });
     expect(lines[0]).toMatch(
-      /^[\d,]+ states, depth \d+, [\d,]+ waiting \((more and more|fewer and fewer)\), [\d,]+ a second, \d+ MB, 1\.\d s$/,
+      /^[\d,]+ states, depth \d+, [\d,]+ waiting \((more and more|not growing)\), [\d,]+ a second, \d+ MB, 1\.\d s$/,
     );
     expect(lines.at(-1)).toBe("");
   });

@@ -91,7 +91,7 @@ test("a search without end says that the network fills up", () => {
     ],
   }));
   expect(explore(resending, { states: 500 }).growth).toMatchInlineSnapshot(
-    `"The messages in flight never stop growing: there were 499. If the protocol sends again whenever a timer rings, choose \`network: { kind: "set" }\`: it keeps one copy of each message."`,
+    `"The messages in flight keep growing: there were 499. If the protocol sends again whenever a timer rings, choose \`network: { kind: "set" }\`: it keeps one copy of each message."`,
   );
   expect(explore({ ...resending, network: { kind: "set" } }).ended).toBe("exhausted");
 });
@@ -102,7 +102,7 @@ test("a search without end says what keeps growing", () => {
     effects: [{ kind: "send", to: 1, message: "ping" }],
   }));
   expect(explore(endless, { states: 500 }).growth).toMatchInlineSnapshot(
-    `"\`count\` of node 1 never stops growing: it had come to 15,000. Leave it out, or bound it by \`within\`."`,
+    `"\`count\` of node 1 keeps growing: it has reached 498. If it is unbounded, leave it out or bound it with \`within\`."`,
   );
   expect(explore(pinger(), { states: 3 }).growth).toBeNull();
 });

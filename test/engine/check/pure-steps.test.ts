@@ -1,4 +1,4 @@
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { explore, explorer, StepFault } from "../../../src/engine/check/index.ts";
 import { pinger, type Answer } from "./pinger.ts";
 
@@ -25,6 +25,19 @@ test("the clock is as ever for others, and after the search", () => {
   explore(pinger(), { shouldStop: () => Date.now() < 0 });
   expect([Date.now, Math.random]).toEqual([now, random]);
   expect(explore(pinger({}, () => become(new Date(0).getTime()))).ended).toBe("exhausted");
+});
+
+test("a step may print, although the console reads the environment; repeating it prints nothing", () => {
+  const printed: unknown[] = [];
+  const log = vi
+    .spyOn(console, "log")
+    .mockImplementation((text) => printed.push(text, process.env["NO_SUCH_VARIABLE"]));
+  const printing: Answer = (state) => (console.log("pinged"), become(state));
+  expect(explore(pinger({}, printing)).ended).toBe("exhausted");
+  expect(printed).toEqual(["pinged", undefined]);
+  expect(console.log).toBe(log);
+  expect(() => explore(pinger({}, () => (console.log("now"), become(Date.now()))))).toThrow("Date.now");
+  log.mockRestore();
 });
 
 test("memory outside of the state shows when the same is asked at the end", () => {

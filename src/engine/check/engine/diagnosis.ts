@@ -68,6 +68,11 @@ function faultsUnseen<V extends Vocabulary>(model: GuardedModel<V>, { events }: 
 const samples = 800;
 /** A field with fewer different sizes may be bounded. */
 const fewest = 12;
+/** How many parts of each value to look at, so that large states take no longer than small ones. */
+const mostParts = 300;
+/** How many items to look at, from the end of a list. */
+const mostItems = 16;
+const mostKeys = 64;
 
 /**
  * Endless searches usually have an unbounded counter. Looks for a field that grew until the search stopped, in states,
@@ -82,10 +87,10 @@ export function growthIn<V extends Vocabulary>(
   spread: readonly Int32Array[],
   looks: Looks = [],
 ): string | null {
-  const { hosts, observers, events, locals, nodes } = parts;
-  const messages = events.values.flatMap((event) => (event.kind === "message" ? [event.message] : []));
+  const { observers, locals, nodes } = parts;
+  const { states, messages } = reachedIn(parts);
   const rows: readonly (readonly [owner: string, values: readonly unknown[]])[] = [
-    ...namesOf(model).map((name, node) => [name, hosts.statesOf(node)] as const),
+    ...namesOf(model).map((name, node) => [name, states[node]!] as const),
     ...observers.everyMemory.map(
       (values, index) => [`what "${model.properties![index]!.name}" remembers`, values] as const,
     ),
@@ -98,13 +103,46 @@ export function growthIn<V extends Vocabulary>(
     if (grown === null) continue;
     const field = grown.path === "" ? `The state of ${owner}` : `\`${grown.path}\` of ${owner}`;
     return (
-      `${field} never stops growing: it had come to ${grown.size.toLocaleString("en")}. ` +
-      "Leave it out, or bound it by `within`."
+      `${field} keeps growing: it has reached ${grown.size.toLocaleString("en")}. ` +
+      "If it is unbounded, leave it out or bound it with `within`."
     );
   }
   const inFlight = (vector: Int32Array): number =>
     vector.reduce((sum, local, slot) => (slot < nodes ? sum + locals.messages(local) : sum), 0);
   return networkGrowth(spread.map(inFlight));
+}
+
+/** How many local states to read at most, spread evenly. */
+const mostLocals = 20_000;
+
+/**
+ * The states of each node and the messages that real runs have reached, in the order of discovery. The tables of hosts
+ * and events cannot tell: they also hold what the analysis of dead messages has over-approximated.
+ */
+function reachedIn<V extends Vocabulary>({
+  hosts,
+  events,
+  locals,
+  nodes,
+}: Parts<V>): {
+  readonly states: readonly (readonly V["state"][])[];
+  readonly messages: readonly V["message"][];
+} {
+  const states = Array.from({ length: nodes }, () => new Set<number>());
+  const messages = new Set<number>();
+  const { size } = locals;
+  for (let local = 0; local < size; local += Math.ceil(size / mostLocals)) {
+    const whole = locals.whole(local);
+    const { node, isUp, state } = hosts.value(whole[0]!);
+    if (isUp) states[node]!.add(state);
+    for (let at = 1; at < whole.length; at++) messages.add(whole[at]!);
+  }
+  return {
+    states: states.map((ids) => [...ids].map((id) => hosts.states.value(id))),
+    messages: [...messages]
+      .map((id) => events.value(id))
+      .flatMap((event) => (event.kind === "message" ? [event.message] : [])),
+  };
 }
 
 export type Looks = { readonly length: number; readonly grown: Grown | null }[];
@@ -117,7 +155,7 @@ function networkGrowth(inFlight: readonly number[]): string | null {
   const grown = growingField(inFlight);
   if (grown === null || new Set(inFlight).size < manyNumbers) return null;
   return (
-    `The messages in flight never stop growing: there were ${grown.size.toLocaleString("en")}. ` +
+    `The messages in flight keep growing: there were ${grown.size.toLocaleString("en")}. ` +
     'If the protocol sends again whenever a timer rings, choose `network: { kind: "set" }`: it keeps one copy of each message.'
   );
 }
@@ -130,6 +168,7 @@ interface Grown {
 /** The sizes of one field in a sequence, and the fields inside it. The items of an array count as one field, `[]`. */
 interface Field {
   readonly path: string;
+  readonly depth: number;
   /** The largest size in each quarter of the sequence. */
   readonly largest: number[];
   readonly sizes: Set<number>;
@@ -141,28 +180,35 @@ function growingField(values: readonly unknown[]): Grown | null {
   const stride = Math.max(1, Math.floor(values.length / samples));
   const row = values.filter((_, index) => index % stride === 0 || index === values.length - 1);
   const fields: Field[] = [];
-  const fieldAt = (path: string): Field => {
-    fields.push({ path, largest: [-1, -1, -1, -1], sizes: new Set(), inner: new Map() });
+  const fieldAt = (path: string, depth: number): Field => {
+    fields.push({ path, depth, largest: [-1, -1, -1, -1], sizes: new Set(), inner: new Map() });
     return fields.at(-1)!;
   };
-  const inside = ({ path, inner }: Field, key: string): Field =>
+  const inside = ({ path, depth, inner }: Field, key: string): Field =>
     inner.get(key) ??
-    inner.set(key, fieldAt(path === "" || key === "[]" ? path + key : `${path}.${key}`)).get(key)!;
+    inner.set(key, fieldAt(path === "" || key === "[]" ? path + key : `${path}.${key}`, depth + 1)).get(key)!;
   // Each number counts, and the length of each string and array.
+  let partsLeft = 0;
   const note = (data: unknown, field: Field, quarter: number): void => {
+    // The outer fields always count, however large their siblings are.
+    if (partsLeft-- <= 0 && field.depth > 2) return;
     if (typeof data === "number" || typeof data === "string") {
       const size = typeof data === "number" ? Math.abs(data) : data.length;
       field.largest[quarter] = Math.max(field.largest[quarter]!, size);
       field.sizes.add(size);
     } else if (Array.isArray(data)) {
       note(data.length, inside(field, "length"), quarter);
-      for (const item of data) note(item, inside(field, "[]"), quarter);
+      for (const item of data.slice(-mostItems)) note(item, inside(field, "[]"), quarter);
     } else if (typeof data === "object" && data !== null) {
-      for (const key of Object.keys(data)) note(data[key as keyof object], inside(field, key), quarter);
+      for (const key of Object.keys(data).slice(-mostKeys))
+        note(data[key as keyof object], inside(field, key), quarter);
     }
   };
-  const whole = fieldAt("");
-  for (const [index, value] of row.entries()) note(value, whole, Math.floor((4 * index) / row.length));
+  const whole = fieldAt("", 0);
+  for (const [index, value] of row.entries()) {
+    partsLeft = mostParts;
+    note(value, whole, Math.floor((4 * index) / row.length));
+  }
   const [grown] = fields
     .filter(({ sizes, largest }) => sizes.size >= fewest && isRising(largest))
     .sort((a, b) => a.path.split(".").length - b.path.split(".").length);

@@ -9,6 +9,9 @@ import { actionOf, stepKind } from "./step-kind.ts";
 import { Successors } from "./successors.ts";
 import type { Report } from "../report.ts";
 
+const interruptedAnalysis =
+  'The limit was reached before the first step, while the checker analysed which messages it can leave out. `deadMessages: "kept"` in the model skips that analysis.';
+
 /** A protocol, its network and its faults as a {@link Space}. Does the same as ../reference, with ids. */
 export class ProtocolSpace<V extends Vocabulary> implements Space<ScriptAction<V>> {
   readonly parts: Parts<V>;
@@ -21,6 +24,7 @@ export class ProtocolSpace<V extends Vocabulary> implements Space<ScriptAction<V
   readonly #invariants: Invariants<V> | null;
   /** Whether the `constraint` of the model ends all runs in the last expanded state. */
   isBeyond = false;
+  #isAnalysisInterrupted = false;
 
   constructor(model: Model<V>, seesMessages = false, core?: Core) {
     this.parts = new Parts(model, core);
@@ -45,9 +49,13 @@ export class ProtocolSpace<V extends Vocabulary> implements Space<ScriptAction<V
   }
 
   /** What only this kind of space can tell. */
-  report(): Pick<Report<V>, "deadMessages" | "readsClock"> {
+  report(): Pick<Report<V>, "deadMessages" | "readsClock" | "warning"> {
     const { locals, stepper } = this.parts;
-    return { deadMessages: locals.leavesOutDead ? "left out" : "kept", readsClock: stepper.readsClock };
+    return {
+      deadMessages: locals.leavesOutDead ? "left out" : "kept",
+      readsClock: stepper.readsClock,
+      ...(this.#isAnalysisInterrupted && { warning: interruptedAnalysis }),
+    };
   }
 
   /** Whether only faults can change the last expanded state. */
@@ -75,6 +83,7 @@ export class ProtocolSpace<V extends Vocabulary> implements Space<ScriptAction<V
     if (maySkipDeadMessages(this.#model)) {
       const analysis = new LiveMessageAnalysis(this.#model, parts);
       const live = unlessInterrupted(() => analysis.liveness(hosts, messages));
+      this.#isAnalysisInterrupted = live === undefined;
       if (live) parts.locals.leaveOutDead(live);
     }
     // With the budget of the model, which has the id 0.

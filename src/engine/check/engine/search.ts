@@ -7,7 +7,7 @@ import { findStep, type NumberedStep, type Sink, type Space } from "./space.ts";
 import { StateStore, type Arrival, type SavedStates } from "./state-store.ts";
 
 /** How many states a sample has at least, if there are so many. */
-const sampleSize = { spread: 800, first: 2_500 };
+const sampleSize = { spread: 800, first: 4_000 };
 
 /** A core for a search within these limits. */
 export const coreFor = ({ help, memory = defaultMemory }: Limits): Core =>
@@ -157,7 +157,7 @@ export class Search<Step> implements Sink {
     const isHandedOver = isOwn && isExpanded === undefined && this.#space.handOver?.(this) === true;
     do {
       if (isHandedOver) {
-        this.#next = calls.run(this.#next + 1, this.#limits.states);
+        this.#next = calls.run(Math.min(until, this.#checks.nextStop(this.#next)), this.#limits.states);
         this.generated += calls.takeGenerated();
       } else {
         const length = this.#store.takeNext();
@@ -175,7 +175,7 @@ export class Search<Step> implements Sink {
   }
 
   get #isCheckDue(): boolean {
-    return this.#interest.isExpanded !== undefined || this.#checks.isDue(this.#next + this.generated);
+    return this.#interest.isExpanded !== undefined || this.#checks.isDue(this.#next, this.generated);
   }
 
   #reasonToStop(): Ending {
@@ -185,7 +185,7 @@ export class Search<Step> implements Sink {
     if (this.#core.calls.hasReached(states) === 1) return "state limit";
     this.#secondThread?.callIfNeeded(this.#next);
     if (!this.#isCheckDue) return "unfinished";
-    this.#checks.restart(this.#next + this.generated);
+    this.#checks.restart(this.#next, this.generated);
     if (this.#isTorn || shouldStop()) return "stopped";
     checkpoint();
     if (this.#freeBytes > unsettledBytes(memory)) return "unfinished";

@@ -1,8 +1,7 @@
 import type { Vocabulary } from "../../../protocols/core/index.ts";
-import { canonicalText } from "../canonical.ts";
 import { namesOf, type Model } from "../../../protocols/core/model.ts";
 import type { StateSource } from "../report.ts";
-import { Interner, VectorTable } from "./collections.ts";
+import { Interner, IntList, PairMap, VectorTable } from "./collections.ts";
 import type { Event } from "./hosts.ts";
 import type { Parts } from "./parts.ts";
 
@@ -10,14 +9,18 @@ import type { Parts } from "./parts.ts";
 const most = 5;
 const least = 1.1;
 
+/** How much of the nodes' states to read, in bytes, and how many messages in flight. */
+const mostBytes = 2 ** 22;
+const mostMessages = 500_000;
+
 /** What to take out of all states. */
 interface Part {
   /** See {@link Aspects}. */
-  readonly aspect?: string;
+  readonly aspects?: readonly string[];
   /** The memory of this property. */
   readonly memory?: number;
   /** Messages of this kind. */
-  readonly kind?: number;
+  readonly kind?: string;
   readonly messages?: boolean;
   readonly budget?: boolean;
 }
@@ -25,29 +28,74 @@ interface Part {
 /**
  * Which parts of states multiply them. For each part, it counts how many states are left if the part is taken out of all.
  *
- * @param states different ones, with everything that comes before them in the search.
+ * @param sample different states, with everything that comes before them in the search.
  */
 export function sourcesOf<V extends Vocabulary>(
   model: Model<V>,
   parts: Parts<V>,
-  states: readonly Int32Array[],
+  sample: readonly Int32Array[],
 ): readonly StateSource[] {
-  const { nodes, memorySlot, budgetSlot, events, locals, observers } = parts;
+  const states = affordable(parts, sample);
+  const { events } = parts;
   const aspects = new Aspects(model, parts, states);
+  const without = counterOf(parts, states, aspects);
+  const kinds = new Set(events.values.filter(({ kind }) => kind === "message").map(kindOfMessage));
+  const unanswered = unansweredKinds(parts, states, aspects);
+  const source = (part: string, omitted: Part): StateSource => ({
+    part,
+    times: states.length / without(omitted),
+  });
+  const ofKind = (name: string): StateSource => {
+    const changed = unanswered.get(name);
+    if (changed === undefined) return source(`${name} messages in flight`, { kind: name });
+    const part = `${name} messages in flight, and what they change: ${changed.join(", ")}`;
+    const receivers = events.values.flatMap((event) =>
+      event.kind === "message" && kindOfMessage(event) === name ? [event.node] : [],
+    );
+    const isBroadcast = new Set(receivers.filter((node) => !parts.listeners.isListener[node])).size > 1;
+    return {
+      ...source(part, { kind: name, aspects: changed }),
+      ...(isBroadcast && { advice: fewerMessages(name) }),
+    };
+  };
+  return [
+    source("all messages in flight", { messages: true }),
+    ...[...kinds].map(ofKind),
+    source("the requests and faults that are left", { budget: true }),
+    ...(model.properties ?? []).map(({ name }, memory) => source(`what "${name}" remembers`, { memory })),
+    ...aspects.varied.map((aspect) => source(aspects.name(aspect), { aspects: [aspect] })),
+  ]
+    .filter(({ times }) => times >= least)
+    .sort((a, b) => b.times - a.times)
+    .slice(0, most);
+}
+
+/** A function that counts how many of these states still differ without a part. */
+function counterOf<V extends Vocabulary>(
+  { nodes, memorySlot, budgetSlot, events, locals, observers }: Parts<V>,
+  states: readonly Int32Array[],
+  aspects: Aspects<V>,
+): (omitted: Part) => number {
   const texts = new Interner<string>();
   const kindOf = remembered((message) => texts.id(kindOfMessage(events.value(message))));
   const lists = new VectorTable();
-  const without = ({
-    aspect = "",
+  const wholes: Int32Array[] = [];
+  const kept = new IntList();
+  return ({
+    aspects: omitted = [],
     memory = -1,
-    kind = -1,
+    kind: name,
     budget = false,
     messages = false,
   }: Part): number => {
-    const hostParts = remembered((host) => texts.id(aspects.text(host, aspect)));
+    const kind = name === undefined ? -1 : texts.id(name);
+    const hostParts = remembered((host) => texts.id(aspects.text(host, omitted)));
     const messageParts = remembered((local) => {
-      const kept = messages ? [] : locals.whole(local).filter((one, at) => at > 0 && kindOf(one) !== kind);
-      return lists.id(Int32Array.from(kept));
+      if (messages) return 0;
+      const whole = (wholes[local] ??= locals.whole(local));
+      kept.length = 0;
+      for (let at = 1; at < whole.length; at++) if (kindOf(whole[at]!) !== kind) kept.push(whole[at]!);
+      return lists.id(kept.cells, kept.length);
     });
     const memories = remembered((id) =>
       lists.id(Int32Array.from(observers.partsOf(id).filter((_, at) => at !== memory))),
@@ -65,29 +113,72 @@ export function sourcesOf<V extends Vocabulary>(
     }
     return left.size;
   };
-  const kinds = new Set(events.values.filter(({ kind }) => kind === "message").map(kindOfMessage));
-  const rows: readonly (readonly [part: string, left: number])[] = [
-    ["the messages under way", without({ messages: true })],
-    ...[...kinds].map((name) => [`${name} messages under way`, without({ kind: texts.id(name) })] as const),
-    ["the requests and faults that are left", without({ budget: true })],
-    ...(model.properties ?? []).map(
-      ({ name }, index) => [`what "${name}" remembers`, without({ memory: index })] as const,
-    ),
-    ...aspects.varied.map((aspect) => [aspects.name(aspect), without({ aspect })] as const),
-  ];
-  return rows
-    .map(([part, left]): StateSource => ({ part, times: states.length / left }))
-    .filter(({ times }) => times >= least)
-    .sort((a, b) => b.times - a.times)
-    .slice(0, most);
 }
+
+/** The first of these states: the larger they are, the fewer. */
+function affordable<V extends Vocabulary>(
+  { hosts, locals, nodes }: Parts<V>,
+  states: readonly Int32Array[],
+): readonly Int32Array[] {
+  const mostHosts = (mostBytes * hosts.size) / hosts.bytes;
+  const seen = new Set<number>();
+  let messages = 0;
+  const end = states.findIndex((vector) => {
+    for (const local of vector.subarray(0, nodes)) {
+      seen.add(locals.host(local));
+      messages += locals.messages(local);
+    }
+    return seen.size > mostHosts || messages > mostMessages;
+  });
+  return end < 0 ? states : states.slice(0, end + 1);
+}
+
+/**
+ * The kinds of message whose receivers never send anything in response, each with the aspects that it changes. Such a
+ * message is either in flight or recorded at its receiver, so taking out only one of the two merges no states.
+ */
+function unansweredKinds<V extends Vocabulary>(
+  { events, locals, nodes, steps }: Parts<V>,
+  states: readonly Int32Array[],
+  aspects: Aspects<V>,
+): ReadonlyMap<string, readonly string[]> {
+  const changed = new Map<string, Set<string>>();
+  const answered = new Set<string>();
+  const reached = new Set<number>();
+  for (const vector of states) for (let node = 0; node < nodes; node++) reached.add(vector[node]!);
+  const deliveries = new PairMap();
+  for (const local of reached) {
+    const whole = locals.whole(local);
+    const host = whole[0]!;
+    for (let at = 1; at < whole.length; at++) {
+      const message = whole[at]!;
+      if (deliveries.get(host, message) >= 0) continue;
+      deliveries.add(host, message, 0);
+      const kind = kindOfMessage(events.value(message));
+      for (const result of steps.cached(host, message)) {
+        if (result.sent.length > 0) answered.add(kind);
+        if (answered.has(kind)) continue;
+        for (const aspect of aspects.differences(host, result.host))
+          changed.set(kind, (changed.get(kind) ?? new Set<string>()).add(aspect));
+      }
+    }
+  }
+  return new Map(
+    [...changed].flatMap(([kind, its]) => (answered.has(kind) ? [] : [[kind, [...its]] as const])),
+  );
+}
+
+const fewerMessages = (kind: string): string =>
+  `No node answers ${kind}, yet every subset of these messages that has arrived is a state of its own. ` +
+  "Send them to one node instead of all, or to a separate node that only receives and is listed in `listeners`.";
 
 /** What a node consists of: its disk, its timers, and each field of its state. */
 class Aspects<V extends Vocabulary> {
   readonly #names: readonly string[];
-  readonly #known = new Map<number, ReadonlyMap<string, string>>();
+  readonly #known = new Map<number, ReadonlyMap<string, number>>();
+  readonly #ids = new Interner<unknown>();
   /** For each aspect, its values at each node. */
-  readonly #values = new Map<string, Map<number, Set<string>>>();
+  readonly #values = new Map<string, Map<number, Set<number>>>();
 
   constructor(model: Model<V>, { hosts, locals, nodes }: Parts<V>, states: readonly Int32Array[]) {
     this.#names = namesOf(model);
@@ -100,21 +191,17 @@ class Aspects<V extends Vocabulary> {
           typeof state === "object" && state !== null && !Array.isArray(state)
             ? Object.entries(state).map(([key, value]: [string, unknown]) => [`\`${key}\``, value])
             : [["the state", state]];
-        const aspects = new Map([
-          ["", String(isUp)],
-          ["the disk", canonicalText(disk)],
-          ["the timers", timers.join(" ")],
-          ...fields.map(([key, value]) => [key, canonicalText(value)] as const),
-        ]);
+        const all = [["", isUp], ["the disk", disk], ["the timers", timers], ...fields] as const;
+        const aspects = new Map(all.map(([aspect, value]) => [aspect, this.#ids.id(value)]));
         this.#known.set(id, aspects);
         if (isUp) this.#note(node, aspects);
       }
     }
   }
 
-  #note(node: number, aspects: ReadonlyMap<string, string>): void {
+  #note(node: number, aspects: ReadonlyMap<string, number>): void {
     for (const [aspect, value] of aspects) {
-      const nodes = this.#values.get(aspect) ?? new Map<number, Set<string>>();
+      const nodes = this.#values.get(aspect) ?? new Map<number, Set<number>>();
       this.#values.set(aspect, nodes.set(node, (nodes.get(node) ?? new Set()).add(value)));
     }
   }
@@ -135,11 +222,18 @@ class Aspects<V extends Vocabulary> {
     return `${aspect} of ${places.length <= 3 ? places.join(", ") : `${places.length} nodes`}`;
   }
 
-  /** All aspects of a host but one. */
-  text(host: number, without: string): string {
+  /** The aspects in which two hosts differ; none if one of them is not in the sample. */
+  differences(host: number, other: number): readonly string[] {
+    const [before, after] = [this.#known.get(host), this.#known.get(other)];
+    if (before === undefined || after === undefined) return [];
+    return [...after.keys()].filter((aspect) => before.get(aspect) !== after.get(aspect));
+  }
+
+  /** The aspects of a host, without some of them. */
+  text(host: number, without: readonly string[]): string {
     let text = "";
     for (const [aspect, value] of this.#known.get(host)!) {
-      if (aspect === "" || aspect !== without) text += `${value};`;
+      if (!without.includes(aspect)) text += `${value};`;
     }
     return text;
   }

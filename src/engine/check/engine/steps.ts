@@ -91,6 +91,11 @@ export class Steps<V extends Vocabulary> {
     return known >= 0 ? this.#results[known]! : this.#work(host, event);
   }
 
+  /** As {@link of}, but without calling the protocol: no outcome if the step has not been taken yet. */
+  cached(host: number, event: number): readonly StepResult[] {
+    return this.#results[this.#known.get(host, event)] ?? [];
+  }
+
   /** Each outcome of a step in a model with `time`, when the clock of the node shows `now`. @throws StepFault */
   at(now: Time, host: number, event: number): readonly StepResult[] {
     const known = this.#known.get(host, event);

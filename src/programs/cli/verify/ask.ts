@@ -39,7 +39,13 @@ export type Method =
   | { readonly kind: "walk"; readonly threads: number; readonly plan: WalkPlan }
   | { readonly kind: "runs"; readonly runs: number; readonly seed: number }
   /** `isWatched`: each step is noted in words, to name one that never returns. */
-  | { readonly kind: "storms"; readonly runs: number; readonly seed: number; readonly isWatched?: true }
+  | {
+      readonly kind: "storms";
+      readonly runs: number;
+      readonly seed: number;
+      readonly seconds?: number | undefined;
+      readonly isWatched?: true;
+    }
   | { readonly kind: "replay"; readonly recording: Recording }
   /** No verdict, but the states around a run. */
   | { readonly kind: "explore"; readonly script: Script<Vocabulary> }
@@ -90,11 +96,14 @@ export async function ask<Kind extends Method["kind"]>(
 ): Promise<Answer<Kind>> {
   const { promise, resolve, reject } = Promise.withResolvers<Answer<Kind>>();
   const call = new CurrentCall();
+  const method: Method = task.method;
   const worker = new Worker(new URL(`./thread${extname(import.meta.url)}`, import.meta.url), {
     workerData: { task, call: call.buffer },
     stdout: task.json,
     // A search creates much that is soon garbage: with more room for it, it is up to a tenth faster.
-    ...(task.method.kind === "search" && { resourceLimits: { maxYoungGenerationSizeMb: 192 } }),
+    ...(method.kind === "search" && {
+      resourceLimits: { maxYoungGenerationSizeMb: roomForGarbage(method.options) },
+    }),
   });
   if (task.json) worker.stdout.pipe(process.stderr, { end: false });
   worker.on("message", (message: FromThread) => {
@@ -124,6 +133,10 @@ export async function ask<Kind extends Method["kind"]>(
     await worker.terminate();
   }
 }
+
+/** In megabytes. It comes on top of the memory limit, so it is small if that is. */
+const roomForGarbage = ({ megabytes = Infinity }: { readonly megabytes?: number }): number =>
+  Math.min(192, Math.max(12, megabytes / 16));
 
 export const isOutOfMemory = (error: unknown): boolean =>
   (Object(error) as NodeJS.ErrnoException).code === "ERR_WORKER_OUT_OF_MEMORY";

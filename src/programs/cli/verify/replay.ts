@@ -11,9 +11,9 @@ import {
   type Recording,
   type AnyModel,
 } from "../../../course/verify/index.ts";
+import { tellWithDuplicates } from "../../../course/verify/duplicates.ts";
 import { propertiesOf } from "../../../course/verify/verify.ts";
 import { guardedModel, namesOf } from "../../../engine/check/index.ts";
-import { tell } from "../../../engine/sim/index.ts";
 import { FileError } from "../../protocol-file/import.ts";
 import type { Verdict } from "./ask.ts";
 
@@ -24,7 +24,7 @@ export function replay(author: AnyModel, { script, loop, property }: Recording):
   const run = playIn(model, script, loop);
   const { violation, impossible } = run;
   const problem = problemIn(run);
-  const told = tell(run.trace, phrasesOf(author));
+  const told = tellWithDuplicates(run.trace, phrasesOf(author));
   const lap = loop && impossible === null ? lapOf(loop, script.length, told) : undefined;
   const story = told.map(({ text }) => text);
   const unasked = unaskedIn(model, property);

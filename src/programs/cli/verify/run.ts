@@ -175,7 +175,7 @@ function methodOf(flags: VerifyFlags, recording: Recording | null): Task<Judging
     const threads = Math.min(walk, flags.threads ?? availableParallelism());
     return { kind: "walk", threads, plan: { seed, walks: walk, ...seconds, ...megabytes } };
   }
-  if (runs !== undefined) return { kind: "storms", runs, seed };
+  if (runs !== undefined) return { kind: "storms", runs, seed, seconds: maxSeconds };
   if (flags.seed !== undefined) {
     throw badUsage("--seed goes with --walk, --runs and --random: a search leaves nothing to chance.");
   }

@@ -12,19 +12,27 @@ import {
   type SightingCounts,
   type AnyModel,
 } from "../../../course/verify/index.ts";
+import { shorteningSeconds, stopCondition } from "../../../course/verify/deadline.ts";
+import { tellWithDuplicates } from "../../../course/verify/duplicates.ts";
 import { doubtsAbout, timesSeen } from "../../../course/verify/effort.ts";
 import { StormActivity } from "../../../course/verify/storm-activity.ts";
 import { guardedModel, type GuardedModel, type GuardedProperty } from "../../../engine/check/index.ts";
-import { swarmStepwise, tell, type StormFailure } from "../../../engine/sim/index.ts";
+import { checkpoint, unlessInterrupted } from "../../../engine/check/interruption.ts";
+import { muted } from "../../../engine/check/surroundings.ts";
+import { swarmStepwise, type StormFailure, type Swarm } from "../../../engine/sim/index.ts";
 import type { Vocabulary } from "../../../protocols/core/index.ts";
 import { constraintOf, invariantsOf } from "../../../protocols/core/model.ts";
 import type { Verdict } from "./ask.ts";
+import { explainingStorm } from "./faulty-storm.ts";
 
 interface StormOptions {
   readonly runs: number;
   readonly seed: number;
   readonly onProgress: (storms: number) => void;
   readonly signal: AbortSignal;
+  readonly seconds?: number | undefined;
+  /** Polled before each step. */
+  readonly shouldStop?: () => boolean;
   /** Called before each storm with its seed. */
   readonly onStorm: (seed: number) => void;
 }
@@ -45,16 +53,21 @@ export async function runStorms(
   options: StormOptions,
 ): Promise<Verdict> {
   const test = whole ?? testOf(guardedModel(model));
-  const { runs, seed, onProgress, signal, onStorm } = options;
+  const { runs, seed, onProgress, onStorm } = options;
   const { nodes } = test.storms;
   const sightings = new StormSightings(test.sometimes);
   const activity = whole === undefined ? new StormActivity(model) : null;
   const timers = { set: new Set<string>(), rung: new Set<string>() };
   let steps = 0;
+  const shouldStop = stopCondition(options);
+  /** Null until a storm has failed. From then on, stopping only ends the shrinking. */
+  let shouldStopShrinking: (() => boolean) | null = null;
   const protocol: typeof test.protocol = {
     name: test.protocol.name,
     initial: (self) => test.protocol.initial(self),
     step(state, input, context) {
+      if (shouldStopShrinking !== null) return muted(() => test.protocol.step(state, input, context));
+      checkpoint();
       if (input.kind !== "start") steps++;
       if (input.kind === "timer") timers.rung.add(input.timer);
       const transition = test.protocol.step(state, input, context);
@@ -62,26 +75,34 @@ export async function runStorms(
       return transition;
     },
   };
-  const search = swarmStepwise({
+  const plan: Swarm<Vocabulary> = {
     ...test,
-    protocol,
-    properties: [...test.properties, sightings.property, ...(activity ? [activity.property] : [])],
     untilSteps: mostSteps,
     untilIdle: idleSteps * (typeof nodes === "number" ? nodes : nodes.length),
     trace: "off",
     from: seed,
     runs,
-    onRun() {
+  };
+  const search = swarmStepwise({
+    ...plan,
+    protocol,
+    properties: [...test.properties, sightings.property, ...(activity ? [activity.property] : [])],
+    shouldStopShrinking: () => shouldStopShrinking!(),
+    onRun({ violation }) {
+      if (violation !== null) shouldStopShrinking = stopCondition({ seconds: shorteningSeconds, shouldStop });
       sightings.next();
       activity?.endStorm();
     },
   });
   for (let done = 0, since = performance.now(); ;) {
-    onStorm(seed + sightings.counts.storms);
-    const step = search.next();
-    const { runs: count, failure } = step.value;
+    const current = seed + sightings.counts.storms;
+    onStorm(current);
+    const next = (): ReturnType<typeof search.next> | undefined =>
+      unlessInterrupted(() => search.next(), shouldStop);
+    const step = explainingStorm({ ...plan, from: current }, { phrases: phrasesOf(model), shouldStop }, next);
+    const { runs: count = done, failure = null } = step?.value ?? {};
     if (failure !== null) return failed(failure, count, phrasesOf(model));
-    if (step.done === true || signal.aborted) {
+    if (step?.done !== false || shouldStop()) {
       const silent = model.timers === "off" ? [] : [...timers.set].filter((timer) => !timers.rung.has(timer));
       return survived(test, { ...sightings.counts, steps, silent, activity }, options, model);
     }
@@ -141,7 +162,7 @@ function survived(
     outcome,
     text: [
       ...gaps.map((gap) => `VACUOUS: ${gap}`),
-      `Nothing wrong in ${count.toLocaleString("en")} random storms (seeds ${seed} to ${seed + count - 1}). ` +
+      `Nothing wrong in ${count.toLocaleString("en")} random storms${count === 0 ? "" : ` (seeds ${seed} to ${seed + count - 1})`}. ` +
         (gaps.length > 0
           ? "That says little, for the reasons above."
           : "That is evidence and no proof: a storm is one run of very many."),
@@ -174,7 +195,7 @@ function failed(
   count: number,
   phrases: AnyModel["phrases"],
 ): Verdict {
-  const told = tell(run.trace, phrases);
+  const told = tellWithDuplicates(run.trace, phrases);
   const story = told.map(({ text }, index) => `${index + 1}. ${text}`);
   const seed = storm.seed;
   const problem = problemIn(run) ?? violation.problem;

@@ -135,6 +135,7 @@ async function judge(
       return runStorms(modelOf(subject, "--random"), subject.storms?.(), {
         ...method,
         signal,
+        shouldStop,
         onProgress: (storms) => sendLine(`${storms.toLocaleString("en")} storms`),
         onStorm: (seed) => call.beginStorm(seed),
       });

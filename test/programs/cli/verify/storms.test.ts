@@ -41,8 +41,9 @@ function sevenCalls({ forgets = 0, ignores = 0 } = {}): AnyModel {
   return { ...model, properties: [linearizability(register(0))] } as unknown as AnyModel;
 }
 
-const storms = (model: AnyModel) =>
+const storms = (model: AnyModel, more: { shouldStop?: () => boolean } = {}) =>
   runStorms(model, undefined, {
+    ...more,
     runs: 20,
     seed: 1,
     signal: new AbortController().signal,
@@ -103,4 +104,31 @@ test("the summary names everything that storms do not check", async () => {
       "Step invariants do not compare the state before a crash with the state after it.",
     ]
   `);
+});
+
+/** The same model, which calls `before` ahead of each step. */
+const observed = (model: AnyModel, before: (state: unknown) => void): AnyModel => ({
+  ...model,
+  protocol: {
+    ...model.protocol,
+    step: (state, input, context) => (before(state), model.protocol.step(state, input, context)),
+  },
+});
+
+test("a step that throws is reported with the run that leads to it, and its seed", async () => {
+  const model = observed(sevenCalls(), (state) => {
+    if (state === 2) throw new Error("two is too many");
+  });
+  await expect(storms(model)).rejects.toThrow(
+    /in state 2, .*two is too many\n\nThe last step of this run.*\n1\. [^]* receives .*\n\n.*--random 1 --seed 1\.$/,
+  );
+});
+
+test("a deadline ends a storm at its next step", async () => {
+  let steps = 0;
+  const { outcome } = await storms(
+    observed(sevenCalls(), () => steps++),
+    { shouldStop: () => steps >= 5 },
+  );
+  expect([outcome, steps]).toEqual(["bound reached", 5]);
 });

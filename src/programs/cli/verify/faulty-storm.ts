@@ -1,0 +1,64 @@
+import { shorteningSeconds, stopCondition } from "../../../course/verify/deadline.ts";
+import { tellWithDuplicates } from "../../../course/verify/duplicates.ts";
+import { datedLines, storyLines, type AnyModel } from "../../../course/verify/index.ts";
+import { StepFault } from "../../../engine/check/index.ts";
+import { muted } from "../../../engine/check/surroundings.ts";
+import { swarm, type Swarm } from "../../../engine/sim/index.ts";
+import type { Property, Protocol, Vocabulary } from "../../../protocols/core/index.ts";
+
+/** What a faulty step decides instead, so that the simulator ends the run there and can shrink it like any violation. */
+const marker = "paxoslab: this step fails";
+
+const noFault: Property<Vocabulary, boolean> = {
+  name: "no step fails",
+  initial: false,
+  observe: (hasFailed, _, event) => hasFailed || (event.kind === "decide" && event.decision === marker),
+  violation: (hasFailed) => (hasFailed ? marker : null),
+};
+
+interface Options {
+  readonly phrases: AnyModel["phrases"];
+  readonly shouldStop: () => boolean;
+}
+
+/** Calls `play`, which plays the first of these storms. If a step breaks its contract, the error gets the shrunk run that leads there. */
+export function explainingStorm<T>(storms: Swarm<Vocabulary>, options: Options, play: () => T): T {
+  try {
+    return play();
+  } catch (error) {
+    throw error instanceof StepFault ? withItsRun(error, storms, options) : error;
+  }
+}
+
+function withItsRun(
+  fault: StepFault,
+  storms: Swarm<Vocabulary>,
+  { phrases, shouldStop }: Options,
+): StepFault {
+  const shouldStopShrinking = stopCondition({ seconds: shorteningSeconds, shouldStop });
+  let latest = fault;
+  const protocol: Protocol<Vocabulary> = {
+    ...storms.protocol,
+    step(state, input, context) {
+      try {
+        return storms.protocol.step(state, input, context);
+      } catch (error) {
+        if (!(error instanceof StepFault)) throw error;
+        latest = error;
+        return { state, effects: [{ kind: "decide", decision: marker }] };
+      }
+    },
+  };
+  const { failure } = muted(() =>
+    swarm({ ...storms, protocol, properties: [noFault], stepInvariants: [], runs: 1, shouldStopShrinking }),
+  );
+  const again = ["", `To see it again: the same command with --random 1 --seed ${storms.from}.`];
+  // A step that is not deterministic may not fail a second time.
+  if (failure === null) return fault.withLines(again);
+  const { trace } = failure.run;
+  const end = trace.events.findIndex((event) => event.kind === "decide" && event.decision === marker);
+  const story = storyLines(
+    datedLines(tellWithDuplicates({ ...trace, events: trace.events.slice(0, end) }, phrases)),
+  );
+  return latest.withLines(["", "The last step of this run is the one that fails:", ...story, ...again]);
+}

@@ -150,14 +150,14 @@ export function headline<V extends Vocabulary>(verdict: VerificationResult<V>): 
         return `Vacuous: nothing was asked of ${protocol}, in ${all} within these bounds.`;
       }
       const held = isVacuous({ outcome, vacuous, gaps }) ? "Held, vacuously" : "Held";
-      return `${held}: ${protocol} keeps every property in ${all} within these bounds${unlessOverlooked(report)}.`;
+      return `${held}: ${protocol} keeps every property in ${all} within these bounds${assuming(report)}${unlessOverlooked(report)}.`;
     }
     case "violated": {
       const steps = counterexample === null ? "" : ` after ${count(counterexample.story.length, "step")}`;
       // The name of an *eventually* is good news: alone, it would read as the fault.
       const what =
         report.violation?.kind === "eventually" ? `"${outcome.property}" may never happen` : outcome.property;
-      return `Violated: ${what}, in ${protocol}${steps}: ${counterexample?.problem ?? report.violation?.problem}.`;
+      return `Violated: ${what}, in ${protocol}${steps}: ${counterexample?.problem ?? report.violation?.problem}${assuming(report)}.`;
     }
     case "not decided":
       return counterexample === null
@@ -170,6 +170,10 @@ export function headline<V extends Vocabulary>(verdict: VerificationResult<V>): 
       return `Nothing wrong so far in ${states} of ${protocol}, and ${whyOpen(report, outcome.bound)}.`;
   }
 }
+
+/** The premises of a verdict that were not checked exhaustively. */
+const assuming = <V extends Vocabulary>({ assumptions = [] }: Report<V>): string =>
+  assumptions.length === 0 ? "" : `, assuming that ${assumptions.join(", and that ")}`;
 
 /** Fingerprints of states may coincide. */
 function unlessOverlooked<V extends Vocabulary>({ omissionProbability = 0 }: Report<V>): string {

@@ -1,15 +1,19 @@
 import type { Protocol, ScriptAction, Vocabulary } from "../../protocols/core/index.ts";
-import type { Model, SystemState } from "../../protocols/core/model.ts";
+import type { Model } from "../../protocols/core/model.ts";
 import { gapsIn, growthIn, type Looks } from "./engine/diagnosis.ts";
 import { warningAbout } from "./engine/limits.ts";
+import { mayDelayListeners } from "./engine/listener-check.ts";
+import { checkPremises, unsoundFromTheStart, without } from "./engine/premises.ts";
 import { ProtocolSpace } from "./engine/protocol-space.ts";
 import { QuotientSpace } from "./engine/quotient-space.ts";
-import { ChangedModelError, dataOf, restore, tablesOf, type SavedSearch } from "./engine/saved-search.ts";
+import { askStatesAgain, ChangedModelError, restore, savedSearchOf } from "./engine/saved-search.ts";
+import type { Reduction, SavedSearch } from "./engine/saved-format.ts";
 import { coreFor, Search, type Interest } from "./engine/search.ts";
 import { sourcesOf } from "./engine/sources.ts";
 import { sinkOf } from "./engine/space.ts";
-import type { StateRules } from "./engine/state-questions.ts";
-import { stay, type Arrival } from "./engine/state-store.ts";
+import { StateSightings } from "./engine/state-sightings.ts";
+import { stay } from "./engine/state-store.ts";
+import type { SymmetryCheck } from "./engine/symmetry-check.ts";
 import { guarded, type GuardedModel } from "./guards.ts";
 import { unlessInterrupted } from "./interruption.ts";
 import { LivenessExplorer } from "./liveness/liveness-explorer.ts";
@@ -56,14 +60,19 @@ export function explore<V extends Vocabulary>(model: Model<V>, limits: Limits = 
 /** From so many states on, the report says what multiplies them. */
 const manyStates = 100_000;
 
+/** At how many states to look for a field that grows. */
+const firstLook = 2_000;
+
 /** A search, and what it takes. */
 interface Attempt<V extends Vocabulary> {
   readonly model: GuardedModel<V>;
   readonly space: ProtocolSpace<V> | TimedSpace<V>;
   readonly search: Search<ScriptAction<V>>;
   readonly sightings: StateSightings<V>;
-  /** Whether the search renames nodes, because of the model's symmetry. */
-  readonly isRenamed: boolean;
+  /** Null unless the search renames nodes, because of the model's symmetry. */
+  readonly symmetry: SymmetryCheck<V> | null;
+  /** Whether it continues a saved search that could be compared with the model only in part. */
+  readonly isUnconfirmed: boolean;
   readonly looks: Looks;
 }
 
@@ -71,17 +80,21 @@ interface Attempt<V extends Vocabulary> {
  * A breadth-first search of all states of a model, with or without `time`.
  *
  * The first attempt has coarse states: messages that change nothing need not arrive, and states with `time` have no date. If the
- * model's code looks at what is left out, the search begins again with exact states.
+ * model's code looks at what is left out, the search begins again with exact states. It also begins again without a
+ * reduction whose premise cannot be confirmed.
  */
 export class SafetyExplorer<V extends Vocabulary> implements Explorer<V> {
   readonly #author: Model<V>;
   readonly #limits: Limits;
   #attempt: Attempt<V>;
+  /** The reductions that the search does without. */
+  #without: readonly Reduction[];
+  #assumptions: readonly string[] = [];
   /** Null until the search has ended. */
   #gaps: readonly string[] | null = null;
   /** What grows while a long search goes on, and at how many states to look again. */
   #growth: string | null = null;
-  #nextLook = 2_000;
+  #nextLook = firstLook;
   #sources: readonly StateSource[] | undefined;
   #unmet: { readonly property: string; readonly state: number } | null = null;
 
@@ -89,17 +102,20 @@ export class SafetyExplorer<V extends Vocabulary> implements Explorer<V> {
   constructor(author: Model<V>, limits: Limits, saved?: SavedSearch) {
     this.#author = author;
     this.#limits = limits;
+    this.#without = saved === undefined ? unsoundFromTheStart(author) : (saved.without ?? []);
     this.#attempt = this.#begin(saved?.seesMessages === true || author.time?.until !== undefined, saved);
   }
 
   #begin(isExact: boolean, saved?: SavedSearch): Attempt<V> {
-    const model = guarded(this.#author);
+    const model = guarded(without(this.#author, this.#without));
     const { time, symmetry, eventually } = model;
     const core = coreFor(this.#limits);
     const space =
       time === undefined ? new ProtocolSpace(model, isExact, core) : new TimedSpace(model, isExact, core);
     const isRenamed = symmetry !== undefined && space instanceof ProtocolSpace;
-    const searched = isRenamed ? new QuotientSpace(model, symmetry, space) : space;
+    const quotient = isRenamed ? new QuotientSpace(model, symmetry, space) : null;
+    const searched = quotient ?? space;
+    const check = quotient?.check ?? null;
     const sightings = new StateSightings(model, space.parts.rules);
     const interest: Interest = {
       isNew: sightings.areWanted
@@ -110,33 +126,26 @@ export class SafetyExplorer<V extends Vocabulary> implements Explorer<V> {
         eventually === undefined ? undefined : (vector, _length, state) => this.#rest(vector, state),
     };
     const search = new Search<ScriptAction<V>>(searched, this.#limits, interest, core);
-    if (saved !== undefined) {
+    if (saved !== undefined && space instanceof ProtocolSpace) {
       this.#watched(() => {
         // The initial state is among the saved ones.
         searched.begin(sinkOf(() => undefined));
         restore(model, space.parts, saved);
+        askStatesAgain(model, space, saved, sightings, check);
       });
       search.resume(saved.states);
-      for (const [index, arrival] of saved.stateSightings) sightings.arrivals.set(index, arrival);
     }
-    return { model, space, search, sightings, isRenamed, looks: [] };
+    const isUnconfirmed = saved !== undefined && saved.digests === undefined;
+    return { model, space, search, sightings, symmetry: check, isUnconfirmed, looks: [] };
   }
 
   save(): SavedSearch | null {
-    const { model, space, search, sightings } = this.#attempt;
+    const { model, space, search, sightings, isUnconfirmed } = this.#attempt;
     if (space instanceof TimedSpace) return null;
     const states = search.save();
-    return (
-      states && {
-        format: "paxoslab-search",
-        version: 1,
-        model: dataOf(model),
-        tables: tablesOf(space.parts),
-        states,
-        stateSightings: [...sightings.arrivals],
-        ...(space.seesMessages && { seesMessages: true }),
-      }
-    );
+    if (states === null) return null;
+    const { digests, ...saved } = savedSearchOf(model, space, states, sightings);
+    return { ...saved, ...(digests && !isUnconfirmed && { digests }), without: this.#without };
   }
 
   advance(states: number): boolean {
@@ -146,14 +155,24 @@ export class SafetyExplorer<V extends Vocabulary> implements Explorer<V> {
         this.#attempt = this.#begin(true);
         isGoing = this.#expand(states);
       }
-      const { search } = this.#attempt;
+      const { search, symmetry } = this.#attempt;
+      if (symmetry?.dropsLiveMessages === true) return this.#beginWithout("dead messages");
       if (isGoing && search.states >= this.#nextLook) {
         this.#growth = this.#growthSoFar(this.#attempt.looks);
         this.#nextLook = 2 * search.states;
       }
-      if (!isGoing && this.#gaps === null) this.#lookBack();
-      return isGoing;
+      if (isGoing || this.#gaps !== null) return isGoing;
+      return this.#lookBack() ? false : this.#beginWithout("listeners");
     });
+  }
+
+  /** Returns true, as `advance` does when states are left. */
+  #beginWithout(reduction: Reduction): true {
+    const { space } = this.#attempt;
+    this.#without = [...this.#without, reduction];
+    this.#attempt = this.#begin(space instanceof ProtocolSpace && space.seesMessages);
+    [this.#gaps, this.#assumptions, this.#growth, this.#nextLook] = [null, [], null, firstLook];
+    return true;
   }
 
   /** @throws StepFault with a shortest run to the faulty step. */
@@ -176,19 +195,25 @@ export class SafetyExplorer<V extends Vocabulary> implements Explorer<V> {
     return this.#limits.surroundings === "not watched" ? work() : whileWatched(work);
   }
 
-  /** Finds what needs a search that has ended. */
-  #lookBack(): void {
-    const { model, space, search } = this.#attempt;
-    const checkPremises = (): true => {
-      space.parts.stepper.askAgain();
-      space.parts.observers.requireBlindness();
-      return true;
-    };
-    const areChecked = unlessInterrupted(checkPremises, this.#limits.shouldStop) ?? false;
-    if (!areChecked && search.ended === "exhausted") search.ended = "stopped";
-    const { ended, states, outsideSteps: outside } = search;
-    this.#gaps = ended === "exhausted" ? gapsIn(model, space.parts, { states, outside }) : [];
-    this.#growth = ended === "exhausted" || ended === "violation" ? null : this.#growthSoFar();
+  /** Finds what needs a search that has ended. Returns false if its result depends on when the listeners take their steps. */
+  #lookBack(): boolean {
+    const { model, space, search, isUnconfirmed } = this.#attempt;
+    const { states, outsideSteps: outside } = search;
+    const checked = unlessInterrupted(() => {
+      const isExhausted = search.ended === "exhausted";
+      const isWatched = this.#limits.surroundings !== "not watched";
+      const assumptions = checkPremises(model, space, { isExhausted, isWatched, isUnconfirmed });
+      // The check of the listeners shows the properties further events, so the gaps come first.
+      const gaps = isExhausted ? gapsIn(model, space.parts, { states, outside }) : [];
+      const delaysListeners = isExhausted && space instanceof ProtocolSpace && model.listeners !== undefined;
+      return { assumptions, gaps, isSound: !delaysListeners || mayDelayListeners(space.parts) };
+    }, this.#limits.shouldStop);
+    if (checked === undefined && search.ended === "exhausted") search.ended = "stopped";
+    const hasVerdict = search.ended === "exhausted" || search.ended === "violation";
+    this.#gaps = checked?.gaps ?? [];
+    this.#assumptions = hasVerdict ? (checked?.assumptions ?? []) : [];
+    this.#growth = hasVerdict ? null : this.#growthSoFar();
+    return checked?.isSound ?? true;
   }
 
   /** With `time`, every field that holds a date grows: that is no fault. */
@@ -222,6 +247,7 @@ export class SafetyExplorer<V extends Vocabulary> implements Explorer<V> {
       violation: this.#violation(),
       sometimes: sightings.report(search),
       gaps: this.#gaps ?? [],
+      ...(this.#assumptions.length > 0 && { assumptions: this.#assumptions }),
       growth: this.#growth,
       ...(sources && { sources }),
       ...(warning && { warning }),
@@ -231,7 +257,7 @@ export class SafetyExplorer<V extends Vocabulary> implements Explorer<V> {
   }
 
   #violation(): Violation<V> | null {
-    const { model, search, isRenamed } = this.#attempt;
+    const { model, search, symmetry } = this.#attempt;
     if (this.#unmet !== null) {
       const { property, state } = this.#unmet;
       const problem = `a run comes to rest, and "${property}" has not happened`;
@@ -240,12 +266,9 @@ export class SafetyExplorer<V extends Vocabulary> implements Explorer<V> {
     if (search.violation === null) return null;
     const { property, problem, arrival } = search.violation;
     const script = search.scriptTo(arrival);
-    return {
-      kind: "always",
-      property,
-      problem: isRenamed ? outcomeAfter(model, script).broken!.problem : problem,
-      script,
-    };
+    // With the real nodes in their places, the problem has other ids, and another of several mirrored invariants may be broken.
+    const broken = symmetry === null ? { property, problem } : outcomeAfter(model, script).broken!;
+    return { kind: "always", ...broken, script };
   }
 
   /** Ends the search if a run comes to rest in this state, and an `eventually` has not happened. */
@@ -257,38 +280,5 @@ export class SafetyExplorer<V extends Vocabulary> implements Explorer<V> {
     if (unmet === undefined) return;
     this.#unmet = { property: unmet.name, state };
     search.ended = "violation";
-  }
-}
-
-/** The first state for each *sometimes* property of states. The search itself finds those of events. */
-class StateSightings<V extends Vocabulary> {
-  readonly #properties: NonNullable<GuardedModel<V>["sometimes"]>;
-  readonly #questions: StateRules<V>["sometimes"];
-  /** By the property's index in the model. */
-  readonly arrivals = new Map<number, Arrival>();
-
-  constructor(model: GuardedModel<V>, { sometimes }: StateRules<V>) {
-    this.#properties = model.sometimes ?? [];
-    this.#questions = sometimes;
-  }
-
-  /** Whether the model has such a property. */
-  get areWanted(): boolean {
-    return this.#questions.size > 0;
-  }
-
-  /** @param hosts of the nodes. @param decode gives the whole state. */
-  lookAt(hosts: Int32Array, decode: () => SystemState<V>, arrival: Arrival): void {
-    for (const [index, question] of this.#questions) {
-      if (!this.arrivals.has(index) && question.answer(hosts, decode)) this.arrivals.set(index, arrival);
-    }
-  }
-
-  /** All *sometimes* properties, each with a shortest run to it. */
-  report(search: Search<ScriptAction<V>>): Report<V>["sometimes"] {
-    return this.#properties.map(({ name }, index) => {
-      const arrival = search.sightings.get(index) ?? this.arrivals.get(index);
-      return { name, witness: arrival === undefined ? null : search.scriptTo(arrival) };
-    });
   }
 }

@@ -6,7 +6,8 @@ export { typicalRuns, type StepCount, type TypicalRuns } from "./walk/typical-ru
 export { Walks, type WalkReport } from "./walk/walks.ts";
 export { apply, initialOutcome, type Outcome } from "./reference/semantics.ts";
 export { unmetIn } from "./reference/endless-run.ts";
-export { ChangedModelError, type SavedSearch } from "./engine/saved-search.ts";
+export type { SavedSearch } from "./engine/saved-format.ts";
+export { ChangedModelError } from "./engine/saved-search.ts";
 export type { Contract, Help, Order, Post } from "./engine/core.ts";
 export { waitingProblem } from "./observe.ts";
 export { enabledActions, isAtRest } from "./reference/actions.ts";

@@ -1,6 +1,7 @@
 import { Search } from "./engine/search.ts";
 import { stay } from "./engine/state-store.ts";
 import type { MessageSetSpec } from "../../protocols/core/model.ts";
+import { violationOf } from "./guards.ts";
 import type { Limits, Ending } from "./report.ts";
 import { PairMap, Interner } from "./engine/collections.ts";
 import type { NumberedStep, Sink, Space } from "./engine/space.ts";
@@ -45,7 +46,7 @@ export function messageSetExplorer<Process, Message>(
     isExpanded(vector, length, state) {
       const messages = space.messages(vector, length);
       for (const property of spec.properties) {
-        const problem = property.violation(messages);
+        const problem = violationOf(property, messages);
         if (problem === null || found !== null) continue;
         found = () => ({ property: property.name, problem, script: search.scriptTo(stay(state)) });
         search.ended = "violation";

@@ -1,5 +1,5 @@
 import type { Duration, Script, Time, Vocabulary, Protocol } from "../../protocols/core/index.ts";
-import type { SavedSearch } from "./engine/saved-search.ts";
+import type { SavedSearch } from "./engine/saved-format.ts";
 import type { Help } from "./engine/core.ts";
 
 /** A breadth-first search in progress. The caller advances it in batches, so it can show progress or stop early. */
@@ -81,6 +81,11 @@ export interface Report<V extends Vocabulary> {
    * properties may hold vacuously. Empty until all states have been seen.
    */
   readonly gaps: readonly string[];
+  /**
+   * The premises of the verdict that could not be checked exhaustively, each as a clause that follows "assuming that". Missing if
+   * there are none.
+   */
+  readonly assumptions?: readonly string[];
   /** The `eventually` properties that are open: runs are cut off that still wait for them, or there were only random walks. */
   readonly undecided?: readonly string[];
   /**
@@ -127,7 +132,7 @@ export interface WalkEffort {
 
 export type Ending =
   | "exhausted"
-  /** All states within the bounds have been seen, but `within` cuts off runs that still wait for an `eventually`. */
+  /** All states within the bounds have been seen, but `within` or `constraint` cuts off runs that still wait for an `eventually`. */
   | "runs cut off"
   | "violation"
   | "depth limit"

@@ -105,7 +105,7 @@ describe("a symmetry that is none", () => {
     const idsUnder = model.symmetry!.idsUnder.filter((other) => other !== key);
     const wrong = { ...model, symmetry: { nodes: [0, 1, 2], idsUnder } };
     expect(() => explore(wrong)).toThrow(SymmetryError);
-    expect(() => explore(wrong)).toThrow("not the same can happen as before");
+    expect(() => explore(wrong)).toThrow("cannot confirm model.symmetry");
   });
 
   test("is found out: one acceptor has a will of its own", () => {
@@ -122,7 +122,7 @@ describe("a symmetry that is none", () => {
     const model = separateRoles(alike);
     const wrong = { ...model, symmetry: { nodes: [0, 1, 2], idsUnder: ["ballot"] } };
     expect(() => explore(wrong)).toThrowErrorMatchingInlineSnapshot(
-      `[SymmetryError: model.symmetry.idsUnder names "ballot", where {"node":3,"round":1} stands: it must be the id of a node, a set of such ids, or null.]`,
+      `[SymmetryError: model.symmetry.idsUnder names "ballot", which holds {"node":3,"round":1}. Symmetry supports only the id of a node, a sorted list of ids, or null there: store the ids in that form, or leave symmetry out.]`,
     );
   });
 

@@ -1,7 +1,12 @@
-import type { Effect, Input, Time, Vocabulary } from "../../../protocols/core/index.ts";
+import type { Effect, Input, NodeId, Observation, Time, Vocabulary } from "../../../protocols/core/index.ts";
 import type { Events } from "./hosts.ts";
 import { type Interner, PairMap } from "./collections.ts";
 import type { Stepper } from "./stepper.ts";
+
+export interface Seen<V extends Vocabulary> {
+  readonly node: NodeId;
+  readonly event: Observation<V>;
+}
 
 /** One outcome of `step` for a state and an input. */
 export interface Answer<V extends Vocabulary> {
@@ -52,6 +57,22 @@ export class Answers<V extends Vocabulary> {
 
   get bytes(): number {
     return this.#effects.bytes + this.#inputIds.bytes + this.#known.bytes + 100 * this.#answers.length;
+  }
+
+  /** Every input that was answered and every effect of an answer. Each message occurs once as an input and once as an effect. */
+  *observations(): Generator<Seen<V>> {
+    const inputs = this.#inputIds.entries();
+    for (let at = 0; at < inputs.length; at += 3)
+      yield { node: this.#events.node[inputs[at]!]!, event: this.#inputs[inputs[at + 2]!]! };
+    const lists = this.#sentIds.entries();
+    const messages = new Set<number>();
+    for (let at = 0; at < lists.length; at += 3) {
+      for (const [index, message] of this.#sent[lists[at + 2]!]!.entries()) {
+        if (message >= 0 && messages.has(message)) continue;
+        messages.add(message);
+        yield { node: lists[at]!, event: this.#effects.value(lists[at + 1]!)[index]! };
+      }
+    }
   }
 
   /** The id of the state of a node before its start. */

@@ -85,6 +85,8 @@ export class Hosts<V extends Vocabulary> {
   #add(host: NodeParts, key: string): number {
     const id = this.#hosts.push(host) - 1;
     const { node, isUp, disk } = host;
+    // Predicates get this list.
+    Object.freeze(host.timers);
     const restart = (found: "kept" | "lost"): number =>
       this.#events.id({ kind: "restart", node, disk: found });
     this.#ids.set(key, id);

@@ -2,7 +2,8 @@ import type { NodeId, Vocabulary } from "../../../protocols/core/index.ts";
 import { mayCrash, type Model } from "../../../protocols/core/model.ts";
 import { StepFault } from "../step-fault.ts";
 import type { Events, Hosts } from "./hosts.ts";
-import { LiveMessages, type Parts } from "./parts.ts";
+import { LiveMessages } from "./live-messages.ts";
+import type { Parts } from "./parts.ts";
 import { isOutside, isSilent, type StepResult } from "./step-result.ts";
 import type { Steps } from "./steps.ts";
 

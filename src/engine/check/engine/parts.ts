@@ -9,6 +9,7 @@ import {
 import { Answers } from "./answers.ts";
 import { Events, Hosts, type Listeners } from "./hosts.ts";
 import { Interner } from "./collections.ts";
+import type { LiveMessages } from "./live-messages.ts";
 import { Observers } from "./observers.ts";
 import { Core } from "./core.ts";
 import { StateRules } from "./state-questions.ts";
@@ -37,7 +38,10 @@ export class Parts<V extends Vocabulary> {
   readonly locals: LocalStates;
   readonly listeners: Listeners;
   readonly stepper: Stepper<V>;
+  readonly answers: Answers<V>;
   readonly rules: StateRules<V>;
+  /** Is told what the core looks up for the first time, which is exactly what occurs in an expanded state. */
+  onLookup: Lookups | null = null;
 
   constructor(model: Model<V>, core = new Core()) {
     const everybody = [...namesOf(model).keys()];
@@ -50,6 +54,7 @@ export class Parts<V extends Vocabulary> {
     this.stepper = new Stepper(model.protocol, this.nodes, hosts.states, effects);
     const { states, disks } = hosts;
     const answers = new Answers(this.stepper, events, { states, disks, effects });
+    this.answers = answers;
     this.events = events;
     this.hosts = hosts;
     this.rules = new StateRules(model, hosts);
@@ -88,6 +93,11 @@ export class Parts<V extends Vocabulary> {
     const { events, hosts, observers, steps } = this;
     return [events, hosts, observers, steps].reduce((sum, { bytes }) => sum + bytes, 0);
   }
+}
+
+export interface Lookups {
+  step(host: number, event: number): void;
+  transition(memory: number, sight: number): void;
 }
 
 /** The first step of each node, and what the properties make of these steps. */
@@ -199,8 +209,8 @@ export function folded<V extends Vocabulary>(
 /** The ids of local states: a host, and the messages under way to it. The core keeps them (../assembly/local-states.ts). */
 class LocalStates {
   readonly #core: Core;
-  /** Whether dead messages are left out: those that can change nothing at their receiver. */
-  leavesOutDead = false;
+  /** Null if all messages are kept, even the dead ones, which can change nothing at their receiver. */
+  live: LiveMessages | null = null;
 
   constructor(core: Core) {
     this.#core = core;
@@ -211,10 +221,15 @@ class LocalStates {
     return this.#core.calls.localCount();
   }
 
+  get leavesOutDead(): boolean {
+    return this.live !== null;
+  }
+
   /** Call it before the first id is given. */
-  leaveOutDead({ bits, width }: LiveMessages): void {
+  leaveOutDead(live: LiveMessages): void {
+    const { bits, width } = live;
     this.#core.calls.leaveOutDead(this.#core.keep(bits), bits.length, width);
-    this.leavesOutDead = true;
+    this.live = live;
   }
 
   host(id: number): number {
@@ -244,25 +259,5 @@ class LocalStates {
   /** Where the number of its messages stands in the core's cells. The host and the messages follow. */
   cellOf(id: number): number {
     return this.#core.calls.localAt(id) >>> 2;
-  }
-}
-
-/** Which messages can still change something at which hosts: a bit for each pair. */
-export class LiveMessages {
-  readonly bits: Int32Array;
-  /** The cells of a host. */
-  readonly width: number;
-
-  constructor(hosts: number, messages: number) {
-    this.width = Math.ceil(messages / 32);
-    this.bits = new Int32Array(hosts * this.width);
-  }
-
-  add(host: number, message: number): void {
-    this.bits[host * this.width + (message >> 5)]! |= 1 << (message & 31);
-  }
-
-  isAlive(host: number, message: number): boolean {
-    return (this.bits[host * this.width + (message >> 5)]! & (1 << (message & 31))) !== 0;
   }
 }

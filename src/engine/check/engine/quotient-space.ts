@@ -1,11 +1,14 @@
 import type { ScriptAction, Vocabulary } from "../../../protocols/core/index.ts";
-import type { Model, Symmetry } from "../../../protocols/core/model.ts";
+import type { Symmetry } from "../../../protocols/core/model.ts";
+import type { GuardedModel } from "../guards.ts";
+import { uninterrupted } from "../interruption.ts";
 import { SymmetryError, StepFault } from "../step-fault.ts";
-import { cutShort, nextOutcome, stepKind } from "./step-kind.ts";
+import { cutShort, nextOutcome, outcomeOf, stepKind } from "./step-kind.ts";
 import type { ProtocolSpace } from "./protocol-space.ts";
-import { Renaming, type Permutation } from "./renaming.ts";
+import { Renaming } from "./renaming.ts";
 import { Filter, findStep, type NumberedStep, type Sink, type Space } from "./space.ts";
-import type { Parts } from "./parts.ts";
+import { Orbits } from "./orbits.ts";
+import { SymmetryCheck } from "./symmetry-check.ts";
 
 /**
  * A space that keeps one representative of all states that are equal up to permuted nodes.
@@ -20,21 +23,24 @@ export class QuotientSpace<V extends Vocabulary> extends Filter implements Space
   readonly #inner: ProtocolSpace<V>;
   readonly #renaming: Renaming<V>;
   readonly #orbits: Orbits<V>;
-  readonly #check: SymmetryCheck<V>;
+  readonly check: SymmetryCheck<V>;
   /** The vector before permutation. */
   #initial: Int32Array = new Int32Array(0);
   #isBeginning = false;
+  /** The last successor that was offered, before permutation. */
+  #offered: Int32Array = new Int32Array(0);
+  #isBroken = false;
 
-  constructor(model: Model<V>, symmetry: Symmetry, inner: ProtocolSpace<V>) {
+  constructor(model: GuardedModel<V>, symmetry: Symmetry, inner: ProtocolSpace<V>) {
     super();
     this.#inner = inner;
     this.#renaming = new Renaming(model, symmetry, inner.parts);
     this.#orbits = new Orbits(inner.parts, this.#renaming);
-    this.#check = new SymmetryCheck(symmetry, inner, this.#renaming, this.#orbits);
+    this.check = new SymmetryCheck(model, inner, this.#renaming, this.#orbits);
   }
 
   get bytes(): number {
-    return this.#inner.bytes + this.#renaming.bytes;
+    return this.#inner.bytes + this.#renaming.bytes + this.check.bytes;
   }
 
   begin(sink: Sink): void {
@@ -45,11 +51,20 @@ export class QuotientSpace<V extends Vocabulary> extends Filter implements Space
 
   expand(vector: Int32Array, length: number, sink: Sink): void {
     this.#inner.expand(vector, length, this.before(sink));
-    this.#check.expanded(vector, length);
+    // A violation is reported even if time is up, and its run can be rebuilt only from steps that were checked.
+    if (this.#isBroken) uninterrupted(() => this.check.expanded(vector));
+    else this.check.expanded(vector);
+  }
+
+  override broken(property: string, problem: string): void {
+    this.#isBroken = true;
+    if (!this.#isBeginning) uninterrupted(() => this.check.requireSameAnswers(this.#offered));
+    super.broken(property, problem);
   }
 
   offer(vector: Int32Array, length: number, how: number, what: number): void {
     if (this.#isBeginning) this.#initial = vector.slice(0, length);
+    this.#offered = vector;
     const orbits = this.#orbits;
     orbits.represent(vector);
     this.sink.offer(orbits.vector, length, how, what);
@@ -67,7 +82,8 @@ export class QuotientSpace<V extends Vocabulary> extends Filter implements Space
       const undo = this.#renaming.inverse[this.#orbits.nth]!;
       const isCrash = how % cutShort === stepKind.crash;
       const renamed = isCrash ? this.#renaming.permutations[undo]![what]! : this.#renaming.event(what, undo);
-      const step = this.#withRealOutcome({ how, what }, undo, vector, renamed) ?? { how, what: renamed };
+      const outcome = this.#realOutcome({ how, what }, undo, vector, renamed);
+      const step = { how: (how % nextOutcome) + outcome * nextOutcome, what: renamed };
       real.push(step);
       // The last step may be one in which the protocol's code fails.
       if (index === steps.length - 1) break;
@@ -84,191 +100,24 @@ export class QuotientSpace<V extends Vocabulary> extends Filter implements Space
   }
 
   /**
-   * A node that chooses among nodes numbers its outcomes by their ids. So the real step is the one that leads to the renamed
-   * successor of the last representative. Null if no step chooses, or the code fails.
+   * A node that chooses among nodes numbers its outcomes by their ids. So the real outcome is the one that does what the stored
+   * outcome does in the last representative, after renaming.
    */
-  #withRealOutcome(stored: NumberedStep, undo: number, real: Int32Array, what: number): NumberedStep | null {
-    if (!this.#inner.parts.steps.hasChoices) return null;
+  #realOutcome({ how, what }: NumberedStep, undo: number, real: Int32Array, realEvent: number): number {
+    const { steps, locals, events, memorySlot } = this.#inner.parts;
+    const [kind, stored] = [how % cutShort, outcomeOf(how)];
+    if (!steps.hasChoices || kind === stepKind.crash || kind === stepKind.drop) return stored;
+    const outcomesIn = (vector: Int32Array, event: number, nth: number): readonly string[] =>
+      steps
+        .of(locals.host(vector[events.node[event]!]!), event)
+        .map((result) => this.check.signature(result, vector[memorySlot]!, nth));
     try {
-      const from = this.#orbits.vector.slice();
-      const next = findStep(
-        this.#inner,
-        from,
-        (step) => step.how === stored.how && step.what === stored.what,
-      );
-      if (next === null) return null;
-      const wanted = new Int32Array(real.length);
-      this.#orbits.permute(next.vector, undo, wanted);
-      return findStep(
-        this.#inner,
-        real,
-        (step) =>
-          step.what === what &&
-          step.how % nextOutcome === stored.how % nextOutcome &&
-          step.vector.every((id, slot) => id === wanted[slot]),
-      );
+      const wanted = outcomesIn(this.#orbits.vector, what, undo)[stored]!;
+      return Math.max(0, outcomesIn(real, realEvent, 0).indexOf(wanted));
     } catch (error) {
-      if (error instanceof StepFault) return null;
+      // The last step of a run may be the one that fails.
+      if (error instanceof StepFault) return stored;
       throw error;
     }
-  }
-}
-
-/** Checks all of the first states, then only samples. */
-const alwaysChecked = 256;
-const checkedEvery = 64;
-
-/**
- * Checks that swapping two nodes commutes with every step: a state and its swapped copy must have the same successors,
- * up to names. Swaps generate all permutations.
- */
-class SymmetryCheck<V extends Vocabulary> {
-  readonly #symmetry: Symmetry;
-  readonly #inner: ProtocolSpace<V>;
-  readonly #renaming: Renaming<V>;
-  readonly #orbits: Orbits<V>;
-  /** The permutations that swap two nodes. */
-  readonly #exchanges: readonly number[];
-  #count = 0;
-  #checks = 0;
-
-  constructor(symmetry: Symmetry, inner: ProtocolSpace<V>, renaming: Renaming<V>, orbits: Orbits<V>) {
-    this.#symmetry = symmetry;
-    this.#inner = inner;
-    this.#renaming = renaming;
-    this.#orbits = orbits;
-    this.#exchanges = [...renaming.permutations.keys()].filter(
-      (nth) => movedBy(renaming.permutations[nth]!).length === 2,
-    );
-  }
-
-  /** @throws SymmetryError if the swapped state has other successors. */
-  expanded(vector: Int32Array, length: number): void {
-    this.#count++;
-    if (this.#count > alwaysChecked && this.#count % checkedEvery !== 0) return;
-    const nth = this.#exchanges[this.#checks++ % this.#exchanges.length]!;
-    const mirrored = new Int32Array(length);
-    this.#orbits.permute(vector, nth, mirrored);
-    const back = new Int32Array(length);
-    this.#orbits.permute(mirrored, nth, back);
-    const isSame = back.every((id, slot) => vector[slot] === id);
-    if (!isSame)
-      this.#refuse(nth, "and back again a state is not what it was: under some key is no sorted set");
-    if (this.#futureOf(vector, length) !== this.#futureOf(mirrored, length)) {
-      this.#refuse(nth, "not the same can happen as before");
-    }
-  }
-
-  #futureOf(vector: Int32Array, length: number): string {
-    const summary = new Summary(this.#orbits);
-    try {
-      this.#inner.expand(vector, length, summary);
-    } catch (error) {
-      // The state itself has been expanded before, without a fault.
-      if (error instanceof StepFault) return "a fault";
-      throw error;
-    }
-    return summary.text();
-  }
-
-  #refuse(nth: number, problem: string): never {
-    const [a, b] = movedBy(this.#renaming.permutations[nth]!);
-    throw new SymmetryError(
-      `model.symmetry says that nodes ${this.#symmetry.nodes.join(", ")} may change places, but with nodes ` +
-        `${a} and ${b} exchanged ${problem}; add to idsUnder all keys that hold their ids, or leave symmetry out.`,
-    );
-  }
-}
-
-const movedBy = (permutation: Permutation): readonly number[] =>
-  permutation.filter((place, node) => place !== node).sort((a, b) => a - b);
-
-/** All successors of a state, up to names. */
-class Summary<V extends Vocabulary> implements Sink {
-  readonly #orbits: Orbits<V>;
-  readonly #lines: string[] = [];
-  #last = "";
-
-  constructor(orbits: Orbits<V>) {
-    this.#orbits = orbits;
-  }
-
-  text(): string {
-    return this.#lines.sort().join("\n");
-  }
-
-  offer(vector: Int32Array): void {
-    this.#orbits.represent(vector);
-    this.#last = this.#orbits.vector.join(" ");
-    this.#lines.push(this.#last);
-  }
-
-  outside(): void {
-    this.#lines.push("outside");
-  }
-
-  broken(property: string): void {
-    this.#lines.push(`${this.#last} breaks ${property}`);
-  }
-
-  sighted(bits: number): void {
-    this.#lines.push(`${this.#last} shows ${bits}`);
-  }
-}
-
-/** Finds the representative of all vectors that are equal up to permuted nodes: the lexicographically smallest. */
-class Orbits<V extends Vocabulary> {
-  readonly #parts: Parts<V>;
-  readonly #renaming: Renaming<V>;
-  /** For each permutation and node, the slot from which its local state comes. */
-  readonly #sources: readonly (readonly number[])[];
-  readonly #best: Int32Array;
-
-  // The last representative found.
-  vector: Int32Array;
-  /** The permutation that leads to it. */
-  nth = 0;
-
-  constructor(parts: Parts<V>, renaming: Renaming<V>) {
-    this.#parts = parts;
-    this.#renaming = renaming;
-    this.#sources = renaming.inverse.map((nth) => renaming.permutations[nth]!);
-    this.#best = new Int32Array(parts.base);
-    this.vector = this.#best;
-  }
-
-  /** Finds the representative of this vector. */
-  represent(vector: Int32Array): void {
-    this.nth = 0;
-    for (let nth = 1; nth < this.#sources.length; nth++) {
-      if (this.#isSmaller(vector, nth, this.nth === 0 ? vector : this.#best)) {
-        this.nth = nth;
-        this.permute(vector, nth, this.#best);
-      }
-    }
-    this.vector = this.nth === 0 ? vector : this.#best;
-  }
-
-  /** Writes the permuted vector. */
-  permute(vector: Int32Array, nth: number, into: Int32Array): void {
-    const { nodes, memorySlot, budgetSlot } = this.#parts;
-    const renaming = this.#renaming;
-    const sources = this.#sources[nth]!;
-    for (let slot = 0; slot < nodes; slot++) into[slot] = renaming.local(vector[sources[slot]!]!, nth);
-    into[memorySlot] = renaming.memory(vector[memorySlot]!, nth);
-    into[budgetSlot] = renaming.budget(vector[budgetSlot]!, nth);
-  }
-
-  /** Whether the permuted vector is smaller than the other one. */
-  #isSmaller(vector: Int32Array, nth: number, other: Int32Array): boolean {
-    const { nodes, memorySlot, budgetSlot } = this.#parts;
-    const renaming = this.#renaming;
-    const sources = this.#sources[nth]!;
-    for (let slot = 0; slot < nodes; slot++) {
-      const difference = renaming.local(vector[sources[slot]!]!, nth) - other[slot]!;
-      if (difference !== 0) return difference < 0;
-    }
-    const difference = renaming.memory(vector[memorySlot]!, nth) - other[memorySlot]!;
-    return (difference || renaming.budget(vector[budgetSlot]!, nth) - other[budgetSlot]!) < 0;
   }
 }

@@ -12,6 +12,8 @@ export class Renaming<V extends Vocabulary> {
   readonly permutations: readonly Permutation[];
   /** For each permutation, the index of its inverse. */
   readonly inverse: readonly number[];
+  /** The permutations that swap two neighbours. All others are composed of these. */
+  readonly swaps: readonly number[];
   readonly #parts: Parts<V>;
   readonly #keys: ReadonlySet<string>;
   readonly #hosts: Renumbering;
@@ -28,6 +30,7 @@ export class Renaming<V extends Vocabulary> {
     this.#parts = parts;
     this.#keys = new Set(idsUnder);
     const factors = this.permutations.map((permutation) => factorsOf(permutation, nodes, numberOf));
+    this.swaps = [...factors.keys()].filter((nth) => nth > 0 && factors[nth] === null);
     this.#hosts = new Renumbering(factors, (id, nth) => this.#host(id, this.permutations[nth]!));
     this.#locals = new Renumbering(factors, (id, nth) => this.#local(id, nth));
     this.#events = new Renumbering(factors, (id, nth) => this.#event(id, this.permutations[nth]!));
@@ -67,6 +70,10 @@ export class Renaming<V extends Vocabulary> {
     return this.#locals.get(id, nth);
   }
 
+  host(id: number, nth: number): number {
+    return this.#hosts.get(id, nth);
+  }
+
   event(id: number, nth: number): number {
     return this.#events.get(id, nth);
   }
@@ -86,7 +93,7 @@ export class Renaming<V extends Vocabulary> {
     return locals.id(
       this.#hosts.get(host!, nth),
       renamed.sort((a, b) => a - b),
-      // If the nodes are not alike, such a message may be dead at the other node. The check must see that.
+      // The check of the symmetry finds out whether the same messages are dead at the other node.
       true,
     );
   }
@@ -184,16 +191,18 @@ function renameData<T>(data: T, keys: ReadonlySet<string>, permutation: Permutat
 }
 
 function renameIds(key: string, value: unknown, permutation: Permutation): unknown {
-  const renamed = (id: unknown): number => {
-    const place = typeof id === "number" ? permutation[id] : undefined;
-    if (place !== undefined) return place;
+  const refuse = (): never => {
     throw new SymmetryError(
-      `model.symmetry.idsUnder names ${JSON.stringify(key)}, where ${JSON.stringify(value)} stands: ` +
-        "it must be the id of a node, a set of such ids, or null.",
+      `model.symmetry.idsUnder names ${JSON.stringify(key)}, which holds ${shown(value)}. ` +
+        "Symmetry supports only the id of a node, a sorted list of ids, or null there: store the ids in that form, or leave symmetry out.",
     );
   };
+  const renamed = (id: unknown): number => (typeof id === "number" ? permutation[id] : undefined) ?? refuse();
   if (value === null || value === undefined) return value;
-  return Array.isArray(value) ? value.map(renamed).sort((a, b) => a - b) : renamed(value);
+  if (!Array.isArray(value)) return renamed(value);
+  // The result is sorted, so any other order would be lost.
+  if (value.some((id, at) => id < value[at - 1])) refuse();
+  return value.map(renamed).sort((a, b) => a - b);
 }
 
 /** For each node, the node that it replaces. */

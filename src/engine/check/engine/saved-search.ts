@@ -1,41 +1,16 @@
 import type { Vocabulary } from "../../../protocols/core/index.ts";
-import { canonicalText } from "../canonical.ts";
+import { canonicalText, mix } from "../canonical.ts";
 import { ModelFault, StepFault } from "../step-fault.ts";
-import { constraintOf, invariantsOf, type Model } from "../../../protocols/core/model.ts";
-import type { Budgets } from "./budgets.ts";
-import type { Event, NodeParts } from "./hosts.ts";
+import { constraintOf, invariantsOf, type Model, type SystemState } from "../../../protocols/core/model.ts";
+import type { Event } from "./hosts.ts";
 import type { Lessons } from "./observers.ts";
 import type { Parts } from "./parts.ts";
-import type { Arrival, SavedStates } from "./state-store.ts";
-
-/** A search that a limit has ended, as data that can be written to a file and taken up later. */
-export interface SavedSearch {
-  readonly format: "paxoslab-search";
-  readonly version: 1;
-  /** The parts of the model that are data, as text. */
-  readonly model: Readonly<Record<string, string>>;
-  readonly tables: SavedTables;
-  readonly states: SavedStates;
-  readonly stateSightings: readonly (readonly [index: number, arrival: Arrival])[];
-  /** As of the `ProtocolSpace`. */
-  readonly seesMessages?: true;
-}
-
-/** What the ids in states mean. All lists are in the order of the ids. */
-interface SavedTables {
-  readonly states: readonly unknown[];
-  readonly disks: readonly unknown[];
-  readonly events: readonly Event<Vocabulary>[];
-  readonly hosts: readonly NodeParts[];
-  /** Each local state: its length, its host and its messages. */
-  readonly locals: Int32Array;
-  readonly budgets: Budgets<Vocabulary>["values"];
-  readonly afterRequests: readonly number[];
-  readonly lessons: Lessons<Vocabulary>;
-  /** What the protocol was asked, and a digest of all answers. */
-  readonly asked: Int32Array;
-  readonly answers: number;
-}
+import type { ProtocolSpace } from "./protocol-space.ts";
+import type { SavedSearch, SavedTables } from "./saved-format.ts";
+import type { StateSightings } from "./state-sightings.ts";
+import { forEachVector, stay, type SavedStates } from "./state-store.ts";
+import type { StepResult } from "./step-result.ts";
+import type { SymmetryCheck } from "./symmetry-check.ts";
 
 /** A saved search belongs to another model, or to an earlier version of this one. */
 export class ChangedModelError extends Error {
@@ -43,7 +18,7 @@ export class ChangedModelError extends Error {
 }
 
 /** The parts of a model that are data. */
-export function dataOf<V extends Vocabulary>(model: Model<V>): Readonly<Record<string, string>> {
+function dataOf<V extends Vocabulary>(model: Model<V>): Readonly<Record<string, string>> {
   const {
     protocol,
     properties = [],
@@ -62,7 +37,6 @@ export function dataOf<V extends Vocabulary>(model: Model<V>): Readonly<Record<s
     properties: properties.map(({ name, watches, initial }) => ({ name, watches, initial })),
     sometimes: sometimes.map(({ name }) => name),
     within: within?.name ?? null,
-    // The states that are saved are not asked again.
     ...(invariants && { invariants: invariantsOf(model).map(({ name, holds }) => [name, String(holds)]) }),
     ...(stepInvariants && { stepInvariants: stepInvariants.map(({ name }) => name) }),
     ...(constraint && { constraint: String(constraintOf(model)!.holds) }),
@@ -72,7 +46,55 @@ export function dataOf<V extends Vocabulary>(model: Model<V>): Readonly<Record<s
   );
 }
 
-export function tablesOf<V extends Vocabulary>(parts: Parts<V>): SavedTables {
+export function savedSearchOf<V extends Vocabulary>(
+  model: Model<V>,
+  space: ProtocolSpace<V>,
+  states: SavedStates,
+  sightings: StateSightings<V>,
+): SavedSearch {
+  const tables = tablesOf(model, space.parts);
+  return {
+    format: "paxoslab-search",
+    version: 1,
+    model: dataOf(model),
+    tables,
+    states,
+    stateSightings: [...sightings.arrivals],
+    ...(space.seesMessages && { seesMessages: true }),
+    digests: {
+      sights: digestOfSights(space.parts, tables.asked),
+      constraint: statesOutside(model, space, states).reduce(mix, 0),
+    },
+  };
+}
+
+/** A step may keep its state and its messages, and yet decide something else. */
+function digestOfSights<V extends Vocabulary>({ steps, observers }: Parts<V>, asked: Int32Array): number {
+  const known: number[] = [];
+  const add = (digest: number, { sight, cuts }: StepResult): number =>
+    cuts.reduce(add, mix(digest, (known[sight] ??= observers.digest(sight))));
+  let digest = 0;
+  for (let at = 0; at < asked.length; at += 2)
+    digest = steps.of(asked[at]!, asked[at + 1]!).reduce(add, digest);
+  return digest;
+}
+
+/** The expanded states from which no run continues, because they are outside the constraint. */
+function statesOutside<V extends Vocabulary>(
+  { constraint }: Model<V>,
+  space: ProtocolSpace<V>,
+  { segments, next }: SavedStates,
+): readonly number[] {
+  const outside: number[] = [];
+  if (constraint === undefined) return outside;
+  forEachVector(segments, (vector, _, state) => {
+    if (state < next && !space.parts.rules.isWithin(space.hostsOf(vector), () => space.view(vector)))
+      outside.push(state);
+  });
+  return outside;
+}
+
+function tablesOf<V extends Vocabulary>({ listeners }: Model<V>, parts: Parts<V>): SavedTables {
   const { hosts, events, locals, budgets, observers, steps } = parts;
   const { asked } = steps;
   const whole: number[] = [];
@@ -88,7 +110,7 @@ export function tablesOf<V extends Vocabulary>(parts: Parts<V>): SavedTables {
     locals: Int32Array.from(whole),
     budgets: budgets.values,
     afterRequests: [...budgets.afterRequests],
-    lessons: observers.lessons,
+    lessons: { ...observers.lessons, ...(listeners && { steps: observers.steps }) },
     asked,
     answers: steps.digest(asked),
   };
@@ -103,7 +125,7 @@ export function tablesOf<V extends Vocabulary>(parts: Parts<V>): SavedTables {
 export function restore<V extends Vocabulary>(
   model: Model<V>,
   parts: Parts<V>,
-  { model: before, tables }: SavedSearch,
+  { model: before, tables, digests }: SavedSearch,
 ): void {
   const now = dataOf(model);
   const changed = [...new Set([...Object.keys(before), ...Object.keys(now)])].find(
@@ -121,6 +143,41 @@ export function restore<V extends Vocabulary>(
   if (!isSame || !answersAlike(parts, tables)) throw changedIn("what the protocol does");
   for (const id of tables.afterRequests) budgets.afterRequests.add(id);
   if (!observers.learnAgain(tables.lessons as unknown as Lessons<V>)) throw changedIn("a property");
+  if (digests !== undefined && digestOfSights(parts, tables.asked) !== digests.sights)
+    throw changedIn("what the properties see of the protocol");
+}
+
+/**
+ * Evaluates the model's predicates in the saved states. Equal source text is no proof that a function is unchanged, since it may use
+ * a constant or another function.
+ *
+ * @throws ChangedModelError
+ */
+export function askStatesAgain<V extends Vocabulary>(
+  model: Model<V>,
+  space: ProtocolSpace<V>,
+  { states, digests }: SavedSearch,
+  sightings: StateSightings<V>,
+  symmetry: SymmetryCheck<V> | null,
+): void {
+  const { rules } = space.parts;
+  const outside = statesOutside(model, space, states);
+  // Without `within`, each step that was not taken stands for one state outside the constraint.
+  const isSame =
+    digests === undefined
+      ? model.within !== undefined || outside.length === states.outsideSteps
+      : outside.reduce(mix, 0) === digests.constraint;
+  if (!isSame) throw changedIn("`constraint` of the model");
+  if (!rules.hasInvariants && !sightings.areWanted && model.constraint === undefined) return;
+  forEachVector(states.segments, (vector, _, state) => {
+    const decode = (): SystemState<V> => space.view(vector);
+    const broken = rules.broken(space.hostsOf(vector), decode);
+    if (broken !== null) throw changedIn(`the invariant "${broken.property}"`);
+    // The search itself looks at the states that wait.
+    if (state >= states.next) return;
+    sightings.lookAt(space.hostsOf(vector), decode, stay(state));
+    symmetry?.requireSameAnswers(vector);
+  });
 }
 
 function hasLocals<V extends Vocabulary>({ locals }: Parts<V>, saved: Int32Array): boolean {

@@ -34,6 +34,17 @@ export class StateQuestion<V extends Vocabulary> {
     const nodes = this.#nodes.id(hosts);
     const known = this.#known[nodes];
     if (known !== undefined) return known;
+    let isDecoded = false;
+    const answer = this.evaluate(hosts, () => {
+      isDecoded = true;
+      return decode();
+    });
+    if (!isDecoded) this.#known[nodes] = answer;
+    return answer;
+  }
+
+  /** The same answer without the cache. */
+  evaluate(hosts: Int32Array, decode: () => SystemState<V>): boolean {
     let whole: SystemState<V> | null = null;
     const rest = (): SystemState<V> => (whole ??= decode());
     const lookAtTime = (): SystemState<V>["time"] => {
@@ -44,7 +55,7 @@ export class StateQuestion<V extends Vocabulary> {
       this.looksAtMessages = true;
       return rest().inFlight;
     };
-    const answer = this.#ask({
+    return this.#ask({
       nodes: Array.from(hosts, (host) => this.#hosts.view(host)),
       get inFlight() {
         return lookAtMessages();
@@ -65,8 +76,6 @@ export class StateQuestion<V extends Vocabulary> {
         return lookAtTime();
       },
     } as SystemState<V>);
-    if (whole === null) this.#known[nodes] = answer;
-    return answer;
   }
 }
 
@@ -112,6 +121,15 @@ export class StateRules<V extends Vocabulary> {
   broken(hosts: Int32Array, decode: () => SystemState<V>): Broken | null {
     const found = this.#invariants.find(({ question }) => !question.answer(hosts, decode));
     return found === undefined ? null : brokenInvariant(found.name);
+  }
+
+  /** The first invariant that is false in this state, else the constraint if it is false, else null. Nothing is cached. */
+  firstFalse(
+    hosts: Int32Array,
+    decode: () => SystemState<V>,
+  ): { readonly name: string } | "constraint" | null {
+    const broken = this.#invariants.find(({ question }) => !question.evaluate(hosts, decode));
+    return broken ?? (this.#constraint?.evaluate(hosts, decode) === false ? "constraint" : null);
   }
 
   /** Whether a run may go on from this state. */

@@ -143,20 +143,29 @@ export class StateStore {
     frontier,
     next,
   }: Pick<SavedStates, "segments" | "parents" | "frontier" | "next">): void {
-    const vector = new Int32Array(2 ** 16);
-    let state = 0;
-    for (const units of segments) {
-      // A segment is full, or ends with a zero.
-      for (let at = 0; at < units.length && units[at] !== 0; at += units[at]!, state++) {
-        const waiting = 3 * (state - next);
-        this.#calls.offerFrom(parents[state]!);
-        this.offer(vector, decode(units, at, vector), frontier[waiting + 1] ?? 0, frontier[waiting + 2] ?? 0);
-      }
-    }
+    forEachVector(segments, (vector, length, state) => {
+      const waiting = 3 * (state - next);
+      this.#calls.offerFrom(parents[state]!);
+      this.offer(vector, length, frontier[waiting + 1] ?? 0, frontier[waiting + 2] ?? 0);
+    });
     this.#calls.settle();
     for (let taken = 0; taken < next; taken++) this.#calls.takeNext();
     this.#calls.rewindNew();
     this.#shown = next;
+  }
+}
+
+/** Visits saved states in their order. The vector is reused from one call to the next. */
+export function forEachVector(
+  segments: SavedStates["segments"],
+  visit: (vector: Int32Array, length: number, state: number) => void,
+): void {
+  const vector = new Int32Array(2 ** 16);
+  let state = 0;
+  for (const units of segments) {
+    // A segment is full, or ends with a zero.
+    for (let at = 0; at < units.length && units[at] !== 0; at += units[at]!, state++)
+      visit(vector, decode(units, at, vector), state);
   }
 }
 

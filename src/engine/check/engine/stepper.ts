@@ -10,7 +10,7 @@ import {
   type Vocabulary,
 } from "../../../protocols/core/index.ts";
 import { along, mostOutcomes } from "../../../protocols/core/outcomes.ts";
-import { unfrozenCopy, PlainDataError, reversedCopy } from "../canonical.ts";
+import { equalsCopy, unfrozenCopy, PlainDataError, reversedCopy } from "../canonical.ts";
 import { checkpoint } from "../interruption.ts";
 import { ModelFault } from "../step-fault.ts";
 import { dependsOnTime, WatchedClock, askPurely, muted } from "../surroundings.ts";
@@ -20,25 +20,6 @@ import type { Interner } from "./collections.ts";
 
 /** The sample size: large enough to find mistakes, small enough to repeat quickly. */
 const most = 256;
-
-/** A bounded sample, spread evenly over a long sequence: at first every item, then every second, every fourth … */
-class EvenSample<Question> {
-  #kept: Question[] = [];
-  #every = 1;
-  #count = 0;
-
-  add(question: Question): void {
-    if (this.#count++ % this.#every !== 0) return;
-    this.#kept.push(question);
-    if (this.#kept.length < most) return;
-    this.#kept = this.#kept.filter((_, index) => index % 2 === 0);
-    this.#every *= 2;
-  }
-
-  lastFirst(): readonly Question[] {
-    return this.#kept.toReversed();
-  }
-}
 
 /** Repeats all of the first steps, later only samples, to find random results. */
 const alwaysProbed = 500;
@@ -64,7 +45,7 @@ interface Asked<V extends Vocabulary> extends StepQuestion<V> {
 
 /**
  * Calls the protocol's code and checks that it is pure. The data is frozen, so the code cannot change the engine's
- * copy. Some steps are repeated at once on a copy with reversed fields, and some at the end of the search, to find data
+ * copy. Some steps are repeated at once on a copy with reversed fields, and all at the end of an exhaustive search, to find data
  * that the code keeps outside of its state.
  */
 export class Stepper<V extends Vocabulary> {
@@ -72,7 +53,7 @@ export class Stepper<V extends Vocabulary> {
   readonly #nodes: number;
   readonly #states: Interner<V["state"]>;
   readonly #effects: Interner<readonly Effect<V>[]>;
-  readonly #asked = new EvenSample<Asked<V>>();
+  readonly #asked: Asked<V>[] = [];
   /** The first results of `initial`. */
   readonly #initial: number[] = [];
   #steps = 0;
@@ -137,7 +118,7 @@ export class Stepper<V extends Vocabulary> {
     this.#steps++;
     if (this.#steps <= alwaysProbed || this.#steps % probedEvery === 0)
       muted(() => this.#probe({ ...question, next }));
-    this.#asked.add({ node, state, input, now, next });
+    this.#asked.push({ node, state, input, now, next });
     return next;
   }
 
@@ -148,17 +129,53 @@ export class Stepper<V extends Vocabulary> {
    * @throws StepFault if a repeated step gives another result.
    */
   askAgain(protocol: Protocol<V> = this.#protocol): void {
-    for (const asked of this.#asked.lastFirst()) {
+    const stride = Math.ceil(this.#asked.length / most);
+    for (const asked of this.#asked.filter((_, nth) => nth % stride === 0).toReversed()) {
       const again = muted(() => this.#ask(protocol, asked));
       if (isSame(again, asked.next)) continue;
       throw faultOf(protocol, asked, "is not deterministic", memory);
     }
   }
 
+  /** Repeats every step, the last first, on a copy with its fields reversed. @throws StepFault if one gives another result. */
+  repeatAll(): void {
+    for (const asked of this.#asked.toReversed()) {
+      checkpoint();
+      if (this.#repeats(asked)) continue;
+      if (!isSame(this.#ask(this.#protocol, asked), asked.next))
+        throw faultOf(this.#protocol, asked, "is not deterministic", memory);
+      this.#probe(asked, true);
+      throw faultOf(this.#protocol, asked, "is not deterministic", twice);
+    }
+  }
+
+  /** Only compares, which is several times faster than {@link #ask}. That finds out what went wrong. */
+  #repeats({ node: self, state, input, now, next }: Asked<V>): boolean {
+    const [before, on] = [reversedCopy(state), reversedCopy(input)];
+    let picks: readonly number[] | null = [];
+    try {
+      for (const { state: after, effectsId } of next) {
+        if (picks === null) return false;
+        this.#calls++;
+        const way: ReturnType<typeof along<Transition<V>>> = along(picks, (choose) =>
+          this.#protocol.step(before, on, { self, now, choose }),
+        );
+        if (!equalsCopy(way.result.state, this.#states.value(after))) return false;
+        if (!equalsCopy(way.result.effects, this.#effects.value(effectsId))) return false;
+        picks = way.next;
+      }
+    } catch {
+      return false;
+    }
+    return picks === null;
+  }
+
   /** Repeats a step on an unfrozen copy, sometimes with its fields reversed. */
-  #probe({ next, ...question }: Asked<V>): void {
+  #probe(
+    { next, ...question }: Asked<V>,
+    isReversed = ++this.#probes <= reversedFirst || this.#probes % reversedEvery === 0,
+  ): void {
     const { node, state, input, now } = question;
-    const isReversed = ++this.#probes <= reversedFirst || this.#probes % reversedEvery === 0;
     const copied = isReversed ? reversedCopy : unfrozenCopy;
     const copy = { node, state: copied(state), input: copied(input), now };
     const again = this.#ask(this.#protocol, copy);

@@ -82,7 +82,11 @@ export class Successors<V extends Vocabulary> {
     const core = this.#core;
     const { budgets, events, hosts, nodes, observers, steps } = this.#parts;
     return {
-      askStep: (host, event) => this.#outcomes(steps.of(host, event)),
+      askStep: (host, event) => {
+        const results = steps.of(host, event);
+        this.#parts.onLookup?.step(host, event);
+        return this.#outcomes(results);
+      },
       askHost: (id) => {
         const [timers, restarts] = [this.#list(hosts.timers[id]!), this.#list(hosts.restarts[id]!)];
         return core.keep([hosts.node[id]!, Number(hosts.isUp[id]), timers, restarts, -1]);
@@ -102,6 +106,7 @@ export class Successors<V extends Vocabulary> {
       askSubmissions: (id) =>
         this.#list(budgets.submissions(id).flatMap(({ event, after }) => [event, after])),
       askMemoryAfter: (memory, sight) => {
+        this.#parts.onLookup?.transition(memory, sight);
         const after = observers.after(memory, sight);
         return observers.broken === null ? after : ~after;
       },

@@ -4,6 +4,7 @@ import type { Eventually } from "../../../protocols/core/model.ts";
 import type { StateGraph } from "./state-graph.ts";
 import { checkpoint } from "../interruption.ts";
 import { decode } from "../engine/parts.ts";
+import { ModelFault } from "../step-fault.ts";
 import { StateQuestion } from "../engine/state-questions.ts";
 
 /** A path that goes on for ever: first `stem`, then `lap` again and again. With an empty lap, it stays where it is. */
@@ -105,7 +106,7 @@ export interface Found extends Waiting {
 }
 
 /**
- * The states in which a run may wait for what should happen: `holds` is false in each of them and has been so since
+ * The expanded states in which a run may wait for what should happen: `holds` is false in each of them and has been so since
  * `whenever` was true. Those with the shortest runs come first.
  */
 export function waitingFor<V extends Vocabulary>(
@@ -118,14 +119,20 @@ export function waitingFor<V extends Vocabulary>(
   const isDue = whenever && new StateQuestion(parts.hosts, whenever);
   const answer = (question: StateQuestion<V>, state: number): boolean => {
     checkpoint();
-    return question.answer(graph.hosts(state), () => decode(parts, graph.vector(state)));
+    try {
+      return question.answer(graph.hosts(state), () => decode(parts, graph.vector(state)));
+    } catch (error) {
+      // A predicate may rely on the constraint, for example on a node being up. Outside of it, a failure means "not true".
+      if (error instanceof ModelFault && graph.isBeyond(state)) return false;
+      throw error;
+    }
   };
   const waits = Uint8Array.from({ length: graph.size }, (_, state) =>
-    graph.isBeyond(state) || answer(isDone, state) ? 0 : 1,
+    state >= graph.expanded || answer(isDone, state) ? 0 : 1,
   );
   let isEverDue = isDue === undefined;
   const begins = (state: number): boolean => {
-    const isIt = !graph.isBeyond(state) && (isDue === undefined || answer(isDue, state));
+    const isIt = state < graph.expanded && (isDue === undefined || answer(isDue, state));
     isEverDue ||= isIt;
     return isIt && waits[state] === 1;
   };

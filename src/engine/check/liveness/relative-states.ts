@@ -7,7 +7,7 @@ import { PairMap } from "../engine/collections.ts";
  * higher ballots is a circle.
  *
  * This keeps all runs: to raise every counter by the same amount is a bijection of states that commutes with every step, so
- * a state and its lowered form are bisimilar. {@link FairSteps} checks the premise for every step.
+ * a state and its lowered form are bisimilar. ./counter-check.ts tests the premise.
  */
 export class RelativeStates<V extends Vocabulary> {
   readonly #parts: Parts<V>;

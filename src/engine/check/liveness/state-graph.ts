@@ -1,15 +1,13 @@
-import type { Vocabulary, Effect, Input, NodeId, Transition } from "../../../protocols/core/index.ts";
-import { flat, folded, type Parts } from "../engine/parts.ts";
+import type { Vocabulary } from "../../../protocols/core/index.ts";
+import { flat, folded } from "../engine/parts.ts";
 import { ProtocolSpace } from "../engine/protocol-space.ts";
-import type { Sink, NumberedStep } from "../engine/space.ts";
-import { cutShort, effectsDone, outcomeOf, stepKind } from "../engine/step-kind.ts";
-import type { Model } from "../../../protocols/core/model.ts";
-import { inOutcome } from "../../../protocols/core/outcomes.ts";
-import { IntList, PairMap, VectorTable } from "../engine/collections.ts";
-import { RelativeStates, raised } from "./relative-states.ts";
-import { sameText } from "../canonical.ts";
-import { ModelFault } from "../step-fault.ts";
-import { shown } from "../plain-data.ts";
+import type { Sink } from "../engine/space.ts";
+import { cutShort, nextOutcome, stepKind } from "../engine/step-kind.ts";
+import { isAnswer, isSilent, isStill } from "../engine/step-result.ts";
+import { faultsOf, type Model } from "../../../protocols/core/model.ts";
+import { IntList, VectorTable } from "../engine/collections.ts";
+import { FairSteps } from "./fair-steps.ts";
+import { RelativeStates } from "./relative-states.ts";
 
 export interface Edges {
   /** The edges of state `s` are those from `starts[s]` to `starts[s + 1]`. */
@@ -42,9 +40,15 @@ export class StateGraph<V extends Vocabulary> implements Sink {
   #flag = 0;
   /** The messages whose delivery changes something in the state being expanded. */
   readonly #changing = new Set<number>();
+  readonly #duplicatesForEver: boolean;
+  /** By how much the counters of the initial state have been lowered. */
+  initialHeight = 0;
+  /** Whether the counters of any state have been lowered. If not, the graph does not rely on `counters`. */
+  isLowered = false;
 
   constructor(model: Model<V>) {
     const { counters } = model;
+    this.#duplicatesForEver = faultsOf(model).duplication === Infinity;
     this.space = new ProtocolSpace(model, true);
     this.relative = counters === undefined ? null : new RelativeStates(this.space.parts, counters);
     this.steps = new FairSteps(model, this.space.parts);
@@ -90,9 +94,14 @@ export class StateGraph<V extends Vocabulary> implements Sink {
     return flat(this.space.parts, this.#table.get(state));
   }
 
-  /** Whether a step from this state leaves the bounds, or was not looked for. */
+  /** How many states have been expanded: the first ones. Nothing is known about the steps of the others. */
+  get expanded(): number {
+    return this.#flags.length;
+  }
+
+  /** Whether `within` or the `constraint` cuts off a run in this expanded state. */
   isCut(state: number): boolean {
-    return state >= this.#flags.length || (this.#flags.cells[state]! & isCut) !== 0;
+    return (this.#flags.cells[state]! & (isCut | isBeyond)) !== 0;
   }
 
   /** Whether a message is under way; in a message set, one that would change something. */
@@ -100,9 +109,9 @@ export class StateGraph<V extends Vocabulary> implements Sink {
     return (this.#flags.cells[state]! & isBusy) !== 0;
   }
 
-  /** Whether the `constraint` of the model excludes all runs that come here. */
+  /** Whether this expanded state is outside the `constraint` of the model, so that no run continues from it. */
   isBeyond(state: number): boolean {
-    return state < this.#flags.length && (this.#flags.cells[state]! & isBeyond) !== 0;
+    return (this.#flags.cells[state]! & isBeyond) !== 0;
   }
 
   edges(): Edges {
@@ -151,6 +160,7 @@ export class StateGraph<V extends Vocabulary> implements Sink {
     if (isSet ? this.#changing.size > 0 : vector.some(hasMessages)) this.#flag |= isBusy;
     if (this.space.isBeyond) this.#flag |= isBeyond;
     else if (isSet) this.#addNoOps(vector);
+    else if (this.#duplicatesForEver) this.#addNoOpDuplicates(vector);
     this.#flags.push(this.#flag);
   }
 
@@ -162,8 +172,12 @@ export class StateGraph<V extends Vocabulary> implements Sink {
       this.#parents.push(this.#starts.length - 1);
       this.#arrivals.push(this.#targets.length);
     }
+    this.isLowered ||= rise !== 0;
     // The initial state has no edge to it.
-    if (before === 0) return;
+    if (before === 0) {
+      this.initialHeight = rise;
+      return;
+    }
     this.#targets.push(target);
     this.#stepIds.push(this.steps.id(how, what, this.#vector));
     this.#rises.push(rise);
@@ -184,102 +198,28 @@ export class StateGraph<V extends Vocabulary> implements Sink {
       if (isUp && !this.#changing.has(message)) this.#arrive(vector, stepKind.deliver, message);
     }
   }
+
+  /** The search skips a duplicate that changes no state. It can still restart a timer, which matters to fairness, so here it is a loop. */
+  #addNoOpDuplicates(vector: Int32Array): void {
+    const { base, events, hosts, kind, memorySlot, budgetSlot, budgets, observers, steps } = this.space.parts;
+    const whole = flat(this.space.parts, vector);
+    const [memory, budget] = [whole[memorySlot]!, whole[budgetSlot]!];
+    const queueOf = (at: number): number => (kind === "fifo" ? events.link[whole[at]!]! : whole[at]!);
+    for (let at = base; at < whole.length; at++) {
+      const message = whole[at]!;
+      const node = events.node[message]!;
+      if (!hosts.isUp[whole[node]!]! || (at > base && queueOf(at - 1) === queueOf(at))) continue;
+      for (const [outcome, { flags, sight }] of steps.of(whole[node]!, message).entries()) {
+        const isLoop =
+          (flags & (isStill | isSilent)) === isStill &&
+          observers.after(memory, sight) === memory &&
+          ((flags & isAnswer) === 0 || budgets.answered(budget, node) === budget);
+        if (isLoop) this.#arrive(vector, stepKind.duplicate + outcome * nextOutcome, message);
+      }
+    }
+  }
 }
 
 const isCut = 1;
 const isBusy = 2;
 const isBeyond = 4;
-
-/**
- * A step as fairness sees it. Conditions are ids of events, "this message arrives" and "this timer rings", or {@link sending} of a
- * message.
- */
-export interface FairStep extends NumberedStep {
-  readonly met: readonly number[];
-  /** In a message set, the messages that it sends. Elsewhere they demand to arrive as long as they are under way. */
-  readonly sent: readonly number[];
-}
-
-/** The condition that a message is sent, and back. */
-export const sending = (message: number): number => -3 - message;
-
-/** Gives ids to the steps of a model. */
-class FairSteps<V extends Vocabulary> {
-  readonly #model: Model<V>;
-  readonly #parts: Parts<V>;
-  /** (host, what) → a number, and (that number, how) → id. */
-  readonly #inputs = new PairMap();
-  readonly #ids = new PairMap();
-  readonly #steps: FairStep[] = [];
-
-  constructor(model: Model<V>, parts: Parts<V>) {
-    this.#model = model;
-    this.#parts = parts;
-  }
-
-  get(id: number): FairStep {
-    return this.#steps[id]!;
-  }
-
-  /** The id of a step, taken in the state of this vector. */
-  id(how: number, what: number, vector: Int32Array): number {
-    const isCrash = how % cutShort === stepKind.crash;
-    const host = this.#parts.locals.host(vector[isCrash ? what : this.#parts.events.node[what]!]!);
-    if (this.#inputs.get(host, what) < 0) this.#inputs.add(host, what, this.#steps.length);
-    const input = this.#inputs.get(host, what);
-    const known = this.#ids.get(input, how);
-    if (known >= 0) return known;
-    const id = this.#steps.push({ how, what, ...this.#conditions(how, what, host) }) - 1;
-    this.#ids.add(input, how, id);
-    return id;
-  }
-
-  #conditions(how: number, what: number, host: number): Pick<FairStep, "met" | "sent"> {
-    const { events, hosts, kind } = this.#parts;
-    const code = how % cutShort;
-    // A message to a node that is down arrives, and is lost.
-    if (code === stepKind.drop) return { met: hosts.isUp[host]! ? [] : [what], sent: [] };
-    if (code === stepKind.crash) return { met: [], sent: [] };
-    const node = events.node[what]!;
-    const effects = this.#effects(how, what, host);
-    const timers = effects.flatMap((effect) =>
-      effect.kind === "set-timer" || effect.kind === "cancel-timer"
-        ? [events.id({ kind: "timer", node, timer: effect.timer })]
-        : [],
-    );
-    const own = code === stepKind.restart ? events.id({ kind: "restart", node, disk: "kept" }) : what;
-    const sent = effects.flatMap((effect) =>
-      effect.kind === "send"
-        ? [events.id({ kind: "message", node: effect.to, from: node, message: effect.message })]
-        : [],
-    );
-    if (kind !== "set") return { met: [own, ...timers], sent: [] };
-    return { met: [own, ...timers, ...sent.map(sending)], sent };
-  }
-
-  /** What the node does, up to its crash. */
-  #effects(how: number, what: number, host: number): readonly Effect<V>[] {
-    const { events, hosts } = this.#parts;
-    const { node, state, disk } = hosts.value(host);
-    const before = events.isRestart(what) ? this.#model.protocol.initial(node) : hosts.states.value(state);
-    const input = events.input(what, hosts.disks.value(disk));
-    const { effects } = this.#stepOf(before, input, node, outcomeOf(how));
-    return effects.slice(0, effectsDone(how) || undefined);
-  }
-
-  /** @throws ModelFault if the step does something else when all counters are higher. */
-  #stepOf(state: V["state"], input: Input<V>, self: NodeId, outcome: number): Transition<V> {
-    const { protocol, counters } = this.#model;
-    const step = (from: V["state"], on: Input<V>): Transition<V> =>
-      inOutcome(outcome, (choose) => protocol.step(from, on, { self, now: 0, choose })).result;
-    const transition = step(state, input);
-    if (counters === undefined) return transition;
-    const keys = new Set(counters);
-    const higher = step(raised(state, keys, 1), raised(input, keys, 1));
-    if (sameText(higher, raised(transition, keys, 1))) return transition;
-    throw new ModelFault(
-      `\`counters\` (${counters.join(", ")}) must only be compared and counted up, but node ${self} does something else ` +
-        `when all of them are one higher, on ${shown(input)} in the state ${shown(state)}.`,
-    );
-  }
-}

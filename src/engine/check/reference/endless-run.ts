@@ -72,12 +72,17 @@ export interface Demands {
 /** Tells conditions apart. */
 type NameOf = (condition: readonly unknown[]) => string;
 
-/** All steps, also the arrivals in a message set that change nothing. */
+/** All steps, also those that change nothing: arrivals in a message set, and duplicates if there is no limit on them. */
 export const fairSteps = <V extends Vocabulary>(
   model: Model<V>,
   state: SystemState<V>,
 ): readonly Successor<V>[] =>
-  successors(model, state).filter((step) => step.action.kind !== "duplicate" || !isNoOp(model, state, step));
+  successors(model, state).filter(
+    (step) =>
+      step.action.kind !== "duplicate" ||
+      state.faultsLeft.duplication === Infinity ||
+      !isNoOp(model, state, step),
+  );
 
 /**
  * What a state demands: whatever can happen, except faults. What arrives at a node that is down is lost, and that is no fault. A
@@ -135,7 +140,8 @@ function degreeOf<V extends Vocabulary>(
 }
 
 /**
- * What a step demands and meets. Setting a timer again or cancelling it counts as its ringing. In a message set, who sends a message
+ * What a step demands and meets. Setting a timer again or cancelling it counts as its ringing, but a duplicate does not count as the
+ * arrival of its original. In a message set, who sends a message
  * demands that it arrives, and its arrival demands that it is sent again.
  */
 export function demandsOf<V extends Vocabulary>(
@@ -145,7 +151,8 @@ export function demandsOf<V extends Vocabulary>(
   name: NameOf = canonicalText,
 ): Demands {
   const isMissed = action.kind === "drop" && !state.nodes[action.to]!.isUp;
-  const own = action.kind === "drop" && !isMissed ? null : conditionOf(action, name);
+  const own =
+    action.kind === "duplicate" || (action.kind === "drop" && !isMissed) ? null : conditionOf(action, name);
   const sent = seen.flatMap(({ node, event }) =>
     event.kind === "send" &&
     state.nodes[event.to]!.isUp &&

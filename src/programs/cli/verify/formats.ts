@@ -48,12 +48,13 @@ export function searchJson(found: VerificationResult<Vocabulary>): object {
 
 function countsOf(report: Report<Vocabulary>): object {
   const { states, generated, depth, ended, outside, handlerCalls, bytes, deadMessages } = report;
-  const { waiting, readsClock, growth, sources, warning } = report;
+  const { waiting, readsClock, growth, sources, warning, assumptions } = report;
   const counts = { states, generated, depth, ended, outside, handlerCalls, bytes, deadMessages };
   return {
     ...counts,
     ...(waiting && { waiting }),
     readsClock,
+    ...(assumptions && { assumptions }),
     growth,
     ...(sources && { sources }),
     ...(warning && { warning }),

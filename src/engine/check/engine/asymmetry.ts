@@ -1,0 +1,130 @@
+import type { Vocabulary } from "../../../protocols/core/index.ts";
+import { constraintOf } from "../../../protocols/core/model.ts";
+import type { GuardedModel } from "../guards.ts";
+import { shown } from "../plain-data.ts";
+import { SymmetryError, type StepFault } from "../step-fault.ts";
+import type { Parts } from "./parts.ts";
+import type { Renaming } from "./renaming.ts";
+
+/** The parts of a step's result that must commute with renaming. */
+export interface RenamedResult {
+  readonly host: number;
+  /** Sorted. */
+  readonly sent: readonly number[];
+  readonly sightings: number;
+  readonly isAnswer: boolean;
+}
+
+/** The checker cannot tell nodes that differ from ids that it cannot rename, so its advice covers both. */
+const advice =
+  "Either the model treats these nodes differently, or it stores their ids where the checker does not rename them. " +
+  "It renames an id or a sorted list of ids under the keys in `idsUnder`; ids as the keys of a record, as positions in a list " +
+  "or as the order of a list are not supported. Add the missing key to `idsUnder`, or leave symmetry out.";
+
+/** The errors for whatever does not commute with a swap of two nodes. */
+export class Asymmetry<V extends Vocabulary> {
+  readonly #model: GuardedModel<V>;
+  readonly #parts: Parts<V>;
+  readonly #renaming: Renaming<V>;
+
+  constructor(model: GuardedModel<V>, parts: Parts<V>, renaming: Renaming<V>) {
+    this.#model = model;
+    this.#parts = parts;
+    this.#renaming = renaming;
+  }
+
+  /** @param results of the step, of the step after renaming, and of the mirrored step. */
+  ofStep(
+    swap: number,
+    host: number,
+    event: number,
+    results: readonly (RenamedResult | null)[],
+  ): SymmetryError {
+    const [own, expected, actual] = results.map((result) => this.#aspects(result));
+    const at = expected!.findIndex((aspect, index) => aspect !== actual![index]);
+    const mirrored = this.#step(this.#renaming.host(host, swap), this.#renaming.event(event, swap));
+    return this.#error(swap, `${this.#step(host, event)} ${own![at]}`, `${mirrored} ${actual![at]}`);
+  }
+
+  ofFault(swap: number, host: number, event: number, fault: StepFault): SymmetryError {
+    return this.#error(swap, `${this.#step(host, event)} takes its step`, fault.message.replace(/\.$/u, ""));
+  }
+
+  ofProperty(swap: number, memory: number, sight: number, mirroredSight: number): SymmetryError {
+    const { observers } = this.#parts;
+    const [next, broken] = [observers.after(memory, sight), observers.broken];
+    const mirrored = observers.after(this.#renaming.memory(memory, swap), mirroredSight);
+    const either = broken ?? observers.broken;
+    if (either !== null) {
+      const step = (isBroken: boolean): string =>
+        isBroken ? `violates "${either.property}"` : "violates nothing";
+      return this.#error(swap, `a step ${step(broken !== null)}`, `it ${step(broken === null)}`);
+    }
+    const expected = observers.partsOf(this.#renaming.memory(next, swap));
+    const at = observers.partsOf(mirrored).findIndex((part, index) => part !== expected[index]);
+    const { name, unguarded = {} } = this.#model.properties![at]!;
+    // Its memory is not the author's to change.
+    if ("judges" in unguarded) {
+      return new SymmetryError(
+        `"${name}" does not support model.symmetry for nodes ${this.#swapped(swap)}, because the checker cannot rename ` +
+          "the calls that it remembers. Leave the clients out of the symmetry.",
+      );
+    }
+    const remembers = (id: number): string => `remembers ${shown(observers.memories(id)[at])}`;
+    return this.#error(swap, `after a step, "${name}" ${remembers(next)}`, `it ${remembers(mirrored)}`);
+  }
+
+  /** @param invariant its name; undefined if it is the constraint that differs. */
+  ofState(invariant: string | undefined, hosts: Int32Array, image: Int32Array): SymmetryError {
+    const who =
+      invariant === undefined
+        ? `the constraint "${constraintOf(this.#model)!.name}"`
+        : `the invariant "${invariant}"`;
+    const states = (ids: Int32Array): string =>
+      shown(Array.from(ids, (id) => this.#parts.hosts.view(id).state));
+    return new SymmetryError(
+      `The checker cannot confirm model.symmetry: ${who} gives one answer when the nodes are in the states ${states(hosts)}, ` +
+        `and another when they have changed places, in ${states(image)}. ${advice}`,
+    );
+  }
+
+  #error(swap: number, own: string, mirrored: string): SymmetryError {
+    return new SymmetryError(
+      `The checker cannot confirm model.symmetry: ${own}, but with nodes ${this.#swapped(swap)} exchanged, ${mirrored}. ${advice}`,
+    );
+  }
+
+  #swapped(swap: number): string {
+    const moved = this.#renaming.permutations[swap]!.filter((place, node) => place !== node);
+    return moved.toReversed().join(" and ");
+  }
+
+  #step(host: number, event: number): string {
+    const { hosts, events } = this.#parts;
+    const { isUp, state, disk } = hosts.view(host);
+    const where = isUp ? ` in the state ${shown(state)}` : "";
+    return `node ${hosts.node[host]}${where} on ${shown(events.input(event, disk))}`;
+  }
+
+  /** What a step does, aspect by aspect. */
+  #aspects(result: RenamedResult | null): readonly string[] {
+    if (result === null) return ["leaves `within`"];
+    const { hosts, events } = this.#parts;
+    const { state, disk, timers } = hosts.view(result.host);
+    const sent = result.sent.map((id) => {
+      const event = events.value(id);
+      return `${shown(event.kind === "message" ? event.message : event)} to node ${event.node}`;
+    });
+    return [
+      "stays inside `within`",
+      `ends in the state ${shown(state)}`,
+      `ends with ${shown(disk)} on its disk`,
+      `ends with the timers ${shown(timers)}`,
+      `sends ${sent.join(", ") || "nothing"}`,
+      result.isAnswer ? "decides" : "does not decide",
+      ...(this.#model.sometimes ?? []).map(
+        ({ name }, bit) => `${(result.sightings >> bit) & 1 ? "satisfies" : "does not satisfy"} "${name}"`,
+      ),
+    ];
+  }
+}

@@ -1,0 +1,60 @@
+import type { Vocabulary } from "../../../protocols/core/index.ts";
+import type { Parts } from "./parts.ts";
+import type { Renaming } from "./renaming.ts";
+
+/** Finds the representative of all vectors that are equal up to permuted nodes: the lexicographically smallest. */
+export class Orbits<V extends Vocabulary> {
+  readonly #parts: Parts<V>;
+  readonly #renaming: Renaming<V>;
+  /** For each permutation and node, the slot from which its local state comes. */
+  readonly #sources: readonly (readonly number[])[];
+  readonly #best: Int32Array;
+
+  // The last representative found.
+  vector: Int32Array;
+  /** The permutation that leads to it. */
+  nth = 0;
+
+  constructor(parts: Parts<V>, renaming: Renaming<V>) {
+    this.#parts = parts;
+    this.#renaming = renaming;
+    this.#sources = renaming.inverse.map((nth) => renaming.permutations[nth]!);
+    this.#best = new Int32Array(parts.base);
+    this.vector = this.#best;
+  }
+
+  /** Finds the representative of this vector. */
+  represent(vector: Int32Array): void {
+    this.nth = 0;
+    for (let nth = 1; nth < this.#sources.length; nth++) {
+      if (this.#isSmaller(vector, nth, this.nth === 0 ? vector : this.#best)) {
+        this.nth = nth;
+        this.permute(vector, nth, this.#best);
+      }
+    }
+    this.vector = this.nth === 0 ? vector : this.#best;
+  }
+
+  /** Writes the permuted vector. */
+  permute(vector: Int32Array, nth: number, into: Int32Array): void {
+    const { nodes, memorySlot, budgetSlot } = this.#parts;
+    const renaming = this.#renaming;
+    const sources = this.#sources[nth]!;
+    for (let slot = 0; slot < nodes; slot++) into[slot] = renaming.local(vector[sources[slot]!]!, nth);
+    into[memorySlot] = renaming.memory(vector[memorySlot]!, nth);
+    into[budgetSlot] = renaming.budget(vector[budgetSlot]!, nth);
+  }
+
+  /** Whether the permuted vector is smaller than the other one. */
+  #isSmaller(vector: Int32Array, nth: number, other: Int32Array): boolean {
+    const { nodes, memorySlot, budgetSlot } = this.#parts;
+    const renaming = this.#renaming;
+    const sources = this.#sources[nth]!;
+    for (let slot = 0; slot < nodes; slot++) {
+      const difference = renaming.local(vector[sources[slot]!]!, nth) - other[slot]!;
+      if (difference !== 0) return difference < 0;
+    }
+    const difference = renaming.memory(vector[memorySlot]!, nth) - other[memorySlot]!;
+    return (difference || renaming.budget(vector[budgetSlot]!, nth) - other[budgetSlot]!) < 0;
+  }
+}

@@ -1,0 +1,40 @@
+import type { ScriptAction, Vocabulary } from "../../../protocols/core/index.ts";
+import type { SystemState } from "../../../protocols/core/model.ts";
+import type { GuardedModel } from "../guards.ts";
+import type { Report } from "../report.ts";
+import type { Search } from "./search.ts";
+import type { StateRules } from "./state-questions.ts";
+import type { Arrival } from "./state-store.ts";
+
+/** The first state for each *sometimes* property of states. The search itself finds those of events. */
+export class StateSightings<V extends Vocabulary> {
+  readonly #properties: NonNullable<GuardedModel<V>["sometimes"]>;
+  readonly #questions: StateRules<V>["sometimes"];
+  /** By the property's index in the model. */
+  readonly arrivals = new Map<number, Arrival>();
+
+  constructor(model: GuardedModel<V>, { sometimes }: StateRules<V>) {
+    this.#properties = model.sometimes ?? [];
+    this.#questions = sometimes;
+  }
+
+  /** Whether the model has such a property. */
+  get areWanted(): boolean {
+    return this.#questions.size > 0;
+  }
+
+  /** @param hosts of the nodes. @param decode gives the whole state. */
+  lookAt(hosts: Int32Array, decode: () => SystemState<V>, arrival: Arrival): void {
+    for (const [index, question] of this.#questions) {
+      if (!this.arrivals.has(index) && question.answer(hosts, decode)) this.arrivals.set(index, arrival);
+    }
+  }
+
+  /** All *sometimes* properties, each with a shortest run to it. */
+  report(search: Search<ScriptAction<V>>): Report<V>["sometimes"] {
+    return this.#properties.map(({ name }, index) => {
+      const arrival = search.sightings.get(index) ?? this.arrivals.get(index);
+      return { name, witness: arrival === undefined ? null : search.scriptTo(arrival) };
+    });
+  }
+}

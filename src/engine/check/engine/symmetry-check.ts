@@ -1,0 +1,241 @@
+import type { Vocabulary } from "../../../protocols/core/index.ts";
+import type { SystemState } from "../../../protocols/core/model.ts";
+import type { GuardedModel } from "../guards.ts";
+import { checkpoint } from "../interruption.ts";
+import { StepFault, SymmetryError } from "../step-fault.ts";
+import { Asymmetry, type RenamedResult } from "./asymmetry.ts";
+import { PairMap, VectorTable } from "./collections.ts";
+import type { Orbits } from "./orbits.ts";
+import type { Lookups, Parts } from "./parts.ts";
+import type { ProtocolSpace } from "./protocol-space.ts";
+import type { Renaming } from "./renaming.ts";
+import { isAnswer, isOutside, isStill, type StepResult } from "./step-result.ts";
+
+/** What the properties see of the outcomes of a step that have the same result, and what they see after a swap of two nodes. */
+interface MirroredSights {
+  readonly swap: number;
+  readonly own: readonly number[];
+  readonly mirrored: readonly number[];
+}
+
+/** A set of pairs of ids, with a queue of those that have not been checked. */
+class Worklist {
+  readonly #known = new PairMap();
+  readonly #pending: (readonly [number, number])[] = [];
+
+  get bytes(): number {
+    return this.#known.bytes;
+  }
+
+  add(a: number, b: number): void {
+    if (this.#known.get(a, b) >= 0) return;
+    this.#known.add(a, b, 0);
+    this.#pending.push([a, b]);
+  }
+
+  take(): readonly [number, number] | undefined {
+    return this.#pending.pop();
+  }
+}
+
+/**
+ * Checks the premise of `symmetry` exhaustively: renaming the nodes commutes with every step of a node, with every change of the
+ * properties' memories, and with the invariants and the constraint.
+ *
+ * Steps and changes of memory are checked under swaps of neighbours, and the image of each is checked in turn, which covers all
+ * permutations. Each distinct one is checked once, so the cost does not grow with the number of states.
+ */
+export class SymmetryCheck<V extends Vocabulary> implements Lookups {
+  readonly #space: ProtocolSpace<V>;
+  readonly #parts: Parts<V>;
+  readonly #renaming: Renaming<V>;
+  readonly #orbits: Orbits<V>;
+  readonly #asymmetry: Asymmetry<V>;
+  readonly #hasRules: boolean;
+  /** Pairs of a host and an event, and pairs of a memory and a sight. */
+  readonly #steps = new Worklist();
+  readonly #transitions = new Worklist();
+  /** By sight: the memories with which it occurs, and what it becomes. Every combination of the two is checked. */
+  readonly #memories: number[][] = [];
+  readonly #mirrors: Map<string, MirroredSights>[] = [];
+  /** The combinations of hosts for which the invariants and the constraint are known to be symmetric. */
+  readonly #hosts = new VectorTable();
+  readonly #areHostsChecked: boolean[] = [];
+  /** Whether a message was left out as dead although its image is not. Then the search must begin again and keep all messages. */
+  dropsLiveMessages: boolean | undefined;
+
+  constructor(model: GuardedModel<V>, space: ProtocolSpace<V>, renaming: Renaming<V>, orbits: Orbits<V>) {
+    this.#space = space;
+    this.#parts = space.parts;
+    this.#renaming = renaming;
+    this.#orbits = orbits;
+    this.#asymmetry = new Asymmetry(model, space.parts, renaming);
+    this.#hasRules = space.parts.rules.hasInvariants || model.constraint !== undefined;
+    space.parts.onLookup = this;
+  }
+
+  get bytes(): number {
+    return this.#steps.bytes + 2 * this.#transitions.bytes + this.#hosts.bytes;
+  }
+
+  step(host: number, event: number): void {
+    this.#steps.add(host, event);
+  }
+
+  transition(memory: number, sight: number): void {
+    this.#transitions.add(memory, sight);
+  }
+
+  /** Checks a state that has just been expanded, and the steps that first occurred in it. @throws SymmetryError */
+  expanded(vector: Int32Array): void {
+    this.dropsLiveMessages ??= !this.#areDeadMessagesSymmetric();
+    // The core does not look up a step of which the properties see nothing, but they may see its image.
+    this.transition(vector[this.#parts.memorySlot]!, 0);
+    for (let next; (next = this.#steps.take());) this.#checkStep(...next);
+    for (let next; (next = this.#transitions.take());) this.#checkTransition(...next);
+    this.requireSameAnswers(vector);
+  }
+
+  /** Evaluates the invariants and the constraint in every permutation of a state. @throws SymmetryError if they differ. */
+  requireSameAnswers(vector: Int32Array): void {
+    if (!this.#hasRules) return;
+    const id = this.#hosts.id(this.#space.hostsOf(vector));
+    if (this.#areHostsChecked[id] === true) return;
+    const hosts = this.#space.hostsOf(vector).slice();
+    const image = hosts.slice();
+    let isDecoded = false;
+    let own: ReturnType<Parts<V>["rules"]["firstFalse"]> = null;
+    for (const [nth, places] of this.#renaming.permutations.entries()) {
+      checkpoint();
+      for (const [node, host] of hosts.entries()) image[places[node]!] = this.#renaming.host(host, nth);
+      const decode = (): SystemState<V> => {
+        isDecoded = true;
+        const permuted = new Int32Array(this.#parts.base);
+        this.#orbits.permute(vector, nth, permuted);
+        return this.#space.view(permuted);
+      };
+      const found = this.#parts.rules.firstFalse(image, decode);
+      if (nth === 0) own = found;
+      // Invariants may be symmetric only together, such as one for each node.
+      else if (found !== own && !(isInvariant(found) && isInvariant(own)))
+        throw this.#asymmetry.ofState([own, found].find(isInvariant)?.name, hosts, image);
+    }
+    this.#areHostsChecked[id] = !isDecoded;
+  }
+
+  /** All that a search can tell about an outcome from a state with this memory, after the nth permutation. */
+  signature(result: StepResult, memory: number, nth: number): string {
+    return `${keyOf(this.#renamed(result, nth))}; ${this.#memoryAfter(memory, result.sight, nth)}`;
+  }
+
+  #checkStep(host: number, event: number): void {
+    const results = this.#parts.steps.of(host, event);
+    for (const swap of this.#renaming.swaps) {
+      const image = [this.#renaming.host(host, swap), this.#renaming.event(event, swap)] as const;
+      let mirrored: readonly StepResult[];
+      try {
+        mirrored = this.#parts.steps.of(...image);
+      } catch (error) {
+        throw error instanceof StepFault ? this.#asymmetry.ofFault(swap, host, event, error) : error;
+      }
+      const expected = results.map((result) => keyOf(this.#renamed(result, swap)));
+      const actual = mirrored.map((result) => keyOf(this.#renamed(result, 0)));
+      if (!isSameSet(expected, actual)) {
+        const own = results.find((_, at) => !actual.includes(expected[at]!)) ?? results[0]!;
+        const other = mirrored.find((_, at) => !expected.includes(actual[at]!)) ?? mirrored[0]!;
+        const renamed = [this.#renamed(own, 0), this.#renamed(own, swap), this.#renamed(other, 0)] as const;
+        throw this.#asymmetry.ofStep(swap, host, event, renamed);
+      }
+      this.step(...image);
+      for (const key of new Set(expected)) {
+        if (key === outside) continue;
+        const sightsOf = (all: readonly StepResult[], keys: readonly string[]): readonly number[] =>
+          all.filter((_, at) => keys[at] === key).map(({ sight }) => sight);
+        this.#addMirror({ swap, own: sightsOf(results, expected), mirrored: sightsOf(mirrored, actual) });
+      }
+    }
+  }
+
+  /** Null for a step that is not taken because it leaves `within`. The order of effects matters only to the properties. */
+  #renamed({ host, sent, flags, sightings }: StepResult, nth: number): RenamedResult | null {
+    if ((flags & (isOutside | isStill)) === isOutside) return null;
+    const messages = nth === 0 ? sent : sent.map((message) => this.#renaming.event(message, nth));
+    return {
+      host: nth === 0 ? host : this.#renaming.host(host, nth),
+      sent: (this.#parts.kind === "set" ? [...new Set(messages)] : messages).toSorted((a, b) => a - b),
+      sightings,
+      isAnswer: (flags & isAnswer) !== 0,
+    };
+  }
+
+  #addMirror(mirror: MirroredSights): void {
+    const { swap, own, mirrored } = mirror;
+    const sight = Math.max(...own);
+    if (sight === 0 && Math.max(...mirrored) === 0) return;
+    const known = (this.#mirrors[sight] ??= new Map());
+    const key = `${swap}; ${own.join()}; ${mirrored.join()}`;
+    if (known.has(key)) return;
+    known.set(key, mirror);
+    for (const memory of this.#memories[sight] ?? []) this.#checkMirror(memory, mirror);
+  }
+
+  #checkTransition(memory: number, sight: number): void {
+    checkpoint();
+    (this.#memories[sight] ??= []).push(memory);
+    for (const mirror of this.#mirrors[sight]?.values() ?? []) this.#checkMirror(memory, mirror);
+    if (sight !== 0) return;
+    for (const swap of this.#renaming.swaps) this.transition(this.#renaming.memory(memory, swap), 0);
+  }
+
+  #checkMirror(memory: number, { swap, own, mirrored }: MirroredSights): void {
+    const image = this.#renaming.memory(memory, swap);
+    const expected = own.map((sight) => this.#memoryAfter(memory, sight, swap));
+    const actual = mirrored.map((sight) => this.#memoryAfter(image, sight, 0));
+    if (!isSameSet(expected, actual)) {
+      const ownSight = own.find((_, at) => !actual.includes(expected[at]!)) ?? own[0]!;
+      const otherSight = mirrored.find((_, at) => !expected.includes(actual[at]!)) ?? mirrored[0]!;
+      throw this.#asymmetry.ofProperty(swap, memory, ownSight, otherSight);
+    }
+    for (const sight of mirrored) this.transition(image, sight);
+  }
+
+  /** The memory after a step and the nth permutation; -1 if the step breaks a property, since no run continues from there. */
+  #memoryAfter(memory: number, sight: number, nth: number): number {
+    const { observers } = this.#parts;
+    const next = observers.after(memory, sight);
+    if (observers.broken !== null) return -1;
+    return nth === 0 ? next : this.#renaming.memory(next, nth);
+  }
+
+  /** The analysis of dead messages also follows steps that no run takes, so an asymmetry here is no reason to refuse the model. */
+  #areDeadMessagesSymmetric(): boolean {
+    const { locals, hosts, events } = this.#parts;
+    const { live } = locals;
+    const renaming = this.#renaming;
+    if (live === null) return true;
+    try {
+      return live.every(
+        (host, message) =>
+          hosts.node[host] !== events.node[message] ||
+          renaming.swaps.every((swap) =>
+            live.isAlive(renaming.host(host, swap), renaming.event(message, swap)),
+          ),
+      );
+    } catch (error) {
+      if (error instanceof SymmetryError) return false;
+      throw error;
+    }
+  }
+}
+
+const outside = "outside";
+
+const keyOf = (result: RenamedResult | null): string =>
+  result === null
+    ? outside
+    : `${result.host}; ${result.sent.join()}; ${result.sightings}; ${result.isAnswer}`;
+
+const isSameSet = <T>(a: readonly T[], b: readonly T[]): boolean =>
+  a.every((item) => b.includes(item)) && b.every((item) => a.includes(item));
+
+const isInvariant = <T>(rule: T | "constraint" | null): rule is T => rule !== null && rule !== "constraint";

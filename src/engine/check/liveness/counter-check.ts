@@ -1,0 +1,148 @@
+import type { Input, NodeId, Vocabulary } from "../../../protocols/core/index.ts";
+import type { Eventually, Model, StatePredicate, SystemState } from "../../../protocols/core/model.ts";
+import { inOutcome } from "../../../protocols/core/outcomes.ts";
+import { canonicalText, sameText } from "../canonical.ts";
+import { cutShort, outcomeOf, stepKind } from "../engine/step-kind.ts";
+import { checkpoint } from "../interruption.ts";
+import { shown, thrown } from "../plain-data.ts";
+import { ModelFault } from "../step-fault.ts";
+import { raised } from "./relative-states.ts";
+import type { StateGraph } from "./state-graph.ts";
+
+/** The small heights expose a comparison with a small constant, and the last one any threshold below a million. */
+const heights = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 1_000_003];
+
+/** A predicate is tested at all heights in this many states, and at one height in each further state. */
+const statesAtAllHeights = 100;
+
+/**
+ * Tests the premise of `counters`: raising all counters by the same amount changes neither what a step does nor what a predicate
+ * answers. There are infinitely many heights, so this is a sample, and the verdict says so.
+ */
+export class CounterCheck<V extends Vocabulary> {
+  readonly #model: Model<V>;
+  readonly #graph: StateGraph<V>;
+  readonly #keys: ReadonlySet<string>;
+  #hasCheckedMemories = false;
+  /**
+   * The steps that take a counter from `initial` or from a request. Those values are not lowered with the rest of a state, so the
+   * graph is wrong about where such a step leads.
+   */
+  readonly absolute = new Set<number>();
+
+  /** Tests every step of the graph. @throws ModelFault */
+  constructor(model: Model<V>, graph: StateGraph<V>) {
+    this.#model = model;
+    this.#graph = graph;
+    this.#keys = new Set(model.counters);
+    for (let step = 0; step < graph.steps.size; step++) this.#checkStep(step);
+  }
+
+  get assumptions(): readonly string[] {
+    return [`the height of the \`counters\` (${this.#names}) never matters, which was only sampled`];
+  }
+
+  /** The same property, with predicates that throw a ModelFault if their answer depends on the height. */
+  checked({ name, holds, whenever }: Eventually<V>): Eventually<V> {
+    return {
+      name,
+      holds: this.#checked(`the eventually "${name}"`, holds),
+      ...(whenever && { whenever: this.#checked(`\`whenever\` of "${name}"`, whenever) }),
+    };
+  }
+
+  get #names(): string {
+    return [...this.#keys].join(", ");
+  }
+
+  #checkStep(id: number): void {
+    checkpoint();
+    const { how, what, host } = this.#graph.steps.get(id);
+    if (how % cutShort === stepKind.crash || how % cutShort === stepKind.drop) return;
+    const { self, state, input } = this.#graph.steps.argumentsOf(host, what);
+    const outcome = outcomeOf(how);
+    const result = this.#resultOf(self, state, input, outcome);
+    for (const by of heights) {
+      const [higher, onHigher] = [raised(state, this.#keys, by), raised(input, this.#keys, by)];
+      const expected = canonicalText(raised(result, this.#keys, by));
+      const matches = (from: V["state"], on: Input<V>): boolean =>
+        canonicalText(this.#resultOf(self, from, on, outcome)) === expected;
+      if (!matches(higher, onHigher))
+        this.#refuse(
+          `node ${self} does something else`,
+          by,
+          `on ${shown(input)} in the state ${shown(state)}`,
+        );
+      if (
+        input.kind === "start"
+          ? !matches(state, onHigher)
+          : input.kind === "request" && !matches(higher, input)
+      )
+        this.absolute.add(id);
+    }
+  }
+
+  /** What a search can see of a step. That excludes the duration of a timer, which may well grow with a round. */
+  #resultOf(self: NodeId, state: V["state"], input: Input<V>, outcome: number): unknown {
+    try {
+      const { result, next } = inOutcome(outcome, (choose) =>
+        this.#model.protocol.step(state, input, { self, now: 0, choose }),
+      );
+      const effects = result.effects.map((one) => (one.kind === "set-timer" ? { ...one, after: null } : one));
+      return [result.state, effects, next === null];
+    } catch (error) {
+      return thrown(error);
+    }
+  }
+
+  #checked(who: string, predicate: StatePredicate<V>): StatePredicate<V> {
+    let calls = 0;
+    return (state) => {
+      const answer = predicate(state);
+      for (const by of ++calls <= statesAtAllHeights ? heights : [heights[calls % heights.length]!]) {
+        if (predicate(this.#raisedView(state, by)) !== answer)
+          this.#refuse(`${who} gives another answer`, by, `with the nodes ${shown(state.nodes)}`);
+      }
+      return answer;
+    };
+  }
+
+  /** Raises each part of the state only when it is read, because answers that depend on the nodes alone are cached. */
+  #raisedView(state: SystemState<V>, by: number): SystemState<V> {
+    return new Proxy(state, {
+      get: (_, key: keyof SystemState<V>) => {
+        if (key === "memories" && !this.#hasCheckedMemories) this.#checkMemories();
+        return key === "requestsLeft" ? state[key] : raised(state[key], this.#keys, by);
+      },
+    });
+  }
+
+  /** The memories of the properties matter to this graph only if a predicate reads them. */
+  #checkMemories(): void {
+    this.#hasCheckedMemories = true;
+    const { parts, observations, lessons } = this.#graph.space.parts.observers.lessons;
+    for (const [index, property] of (this.#model.properties ?? []).entries()) {
+      const entries = lessons[index]!;
+      for (let at = 0; at < entries.length; at += 3) {
+        const [memory, { node, event }] = [parts[index]![entries[at]!], observations[entries[at + 1]!]!];
+        const next = property.observe(memory, node, event);
+        for (const by of heights) {
+          const higher = property.observe(
+            raised(memory, this.#keys, by),
+            node,
+            raised(event, this.#keys, by),
+          );
+          if (!sameText(higher, raised(next, this.#keys, by)))
+            this.#refuse(`"${property.name}" remembers something else`, by, `on ${shown(event)}`);
+        }
+      }
+    }
+  }
+
+  #refuse(what: string, by: number, where: string): never {
+    throw new ModelFault(
+      `\`counters\` (${this.#names}) must only be compared and counted up, but ${what} when all of them are ` +
+        `${by === 1 ? "one" : by.toLocaleString("en")} higher, ${where}.`,
+    );
+  }
+}

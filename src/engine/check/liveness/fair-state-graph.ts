@@ -1,0 +1,137 @@
+import type { Vocabulary } from "../../../protocols/core/index.ts";
+import type { Model } from "../../../protocols/core/model.ts";
+import { cutShort, stepKind } from "../engine/step-kind.ts";
+import { checkpoint } from "../interruption.ts";
+import type { FairGraph } from "./fair-components.ts";
+import { sending } from "./fair-steps.ts";
+import type { Edges, StateGraph } from "./state-graph.ts";
+
+/** The condition that the counters rise. */
+const rise = -1;
+/** A condition that nothing meets. */
+const impossible = -2;
+
+/**
+ * What is fair in a model. A condition is the id of an event:
+ *
+ * - a message under way arrives, or is lost because the node is down. In a message set, where it stays for ever, it arrives again and
+ *   again exactly if somebody keeps sending it to a node that is up;
+ * - a timer that runs rings, unless it is set again or cancelled;
+ * - a request that can be submitted is submitted;
+ * - a node that is down restarts, if the model says so.
+ *
+ * If counters rise in each lap, every message that bears one is consumed in time, or its counter would stay the least. What
+ * is left to demand is about messages that are equal up to their height. So there are two graphs to look at: one in which
+ * nothing rises, with the messages as they are, and one in which something rises again and again.
+ */
+export class FairStateGraph<V extends Vocabulary> implements FairGraph {
+  readonly size: number;
+  readonly starts: Int32Array;
+  readonly targets: Int32Array;
+  readonly #edges: Edges;
+  readonly #isRising: boolean;
+  readonly #model: Model<V>;
+  readonly #graph: StateGraph<V>;
+  readonly #degrees = new Map<number, "strong" | "weak" | "none">();
+  /** The conditions that only weak fairness demands. */
+  readonly #weak: ReadonlySet<number>;
+
+  constructor(model: Model<V>, graph: StateGraph<V>, counters: "stay" | "rise") {
+    const edges = graph.edges();
+    this.size = graph.size;
+    this.starts = edges.starts;
+    this.targets = edges.targets;
+    this.#edges = edges;
+    this.#isRising = counters === "rise";
+    this.#model = model;
+    this.#graph = graph;
+    const states = model.fairness === undefined ? 0 : graph.expanded;
+    const demanded = Array.from({ length: states }, (_, state) => this.demandedAt(state)).flat();
+    this.#weak = new Set(demanded.filter((condition) => this.#degree(condition) === "weak"));
+  }
+
+  /** How fair a run is to this event. */
+  #degree(condition: number): "strong" | "weak" | "none" {
+    const { fairness } = this.#model;
+    if (fairness === undefined) return "strong";
+    const known = this.#degrees.get(condition);
+    if (known !== undefined) return known;
+    const event = this.#graph.space.parts.events.value(condition);
+    const degree = fairness(
+      event.kind === "message"
+        ? { kind: "deliver", from: event.from, to: event.node, message: event.message }
+        : event,
+    );
+    this.#degrees.set(condition, degree);
+    return degree;
+  }
+
+  #demanded(conditions: readonly number[]): readonly number[] {
+    if (this.#model.fairness === undefined) return conditions;
+    return conditions.filter((condition) => this.#degree(condition) !== "none");
+  }
+
+  demandedBy(edge: number): readonly number[] {
+    const { how, what, sent } = this.#graph.steps.get(this.#edges.steps[edge]!);
+    const arrivals =
+      sent.length === 0
+        ? sent
+        : this.#demanded(this.#toNodesThatAreUp(sent, this.#graph.vector(this.targets[edge]!)));
+    const isArrival = this.#graph.space.parts.kind === "set" && how % cutShort === stepKind.deliver;
+    const demanded = isArrival ? [...arrivals, sending(what)] : arrivals;
+    if (this.#isRising) return this.#lowered(demanded);
+    return this.#edges.rises[edge] === 0 ? demanded : [impossible];
+  }
+
+  metBy(edge: number): readonly number[] {
+    const { met } = this.#graph.steps.get(this.#edges.steps[edge]!);
+    if (this.#weak.size > 0) {
+      // Weak fairness is content if the event is impossible again and again.
+      const possible = new Set(this.demandedAt(this.targets[edge]!));
+      return [...met, ...[...this.#weak].filter((condition) => !possible.has(condition))];
+    }
+    if (!this.#isRising) return met;
+    return this.#edges.rises[edge] === 0 ? this.#lowered(met) : [...this.#lowered(met), rise];
+  }
+
+  demandedAt(state: number): readonly number[] {
+    checkpoint();
+    const { nodes, budgets, events, hosts, budgetSlot } = this.#graph.space.parts;
+    const vector = this.#graph.vector(state);
+    const demanded = this.#arrivals(vector);
+    const { timers, crashes } = this.#model;
+    const ringsTimers = timers === "when quiet" ? !this.#graph.isBusy(state) : timers !== "off";
+    for (let node = 0; node < nodes; node++) {
+      const host = vector[node]!;
+      if (ringsTimers) demanded.push(...hosts.timers[host]!);
+      if (!hosts.isUp[host]! && crashes?.restart === "sooner or later")
+        demanded.push(hosts.restarts[host]![0]!);
+    }
+    for (const { event } of budgets.submissions(vector[budgetSlot]!)) {
+      if (hosts.isUp[vector[events.node[event]!]!]!) demanded.push(event);
+    }
+    return this.#isRising ? [...this.#lowered(demanded), rise] : this.#demanded(demanded);
+  }
+
+  #lowered(events: readonly number[]): readonly number[] {
+    const lowered = (event: number): number => this.#graph.relative!.loweredEvent(event);
+    return events.map((event) => (event < 0 ? sending(lowered(sending(event))) : lowered(event)));
+  }
+
+  /** The messages under way. On a fifo link, those in front demand to arrive too, and let them pass. */
+  #arrivals(vector: Int32Array): number[] {
+    const { base, events, kind } = this.#graph.space.parts;
+    if (kind === "set") return [];
+    const messages = vector.subarray(base);
+    // What waits behind a message that need not arrive cannot arrive itself.
+    const isAlone = kind === "fifo" && this.#model.fairness !== undefined;
+    const isFirst = (message: number, index: number): boolean =>
+      events.link[messages[index - 1] ?? -1] !== events.link[message];
+    return Array.from(isAlone ? messages.filter(isFirst) : messages);
+  }
+
+  #toNodesThatAreUp(messages: ArrayLike<number>, vector: Int32Array): number[] {
+    const { events, hosts } = this.#graph.space.parts;
+    return Array.from(messages).filter((message) => hosts.isUp[vector[events.node[message]!]!]);
+  }
+}

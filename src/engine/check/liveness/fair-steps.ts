@@ -1,0 +1,106 @@
+import type { Effect, Input, NodeId, Vocabulary } from "../../../protocols/core/index.ts";
+import type { Model } from "../../../protocols/core/model.ts";
+import { inOutcome } from "../../../protocols/core/outcomes.ts";
+import { PairMap } from "../engine/collections.ts";
+import type { Parts } from "../engine/parts.ts";
+import type { NumberedStep } from "../engine/space.ts";
+import { cutShort, effectsDone, outcomeOf, stepKind } from "../engine/step-kind.ts";
+
+/**
+ * A step as fairness sees it. Conditions are ids of events, "this message arrives" and "this timer rings", or {@link sending} of a
+ * message.
+ */
+interface FairStep extends NumberedStep {
+  /** The host that takes the step. */
+  readonly host: number;
+  readonly met: readonly number[];
+  /** In a message set, the messages that it sends. Elsewhere they demand to arrive as long as they are under way. */
+  readonly sent: readonly number[];
+}
+
+/** The condition that a message is sent, and back. */
+export const sending = (message: number): number => -3 - message;
+
+/** Gives ids to the steps of a model. */
+export class FairSteps<V extends Vocabulary> {
+  readonly #model: Model<V>;
+  readonly #parts: Parts<V>;
+  /** (host, what) → a number, and (that number, how) → id. */
+  readonly #inputs = new PairMap();
+  readonly #ids = new PairMap();
+  readonly #steps: FairStep[] = [];
+
+  constructor(model: Model<V>, parts: Parts<V>) {
+    this.#model = model;
+    this.#parts = parts;
+  }
+
+  get size(): number {
+    return this.#steps.length;
+  }
+
+  get(id: number): FairStep {
+    return this.#steps[id]!;
+  }
+
+  /** The id of a step, taken in the state of this vector. */
+  id(how: number, what: number, vector: Int32Array): number {
+    const isCrash = how % cutShort === stepKind.crash;
+    const host = this.#parts.locals.host(vector[isCrash ? what : this.#parts.events.node[what]!]!);
+    if (this.#inputs.get(host, what) < 0) this.#inputs.add(host, what, this.#steps.length);
+    const input = this.#inputs.get(host, what);
+    const known = this.#ids.get(input, how);
+    if (known >= 0) return known;
+    const id = this.#steps.push({ how, what, host, ...this.#conditions(how, what, host) }) - 1;
+    this.#ids.add(input, how, id);
+    return id;
+  }
+
+  #conditions(how: number, what: number, host: number): Pick<FairStep, "met" | "sent"> {
+    const { events, hosts, kind } = this.#parts;
+    const code = how % cutShort;
+    // A message to a node that is down arrives, and is lost.
+    if (code === stepKind.drop) return { met: hosts.isUp[host]! ? [] : [what], sent: [] };
+    if (code === stepKind.crash) return { met: [], sent: [] };
+    const node = events.node[what]!;
+    const effects = this.#effects(how, what, host);
+    const timers = effects.flatMap((effect) =>
+      effect.kind === "set-timer" || effect.kind === "cancel-timer"
+        ? [events.id({ kind: "timer", node, timer: effect.timer })]
+        : [],
+    );
+    const own = code === stepKind.restart ? events.id({ kind: "restart", node, disk: "kept" }) : what;
+    const sent = effects.flatMap((effect) =>
+      effect.kind === "send"
+        ? [events.id({ kind: "message", node: effect.to, from: node, message: effect.message })]
+        : [],
+    );
+    // A duplicate leaves the original in flight, which must still arrive: so no fair run repeats one message for ever.
+    if (code === stepKind.duplicate) return { met: timers, sent: [] };
+    if (kind !== "set") return { met: [own, ...timers], sent: [] };
+    return { met: [own, ...timers, ...sent.map(sending)], sent };
+  }
+
+  /** What the node does, up to its crash. */
+  #effects(how: number, what: number, host: number): readonly Effect<V>[] {
+    const { self, state, input } = this.argumentsOf(host, what);
+    const { result } = inOutcome(outcomeOf(how), (choose) =>
+      this.#model.protocol.step(state, input, { self, now: 0, choose }),
+    );
+    return result.effects.slice(0, effectsDone(how) || undefined);
+  }
+
+  /** What the protocol is called with when this host handles this event. */
+  argumentsOf(
+    host: number,
+    event: number,
+  ): { readonly self: NodeId; readonly state: V["state"]; readonly input: Input<V> } {
+    const { events, hosts } = this.#parts;
+    const { node, state, disk } = hosts.value(host);
+    return {
+      self: node,
+      state: events.isRestart(event) ? this.#model.protocol.initial(node) : hosts.states.value(state),
+      input: events.input(event, hosts.disks.value(disk)),
+    };
+  }
+}

@@ -156,7 +156,10 @@ async function update(setting: Setting, flags: SemesterFlags, fresh: string | nu
   await write({ kind: "text", text: semester.totals() }, join(places.grades, "total.csv"));
   if (fresh === null) {
     const members = new Set(semester.members.values());
-    const grades = semester.report.grades.filter(({ student }) => members.has(student));
+    // The page of each homework compares its programs, so this one need not.
+    const grades = semester.report.grades
+      .filter(({ student }) => members.has(student))
+      .map(({ program: _program, likeness: _likeness, ...grade }) => grade);
     await writeReport({ ...semester.report, grades }, { format: "html", out: join(places.grades, "total") });
     const open = course.homework.filter(({ name }) => !graded.some((one) => one.name === name));
     if (open.length > 0)

@@ -66,6 +66,18 @@ it("files under grades that are damaged or lost are computed again, with the sam
   expect(said).toMatch(/judged\.json is damaged, and will be computed again.*grades\.json is damaged/s);
 });
 
+it("copies are listed on the page of their homework, and not again with the totals", async () => {
+  await put({
+    "course.yaml": homework,
+    "class.csv": "Asha Rao\n",
+    "submissions/hw1/raoasha_1_2_ballots.ts": right,
+  });
+  await gradeHomework("hw1", { folder, allowWeakIsolation: true });
+  await writeTotal({ folder });
+  expect(await read("grades/hw1/pages/index.html")).toContain("the published solution");
+  expect(await read("grades/total/index.html")).not.toContain("Similar programs");
+});
+
 it("nobody gets the work of a namesake, and the better of two submissions counts", async () => {
   await put({
     "course.yaml": `${homework}points: { ballots: 10 }\nkeepUntil: 2020-01-01`,

@@ -129,6 +129,9 @@ export function boundsOf<V extends Vocabulary>(model: Model<V>, until?: Time): r
     model.time === undefined || timers === "off" ? timerBounds[timers] : "timers ring when they are due",
     ...(model.time === undefined ? [] : timeBounds(model.time, until)),
     ...crashBounds(crashes, namesOf(model)),
+    ...((model.stepInvariants?.length ?? 0) > 0 && (crashes?.most ?? 0) > 0
+      ? ["step invariants do not compare the state before a crash with the state after it"]
+      : []),
     ...(within === undefined ? [] : [within.name]),
     ...(model.constraint === undefined
       ? []

@@ -1,0 +1,13 @@
+import { expect, test } from "vitest";
+import { boundsOf } from "../../../src/course/verify/effort.ts";
+import { unchanged } from "../../../src/protocols/core/index.ts";
+
+test("the bounds say that step invariants do not see across a crash, if there can be one", () => {
+  const model = {
+    protocol: { name: "idle", initial: () => 0, step: unchanged },
+    nodes: 1,
+    stepInvariants: [{ name: "no step lowers the term", holds: () => true }],
+  };
+  expect(boundsOf({ ...model, crashes: { most: 1 } }).join()).toContain("step invariants do not compare");
+  expect(boundsOf(model).join()).not.toContain("step invariants");
+});

@@ -63,7 +63,7 @@ export interface Model<V extends Vocabulary> {
    *
    * This is sound because no node depends on a listener: its steps can be moved to the end of any run. Only the order
    * of observations changes, so a violation must not disappear if a listener decides later. That is true of agreement,
-   * validity and "learned implies chosen". By default there are no listeners.
+   * validity and "learned implies chosen". If the checker cannot confirm it, it searches all orders instead. By default there are no listeners.
    */
   readonly listeners?: readonly NodeId[];
   /**
@@ -77,7 +77,7 @@ export interface Model<V extends Vocabulary> {
   /**
    * The keys of numbers that are only compared with each other and counted up, such as the rounds of ballots. `eventually`
    * then takes states as equal if all these numbers differ by the same amount: a duel with ever higher ballots is a circle,
-   * and `within` bounds how far they are apart. The checker tests whether they are such numbers.
+   * and `within` bounds how far they are apart. The checker tests this at a sample of heights, and the verdict says so.
    */
   readonly counters?: readonly string[];
   /** Interchangeable nodes; by default none. Properties must not tell them apart. */
@@ -85,8 +85,8 @@ export interface Model<V extends Vocabulary> {
   /** The part of an infinite state space to explore. By default all of it. */
   readonly within?: Constraint<V>;
   /**
-   * The states from which a run may go on, over all nodes at once: CONSTRAINT of TLC. The states just outside are still looked at,
-   * but for `eventually`, which knows only runs that stay inside.
+   * The states from which a run may go on, over all nodes at once: CONSTRAINT of TLC. The states just outside are still looked at.
+   * Only a run that stays inside can violate an `eventually`; one that leaves while it waits makes the result "bound reached".
    */
   readonly constraint?: NamedPredicate<V> | StatePredicate<V>;
   /** How people say what happens in the protocol; what is left out is told as data. No verdict depends on it. */
@@ -120,7 +120,7 @@ export interface TimeBounds {
 export type NetworkModel =
   /**
    * Messages arrive in any order. `loss` is how many the network may lose, `duplication` how many it may deliver twice;
-   * 0 by default, `Infinity` is allowed.
+   * 0 by default, `Infinity` is allowed. Even then, no fair run repeats one message for ever.
    *
    * Only `eventually` needs loss. For all other properties, a lost message is the same as one that is still in flight.
    */
@@ -205,7 +205,8 @@ export interface Symmetry {
   readonly nodes: readonly NodeId[];
   /**
    * The keys under which ids of these nodes stand: in states, messages, requests and disks, at any depth, and in what
-   * the properties remember. Under each is one id, a sorted set of ids, or null.
+   * the properties remember. Under each is one id, a sorted set of ids, or null. Ids as the keys of a record or as
+   * positions in a list are not supported.
    */
   readonly idsUnder: readonly string[];
 }

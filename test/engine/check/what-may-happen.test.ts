@@ -114,15 +114,22 @@ const rules: Readonly<Record<string, () => void>> = {
     expect(endingsOf(diary({ sends: [] }, { requests }))).toEqual(["r"]);
     expect(happens(diary({ sends: [] }, { requests }), "r")).toBe(true);
   },
-  "A run that leaves it does not count, for `eventually` neither.": () => {
-    const constraint = {
-      name: "node 0 stays up",
-      holds: ({ nodes }) => nodes[0]!.isUp,
-    } satisfies Model<Diary>["constraint"];
-    const crashing = diary({ sends: ["a"] }, { crashes: oneCrash });
-    expect(happens(crashing, "a")).toBe(false);
-    expect(happens({ ...crashing, constraint }, "a")).toBe(true);
-  },
+  "A run ends where it leaves it. If it is still waiting for an `eventually`, that property is undecided.":
+    () => {
+      const constraint = {
+        name: "node 0 stays up",
+        holds: ({ nodes }) => nodes[0]!.isUp,
+      } satisfies Model<Diary>["constraint"];
+      const crashing = diary({ sends: ["a"] }, { crashes: oneCrash });
+      expect(happens(crashing, "a")).toBe(false);
+      const eventually: Model<Diary>["eventually"] = [
+        { name: "a", holds: ({ nodes }) => nodes[0]!.state?.includes("a") ?? false },
+      ];
+      expect(explore({ ...crashing, constraint, eventually })).toMatchObject({
+        violation: null,
+        undecided: ["a"],
+      });
+    },
 };
 
 describe("what may happen, as docs/checker.md says it", async () => {

@@ -139,9 +139,13 @@ export class Stepper<V extends Vocabulary> {
 
   /** Repeats every step, the last first, on a copy with its fields reversed. @throws StepFault if one gives another result. */
   repeatAll(): void {
+    // Many steps share their state or their input.
+    const copies = new Map<unknown, unknown>();
+    const reversed = <T>(data: T): T =>
+      (copies.get(data) ?? copies.set(data, reversedCopy(data)).get(data)) as T;
     for (const asked of this.#asked.toReversed()) {
       checkpoint();
-      if (this.#repeats(asked)) continue;
+      if (this.#repeats(asked, reversed(asked.state), reversed(asked.input))) continue;
       if (!isSame(this.#ask(this.#protocol, asked), asked.next))
         throw faultOf(this.#protocol, asked, "is not deterministic", memory);
       this.#probe(asked, true);
@@ -150,8 +154,7 @@ export class Stepper<V extends Vocabulary> {
   }
 
   /** Only compares, which is several times faster than {@link #ask}. That finds out what went wrong. */
-  #repeats({ node: self, state, input, now, next }: Asked<V>): boolean {
-    const [before, on] = [reversedCopy(state), reversedCopy(input)];
+  #repeats({ node: self, state, now, next }: Asked<V>, before: V["state"], on: Input<V>): boolean {
     let picks: readonly number[] | null = [];
     try {
       for (const { state: after, effectsId } of next) {
@@ -160,7 +163,8 @@ export class Stepper<V extends Vocabulary> {
         const way: ReturnType<typeof along<Transition<V>>> = along(picks, (choose) =>
           this.#protocol.step(before, on, { self, now, choose }),
         );
-        if (!equalsCopy(way.result.state, this.#states.value(after))) return false;
+        const result = way.result.state === before ? state : way.result.state;
+        if (!equalsCopy(result, this.#states.value(after))) return false;
         if (!equalsCopy(way.result.effects, this.#effects.value(effectsId))) return false;
         picks = way.next;
       }

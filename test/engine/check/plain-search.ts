@@ -1,4 +1,4 @@
-import { column, effects, entryOf, words, type Draft } from "./tiny-protocols.ts";
+import { alarm, column, effects, entryOf, words, type Draft, type EventKind } from "./tiny-protocols.ts";
 
 /**
  * What may happen to a tiny protocol, said as plainly as possible, and without a line of the model checker. docs/checker.md has the
@@ -22,6 +22,10 @@ interface State {
   readonly crashes: number;
   readonly loss: number;
   readonly duplication: number;
+  /** The memory of the draft's monitor. */
+  readonly level: number;
+  /** How often the timer of node 0 has expired, up to the draft's patience. */
+  readonly expiries: number;
 }
 
 /** Something that a fair run does not put off for ever. */
@@ -33,7 +37,7 @@ interface Edge {
   readonly demanded: readonly Condition[];
 }
 
-interface Found {
+export interface Found {
   readonly state: State;
   readonly depth: number;
   readonly edges: readonly Edge[];
@@ -46,6 +50,19 @@ const messageOf = (from: number, to: number, word: number): number => (from * 3 
 const receiverOf = (message: number): number => Math.floor(message / words) % 3;
 const wordOf = (message: number): number => message % words;
 const linkOf = (message: number): number => Math.floor(message / words);
+
+const inputKinds: readonly EventKind[] = [
+  "start",
+  "start",
+  ...Array<EventKind>(words).fill("message"),
+  "timer",
+  "request",
+];
+const effectKinds: readonly EventKind[] = ["set-timer", "cancel-timer", "persist", "decide"];
+
+/** All states of a draft, nearest first; null if there are more than `most`. */
+export const statesOf = (draft: Draft, most: number): readonly Found[] | null =>
+  new PlainSearch(draft).search(most);
 
 class PlainSearch {
   readonly #draft: Draft;
@@ -73,6 +90,8 @@ class PlainSearch {
       crashes: crashes.most,
       loss: this.#isSet ? 0 : network.loss,
       duplication: this.#isSet ? 0 : network.duplication,
+      level: 0,
+      expiries: 0,
     };
     for (let node = 0; node < nodes; node++) state = this.#start(state, node).state;
     this.#numberOf(state, 1);
@@ -101,8 +120,8 @@ class PlainSearch {
     const nodes = state.nodes.map(
       ({ isUp, mood, disk, hasTimer }) => `${isUp ? mood : "x"}${disk}${hasTimer ? "t" : ""}`,
     );
-    const { inFlight, requests, crashes, loss, duplication } = state;
-    const key = `${nodes.join()} ${inFlight.join()} ${requests.join()} ${crashes} ${loss} ${duplication}`;
+    const { inFlight, requests, crashes, loss, duplication, level, expiries } = state;
+    const key = `${nodes.join()} ${inFlight.join()} ${requests.join()} ${crashes} ${loss} ${duplication} ${level} ${expiries}`;
     const known = this.#numbers.get(key);
     if (known !== undefined) return known;
     const number = this.#states.push(state) - 1;
@@ -112,8 +131,8 @@ class PlainSearch {
   }
 
   #isBeyond({ nodes, inFlight }: State): boolean {
-    const { constraint } = this.#draft;
-    if (constraint === "few messages") return inFlight.length >= 3;
+    const { constraint, manyMessages = 3 } = this.#draft;
+    if (constraint === "few messages") return inFlight.length >= manyMessages;
     return constraint === "the last node stays up" && !nodes.at(-1)!.isUp;
   }
 
@@ -137,7 +156,9 @@ class PlainSearch {
   }
 
   #isSame(a: State, b: State): boolean {
-    return JSON.stringify([a.nodes, a.inFlight]) === JSON.stringify([b.nodes, b.inFlight]);
+    return (
+      a.level === b.level && JSON.stringify([a.nodes, a.inFlight]) === JSON.stringify([b.nodes, b.inFlight])
+    );
   }
 
   #mayRing(state: State): boolean {
@@ -167,9 +188,9 @@ class PlainSearch {
       if (state.loss > 0) steps.push({ state: { ...gone, loss: state.loss - 1 } });
       if (state.duplication > 0) {
         const spent = { ...state, duplication: state.duplication - 1 };
-        // A repeated message that changes nothing does not count.
-        for (const step of this.#withCrashes(spent, to, input, own))
-          if (!this.#isSame(spent, step.state)) steps.push(step);
+        // A copy is not the arrival of its original. One that changes nothing does not use up a limited number of copies.
+        for (const step of this.#withCrashes(spent, to, input, `repeated ${message}`))
+          if (state.duplication === Infinity || !this.#isSame(spent, step.state)) steps.push(step);
       }
     }
     const mayRing = this.#mayRing(state);
@@ -212,7 +233,10 @@ class PlainSearch {
     const isStart = input === column.start || input === column.restart;
     const { mood: before, disk } = state.nodes[node]!;
     const mood = input === column.start ? 0 : input === column.restart ? disk : before;
-    const entry = entryOf(this.#draft, node, input, mood);
+    const { monitor, patience, wanted } = this.#draft;
+    const isCounted = node === 0 && input === column.timer && patience !== undefined;
+    const givesUp = isCounted && state.expiries === patience;
+    const entry = givesUp ? { mood: wanted, effects: [] } : entryOf(this.#draft, node, input, mood);
     let next = withNode(state, node, { isUp: true, mood: entry.mood, ...(isStart && { hasTimer: false }) });
     const met: Condition[] = [];
     const demanded: Condition[] = [];
@@ -230,6 +254,15 @@ class PlainSearch {
           demanded.push(`arrives ${message}`);
         }
       }
+    }
+    if (isCounted && !givesUp) next = { ...next, expiries: state.expiries + 1 };
+    if (monitor !== undefined) {
+      const kinds = [
+        inputKinds[input]!,
+        ...entry.effects.slice(0, most).map((code) => effectKinds[code] ?? "send"),
+      ];
+      const after = (level: number, kind: EventKind): number => monitor[node]![kind]?.[level] ?? level;
+      next = { ...next, level: kinds.reduce(after, state.level) };
     }
     const isHeard = (one: Condition): boolean => next.nodes[receiverOf(Number(one.split(" ")[1]))]!.isUp;
     return { state: next, met, demanded: demanded.filter(isHeard), effects: entry.effects.length };
@@ -295,19 +328,44 @@ export function judgeAtRest(draft: Draft, most: number): Verdict | null {
   return { isBroken: wrong !== undefined, states: found.length, steps: wrong ? wrong.depth - 1 : null };
 }
 
+/** How many steps a shortest run has that raises the alarm or ends in a wrong state; null if there is none. */
+export function stepsToViolation(
+  found: readonly Found[],
+  isWrong?: (moods: readonly (number | null)[], messages: number) => boolean,
+): number | null {
+  const wrong = found.find(
+    ({ state: { nodes, inFlight, level } }) =>
+      level === alarm ||
+      isWrong?.(
+        nodes.map(({ isUp, mood }) => (isUp ? mood : null)),
+        inFlight.length,
+      ) === true,
+  );
+  return wrong === undefined ? null : wrong.depth - 1;
+}
+
 /** Whether each fair run comes to the wanted mood of node 0. Null if there are too many states. */
 export function judgeEventually(draft: Draft, most: number): Verdict | null {
-  const found = new PlainSearch(draft).search(most);
-  if (found === null) return null;
-  const waits = found.map(
-    ({ state: { nodes }, isBeyond }) => !isBeyond && !(nodes[0]!.isUp && nodes[0]!.mood === draft.wanted),
-  );
+  const found = statesOf(draft, most);
+  return found && { isBroken: livenessOf(found, draft) === "violated", states: found.length, steps: null };
+}
+
+/** The verdict on the same question, among these states. */
+export function livenessOf(
+  found: readonly Found[],
+  { wanted, due }: Pick<Draft, "wanted" | "due">,
+): "violated" | "cut off" | "no fair run" | "held" {
+  const waits = found.map(({ state: { nodes } }) => !(nodes[0]!.isUp && nodes[0]!.mood === wanted));
   const begins = found.map(
-    ({ state: { nodes } }) => draft.due < 0 || (nodes.at(-1)!.isUp && nodes.at(-1)!.mood === draft.due),
+    ({ state: { nodes } }) => due < 0 || (nodes.at(-1)!.isUp && nodes.at(-1)!.mood === due),
   );
   const region = new Set([...found.keys()].filter((number) => waits[number]! && begins[number]!));
   for (const number of region) for (const { to } of found[number]!.edges) if (waits[to]!) region.add(to);
-  return { isBroken: hasFairRun(found, region, new Set()), states: found.length, steps: null };
+  const inside = (numbers: Iterable<number>): ReadonlySet<number> =>
+    new Set([...numbers].filter((number) => !found[number]!.isBeyond));
+  if (hasFairRun(found, inside(region), new Set())) return "violated";
+  if (inside(region).size < region.size) return "cut off";
+  return hasFairRun(found, inside(found.keys()), new Set()) ? "held" : "no fair run";
 }
 
 /**
@@ -321,14 +379,8 @@ function hasFairRun(
 ): boolean {
   const isOpen = ({ to, demanded }: Edge): boolean =>
     states.has(to) && !demanded.some((one) => barred.has(one));
-  const left = new Set(states);
-  while (left.size > 0) {
-    const [first] = left;
-    const ahead = reach(first!, (number) => found[number]!.edges.filter(isOpen).map(({ to }) => to));
-    const together = new Set(
-      [...ahead].filter((number) => left.has(number) && reaches(found, number, first!, isOpen)),
-    );
-    for (const number of together) left.delete(number);
+  const next = (number: number): readonly number[] => found[number]!.edges.filter(isOpen).map(({ to }) => to);
+  for (const together of componentsOf(states, next)) {
     const inside = [...together].flatMap((number) =>
       found[number]!.edges.filter((edge) => isOpen(edge) && together.has(edge.to)),
     );
@@ -344,15 +396,32 @@ function hasFairRun(
   return false;
 }
 
-const reaches = (
-  found: readonly Found[],
-  from: number,
-  to: number,
-  isOpen: (edge: Edge) => boolean,
-): boolean => reach(from, (number) => found[number]!.edges.filter(isOpen).map((edge) => edge.to)).has(to);
-
-function reach(from: number, next: (number: number) => readonly number[]): ReadonlySet<number> {
-  const reached = new Set([from]);
-  for (const number of reached) for (const to of next(number)) reached.add(to);
-  return reached;
+/** The sets of states that reach each other, by Kosaraju's algorithm: the checker uses Tarjan's. */
+function componentsOf(
+  states: ReadonlySet<number>,
+  next: (number: number) => readonly number[],
+): readonly ReadonlySet<number>[] {
+  const before = new Map([...states].map((number) => [number, [] as number[]]));
+  const finished: number[] = [];
+  const left = new Set(states);
+  // A negative entry means that everything after that state has been visited.
+  for (const stack = [...states]; stack.length > 0;) {
+    const number = stack.pop()!;
+    if (number < 0) finished.push(~number);
+    else if (left.delete(number)) {
+      stack.push(~number);
+      for (const to of next(number)) {
+        before.get(to)!.push(number);
+        stack.push(to);
+      }
+    }
+  }
+  const unassigned = new Set(states);
+  return finished.toReversed().flatMap((root) => {
+    if (!unassigned.delete(root)) return [];
+    const together = new Set([root]);
+    for (const number of together)
+      for (const from of before.get(number)!) if (unassigned.delete(from)) together.add(from);
+    return [together];
+  });
 }

@@ -1,5 +1,5 @@
 import * as fc from "fast-check";
-import type { Effect, Protocol } from "../../../src/protocols/core/index.ts";
+import type { Effect, Observation, Protocol } from "../../../src/protocols/core/index.ts";
 import type { Model } from "../../../src/engine/check/index.ts";
 
 /**
@@ -15,11 +15,11 @@ export interface Tiny {
   readonly decision: number;
 }
 
-const moods = 3;
+export const moods = 3;
 export const words = 2;
 /** The inputs of a node, as columns of its table. */
 export const column = { start: 0, restart: 1, message: 2, timer: 2 + words, request: 3 + words } as const;
-const columns = 4 + words;
+export const columns = 4 + words;
 
 /** What a node does on one input in one mood: see {@link effectOf}. */
 export interface Entry {
@@ -49,7 +49,19 @@ export interface Draft {
   readonly wanted: number;
   readonly due: number;
   readonly constraint: "none" | "few messages" | "the last node stays up";
+  /** From how many messages in flight on they are not "few"; by default 3. */
+  readonly manyMessages?: number;
+  /**
+   * A property whose memory is a level. By node and kind of event, the next level for each level; an event without an entry changes
+   * nothing. The property is violated at {@link alarm}.
+   */
+  readonly monitor?: readonly Readonly<Partial<Record<EventKind, readonly number[]>>>[];
+  /** After so many expiries of its timer, node 0 answers the next one by taking the wanted mood. */
+  readonly patience?: number;
 }
+
+export type EventKind = Observation<Tiny>["kind"];
+export const alarm = 3;
 
 export const entryOf = ({ table }: Draft, node: number, input: number, mood: number): Entry =>
   table[(node * columns + input) * moods + mood]!;
@@ -94,7 +106,7 @@ function protocolOf(draft: Draft): Protocol<Tiny> {
 
 /** The model, without a question. */
 export function modelOf(draft: Draft): Model<Tiny> {
-  const { nodes, network, crashes, timers, asked, constraint } = draft;
+  const { nodes, network, crashes, timers, asked, constraint, manyMessages = 3 } = draft;
   const last = nodes - 1;
   return {
     protocol: protocolOf(draft),
@@ -103,7 +115,7 @@ export function modelOf(draft: Draft): Model<Tiny> {
     crashes,
     timers,
     requests: asked.map((node) => ({ node, request: "go" })),
-    ...(constraint === "few messages" && { constraint: ({ inFlight }) => inFlight.length < 3 }),
+    ...(constraint === "few messages" && { constraint: ({ inFlight }) => inFlight.length < manyMessages }),
     ...(constraint === "the last node stays up" && { constraint: (state) => state.nodes[last]!.isUp }),
   };
 }

@@ -188,7 +188,6 @@ describe.concurrent("paxoslab verify", () => {
          return again(input.kind === "start" ? state : state + 1);
        };
        export const protocol = { name: "endless", initial: () => 0, step };
-       export const nodes = 1;
        export const deadMessages = "kept";`,
     );
     const { code, out } = await verify(["endless.ts"], (pid) => {

@@ -261,4 +261,4 @@ function sourceLines(sources: Sources = []): readonly string[] {
 
 /** How to get rid of the strongest source for which a way is known. */
 export const adviceOn = (sources: Sources): readonly string[] =>
-  sources.flatMap((source) => ("advice" in source ? [String(source.advice)] : [])).slice(0, 1);
+  sources.flatMap(({ advice }) => advice ?? []).slice(0, 1);

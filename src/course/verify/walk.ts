@@ -44,6 +44,9 @@ export type Walker<V extends Vocabulary> = (plan: WalkPlan) => Promise<readonly 
 
 export const usualWalks = 100_000;
 
+/** In milliseconds: `setTimeout` fires at once for anything longer. */
+const longestTimeout = 2 ** 31 - 1;
+
 const defaultMegabytes = defaultMemory / 2 ** 20;
 
 /** How long walks and searches work before they yield to the event loop, in milliseconds. */
@@ -106,6 +109,11 @@ export async function shareWalks<V extends Vocabulary>(
   /** Later seeds are of no interest. */
   let lastSeed = Infinity;
   const overdue = new AbortController();
+  // Another thread starts late, so its own count of the seconds would end late too.
+  const deadline = setTimeout(
+    () => overdue.abort(),
+    Math.min(1000 * (plan.seconds ?? Infinity), longestTimeout),
+  );
   let timer: ReturnType<typeof setTimeout> | undefined;
   const walkPart = async (walker: Walker<V>, index: number): Promise<readonly WalkReport<V>[]> => {
     const stop = new AbortController();
@@ -131,7 +139,10 @@ export async function shareWalks<V extends Vocabulary>(
       throw error;
     }
   };
-  const parts = await Promise.all(walkers.map(walkPart)).finally(() => clearTimeout(timer));
+  const parts = await Promise.all(walkers.map(walkPart)).finally(() => {
+    clearTimeout(timer);
+    clearTimeout(deadline);
+  });
   return lastSeed < Infinity ? parts.find((part) => seedOfViolation(part) === lastSeed)! : parts.flat();
 }
 

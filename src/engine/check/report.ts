@@ -97,7 +97,7 @@ export interface Report<V extends Vocabulary> {
   readonly growth: string | null;
   /** Of a search that a limit ended, or of a large one: what multiplies the states, the strongest first. */
   readonly sources?: readonly StateSource[];
-  /** If the search cannot honour one of its limits: why, in a sentence. It is there before the first `advance`. */
+  /** What to know about the limits of the search. If it cannot honour one, this says so before the first `advance`. */
   readonly warning?: string;
   /** The random walks, if some were taken. */
   readonly walks?: WalkEffort;
@@ -118,6 +118,8 @@ export interface Waiting {
 export interface StateSource {
   readonly part: string;
   readonly times: number;
+  /** How to model this part with fewer states, if there is a known way. */
+  readonly advice?: string;
 }
 
 /** How many random walks were taken, and what they saw. */

@@ -31,19 +31,13 @@ const kinds = [
 ] as const;
 
 describe("a deadline ends the work at the next step of the protocol", () => {
-  it.each(kinds.slice(0, 3))("in %s", async (_, changes) => {
+  it.each(kinds)("in %s", async (_, changes) => {
     const { model, clock } = counter(changes);
     const again = async (): Promise<typeof model.protocol> => model.protocol;
     const { outcome } = await verify(model, { shouldStop: () => clock.steps >= 205, again });
     expect(outcome).toEqual({ kind: "bound reached", bound: "stopped" });
-    expect(clock.steps).toBe(205);
-  });
-
-  it("in a search for liveness, which may still repeat the steps of one state", async () => {
-    const { model, clock } = counter(kinds[3][1]);
-    const { outcome } = await verify(model, { shouldStop: () => clock.steps >= 205 });
-    expect(outcome).toEqual({ kind: "bound reached", bound: "stopped" });
-    expect(clock.steps).toBeLessThan(260);
+    // Liveness needs a second search, and a node's start is never interrupted: it is taken, and repeated once.
+    expect(clock.steps).toBeLessThanOrEqual("eventually" in changes ? 207 : 205);
   });
 
   it("in the middle of a random walk", async () => {

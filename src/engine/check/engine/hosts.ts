@@ -56,14 +56,6 @@ export class Hosts<V extends Vocabulary> {
     return this.#ids.get(key) ?? this.#add(host, key);
   }
 
-  /** The states of this node, in the order of discovery. */
-  statesOf(node: NodeId): readonly V["state"][] {
-    const found = new Set(
-      this.#hosts.filter((host) => host.isUp && host.node === node).map(({ state }) => state),
-    );
-    return [...found].map((state) => this.states.value(state));
-  }
-
   crashed(id: number): number {
     const known = this.#crashed[id]!;
     if (known >= 0) return known;

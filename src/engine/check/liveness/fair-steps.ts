@@ -5,6 +5,8 @@ import { PairMap } from "../engine/collections.ts";
 import type { Parts } from "../engine/parts.ts";
 import type { NumberedStep } from "../engine/space.ts";
 import { cutShort, effectsDone, outcomeOf, stepKind } from "../engine/step-kind.ts";
+import { checkpoint } from "../interruption.ts";
+import { muted } from "../surroundings.ts";
 
 /**
  * A step as fairness sees it. Conditions are ids of events, "this message arrives" and "this timer rings", or {@link sending} of a
@@ -84,8 +86,9 @@ export class FairSteps<V extends Vocabulary> {
   /** What the node does, up to its crash. */
   #effects(how: number, what: number, host: number): readonly Effect<V>[] {
     const { self, state, input } = this.argumentsOf(host, what);
+    checkpoint();
     const { result } = inOutcome(outcomeOf(how), (choose) =>
-      this.#model.protocol.step(state, input, { self, now: 0, choose }),
+      muted(() => this.#model.protocol.step(state, input, { self, now: 0, choose })),
     );
     return result.effects.slice(0, effectsDone(how) || undefined);
   }

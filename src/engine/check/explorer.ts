@@ -202,7 +202,8 @@ export class SafetyExplorer<V extends Vocabulary> implements Explorer<V> {
     const checked = unlessInterrupted(() => {
       const isExhausted = search.ended === "exhausted";
       const isWatched = this.#limits.surroundings !== "not watched";
-      const assumptions = checkPremises(model, space, { isExhausted, isWatched, isUnconfirmed });
+      const violated = search.violation?.property;
+      const assumptions = checkPremises(model, space, { isExhausted, violated, isWatched, isUnconfirmed });
       // The check of the listeners shows the properties further events, so the gaps come first.
       const gaps = isExhausted ? gapsIn(model, space.parts, { states, outside }) : [];
       const delaysListeners = isExhausted && space instanceof ProtocolSpace && model.listeners !== undefined;

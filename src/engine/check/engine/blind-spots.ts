@@ -11,6 +11,7 @@ import type { Parts } from "./parts.ts";
  * Checks `watches` and `sees`: shows each property every event that they hide from it, with every memory that it has had.
  *
  * @param maxCalls if a property has more combinations of event and memory, it gets an even sample of them.
+ * @param only the name of the one property to check; by default all are.
  * @returns what the verdict has to assume.
  * @throws ModelFault if a property needs a hidden event.
  */
@@ -18,10 +19,12 @@ export function checkBlindSpots<V extends Vocabulary>(
   properties: readonly GuardedProperty<V>[],
   { answers, observers }: Parts<V>,
   maxCalls: number,
+  only?: string,
 ): readonly string[] {
   let all: readonly Seen<V>[] | undefined;
   return properties.flatMap((guarded, index) => {
     const property = guarded.unguarded ?? guarded;
+    if (only !== undefined && property.name !== only) return [];
     if (property.watches === undefined && property.sees === undefined) return [];
     all ??= [...answers.observations()];
     const hidden = all.filter(

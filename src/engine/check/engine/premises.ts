@@ -34,6 +34,8 @@ const maxCalls = { exhausted: 2_000_000, otherwise: 20_000 };
 
 interface Circumstances {
   readonly isExhausted: boolean;
+  /** The property that the search found violated. That verdict does not depend on the others. */
+  readonly violated: string | undefined;
   /** As `surroundings` of the limits. Steps that run behind other code are too expensive to repeat them all. */
   readonly isWatched: boolean;
   /** Whether the search continues a saved one that has no digests. */
@@ -50,7 +52,7 @@ interface Circumstances {
 export function checkPremises<V extends Vocabulary>(
   model: GuardedModel<V>,
   space: ProtocolSpace<V> | TimedSpace<V>,
-  { isExhausted, isWatched, isUnconfirmed }: Circumstances,
+  { isExhausted, violated, isWatched, isUnconfirmed }: Circumstances,
 ): readonly string[] {
   const { properties = [], time, constraint, symmetry } = model;
   const { parts } = space;
@@ -59,7 +61,12 @@ export function checkPremises<V extends Vocabulary>(
       parts.stepper.repeatAll();
       repeatObservations(model, parts);
     } else parts.stepper.askAgain();
-    return checkBlindSpots(properties, parts, isExhausted ? maxCalls.exhausted : maxCalls.otherwise);
+    return checkBlindSpots(
+      properties,
+      parts,
+      isExhausted ? maxCalls.exhausted : maxCalls.otherwise,
+      violated,
+    );
   });
   if (!isExhausted) return blindSpots;
   const needsDigests = properties.length > 0 || constraint !== undefined || symmetry !== undefined;

@@ -1,38 +1,36 @@
 /**
- * Notes what a release gives for each call of the folder `calls`, and which of its functions take one argument:
+ * Records what programs and users may rely on in a release: its types, its outputs and exit codes, a sample of each stored
+ * format, the result of each call in the folder `calls`, and which of its functions take one argument.
  *
  *     git worktree add ../release COMMIT && (cd ../release && npm ci)
- *     node test/released/record.ts ../release
+ *     node dev/launch.js test/released/record.ts ../release
  *
- * Without a folder, it notes what the sources give for calls that have no result yet.
+ * Samples that exist are kept. Without a folder, it only records what the sources give for calls that have no result yet.
  */
 import { execFileSync } from "node:child_process";
-import { globSync, readFileSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { existsSync, globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import ts from "typescript-5";
 import { format, parse, results, type Call } from "./calls.ts";
+import { observeOutputs, recordOutputs } from "./outputs/observe.ts";
+import { recordSamples } from "./record-samples.ts";
+import { hasSamples } from "./samples.ts";
+import { declarationsOf, entryPointsOf, recordDeclarations } from "./types/declarations.ts";
 
 const here = import.meta.dirname;
 const [folder] = process.argv.slice(2);
-const root = folder ?? join(here, "../..");
+const root = folder === undefined ? join(here, "../..") : resolve(folder);
 
 /** The file of each entry point, in `dist` or in `src`. */
 function entryPoints(place: "dist" | "src"): ReadonlyMap<string, string> {
-  const { exports } = JSON.parse(readFileSync(join(root, "package.json"), "utf8")) as {
-    readonly exports: Readonly<Record<string, string | { readonly default: string }>>;
-  };
-  const found = Object.entries(exports).flatMap(([name, target]) => {
-    if (typeof target === "string") return [];
-    const path =
-      place === "dist" ? target.default : target.default.replace("dist/", "src/").replace(/js$/, "ts");
-    const [before = "", after = ""] = path.slice(2).split("*");
-    return globSync(path, { cwd: root }).map((file): [string, string] => {
-      const star = file.slice(before.length, file.length - after.length);
-      return [`paxoslab${name.slice(1).replace("*", star)}`, join(root, file)];
-    });
-  });
-  return new Map(found);
+  return new Map(
+    Object.entries(entryPointsOf(root, "default")).map(([name, file]) => [
+      name,
+      join(root, place === "dist" ? file : file.replace("dist/", "src/").replace(/js$/, "ts")),
+    ]),
+  );
 }
 
 /** The exported functions that can be called with one argument, and take no more, by entry point. */
@@ -103,5 +101,13 @@ if (folder !== undefined) {
   for (const [name, functions] of Object.entries(takingOne()))
     known[name] = [...new Set([...(known[name] ?? []), ...functions])].sort();
   writeFileSync(list, `${JSON.stringify(known, null, 2)}\n`);
+
+  recordDeclarations(release, declarationsOf(root));
+  const scratch = mkdtempSync(join(tmpdir(), "release-"));
+  recordOutputs(release, await observeOutputs(root, scratch));
+  // Version 0.1.0 lacks several of the formats.
+  const hasAllFormats = existsSync(join(root, "src/course/evening"));
+  if (hasAllFormats && !hasSamples(release)) await recordSamples(release, root, scratch);
+  rmSync(scratch, { recursive: true });
 }
 process.exit();

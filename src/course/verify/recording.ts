@@ -6,6 +6,8 @@ import type { Settings } from "../../protocols/core/family.ts";
 export interface Recording {
   readonly format: "paxoslab-counterexample";
   readonly version: 1;
+  /** The release that wrote the file. Missing up to 0.2.0. */
+  readonly paxoslab?: string;
   readonly subject: RecordedSubject;
   readonly property: string;
   readonly problem: string;
@@ -32,12 +34,13 @@ export function parseRecording(text: string): Recording {
   } catch (error) {
     throw new RecordingError(`It is not JSON (${(error as Error).message}).`);
   }
-  const { format, version, subject, script, loop } = (data ?? {}) as Partial<Recording>;
+  const { format, version, paxoslab, subject, script, loop } = (data ?? {}) as Partial<Recording>;
   if (format !== "paxoslab-counterexample") {
     throw new RecordingError(`It lacks "format": "paxoslab-counterexample", which verify --save writes.`);
   }
+  const advice = typeof paxoslab === "string" ? ` Update to paxoslab ${paxoslab}, which wrote it.` : "";
   if (version !== 1)
-    throw new RecordingError(`It has version ${String(version)}; this program reads version 1.`);
+    throw new RecordingError(`It has version ${String(version)}; this program reads version 1.${advice}`);
   if (!Array.isArray(script) || script.some((action) => typeof action?.kind !== "string")) {
     throw new RecordingError(`Its "script" is not a list of actions.`);
   }

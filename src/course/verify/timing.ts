@@ -172,7 +172,8 @@ export function allowsOtherOrder<V extends Vocabulary>(
   const { eventually: _, fairness: _fairness, symmetry: __, listeners: ___, ...rest } = model;
   if (rest.timers === "when quiet") return "perhaps";
   const answer = (): "yes" | "perhaps" | "no" => {
-    if (happensWithMoreRings(guardedModel({ ...rest, time: { tick: seconds(3_600) } }), script, property)) return "yes";
+    if (happensWithMoreRings(guardedModel({ ...rest, time: { tick: seconds(3_600) } }), script, property))
+      return "yes";
     const tick = spans.reduce(greatestCommonDivisor, 0) || milliseconds(1);
     const limits = { states: most.whole, memory: 2 ** 26, surroundings: "not watched" } as const;
     const { ended, violation } = explore({ ...rest, time: { tick } }, limits);

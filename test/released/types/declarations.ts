@@ -1,5 +1,5 @@
 /** The public type declarations of a build, as plain data that can be recorded and compared. */
-import { globSync, readFileSync } from "node:fs";
+import { globSync, readFileSync, writeFileSync } from "node:fs";
 import { join, posix } from "node:path";
 import { gunzipSync, gzipSync } from "node:zlib";
 import ts from "typescript-5";
@@ -47,10 +47,10 @@ export function declarationsOf(root: string): Declarations {
   return { entryPoints, files };
 }
 
-export const recordingOf = (release: string): string => join(import.meta.dirname, `${release}.json.gz`);
+const recordingOf = (release: string): string => join(import.meta.dirname, `${release}.json.gz`);
 
-export const packed = (declarations: Declarations): Buffer =>
-  gzipSync(JSON.stringify(declarations), { level: 9 });
+export const recordDeclarations = (release: string, declarations: Declarations): void =>
+  writeFileSync(recordingOf(release), gzipSync(JSON.stringify(declarations), { level: 9 }));
 
 export const recordedDeclarations = (release: string): Declarations =>
   JSON.parse(gunzipSync(readFileSync(recordingOf(release))).toString()) as Declarations;

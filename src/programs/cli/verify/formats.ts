@@ -18,6 +18,7 @@ import { inWords, type Vocabulary } from "../../../protocols/core/index.ts";
 import { cannotBeRead, CliError, fileTrouble } from "../errors.ts";
 import { verifyExitCode } from "../exit-codes.ts";
 import type { Task, Verdict } from "./ask.ts";
+import { version } from "../../../notebook/runtime/version.ts";
 
 export function searchJson(found: VerificationResult<Vocabulary>): object {
   const { report, counterexample } = found;
@@ -97,7 +98,7 @@ export function recordingOf(
   subject: Recording["subject"],
 ): Recording {
   const format = "paxoslab-counterexample";
-  return { format, version: 1, subject, property, problem, script, ...(loop && { loop }) };
+  return { format, version: 1, paxoslab: version, subject, property, problem, script, ...(loop && { loop }) };
 }
 
 /** How a test file gets at the model. @param isDefault whether a file has it as its default export. */
@@ -127,9 +128,14 @@ export async function readSearch(path: string): Promise<SavedSearch> {
   const bytes = await readBytes(path, fileLimits.savedSearch, checkStart).catch((error: unknown) => {
     throw error === wrongKind ? error : cannotBeRead(path, error, verifyExitCode.file);
   });
-  const found = Object(contentOf(bytes)) as Partial<SavedSearch>;
-  if (found.format === "paxoslab-search" && found.version === 1) return found as SavedSearch;
-  throw wrongKind;
+  const found = Object(contentOf(bytes)) as Partial<SavedSearch> & { readonly paxoslab?: string };
+  if (found.format !== "paxoslab-search") throw wrongKind;
+  if (found.version === 1) return found as SavedSearch;
+  const writer = found.paxoslab ?? "a later release";
+  throw new CliError(
+    `${path} was written by ${writer}, in a newer format: update paxoslab.`,
+    verifyExitCode.file,
+  );
 }
 
 /** Null if it was not written by {@link writeSearch}. */
@@ -150,7 +156,7 @@ export async function writeSearch(path: string, saved: SavedSearch | null): Prom
     return;
   }
   try {
-    const bytes = serialize(saved);
+    const bytes = serialize({ ...saved, paxoslab: version });
     const { bytes: max, kind } = fileLimits.savedSearch;
     if (bytes.length > max)
       throw new RangeError(

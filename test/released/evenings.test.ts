@@ -1,0 +1,21 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, it } from "vitest";
+import { openEvening } from "../../src/course/evening/saved.ts";
+import { folderOfTest } from "../folders.ts";
+import { outcomeOf } from "./evening-outcome.ts";
+import { unpackSamples } from "./samples.ts";
+
+// If this fails after a change of the rules, do not record it again: see `eveningFormat`.
+it("evenings saved by 0.2.0 replay with the same votes and steps", async () => {
+  const folder = folderOfTest();
+  await unpackSamples("01e32498", folder);
+  const recorded = readFileSync(join(folder, "evenings.jsonl"), "utf8")
+    .trim()
+    .split("\n")
+    .map((line) => JSON.parse(line) as { readonly file: unknown; readonly outcome: unknown });
+  expect(recorded).toHaveLength(30);
+  expect(recorded.map(({ file }) => outcomeOf(openEvening(file)))).toEqual(
+    recorded.map(({ outcome }) => outcome),
+  );
+});

@@ -1,0 +1,3 @@
+title: A short workshop
+steps:
+  - { title: The acceptor, minutes: 30, exercise: acceptor }

@@ -1,0 +1,37 @@
+import { expect, it } from "vitest";
+import { recordedOutputs } from "./observe.ts";
+import { differences, fieldsOfCsv, fieldsOfJson } from "./shape.ts";
+
+it("finds the breaks that 0.2.0 made: fields of the report, signatures of completions, and exit codes", () => {
+  expect(differences(recordedOutputs("a66399b5"), recordedOutputs("01e32498"))).toEqual(
+    expect.arrayContaining([
+      "file report.json: $.grades[].likeness is gone",
+      "file report.json: $.grades[].isPublished is gone",
+      "kernel: complete_reply: $.metadata._jupyter_types_experimental[].signature is gone",
+      "verify message-set-paxos --replay counterexample.json: ends with 2, not 4",
+    ]),
+  );
+});
+
+const between = (before: Record<string, string>, after: Record<string, string>): readonly string[] =>
+  differences({ x: { status: 0, fields: before } }, { x: { status: 0, fields: after } });
+
+it("compares types and tags, but neither wording nor new fields", () => {
+  const before = fieldsOfJson({ kind: "held", states: 5, text: "Held.", run: { steps: [1] } });
+  expect(
+    between(
+      before,
+      fieldsOfJson({ kind: "held", states: 6, text: "It holds.", run: { steps: [2] }, more: 1 }),
+    ),
+  ).toEqual([]);
+  expect(between(before, fieldsOfJson({ kind: "safe", states: "5", text: "Held." }))).toEqual([
+    'x: $.kind is "safe", not "held"',
+    "x: $.states is string, not number",
+    "x: $.run is gone",
+  ]);
+});
+
+it("allows new columns only at the end", () => {
+  expect(between(fieldsOfCsv("a,b"), fieldsOfCsv("a,b,c"))).toEqual([]);
+  expect(between(fieldsOfCsv("a,b"), fieldsOfCsv("a,c,b"))).toEqual(["x: column 2 is c, not b"]);
+});

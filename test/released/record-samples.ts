@@ -1,0 +1,111 @@
+/** Keeps one sample of each format that a release stores, written by that release's own code. */
+import { cpSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import type * as Evenings from "../../src/course/evening/evening.ts";
+import { eveningKinds, presses, type Press } from "../../src/course/evening/moves.ts";
+import type * as HandIn from "../../src/programs/grader/intake/hand-in.ts";
+import { createRandom, nodes } from "../../src/protocols/core/index.ts";
+import { outcomeOf } from "./evening-outcome.ts";
+import { run, type Place } from "./outputs/commands.ts";
+import { clientOf, workshopIn } from "./outputs/servers.ts";
+import { packSamples } from "./samples.ts";
+
+/** What `observeOutputs` and the functions below leave in their folder. */
+const samples = [
+  "work",
+  "work.json",
+  "ran/notebook.ipynb",
+  "report.json",
+  "experiment.json",
+  "history.jsonl",
+  "counterexample.json",
+  "raft-run.json",
+  "counter.search",
+  "paxos.search",
+  "semester",
+  "new-semester/course.yaml",
+  "hand-in",
+  "evenings.jsonl",
+  "evening.yaml",
+  "evening-room/room.sqlite",
+];
+
+/** @param folder has the results of `observeOutputs` for the same release. */
+export async function recordSamples(release: string, root: string, folder: string): Promise<void> {
+  const place = { program: join(root, "dist/programs/cli/bin.js"), folder };
+  const sourceOf = async <Module>(path: string) =>
+    (await import(pathToFileURL(join(root, "src", path)).href)) as Module;
+
+  const { handInFile } = await sourceOf<typeof HandIn>("programs/grader/intake/hand-in.ts");
+  const text = readFileSync(join(folder, "class/Asha_Rao/acceptor.ts"), "utf8");
+  const handedIn = handInFile({ slug: "acceptor", text, student: "Asha Rao" }, { points: 13, of: 13 });
+  mkdirSync(join(folder, "hand-in"));
+  writeFileSync(join(folder, "hand-in", handedIn.name), handedIn.text);
+
+  const { Evening } = await sourceOf<typeof Evenings>("course/evening/evening.ts");
+  const evenings = nodes(30).map((seed) => playedAtRandom(Evening, seed));
+  const lines = evenings.map(
+    (evening) => `${JSON.stringify({ file: evening.saved, outcome: outcomeOf(evening) })}\n`,
+  );
+  writeFileSync(join(folder, "evenings.jsonl"), lines.join(""));
+
+  await run(place, "semester init 2026-10-05 --folder new-semester");
+  await run(place, "verify election --save raft-run.json");
+  await run(place, "verify register-paxos --max-states 300 --save-search paxos.search");
+  await playInRoom(place);
+  // The work folder has a link to the installed package.
+  const filter = (path: string): boolean => !path.endsWith("node_modules");
+  for (const path of samples)
+    cpSync(join(folder, path), join(folder, "samples", path), { recursive: true, filter });
+  await packSamples(release, join(folder, "samples"));
+}
+
+/** Every button is pressed, and every kind of answer is given. */
+function playedAtRandom(Evening: typeof Evenings.Evening, seed: number): Evenings.Evening {
+  const random = createRandom(seed, "people");
+  const faults = Object.keys(presses).filter((press) => press !== "ask" && press !== "tell") as Press[];
+  const evening = new Evening({
+    kind: eveningKinds[seed % 3]!,
+    wards: 3 + (seed % 5),
+    people: 1 + (seed % 4),
+    seed,
+  });
+  for (const _ of nodes(30)) {
+    const waiting = nodes(evening.people).filter((seat) => evening.calls[evening.wardAt(seat)]!.length > 0);
+    if (waiting.length === 0 || random.chance(0.2))
+      evening.take({ kind: random.pick([...faults, "sit" as const]) });
+    else {
+      const seat = random.pick(waiting);
+      const { number: call, sent } = evening.calls[evening.wardAt(seat)]![0]!;
+      const answer = random.chance(0.6) ? "yes" : random.pick([...evening.answersTo(sent).keys()]);
+      evening.take({ kind: "reply", seat, reply: { kind: "answer", call, answer } });
+    }
+  }
+  for (const kind of ["ask", "tell"] as const) evening.take({ kind });
+  return evening;
+}
+
+async function playInRoom(place: Place): Promise<void> {
+  writeFileSync(
+    join(place.folder, "evening.yaml"),
+    "title: One evening\nsteps:\n  - { minutes: 5, cluster: rules }\n",
+  );
+  await using workshop = await workshopIn(place, "--data evening-room --plan evening.yaml");
+  const { address = "", code, key } = workshop.found;
+  const instructor = clientOf(address, `Bearer ${key}`);
+  const asha = clientOf(
+    address,
+    `Bearer ${(await instructor("POST room/join", { code, name: "Asha" })).key}`,
+  );
+  await asha("PUT room/work", { files: { "exercises/acceptor/acceptor.ts": "// mine" } });
+  await asha("GET room/evenings/0/ward");
+  await instructor("POST room/evenings/0/board", { kind: "begin" });
+  const { round, view } = await asha("GET room/evenings/0/ward");
+  await asha("POST room/evenings/0/ward", {
+    round,
+    reply: { kind: "answer", call: view.call.number, answer: "yes" },
+  });
+  for (const kind of ["hurry", "rival", "hurry", "hurry", "ask", "tell"])
+    await instructor("POST room/evenings/0/board", { kind });
+}

@@ -38,6 +38,8 @@ export function mergeReports(reports: readonly ClassReport[], members: readonly 
     seed: first.seed,
     ...(Object.values(seeds).some((seed) => seed !== first.seed) && { seeds }),
     exercises,
+    ...(first.title !== undefined &&
+      reports.every(({ title }) => title === first.title) && { title: first.title }),
     grades: withMissing(exercises, grades),
     ...(notes.length > 0 && { notes }),
     ...(leftOut.size > 0 && { leftOut: [...leftOut.values()] }),

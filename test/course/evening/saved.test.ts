@@ -19,7 +19,10 @@ it("says why a file cannot be opened", () => {
     "another result": { ...saved, chosen: ["pumps"] },
     "an unknown move": { ...saved, moves: [{ kind: "dance" }] },
     "a later format": { format: "paxoslab evening 2", paxoslab: "9.0.0" },
-    "too many moves": { ...saved, moves: Array(eveningLimits.moves + 1).fill({ kind: "sit" }) },
+    "too many moves": {
+      ...saved,
+      moves: Array.from({ length: eveningLimits.moves + 1 }, () => ({ kind: "sit" })),
+    },
   };
   const reasons = Object.entries(files).map(([name, file]) => {
     try {

@@ -43,6 +43,7 @@ export const workshopIn = async (place: Place, options: string) =>
 
 /** Returns a function that makes a request such as `GET api/status`, and notes its answer in `observed`. */
 export function clientOf(address: string, authorization: string, observed: Record<string, Observation> = {}) {
+  // oxlint-disable-next-line typescript/no-explicit-any -- The answers come from several releases, so no type describes them.
   return async (request: string, body?: object, name = request): Promise<any> => {
     const [method, path] = request.split(" ") as [string, string];
     const headers = { authorization, ...(body && { "content-type": "application/json" }) };
@@ -125,7 +126,7 @@ async function observeKernel(address: string): Promise<Observations> {
     };
     socket.send(JSON.stringify({ channel: "shell", header, parent_header: {}, metadata: {}, content }));
     for (const awaited = new Set(["reply", "idle"]); awaited.size > 0;) {
-      const message = JSON.parse((await messages.next()).value[0].data);
+      const message = JSON.parse((await messages.next()).value![0].data);
       if (message.parent_header.msg_id !== name) continue;
       awaited.delete(message.channel === "shell" ? "reply" : message.content.execution_state);
       observed[`kernel: ${message.header.msg_type}`] = {

@@ -14,8 +14,7 @@ const large = "above 10,000 states";
 export const smallKinds = (Object.keys(kinds) as Kind[]).filter((kind) => kind !== large);
 
 /** A large graph takes as long as several hundred small ones. */
-const kindOf = (seed: number): Kind =>
-  seed % 1_000 === 999 ? large : smallKinds[seed % smallKinds.length]!;
+const kindOf = (seed: number): Kind => (seed % 1_000 === 999 ? large : smallKinds[seed % smallKinds.length]!);
 
 export interface Comparison {
   /** Such as "held" or "refused", for statistics. */

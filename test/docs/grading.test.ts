@@ -25,7 +25,8 @@ describe("docs/grading.md", () => {
   });
 
   it("tells every format", () => {
-    const rows = [...page.matchAll(/^\| `(\w+)` \|/gm)].map(([, name]) => name);
+    const section = page.split("\n## ").find((text) => text.startsWith("Formats"))!;
+    const rows = [...section.matchAll(/^\| `(\w+)` \|/gm)].map(([, name]) => name);
     expect(new Set(rows)).toEqual(new Set(formats));
   });
 });

@@ -21,6 +21,7 @@ export const fileLimits = {
   text: { kind: "a text file", bytes: 16 * megabyte },
   source: { kind: "source code", bytes: 16 * megabyte, allowsPipes: true },
   module: { kind: "a module", bytes: longestString },
+  fetchedModule: { kind: "a module from a web address", bytes: 64 * megabyte },
   connection: { kind: "a connection file", bytes: megabyte, allowsPipes: true },
   certificate: { kind: "a certificate or key", bytes: megabyte, allowsPipes: true },
   notebook: {

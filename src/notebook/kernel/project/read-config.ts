@@ -40,6 +40,7 @@ function referencedFor(file: string, { path, config }: TsConfigResult): TsConfig
   const others = config.references.map((reference) => {
     const target = resolve(dirname(path), reference.path);
     const other = target.endsWith(".json") ? target : join(target, "tsconfig.json");
+    checkedSize(other, statSync(other), fileLimits.text);
     return { path: other, config: parseTsconfig(other) };
   });
   return others.find((other) => createFilesMatcher(other)(file) !== undefined) ?? others[0];

@@ -5,6 +5,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import envPaths from "env-paths";
 import { readModule } from "../../files/read-sync.ts";
 import { makeFolder, writeAtomically } from "../../files/disk.ts";
+import { fileLimits, tooLarge } from "../../files/limits.ts";
 import { staticRequests } from "../language/declarations.ts";
 import { connectionProblem, RemoteError, withoutNetwork, isRemote } from "./specifier.ts";
 import { parse, type Lang } from "../language/parse.ts";
@@ -84,7 +85,7 @@ export class FetchedModules {
     const { host } = new URL(url);
     try {
       const answer = await this.#fetch(url, { headers, ...(signal && { signal }) });
-      if (answer.ok) return { answer, text: await answer.text() };
+      if (answer.ok) return { answer, text: await textOf(url, answer) };
       const advice = answer.status < 500 ? "Check the address" : "Try again later";
       if (isRetry || answer.status < 500)
         throw new RemoteError(`${url} cannot be fetched: ${host} answers ${answer.status}. ${advice}.`);
@@ -116,6 +117,19 @@ export class FetchedModules {
       search === "" ? path : `${path.slice(0, path.length - ending.length)}~${shortHash(search)}${ending}`;
     return endings.has(ending) ? stem : `${stem}~.${lang}`;
   }
+}
+
+/** The declared length may be missing or refer to compressed data, so the bytes are counted. @throws RemoteError */
+async function textOf(url: string, { body }: Response): Promise<string> {
+  const chunks: Uint8Array[] = [];
+  let size = 0;
+  for await (const chunk of (body ?? []) as AsyncIterable<Uint8Array>) {
+    size += chunk.length;
+    if (size > fileLimits.fetchedModule.bytes)
+      throw new RemoteError(tooLarge(url, fileLimits.fetchedModule).message);
+    chunks.push(chunk);
+  }
+  return new TextDecoder().decode(Buffer.concat(chunks));
 }
 
 const retryDelayMs = 50;

@@ -166,3 +166,11 @@ describe("without a network", () => {
     );
   });
 });
+
+it("stops fetching a module that never ends", async () => {
+  const megabyte = new Uint8Array(2 ** 20);
+  const endless = async () =>
+    new Response(new ReadableStream({ pull: (stream) => stream.enqueue(megabyte) }));
+  const modules = new FetchedModules({ fetch: endless, store: folderOfTest() });
+  await expect(modules.fetch(["https://modules.example/endless.js"])).rejects.toThrow(/endless\.js .* 64 MB/);
+});

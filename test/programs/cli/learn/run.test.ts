@@ -18,12 +18,12 @@ it("an editor may hold the file for a moment after a save, as on Windows", async
   await saves.watch(file);
 
   const held = Object.assign(new Error("EBUSY: resource busy or locked"), { code: "EBUSY" });
-  const read = vi.spyOn(fs, "readFile").mockRejectedValueOnce(held).mockRejectedValueOnce(held);
+  const open = vi.spyOn(fs, "open").mockRejectedValueOnce(held).mockRejectedValueOnce(held);
   syncBuiltinESMExports();
   await fs.writeFile(file, "2;\n");
   await saved.promise;
   saves.stop();
-  expect(read).toHaveBeenCalledTimes(3);
+  expect(open).toHaveBeenCalledTimes(3);
 });
 
 it("in Git Bash a learner hears of Windows Terminal and winpty, elsewhere not", () => {

@@ -40,6 +40,8 @@ interface PlayedEvening {
   readonly evening: Evening;
   /** By participant. */
   readonly seats: Map<number, number>;
+  /** Whether it was played up to 0.2.0, without a limit on its length. */
+  readonly wasUnlimited: boolean;
 }
 
 /** The latest evening of each step. It follows from the log alone, so a room that was killed goes on where it was. */
@@ -90,9 +92,11 @@ class Evenings {
     else if (this.rejected.has(entry.step)) return;
     try {
       if ("setup" in entry) requireFormat(entry.format ?? "paxoslab evening 1", entry.paxoslab);
-      if (this.#take(entry)) return;
-      const isFull = this.byStep.get(entry.step)?.evening.isFull;
-      throw new EveningError(isFull ? "it is longer than the limit" : "one of its moves does not fit");
+      const counts = this.#take(entry);
+      const played = this.byStep.get(entry.step);
+      if (played?.evening.isFull && (played.wasUnlimited || !counts))
+        throw new EveningError("it is longer than the limit");
+      if (!counts) throw new EveningError("one of its moves does not fit");
     } catch (error) {
       if (!(error instanceof EveningError)) throw error;
       this.byStep.delete(entry.step);
@@ -108,6 +112,7 @@ class Evenings {
         round: (played?.round ?? 0) + 1,
         evening: new Evening(entry.setup),
         seats,
+        wasUnlimited: entry.format === undefined,
       });
       return true;
     }

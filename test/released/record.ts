@@ -98,8 +98,11 @@ for (const file of globSync(join(here, "calls/*.txt"))) {
 if (folder !== undefined) {
   const list = join(here, "one-argument.json");
   const known = JSON.parse(readFileSync(list, "utf8")) as Record<string, readonly string[]>;
-  for (const [name, functions] of Object.entries(takingOne()))
-    known[name] = [...new Set([...(known[name] ?? []), ...functions])].sort();
+  for (const [name, functions] of Object.entries(takingOne())) {
+    // `export type *` gives a function a type, but no value.
+    const callable = functions.filter((one) => one in (modules.get(name) ?? {}));
+    known[name] = [...new Set([...(known[name] ?? []), ...callable])].sort();
+  }
   writeFileSync(list, `${JSON.stringify(known, null, 2)}\n`);
 
   recordDeclarations(release, declarationsOf(root));

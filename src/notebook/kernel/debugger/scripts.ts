@@ -25,8 +25,8 @@ export interface Script {
   readonly map: SourceMapChain;
 }
 
-/** The kernel, and the libraries that are shipped with it. */
-const ownFolders = ["../", "../../../libraries/"].map((folder) => new URL(folder, import.meta.url).href);
+/** The kernel with the rest of its layer, and the libraries that are shipped with it. */
+const ownFolders = ["../../", "../../../libraries/"].map((folder) => new URL(folder, import.meta.url).href);
 
 /** Scripts that stepping skips: Node, the kernel, unnamed code and, with `isJustMyCode`, packages. */
 export function skippedScripts(isJustMyCode: boolean): string[] {

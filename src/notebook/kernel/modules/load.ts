@@ -182,8 +182,8 @@ function withMap({ code, maps }: CompiledModule, url: string): string {
   return `${code}\n//# sourceMappingURL=data:application/json;base64,${base64}`;
 }
 
-/** The folder of the kernel, as sources or as built files. */
-const kernelFolder = new URL("../", import.meta.url).href;
+/** The layer that the kernel runs from, as sources or as built files. */
+const kernelFolder = new URL("../../", import.meta.url).href;
 const manifest = findPackageJSON(import.meta.url);
 /** The folder for built files in a clone of the repository. */
 const builtFolder = manifest === undefined ? kernelFolder : new URL("dist/", pathToFileURL(manifest)).href;

@@ -108,7 +108,7 @@ function headline(error: Error): string {
 
 // A variable, so that the page's bundler does not take this for the address of an asset.
 const here = import.meta.url;
-const kernelFolder = new URL("../", here).href;
+const kernelFolder = new URL("../../", here).href;
 
 function isKernelFrame(frame: string): boolean {
   return (

@@ -138,7 +138,8 @@ function isLibrary(scriptName: string): boolean {
   return scriptName.includes("/node_modules/") || scriptName.startsWith(kernelFolder);
 }
 
-const kernelFolder = new URL("../", import.meta.url).href;
+/** The whole layer, because the kernel also uses `notebook/files`. */
+const kernelFolder = new URL("../../", import.meta.url).href;
 
 /** Runs and removes the cleanups, the last one first. If one is stopped, the others stay in the list. */
 export async function cleanUp(cleanups: Cleanup[]): Promise<Outcome> {

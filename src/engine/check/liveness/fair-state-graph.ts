@@ -14,7 +14,7 @@ const impossible = -2;
 /**
  * What is fair in a model. A condition is the id of an event:
  *
- * - a message under way arrives, or is lost because the node is down. In a message set, where it stays for ever, it arrives again and
+ * - a message in flight arrives, or is lost because the node is down. In a message set, where it stays for ever, it arrives again and
  *   again exactly if somebody keeps sending it to a node that is up;
  * - a timer that runs rings, unless it is set again or cancelled;
  * - a request that can be submitted is submitted;
@@ -118,7 +118,7 @@ export class FairStateGraph<V extends Vocabulary> implements FairGraph {
     return events.map((event) => (event < 0 ? sending(lowered(sending(event))) : lowered(event)));
   }
 
-  /** The messages under way. On a fifo link, those in front demand to arrive too, and let them pass. */
+  /** The messages in flight whose delivery fairness may require. */
   #arrivals(vector: Int32Array): number[] {
     const { base, events, kind } = this.#graph.space.parts;
     if (kind === "set") return [];

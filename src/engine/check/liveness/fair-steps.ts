@@ -16,7 +16,7 @@ interface FairStep extends NumberedStep {
   /** The host that takes the step. */
   readonly host: number;
   readonly met: readonly number[];
-  /** In a message set, the messages that it sends. Elsewhere they demand to arrive as long as they are under way. */
+  /** In a message set, the messages that it sends. Other networks require delivery for as long as a message is in flight. */
   readonly sent: readonly number[];
 }
 

@@ -176,7 +176,7 @@ interface HangingCall {
   readonly seed: number;
 }
 
-/** The numbers before the text: its length, 0 if no call is under way; which call it is; the seed of the storm; and whether to stop. */
+/** The numbers before the text: its length, 0 if no call is running; which call it is; the seed of the storm; and whether to stop. */
 const cell = { length: 0, nth: 1, seed: 2, stop: 3 } as const;
 /** In place of the length: a call is under way, and there is no text. */
 const onlyCounted = -1;

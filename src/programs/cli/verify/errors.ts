@@ -8,7 +8,7 @@ import { badUsage, CliError } from "../errors.ts";
 import { verifyExitCode } from "../exit-codes.ts";
 import type { Task } from "./ask.ts";
 
-/** What the user can mend, in a sentence; anything else is our own bug and is thrown on. */
+/** Turns an error that the user can fix into a message and an exit code. Any other error is our bug, and is rethrown. */
 export function explain(error: unknown, { subject }: Task): CliError {
   const { brokenStep, file } = verifyExitCode;
   if (error instanceof CliError) return error;

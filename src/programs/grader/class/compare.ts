@@ -81,7 +81,8 @@ function capOf(grade: Grade): number | null {
   const cap = changes.find(isCap);
   if (cap !== undefined) return Math.round((100 * (judged + cap.points)) / of);
   const verdict = verdictOf(grade);
-  return verdict !== null && verdict.points < earnedPoints(verdict) ? 50 : null;
+  if (verdict === null || verdict.points >= earnedPoints(verdict)) return null;
+  return Math.round((100 * verdict.points) / verdict.of);
 }
 
 const verdictOf = ({ result }: Grade): Verdict | null => (result.kind === "judged" ? result.verdict : null);

@@ -17,7 +17,7 @@ const firstHas =
     test(nodes[0]!.state!);
 
 describe("a constraint", () => {
-  /** A timer raises `n` for ever. */
+  /** A timer raises `n` forever. */
   const endless = (rest: Partial<Model<Sketch>>): Model<Sketch> =>
     modelOf(1, { constraint: { name: "few", holds: firstHas(({ n }) => n! < 5) }, ...rest }, ({ n = -1 }) => [
       { n: n + 1 },

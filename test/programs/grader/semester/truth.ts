@@ -62,7 +62,7 @@ export interface Favour {
 
 export interface Truth {
   readonly people: readonly Person[];
-  /** Who is on the roster at the end. */
+  /** The students on the final roster. */
   readonly enrolled: readonly Person[];
   readonly homework: readonly Homework[];
   readonly favours: readonly Favour[];

@@ -8,7 +8,7 @@ import {
 } from "../../protocols/core/index.ts";
 import { ScriptError } from "../../engine/sim/index.ts";
 import { committee } from "../scenarios/wards.ts";
-import { asFinding, type Finding, type Problem, type Run } from "./exercise.ts";
+import { asFinding, type Finding, type Problem, type OldRun as Run } from "./exercise.ts";
 import { show } from "./sentences.ts";
 import { Misbehaviour } from "./subject.ts";
 

@@ -1,19 +1,12 @@
 import * as v from "valibot";
-import { createRandom, sameData, type Random } from "../../protocols/core/index.ts";
+import { sameData, type Random } from "../../protocols/core/index.ts";
 import { addToCatalogue, type PackedExercise } from "./catalogue.ts";
-import {
-  variationsOf,
-  asFinding,
-  exerciseOfFunctions,
-  type Case,
-  type Exercise,
-  type AnyExercise,
-} from "./exercise.ts";
+import { variationsOf, exerciseOfFunctions, type Case, type Exercise, type AnyExercise } from "./exercise.ts";
 import { thrown, Misbehaviour, misbehaviourIn, inProcess, type Question, type Subject } from "./subject.ts";
-import { anyPort, directly } from "./port.ts";
-import { show, questionText } from "./sentences.ts";
+import { anyPort } from "./port.ts";
+import { show, callText } from "./sentences.ts";
 import { judge } from "./judge.ts";
-import { isPass } from "./verdict.ts";
+import { complaint, isPass } from "./verdict.ts";
 
 /** Functions from plain data to plain data: what a solution exports. */
 export type Functions = Readonly<Record<string, (...args: never[]) => unknown>>;
@@ -196,18 +189,12 @@ export function misjudged(exercise: AnyExercise): readonly string[] {
 }
 
 /** What the first case says that refuses a right solution, as the end of a sentence. */
-function complaintAbout({ cases, port }: AnyExercise, module: object): string {
-  const calls = directly(port, module as never);
-  for (const { name, run } of cases) {
-    for (const seed of seeds) {
-      try {
-        const finding = asFinding(run(calls, createRandom(seed)));
-        if (finding !== null) return `: “${name}” says: ${finding.sentence.replace(/\.$/, "")}`;
-      } catch (error) {
-        const cause = misbehaviourIn(error)?.cause ?? error;
-        return `: “${name}” ends with ${thrown(cause)}`;
-      }
-    }
+function complaintAbout(exercise: AnyExercise, module: object): string {
+  for (const seed of seeds) {
+    const { cases } = judge(exercise, inProcess(anyPort(exercise.port), module), { seed });
+    const failed = cases.find(({ outcome }) => outcome.kind !== "passed");
+    if (failed !== undefined)
+      return `: “${failed.name}” says: ${complaint(failed.outcome)!.replace(/\.$/, "")}`;
   }
   return "";
 }
@@ -223,5 +210,5 @@ function whyMissed(asked: readonly Question[], wrong: Subject, right: Subject): 
   const [first] = asked;
   return first === undefined
     ? ": no case asks anything"
-    : `: no question shows its mistake, so draw one that always does; the first one is ${questionText(first.call, first.args)}`;
+    : `: no question shows its mistake, so draw one that always does; the first one is ${callText(first.call, first.args)}`;
 }

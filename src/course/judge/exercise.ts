@@ -4,6 +4,7 @@ import type { Trace } from "../../engine/sim/index.ts";
 import type { Milestone } from "../figures/space-time/view.ts";
 import type { Playback } from "../figures/playback/data.ts";
 import type { Asked } from "../scenarios/learner-functions.ts";
+import type { CallSources, Transcript } from "./transcript.ts";
 import { portOfFunctions, type CallsOf, type Port, type AnyPort } from "./port.ts";
 
 /** An exercise as the judge sees it: questions, schemas of the answers, cases, and solutions to test the cases with. */
@@ -18,12 +19,11 @@ export interface Exercise<Module = never, Calls extends CallsOf<Calls> = never> 
   readonly mutants: readonly NamedSolution<Module>[];
   /** Unusual right solutions. Each must get all points. Those of the package lie in test/course/judge/right. */
   readonly variants?: readonly NamedSolution<Module>[];
-  /**
-   * For a function whose answers can be wrong in several respects at once. Failed cases have one cause if the same repair helps
-   * them. Without repairs, the planted bugs tell causes apart.
-   */
+  /** TRANSITIONAL, ignored. */
   readonly repairs?: readonly Repair<Calls>[];
-  /** What a solution that is not safe can do: “two plans can be chosen”. It gets half of the points at most. */
+  /** How the printed calls spell a question that is not simply a call of an export. */
+  readonly sources?: CallSources<Calls>;
+  /** Completes "a run in which": "two different values are chosen". Needed if a check tests an invariant. */
   readonly harm?: string;
   /** By name, the small functions of lessons that `check(slug, { name })` takes besides the exports. */
   readonly lessonFunctions?: Readonly<Record<string, LessonFunction<Module>>>;
@@ -93,15 +93,6 @@ export type AnswersOf<Calls extends CallsOf<Calls>> = {
   readonly [Name in keyof Calls]: GenericSchema<unknown, ReturnType<Calls[Name]>>;
 };
 
-/** Puts a solution's answer right in one respect, and leaves the others as they are. */
-export type Repair<Calls extends CallsOf<Calls>> = {
-  readonly [Name in keyof Calls]?: (
-    answer: ReturnType<Calls[Name]>,
-    wanted: ReturnType<Calls[Name]>,
-    ...asked: Parameters<Calls[Name]>
-  ) => ReturnType<Calls[Name]>;
-};
-
 export interface NamedSolution<Module> {
   /** What is wrong or unusual about it, in a few words: "accepts without raising its promise". */
   readonly name: string;
@@ -160,17 +151,29 @@ export interface Case<Calls> {
    * about directly.
    */
   readonly isRun?: true;
-  /** Whoever fails it does the harm of the exercise. Of other cases, the finding says it. */
+  /** TRANSITIONAL, ignored. */
   readonly costs?: "half";
-  /**
-   * Tests the solution with random inputs, so that nobody can know the answers in advance.
-   *
-   * @returns what is wrong, or null. Does not catch {@link Misbehaviour}.
-   */
+  /** Returns what is wrong, or null. It does not catch {@link Misbehaviour}. */
   readonly run: Run<Calls>;
 }
 
-export type Run<Calls> = (module: Calls, random: Random) => Problem;
+/** @param random for the exercises of a course. The package's own checks do not draw from it, so that no score depends on the seed. */
+export type Run<Calls> = (module: Calls, random: Random, judging: Judging) => Problem;
+/** TRANSITIONAL. */
+export type OldRun<Calls> = (module: Calls, random: Random) => Problem;
+
+/** What all checks share while one solution is being judged. */
+export interface Judging {
+  /** Chooses the labels in the questions, and nothing else. */
+  readonly seed: number;
+  /** Chooses the generated inputs and the seeds of simulations. It is 0 for every student. */
+  readonly corpus: number;
+  /** Nobody will read the findings. */
+  readonly isScoreOnly: boolean;
+  /** Whether the solution has already failed a check. */
+  readonly isSuspect: () => boolean;
+  readonly transcript: () => Transcript;
+}
 
 /** What is wrong: a sentence, or a finding if there is more to say. Null if nothing is. */
 export type Problem = string | Finding | null;
@@ -185,9 +188,22 @@ export interface Finding {
   /** Replaces the text of the case if this mistake has other consequences. */
   readonly why?: string;
   readonly counterexample?: FailingRun;
-  /** `nothing` is for a remark, which is no mistake. `half`: the solution does the harm of the exercise. */
+  /** The lines of a program that reproduces the failure when pasted at the end of the solution. */
+  readonly calls?: readonly string[];
+  /** `nothing` marks a remark. `half` marks a violated safety invariant, whose run is in `counterexample` or `calls`. */
   readonly costs?: "nothing" | "half";
+  /** For the judge's diagnosis only: the failed rule, and the first rule that its input violates (null if it was never tested). */
+  readonly rules?: { readonly violated: string; readonly first: string | null };
 }
+
+export const isUnsafe = ({ costs }: Finding): boolean => costs === "half";
+
+/** A violated safety invariant, with the simulated or model-checked run that shows it. */
+export const unsafeRun = (sentence: string, counterexample: FailingRun): Finding => ({
+  sentence,
+  costs: "half",
+  counterexample,
+});
 
 /** A shortest run that violates a property, as text and as a trace. */
 export interface FailingRun {
@@ -201,3 +217,12 @@ export interface FailingRun {
   /** The run, to step through; only a learner's own judge adds it. */
   readonly playback?: Playback;
 }
+
+/** TRANSITIONAL. */
+export type Repair<Calls extends CallsOf<Calls>> = {
+  readonly [Name in keyof Calls]?: (
+    answer: ReturnType<Calls[Name]>,
+    wanted: ReturnType<Calls[Name]>,
+    ...asked: Parameters<Calls[Name]>
+  ) => ReturnType<Calls[Name]>;
+};

@@ -16,7 +16,7 @@ export function allowedImports({ solvedBy = [], provides }: Pick<AnyPort, "solve
 export function importRule({ solvedBy = [], provides }: Pick<AnyPort, "solvedBy" | "provides">): string {
   const helpers = Object.entries(provides).map(([module, names]) => `${listed(names)} of \`${module}\``);
   const except = solvedBy.length === 0 ? "" : ` except ${listed(solvedBy)}`;
-  return `You may import types, ${["", ...helpers].join(", ").slice(2)}${helpers.length === 0 ? "" : ", "}and all of \`${coreModule}\`${except}; the grader refuses all other imports.`;
+  return `You may import types, ${["", ...helpers].join(", ").slice(2)}${helpers.length === 0 ? "" : ", "}and all of \`${coreModule}\`${except}; the grader rejects all other imports.`;
 }
 
 export function listed(names: readonly string[]): string {

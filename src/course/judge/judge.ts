@@ -1,82 +1,106 @@
+/**
+ * Runs the checks of an exercise against a solution, and adds up the verdict.
+ *
+ * The solution is a black box of pure functions, usually in another process. Each distinct question is asked once, and a sample
+ * is asked again at the end to detect hidden state.
+ *
+ * Invariant: the score is capped if and only if a failed check has shown a run that violates a safety invariant.
+ */
 import murmurhash from "murmurhash";
 import { createRandom } from "../../protocols/core/index.ts";
-import { callsTo, ExtraFields, Memo } from "./calls.ts";
-import { causesOf, matchingMistake, type JudgedRun } from "./causes.ts";
-import { asFinding, type Case, type Exercise } from "./exercise.ts";
+import { callsTo, ExtraFields } from "./calls.ts";
+import { causesOf, matchingMistake } from "./causes.ts";
+import { asFinding, isUnsafe, type Case, type Exercise, type Judging } from "./exercise.ts";
+import { listed } from "./imports.ts";
+import { Memo } from "./memo.ts";
 import { anyPort, type AnyPort, type CallsOf } from "./port.ts";
 import { capitalised } from "./sentences.ts";
-import { isDisqualifying, Misbehaviour, misbehaviourIn, type Subject } from "./subject.ts";
-import { earnedPoints, type CaseResult, type Fault, type Outcome, type Verdict } from "./verdict.ts";
-import { listed } from "./imports.ts";
+import { isDisqualifying, misbehaviourIn, type Misbehaviour, type Subject } from "./subject.ts";
+import { Transcript } from "./transcript.ts";
+import {
+  earnedPoints,
+  unsafeShare,
+  type CaseResult,
+  type Fault,
+  type Outcome,
+  type Verdict,
+} from "./verdict.ts";
 
 export interface JudgeOptions {
-  /** An integer. It determines every question, so keep it secret until the marks are published. */
+  /** An integer. It determines the names and numbers in the questions, so keep it secret until the marks are published. */
   readonly seed: number;
-  /** How many timeouts or crashes of one function to accept before its other calls are skipped. By default 2. */
-  readonly patience?: number;
-  /** `first failure` stops at the first failed case, if only pass or fail matters. By default `end`. */
+  /** How many timeouts or crashes of one function to tolerate before its other calls are skipped. Default: 2. */
+  readonly maxTimeouts?: number;
+  /** `first failure` stops at the first failed check, for callers that only need pass or fail. Default: `end`. */
   readonly until?: "first failure" | "end";
-  /** The variables in which the solution may keep something from one call to the next. */
+  /** Skips shrinking and diagnosis, which change the feedback but not the score. */
+  readonly isScoreOnly?: boolean;
+  /** Selects other generated inputs than those that students get, to search at length. Default: 0. */
+  readonly corpus?: number;
+  /** The solution is already known to break the contract, so the searches for harm run even if no check has failed yet. */
+  readonly isSuspect?: boolean;
+  /** The variables in which the solution might keep state between calls. */
   readonly outside?: readonly string[];
-  /** Called after each case: all cases together can take seconds. */
+  /** Called after each check, since all of them together can take seconds. */
   readonly judged?: (result: CaseResult) => void;
 }
 
-/** How many questions to repeat. */
-const rechecked = 60;
+/** How many questions are repeated: a few, or many if the solution has a variable that could hold hidden state. */
+const rechecked = { usually: 60, withVariables: 5_000 };
 
-/** Runs all cases of an exercise against a solution. Always returns a verdict, whatever the solution does. */
+/** Always returns a verdict, whatever the solution does. */
 export function judge<Module, Calls extends CallsOf<Calls>>(
   exercise: Exercise<Module, Calls>,
   subject: Subject,
   options: JudgeOptions,
 ): Verdict {
   const { slug } = exercise;
-  const { seed, patience = 2 } = options;
-  const memo = new Memo(subject, patience);
+  const { seed, maxTimeouts = 2 } = options;
+  const memo = new Memo(subject, maxTimeouts);
   const extraFields = new ExtraFields();
-  const calls = callsTo<Calls>(memo, exercise.answers, extraFields);
-  const runs = runCases(exercise, calls, memo, options);
+  const runs = runCases(exercise, callsTo<Calls>(memo, exercise.answers, extraFields), memo, options);
   const results = runs.map(({ result }) => result);
   const remarks = [...extraFields.remarks, ...runs.flatMap(({ remark }) => remark ?? [])];
-  const secret =
+  const hiddenState =
     disqualifying(results) === null
       ? recheck(memo, anyPort(exercise.port), { ...options, seed: seedFor(seed, slug, "again") })
       : null;
-  const disqualified = disqualifying(results) ?? secret;
-  // What it answers depends on what was asked before, so no case says anything.
-  const cases = secret === null ? results : results.map((one) => ({ ...one, outcome: notRun }));
+  const disqualified = disqualifying(results) ?? hiddenState;
+  // With hidden state, each answer depends on the earlier questions, so no result means anything.
+  const cases = hiddenState === null ? results : results.map((one) => ({ ...one, outcome: notRun }));
   const earned = earnedPoints({ cases, disqualified });
   const total = cases.reduce((sum, { of }) => sum + of, 0);
-  const harm = disqualified === null && runs.some(doesHarm) ? (exercise.harm ?? null) : null;
-  const most = harm === null ? total : total / 2;
-  const points = Math.min(earned, most);
-  const hasLostPoints = points < total && disqualified === null && options.until !== "first failure";
-  const questions = memo.asked.length;
-  const behavesLike = hasLostPoints ? matchingMistake(exercise, memo, memo.asked) : null;
-  const causes = hasLostPoints ? causesOf(exercise, memo, runs) : new Map<string, string>();
+  const harm = disqualified === null && cases.some(showsHarm) ? (exercise.harm ?? null) : null;
+  const points = Math.min(earned, harm === null ? total : total * unsafeShare);
+  const isExplained = points < total && disqualified === null && !isScoreOnly(options);
+  const behavesLike = isExplained ? matchingMistake(exercise, memo.asked) : null;
+  const isRun = (name: string): boolean => exercise.cases.some((one) => one.name === name && one.isRun);
+  const causes = causesOf(cases, isRun, behavesLike !== null);
   return {
     exercise: slug,
     seed,
     points,
     of: total,
-    cases: cases.map((one) => withCause(one, causes, cases)),
+    cases: cases.map((one) => withCause(withoutRules(one), causes, cases)),
     disqualified,
     behavesLike,
     ...(remarks.length === 0 ? {} : { remarks }),
     harm,
     ...(harm !== null && { pointsBeforeCap: earned }),
-    questions,
+    questions: memo.asked.length,
   };
 }
 
-const notRun: Outcome = { kind: "not run", because: "the fault costs all points" };
+const isScoreOnly = (options: JudgeOptions): boolean =>
+  options.isScoreOnly ?? options.until === "first failure";
 
-/** Whether the solution is not safe. */
-const doesHarm = <Calls>({ case: { costs }, result: { outcome } }: JudgedRun<Calls>): boolean =>
-  outcome.kind === "failed" && [costs, outcome.finding.costs].includes("half");
+const disqualifiedReason = "the solution is disqualified";
+const notRun: Outcome = { kind: "not run", because: disqualifiedReason };
 
-/** A case that follows from another one gets that one's hint. */
+const showsHarm = ({ outcome }: CaseResult): boolean =>
+  outcome.kind === "failed" && isUnsafe(outcome.finding);
+
+/** A check that follows from another one points to that one's hint. */
 function withCause(
   one: CaseResult,
   causes: ReadonlyMap<string, string>,
@@ -88,6 +112,13 @@ function withCause(
   return { ...one, followsFrom, ...(hint !== undefined && { hint }) };
 }
 
+/** The names of rules are internal to an exercise, and stay out of reports. */
+function withoutRules(result: CaseResult): CaseResult {
+  if (result.outcome.kind !== "failed") return result;
+  const { rules: _, ...finding } = result.outcome.finding;
+  return { ...result, outcome: { kind: "failed", finding } };
+}
+
 interface CaseRun {
   readonly result: CaseResult;
   /** A remark that costs no points. */
@@ -95,43 +126,44 @@ interface CaseRun {
 }
 
 function runCases<Module, Calls extends CallsOf<Calls>>(
-  { slug, cases }: Exercise<Module, Calls>,
+  { slug, cases, sources }: Exercise<Module, Calls>,
   calls: Calls,
   memo: Memo,
   options: JudgeOptions,
-): readonly (CaseRun & JudgedRun<Calls>)[] {
-  const runs: (CaseRun & JudgedRun<Calls>)[] = [];
-  let hasPaid = false;
+): readonly CaseRun[] {
+  const runs: CaseRun[] = [];
+  const hasFailed = (): boolean => runs.some(({ result }) => result.outcome.kind !== "passed");
+  const judging: Judging = {
+    seed: seedFor(options.seed, slug),
+    corpus: options.corpus ?? 0,
+    isScoreOnly: isScoreOnly(options),
+    isSuspect: () => options.isSuspect === true || hasFailed(),
+    transcript: () => new Transcript(sources),
+  };
+  const reasonToSkip = (): string | null => {
+    if (disqualifying(runs.map(({ result }) => result)) !== null) return disqualifiedReason;
+    return hasFailed() && options.until === "first failure" ? "an earlier check has failed" : null;
+  };
+  let isMutationCharged = false;
   for (const one of cases) {
-    const because = reasonToStop(
-      runs.map(({ result }) => result),
-      options,
-    );
-    const seed = seedFor(options.seed, slug, one.name);
+    const because = reasonToSkip();
     let next =
       because === null
-        ? runCase(one, calls, seed)
+        ? runCase(one, calls, seedFor(options.seed, slug, one.name), judging)
         : { result: resultOf(one, { kind: "not run", because }), remark: null };
-    const changed = memo.takeChanged();
-    if (changed !== null && !hasPaid && next.result.outcome.kind === "passed") {
-      hasPaid = true;
-      next = { ...next, result: { ...resultOf(one, misbehaved(changed)), why: whyNotInPlace } };
+    if (memo.mutation !== null && !isMutationCharged && next.result.outcome.kind === "passed") {
+      isMutationCharged = true;
+      next = { ...next, result: { ...resultOf(one, misbehaved(memo.mutation)), why: whyNotInPlace } };
     }
-    runs.push({ ...next, case: one, seed, asked: memo.takeRecent() });
-    options.judged?.(next.result);
+    runs.push(next);
+    options.judged?.(withoutRules(next.result));
   }
   return runs;
 }
 
-/** Arguments that are changed in place cost the points of one case. */
+/** Modifying an argument in place costs the points of one check. */
 const whyNotInPlace =
-  "Others may still need the old state: the disk, a recorded run, or the next question. The other cases are judged as if this were allowed.";
-
-function reasonToStop(runs: readonly CaseResult[], options: JudgeOptions): string | null {
-  if (disqualifying(runs) !== null) return "the fault costs all points";
-  const isWrong = runs.some(({ outcome }) => outcome.kind !== "passed");
-  return isWrong && options.until === "first failure" ? "an earlier case has failed" : null;
-}
+  "The caller may still need the old state, for example as the copy on disk or in a recorded run. The other checks are judged as if modifying it were allowed.";
 
 /** The fault that disqualifies the solution, if there is one. */
 function disqualifying(runs: readonly CaseResult[]): Fault | null {
@@ -139,51 +171,55 @@ function disqualifying(runs: readonly CaseResult[]): Fault | null {
   return faults.find(({ kind }) => isDisqualifying(kind)) ?? null;
 }
 
-function runCase<Calls>(one: Case<Calls>, calls: Calls, seed: number): CaseRun {
+function runCase<Calls>(one: Case<Calls>, calls: Calls, seed: number, judging: Judging): CaseRun {
   try {
-    const finding = asFinding(one.run(calls, createRandom(seed)));
+    const finding = asFinding(one.run(calls, createRandom(seed), judging));
     if (finding === null) return { result: resultOf(one, { kind: "passed" }), remark: null };
     return finding.costs === "nothing"
       ? { result: resultOf(one, { kind: "passed" }), remark: `${capitalised(one.name)}: ${finding.sentence}` }
       : { result: resultOf(one, { kind: "failed", finding }), remark: null };
   } catch (error) {
-    return { result: resultOf(one, misbehaved(faultOf(error))), remark: null };
+    return { result: resultOf(one, misbehaved(causedBySolution(error))), remark: null };
   }
 }
 
 const resultOf = <Calls>({ name, why, points, hint }: Case<Calls>, outcome: Outcome): CaseResult => ({
   name,
-  why: (outcome.kind === "failed" ? outcome.finding.why : undefined) ?? why,
+  // The check's reason explains a wrong answer, and would mislead after an exception or a timeout.
+  why:
+    outcome.kind === "misbehaved"
+      ? ""
+      : ((outcome.kind === "failed" ? outcome.finding.why : undefined) ?? why),
   of: points,
   outcome,
   ...(typeof hint === "number" && { hint }),
 });
 
-/** Asks again, everything if the solution has a variable for a secret. Null if the answers are the same. */
+/** Repeats questions in a fresh instance of the solution. Returns null if the answers are the same. */
 function recheck(memo: Memo, port: AnyPort, { seed, outside = [] }: JudgeOptions): Fault | null {
   try {
-    memo.recheck(createRandom(seed), outside.length === 0 ? rechecked : Infinity);
+    memo.recheck(createRandom(seed), outside.length === 0 ? rechecked.usually : rechecked.withVariables);
     return null;
   } catch (error) {
-    const fault = faultOf(error);
+    const fault = causedBySolution(error);
     const kind = "answers differently when asked again";
-    if (outside.length > 0) return { kind, sentence: keptText(outside, port) };
-    return isDisqualifying(fault.kind)
-      ? fault
-      : { kind, sentence: `The same question had an answer at first, and none later. ${fault.sentence}` };
+    if (outside.length > 0 && !fault.isCostly) return { kind, sentence: keptText(outside, port) };
+    return fault.isDisqualifying
+      ? { kind: fault.kind, sentence: fault.message }
+      : { kind, sentence: `A call that succeeded at first failed when it was repeated. ${fault.message}` };
   }
 }
 
-const misbehaved = (fault: Fault | Misbehaviour): Outcome => ({
+const misbehaved = ({ kind, message, calls }: Misbehaviour): Outcome => ({
   kind: "misbehaved",
-  fault: fault instanceof Misbehaviour ? { kind: fault.kind, sentence: fault.message } : fault,
+  fault: { kind, sentence: message, ...(calls && { calls }) },
 });
 
-/** Rethrows errors that the submission did not cause: they are bugs of the judge. */
-function faultOf(error: unknown): Fault {
+/** Rethrows any error that the solution did not cause, because that is a bug in the judge. */
+function causedBySolution(error: unknown): Misbehaviour {
   const misbehaviour = misbehaviourIn(error);
   if (misbehaviour === null) throw error;
-  return { kind: misbehaviour.kind, sentence: misbehaviour.message };
+  return misbehaviour;
 }
 
 /** A seed derived from another seed and names. MurmurHash is reversible, so the result does not keep `seed` secret. */
@@ -191,7 +227,7 @@ export function seedFor(seed: number, ...names: readonly string[]): number {
   return murmurhash.v3(JSON.stringify(names), seed | 0);
 }
 
-/** Tells the author of a solution whose answers depend on more than the arguments where it keeps something. */
+/** Tells the author of a solution with hidden state which variables hold it. */
 export function keptText(names: readonly string[], { state }: Pick<AnyPort, "state">): string {
   const isOne = names.length === 1;
   const where = names[0]!.startsWith("this.")
@@ -199,7 +235,7 @@ export function keptText(names: readonly string[], { state }: Pick<AnyPort, "sta
     : `in ${isOne ? "a variable" : "variables"} outside of the functions`;
   const instead =
     state === undefined
-      ? "The answer must depend on the arguments alone."
+      ? "The result must depend on the arguments alone."
       : `Keep ${isOne ? "it" : "them"} in ${state}.`;
   return `You keep ${listed(names.slice(0, 3))} ${where}. ${instead}`;
 }

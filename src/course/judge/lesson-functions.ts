@@ -24,9 +24,6 @@ export interface FunctionVerdict {
   readonly consequence: CaseResult | null;
 }
 
-/** Inputs are drawn. Of so many mistakes, the one with the shortest sentence is told. */
-const tries = 10;
-
 /**
  * Judges functions of a learner as parts of an exercise. The reference does the rest, so only cases that call one of the
  * functions say anything of them.
@@ -43,10 +40,10 @@ export function judgeFunctions(
   const port = anyPort(exercise.port);
   const counter = { calls: 0 };
   const { module, skipped, renamed } = withFunctions(exercise, reference, functions, counter);
-  const tried = (one: AnyExercise["cases"][number], drawnFrom: number): CaseResult | null => {
+  const tried = (one: AnyExercise["cases"][number], isSuspect: boolean): CaseResult | null => {
     counter.calls = 0;
     const alone = { ...exercise, cases: [one], mutants: [] };
-    const { cases } = judge(alone, inProcess(port, module), { seed: drawnFrom });
+    const { cases } = judge(alone, inProcess(port, module), { seed, isSuspect });
     return counter.calls === 0 ? null : withLessonNames(cases[0]!, renamed);
   };
   const holds: string[] = [];
@@ -56,14 +53,14 @@ export function judgeFunctions(
       .find((wrong) => wrong !== null) ?? null;
   let consequence: CaseResult | null = null;
   for (const one of exercise.cases) {
-    const result = skipped.has(one.name) ? null : tried(one, seed);
+    const result = skipped.has(one.name) ? null : tried(one, mistake !== null);
     if (result === null) continue;
     if (result.outcome.kind === "passed") {
       holds.push(result.name);
       continue;
     }
     const hasRun = runOf(result.outcome) !== null;
-    mistake ??= hasRun ? result : shortest(result, (nth) => tried(one, seed + nth));
+    mistake ??= result;
     if (hasRun) {
       consequence = result;
       break;
@@ -141,14 +138,6 @@ function wrongExample(exercise: AnyExercise, name: string, own: OwnFunctions[str
 function unknownFunction({ slug, port, lessonFunctions = {} }: AnyExercise, name: string): RangeError {
   const known = [...new Set([...Object.keys(lessonFunctions), ...anyPort(port).exports])].join(", ");
   return new RangeError(`The exercise "${slug}" has no use for a function ${name}. It takes: ${known}.`);
-}
-
-function shortest(found: CaseResult, again: (nth: number) => CaseResult | null): CaseResult {
-  const all = [found, ...Array.from({ length: tries - 1 }, (_, nth) => again(nth + 1))];
-  const length = (one: CaseResult): number => complaint(one.outcome)?.length ?? Infinity;
-  return all
-    .filter((one) => one !== null && one.outcome.kind === found.outcome.kind)
-    .reduce<CaseResult>((best, one) => (one !== null && length(one) < length(best) ? one : best), found);
 }
 
 /** The judge speaks of the exercise's functions, and the learner knows only their own. */

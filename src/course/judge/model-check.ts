@@ -9,7 +9,7 @@ import {
 import { sameData, type Phrasebook, type Vocabulary, type Random } from "../../protocols/core/index.ts";
 import { canonicalText } from "../../engine/check/canonical.ts";
 import { counterexample } from "../verify/counterexample.ts";
-import type { FailingRun, Finding } from "./exercise.ts";
+import { unsafeRun, type FailingRun, type Finding } from "./exercise.ts";
 import { capitalised } from "./sentences.ts";
 import { misbehaviourIn } from "./subject.ts";
 import type { CallsOf } from "./port.ts";
@@ -96,11 +96,10 @@ function failingRun<V extends Vocabulary>(
 
 function findingOf({ problem, ...counterexample }: ReturnType<typeof failingRun>): Finding {
   const steps = counterexample.story.length;
-  return {
-    sentence: `${capitalised(problem)}: a run of ${steps} steps gets there.`,
-    costs: "half",
+  return unsafeRun(
+    `${capitalised(problem)}. The shortest run that shows it has ${steps} steps.`,
     counterexample,
-  };
+  );
 }
 
 /** A question of a search, and the answer. */

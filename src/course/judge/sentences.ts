@@ -1,5 +1,6 @@
 import { inWords } from "../../protocols/core/index.ts";
 import { revived } from "./plain-data.ts";
+import { literal } from "./literal.ts";
 
 /** Data as text for a sentence, shortened if it is long. */
 export function show(data: unknown, most = 240): string {
@@ -8,11 +9,8 @@ export function show(data: unknown, most = 240): string {
 }
 
 /** A call with its arguments, if they are short: `parseBallot("3_")`. Otherwise its name. */
-export function questionText(call: string, args: readonly unknown[]): string {
-  const texts = args.map((arg) => (typeof arg === "string" ? JSON.stringify(arg) : show(arg, Infinity)));
-  // An object comes with parentheses of its own.
-  const isObject = args.length === 1 && texts[0]!.startsWith("(");
-  const text = isObject ? `${call}${texts[0]}` : `${call}(${texts.join(", ")})`;
+export function callText(call: string, args: readonly unknown[]): string {
+  const text = `${call}(${args.map((arg) => literal(arg)).join(", ")})`;
   return text.length <= 160 ? text : call;
 }
 

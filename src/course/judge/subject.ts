@@ -52,10 +52,17 @@ const costly: readonly MisbehaviourKind[] = ["takes too long", "is gone"];
 export class Misbehaviour extends Error {
   override readonly name = "Misbehaviour";
   readonly kind: MisbehaviourKind;
+  /** The lines of a program that reproduces it. */
+  readonly calls: readonly string[] | undefined;
 
-  constructor(kind: MisbehaviourKind, sentence: string, options?: ErrorOptions) {
+  constructor(
+    kind: MisbehaviourKind,
+    sentence: string,
+    options?: ErrorOptions & { readonly calls?: readonly string[] },
+  ) {
     super(sentence, options);
     this.kind = kind;
+    this.calls = options?.calls;
   }
 
   get isDisqualifying(): boolean {

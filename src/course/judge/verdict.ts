@@ -1,5 +1,5 @@
 import { count } from "../figures/words.ts";
-import type { FailingRun, Finding } from "./exercise.ts";
+import { isUnsafe, type FailingRun, type Finding } from "./exercise.ts";
 import type { MisbehaviourKind } from "./subject.ts";
 import { catalogued } from "./catalogue.ts";
 
@@ -52,7 +52,12 @@ export type Outcome =
 export interface Fault {
   readonly kind: MisbehaviourKind;
   readonly sentence: string;
+  /** The lines of a program that reproduces it. */
+  readonly calls?: readonly string[];
 }
+
+/** The share of the points that an unsafe solution gets at most, unless a course sets its own. */
+export const unsafeShare = 0.5;
 
 /** Whether the solution has all points. */
 export const isPass = ({ points, of }: Verdict): boolean => points === of;
@@ -74,7 +79,7 @@ export function capText(verdict: Verdict): string | null {
   if (disqualified !== null) return `No points: ${disqualified.sentence}`;
   const earned = earnedPoints(verdict);
   return typeof harm === "string" && points < earned
-    ? `At most half of the points: with this solution, ${harm}. The checks that it passes are worth ${earned}.`
+    ? `Capped at half of the points, because the judge found a run in which ${harm}. The checks that it passes are worth ${earned}.`
     : null;
 }
 
@@ -82,7 +87,11 @@ export function capText(verdict: Verdict): string | null {
 export function verdictText(verdict: Verdict, { details = "all" }: TextOptions = {}): string {
   const cases = mendFirst(verdict.cases);
   const wrong = cases.filter(({ outcome }) => outcome.kind === "failed" || outcome.kind === "misbehaved");
-  const first = [wrong[0], wrong.find(({ outcome }) => runOf(outcome) !== null)];
+  const first = [
+    wrong[0],
+    wrong.find(({ outcome }) => outcome.kind === "failed" && isUnsafe(outcome.finding)) ??
+      wrong.find(({ outcome }) => runOf(outcome) !== null),
+  ];
   const lines = cases.flatMap((one, nth) =>
     details === "all" || first.includes(one) ? caseText(one, cases.slice(0, nth)) : [caseLine(one)],
   );
@@ -92,7 +101,7 @@ export function verdictText(verdict: Verdict, { details = "all" }: TextOptions =
     headline(verdict),
     ...(cap === null ? [] : ["", cap]),
     ...(verdict.behavesLike === null ? [] : ["", behavesLikeText(verdict.behavesLike)]),
-    ...(wrong.length < 2 ? [] : ["", `Begin with this one: ${wrong[0]!.name}.`]),
+    ...(wrong.length < 2 ? [] : ["", `Start with this check: ${wrong[0]!.name}.`]),
     "",
     ...lines,
     ...(remarks.length === 0 ? [] : ["", ...remarks]),
@@ -104,8 +113,8 @@ export function headline({ exercise, points, of, cases }: Verdict): string {
   const passed = cases.filter(({ outcome }) => outcome.kind === "passed").length;
   const score = `${points} of ${count(of, "point")}`;
   return points === of
-    ? `${title}: ${score}. Everything holds.`
-    : `${title}: ${score}; ${passed} of ${count(cases.length, "thing")} hold.`;
+    ? `${title}: ${score}. All checks passed.`
+    : `${title}: ${score}; ${passed} of ${count(cases.length, "check")} passed.`;
 }
 
 /** What to mend first comes first: each cause with what follows from it, and then all that holds. */
@@ -125,7 +134,7 @@ export const sameMistakeText = (cause: string): string => `Probably the same mis
 
 /** The recognised mistake. Nobody has read the code: what is known are its answers. */
 export const behavesLikeText = (idea: string): string =>
-  `All its answers are those of a solution that ${idea}.`;
+  `Your code behaves exactly like a solution that ${idea}.`;
 
 /** The mistake of one case as a sentence, or null. */
 export function complaint(outcome: Outcome): string | null {
@@ -137,7 +146,7 @@ export function complaint(outcome: Outcome): string | null {
     case "misbehaved":
       return outcome.fault.sentence;
     case "not run":
-      return `Not looked at: ${outcome.because}.`;
+      return `Not run, because ${outcome.because}.`;
   }
 }
 
@@ -152,7 +161,15 @@ export const runOf = (outcome: Outcome): FailingRun | null =>
   (outcome.kind === "failed" ? outcome.finding.counterexample : undefined) ?? null;
 
 export const runTitle = (run: FailingRun | null): string =>
-  run?.isBeginning ? "Such a run begins like this:" : "No shorter run goes wrong than this one:";
+  run?.isBeginning ? "The failing run begins like this:" : "The failing run:";
+
+/** The calls that reproduce a failure; empty if there are none. */
+export function callsOf(outcome: Outcome): readonly string[] {
+  if (outcome.kind === "failed") return outcome.finding.calls ?? [];
+  return outcome.kind === "misbehaved" ? (outcome.fault.calls ?? []) : [];
+}
+
+export const callsTitle = "To reproduce it, paste this at the end of your file:";
 
 const caseLine = ({ name, of, outcome }: CaseResult): string =>
   `${signs[outcome.kind]} ${name} (${outcome.kind === "passed" ? of : `0 of ${of}`})`;
@@ -165,11 +182,13 @@ function caseText(one: CaseResult, before: readonly CaseResult[]): readonly stri
   if (told !== undefined) return [caseLine(one), `    The same as in “${told.name}”.`];
   const run = runOf(one.outcome);
   const story = run?.story.map((text, index) => `  ${String(index + 1).padStart(4)}. ${text}`) ?? [];
+  const calls = callsOf(one.outcome).map((line) => `      ${line}`);
   return [
     caseLine(one),
     ...(one.followsFrom === undefined ? [] : [`    ${sameMistakeText(one.followsFrom)}`]),
     `    ${sentence}`,
-    ...(one.followsFrom === undefined ? [`    Why it matters: ${one.why}`] : []),
+    ...(one.followsFrom === undefined && one.why !== "" ? [`    Why it matters: ${one.why}`] : []),
+    ...(calls.length === 0 ? [] : [`    ${callsTitle}`, ...calls]),
     ...(story.length === 0 ? [] : [`    ${runTitle(run)}`, ...story]),
   ];
 }

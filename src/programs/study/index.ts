@@ -35,3 +35,4 @@ export {
 export { lineOfMessage, type MessageLines } from "./solution-runner.ts";
 export { exercisesFolder, exercisesHere, solutionFile } from "./folders.ts";
 export { learnersPath, migrateSolutions } from "./migrate-solutions.ts";
+export { assertPasses } from "./assert-passes.ts";

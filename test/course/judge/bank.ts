@@ -13,6 +13,7 @@ import {
 import { mendFirst } from "../../../src/course/judge/verdict.ts";
 import { sameData } from "../../../src/protocols/core/index.ts";
 import { stubFile } from "../../exercises/slugs.ts";
+import { misjudgedTexts } from "./submissions.ts";
 import type { WrongTry } from "./wrong/tries.ts";
 
 const root = join(import.meta.dirname, "../../..");
@@ -20,8 +21,9 @@ const root = join(import.meta.dirname, "../../..");
 const moduleAt = (path: string): Promise<object> =>
   import(pathToFileURL(resolve(root, path)).href) as Promise<object>;
 
-export const solutionOf = (slug: string): Promise<object> => moduleAt(`solutions/${slug}/${slug}.ts`);
-const stubOf = (slug: string): Promise<object> => moduleAt(stubFile(slug));
+export const solutionFile = (slug: string): string => join(root, `solutions/${slug}/${slug}.ts`);
+export const solutionOf = (slug: string): Promise<object> => moduleAt(solutionFile(slug));
+export const stubOf = (slug: string): Promise<object> => moduleAt(stubFile(slug));
 
 /** Unusual right solutions: all that a file in `right` has for the exercise. */
 export async function variantsOf({ slug, variants = [] }: AnyExercise): Promise<AnyExercise["mutants"]> {
@@ -49,8 +51,8 @@ export async function improbableMistakes(slug: string): Promise<AnyExercise["mut
   return [...planted, ...contrived];
 }
 
-/** Honest wrong tries, and the cases that the judge has to name as their causes: what a file in `wrong` has for the exercise. */
-async function triesOf(slug: string): Promise<readonly WrongTry<object>[]> {
+/** Plausible wrong solutions from the exercise's file in `wrong`, each with the checks that the judge has to name as causes. */
+export async function triesOf(slug: string): Promise<readonly WrongTry<object>[]> {
   const path = `test/course/judge/wrong/${slug}.ts`;
   if (!existsSync(join(root, path))) return [];
   return ((await moduleAt(path)) as { readonly tries: readonly WrongTry<object>[] }).tries;
@@ -65,13 +67,7 @@ export const causesIn = ({ cases }: Verdict): readonly string[] =>
 export const judged = (exercise: AnyExercise, module: object, options: JudgeOptions): Verdict =>
   judge(exercise, inProcess(anyPort(exercise.port), module), options);
 
-/** With it, an honest wrong try is told exactly the causes that its file names. */
 export const usualSeed = 1;
-
-/** The hints that a solution is sent to. Other inputs may fail another case first: it has to lead to the same help. */
-const hintsFor = ({ cases }: AnyExercise, names: readonly string[]): readonly unknown[] => [
-  ...new Set(names.map((name) => cases.find((one) => one.name === name)?.hint)),
-];
 
 /** What an exercise's cases are worth. */
 export interface Examined {
@@ -108,11 +104,7 @@ export async function examine(exercise: AnyExercise, seed: number): Promise<Exam
   }));
   const tries = (await triesOf(slug)).map(({ name, module, causes }) => {
     const found = causesIn(judged(exercise, module, { seed }));
-    const isRight =
-      seed === usualSeed
-        ? sameData(found, causes)
-        : sameData(hintsFor(exercise, found), hintsFor(exercise, causes));
-    return { name, found, isRight };
+    return { name, found, isRight: sameData(found, causes) };
   });
   return {
     slug,
@@ -123,13 +115,14 @@ export async function examine(exercise: AnyExercise, seed: number): Promise<Exam
     right: { passed: right.filter(({ passes }) => passes).length, of: right.length },
     wrong: { caught: wrong.filter(({ passes }) => !passes).length, of: wrong.length },
     mistakes: [
+      ...(await misjudgedTexts(exercise, seed)),
       ...right
         .filter(({ passes }) => !passes)
         .map(({ name }) => `${slug}: “${name}” is right, and does not pass`),
       ...wrong.filter(({ passes }) => passes).map(({ name }) => `${slug}: “${name}” is wrong, and passes`),
       ...tries
         .filter(({ isRight }) => !isRight)
-        .map(({ name, found }) => `${slug}: “${name}” is told to mend ${found.join(", and ") || "nothing"}`),
+        .map(({ name, found }) => `${slug}: “${name}” is told to fix ${found.join(", and ") || "nothing"}`),
     ],
   };
 }

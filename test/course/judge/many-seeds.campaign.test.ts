@@ -1,10 +1,12 @@
-import { describe, expect, it } from "vitest";
+import { expect, it } from "vitest";
 import { exercises } from "./all-exercises.ts";
-import { examine } from "./bank.ts";
+import { stability } from "./stability.ts";
 
-/** Each student is asked something else: no seed may let a wrong idea through, or stumble over what is right. */
-describe.each(exercises)("the judge of $slug", (exercise) => {
-  it.each([9, 227, 2026])("judges all of its bank rightly with seed %i", async (seed) => {
-    expect((await examine(exercise, seed)).mistakes).toEqual([]);
-  });
-});
+/** Each student has another seed, so the same file must earn the same points with all of them. */
+it.each(exercises)(
+  "every known solution of $slug scores the same with 20 seeds",
+  async (exercise) => {
+    expect((await stability(exercise, 20)).problems).toEqual([]);
+  },
+  1_800_000,
+);

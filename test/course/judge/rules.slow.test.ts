@@ -11,17 +11,20 @@ import { judgedText } from "./from-text.ts";
 /** What costs points whatever the task is, as the README of the exercise lists it. */
 function rulesOf({ port, harm }: Pick<AnyExercise, "port" | "harm">): readonly string[] {
   const { state }: Pick<AnyPort, "state"> = port;
-  const alone = "An answer depends on the arguments alone: there are no clocks and no random numbers.";
+  const alone =
+    "Your functions must be pure: a result depends on the arguments alone, with no clock and no random numbers.";
+  const hidden = "A solution whose results depend on a variable outside its functions gets no points.";
   return [
     importRule(port),
     state === undefined
-      ? `${alone} If you keep something in a variable outside of the functions, you get no points.`
-      : `${alone} Keep what you need later in ${state}. If you keep it in a variable outside of the functions, you get no points.`,
-    ...(state === undefined
+      ? `${alone} ${hidden}`
+      : `${alone} Keep what you need later in ${state}, which may hold plain data, \`Map\`, \`Set\` and instances of your own classes. ${hidden}`,
+    "Do not modify the arguments; return new values instead. Modifying one in place costs the points of one check.",
+    ...(harm === undefined
       ? []
-      : [`You may put plain data, \`Map\`, \`Set\` and objects of your own classes into ${state}.`]),
-    "Return something new, and leave the arguments as they are: a change in place costs the points of one case.",
-    ...(harm === undefined ? [] : [`If, with your solution, ${harm}, you get at most half of the points.`]),
+      : [
+          `If the judge finds a run of your solution in which ${harm}, it shows that run, and you get at most half of the points.`,
+        ]),
   ];
 }
 
@@ -126,7 +129,7 @@ describe("a solution that is not safe", () => {
     expect(verdict.points).toBe(6.5);
     expect(verdict.pointsBeforeCap).toBeGreaterThan(6.5);
     expect(verdictText(verdict)).toContain(
-      "At most half of the points: with this solution, two plans can be chosen.",
+      "Capped at half of the points, because the judge found a run in which two different values are chosen.",
     );
   });
 

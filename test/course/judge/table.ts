@@ -1,40 +1,44 @@
-import { exercises } from "./all-exercises.ts";
-import { examine, type Examined, usualSeed } from "./bank.ts";
-
 /**
- * `npm run exercises`: what the judge's cases are worth, as a table; exit code 1 if anything is judged wrongly.
- * `npm run exercises -- ballots` looks at one exercise only.
+ * `npm run exercises [-- NAME…]` measures the judge, and exits with 1 if it misjudges anything.
+ *
+ * - By default it judges all known correct and wrong solutions.
+ * - `--mutation 20` judges mechanical mutants of the reference, and searches 20 further corpora for each survivor.
+ * - `--seeds 20` checks that every known solution gets the same score with 20 seeds.
  */
-const asked = process.argv.slice(2);
-const unknown = asked.filter((name) => exercises.every(({ slug }) => slug !== name));
-if (unknown.length > 0) {
-  console.error(
-    `There is no exercise called ${unknown.join(", ")}: add it to src/course/judge/catalogue.ts.`,
+import { parseArgs } from "node:util";
+import { catalogue, loadExercise, type AnyExercise } from "../../../src/course/judge/index.ts";
+import { examine, usualSeed } from "./bank.ts";
+import { mutationScore } from "./mutation/score.ts";
+import { stability } from "./stability.ts";
+
+const { values, positionals } = parseArgs({
+  allowPositionals: true,
+  options: { mutation: { type: "string" }, seeds: { type: "string" } },
+});
+
+async function measure(exercise: AnyExercise): Promise<{ readonly problems: readonly string[] }> {
+  if (values.mutation !== undefined) return mutationScore(exercise, Number(values.mutation));
+  if (values.seeds !== undefined) return stability(exercise, Number(values.seeds));
+  const { cases, points, questions, milliseconds, right, wrong, mistakes } = await examine(
+    exercise,
+    usualSeed,
   );
-  process.exit(2);
-}
-
-const rows: Examined[] = [];
-for (const exercise of exercises) {
-  if (asked.length === 0 || asked.includes(exercise.slug)) rows.push(await examine(exercise, usualSeed));
-}
-
-const sum = (of: (row: Examined) => number): number => rows.reduce((total, row) => total + of(row), 0);
-const [caught, wrong] = [sum((row) => row.wrong.caught), sum((row) => row.wrong.of)];
-
-console.table(
-  rows.map(({ slug, cases, points, questions, milliseconds, right, wrong }) => ({
-    exercise: slug,
-    cases,
+  const row = {
+    checks: cases,
     points,
     questions,
     "ms, in process": Math.round(milliseconds),
-    "right ones passed": `${right.passed} of ${right.of}`,
+    "correct ones passed": `${right.passed} of ${right.of}`,
     "wrong ones caught": `${wrong.caught} of ${wrong.of}`,
-  })),
-);
-console.log(`Mutation score: ${caught} of ${wrong} (${((100 * caught) / wrong).toFixed(1)} %).`);
+  };
+  return { ...row, problems: mistakes };
+}
 
-const mistakes = rows.flatMap((row) => row.mistakes);
-for (const mistake of mistakes) console.error(mistake);
-if (mistakes.length > 0) process.exitCode = 1;
+const rows: Record<string, object> = {};
+for (const slug of positionals.length > 0 ? positionals : catalogue.map((entry) => entry.slug)) {
+  const { problems, ...row } = await measure(await loadExercise(slug));
+  rows[slug] = row;
+  console.error(`${slug}: ${problems.length === 0 ? "ok" : `\n  ${problems.join("\n  ")}`}`);
+  if (problems.length > 0) process.exitCode = 1;
+}
+console.table(rows);

@@ -1,4 +1,4 @@
-import { earnedPoints, loadedExercise, type Verdict } from "../../../course/judge/index.ts";
+import { earnedPoints, loadedExercise, unsafeShare, type Verdict } from "../../../course/judge/index.ts";
 import { attemptsOf, withAttempts } from "../class/attempts.ts";
 import { rounded, pointsOf } from "../class/grades.ts";
 import type { Change, ClassReport, Grade, Marks } from "../class/schema.ts";
@@ -171,7 +171,7 @@ function withJudgesCap(grade: Grade, applies: boolean): Grade {
   const { result } = grade;
   if (result.kind !== "judged" || typeof result.verdict.harm !== "string") return grade;
   const { verdict } = result;
-  const points = Math.min(earnedPoints(verdict), applies ? defaultUnsafeShare * verdict.of : verdict.of);
+  const points = Math.min(earnedPoints(verdict), applies ? unsafeShare * verdict.of : verdict.of);
   return { ...grade, result: { ...result, verdict: { ...verdict, points } } };
 }
 
@@ -194,9 +194,6 @@ function scaled(
   return { judged, cases: weigh.map((weight) => rounded((weight / all) * of)) };
 }
 
-/** What a solution that is not safe may get, if the course does not say it. The judge takes the same. */
-const defaultUnsafeShare = 0.5;
-
 /** Takes off what is above the most that a solution may get that is not safe. */
 function capIfUnsafe(
   { exercise, result }: Grade,
@@ -205,7 +202,7 @@ function capIfUnsafe(
 ): readonly Change[] {
   if (result.kind !== "judged") return [];
   const { harm = unsafe.has(exercise) ? brokenRun(exercise, result.verdict) : null } = result.verdict;
-  const share = unsafe.get(exercise) ?? defaultUnsafeShare;
+  const share = unsafe.get(exercise) ?? unsafeShare;
   const most = rounded(share * of);
   if (harm === null || judged <= most) return [];
   const because = `at most ${rounded(100 * share)}% of the points, since with this solution, ${harm}`;

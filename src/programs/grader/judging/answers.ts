@@ -73,7 +73,11 @@ export function withQuestionLimit(subject: Subject, { questions }: Limits): Subj
       }
       return subject.ask(question);
     },
-    restart: () => subject.restart?.(),
+    restart() {
+      // The judge now repeats earlier questions, and those are not different ones.
+      asked = 0;
+      subject.restart?.();
+    },
   };
 }
 

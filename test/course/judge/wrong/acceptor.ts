@@ -54,7 +54,7 @@ export const tries: readonly WrongTry<AcceptorModule>[] = [
       onAccept: (state, from, { ballot, value }, learners) =>
         refusal(state, from, ballot) ?? vote(state.promised, ballot, value, learners),
     }),
-    causes: ["treats an accepted ballot as promised"],
+    causes: ["never lets a late proposal replace a higher one"],
   },
   {
     name: "answers, and then writes",
@@ -64,7 +64,7 @@ export const tries: readonly WrongTry<AcceptorModule>[] = [
         return { ...step, effects: step.effects.toReversed() };
       },
     }),
-    causes: ["has on disk what it answers, before it answers"],
+    causes: ["persists its state before it replies"],
   },
   {
     name: "compares an accept with its last vote only, and does not check prepares",
@@ -75,7 +75,7 @@ export const tries: readonly WrongTry<AcceptorModule>[] = [
           ? { state, effects: [] }
           : vote(ballot, ballot, value, learners),
     }),
-    causes: ["refuses a ballot below its promise", "refuses to accept below its promise"],
+    causes: ["refuses a prepare below its promise", "refuses an accept below its promise"],
   },
   {
     name: "forgets its vote when it promises, and refuses the ballot that it has promised",
@@ -83,8 +83,8 @@ export const tries: readonly WrongTry<AcceptorModule>[] = [
       onPrepare: (state, from, { ballot }) => refusal(state, from, ballot) ?? promise(from, ballot, null),
     }),
     causes: [
-      "promises a higher ballot, and reports what it has accepted",
-      "keeps its promise when the same prepare arrives again",
+      "promises a higher ballot, and reports the proposal that it has accepted",
+      "tells the truth when a prepare is duplicated",
     ],
   },
   {
@@ -100,6 +100,6 @@ export const tries: readonly WrongTry<AcceptorModule>[] = [
   {
     name: "writes nothing",
     module: acceptor({ ...whenPreparing(writesNothing), ...whenAccepting(writesNothing) }),
-    causes: ["has on disk what it answers, before it answers"],
+    causes: ["persists its state before it replies"],
   },
 ];

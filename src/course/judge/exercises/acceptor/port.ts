@@ -5,6 +5,7 @@ import type {
   AcceptorTransition,
 } from "../../../../protocols/single-decree/index.ts";
 import { onceFor, type Port } from "../../port.ts";
+import type { CallSources } from "../../transcript.ts";
 
 export interface AcceptorModule {
   readonly acceptorRole: () => AcceptorRole<string>;
@@ -34,6 +35,15 @@ export function acceptorCalls<Module extends object>(
       yourRole(module).onAccept(state, from, { kind: "accept", ballot, value }, learners),
   };
 }
+
+/** @param role the name of the export that makes the acceptor. */
+export const acceptorSources = (role: string): CallSources<AcceptorCalls> => ({
+  initial: () => `${role}().initial`,
+  onPrepare: (source, state, from, ballot) =>
+    `${role}().onPrepare(${source(state)}, ${from}, ${source({ kind: "prepare", ballot })})`,
+  onAccept: (source, state, from, proposal, learners) =>
+    `${role}().onAccept(${source(state)}, ${from}, ${source({ kind: "accept", ...proposal })}, ${source(learners)})`,
+});
 
 export const port: Port<AcceptorModule, AcceptorCalls> = {
   file: "acceptor.ts",

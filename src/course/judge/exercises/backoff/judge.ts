@@ -21,7 +21,7 @@ import {
   exerciseOfFunctions,
   type FailingRun,
   type Finding,
-  type Run,
+  type OldRun as Run,
   type Problem,
 } from "../../exercise.ts";
 import { firstFinding } from "../../cases.ts";

@@ -8,7 +8,7 @@ import {
 } from "../../../../protocols/leaderless-log/index.ts";
 import { formatDuration, milliseconds, sameData, type Random } from "../../../../protocols/core/index.ts";
 import { rivalDesks, type DeskSummary } from "../../../scenarios/throughput/rival-desks.ts";
-import { exerciseOfFunctions, type Run, type Problem } from "../../exercise.ts";
+import { exerciseOfFunctions, type OldRun as Run, type Problem } from "../../exercise.ts";
 import { whole } from "../../shapes.ts";
 import { inScenario, unsafe, withRandomInputs, likeReference } from "../../cases.ts";
 import { show } from "../../sentences.ts";

@@ -6,7 +6,7 @@ import {
   type LogEntry,
 } from "../../../scenarios/multi-paxos/unheard-payments.ts";
 import { committee } from "../../../scenarios/wards.ts";
-import { variationsOf, inPlaceOf, exerciseOfFunctions, type Run } from "../../exercise.ts";
+import { variationsOf, inPlaceOf, exerciseOfFunctions, type OldRun as Run } from "../../exercise.ts";
 import { withRandomInputs } from "../../cases.ts";
 
 export interface CompactionModule {

@@ -15,7 +15,7 @@ import {
 import { show } from "../../sentences.ts";
 import type { AcceptorCalls } from "../acceptor/port.ts";
 import { holds, isHint, waysToBe, withInputs, type Input } from "../acceptor/inputs.ts";
-import { everyRun } from "../acceptor/judge.ts";
+import { agreementWithCrashes } from "../acceptor/agreement.ts";
 import { mutants } from "./mutants.ts";
 import { port, type DurableModule } from "./port.ts";
 import { promises, refusals, repetitions, votes, type ReachState, type CheckedStep } from "./inputs.ts";
@@ -109,14 +109,14 @@ export const exercise = exerciseWithPort(port, {
       points: 2,
       isRun: true,
       why: "The power fails in the middle of a step, and the acceptor restarts with its last write. Others may have heard more than that.",
-      run: everyRun({ acceptors: 1, proposers: 2, ballots: 3, crashes: 2, nacks: "unsaid" }),
+      run: agreementWithCrashes,
     },
     {
       name: "three acceptors and a crash at any moment never choose two plans",
       points: 2,
       isRun: true,
       why: "A majority survives the loss of one acceptor. It does not survive one that returns and has forgotten its vote.",
-      run: everyRun({ acceptors: 3, proposers: 2, ballots: 2, crashes: 1, nacks: "unsaid" }),
+      run: agreementWithCrashes,
     },
   ],
   mutants,

@@ -8,7 +8,7 @@ import {
   type FastSizes,
 } from "../../../../protocols/fast-paxos/index.ts";
 import { fastPaxosModel } from "../../../../protocols/fast-paxos/model.ts";
-import { exerciseWithPort, exportedAs, type Run, type Problem } from "../../exercise.ts";
+import { exerciseWithPort, exportedAs, type OldRun as Run, type Problem } from "../../exercise.ts";
 import { nodeIds } from "../../shapes.ts";
 import { modelCheck, searchUnlessLikeReference } from "../../model-check.ts";
 import { drawUntil, withRandomInputs } from "../../cases.ts";

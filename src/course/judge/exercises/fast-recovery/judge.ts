@@ -2,7 +2,7 @@ import { boolean, literal, object, variant } from "valibot";
 import { nodes, type Random } from "../../../../protocols/core/index.ts";
 import { fastPaxosPhrases, type Pick } from "../../../../protocols/fast-paxos/index.ts";
 import { fastPaxosModel } from "../../../../protocols/fast-paxos/model.ts";
-import { exerciseWithPort, type Run, type Problem, type Finding } from "../../exercise.ts";
+import { exerciseWithPort, type OldRun as Run, type Problem, type Finding } from "../../exercise.ts";
 import { modelCheck, searchUnlessLikeReference } from "../../model-check.ts";
 import { directly } from "../../port.ts";
 import { withRandomInputs, firstFinding, allOf } from "../../cases.ts";

@@ -3,7 +3,7 @@ import { nodes, type NodeSet, type QuorumSystem, type Random } from "../../../..
 import { singleDecreePhrases } from "../../../../protocols/single-decree/index.ts";
 import { separateRoles } from "../../../../protocols/single-decree/model.ts";
 import { nodeIds } from "../../shapes.ts";
-import { exerciseWithPort, type Run, type Problem, type Finding } from "../../exercise.ts";
+import { exerciseWithPort, type OldRun as Run, type Problem, type Finding } from "../../exercise.ts";
 import { firstFinding, allOf, withRandomInputs, expected, likeReference } from "../../cases.ts";
 import { modelCheck, searchUnlessLikeReference } from "../../model-check.ts";
 import { bySize, drawSizes, noGap, oneGap, setText, isAmong, meet } from "../../quorums.ts";

@@ -13,7 +13,7 @@ import {
   type Value,
 } from "../../../../protocols/multi-paxos/index.ts";
 import { multiPaxosModel } from "../../../../protocols/multi-paxos/model.ts";
-import type { Case, Run, Finding } from "../../exercise.ts";
+import type { Case, OldRun as Run, Finding } from "../../exercise.ts";
 import { modelCheck, searchUnlessLikeReference } from "../../model-check.ts";
 import { withRandomInputs } from "../../cases.ts";
 import {

@@ -8,7 +8,7 @@ import {
 } from "../../../../protocols/single-decree/index.ts";
 import { separateRoles, type SeparateRoles } from "../../../../protocols/single-decree/model.ts";
 import { firstFinding } from "../../cases.ts";
-import { exerciseWithPort, type Finding, type Run, type Problem } from "../../exercise.ts";
+import { exerciseWithPort, type Finding, type OldRun as Run, type Problem } from "../../exercise.ts";
 import { modelCheck, searchUnlessLikeReference } from "../../model-check.ts";
 import { directly } from "../../port.ts";
 import { learnerState } from "../../shapes.ts";

@@ -1,5 +1,5 @@
 import type { Random } from "../../../../protocols/core/index.ts";
-import type { Case, Run, Problem } from "../../exercise.ts";
+import type { Case, OldRun as Run, Problem } from "../../exercise.ts";
 import { quorumSystem, type QuorumSpec } from "../../port.ts";
 import { withRandomInputs, alwaysAnswers, type Check } from "../../cases.ts";
 import {

@@ -3,7 +3,7 @@ import type { Random, Time } from "../../../../protocols/core/index.ts";
 import type { WardRules } from "../../../scenarios/multi-paxos/ward-log.ts";
 import { bmcReadStorm } from "../../../scenarios/reads/read-storm.ts";
 import { firstFinding, inScenario, unsafe, alwaysAnswers } from "../../cases.ts";
-import { exerciseWithPort, type Case, type Problem, type Run } from "../../exercise.ts";
+import { exerciseWithPort, type Case, type Problem, type OldRun as Run } from "../../exercise.ts";
 import { whole } from "../../shapes.ts";
 import { clock, loyaltyCases } from "./cases.ts";
 import { mutants } from "./mutants.ts";

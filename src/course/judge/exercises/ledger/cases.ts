@@ -1,7 +1,7 @@
 import type { Random } from "../../../../protocols/core/index.ts";
 import { count } from "../../../figures/words.ts";
 import type { Vote, Book, Order } from "../../../systems/ledger/book.ts";
-import type { Case, Run } from "../../exercise.ts";
+import type { Case, OldRun as Run } from "../../exercise.ts";
 import { withRandomInputs } from "../../cases.ts";
 import type { LedgerModule } from "./mutants.ts";
 

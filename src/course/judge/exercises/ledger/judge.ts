@@ -3,7 +3,7 @@ import type { Random } from "../../../../protocols/core/index.ts";
 import { bankStorm } from "../../../systems/ledger/audit.ts";
 import type { Outcome, Standing, Vote } from "../../../systems/ledger/book.ts";
 import { firstFinding, unsafe, allOf, withRandomInputs } from "../../cases.ts";
-import { exerciseOfFunctions, type Problem, type Run } from "../../exercise.ts";
+import { exerciseOfFunctions, type Problem, type OldRun as Run } from "../../exercise.ts";
 import { ownState } from "../../shapes.ts";
 import { branchCases } from "./cases.ts";
 import { mutants, type LedgerModule } from "./mutants.ts";

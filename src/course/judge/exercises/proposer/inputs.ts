@@ -14,7 +14,7 @@ import {
   type RetryPolicy,
 } from "../../../../protocols/single-decree/index.ts";
 import { anyPasses, withRandomInputs, type Check } from "../../cases.ts";
-import type { Run } from "../../exercise.ts";
+import type { OldRun as Run } from "../../exercise.ts";
 import { columns, justEnough, rows } from "../../quorums.ts";
 import { quorumSystem, type QuorumSpec } from "../../port.ts";
 import type { ProposerCalls, Situation } from "./port.ts";

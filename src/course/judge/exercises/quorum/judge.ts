@@ -8,7 +8,7 @@ import {
 } from "../../../../protocols/core/index.ts";
 import { singleDecreePhrases } from "../../../../protocols/single-decree/index.ts";
 import { separateRoles } from "../../../../protocols/single-decree/model.ts";
-import { exerciseWithPort, exportedAs, type Run, type Problem } from "../../exercise.ts";
+import { exerciseWithPort, exportedAs, type OldRun as Run, type Problem } from "../../exercise.ts";
 import { modelCheck, searchUnlessLikeReference } from "../../model-check.ts";
 import { bySize, drawSizes, setText, isAmong, type ByPhase } from "../../quorums.ts";
 import { drawUntil, withRandomInputs, likeReference } from "../../cases.ts";

@@ -9,7 +9,7 @@ import {
 import { bmcMovingStorm } from "../../../scenarios/membership/moving-storm.ts";
 import { bmcSeat } from "../../../scenarios/membership/seat.ts";
 import { firstFinding, inScenario, unsafe, drawUntil, withRandomInputs, likeReference } from "../../cases.ts";
-import { exerciseWithPort, exportedAs, type Run } from "../../exercise.ts";
+import { exerciseWithPort, exportedAs, type OldRun as Run } from "../../exercise.ts";
 import { quorumSystem, directly, type QuorumSpec } from "../../port.ts";
 import { show } from "../../sentences.ts";
 import { nodeIds, slot, tenure } from "../../shapes.ts";

@@ -1,7 +1,7 @@
 import { itemsFrom, sameData } from "../../../../protocols/core/index.ts";
 import { bmcCutOff } from "../../../scenarios/multi-paxos/payments.ts";
 import type { WardRules } from "../../../scenarios/multi-paxos/ward-log.ts";
-import type { Finding, Case, Run } from "../../exercise.ts";
+import type { Finding, Case, OldRun as Run } from "../../exercise.ts";
 import { inScenario, unsafe, withRandomInputs, expected } from "../../cases.ts";
 import { show } from "../../sentences.ts";
 import type { Json } from "../../plain-data.ts";

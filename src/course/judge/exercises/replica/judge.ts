@@ -14,7 +14,7 @@ import {
   value,
 } from "../../shapes.ts";
 import type { Json } from "../../plain-data.ts";
-import { exerciseWithPort, type Run } from "../../exercise.ts";
+import { exerciseWithPort, type OldRun as Run } from "../../exercise.ts";
 import { withRandomInputs } from "../../cases.ts";
 import { show } from "../../sentences.ts";
 import { answering } from "./cases.ts";

@@ -1,5 +1,5 @@
 import { nodes, type NodeId, type Random } from "../../../../../protocols/core/index.ts";
-import type { Case, Run } from "../../../exercise.ts";
+import type { Case, OldRun as Run } from "../../../exercise.ts";
 import { drawUntil, withRandomInputs, expected, allOf } from "../../../cases.ts";
 import { reference, type CommitRuleModule, type Configuration, type Leader } from "../reference.ts";
 

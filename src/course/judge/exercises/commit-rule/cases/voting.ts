@@ -1,5 +1,5 @@
 import type { Random } from "../../../../../protocols/core/index.ts";
-import type { Case, Run } from "../../../exercise.ts";
+import type { Case, OldRun as Run } from "../../../exercise.ts";
 import { withRandomInputs, allOf, alwaysAnswers } from "../../../cases.ts";
 import type { CommitRuleModule, LastEntry, RequestVote, Voter } from "../reference.ts";
 

@@ -1,5 +1,5 @@
 import { nodes, type Random } from "../../../../../protocols/core/index.ts";
-import type { Case, Run } from "../../../exercise.ts";
+import type { Case, OldRun as Run } from "../../../exercise.ts";
 import { withRandomInputs, alwaysAnswers } from "../../../cases.ts";
 import { faultCounts, newView, viewChanges, type Quorum } from "../inputs.ts";
 import {

@@ -1,6 +1,6 @@
 import { digestOf } from "../../../../../protocols/byzantine/index.ts";
 import type { Random } from "../../../../../protocols/core/index.ts";
-import type { Case, Run } from "../../../exercise.ts";
+import type { Case, OldRun as Run } from "../../../exercise.ts";
 import { alwaysAnswers } from "../../../cases.ts";
 import { faultCounts, noise, place, prePrepare, votes, logText, type OrderedBatch } from "../inputs.ts";
 import { primaryOf, type Backup, type PbftBackupModule, type PrePrepare } from "../reference.ts";

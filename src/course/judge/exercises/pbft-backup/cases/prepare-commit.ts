@@ -1,6 +1,6 @@
 import { digestOf } from "../../../../../protocols/byzantine/index.ts";
 import type { NodeId, Random } from "../../../../../protocols/core/index.ts";
-import type { Case, Run } from "../../../exercise.ts";
+import type { Case, OldRun as Run } from "../../../exercise.ts";
 import { alwaysAnswers } from "../../../cases.ts";
 import {
   faultCounts,

@@ -17,7 +17,7 @@ import {
 } from "../../../../../protocols/single-decree/index.ts";
 import type { Model } from "../../../../../engine/check/index.ts";
 import { separateRoles } from "../../../../../protocols/single-decree/model.ts";
-import type { Case, Run } from "../../../exercise.ts";
+import type { Case, OldRun as Run } from "../../../exercise.ts";
 import { modelCheck, modelCheckInStages, simulates } from "../../../model-check.ts";
 import { directly } from "../../../port.ts";
 import { sentMessages, toAll, type SentMessage } from "../../../cases.ts";

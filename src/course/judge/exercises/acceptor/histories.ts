@@ -1,0 +1,161 @@
+/** Histories of requests to one acceptor, with and without crashes. */
+import fc from "fast-check";
+import type { NodeId, Random } from "../../../../protocols/core/index.ts";
+import type { AcceptorState } from "../../../../protocols/single-decree/index.ts";
+import { generated } from "../../generated.ts";
+import { ballotFamilies, valueLabels } from "../../labels.ts";
+import { nothing } from "../../shapes.ts";
+import type { Trial } from "../../trial.ts";
+import { Monitor, type Proposal, type Report, type Request, type Sent } from "./monitor.ts";
+import type { AcceptorCalls } from "./port.ts";
+
+/** An acceptor with its disk. */
+export class Node {
+  readonly #module: AcceptorCalls;
+  readonly #trial: Trial;
+  readonly #name: string;
+  #memory: AcceptorState<string>;
+  #disk: AcceptorState<string>;
+
+  constructor(module: AcceptorCalls, trial: Trial, name = "The acceptor") {
+    this.#module = module;
+    this.#trial = trial;
+    this.#name = name;
+    this.#memory = this.#disk = module.initial();
+  }
+
+  /** @param crashAfter the number of effects that happen before it crashes and restarts; null if it does not crash. */
+  receive(
+    { kind, proposal, learners }: Request,
+    crashAfter: number | null,
+  ): { sent: readonly Sent[]; isComplete: boolean } {
+    const { ballot } = proposal;
+    const { state, effects } =
+      kind === "prepare"
+        ? this.#module.onPrepare(this.#memory, ballot.node, ballot)
+        : this.#module.onAccept(this.#memory, ballot.node, proposal, learners);
+    const done = effects.slice(0, crashAfter ?? effects.length);
+    const isComplete = done.length === effects.length;
+    this.#disk = done.findLast((effect) => effect.kind === "persist")?.value ?? this.#disk;
+    this.#memory = crashAfter === null ? state : this.#disk;
+    if (crashAfter !== null)
+      this.#trial.note(
+        () =>
+          `${this.#name} crashes after ${isComplete ? "this step" : `effect ${done.length} of ${effects.length}`}, and restarts from its disk.`,
+      );
+    return { sent: done.filter((effect) => effect.kind === "send"), isComplete };
+  }
+}
+
+/** Five proposals in ascending order, and the learners. Few combinations mean few distinct questions to the sandbox. */
+interface Family {
+  readonly proposals: readonly Proposal[];
+  readonly learners: readonly NodeId[];
+}
+
+export type Labels = readonly Family[];
+
+export function labels(random: Random): Labels {
+  const [a, b] = valueLabels(random) as [string, string];
+  // Values repeat across ballots. The empty string and null are values like any other.
+  const values = [
+    [a, b, a, a, b],
+    ["", nothing, a, "", nothing],
+    [a, a, b, b, a],
+    [nothing, a, "", b, b],
+  ];
+  const learners = [[7, 8], [0], [8, 9], [226, 33, 0, 1, 2, 3, 4, 8, 9, 10]];
+  return ballotFamilies(random).map((ballots, family) => ({
+    proposals: ballots.map((ballot, nth) => ({ ballot, value: values[family]![nth]! })),
+    learners: learners[family]!,
+  }));
+}
+
+/** `family` and `ballot` are positions in the {@link Labels}. */
+interface History {
+  readonly family: number;
+  readonly steps: readonly {
+    readonly kind: Request["kind"];
+    readonly ballot: number;
+    readonly crashAfter?: number | null;
+  }[];
+}
+
+/** After how many effects of a step the acceptor crashes, if it does. */
+export const crashPoint = (oneIn: number): fc.Arbitrary<number | null> =>
+  fc.oneof(
+    { withCrossShrink: true },
+    { arbitrary: fc.constant(null), weight: oneIn - 1 },
+    { arbitrary: fc.constantFrom(Infinity, Infinity, 1, 1, 2, 3), weight: 1 },
+  );
+
+/** Sorting by ballot plus a random lag gives mostly ascending ballots. In a uniform order, nearly every request would be refused. */
+const historyWith = (crashAfter: fc.Arbitrary<number | null>): fc.Arbitrary<History> =>
+  fc.record({
+    family: fc.nat(3),
+    steps: fc
+      .array(
+        fc.record({
+          kind: fc.constantFrom("prepare", "accept"),
+          ballot: fc.nat(4),
+          lag: fc.constantFrom(0, 0, 1, 2, 4),
+          crashAfter,
+        }),
+        {
+          maxLength: 12,
+          size: "max",
+        },
+      )
+      .map((steps) => steps.toSorted((a, b) => a.ballot + a.lag - (b.ballot + b.lag))),
+  });
+
+/** Plays a history up to its first violation, and returns whether there was none. */
+function play(
+  module: AcceptorCalls,
+  history: History,
+  trial: Trial,
+  families: Labels,
+  report: Report,
+): boolean {
+  const { proposals, learners } = families[history.family]!;
+  const node = new Node(module, trial);
+  const monitor = new Monitor(report);
+  return history.steps.every(({ kind, ballot, crashAfter = null }) => {
+    const request = { kind, proposal: proposals[ballot]!, learners };
+    const { sent, isComplete } = node.receive(request, crashAfter);
+    return monitor.observe(request, sent, isComplete);
+  });
+}
+
+export const withoutCrashes = generated<AcceptorCalls, History, Labels>({
+  labels,
+  inputs: historyWith(fc.constant(null)),
+  count: 300,
+  faults: { initial: "promises", onPrepare: "promises", onAccept: "accepts" },
+  play: (module, history, trial, chosen) => play(module, history, trial, chosen, trial),
+});
+
+export const withCrashes = generated<AcceptorCalls, History, Labels>({
+  labels,
+  inputs: historyWith(crashPoint(3)),
+  count: 200,
+  faults: { initial: "durable", onPrepare: "durable", onAccept: "durable" },
+  play(module, history, trial, chosen) {
+    // A history that also fails without its crashes is another check's business.
+    const calm = { ...history, steps: history.steps.map(({ kind, ballot }) => ({ kind, ballot })) };
+    if (!trial.probe(() => play(module, calm, trial, chosen, { check: (_, holds) => holds, covers() {} })))
+      return;
+    const crashes = history.steps.slice(0, -1).some(({ crashAfter }) => crashAfter !== null);
+    play(module, history, trial, chosen, {
+      check(rule, holds, explain) {
+        // Only a refusal shows that the acceptor has remembered something.
+        if (holds && !(crashes && rule.startsWith("refuses"))) return true;
+        return trial.check("durable", holds, () => {
+          const { sentence, expected } = explain();
+          return { sentence: `${sentence} It had crashed and restarted in between.`, expected };
+        });
+      },
+      covers() {},
+    });
+  },
+});

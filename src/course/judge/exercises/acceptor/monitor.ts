@@ -1,0 +1,218 @@
+/**
+ * The acceptor's contract (*Paxos Made Simple*, section 2.2), as a monitor of the messages that one acceptor sends. It never looks
+ * at the acceptor's state, so any design passes.
+ */
+import {
+  highestBallot,
+  isAbove,
+  sameBallot,
+  sameData,
+  type Ballot,
+  type NodeId,
+} from "../../../../protocols/core/index.ts";
+import type { AcceptedProposal, Message } from "../../../../protocols/single-decree/index.ts";
+import { ballotText, proposalText } from "../../labels.ts";
+import type { Explanation } from "../../trial.ts";
+
+export type Proposal = AcceptedProposal<string>;
+
+/** A prepare for the proposal's ballot, or an accept for the proposal. It comes from the node that owns the ballot. */
+export interface Request {
+  readonly kind: "prepare" | "accept";
+  readonly proposal: Proposal;
+  readonly learners: readonly NodeId[];
+}
+
+export interface Sent {
+  readonly to: NodeId;
+  readonly message: Message<string>;
+}
+
+export type Rule =
+  | "promises"
+  | "keeps its proposal"
+  | "refuses a prepare"
+  | "duplicate prepare"
+  | "accepts"
+  | "highest proposal"
+  | "refuses an accept";
+
+/** Where the monitor reports: a trial, or something that renames its rules. */
+export interface Report {
+  check(rule: Rule, holds: boolean, explain: () => Explanation): boolean;
+  covers(rule: Rule): void;
+}
+
+export class Monitor {
+  /** The highest ballot for which the acceptor has sent a promise. */
+  #promised: Ballot | null = null;
+  /** The highest-numbered proposal that it has announced as accepted, and whether it has accepted a lower one since. */
+  #accepted: Proposal | null = null;
+  #hasAcceptedLower = false;
+  #hasPromisedSince = false;
+  /** Requests that a crash interrupted. The acceptor may or may not have recorded them. */
+  readonly #interrupted: Request[] = [];
+  readonly #report: Report;
+
+  constructor(report: Report) {
+    this.#report = report;
+  }
+
+  /**
+   * Checks the messages of one step, and returns whether they keep the contract.
+   *
+   * @param isComplete false if a crash cut the step short, in which case no message is required.
+   */
+  observe(request: Request, sent: readonly Sent[], isComplete: boolean): boolean {
+    const replies = sent.filter(({ message }) => message.kind !== "nack");
+    const isLate = isAbove(this.#promised ?? request.proposal.ballot, request.proposal.ballot);
+    const holds =
+      request.kind === "prepare"
+        ? this.#onPrepare(request, replies, isLate, isComplete)
+        : this.#onAccept(request, replies, isLate, isComplete);
+    if (!isComplete && !isLate) this.#interrupted.push(request);
+    return holds && sent.every((one) => this.#isValidNack(request, one));
+  }
+
+  /** Every ballot that the acceptor may regard as promised. */
+  get #bounds(): readonly Ballot[] {
+    const ballots = [this.#promised, this.#accepted?.ballot ?? null];
+    return [...ballots, ...this.#interrupted.map(({ proposal }) => proposal.ballot)].filter(
+      (one) => one !== null,
+    );
+  }
+
+  #onPrepare(
+    { proposal: { ballot } }: Request,
+    replies: readonly Sent[],
+    isLate: boolean,
+    isComplete: boolean,
+  ): boolean {
+    const situation = (): string => `${this.#past()} It then receives a prepare for ${ballotText(ballot)}`;
+    if (isLate) return this.#refuses("refuses a prepare", replies, situation);
+    const isDuplicate = this.#promised !== null && sameBallot(ballot, this.#promised);
+    const rule = isDuplicate ? "duplicate prepare" : "promises";
+    const isRequired = isComplete && this.#bounds.every((bound) => isAbove(ballot, bound));
+    if (isDuplicate) this.#report.covers(rule);
+    if (replies.length === 0 && !isRequired) return true;
+    const expected = (): string =>
+      `a promise to node ${ballot.node} for ${ballotText(ballot)} that reports ${proposalText(this.#accepted)}` +
+      (isRequired ? "" : "; or no promise");
+    const promises = replies.flatMap(({ to, message }) =>
+      message.kind === "promise" && to === ballot.node && sameBallot(message.ballot, ballot) ? [message] : [],
+    );
+    const isPromise = this.#report.check(
+      rule,
+      promises.length > 0 && promises.length === replies.length,
+      () => ({
+        sentence: `${situation()}, and ${sentText(replies)}.`,
+        expected: expected(),
+        why: "A proposer can start phase 2 only when a quorum has sent it promises that name its ballot.",
+      }),
+    );
+    if (!isPromise) return false;
+    const wrong = promises.find(({ accepted }) => !this.#mayReport(accepted));
+    const isTrue = this.#report.check(this.#reportRule(isDuplicate), wrong === undefined, () => ({
+      sentence: `${situation()}, and reports ${proposalText(wrong!.accepted)}.`,
+      expected: expected(),
+    }));
+    this.#promised = ballot;
+    // The report settles whether an interrupted accept was recorded.
+    if (isTrue) this.#accepted = promises[0]!.accepted;
+    this.#hasPromisedSince = this.#accepted !== null;
+    return isTrue;
+  }
+
+  /** A wrong report counts against the event that most likely spoiled it. */
+  #reportRule(isDuplicate: boolean): Rule {
+    if (this.#hasAcceptedLower) return "highest proposal";
+    if (isDuplicate) return "duplicate prepare";
+    return this.#hasPromisedSince ? "keeps its proposal" : "promises";
+  }
+
+  #mayReport(report: Proposal | null): boolean {
+    if (sameData(report, this.#accepted)) return true;
+    return (
+      report !== null &&
+      isAbove(report.ballot, this.#accepted?.ballot ?? null) &&
+      this.#interrupted.some(({ kind, proposal }) => kind === "accept" && sameData(proposal, report))
+    );
+  }
+
+  #onAccept(
+    { proposal, learners }: Request,
+    replies: readonly Sent[],
+    isLate: boolean,
+    isComplete: boolean,
+  ): boolean {
+    const { ballot } = proposal;
+    const situation = (): string =>
+      `${this.#past()} It then receives an accept for ${proposalText(proposal)}`;
+    const announcement = { kind: "accepted", ...proposal };
+    const isAnnounced = replies.every(({ message }) => sameData(message, announcement));
+    const isLower = this.#accepted !== null && isAbove(this.#accepted.ballot, ballot);
+    if (isLower) this.#report.covers("highest proposal");
+    // Announcing an earlier acceptance again breaks no promise.
+    if (isLate && !(isAnnounced && sameData(proposal, this.#accepted)))
+      return this.#refuses("refuses an accept", replies, situation);
+    const isPromised = this.#promised !== null && sameBallot(ballot, this.#promised);
+    const isRequired = isComplete && isPromised && !this.#bounds.some((bound) => isAbove(bound, ballot));
+    if (replies.length === 0 && !isRequired) return true;
+    const missed = isComplete ? learners.filter((learner) => replies.every(({ to }) => to !== learner)) : [];
+    const holds = this.#report.check("accepts", isAnnounced && missed.length === 0, () => ({
+      sentence:
+        isAnnounced && replies.length > 0
+          ? `${situation()}, and accepts it without telling learner ${missed[0]}.`
+          : `${situation()}, and ${sentText(replies)}.`,
+      expected: `an accepted message for ${proposalText(proposal)} to every learner${isRequired ? "" : "; or to none"}`,
+    }));
+    if (isLower) this.#hasAcceptedLower = true;
+    else if (!sameData(proposal, this.#accepted)) {
+      this.#accepted = proposal;
+      this.#hasAcceptedLower = this.#hasPromisedSince = false;
+    }
+    return holds;
+  }
+
+  #refuses(rule: Rule, replies: readonly Sent[], situation: () => string): boolean {
+    return this.#report.check(rule, replies.length === 0, () => ({
+      sentence: `${situation()}, which is below its promise, and ${sentText(replies)}.`,
+      expected: `a nack that names the promised ${ballotText(this.#promised!)}, or no message`,
+    }));
+  }
+
+  /** A nack is optional, but one that is sent must be true, and must go to the owner of the refused ballot. */
+  #isValidNack({ kind, proposal }: Request, { to, message }: Sent): boolean {
+    if (message.kind !== "nack") return true;
+    const { ballot, promised } = message;
+    const bounds = this.#bounds;
+    const isOfRequest = sameBallot(ballot, proposal.ballot);
+    const isTrue =
+      (this.#promised === null && sameBallot(promised, ballot)) ||
+      (bounds.some((bound) => sameBallot(bound, promised)) && !isAbove(this.#promised ?? promised, promised));
+    const isValid = to === ballot.node && isTrue && (isOfRequest || isAbove(promised, ballot));
+    const highest = bounds.reduce<Ballot | null>(highestBallot, null) ?? proposal.ballot;
+    return this.#report.check(
+      kind === "prepare" ? "refuses a prepare" : "refuses an accept",
+      isValid,
+      () => ({
+        sentence: `${this.#past()} It refuses ${ballotText(proposal.ballot)} with a nack to node ${to} that names ${ballotText(ballot)} as refused and ${ballotText(promised)} as promised.`,
+        expected: `a nack to node ${proposal.ballot.node} that names ${ballotText(proposal.ballot)} as refused and ${ballotText(highest)} as promised, or no nack`,
+        why: "Safety does not depend on nacks, but the proposer chooses its next ballot from them, and a wrong one wastes a round.",
+      }),
+    );
+  }
+
+  #past(): string {
+    const promised = this.#promised === null ? "nothing" : ballotText(this.#promised);
+    const accepted =
+      this.#accepted === null ? "" : `, and its highest accepted proposal is ${proposalText(this.#accepted)}`;
+    return `The acceptor has promised ${promised}${accepted}.`;
+  }
+}
+
+function sentText([first]: readonly Sent[]): string {
+  if (first === undefined) return "sends no promise or acceptance";
+  const { to, message } = first;
+  return `sends \`${message.kind}\` for ${ballotText(message.ballot)} to node ${to}`;
+}

@@ -1,0 +1,209 @@
+/**
+ * Judges a solution on generated inputs: single calls for a pure function, and whole histories for a stateful one.
+ *
+ * Invariant: the score does not depend on the seed. Every student gets the same inputs, drawn once from a fixed stream. An input
+ * refers to values by position ("the second ballot", "the first account"), and the seed only chooses the labels that fill those
+ * positions. So the questions differ between students, while a bug is either found for all of them or for none.
+ */
+import fc from "fast-check";
+import { createRandom, type Random } from "../../protocols/core/index.ts";
+import { asFinding, isUnsafe, type Finding, type Judging, type Run } from "./exercise.ts";
+import { Misbehaviour, misbehaviourIn } from "./subject.ts";
+import { Trial } from "./trial.ts";
+
+export interface Suite<Calls, Input, Labels> {
+  /** Chooses the concrete names and numbers from the student's seed. Whatever a bug can depend on must be the same for all seeds. */
+  readonly labels: (random: Random) => Labels;
+  /** Inputs that are played first, simplest first: edge cases, or every small input. */
+  readonly examples?: readonly Input[];
+  /** Generates further inputs, and shrinks failing ones. */
+  readonly inputs: fc.Arbitrary<Input>;
+  readonly count: number;
+  /** Makes the calls of one input, and tells `trial` what they show. */
+  readonly play: (module: Calls, input: Input, trial: Trial, labels: Labels) => void;
+  /** By function, the rule that fails if the function throws or returns the wrong shape. */
+  readonly faults: Readonly<Partial<Record<keyof Calls, string>>>;
+}
+
+/** What one pass over all inputs found. */
+interface Survey {
+  /** The rules that at least one input put to the test. */
+  readonly checked: ReadonlySet<string>;
+  /** By rule, the index of the first input that violates it, and of the first that shows harm. */
+  readonly broken: ReadonlyMap<string, number>;
+  readonly unsafe: ReadonlyMap<string, number>;
+  /** By rule, the first input on which one of its functions gave no valid answer. */
+  readonly faulty: ReadonlyMap<string, number>;
+  /** The first input that ended in such a fault, if most of them did: then the other rules were hardly tested. */
+  readonly blocked: number | null;
+}
+
+/** Shrinking stops after this many attempts, so that it cannot use up the solution's limit of questions. */
+const maxShrinks = 300;
+
+/**
+ * Returns the check for each rule of a suite. All rules share one pass over the inputs.
+ *
+ * A rule fails if an input violates it, or if no input tests it: nothing passes unchecked.
+ */
+export function generated<Calls extends object, Input, Labels>(
+  suite: Suite<Calls, Input, Labels>,
+): (rule: string) => Run<Calls> {
+  const corpora = new Map<number, readonly Input[]>();
+  const players = new WeakMap<Judging, Player<Calls, Input, Labels>>();
+  return (rule) => (module, _, judging) => {
+    const { corpus } = judging;
+    if (!corpora.has(corpus)) corpora.set(corpus, fc.sample(suite.inputs, parameters(suite, corpus)));
+    if (!players.has(judging)) players.set(judging, new Player(suite, module, judging, corpora.get(corpus)!));
+    return players.get(judging)!.findingFor(rule);
+  };
+}
+
+const parameters = <Calls, Input, Labels>(
+  { examples = [], count }: Suite<Calls, Input, Labels>,
+  corpus: number,
+) => ({ seed: corpus, unbiased: true, numRuns: examples.length + count, examples: [...examples] });
+
+/** Plays the inputs of a suite against one solution. */
+class Player<Calls extends object, Input, Labels> {
+  readonly #suite: Suite<Calls, Input, Labels>;
+  readonly #module: Calls;
+  readonly #judging: Judging;
+  readonly #inputs: readonly Input[];
+  readonly #labels: Labels;
+  readonly #survey: Survey;
+
+  constructor(suite: Suite<Calls, Input, Labels>, module: Calls, judging: Judging, inputs: readonly Input[]) {
+    this.#suite = suite;
+    this.#module = module;
+    this.#judging = judging;
+    this.#inputs = inputs;
+    this.#labels = suite.labels(createRandom(judging.seed, "labels"));
+    this.#survey = this.#playAll();
+  }
+
+  /** @throws Misbehaviour if the rule fails because the solution gave no valid answer. */
+  findingFor(rule: string): Finding | null {
+    const { checked, broken, unsafe, faulty, blocked } = this.#survey;
+    const index = unsafe.get(rule) ?? broken.get(rule);
+    if (index !== undefined) {
+      const needsHarm = unsafe.has(rule);
+      return this.#shrunk(index, (trial) => trial.violates(rule, needsHarm)).finding(rule);
+    }
+    const faultIndex =
+      faulty.get(rule) ?? blocked ?? (checked.has(rule) ? undefined : [...faulty.values()][0]);
+    if (faultIndex !== undefined) throw this.#fault(faultIndex);
+    if (checked.has(rule)) return null;
+    const sentence =
+      "This could not be tested, because your solution never gets that far. Fix the other checks first.";
+    return { sentence, why: "", rules: { violated: rule, first: null } };
+  }
+
+  #play(input: Input, isRecorded = false): Trial {
+    const trial = new Trial(isRecorded ? this.#judging.transcript() : null);
+    try {
+      this.#suite.play(trial.watching(this.#module), input, trial, this.#labels);
+    } catch (error) {
+      const fault = misbehaviourIn(error);
+      if (fault === null || fault.isDisqualifying) throw error;
+      trial.endWith(fault);
+    }
+    return trial;
+  }
+
+  #playAll(): Survey {
+    const checked = new Set<string>();
+    const [broken, unsafe, faulty] = [firsts(), firsts(), firsts()];
+    const ended: number[] = [];
+    for (const [index, input] of this.#inputs.entries()) {
+      const trial = this.#play(input);
+      for (const rule of trial.checked) checked.add(rule);
+      for (const { rule, isHarm } of trial.violations) (isHarm ? unsafe : broken).add(rule, index);
+      if (trial.fault === null) continue;
+      ended.push(index);
+      faulty.add(this.#ruleOf(trial.fault.call), index);
+    }
+    const blocked = 2 * ended.length > this.#inputs.length ? ended[0]! : null;
+    return { checked, broken: broken.map, unsafe: unsafe.map, faulty: faulty.map, blocked };
+  }
+
+  #ruleOf(call: string): string {
+    const rule = this.#suite.faults[call as keyof Calls];
+    if (rule === undefined)
+      throw new Error(`The suite calls ${call}, but lists no rule for it in \`faults\`.`);
+    return rule;
+  }
+
+  #fault(index: number): Misbehaviour {
+    const { error, call } = this.#play(this.#inputs[index]!).fault!;
+    const isSame = ({ fault }: Trial): boolean => fault?.call === call && fault.error.kind === error.kind;
+    // Each further attempt at a call that hangs would cost another timeout.
+    const trial = error.isCostly ? this.#play(this.#inputs[index]!, true) : this.#shrunk(index, isSame);
+    return trial.faultWithCalls();
+  }
+
+  /** A recorded trial of the smallest input that fast-check finds which still fails in the same way. */
+  #shrunk(index: number, fails: (trial: Trial) => boolean): Trial {
+    let smallest: Input = this.#inputs[index]!;
+    if (this.#judging.isScoreOnly) return this.#play(smallest);
+    let attempts = 0;
+    let interruption: unknown = null;
+    const holds = (input: Input): boolean => {
+      if (++attempts > maxShrinks || interruption !== null) return true;
+      try {
+        const trial = this.#play(input);
+        if (trial.fault?.error.isCostly) attempts = maxShrinks;
+        if (!fails(trial)) return true;
+        smallest = input;
+        return false;
+      } catch (error) {
+        // fast-check would take it for a failing input.
+        interruption = error;
+        return true;
+      }
+    };
+    const { examples, ...rest } = parameters(this.#suite, this.#judging.corpus);
+    const replay = {
+      ...rest,
+      examples: examples.map((input): [Input] => [input]),
+      path: String(index),
+      numRuns: 1,
+    };
+    fc.check(fc.property(this.#suite.inputs, holds), replay);
+    if (interruption !== null) throw interruption;
+    return this.#play(smallest, true);
+  }
+}
+
+/** Remembers the first index for each rule. */
+function firsts(): { readonly map: Map<string, number>; add(rule: string, index: number): void } {
+  const map = new Map<string, number>();
+  return { map, add: (rule, index) => void (map.has(rule) || map.set(rule, index)) };
+}
+
+/** A check in several parts. It reports a finding that shows harm if there is one, and otherwise the first. */
+export const allOf =
+  <Calls>(...parts: readonly Run<Calls>[]): Run<Calls> =>
+  (module, random, judging) => {
+    let first: Finding | Misbehaviour | null = null;
+    for (const part of parts) {
+      try {
+        const finding = asFinding(part(module, random, judging));
+        if (finding !== null && isUnsafe(finding)) return finding;
+        if (first === null || (!(first instanceof Misbehaviour) && first.costs === "nothing"))
+          first = finding ?? first;
+      } catch (error) {
+        const fault = misbehaviourIn(error);
+        if (fault === null || fault.isDisqualifying) throw error;
+        first ??= fault;
+      }
+    }
+    if (first instanceof Misbehaviour) throw first;
+    return first;
+  };
+
+/** Runs an expensive search for harm only if an earlier check has failed: a solution that keeps the contract is safe by proof. */
+export const ifSuspect =
+  <Calls>(search: Run<Calls>): Run<Calls> =>
+  (module, random, judging) =>
+    judging.isSuspect() ? search(module, random, judging) : null;

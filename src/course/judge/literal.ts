@@ -1,0 +1,30 @@
+import type { Json } from "./plain-data.ts";
+
+/** Returns an expression for an object that already has a name, such as `r1.state`. */
+type NameOf = (data: object) => string | undefined;
+
+/** Plain data as JavaScript source. The encodings of plain-data.ts become the `Map`, `Set` or object that they stand for. */
+export function literal(data: unknown, nameOf: NameOf = () => undefined): string {
+  if (typeof data === "string") return JSON.stringify(data);
+  if (typeof data !== "object" || data === null) return String(data as number | boolean | null | undefined);
+  const name = nameOf(data);
+  if (name !== undefined) return name;
+  if (Array.isArray(data)) return `[${data.map((item) => literal(item, nameOf)).join(", ")}]`;
+  const { "@value": scalar, "@class": className, "@items": items, ...fields } = data as Record<string, Json>;
+  if (typeof scalar === "string") return scalar;
+  if (className === "Map" || className === "Set") return `new ${className}(${literal(items, nameOf)})`;
+  const entries = Object.entries(fields).flatMap(([key, value]) =>
+    value === undefined
+      ? []
+      : [`${isIdentifier(key) || /^\d+$/.test(key) ? key : JSON.stringify(key)}: ${literal(value, nameOf)}`],
+  );
+  const object = entries.length === 0 ? "{}" : `{ ${entries.join(", ")} }`;
+  if (typeof className !== "string") return object;
+  const empty =
+    className === "Array"
+      ? "[]"
+      : `Object.create(${className === "null" ? "null" : `${className}.prototype`})`;
+  return `Object.assign(${empty}, ${object})`;
+}
+
+export const isIdentifier = (name: string): boolean => /^[A-Za-z_$][\w$]*$/.test(name);

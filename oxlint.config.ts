@@ -1,17 +1,18 @@
 import { defineConfig } from "oxlint";
 
 /**
- * The wings of `src`, and their folders in the order in which they build on each other. A folder may import from those
- * before it in its wing, and a wing from those that it names.
+ * The layers of `src`, and their folders in the order in which they build on each other. A folder may import from the
+ * folders before it in its layer, and a layer from the layers that it uses.
  */
-const wings: Readonly<
+const layers: Readonly<
   Record<string, { readonly uses: readonly string[]; readonly folders: readonly string[] }>
 > = {
+  text: { uses: [], folders: [] },
   // Each protocol has a folder here. It imports `core` and `properties`, and other protocols where it builds on them.
-  protocols: { uses: [], folders: ["core", "properties"] },
-  engine: { uses: ["protocols"], folders: ["sim", "wire", "monitoring", "check", "history"] },
+  protocols: { uses: ["text"], folders: ["core", "properties"] },
+  engine: { uses: ["text", "protocols"], folders: ["sim", "wire", "monitoring", "check", "history"] },
   course: {
-    uses: ["protocols", "engine"],
+    uses: ["text", "protocols", "engine"],
     folders: [
       "scenarios",
       "systems",
@@ -25,9 +26,9 @@ const wings: Readonly<
       "vitest",
     ],
   },
-  notebook: { uses: [], folders: ["files", "runtime", "kernel", "ipynb"] },
+  notebook: { uses: ["text"], folders: ["files", "runtime", "kernel", "ipynb"] },
   programs: {
-    uses: ["protocols", "engine", "course", "notebook"],
+    uses: ["text", "protocols", "engine", "course", "notebook"],
     folders: [
       "grader",
       "study",
@@ -43,10 +44,12 @@ const wings: Readonly<
       "cli",
     ],
   },
+  // The package's entry points.
+  api: { uses: ["text", "protocols", "engine", "course", "programs"], folders: [] },
 };
 
-/** Wings of pure computation: what they find out depends on their arguments and the seed alone. */
-const pure = ["protocols", "engine", "course"];
+/** Layers of pure computation, whose results depend only on their arguments and the seed. */
+const pure = ["text", "protocols", "engine", "course"];
 
 /** These do no input and output either. Vite puts small programs in the place of the modules of Node. */
 const inBrowser = ["programs/lab/client", "programs/lab/front", "programs/lab/host"];
@@ -55,31 +58,67 @@ const inBrowser = ["programs/lab/client", "programs/lab/front", "programs/lab/ho
 const leaving = (folder: string, others: readonly string[]): string =>
   `^(\\.\\.\\/){${folder.split("/").length},}(${others.join("|")})(\\/|$)`;
 
-function forbiddenImports(wing: string, folder?: string): object {
-  const { uses, folders } = wings[wing]!;
-  const otherWings = Object.keys(wings).filter((other) => other !== wing && !uses.includes(other));
+/**
+ * The files through which one layer imports another. A folder has a `browser.ts` if its `index.ts` needs modules of
+ * Node, and `models.ts` is the index of all protocols' models.
+ */
+const indexFiles = ["**/index.ts", "**/browser.ts", "**/protocols/models.ts", "**/course/judge/**"];
+
+/** Files that may bypass an index, with what they may import directly. */
+const directImports: Readonly<Record<string, string>> = {
+  // They start on an old Node, which cannot load anything else.
+  "programs/cli/{bin,kernel-bin}.ts": "**/notebook/runtime/node.js",
+  // The search does not wait for its second thread, which must therefore load as little as possible.
+  "programs/cli/verify/helper.ts": "**/engine/check/engine/core.ts",
+  // It is bundled into the sandbox, which must not contain the judge's hidden cases.
+  "programs/grader/inside/**": "**/course/judge/{plain-data,port}.ts",
+  // Nothing but the entry points uses the deprecated code.
+  "api/**": "**/course/deprecated/**",
+  "course/judge/**": "**",
+  "programs/study/**": "**",
+};
+
+/** Matches the imports from the layers that this one uses, except those of an index file or of `allowed`. */
+function bypassingIndex(layer: string, allowed: readonly string[]): object {
+  // One step up from a file of `programs` is never another layer, but may be a folder such as `grader/course`.
+  const depths = [1, 2, 3, 4, 5, 6].slice(layer === "programs" ? 1 : 0);
+  const others = depths.flatMap((depth) =>
+    layers[layer]!.uses.map((used) => `${"../".repeat(depth)}${used}/**`),
+  );
+  return {
+    group: [...others, ...[...indexFiles, ...allowed].map((pattern) => `!${pattern}`)],
+    message: "Import from another layer through the index.ts of a folder.",
+  };
+}
+
+function importRules(layer: string, folder?: string, allowed: readonly string[] = []): never {
+  const { uses, folders } = layers[layer]!;
+  const unused = Object.keys(layers).filter((other) => other !== layer && !uses.includes(other));
   const later = folder === undefined ? [] : folders.slice(folders.indexOf(folder) + 1);
   const patterns: object[] = [];
-  if (otherWings.length > 0)
-    patterns.push({ regex: leaving(wing, otherWings), message: `src/${wing} must not import this wing.` });
+  if (uses.length > 0) patterns.push(bypassingIndex(layer, allowed));
+  patterns.push({ regex: leaving(layer, unused), message: `src/${layer} must not import this layer.` });
   if (later.length > 0)
     patterns.push({
       regex: leaving(folder!, later),
       message: `${folder} must not import this folder, which builds on it: see oxlint.config.ts.`,
     });
-  if ([...pure, ...inBrowser].some((path) => `${wing}/${folder}`.startsWith(path)))
-    patterns.push({ regex: "^node:", message: `${folder ?? wing} must stay free of input and output.` });
-  return { patterns };
+  if ([...pure, ...inBrowser].some((path) => `${layer}/${folder}`.startsWith(path)))
+    patterns.push({ regex: "^node:", message: `${folder ?? layer} must stay free of input and output.` });
+  return { "no-restricted-imports": ["error", { patterns }] } as never;
 }
 
-const layers = Object.entries(wings).flatMap(([wing, { folders }]) => [
-  { files: [`src/${wing}/**`], rules: forbidding(wing) },
-  ...folders.map((folder) => ({ files: [`src/${wing}/${folder}/**`], rules: forbidding(wing, folder) })),
-]);
-
-function forbidding(wing: string, folder?: string): never {
-  return { "no-restricted-imports": ["error", forbiddenImports(wing, folder)] } as never;
-}
+const importOverrides = [
+  ...Object.entries(layers).flatMap(([layer, { folders }]) => [
+    { files: [`src/${layer}/**`], rules: importRules(layer) },
+    ...folders.map((folder) => ({ files: [`src/${layer}/${folder}/**`], rules: importRules(layer, folder) })),
+  ]),
+  ...Object.entries(directImports).map(([files, allowed]) => {
+    const layer = files.split("/")[0]!;
+    const folder = layers[layer]!.folders.find((name) => files.startsWith(`${layer}/${name}/`));
+    return { files: [`src/${files}`], rules: importRules(layer, folder, [allowed]) };
+  }),
+];
 
 export default defineConfig({
   plugins: ["typescript", "unicorn", "oxc", "import", "promise"],
@@ -111,18 +150,20 @@ export default defineConfig({
     "no-console": "error",
   },
   overrides: [
-    ...layers,
+    ...importOverrides,
     {
       // A function fits on one screen, with its comments. A file is one chapter.
       files: ["src/**"],
       rules: { "max-lines-per-function": ["error", { max: 70, IIFEs: true }], "max-lines": ["error", 300] },
     },
+    { files: ["src/api/**", "src/course/scenarios/index.ts"], rules: { "max-lines": "off" } },
     {
+      // It assembles a kernel for the browser from the inner parts of the real one, and offers the entry points to cells.
       files: ["src/programs/lab/client/in-browser/**"],
       rules: { "no-restricted-imports": "off" },
     },
     {
-      files: pure.map((wing) => `src/${wing}/**`),
+      files: pure.map((layer) => `src/${layer}/**`),
       rules: {
         "no-restricted-globals": ["error", "Date", "performance", "process", "setTimeout", "crypto"] as never,
         "no-restricted-properties": [

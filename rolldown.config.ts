@@ -5,6 +5,7 @@ import { basename, dirname, isAbsolute, join, relative, resolve, sep } from "nod
 import { build, defineConfig, type BuildOptions, type Plugin } from "rolldown";
 import { commit } from "./dev/commit.ts";
 import { assemblyScript, loadedFiles } from "./dev/licences.ts";
+import { treeshake } from "./dev/side-effects.ts";
 import manifest from "./package.json" with { type: "json" };
 import { licenceNotices } from "./src/notebook/files/licences.ts";
 
@@ -35,17 +36,17 @@ const sources = globSync("src/**/*.ts")
   .filter((file) => !/^src\/(?:programs\/lab\/client|engine\/check\/assembly)\/|\.d\.ts$/.test(file));
 
 /**
- * The wings of pure computation. Programs and cells use hundreds of their modules at once, and Node takes almost a
+ * The layers of pure computation. Programs and cells use hundreds of their modules at once, and Node takes almost a
  * millisecond for each file that it loads. So the protocols become one file of dist/chunks, as does each folder of the
- * other two wings and each exercise; the files of their modules only pass on what that one exports.
+ * engine and the course, and each exercise; the files of their modules only pass on what that one exports.
  */
 const isComputation = (file: string): boolean =>
-  /^src\/(?:index\.ts|protocols\/|engine\/|course\/)/.test(file);
+  /^src\/(?:api\/(?!study)|text\/|protocols\/|engine\/|course\/)/.test(file);
 
 function chunkOf(id: string): string | null {
-  const [wing, folder = "", inner] = relative(join(import.meta.dirname, "src"), id).split(sep);
-  if (wing === "protocols") return wing;
-  if (wing !== "engine" && wing !== "course") return null;
+  const [layer, folder = "", inner] = relative(join(import.meta.dirname, "src"), id).split(sep);
+  if (layer === "text" || layer === "protocols") return layer;
+  if (layer !== "engine" && layer !== "course") return null;
   // Old names lie with the folder that passes them on: two chunks that import each other would load in the wrong order.
   if (folder === "deprecated") return basename(inner ?? "", ".ts");
   // The second thread of a search loads no more than this, because the search does not wait for it.
@@ -57,6 +58,7 @@ function chunkOf(id: string): string | null {
 
 const common = {
   platform: "node",
+  treeshake,
   // CommonJS modules have these, ES modules do not.
   transform: {
     define: {
@@ -124,7 +126,7 @@ const bundles = defineConfig([
     ...common,
     input: inputs(
       sources.filter((file) =>
-        /^src\/(?:programs\/grader\/inside\/(?!bundle)|course\/judge\/port|course\/judge\/exercises\/[^/]+\/port|protocols\/[^/]+\/index)\b/.test(
+        /^src\/(?:programs\/grader\/inside\/(?!bundle)|course\/judge\/port|course\/judge\/exercises\/[^/]+\/port|api\/(?:core|protocols\/[^/]+)\.ts)\b/.test(
           file,
         ),
       ),

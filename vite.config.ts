@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { defineConfig, type Plugin } from "vite";
 import { commit } from "./dev/commit.ts";
 import { pageLicences } from "./dev/licences.ts";
+import { treeshake } from "./dev/side-effects.ts";
 import { browserTargets } from "./src/programs/lab/host/browsers.ts";
 
 const inBrowser = (name: string): string =>
@@ -76,7 +77,11 @@ export default defineConfig({
     renderBuiltUrl: (_, { hostType }) => (hostType === "html" ? undefined : { relative: true }),
   },
   // Each module of the course is loaded when a cell imports it.
-  worker: { format: "es", plugins: () => [licences.inWorkers], rolldownOptions: { checks: { eval: false } } },
+  worker: {
+    format: "es",
+    plugins: () => [licences.inWorkers],
+    rolldownOptions: { treeshake, checks: { eval: false } },
+  },
   build: {
     outDir: "../../../../dist/programs/lab/page",
     emptyOutDir: true,
@@ -86,6 +91,7 @@ export default defineConfig({
     target: [...browserTargets],
     // JupyterLab's client reads a configuration file by `eval`, but only when it runs in Node.
     rolldownOptions: {
+      treeshake,
       checks: { eval: false, pluginTimings: false },
       input: {
         index: "src/programs/lab/client/index.html",

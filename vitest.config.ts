@@ -35,7 +35,9 @@ const built = {
  * Node itself loads the pure layers. Vite would transform a thousand files and turn each use of an import into the call
  * of a getter, which slows searches and simulations. In watch mode Vite must load them, to see changes.
  */
-const pureLayers = process.argv.includes("run") ? [/\/src\/(?:protocols|engine|course)\//] : [];
+const pureLayers = process.argv.includes("run")
+  ? [/\/src\/(?:api(?!\/study|\/vitest)|text|protocols|engine|course)\//]
+  : [];
 
 /** Projects say how a file is run, not when: test/kinds.ts decides that. */
 const projects = (excluded: readonly string[]): TestProjectInlineConfiguration[] =>

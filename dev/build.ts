@@ -21,7 +21,7 @@ const neverInPages = ["src/programs/{cli,cluster,site,workshop,lab/server}/**"];
 const parts = {
   core: { sources: ["dev/core.ts", "src/engine/check/assembly/*.ts"], commands: ["dev/core.ts"] },
   programs: {
-    sources: ["tsconfig*.json", "rolldown.config.ts", "dev/licences.ts", "src/**/*.{ts,js}"],
+    sources: ["tsconfig*.json", "rolldown.config.ts", "dev/{licences,side-effects}.ts", "src/**/*.{ts,js}"],
     except: ["src/programs/lab/client/**"],
     commands: [
       "node_modules/typescript/bin/tsc -p tsconfig.build.json",
@@ -30,14 +30,21 @@ const parts = {
     ],
   },
   page: {
-    sources: ["vite.config.ts", "dev/licences.ts", "LICENSE", "src/**/*.*", "docs/glossary.md"],
+    sources: [
+      "vite.config.ts",
+      "dev/{licences,side-effects}.ts",
+      "LICENSE",
+      "src/**/*.*",
+      "docs/glossary.md",
+    ],
     except: [...neverInPages, "src/**/README.md"],
     commands: [vite],
   },
   player: {
     sources: [
       "{dev,src/notebook/files}/licences.ts",
-      "src/{protocols,engine,course,programs/lab}/**/*.{ts,tsx,css}",
+      "dev/side-effects.ts",
+      "src/{text,protocols,engine,course,programs/lab}/**/*.{ts,tsx,css}",
     ],
     except: neverInPages,
     commands: [`${vite} --config src/programs/lab/client/player/vite.config.ts`],
@@ -89,7 +96,7 @@ function digestOf({ sources, except = [] }: Part): string {
 /** A module whose source is gone must not be found by a program that still names it. */
 function removeOrphans(): void {
   const exclude = ["dist/programs/lab/{page,player}/**", "dist/notebook/kernel/declarations/**"];
-  const built = "dist/{protocols,engine,course,notebook,programs}/**/*.{js,d.ts}";
+  const built = "dist/{api,text,protocols,engine,course,notebook,programs}/**/*.{js,d.ts}";
   for (const file of globSync(built, { cwd: root, exclude })) {
     const source = join(root, file.replace("dist", "src").replace(/\.(?:js|d\.ts)$/, ""));
     if (!existsSync(`${source}.ts`) && !existsSync(`${source}.js`)) rmSync(join(root, file));

@@ -39,9 +39,9 @@ export function familyNamed(name: string): Family | undefined {
 }
 
 /**
- * The model of that name, with these settings.
+ * Returns a built-in model by the name that `paxoslab verify` accepts.
  *
- * @throws SettingError if there is none, or a setting makes no sense.
+ * @throws SettingError if the name is unknown or a setting is invalid.
  */
 export function modelNamed(name: string, settings: Partial<Settings> = {}): AnyModel {
   const family = familyNamed(name);

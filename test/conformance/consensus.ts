@@ -8,7 +8,8 @@ import {
   type PromisingLens,
   type VotingLens,
 } from "../../src/protocols/properties/index.ts";
-import type { StormProfile, Vessel } from "../../src/engine/sim/index.ts";
+import type { StormProfile } from "../../src/engine/sim/index.ts";
+import type { Vessel } from "../../src/api/sim.ts";
 
 /** What consensus means to its users: values are proposed, one of them is decided. */
 export type Consenting = Vocabulary & {

@@ -1,7 +1,8 @@
 import { expect, it } from "vitest";
 import { majority, nodes, type Protocol, type Vocabulary } from "../../src/protocols/core/index.ts";
 import { singleDecree } from "../../src/protocols/single-decree/index.ts";
-import { drawStorm, requireHeld, weather } from "../../src/engine/sim/index.ts";
+import { drawStorm, requireHeld } from "../../src/engine/sim/index.ts";
+import { weather } from "../../src/api/sim.ts";
 import { storms, vessel } from "./consensus.ts";
 import { mapCandidate } from "./multi-paxos-candidate.ts";
 import { drawLogStorm } from "./replicated-log-storms.ts";

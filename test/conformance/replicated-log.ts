@@ -1,11 +1,5 @@
-import {
-  shrinkStorm,
-  weather,
-  type Happening,
-  type Run,
-  type Storm,
-  type Vessel,
-} from "../../src/engine/sim/index.ts";
+import { shrinkStorm, type Happening, type Run, type Storm } from "../../src/engine/sim/index.ts";
+import { weather, type Vessel } from "../../src/api/sim.ts";
 import {
   nodes,
   seconds,

@@ -25,7 +25,7 @@ it("docs/limits.md states the size limit of every kind of file", () => {
 const exceptions: Readonly<Record<string, readonly string[]>> = {
   "They implement the limits.": [
     "notebook/files/read-sync.ts",
-    "notebook/files/yaml-document.ts",
+    "notebook/files/yaml/document.ts",
     "programs/grader/intake/archives.ts",
   ],
   "They read only files of this package and its dependencies.": [
@@ -54,6 +54,7 @@ const exceptions: Readonly<Record<string, readonly string[]>> = {
   ],
   "They are APIs with which a cell reads what it likes, as any program may.": [
     "notebook/kernel/worker/compatibility/deno/files.ts",
+    "notebook/kernel/worker/compatibility/deno/index.ts",
     "notebook/kernel/worker/compatibility/deno/jupyter.ts",
     "notebook/kernel/worker/standard-input.ts",
   ],

@@ -118,17 +118,17 @@ describe("docs/evening-before.md", () => {
   });
 });
 
-describe("the pages of the wings of src", () => {
-  const wings = readdirSync(join(root, "src")).filter((name) => !name.endsWith(".ts"));
+describe("the pages of the layers of src", () => {
+  const layers = readdirSync(join(root, "src"));
 
-  it.each(wings)("src/%s/README.md has a row for every folder, but not for every protocol", (wing) => {
-    const has = (name: string, file: string): boolean => existsSync(join(root, "src", wing, name, file));
+  it.each(layers)("src/%s/README.md has a row for every folder, but not for every protocol", (layer) => {
+    const has = (name: string, file: string): boolean => existsSync(join(root, "src", layer, name, file));
     const isProtocol = (name: string): boolean =>
       name !== "core" && (has(name, "vocabulary.ts") || has(name, "model.ts"));
-    const folders = readdirSync(join(root, "src", wing), { withFileTypes: true })
+    const folders = readdirSync(join(root, "src", layer), { withFileTypes: true })
       .filter((one) => one.isDirectory() && !isProtocol(one.name))
       .map(({ name }) => name);
-    const text = page(`src/${wing}/README.md`);
+    const text = page(`src/${layer}/README.md`);
     const rows = [...text.matchAll(/^\| `([\w-]+)` \|/gm)].map(([, name]) => String(name));
     expect(rows.toSorted(byName)).toEqual(folders.toSorted(byName));
   });

@@ -1,11 +1,11 @@
 import { readFile } from "node:fs/promises";
 import { expect, it, vi } from "vitest";
-import * as core from "../../src/protocols/core/index.ts";
-import * as figures from "../../src/course/figures/index.ts";
+import * as core from "../../src/api/core.ts";
+import * as figures from "../../src/api/figures.ts";
 import { player } from "../../src/course/player/index.ts";
-import * as paxos from "../../src/protocols/single-decree/index.ts";
-import * as scenarios from "../../src/course/scenarios/index.ts";
-import * as sim from "../../src/engine/sim/index.ts";
+import * as paxos from "../../src/api/protocols/single-decree.ts";
+import * as scenarios from "../../src/api/scenarios.ts";
+import * as sim from "../../src/api/sim.ts";
 
 const page = await readFile(new URL("../../docs/simulator.md", import.meta.url), "utf8");
 

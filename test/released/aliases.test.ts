@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
-import * as monitoring from "../../src/engine/monitoring/index.ts";
-import * as sim from "../../src/engine/sim/index.ts";
-import * as verify from "../../src/course/verify/index.ts";
+import * as monitoring from "../../src/api/monitoring.ts";
+import * as sim from "../../src/api/sim.ts";
+import * as verify from "../../src/api/verify.ts";
 
 /** Names of released versions, and what they are called today. */
 it.each([

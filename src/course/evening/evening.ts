@@ -1,4 +1,4 @@
-import type { Sent } from "../../engine/sim/event-queue.ts";
+import type { Sent } from "../../engine/sim/index.ts";
 import {
   createRandom,
   nodes,

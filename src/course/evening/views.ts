@@ -1,6 +1,7 @@
 /** What each screen is told of an evening. A page gets nothing else, so all of the fog is here. */
 import { formatBallot, type NodeId } from "../../protocols/core/index.ts";
 import type { Ending, Fact } from "../figures/playback/data.ts";
+import { formatList } from "../../text/index.ts";
 import type { Call, Evening, Phase } from "./evening.ts";
 import { beliefs, type Answer, type EveningKind, type SavedEvening } from "./moves.ts";
 
@@ -61,7 +62,7 @@ function common(evening: Evening): Common {
 
 export function endingOf({ wards }: Evening): Ending {
   const chosen = wards.chosen.map(({ plan }) => `the ${plan}`);
-  const list = new Intl.ListFormat("en-GB").format(chosen);
+  const list = formatList(chosen);
   if (chosen.length === 0) return { verdict: "undecided", text: "No plan is decided." };
   if (chosen.length === 1) return { verdict: "good", text: `One plan is decided: ${list}.` };
   return { verdict: "broken", text: `${chosen.length === 2 ? "Two" : "Three"} plans are decided: ${list}.` };

@@ -1,5 +1,10 @@
-import { Cluster, type Environment, type StepTaken } from "../../engine/sim/cluster.ts";
-import type { Incoming, Sent } from "../../engine/sim/event-queue.ts";
+import {
+  Cluster,
+  type Environment,
+  type StepTaken,
+  type Incoming,
+  type Sent,
+} from "../../engine/sim/index.ts";
 import {
   formatBallot,
   nodes,

@@ -89,7 +89,7 @@ export interface MeasureComparison {
 }
 
 /**
- * Compares two values of a parameter run by run: the runs with the same seed and the same other parameters.
+ * Compares two values of one parameter by pairing the runs that agree on the seed and on all other parameters.
  *
  * @throws SweepError if the sweep has no such parameter or value.
  */
@@ -112,7 +112,7 @@ export function compareDesigns<P extends Point, M extends Measures>(
 }
 
 /**
- * Compares a sweep with an earlier one, such as that of the code before a change, run by run.
+ * Compares a sweep with an earlier one by pairing their runs, for example to measure the effect of a code change.
  *
  * @throws SweepError if they have no run in common.
  */

@@ -32,11 +32,9 @@ interface Difference {
 }
 
 /**
- * Where the means of two lines of a sweep cross; null if the runs do not show that they do. Compares runs with the same
- * seed, and interpolates linearly between the points of the grid.
- *
- * Lines cross where one is surely lower on one side, and surely higher on the other. All these statements together are
- * right in 95 % of sweeps: the intervals are simultaneous (Bonferroni).
+ * Finds where the means of two curves of a sweep cross, or returns null if the data do not show a crossing. It pairs
+ * runs by seed and interpolates linearly between grid points. A crossing requires one curve to be significantly
+ * lower on one side and significantly higher on the other, using simultaneous 95% confidence intervals (Bonferroni).
  */
 export function crossing<P extends Point, M extends Measures>(
   sweep: Sweep<P, M>,

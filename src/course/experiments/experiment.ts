@@ -1,6 +1,6 @@
 export type Value = string | number | boolean;
 
-/** One value for each parameter: a point of the grid. */
+/** A point of the parameter grid, with one value for each parameter. */
 export type Point = Readonly<Record<string, Value>>;
 
 export interface Measure {
@@ -12,6 +12,7 @@ export interface Measure {
   readonly isYesOrNo?: true;
 }
 
+/** The quantities that an experiment measures, by name, each with a title and a unit. */
 export type Measures = Readonly<Record<string, Measure>>;
 
 /** What one run measured; null for something that did not happen, such as a decision. */
@@ -21,7 +22,8 @@ export type Measured<M extends Measures> = { readonly [K in keyof M]: number | n
 export type Grid<P extends Point> = { readonly [K in keyof P]: readonly P[K][] };
 
 /**
- * A question that simulations answer: the same run at every point of a grid of parameters, with many seeds.
+ * A simulation to be repeated with many seeds at every point of a parameter grid, and the quantities that it
+ * measures.
  */
 export interface Experiment<P extends Point = Point, M extends Measures = Measures> {
   /** The name on the command line, such as "leader-crash". */
@@ -43,8 +45,23 @@ export interface Experiment<P extends Point = Point, M extends Measures = Measur
 }
 
 /**
- * Returns its argument and infers the types: a number among the parameters may be any number, a text only one
- * of those listed.
+ * Defines an experiment. It returns its argument with inferred types: a numeric parameter may later take any number,
+ * and a string parameter only one of the listed values.
+ *
+ * @example
+ * const latency = experiment({
+ *   name: "latency",
+ *   question: "How does the time to decide depend on the number of nodes?",
+ *   parameters: { size: [3, 5, 7] },
+ *   measures: { time: { title: "time to decide", unit: "ms" } },
+ *   seeds: 20,
+ *   run({ size }, seed) {
+ *     const protocol = singleDecree<string>({ quorums: majority(nodes(size)) });
+ *     const { trace } = simulate({ protocol, nodes: size, seed, schedule: [propose(0, "A")] });
+ *     return { time: decidedAt(trace) ?? null };
+ *   },
+ * });
+ * show(figureOf(runSweep(latency)));
  */
 export function experiment<const P extends Point, const M extends Measures>(
   definition: Omit<Experiment<Widened<P>, M>, "parameters" | "plot"> & {

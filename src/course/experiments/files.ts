@@ -11,10 +11,10 @@ import { assemble, type Heading, type Sweep } from "./sweep.ts";
 import Papa from "papaparse";
 
 /**
- * The runs of a sweep as CSV with a header: the parameters, `seed`, the measures, `error`. A missing measure
- * is an empty cell.
+ * Formats the runs of a sweep as CSV, with columns for the parameters, `seed`, the measures and `error`. A missing
+ * measurement is an empty cell.
  *
- * @param hasUnits - the header names the units of measures: `time (ms)`.
+ * @param hasUnits whether the header includes units, as in `time (ms)`.
  */
 export function formatCsv(sweep: Sweep, hasUnits?: boolean): string;
 export function formatCsv(sweep: Sweep): string;
@@ -79,7 +79,7 @@ const format = "paxoslab-experiment";
 const version = 1;
 
 /**
- * A sweep as JSON with one run in each line, so that files can be compared by line. Numbers are read back
+ * Formats a sweep as JSON with one run on each line, so that two files can be diffed. Numbers survive the round trip
  * exactly.
  */
 export function formatJson(sweep: Sweep): string {
@@ -96,9 +96,9 @@ function listed(items: readonly unknown[]): string {
 }
 
 /**
- * Reads what {@link formatJson} wrote, and computes the summaries again.
+ * Parses the output of {@link formatJson} and recomputes the summaries.
  *
- * @throws SweepError with a message that continues "… is no result of an experiment:".
+ * @throws SweepError if the string is not the result of an experiment. The message gives only the reason.
  */
 export function parseJson(text: string): Sweep {
   const read = parsed(text);

@@ -1,4 +1,26 @@
-export * from "./catalogue/index.ts";
+export {
+  catalogue,
+  alarmSignals,
+  alarms,
+  availability,
+  batchSize,
+  byzantineCost,
+  collisions,
+  diskBytes,
+  duel,
+  fastOrClassic,
+  flexibleQuorums,
+  leaderCrash,
+  pipelineWindow,
+  quorumLatency,
+  reads,
+  reconfiguration,
+  relatives,
+  stickiness,
+  thrifty,
+  viewChangeCost,
+  wireBytes,
+} from "./catalogue/index.ts";
 export {
   type Comparison,
   type MeasureComparison,
@@ -7,7 +29,7 @@ export {
   type Precision,
   seedsNeeded,
 } from "./compare.ts";
-export * from "./crossing.ts";
+export { type CrossingOptions, type Crossing, type Crossings, crossing } from "./crossing.ts";
 export {
   type Value,
   type Point,
@@ -25,8 +47,8 @@ export {
   type PowerLaw,
   type Spread,
 } from "./experiment.ts";
-export * from "./files.ts";
-export * from "./merge.ts";
+export { formatCsv, parseCsv, formatJson, parseJson } from "./files.ts";
+export { type NamedSweep, mergeShards } from "./merge.ts";
 export {
   type Outcome,
   type RunResult,
@@ -36,7 +58,19 @@ export {
   type Seeds,
   type Shard,
   type SweepOptions,
+  isMeasured,
+  keyOf,
+  requireSoundExperiment,
+  measureRun,
 } from "./plan.ts";
-export * from "./saturation.ts";
+export { saturation, littlesLaw, wireCosts } from "./saturation.ts";
 export type { Estimate, MeasureSummary, PointSummary } from "./statistics/summary.ts";
-export { meanOf, type Code, type Sweep, type SweepProgress, sweepHere, sweepStepwise } from "./sweep.ts";
+export {
+  meanOf,
+  type Code,
+  type Sweep,
+  type SweepProgress,
+  sweepHere,
+  sweepStepwise,
+  sweepOf,
+} from "./sweep.ts";

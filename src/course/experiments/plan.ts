@@ -9,7 +9,7 @@ import {
   type Value,
 } from "./experiment.ts";
 
-/** What differs from the experiment's defaults. */
+/** Overrides an experiment's parameter values and seeds, or selects one shard of its runs. */
 export interface SweepOptions<P extends Point = Point> {
   /** Other values for some of the parameters. */
   readonly set?: { readonly [K in keyof P]?: readonly P[K][] };

@@ -13,8 +13,8 @@ import {
 import { summarise, type PointSummary } from "./statistics/summary.ts";
 
 /**
- * The result of a sweep or of a shard. It has no time of day and no machine name, so that it is the same on
- * every machine and with any number of threads.
+ * The results of an experiment or of one shard: every run, and summary statistics for each point. It contains no
+ * timestamps or host names, so it is identical on every machine and with any number of threads.
  */
 export interface Sweep<P extends Point = Point, M extends Measures = Measures> extends Heading<P, M> {
   /** Null for a whole sweep. */
@@ -85,10 +85,10 @@ export interface SweepProgress {
 }
 
 /**
- * Runs an experiment in this thread, one run after the other: for notebooks and small sweeps. `paxoslab
- * experiment` runs large ones on all processors.
+ * Runs an experiment sequentially in the current thread, which suits notebooks and small sweeps. `paxoslab
+ * experiment` runs large ones in parallel.
  *
- * @throws SweepError for options that do not fit the experiment, and for the first run that fails.
+ * @throws SweepError if the options do not fit the experiment, or a run fails.
  */
 export function sweepHere<P extends Point, M extends Measures>(
   experiment: Experiment<P, M>,
@@ -116,9 +116,10 @@ export function* sweepStepwise<P extends Point, M extends Measures>(
 }
 
 /**
- * The mean of a measure at the first point with these parameters: `meanOf(cost, { protocol: "PBFT", f: 1 }, "delays")`.
+ * Returns the mean of a measure at the first point that matches `where`, as in `meanOf(sweep, { protocol: "PBFT", f:
+ * 1 }, "delays")`.
  *
- * @throws RangeError if there is no such point, or nothing was measured there.
+ * @throws RangeError if no point matches, or nothing was measured there.
  */
 export function meanOf<P extends Point, M extends Measures>(
   { summary }: Pick<Sweep<P, M>, "summary">,

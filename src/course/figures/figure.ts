@@ -1,13 +1,12 @@
 import type { Config, Data, Layout } from "plotly.js";
 
 /**
- * A figure as plain data: it can be stored, compared, sent to a page and shown by any host.
- *
- * Every figure has a `title` and an `alt` text that describes it for readers who cannot see it.
+ * A figure as plain data, which can be stored, compared and displayed by any host. Every figure has a `title`, and
+ * an `alt` description for readers who cannot see it.
  */
 export type Figure = PlotlyFigure | SpaceTimeFigure | TimelineFigure | LogFigure | TreeFigure | TableFigure;
 
-/** A chart for plotly.js. */
+/** A chart, given as the `data`, `layout` and `config` that plotly.js expects. */
 export interface PlotlyFigure {
   readonly kind: "plotly";
   readonly title: string;

@@ -1,6 +1,6 @@
 /** Figures of runs as plain data, and `show` to display them in any host. */
-export * from "./ballot-ladder.ts";
-export * from "./block-tree/index.ts";
+export { type LadderBallot, ballotLadder } from "./ballot-ladder.ts";
+export { type BlockTreeOptions, blockTree } from "./block-tree/index.ts";
 export {
   type ExplorerData,
   type NodeCondition,
@@ -10,11 +10,40 @@ export {
   explorerHtml,
   explorerText,
 } from "./explorer.ts";
-export * from "./figure.ts";
+export type {
+  Figure,
+  PlotlyFigure,
+  SpaceTimeFigure,
+  TimelineFigure,
+  LogFigure,
+  TreeFigure,
+  TableFigure,
+  Cell,
+} from "./figure.ts";
 export { historyTimeline, type HistoryOptions } from "./history/index.ts";
-export * from "./knobs/index.ts";
-export * from "./labels.ts";
-export * from "./log/index.ts";
+export { type KnobRange, knob, type Knob, type KnobValue, type KnobValues } from "./knobs/index.ts";
+export {
+  fastPaxosLabels,
+  multiPaxosLabels,
+  hotStuffLabels,
+  raftLabels,
+  zabLabels,
+  viewstampedReplicationLabels,
+  pbftLabels,
+} from "./labels.ts";
+export {
+  logFigure,
+  type LogReader,
+  type LogOnDisk,
+  type LogEntry,
+  type LogOptions,
+  type SlotSpan,
+  type Moment,
+  type LogTerms,
+  paxosLogTerms,
+  raftLogTerms,
+  zabLogTerms,
+} from "./log/index.ts";
 export {
   flightsOf,
   type Flight,
@@ -32,22 +61,51 @@ export {
   plotlyHtml,
   displayOf,
   withDisplay,
+  tableText,
 } from "./mime.ts";
-export * from "./plotly/availability.ts";
-export * from "./plotly/ballots-and-votes.ts";
+export {
+  type AvailabilityOptions,
+  availability,
+  type ClusterRecord,
+  clusterTimeline,
+} from "./plotly/availability.ts";
+export {
+  ballotTimeline,
+  decisionsOverTime,
+  type DecisionsByWardOptions,
+  decisionsByWard,
+  type VotesOptions,
+  votesByWard,
+} from "./plotly/ballots-and-votes.ts";
 export { type CurvesOptions, type TimesToDecide, timeToDecide } from "./plotly/decision-curves.ts";
-export * from "./plotly/gap-timeline.ts";
-export * from "./plotly/maps.ts";
-export * from "./plotly/messages-by-kind.ts";
+export { type GapTimelineOptions, type ComparedRun, gapTimeline } from "./plotly/gap-timeline.ts";
+export {
+  type MappedOutcome,
+  type MapOptions,
+  outcomeMap,
+  commonMembers,
+  quorumIntersection,
+} from "./plotly/maps.ts";
+export {
+  type MessageChartOptions,
+  messagesByKind,
+  type Workload,
+  messagesPerCommand,
+} from "./plotly/messages-by-kind.ts";
 export { type AlarmTimelineOptions, alarmTimeline, latencyHistogram } from "./plotly/monitoring.ts";
-export * from "./plotly/spans.ts";
+export { type Span, type SpanMark, type SpansOptions, spanChart } from "./plotly/spans.ts";
 export { show, type ShowOptions, type Host } from "./show.ts";
-export * from "./space-time/index.ts";
-export { escapeXml as escapeHtml } from "./space-time/svg.ts";
-export * from "./sweeps/against.ts";
-export * from "./sweeps/figure-of.ts";
+export { spaceTime, type SpaceTimeOptions } from "./space-time/index.ts";
+export { type AgainstOptions, sweepLines, sweepBars } from "./sweeps/against.ts";
+export { figureOf, sweepTable, type SpreadOptions, sweepDistribution } from "./sweeps/figure-of.ts";
 export { table, summary } from "./table.ts";
-export { count, shortened, defaultLabels, type Words } from "./words.ts";
-export * from "../deprecated/figures/charts.ts";
-export * from "../deprecated/figures/names.ts";
-export * from "../deprecated/figures/sweeps.ts";
+export { shortened, defaultLabels, type Words } from "./words.ts";
+export type { Playback, Situation, Ending, Move, Sent, Letter, PlayerCard, Fact } from "./playback/data.ts";
+export { diagramMime, type Diagram, tipStyle } from "./diagram.ts";
+export { tellChanges, tellResult } from "./space-time/changes.ts";
+export { viewOf } from "./space-time/view.ts";
+export { tellKnob, valueOf, knobMime } from "./knobs/knob.ts";
+export { treeStyle, historyStyle, ladderStyle, logStyle, narrowStyle, style } from "./styles.ts";
+export { judgedStyle, runsStyle, verdictStyle } from "./verdict-style.ts";
+export { drawSteps, type SteppedRun } from "./space-time/by-steps.ts";
+export { element } from "./space-time/svg.ts";

@@ -1,9 +1,9 @@
 import type { MessageMeaning } from "../../protocols/core/index.ts";
-import { hotStuffMessages } from "../../protocols/hotstuff/phrases.ts";
-import { pbftMessages } from "../../protocols/pbft/phrases.ts";
-import { raftMessages } from "../../protocols/raft/phrases.ts";
-import { replicationMessages } from "../../protocols/viewstamped-replication/phrases.ts";
-import { zabMessages } from "../../protocols/zab/phrases.ts";
+import { hotStuffMessages } from "../../protocols/hotstuff/index.ts";
+import { pbftMessages } from "../../protocols/pbft/index.ts";
+import { raftMessages } from "../../protocols/raft/index.ts";
+import { replicationMessages } from "../../protocols/viewstamped-replication/index.ts";
+import { zabMessages } from "../../protocols/zab/index.ts";
 import type { MessageRole, MessageRoles } from "./messages.ts";
 import type { SpaceTimeOptions } from "./space-time/index.ts";
 import { defaultLabels, formatValue, isRecord, kindOf } from "./words.ts";

@@ -1,5 +1,5 @@
 import type { MessageMeaning, NodeId, Time } from "../../protocols/core/index.ts";
-import type { DropReason, Trace, TraceEvent } from "../../engine/sim/trace.ts";
+import type { DropReason, Trace, TraceEvent } from "../../engine/sim/index.ts";
 import { okabeIto } from "./palette.ts";
 import { kindOf } from "./words.ts";
 

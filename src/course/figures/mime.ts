@@ -9,7 +9,7 @@ import type {
   Cell,
   TableFigure,
 } from "./figure.ts";
-import { escapeXml } from "./space-time/svg.ts";
+import { escapeXml } from "../../text/index.ts";
 
 /** A value in several formats, by MIME type; the host takes the richest one it supports. */
 export type MimeBundle = Readonly<Record<string, unknown>> & { readonly "text/plain": string };

@@ -8,11 +8,12 @@ export interface ShowOptions {
 }
 
 /**
- * Displays a value in the host in which the code runs: the lab's kernel, tslab, or plain Node, which prints
- * text.
+ * Displays a value in the lab, in another notebook kernel such as tslab, or as text in a terminal. It draws figures,
+ * renders strings as Markdown, summarises traces and runs, and shows an array of records as a table. Values that can
+ * display themselves do so, and anything else is printed as JSON.
  *
- * Figures are drawn, strings are Markdown, a trace or a run becomes its summary, a list of records becomes a
- * table, and values that can display themselves do so. Anything else is printed as JSON.
+ * @example
+ * show(spaceTime(run.trace));
  */
 export function show(value: unknown, options: ShowOptions = {}): void {
   (options.host ?? findHost()).publish(toBundle(value));

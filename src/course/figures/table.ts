@@ -1,14 +1,17 @@
 import { formatDuration } from "../../protocols/core/index.ts";
-import type { Trace } from "../../engine/sim/trace.ts";
+import type { Trace } from "../../engine/sim/index.ts";
+import { formatCount } from "../../text/index.ts";
 import type { Cell, TableFigure } from "./figure.ts";
 import { endOf, flightsOf } from "./messages.ts";
 import { displayable } from "./mime.ts";
-import { count, defaultLabels, formatValue, isRecord } from "./words.ts";
+import { defaultLabels, formatValue, isRecord } from "./words.ts";
 
 /**
- * A table of records: a column for each field, a row for each record.
+ * Creates a table with a row for each record and a column for each field.
  *
- * @param options.columns - The fields to show, in this order; by default all.
+ * @param options.columns the fields to show, in order; by default all of them.
+ * @example
+ * show(table([3, 5, 7].map((size) => ({ size, quorum: majoritySize(size) }))));
  */
 export function table(
   records: readonly object[],
@@ -20,7 +23,7 @@ export function table(
     return columns.map((column) => toCell(fields.get(column)));
   });
   const title = options.title ?? "";
-  const alt = `${title === "" ? "Table" : title}: ${count(rows.length, "row")} of ${columns.join(", ")}.`;
+  const alt = `${title === "" ? "Table" : title}: ${formatCount(rows.length, "row")} of ${columns.join(", ")}.`;
   return displayable({ kind: "table", title, alt, columns, rows });
 }
 

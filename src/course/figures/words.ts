@@ -9,7 +9,7 @@ import {
   type Duration,
   type Time,
 } from "../../protocols/core/index.ts";
-import type { Trace } from "../../engine/sim/trace.ts";
+import type { Trace } from "../../engine/sim/index.ts";
 
 /** Turns a protocol's data into text for figures. Callers may replace each function. */
 export interface Words {
@@ -81,11 +81,6 @@ export function carriedValue(message: unknown): string | undefined {
 
 export function isRecord(data: unknown): data is Readonly<Record<string, unknown>> {
   return typeof data === "object" && data !== null && !Array.isArray(data);
-}
-
-/** `1 promise`, `9 promises`. */
-export function count(number: number, singular: string, plural = `${singular}s`): string {
-  return `${number.toLocaleString("en")} ${number === 1 ? singular : plural}`;
 }
 
 /** `Bandra, Kurla`, or `Bandra, Kurla and 4 more`. */
@@ -165,3 +160,5 @@ export function percentile(sorted: readonly number[], share: number): number {
 
 /** `5 ms to 20 ms`. */
 export const period = (from: Time, to: Time): string => `${formatDuration(from)} to ${formatDuration(to)}`;
+
+export { formatCount as count } from "../../text/index.ts";

@@ -1,11 +1,39 @@
 /** Exercises, their cases, and verdicts as text. Pure: callers decide how a solution runs. */
-export * from "./catalogue.ts";
+export {
+  type CatalogueEntry,
+  type PackedExercise,
+  catalogue,
+  addToCatalogue,
+  catalogued,
+  loadExercise,
+  loadedExercise,
+} from "./catalogue.ts";
 export { addCourseExercise, misjudged, type CourseCase, type CourseExercise } from "./course-exercise.ts";
-export * from "./exercise.ts";
+export {
+  type Exercise,
+  exerciseOfFunctions,
+  exerciseWithPort,
+  type LessonFunction,
+  exportedAs,
+  functionsOfRole,
+  type AnyExercise,
+  type AnswersOf,
+  type Repair,
+  type NamedSolution,
+  referenceOf,
+  variationsOf,
+  inPlaceOf,
+  type Case,
+  type Run,
+  type Problem,
+  asFinding,
+  type Finding,
+  type FailingRun,
+} from "./exercise.ts";
 export type { FunctionVerdict, OwnFunctions } from "./lesson-functions.ts";
 export { allowedImports } from "./imports.ts";
 export { NotPlainData, plainData, type Json } from "./plain-data.ts";
-export * from "./judge.ts";
+export { type JudgeOptions, judge, seedFor, keptText } from "./judge.ts";
 export { anyPort, type AnyPort, type Port } from "./port.ts";
 export {
   inProcess,
@@ -15,5 +43,23 @@ export {
   type Question,
   type Subject,
 } from "./subject.ts";
-export * from "./verdict.ts";
+export {
+  type Verdict,
+  type CaseResult,
+  type Outcome,
+  type Fault,
+  isPass,
+  earnedPoints,
+  type TextOptions,
+  capText,
+  verdictText,
+  headline,
+  mendFirst,
+  sameMistakeText,
+  behavesLikeText,
+  complaint,
+  signs,
+  runOf,
+  runTitle,
+} from "./verdict.ts";
 export { verdictHtml } from "./verdict-html.ts";

@@ -2,6 +2,7 @@ import { formatDuration, sameData, type Vocabulary } from "../../protocols/core/
 import { problemIn, type Decided, type Run } from "../../engine/sim/index.ts";
 import { defaultLabels, nameSome, valueIn, wordsOf } from "../figures/words.ts";
 import type { Ending } from "../figures/playback/data.ts";
+import { formatList } from "../../text/index.ts";
 
 /**
  * What a run has come to, in one sentence.
@@ -90,7 +91,7 @@ function oneDecision<V extends Vocabulary>(
 }
 
 const listOf = (names: readonly string[]): string =>
-  names.length > 4 ? nameSome(names, 4) : new Intl.ListFormat("en-GB").format(names);
+  names.length > 4 ? nameSome(names, 4) : formatList(names);
 
 /** A few decisions are told: `Bandra answers its client: paid; Kurla answers its client: refused.` */
 function severalDecisions<V extends Vocabulary>(

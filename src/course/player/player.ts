@@ -44,10 +44,12 @@ export interface PlayerView {
 }
 
 /**
- * Steps through a run of any protocol, message by message, and shows what each node knows. With `ask`, the learner is one of
- * the nodes.
+ * Creates an interactive view that steps through a run message by message and shows the state of each node. With
+ * `ask`, the learner makes the decisions of one node.
  *
- * @throws RangeError in one sentence if a turn does not occur in the run, or two choices are the same.
+ * @throws RangeError if a question refers to a step that is not in the run, or has two identical choices.
+ * @example
+ * show(player(run, { title: "One proposer and no faults" }));
  */
 export function player<V extends Vocabulary>(
   run: Pick<Run<V>, "trace"> | Trace<V>,

@@ -9,7 +9,8 @@ import { tell, type StepTaken, type Trace, type TraceEvent } from "../../engine/
 import type { NodeSeen } from "../figures/playback/cards.ts";
 import type { Move, Sent } from "../figures/playback/data.ts";
 import type { Milestone } from "../figures/space-time/view.ts";
-import { count, defaultLabels, kindOf, wordsOf } from "../figures/words.ts";
+import { defaultLabels, kindOf, wordsOf } from "../figures/words.ts";
+import { formatCount } from "../../text/index.ts";
 import type { Store } from "./store.ts";
 import { writeIn } from "./turns.ts";
 
@@ -249,7 +250,7 @@ class Steps<V extends Vocabulary> {
     const decisions = effects.flatMap((event) =>
       event.kind === "decide" ? [words.decision(event.decision)] : [],
     );
-    if (decisions.length > 1) return count(decisions.length, "decision");
+    if (decisions.length > 1) return formatCount(decisions.length, "decision");
     if (decisions.length === 1) return decisions[0];
     if (first.kind === "crash") return "crashes";
     if (first.kind === "start") return this.#steps.length === 0 ? undefined : "comes back";

@@ -5,8 +5,8 @@ import {
   type Model,
   type Outcome,
   type SystemState,
+  canonicalText,
 } from "../../engine/check/index.ts";
-import { canonicalText } from "../../engine/check/canonical.ts";
 import type { Origin, Trace, TraceEvent } from "../../engine/sim/index.ts";
 import { sameData, type ScriptAction, type Vocabulary } from "../../protocols/core/index.ts";
 

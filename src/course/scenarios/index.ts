@@ -4,13 +4,43 @@ export {
   type ResolutionPbft,
   pbftAmongLiars,
   type AmongLiars,
-} from "../../protocols/pbft/model.ts";
+} from "../../protocols/pbft/index.ts";
 export { singleDecreeSafety } from "../../protocols/single-decree/index.ts";
-export * from "./byzantine/branches.ts";
-export * from "./byzantine/cost/command-cost.ts";
+export {
+  type BranchesOptions,
+  type BranchesSummary,
+  twoBranches,
+  branchesProtocol,
+  type Certified,
+  type CertifiedChain,
+  type ChainChoices,
+  chainRules,
+  branchesModel,
+} from "./byzantine/branches.ts";
+export {
+  type CommandCost,
+  type FaultTolerantProtocol,
+  faultTolerantProtocols,
+  findFaultTolerantProtocol,
+  type LoadOptions,
+  type Load,
+  loadDefaults,
+} from "./byzantine/cost/command-cost.ts";
 export { ed25519, unsigned, type SignatureCosts } from "./byzantine/cost/signature-costs.ts";
-export * from "./byzantine/cost/view-change.ts";
-export * from "./byzantine/locked-alone.ts";
+export {
+  type ViewChangeCost,
+  type ReplicaTraffic,
+  type ViewChangeSize,
+  viewChangeCosts,
+} from "./byzantine/cost/view-change.ts";
+export {
+  type LockedAloneOptions,
+  type LockedAloneSummary,
+  type ViewSummary,
+  lockedAlone,
+  type ResolutionHotStuff,
+  chainedBlocks,
+} from "./byzantine/locked-alone.ts";
 export {
   type ByzantineStory,
   lyingAcceptor,
@@ -25,10 +55,38 @@ export {
   lyingSuccessor,
   twoOrders,
 } from "./byzantine/lying-primary.ts";
-export * from "./byzantine/resolutions.ts";
-export * from "./capstone/scene.ts";
-export * from "./capstone/storm.ts";
-export * from "./commit.ts";
+export {
+  type Motion,
+  type ResolutionOptions,
+  type ResolutionSummary,
+  type Answer,
+  resolutions,
+  resolutionProtocol,
+} from "./byzantine/resolutions.ts";
+export { newSlotScene } from "./capstone/scene.ts";
+export {
+  type JoinedLedger,
+  type JoinedStormOptions,
+  type JoinedStormSummary,
+  bmcJoinedStorm,
+  hasty,
+  type StormyNights,
+  stormyNights,
+  recordedCluster,
+} from "./capstone/storm.ts";
+export {
+  commitProtocols,
+  type CommitProtocol,
+  type CommitTrialOptions,
+  type CommitReport,
+  type CommitCosts,
+  commitTrial,
+  commitCosts,
+  commitTable,
+  lostCoordinator,
+  type VoterMoment,
+  asIfTold,
+} from "./commit.ts";
 export type { Answered, CalmCosts, CalmOptions, CommandCosts } from "./comparison/command-costs.ts";
 export {
   type CompareOptions,
@@ -51,9 +109,15 @@ export {
   type ProtocolEntry,
   type CommonTiming,
 } from "./comparison/compared-protocols.ts";
-export * from "./comparison/deposed-leader.ts";
+export {
+  type WardZab,
+  type DeposedLeaderOptions,
+  type DeposedLeaderSummary,
+  deposedLeaderMoments,
+  deposedLeader,
+} from "./comparison/deposed-leader.ts";
 export type { CloserLook, DiskLens } from "./comparison/inspect-log.ts";
-export * from "./comparison/one-payment.ts";
+export { type OnePaymentOptions, type OnePaymentSummary, onePayment } from "./comparison/one-payment.ts";
 export {
   randomOutage,
   randomSchedule,
@@ -77,11 +141,58 @@ export {
   type RegisterRequest,
   type Versioned,
 } from "./consistency/quorum-register.ts";
-export * from "./consistency/shared-account.ts";
-export * from "./consistency/three-copies.ts";
-export * from "./consistency/two-transactions.ts";
-export * from "./duels/duel.ts";
-export * from "./duels/strategies.ts";
+export {
+  type Copying,
+  type Change,
+  type SharedAccount,
+  sharedAccount,
+} from "./consistency/shared-account.ts";
+export {
+  type ThreeCopiesOptions,
+  type ThreeCopiesSummary,
+  fundBook,
+  threeCopies,
+  copiesLook,
+  paidIn,
+  twoPayments,
+} from "./consistency/three-copies.ts";
+export {
+  type TwoTransactionsOptions,
+  type TwoTransactionsSummary,
+  transactionNames,
+  twoTransactions,
+  type Isolation,
+  type Accounts,
+  type Transactions,
+  type Plan,
+  transactions,
+} from "./consistency/two-transactions.ts";
+export {
+  refusedProposer,
+  type DuelOptions,
+  type ProposerCrash,
+  type DuelSummary,
+  bmcDuel,
+  duels,
+  type Laps,
+  differentLaps,
+  leaderTimeouts,
+} from "./duels/duel.ts";
+export {
+  type DuelStrategy,
+  phaseDuration,
+  competingProposers,
+  retryImmediately,
+  retryAfterFixedDelay,
+  retryWithDoublingDelay,
+  withRandomDelays,
+  retryWithRandomDelay,
+  distinguishedProposer,
+  type DuelNetwork,
+  maxDuelProposers,
+  proposerLatency,
+  duelNetwork,
+} from "./duels/strategies.ts";
 export {
   contention,
   type ContentionSummary,
@@ -95,7 +206,7 @@ export {
   acrossIndia,
   roundsAcrossIndia,
 } from "./fast-paxos/contention.ts";
-export * from "./fast-paxos/fast-round.ts";
+export { fourWards, secondPlan, halfHeardRound } from "./fast-paxos/fast-round.ts";
 export {
   participantsFor,
   maxAcceptors,
@@ -110,17 +221,74 @@ export {
   type CityPlacement,
   latencyBetweenCities,
 } from "./fast-paxos/options.ts";
-export * from "./first-steps/flood-gates.ts";
-export * from "./first-steps/friends.ts";
-export * from "./first-steps/notice-boards.ts";
+export {
+  type FloodGates,
+  type WardStep,
+  closeGate,
+  callOthers,
+  floodWords,
+  floodEvening,
+  thousandEvenings,
+  floodTonight,
+} from "./first-steps/flood-gates.ts";
+export {
+  type Friends,
+  type FriendsRule,
+  type FriendsOptions,
+  friendNames,
+  twoFriends,
+} from "./first-steps/friends.ts";
+export {
+  type NoticeBoards,
+  type IsHigher,
+  highestWins,
+  twoPlans,
+  boardsWith,
+} from "./first-steps/notice-boards.ts";
 export { movingMembers, type MovingOptions, type MovingSummary } from "./membership/busy-log.ts";
-export * from "./membership/move.ts";
-export * from "./membership/moving-storm.ts";
-export * from "./membership/scenes.ts";
-export * from "./membership/seat.ts";
+export {
+  type MoveWay,
+  type MoveOptions,
+  movingWards,
+  configurationSteps,
+  bmcMove,
+  type MoveSummary,
+  pairsThatMayFail,
+} from "./membership/move.ts";
+export {
+  type MovingStormOptions,
+  type MovingStormSummary,
+  bmcMovingStorm,
+  type RandomReconfigurationOptions,
+  randomReconfigurations,
+  memberRules,
+} from "./membership/moving-storm.ts";
+export { nextSlotScene, newMembersScene } from "./membership/scenes.ts";
+export {
+  type SeatOptions,
+  seatMoments,
+  seatMembers,
+  bmcSeat,
+  type QuietDayOptions,
+  type QuietDaySummary,
+  quietDayMoments,
+  bmcQuietDay,
+} from "./membership/seat.ts";
 export type { CounterPaxos } from "./monitoring/clients.ts";
-export * from "./monitoring/flapping.ts";
-export * from "./monitoring/leader-crash.ts";
+export {
+  type ShrinkingOptions,
+  type ShrinkingSummary,
+  shrinkingCluster,
+  type FlappingOptions,
+  type FlappingSummary,
+  flappingNode,
+} from "./monitoring/flapping.ts";
+export {
+  type LeaderCrashOptions,
+  type LeaderCrashSummary,
+  leaderCrash,
+  thriftCosts,
+} from "./monitoring/leader-crash.ts";
 export {
   type BadNight,
   firstBadNight,
@@ -130,9 +298,33 @@ export {
   type LedgerStormOptions,
   type LedgerStormSummary,
 } from "./multi-paxos/ledger-storm.ts";
-export * from "./multi-paxos/payments.ts";
-export * from "./multi-paxos/three-wards.ts";
-export * from "./multi-paxos/unheard-payments.ts";
+export {
+  type PaydayOptions,
+  type PaydaySummary,
+  paydayBegins,
+  bmcPayday,
+  type CutOffOptions,
+  cutOffMoments,
+  bmcCutOff,
+} from "./multi-paxos/payments.ts";
+export {
+  threeWards,
+  takesCopiesForNew,
+  sendsLaterSlots,
+  successor,
+  askedAgain,
+  unheardVotes,
+  lateWard,
+  busyLeader,
+} from "./multi-paxos/three-wards.ts";
+export {
+  type UnheardPaymentsOptions,
+  type UnheardPaymentsSummary,
+  type LogEntry,
+  forgetful,
+  lastOfEachProposer,
+  bmcUnheardPayments,
+} from "./multi-paxos/unheard-payments.ts";
 export {
   wardLogPhrases,
   commandInWords,
@@ -153,10 +345,51 @@ export {
   type WardLog,
   type WardRules,
 } from "./multi-paxos/ward-log.ts";
-export * from "./paxos/committee.ts";
-export * from "./paxos/evenings.ts";
-export * from "./paxos/failures.ts";
-export * from "./paxos/meeting.ts";
+export {
+  type CommitteeOptions,
+  committeeRun,
+  type Succession,
+  successionIn,
+  type Letter,
+  type DeliveredLetters,
+  deliverLetters,
+  type Choice,
+  chosenIn,
+  type MeetingSummary,
+  summariseMeeting,
+  propose,
+} from "./paxos/committee.ts";
+export {
+  type EveningCast,
+  type Evening,
+  cloudburst,
+  lateCall,
+  onlyWitness,
+  twoReports,
+  scatteredVotes,
+  unaskedVoter,
+  type UnnamedEvening,
+  unnamedEvening,
+} from "./paxos/evenings.ts";
+export {
+  type PowerCut,
+  powerCut,
+  twoLeaders,
+  restartedProposer,
+  soundEvening,
+  strangeEvening,
+  latePromise,
+  doubledPromise,
+  boughtWard,
+} from "./paxos/failures.ts";
+export {
+  type SplitOptions,
+  type SplitSummary,
+  bmcSplit,
+  type MeetingOptions,
+  bmcMeeting,
+  monsoonNetwork,
+} from "./paxos/meeting.ts";
 export {
   type Report,
   type AcceptorRules,
@@ -169,9 +402,23 @@ export {
   acceptorThatWrites,
   countsBallotsUp,
 } from "./paxos/roles.ts";
-export * from "./paxos/seats.ts";
-export * from "./paxos/storm.ts";
-export * from "./paxos/takeover.ts";
+export {
+  type Seat,
+  kurlaAmongTwo,
+  kurlaAsWitness,
+  andheriWithReport,
+  bandraIsBack,
+  bandraWasNotAsked,
+} from "./paxos/seats.ts";
+export { type StormOptions, bmcStorm } from "./paxos/storm.ts";
+export {
+  type TakeoverOptions,
+  bmcTakeover,
+  type TakeoverRow,
+  takeoverTable,
+  type LogTakeover,
+  takeoverIn,
+} from "./paxos/takeover.ts";
 export {
   groupsApart,
   drawPairs,
@@ -184,17 +431,74 @@ export {
   takeover,
   quorumSizesTable,
   quorumsLeftTable,
+  anyGroupOf,
 } from "./quorums.ts";
-export * from "./raft/figures-7-and-8.ts";
+export {
+  type Figure7Options,
+  type Figure7Summary,
+  raftFigure7,
+  type Figure8Options,
+  type Figure8Story,
+  raftFigure8,
+} from "./raft/figures-7-and-8.ts";
 export { type Journal, type JournalRules, withInitialDisks } from "./raft/journal.ts";
-export * from "./raft/lost-members.ts";
-export * from "./raft/member-scenes.ts";
-export * from "./raft/read-index.ts";
+export {
+  type DeadMemberOptions,
+  type DeadMemberSummary,
+  deadMemberMoments,
+  bmcDeadMember,
+  deadMemberTable,
+  type LostMajorityOptions,
+  type LostMajoritySummary,
+  lostMajorityMoments,
+  bmcLostMajority,
+  lostMajorityTable,
+} from "./raft/lost-members.ts";
+export { firstChangeScene, strangerScene, twoChangesScene } from "./raft/member-scenes.ts";
+export {
+  type ReadIndexOptions,
+  type ReadIndexSummary,
+  readIndexMoments,
+  bmcReadIndex,
+} from "./raft/read-index.ts";
 export { voteScene, oldEntryScene, newLeaderScene, lateYesScene } from "./raft/scenes.ts";
-export * from "./raft/ward-raft.ts";
-export * from "./reads/leases.ts";
-export * from "./reads/read-costs.ts";
-export * from "./reads/read-storm.ts";
+export {
+  type WardRaft,
+  type WardRaftRules,
+  withSlowWard,
+  raftHistory,
+  letLead,
+  payments,
+  waitsOf,
+  type Wait,
+  longestWait,
+  handoverWaits,
+  nightsOnCall,
+  type MaintenanceOptions,
+  type MaintenanceSummary,
+  maintenanceMoments,
+  bmcMaintenance,
+} from "./raft/ward-raft.ts";
+export {
+  leaseModel,
+  type LeaseBar,
+  type LeaseMark,
+  type LeaseExample,
+  type HeartbeatTimes,
+  leaseByCount,
+  longestLease,
+  leaseRulesFrom,
+  leaseOnWorstClocks,
+} from "./reads/leases.ts";
+export { type ReadingOptions, type ReadingSummary, reading } from "./reads/read-costs.ts";
+export {
+  type ReadStormOptions,
+  type ReadStormSummary,
+  bmcReadStorm,
+  readNights,
+  type LeaseFaultPeriod,
+  leaseFaults,
+} from "./reads/read-storm.ts";
 export {
   type LeaseSpans,
   type LeaseSpan,
@@ -202,8 +506,16 @@ export {
   leaseSpansIn,
   type ReadSummary,
 } from "./reads/read-summary.ts";
-export * from "./reads/scenes.ts";
-export * from "./reads/stale-read.ts";
+export { leaseScene, quorumReadScene } from "./reads/scenes.ts";
+export {
+  type StaleReadOptions,
+  type StaleReadSummary,
+  staleReadMoments,
+  bmcStaleRead,
+  floodSpans,
+  questioners,
+  twoQuestions,
+} from "./reads/stale-read.ts";
 export {
   type SeedSearch,
   searchSeeds,
@@ -213,9 +525,16 @@ export {
   type SeededOptions,
   type Story,
 } from "./scenario.ts";
-export type { YourTurn } from "./scene.ts";
+export type { YourTurn, Moment, OtherStep, Turn } from "./scene.ts";
 export { steadyNetwork, crash, restart, separate, reconnect, fiveMilliseconds } from "./schedule.ts";
-export * from "./throughput/rival-desks.ts";
+export {
+  type DeskOptions,
+  rivalDesks,
+  type DeskLoad,
+  type BatchOutcome,
+  type DeskSummary,
+  naiveBatching,
+} from "./throughput/rival-desks.ts";
 export {
   type ThroughputOptions,
   type WorkCosts,
@@ -223,7 +542,13 @@ export {
   type Throughput,
   saturate,
 } from "./throughput/saturate.ts";
-export * from "./throughput/storage.ts";
+export {
+  type StorageOptions,
+  type Storage,
+  type StorageSample,
+  storageDefaults,
+  storage,
+} from "./throughput/storage.ts";
 export {
   type VoteSummary,
   outcomesOf,
@@ -258,10 +583,3 @@ export {
   promenade,
   committee,
 } from "./wards.ts";
-export * from "../deprecated/scenarios/comparisons.ts";
-export * from "../deprecated/scenarios/desks.ts";
-export * from "../deprecated/scenarios/endless-duel.ts";
-export * from "../deprecated/scenarios/liars.ts";
-export * from "../deprecated/scenarios/names.ts";
-export * from "../deprecated/scenarios/tables.ts";
-export * from "../deprecated/scenarios/votes.ts";

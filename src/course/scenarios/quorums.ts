@@ -9,8 +9,12 @@ import {
   type Protocol,
   type QuorumSystem,
 } from "../../protocols/core/index.ts";
-import { singleDecree, singleDecreeSafety, type SingleDecree } from "../../protocols/single-decree/index.ts";
-import { separateRoles } from "../../protocols/single-decree/model.ts";
+import {
+  singleDecree,
+  singleDecreeSafety,
+  type SingleDecree,
+  separateRoles,
+} from "../../protocols/single-decree/index.ts";
 import { explore } from "../../engine/check/index.ts";
 import type { Run } from "../../engine/sim/index.ts";
 import { propose } from "./paxos/committee.ts";

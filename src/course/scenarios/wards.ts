@@ -1,6 +1,6 @@
 import { nodes, type NodeId } from "../../protocols/core/index.ts";
 
-export { committee } from "../../protocols/core/family.ts";
+export { committee } from "../../protocols/core/index.ts";
 
 /** The seats of Mumbai's municipal corporation. */
 export const corporatorCount = 227;

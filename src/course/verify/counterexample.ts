@@ -1,5 +1,5 @@
-import type { Broken } from "../../engine/check/observe.ts";
 import {
+  type Broken,
   ModelFault,
   namesOf,
   unmetIn,
@@ -7,6 +7,10 @@ import {
   type Loop,
   type Model,
   type Violation,
+  outcomeAfter,
+  muted,
+  pacesIn,
+  rightPace,
 } from "../../engine/check/index.ts";
 import {
   milliseconds,
@@ -29,15 +33,12 @@ import {
   type Sentence,
   type TraceEvent,
 } from "../../engine/sim/index.ts";
-import { outcomeAfter } from "../../engine/check/reference/semantics.ts";
-import { muted } from "../../engine/check/surroundings.ts";
 import { storyLines, type DrawnLap } from "./drawn-run.ts";
 import { tellWithDuplicates } from "./duplicates.ts";
 import { phrasesOf } from "./story.ts";
 import { timingOf, type Timing } from "./timing.ts";
-import { pacesIn, rightPace } from "../../engine/check/time/clocks.ts";
 
-/** A run that breaks a property, ready to be read, drawn, played again and turned into a test. */
+/** A run that violates a property, in forms that can be read, drawn, replayed and turned into a test. */
 export interface Counterexample<V extends Vocabulary> {
   readonly property: string;
   /** What is wrong, in one sentence. */
@@ -150,10 +151,10 @@ export interface PlayedRun<V extends Vocabulary> extends Run<V> {
 }
 
 /**
- * Plays a script on the protocol of a model, under its properties, as far as it is possible: a run that once broke a
- * property may not be able to happen any more.
+ * Replays a script against a model's protocol and properties. It stops at the first action that is not possible,
+ * since a counterexample may no longer be feasible after a fix.
  *
- * @param loop where the lap begins, if the run is to take the last part of the script again and again.
+ * @param loop where the cycle begins, if the end of the script repeats for ever.
  */
 export function playIn<V extends Vocabulary>(model: Model<V>, script: Script<V>, loop?: Loop): PlayedRun<V> {
   const { protocol, nodes, properties = [] } = model;
@@ -179,7 +180,7 @@ function asWritten<V extends Vocabulary>(
   return { ...action, request };
 }
 
-/** A played run for a console: its story, and what it breaks. */
+/** Formats the result of {@link playIn} as plain text: the steps of the run, followed by any violation. */
 export function playedText<V extends Vocabulary>(run: PlayedRun<V>): string {
   const story = storyLines(tellWithDuplicates(run.trace).map(({ text }) => text));
   return [...story, "", endingOf(run)].join("\n");

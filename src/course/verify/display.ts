@@ -1,10 +1,10 @@
 // How a search shows itself in a notebook: a line of progress, and then the verdict as HTML.
-import { ModelFault, StepFault, type Model } from "../../engine/check/index.ts";
-import { unlessInterrupted } from "../../engine/check/interruption.ts";
+import { ModelFault, StepFault, type Model, unlessInterrupted } from "../../engine/check/index.ts";
 import type { Phrasebook, Vocabulary } from "../../protocols/core/index.ts";
 import type { JudgedCalls } from "../../protocols/properties/index.ts";
-import { escapeHtml, historyTimeline, spaceTimeHtml } from "../figures/index.ts";
+import { historyTimeline, spaceTimeHtml } from "../figures/index.ts";
 import { verdictStyle } from "../figures/verdict-style.ts";
+import { escapeXml } from "../../text/index.ts";
 import type { Counterexample } from "./counterexample.ts";
 import { followUpSeconds, stopCondition } from "./deadline.ts";
 import { drawnRun, type RunToDraw } from "./drawn-run.ts";
@@ -45,7 +45,7 @@ function told<V extends Vocabulary>(model: Model<V>, phrases?: Partial<Phraseboo
   } catch (error) {
     // A run can lead beyond what a search that was cut short has seen.
     if (!(error instanceof StepFault || error instanceof ModelFault)) throw error;
-    return `<p class="warning">${escapeHtml(error.message)}</p>`;
+    return `<p class="warning">${escapeXml(error.message)}</p>`;
   }
 }
 
@@ -71,13 +71,13 @@ export function resultHtml<V extends Vocabulary>(verdict: VerificationResult<V>,
   const told = headline(verdict).replace(`: ${counterexample?.problem}.`, ".");
   return (
     `<div class="paxoslab-verdict ${isDoubtful ? "doubtful" : outcome.kind}" data-outcome="${outcome.kind}"${isDoubtful ? " data-vacuous" : ""}><style>${verdictStyle}</style>` +
-    `<p class="headline"><span aria-hidden="true">${signs[outcome.kind]}</span> ${escapeHtml(told)}</p>` +
-    warnings.map((warning) => `<p class="warning">${escapeHtml(warning)}</p>`).join("") +
+    `<p class="headline"><span aria-hidden="true">${signs[outcome.kind]}</span> ${escapeXml(told)}</p>` +
+    warnings.map((warning) => `<p class="warning">${escapeXml(warning)}</p>`).join("") +
     (counterexample === null
       ? ""
       : historyHtml(counterexample) +
         drawnRun({ ...toDraw(counterexample), isShortest: (verdict.report.walks?.found ?? null) === null })) +
-    `<details><summary>What was looked at</summary>${paragraphs.map((text) => `<p>${escapeHtml(text)}</p>`).join("")}${sourceTable(verdict.report.sources)}</details>` +
+    `<details><summary>What was looked at</summary>${paragraphs.map((text) => `<p>${escapeXml(text)}</p>`).join("")}${sourceTable(verdict.report.sources)}</details>` +
     `${more}</div>`
   );
 }
@@ -91,7 +91,7 @@ const warningsOf = <V extends Vocabulary>(verdict: VerificationResult<V>): reado
 
 /** What the property made of the run: drawn if these are calls, else a line each. */
 const historyHtml = <V extends Vocabulary>({ calls, history }: Counterexample<V>): string =>
-  calls === null ? history.map((line) => `<p>${escapeHtml(line)}</p>`).join("") : callsHtml(calls);
+  calls === null ? history.map((line) => `<p>${escapeXml(line)}</p>`).join("") : callsHtml(calls);
 
 function toDraw<V extends Vocabulary>({ run, story, ...rest }: Counterexample<V>): RunToDraw<V> {
   return { ...rest, trace: run.trace, story: story.map(({ text }) => text) };
@@ -118,9 +118,9 @@ function sourceTable(sources: Sources = []): string {
   const highest = Math.max(...sources.map(({ times }) => times));
   const rows = sources.map(({ part, times }) => {
     const bar = `<span class="bar" style="width:${((6 * times) / highest).toFixed(1)}em"></span>`;
-    return `<tr><td>${bar}</td><td>${factor(times)}</td><td>${escapeHtml(part)}</td></tr>`;
+    return `<tr><td>${bar}</td><td>${factor(times)}</td><td>${escapeXml(part)}</td></tr>`;
   });
-  const advice = adviceOn(sources).map((text) => `<p>${escapeHtml(text)}</p>`);
+  const advice = adviceOn(sources).map((text) => `<p>${escapeXml(text)}</p>`);
   return rows.length === 0
     ? ""
     : `<table class="sources"><caption>${sourcesTitle}</caption>${rows.join("")}</table>${advice.join("")}`;

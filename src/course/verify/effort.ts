@@ -1,8 +1,13 @@
 // The words for what was looked at: the bounds of a model, the progress of a search, and what random runs show and do not show.
 import { type Model, type Waiting, type WalkEffort, namesOf } from "../../engine/check/index.ts";
-import { type Vocabulary, formatDuration, type Time } from "../../protocols/core/index.ts";
-import { count } from "../figures/index.ts";
-import { constraintOf, type TimeBounds } from "../../protocols/core/model.ts";
+import {
+  type Vocabulary,
+  formatDuration,
+  type Time,
+  constraintOf,
+  type TimeBounds,
+} from "../../protocols/core/index.ts";
+import { formatCount } from "../../text/index.ts";
 
 export interface Progress {
   readonly states: number;
@@ -35,7 +40,7 @@ export function formatSeconds(seconds: number): string {
 }
 
 export const survivedWalks = (protocol: string, { walks }: WalkEffort): string =>
-  `Nothing wrong in ${count(walks, "random walk")} through the states of ${protocol}. That is evidence and no proof.`;
+  `Nothing wrong in ${formatCount(walks, "random walk")} through the states of ${protocol}. That is evidence and no proof.`;
 
 type Named = readonly { readonly name: string }[];
 type AskedOfEndlessRuns = Pick<Model<Vocabulary>, "eventually"> | { readonly eventually: Named };
@@ -67,8 +72,8 @@ export function leftToSearch({ eventually = [] }: AskedOfEndlessRuns, invariants
 export function walksInWords({ walks, steps, sometimes, found }: WalkEffort): readonly string[] {
   return [
     found === null
-      ? `Random walks: ${count(walks, "walk")} of ${count(Math.round(steps / Math.max(1, walks)), "step")} on average.`
-      : `Found by a random walk of ${count(found.steps, "step")}, which was then shortened; there may be a shorter one. ` +
+      ? `Random walks: ${formatCount(walks, "walk")} of ${formatCount(Math.round(steps / Math.max(1, walks)), "step")} on average.`
+      : `Found by a random walk of ${formatCount(found.steps, "step")}, which was then shortened; there may be a shorter one. ` +
         `To see it again: --walk --seed ${found.seed}.`,
     ...(found === null ? timesSeen(sometimes.map(({ name, walks: runs }) => [name, runs])) : []),
   ];
@@ -121,10 +126,10 @@ export function boundsOf<V extends Vocabulary>(model: Model<V>, until?: Time): r
   const isFair = (model.eventually?.length ?? 0) > 0;
   const exchanged = symmetry?.nodes.map((node) => namesOf(model)[node]) ?? [];
   return [
-    count(namesOf(model).length, "node"),
+    formatCount(namesOf(model).length, "node"),
     ...(requests.length === 0
       ? []
-      : [`${count(requests.length, "request")}, each at any moment${isFair ? "" : " or never"}`]),
+      : [`${formatCount(requests.length, "request")}, each at any moment${isFair ? "" : " or never"}`]),
     ...networkBounds(network),
     model.time === undefined || timers === "off" ? timerBounds[timers] : "timers ring when they are due",
     ...(model.time === undefined ? [] : timeBounds(model.time, until)),
@@ -191,7 +196,7 @@ function crashBounds(crashes: Model<Vocabulary>["crashes"], names: readonly stri
   const fate = disk === "kept" ? "every disk survives" : "a disk may be lost";
   const whose =
     crashes.nodes === undefined ? "" : ` of ${crashes.nodes.map((node) => names[node]).join(" or ")}`;
-  return [`at most ${count(most, "crash", "crashes")}${whose}, ${where}; ${fate}`];
+  return [`at most ${formatCount(most, "crash", "crashes")}${whose}, ${where}; ${fate}`];
 }
 
 const atMost = (most: number): string => (most === Infinity ? "any number" : `at most ${most}`);

@@ -9,6 +9,7 @@ import {
   type Sometimes,
   type StepCount,
   type SystemState,
+  checkpoint,
 } from "../../engine/check/index.ts";
 import {
   inWords,
@@ -20,8 +21,8 @@ import {
   type StepSeen,
   type Vocabulary,
 } from "../../protocols/core/index.ts";
-import { escapeHtml, shortened, withDisplay } from "../figures/index.ts";
-import { checkpoint } from "../../engine/check/interruption.ts";
+import { shortened, withDisplay } from "../figures/index.ts";
+import { escapeXml } from "../../text/index.ts";
 import { explainingFaults } from "./faulty-run.ts";
 import { sentenceFor } from "./story.ts";
 import { storyLines, timeOf } from "./drawn-run.ts";
@@ -43,7 +44,8 @@ export interface ExampleRuns {
 }
 
 /**
- * Some typical runs of a model: to see that it does what its author had in mind, before one believes that it holds.
+ * Returns a few typical runs of a model. Read them to confirm that the model does what you intended before you trust
+ * its verdict.
  *
  * @throws RangeError if the model is invalid.
  */
@@ -252,9 +254,9 @@ function runTable({ beginning, steps }: ToldRun): string {
     { number: "", text: "The beginning.", firstSeen: [], truths: beginning },
     ...steps.map((step, index) => ({ number: `${index + 1}`, ...step })),
   ];
-  const names = beginning.map(({ name }) => `<th scope="col">${escapeHtml(name)}</th>`).join("");
+  const names = beginning.map(({ name }) => `<th scope="col">${escapeXml(name)}</th>`).join("");
   const body = rows.map(({ number, text, firstSeen, truths }, row) => {
-    const news = firstSeen.map((name) => `<br><em>Seen for the first time: ${escapeHtml(name)}.</em>`);
+    const news = firstSeen.map((name) => `<br><em>Seen for the first time: ${escapeXml(name)}.</em>`);
     const cells = truths.map((truth, column) => {
       const same = (other: number): boolean => isSame(rows[other]?.truths[column], truth);
       if (same(row - 1)) return "";
@@ -262,7 +264,7 @@ function runTable({ beginning, steps }: ToldRun): string {
       while (same(end)) end++;
       return truthCell(truth, end - row);
     });
-    return `<tr><td>${number}</td><td>${escapeHtml(text)}${news.join("")}</td>${cells.join("")}</tr>`;
+    return `<tr><td>${number}</td><td>${escapeXml(text)}${news.join("")}</td>${cells.join("")}</tr>`;
   });
   return (
     `<div class="wide"><table><thead><tr><th></th><th scope="col">What happens</th>${names}</tr></thead>` +
@@ -277,13 +279,13 @@ const signs = { true: "✓ true", false: "✗ false", open: "… open" } as cons
 
 /** One cell for as many steps as it stays so. */
 const truthCell = ({ name, verdict, why }: Truth, rows: number): string =>
-  `<td rowspan="${rows}" class="${verdict}"><span class="property">${escapeHtml(name)}: </span><strong>${signs[verdict]}</strong>${why === "" ? "" : `: ${escapeHtml(why)}`}</td>`;
+  `<td rowspan="${rows}" class="${verdict}"><span class="property">${escapeXml(name)}: </span><strong>${signs[verdict]}</strong>${why === "" ? "" : `: ${escapeXml(why)}`}</td>`;
 
 function countTable(steps: ExampleRuns["steps"], sample: number): string {
   const rows = steps.map(({ kind, runs }) => {
     const bar = `<span class="bar" style="width:${((6 * runs) / sample).toFixed(1)}em"></span>`;
     const often = runs === 0 ? "<strong>never</strong>" : `${runs}`;
-    return `<tr><td>${bar}</td><td>${often}</td><td>${escapeHtml(kind)}</td></tr>`;
+    return `<tr><td>${bar}</td><td>${often}</td><td>${escapeXml(kind)}</td></tr>`;
   });
   return `<table class="counts"><caption>In how many of ${sample} random runs each step was taken</caption>${rows.join("")}</table>`;
 }

@@ -1,7 +1,7 @@
-import { canonicalText } from "../../engine/check/canonical.ts";
-import { Interner } from "../../engine/check/engine/collections.ts";
-import { pacesIn } from "../../engine/check/time/clocks.ts";
 import {
+  canonicalText,
+  Interner,
+  pacesIn,
   apply,
   enabledActions,
   initialOutcome,

@@ -1,6 +1,5 @@
 // The run that leads to a step that breaks its contract, in words.
-import { guardedModel, StepFault, type Model } from "../../engine/check/index.ts";
-import { muted, whileWatched } from "../../engine/check/surroundings.ts";
+import { guardedModel, StepFault, type Model, muted, whileWatched } from "../../engine/check/index.ts";
 import type { Protocol, Script, Vocabulary } from "../../protocols/core/index.ts";
 import { playIn } from "./counterexample.ts";
 import { datedLines, storyLines } from "./drawn-run.ts";

@@ -1,5 +1,4 @@
-export * from "../deprecated/verify.ts";
-export { wholeProtocols } from "./whole-protocols.ts";
+export { wholeProtocols, subjectNamed } from "./whole-protocols.ts";
 export {
   StormSightings,
   type SightingCounts,
@@ -26,18 +25,29 @@ export {
   walk,
   verifyVersions,
   type VersionResults,
+  propertiesOf,
 } from "./verify.ts";
-export * from "./counterexample.ts";
-export * from "./minimise.ts";
-export * from "../../protocols/models.ts";
-export { duelModel, type DuelBounds, type Timeouts } from "../../protocols/single-decree/duel-model.ts";
 export {
+  type Counterexample,
+  counterexample,
+  lapOf,
+  type PlayedRun,
+  playIn,
+  playedText,
+  endingOf,
+} from "./counterexample.ts";
+export { type Explored, type Minimised, minimise, stateGrowth, randomNights } from "./minimise.ts";
+export { families, familyNamed, modelNamed } from "../../protocols/models.ts";
+export {
+  duelModel,
+  type DuelBounds,
+  type Timeouts,
   singleDecreeModel,
   type SingleDecreeBounds,
   oneAcceptorModel,
   separateRoles,
   type SeparateRoles,
-} from "../../protocols/single-decree/model.ts";
+} from "../../protocols/single-decree/index.ts";
 export {
   settle,
   SettingError,
@@ -46,7 +56,7 @@ export {
   type Knob,
   type KnobName,
   type Settings,
-} from "../../protocols/core/family.ts";
+} from "../../protocols/core/index.ts";
 export { phrasesOf, stateLines } from "./story.ts";
 export {
   datedLines,
@@ -57,8 +67,8 @@ export {
   type DrawnLap,
   type RunToDraw,
 } from "./drawn-run.ts";
-export * from "./timing.ts";
-export { registerPaxos } from "../../protocols/register-paxos/model.ts";
+export { type Timing, timingOf, allowsOtherOrder } from "./timing.ts";
+export { registerPaxos } from "../../protocols/register-paxos/index.ts";
 export {
   outcomeOf,
   type Outcome,
@@ -68,6 +78,7 @@ export {
   headline,
   isVacuous,
   resultText,
+  specificationText,
 } from "./result.ts";
 export {
   formatSeconds,
@@ -76,26 +87,39 @@ export {
   progressInWords,
   survivedWalks,
   walksInWords,
+  doubtsAbout,
+  timesSeen,
 } from "./effort.ts";
-export { messageSetPaxos } from "../../protocols/message-set-paxos/model.ts";
+export { messageSetPaxos } from "../../protocols/message-set-paxos/index.ts";
 export {
   electionModel,
   type ElectionBounds,
   raftModel,
   type RaftBounds,
-} from "../../protocols/raft/model.ts";
-export { fastPaxosModel, fastPlans, type FastBounds } from "../../protocols/fast-paxos/model.ts";
-export { pbftModel } from "../../protocols/pbft/model.ts";
-export { hotStuffModel, type HotStuffBounds } from "../../protocols/hotstuff/model.ts";
+} from "../../protocols/raft/index.ts";
+export { fastPaxosModel, fastPlans, type FastBounds } from "../../protocols/fast-paxos/index.ts";
+export { pbftModel } from "../../protocols/pbft/index.ts";
+export { hotStuffModel, type HotStuffBounds } from "../../protocols/hotstuff/index.ts";
 export {
   shortLogModel,
   type ShortLog,
   multiPaxosModel,
   type LogBounds,
-} from "../../protocols/multi-paxos/model.ts";
-export { paxosCommitModel, type PaxosCommitBounds } from "../../protocols/paxos-commit/model.ts";
-export { replicationModel, type ReplicationBounds } from "../../protocols/viewstamped-replication/model.ts";
-export { zabModel, type ZabBounds } from "../../protocols/zab/model.ts";
-export { isLong, noWalks, together, type Walker, type WalkOptions, type WalkPlan } from "./walk.ts";
-export * from "./explorer.ts";
+} from "../../protocols/multi-paxos/index.ts";
+export { paxosCommitModel, type PaxosCommitBounds } from "../../protocols/paxos-commit/index.ts";
+export { replicationModel, type ReplicationBounds } from "../../protocols/viewstamped-replication/index.ts";
+export { zabModel, type ZabBounds } from "../../protocols/zab/index.ts";
+export {
+  isLong,
+  noWalks,
+  together,
+  type Walker,
+  type WalkOptions,
+  type WalkPlan,
+  localWalker,
+} from "./walk.ts";
+export { type ExplorerOptions, type ExplorerView, explorerView } from "./explorer.ts";
 export { problemIn } from "../../engine/sim/index.ts";
+export { shorteningSeconds, stopCondition } from "./deadline.ts";
+export { tellWithDuplicates } from "./duplicates.ts";
+export { StormActivity } from "./storm-activity.ts";

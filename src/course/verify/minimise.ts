@@ -1,8 +1,7 @@
 import { explorer, type Limits, type Model, type Violation } from "../../engine/check/index.ts";
 import type { Vocabulary } from "../../protocols/core/index.ts";
-import { separateRoles } from "../../protocols/single-decree/model.ts";
+import { separateRoles } from "../../protocols/single-decree/index.ts";
 import { swarm, type SwarmReport } from "../../engine/sim/index.ts";
-import type { Explored } from "../figures/index.ts";
 import { verify } from "./verify.ts";
 import { asStorms } from "./storms.ts";
 
@@ -83,6 +82,17 @@ interface GrowthOptions {
   readonly crashes: readonly number[];
   /** Each search stops at this number of states. */
   readonly most: number;
+}
+
+/** How many states one search has explored. */
+export interface Explored {
+  /** The group of bars: "2 ballots". */
+  readonly group: string;
+  /** The bar in its group: "one crash". */
+  readonly series: string;
+  readonly states: number;
+  /** Whether the search was exhaustive; if not, the bar is hatched, and its number says "more than". */
+  readonly isAll: boolean;
 }
 
 /** How many states Paxos with three acceptors and two proposers has, for each pair of bounds. For `statesExplored`. */

@@ -1,6 +1,5 @@
-import type { Script, ScriptAction, Vocabulary } from "../../protocols/core/index.ts";
+import type { Script, ScriptAction, Vocabulary, Settings } from "../../protocols/core/index.ts";
 import type { Loop } from "../../engine/check/index.ts";
-import type { Settings } from "../../protocols/core/family.ts";
 
 /** A counterexample as JSON: what to play, on what, and what it breaks. */
 export interface Recording {

@@ -1,13 +1,16 @@
 // The words of every verdict: of a search, of random walks, and of a specification.
 import type { Ending, MessageSetReport, Report, Waiting } from "../../engine/check/index.ts";
 import { formatDuration, inWords, type Duration, type Vocabulary } from "../../protocols/core/index.ts";
-import { count } from "../figures/index.ts";
+import { formatCount } from "../../text/index.ts";
 import { datedLines, storyLines } from "./drawn-run.ts";
 import { formatSeconds, leftToSearch, survivedWalks, walksInWords } from "./effort.ts";
 import { stateLines } from "./story.ts";
 import type { Counterexample } from "./counterexample.ts";
 
-/** The result of a search. It displays itself as the last expression of a cell, or with `show`. */
+/**
+ * The result of {@link verify}: its outcome, statistics, and a counterexample if a property was violated. It
+ * displays itself when it is passed to `show` or is the last expression of a cell.
+ */
 export interface VerificationResult<V extends Vocabulary> {
   readonly outcome: Outcome;
   readonly protocol: string;
@@ -25,6 +28,10 @@ export interface VerificationResult<V extends Vocabulary> {
   readonly counterexample: Counterexample<V> | null;
 }
 
+/**
+ * How a verification ended: all properties held, one was violated, one could not be decided, or the search reached a
+ * limit first.
+ */
 export type Outcome =
   /** All states were explored, and no property was broken. */
   | { readonly kind: "held" }
@@ -51,7 +58,7 @@ export function outcomeOf({
   return { kind: "bound reached", bound: ended };
 }
 
-/** The result for a console. */
+/** Formats the result of a verification as plain text for a terminal. */
 export function resultText<V extends Vocabulary>(verdict: VerificationResult<V>): string {
   const { counterexample } = verdict;
   return [
@@ -133,7 +140,7 @@ function inSight({ states, isGrowing }: Waiting, growth: string | null): string 
   const outlook = isGrowing
     ? "more and more, so the end is not in sight"
     : `no more than before${growth === null ? ", so the search may be coming to its end" : ""}`;
-  return `${count(states, "state")} found and not looked at yet: ${outlook}.`;
+  return `${formatCount(states, "state")} found and not looked at yet: ${outlook}.`;
 }
 
 /** From so many states on, a search has a speed; before, it is the time to start. */
@@ -142,7 +149,7 @@ const fewStates = 30_000;
 /** The result in one sentence. */
 export function headline<V extends Vocabulary>(verdict: VerificationResult<V>): string {
   const { outcome, protocol, report, properties, vacuous, gaps, counterexample } = verdict;
-  const states = count(report.states, "state");
+  const states = formatCount(report.states, "state");
   switch (outcome.kind) {
     case "held": {
       const all = report.states === 1 ? "the only state there is" : `all ${states} there are`;
@@ -153,7 +160,8 @@ export function headline<V extends Vocabulary>(verdict: VerificationResult<V>): 
       return `${held}: ${protocol} keeps every property in ${all} within these bounds${assuming(report)}${unlessOverlooked(report)}.`;
     }
     case "violated": {
-      const steps = counterexample === null ? "" : ` after ${count(counterexample.story.length, "step")}`;
+      const steps =
+        counterexample === null ? "" : ` after ${formatCount(counterexample.story.length, "step")}`;
       // The name of an *eventually* is good news: alone, it would read as the fault.
       const what =
         report.violation?.kind === "eventually" ? `"${outcome.property}" may never happen` : outcome.property;
@@ -162,7 +170,7 @@ export function headline<V extends Vocabulary>(verdict: VerificationResult<V>): 
     case "not decided":
       return counterexample === null
         ? `Not decided: nothing is wrong in ${states} of ${protocol}, but what \`step\` does depends on its clock, and a search does not move clocks.`
-        : `Not decided: a run of ${count(counterexample.story.length, "step")} breaks "${counterexample.property}" in ${protocol}: ${counterexample.problem}. ` +
+        : `Not decided: a run of ${formatCount(counterexample.story.length, "step")} breaks "${counterexample.property}" in ${protocol}: ${counterexample.problem}. ` +
             "It may be impossible in real time: what `step` does depends on its clock, which stands still in a search, while timers ring in any order.";
     case "bound reached":
       if (outcome.bound === "walks ended" || report.states === 0)
@@ -214,13 +222,13 @@ export function effort<V extends Vocabulary>(
 ): string {
   const { report, seconds, statesPerSecond } = verdict;
   const { states, generated, depth, handlerCalls, bytes, outside, deadMessages } = report;
-  const beyond = outside === 0 ? "" : `; ${count(outside, "step")} not taken, out of bounds`;
+  const beyond = outside === 0 ? "" : `; ${formatCount(outside, "step")} not taken, out of bounds`;
   const uncounted =
     deadMessages === "kept"
       ? ""
       : " States are told apart without messages that can mean nothing to their receiver any more.";
   return (
-    `${count(states, "unique state")} of ${generated.toLocaleString("en")} generated, depth ${depth}, in ` +
+    `${formatCount(states, "unique state")} of ${generated.toLocaleString("en")} generated, depth ${depth}, in ` +
     `${formatSeconds(seconds)}${states < fewStates ? "" : ` (${statesPerSecond.toLocaleString("en")} a second)`}, ` +
     `${(bytes / 2 ** 20).toFixed(1)} MB; the protocol's own code was called ${handlerCalls.toLocaleString("en")} times${beyond}.${uncounted}`
   );
@@ -241,7 +249,7 @@ export function specificationText(
           `${violation.property}: ${violation.problem}`,
           ...storyLines(violation.script.map(inWords)),
         ]),
-    `${count(states, "unique state")} of ${generated.toLocaleString("en")} generated, depth ${depth}, in ${formatSeconds(seconds)}.`,
+    `${formatCount(states, "unique state")} of ${generated.toLocaleString("en")} generated, depth ${depth}, in ${formatSeconds(seconds)}.`,
   ].join("\n");
 }
 

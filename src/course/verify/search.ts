@@ -1,6 +1,5 @@
 // Drives a search in slices of time, so that it can show its progress and be stopped.
-import type { Limits, Report } from "../../engine/check/index.ts";
-import { interruptWhen } from "../../engine/check/interruption.ts";
+import { type Limits, type Report, interruptWhen } from "../../engine/check/index.ts";
 import type { Vocabulary } from "../../protocols/core/index.ts";
 import { stopCondition } from "./deadline.ts";
 import type { Progress } from "./effort.ts";

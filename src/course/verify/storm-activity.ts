@@ -4,10 +4,11 @@ import {
   type Observation,
   type Property,
   type Vocabulary,
+  namesOf,
+  type Model,
 } from "../../protocols/core/index.ts";
-import { namesOf, type Model } from "../../protocols/core/model.ts";
 import { judgesCalls, requestsAndDecisions, type ClientLens } from "../../protocols/properties/index.ts";
-import { count } from "../figures/index.ts";
+import { formatCount } from "../../text/index.ts";
 
 /** What the clients of a model achieved, summed over all storms. */
 export interface ActivityCounts {
@@ -101,10 +102,10 @@ export class StormActivity<V extends Vocabulary> {
     const answers =
       answered === null ? "" : `, and ${number(answered)} ${answered === 1 ? "was" : "were"} answered`;
     return [
-      `Clients made ${number(submitted)} of ${count(requests, answered === null ? "request" : "call")}${answers}.`,
+      `Clients made ${number(submitted)} of ${formatCount(requests, answered === null ? "request" : "call")}${answers}.`,
       ...(idleStorms === 0
         ? []
-        : [`Not counted as evidence: ${count(idleStorms, "storm")} in which almost nothing happened.`]),
+        : [`Not counted as evidence: ${formatCount(idleStorms, "storm")} in which almost nothing happened.`]),
     ];
   }
 

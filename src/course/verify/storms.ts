@@ -9,6 +9,10 @@ import {
   type Time,
   type Transition,
   type Vocabulary,
+  type StepInvariant,
+  type TimeBounds,
+  SettingError,
+  type FamilyMember,
 } from "../../protocols/core/index.ts";
 import {
   faultsOf,
@@ -16,10 +20,8 @@ import {
   type ClientRequest,
   type Model,
   type Sometimes,
+  sameText,
 } from "../../engine/check/index.ts";
-import { sameText } from "../../engine/check/canonical.ts";
-import type { StepInvariant, TimeBounds } from "../../protocols/core/model.ts";
-import { SettingError, type FamilyMember } from "../../protocols/core/family.ts";
 import {
   everyFault,
   stormyNetwork,
@@ -52,10 +54,10 @@ export function anyStormTest<V extends Vocabulary>(test: StormTest<V>): AnyStorm
 }
 
 /**
- * Storms in which may happen what the model allows: its requests, in the order that it demands, and faults
- * of the kinds it has. What is too large to explore can at least be tried at random.
+ * Derives a profile for randomised fault testing from a model, with the same requests, request order and kinds of
+ * fault. Use it for a model that is too large to explore exhaustively.
  *
- * @throws SettingError if the model has timers that only ring when it is quiet.
+ * @throws SettingError if the model's timers expire only when the network is quiet.
  */
 export function asStorms<V extends Vocabulary>(model: Model<V>): StormProfile<V> {
   const { crashes, timers } = model;

@@ -1,5 +1,4 @@
-import { namesOf, type Model, type Outcome } from "../../engine/check/index.ts";
-import { muted } from "../../engine/check/surroundings.ts";
+import { namesOf, type Model, type Outcome, muted } from "../../engine/check/index.ts";
 import {
   inWords,
   type Phrasebook,

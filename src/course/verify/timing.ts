@@ -1,6 +1,7 @@
-import { dependsOnTime } from "../../engine/check/surroundings.ts";
-import { checkpoint, unlessInterrupted } from "../../engine/check/interruption.ts";
 import {
+  dependsOnTime,
+  checkpoint,
+  unlessInterrupted,
   type Model,
   apply,
   explore,
@@ -8,6 +9,9 @@ import {
   initialOutcome,
   ModelFault,
   StepFault,
+  at,
+  isDue,
+  nextMoment,
 } from "../../engine/check/index.ts";
 import {
   type Protocol,
@@ -20,11 +24,10 @@ import {
   seconds,
   type Duration,
   type ScriptAction,
+  inOutcome,
+  type SystemState,
 } from "../../protocols/core/index.ts";
-import { inOutcome } from "../../protocols/core/outcomes.ts";
 import { play, type StepTaken } from "../../engine/sim/index.ts";
-import { at, isDue, nextMoment } from "../../engine/check/reference/time.ts";
-import type { SystemState } from "../../protocols/core/model.ts";
 import { isPossible } from "../player/too-late.ts";
 import { followUpSeconds, stopCondition } from "./deadline.ts";
 

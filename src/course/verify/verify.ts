@@ -6,13 +6,14 @@ import {
   type Model,
   type Report,
   type SavedSearch,
+  askInOtherOrders,
+  Interruption,
+  interruptWhen,
+  requireKeys,
 } from "../../engine/check/index.ts";
-import { askInOtherOrders } from "../../engine/check/engine/stepper.ts";
-import { Interruption, interruptWhen } from "../../engine/check/interruption.ts";
-import { requireKeys } from "../../engine/check/schema.ts";
-import type { Phrasebook, Protocol, Vocabulary } from "../../protocols/core/index.ts";
-import { invariantsOf } from "../../protocols/core/model.ts";
-import { escapeHtml, withDisplay } from "../figures/index.ts";
+import { type Phrasebook, type Protocol, type Vocabulary, invariantsOf } from "../../protocols/core/index.ts";
+import { withDisplay } from "../figures/index.ts";
+import { escapeXml } from "../../text/index.ts";
 import { counterexample, type Counterexample } from "./counterexample.ts";
 import { followUpSeconds, stopCondition } from "./deadline.ts";
 import { NotebookProgress, resultHtml, whatHappened } from "./display.ts";
@@ -30,6 +31,7 @@ import {
   type WalkOptions,
 } from "./walk.ts";
 
+/** Options of {@link verify}: limits on the search, how to save and resume it, and how to describe a counterexample. */
 export interface VerifyOptions<V extends Vocabulary> extends SearchOptions {
   /** How this protocol is spoken of, for counterexamples. */
   readonly phrases?: Partial<Phrasebook<V>>;
@@ -69,14 +71,16 @@ const optionKeys: Readonly<Record<keyof VerifyOptions<Vocabulary>, true>> = {
 };
 
 /**
- * Explores all runs that the model allows. The result displays itself in a notebook.
- *
- * Yields to the event loop several times a second, so that `options.signal` or the stop button of a notebook can end
- * the search.
+ * Model-checks a protocol by exploring every run that the model allows. The result displays itself in a notebook.
+ * The search yields to the event loop several times a second, so `options.signal` or a notebook's stop button can
+ * cancel it.
  *
  * @throws StepFault if the protocol's code breaks its contract.
- * @throws ModelFault if another function of the model breaks its own.
+ * @throws ModelFault if another function of the model breaks its contract.
  * @throws RangeError if the model or the options are invalid.
+ * @example
+ * const result = await verify(singleDecreeModel({ nodes: 3, proposers: 2, ballots: 2 }));
+ * console.log(result.outcome.kind); // "held"
  */
 export async function verify<V extends Vocabulary>(
   model: Model<V>,
@@ -223,8 +227,8 @@ export type VersionResults<V extends Vocabulary, Version extends string> = Reado
 >;
 
 /**
- * Explores all runs of several versions of a protocol, such as one that is wrong and the mended one. Give them the same
- * bounds.
+ * Verifies several versions of a protocol for comparison, such as one with a bug and one with its fix. Give all of
+ * their models the same bounds.
  */
 export async function verifyVersions<V extends Vocabulary, Version extends string>(
   versions: Readonly<Record<Version, Model<V>>>,
@@ -236,7 +240,7 @@ export async function verifyVersions<V extends Vocabulary, Version extends strin
   }
   return withDisplay(Object.fromEntries(results) as VersionResults<V, Version>, () => ({
     "text/html": results
-      .map(([version, result]) => `<p><strong>${escapeHtml(version)}</strong></p>${resultHtml(result)}`)
+      .map(([version, result]) => `<p><strong>${escapeXml(version)}</strong></p>${resultHtml(result)}`)
       .join(""),
     "text/plain": results.map(([version, result]) => `${version}\n${resultText(result)}`).join("\n\n"),
   }));

@@ -5,9 +5,9 @@ import {
   type Report,
   type WalkEffort,
   type WalkReport,
+  defaultMemory,
+  interruptWhen,
 } from "../../engine/check/index.ts";
-import { defaultMemory } from "../../engine/check/engine/limits.ts";
-import { interruptWhen } from "../../engine/check/interruption.ts";
 import type { Phrasebook, Script, Vocabulary } from "../../protocols/core/index.ts";
 import { shorteningSeconds, stopCondition } from "./deadline.ts";
 import { explainingFaults } from "./faulty-run.ts";

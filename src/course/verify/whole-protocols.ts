@@ -1,8 +1,10 @@
 import type { Sometimes } from "../../engine/check/index.ts";
 import type { StormProfile } from "../../engine/sim/index.ts";
 import { byzantineGroup } from "../../protocols/byzantine/index.ts";
-import { SettingError, settle, type Settings } from "../../protocols/core/family.ts";
 import {
+  SettingError,
+  settle,
+  type Settings,
   majority,
   milliseconds,
   nodes,
@@ -23,8 +25,7 @@ import {
 import { hotStuff, logEventIn as hotStuffLog } from "../../protocols/hotstuff/index.ts";
 import { families, familyNamed } from "../../protocols/models.ts";
 import { logEventIn as multiPaxosLog, multiPaxos } from "../../protocols/multi-paxos/index.ts";
-import { paxosCommit, type PaxosCommit } from "../../protocols/paxos-commit/index.ts";
-import { paxosCommitSafety } from "../../protocols/paxos-commit/observers.ts";
+import { paxosCommit, type PaxosCommit, paxosCommitSafety } from "../../protocols/paxos-commit/index.ts";
 import { logEventIn as pbftLog, pbft } from "../../protocols/pbft/index.ts";
 import { appliedInOrder, atMostOnce, logAgreement, type LogLens } from "../../protocols/properties/index.ts";
 import { logEventIn as raftLog, raft } from "../../protocols/raft/index.ts";

@@ -7,8 +7,9 @@ import {
   type Vocabulary,
   seconds,
   unchanged,
+  type ClientRequest,
+  type Model,
 } from "../../protocols/core/index.ts";
-import type { ClientRequest, Model } from "../../protocols/core/model.ts";
 import { shown } from "./plain-data.ts";
 
 type OperationIn<Server extends Vocabulary> =
@@ -16,7 +17,10 @@ type OperationIn<Server extends Vocabulary> =
 type ResultIn<Server extends Vocabulary> =
   Extract<Server["message"], ClientReply<unknown>> extends ClientReply<infer Result> ? Result : never;
 
-/** The vocabulary of servers, and of clients that call them. A client requests operations and decides their results. */
+/**
+ * The types of a protocol extended by {@link withClients}. A client takes operations as requests, and reports their
+ * results as decisions.
+ */
 export interface WithClients<Server extends Vocabulary> {
   readonly state: Server["state"] | ClientState<OperationIn<Server>>;
   readonly message: Server["message"];
@@ -26,6 +30,7 @@ export interface WithClients<Server extends Vocabulary> {
   readonly decision: Server["decision"] | ResultIn<Server>;
 }
 
+/** The servers and clients of {@link withClients}, and how the clients retry. */
 export interface ClientsOptions<Operation> {
   /** How many, or their names. They are the first nodes. */
   readonly servers: number | readonly string[];
@@ -57,12 +62,11 @@ export function clientPlanOf(protocol: object): ClientPlan | null {
 }
 
 /**
- * The parts of a model in which clients call the servers of a protocol, as a {@link ClientCall}, and wait for a
- * {@link ClientReply}:
+ * Adds client nodes to a server protocol, and returns the corresponding fields of a model. Each client sends its
+ * operations one at a time as a {@link ClientCall} and waits for a {@link ClientReply}. Spread the result into a
+ * model, as in `{ ...withClients(server, options), properties: [linearizability(register(0))] }`.
  *
- * `{ ...withClients(server, { servers: 1, clients: { Bandra: [{ kind: "read" }] } }), properties: [linearizability(register(0))] }`
- *
- * @throws RangeError without a server, or if the number of attempts or the timeout is not a whole number from 1.
+ * @throws RangeError if there is no server, or `attempts` or `timeout` is not a positive integer.
  */
 export function withClients<Server extends Vocabulary>(
   server: Protocol<Server>,
@@ -123,7 +127,7 @@ function clientsAndServers<Server extends Vocabulary>(
   };
 }
 
-/** What a client sends to a server. A call that is repeated keeps its number. */
+/** The message in which a client sends an operation to a server. A retry has the same sequence number. */
 export interface ClientCall<Operation> {
   readonly kind: "call";
   /** 1 for the client's first call, 2 for its second, and so on. */
@@ -131,7 +135,7 @@ export interface ClientCall<Operation> {
   readonly operation: Operation;
 }
 
-/** What a server sends back. */
+/** A server's response to the {@link ClientCall} with the same sequence number. */
 export interface ClientReply<Result> {
   readonly kind: "reply";
   /** That of the call. */

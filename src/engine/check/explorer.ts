@@ -1,5 +1,4 @@
-import type { Protocol, ScriptAction, Vocabulary } from "../../protocols/core/index.ts";
-import type { Model } from "../../protocols/core/model.ts";
+import type { Protocol, ScriptAction, Vocabulary, Model } from "../../protocols/core/index.ts";
 import { gapsIn, growthIn, type Looks } from "./engine/diagnosis.ts";
 import { warningAbout } from "./engine/limits.ts";
 import { mayDelayListeners } from "./engine/listener-check.ts";

@@ -1,19 +1,50 @@
 export { explore, explorer } from "./explorer.ts";
-export * from "./message-set.ts";
-export * from "../../protocols/core/model.ts";
-export * from "./report.ts";
+export {
+  type MessageSetStep,
+  type MessageSetReport,
+  type MessageSetExplorer,
+  messageSetExplorer,
+  exploreMessageSet,
+} from "./message-set.ts";
+export {
+  type Model,
+  type NetworkModel,
+  type CrashModel,
+  type Sometimes,
+  type Eventually,
+  type Constraint,
+  type Symmetry,
+  namesOf,
+  faultsOf,
+  type SystemState,
+  type Envelope,
+  type ClientRequest,
+} from "../../protocols/core/index.ts";
+export {
+  type Explorer,
+  type Limits,
+  type Report,
+  type Waiting,
+  type StateSource,
+  type WalkEffort,
+  type Ending,
+  type Violation,
+  type Loop,
+  type Sighting,
+  vacuous,
+} from "./report.ts";
 export { typicalRuns, type StepCount, type TypicalRuns } from "./walk/typical-runs.ts";
 export { Walks, type WalkReport } from "./walk/walks.ts";
-export { apply, initialOutcome, type Outcome } from "./reference/semantics.ts";
+export { apply, initialOutcome, type Outcome, outcomeAfter } from "./reference/semantics.ts";
 export { unmetIn } from "./reference/endless-run.ts";
 export type { SavedSearch } from "./engine/saved-format.ts";
 export { ChangedModelError } from "./engine/saved-search.ts";
 export type { Contract, Help, Order, Post } from "./engine/core.ts";
-export { waitingProblem } from "./observe.ts";
+export { waitingProblem, type Broken } from "./observe.ts";
 export { enabledActions, isAtRest } from "./reference/actions.ts";
 export { guardedModel, type GuardedModel, type GuardedProperty } from "./guards.ts";
 export { ModelFault, SymmetryError, StepFault, type FaultKind } from "./step-fault.ts";
-export { PlainDataError } from "./canonical.ts";
+export { PlainDataError, canonicalText, sameText } from "./canonical.ts";
 export {
   withClients,
   type ClientCall,
@@ -21,4 +52,15 @@ export {
   type ClientState,
   type ClientsOptions,
   type WithClients,
+  clientPlanOf,
+  type ClientPlan,
 } from "./clients.ts";
+export { muted, whileWatched, dependsOnTime, watchSurroundings } from "./surroundings.ts";
+export { pacesIn, rightPace } from "./time/clocks.ts";
+export { unlessInterrupted, checkpoint, interruptWhen, Interruption } from "./interruption.ts";
+export { Interner } from "./engine/collections.ts";
+export { at, isDue, nextMoment } from "./reference/time.ts";
+export { askInOtherOrders } from "./engine/stepper.ts";
+export { requireKeys, partOfModel, requireNothingElse, unknownKeysIn } from "./schema.ts";
+export { defaultMemory } from "./engine/limits.ts";
+export { shown } from "./plain-data.ts";

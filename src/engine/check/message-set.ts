@@ -1,6 +1,6 @@
 import { Search } from "./engine/search.ts";
 import { stay } from "./engine/state-store.ts";
-import type { MessageSetSpec } from "../../protocols/core/model.ts";
+import type { MessageSetSpec } from "../../protocols/core/index.ts";
 import { violationOf } from "./guards.ts";
 import type { Limits, Ending } from "./report.ts";
 import { PairMap, Interner } from "./engine/collections.ts";

@@ -1,5 +1,11 @@
-import type { NodeId, Observation, Property, Vocabulary } from "../../protocols/core/index.ts";
-import { namesOf, type Model } from "../../protocols/core/model.ts";
+import {
+  type NodeId,
+  type Observation,
+  type Property,
+  type Vocabulary,
+  namesOf,
+  type Model,
+} from "../../protocols/core/index.ts";
 
 export interface Broken {
   readonly property: string;

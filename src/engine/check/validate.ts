@@ -1,5 +1,4 @@
-import type { Vocabulary } from "../../protocols/core/index.ts";
-import { mayCrash, type Model } from "../../protocols/core/model.ts";
+import { type Vocabulary, mayCrash, type Model } from "../../protocols/core/index.ts";
 import type { Limits } from "./report.ts";
 import { PlainDataError } from "./canonical.ts";
 import { requirePlainData } from "./plain-data.ts";

@@ -1,5 +1,5 @@
 import { sameData } from "../../protocols/core/index.ts";
-import { brief } from "../../protocols/properties/linearizability/specification.ts";
+import { brief } from "../../protocols/properties/index.ts";
 import { nameIn, readEdn, textOf } from "./edn.ts";
 import { judgedAs } from "./jepsen-objects.ts";
 import { isTransaction } from "./transactions.ts";

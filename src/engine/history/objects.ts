@@ -4,8 +4,8 @@ import {
   register,
   type BookOperation,
   type Call,
+  type AnySpecification,
 } from "../../protocols/properties/index.ts";
-import type { AnySpecification } from "../../protocols/properties/linearizability/specification.ts";
 
 export type { AnySpecification };
 

@@ -3,8 +3,8 @@ import {
   type SequentialSpecification,
   type Transaction,
   type TransactionStep,
+  canonicalKey,
 } from "../../protocols/properties/index.ts";
-import { canonicalKey } from "../../protocols/properties/linearizability/specification.ts";
 import { nameIn, textOf } from "./edn.ts";
 import { wrongLine, type AnySpecification, type Judged, type Recorded } from "./objects.ts";
 

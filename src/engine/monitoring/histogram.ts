@@ -37,7 +37,10 @@ export class DurationHistogram {
   }
 }
 
-/** A histogram as plain data; durations are those up to which their bucket reaches. */
+/**
+ * A histogram of durations with its mean and percentiles, as plain data. A duration is reported as the upper bound
+ * of its bucket.
+ */
 export interface Distribution {
   readonly count: number;
   /** All 0 if nothing was recorded. */
@@ -57,6 +60,12 @@ export interface Bucket {
   readonly count: number;
 }
 
+/**
+ * Summarises durations as a histogram with percentiles.
+ *
+ * @example
+ * const { p50, p99 } = distributionOf([milliseconds(3), milliseconds(4), milliseconds(90)]);
+ */
 export function distributionOf(durations: Iterable<Duration>): Distribution {
   const histogram = new DurationHistogram();
   for (const duration of durations) histogram.record(duration);

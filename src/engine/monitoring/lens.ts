@@ -2,10 +2,9 @@ import type { Ballot, QuorumSystem, Time, Vocabulary } from "../../protocols/cor
 import type { Served } from "../sim/index.ts";
 
 /**
- * How to see, in what the nodes of one protocol say and do, the things that are watched in every protocol.
- *
- * Each function looks at one piece of data and says what it means, or null if nothing. A protocol without leaders
- * shows none; one whose numbered attempts are terms, views or epochs shows them as ballots.
+ * Maps a protocol's requests, messages and decisions to the concepts that monitoring needs, such as proposals and
+ * elections. Each function interprets one value, and returns null if it is irrelevant. Terms, views and epochs are
+ * reported as ballots, and a leaderless protocol reports no leaders.
  */
 export interface MonitoringLens<V extends Vocabulary> {
   /** Which sets of nodes are enough: for progress in the log and for the alarm. */

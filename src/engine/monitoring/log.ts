@@ -69,7 +69,7 @@ export function logRecords<V extends Vocabulary>(
   return records.sort((a, b) => a.time - b.time);
 }
 
-/** The records as JSON, one object a line, each ended by a newline: what `pino-pretty` and `jq` read. */
+/** Formats a run as a structured log with one JSON object on each line, which `jq` and `pino-pretty` can read. */
 export function logLines<V extends Vocabulary>(
   trace: Trace<V>,
   lens: MonitoringLens<V>,

@@ -11,7 +11,7 @@ import type { Trace, TraceEvent } from "../sim/index.ts";
 import { reachedAt, type MonitoringLens } from "./lens.ts";
 import { Leaders, Proposals, type LeaderMetrics, type ProposalMetrics } from "./trackers.ts";
 
-/** What there is to know of a run as a whole, as plain data. */
+/** The metrics of a whole run as plain data, covering proposals, leaders, messages and responses. */
 export interface Metrics {
   readonly until: Time;
   readonly proposals: ProposalMetrics;
@@ -20,12 +20,18 @@ export interface Metrics {
   readonly answers: AnswerMetrics;
 }
 
+/** Options for computing the metrics of a run. */
 export interface MeterOptions {
   /** How long a window of {@link AnswerMetrics} is. By default 50 ms. */
   readonly window?: Duration;
 }
 
-/** The metrics of a trace that was kept. */
+/**
+ * Computes the metrics of a run from its trace.
+ *
+ * @example
+ * const { messages, proposals } = measure(run.trace, singleDecreeMonitoring<string>(majority(nodes(3))));
+ */
 export function measure<V extends Vocabulary>(
   { events }: Trace<V>,
   lens: MonitoringLens<V>,

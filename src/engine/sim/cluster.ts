@@ -11,8 +11,8 @@ import {
   type TimerSpan,
   type Transition,
   type Vocabulary,
+  type StepInvariant,
 } from "../../protocols/core/index.ts";
-import type { StepInvariant } from "../../protocols/core/model.ts";
 import { Host, type Job } from "./host.ts";
 import { inputOf, type Incoming, type Sent } from "./event-queue.ts";
 import { isolated } from "./isolation.ts";

@@ -1,6 +1,13 @@
 import TinyQueue from "tinyqueue";
-import type { Input, NodeId, Time, Vocabulary } from "../../protocols/core/index.ts";
-import type { NetworkFault, NodeFault, Scheduled } from "../../protocols/core/schedule.ts";
+import type {
+  Input,
+  NodeId,
+  Time,
+  Vocabulary,
+  NetworkFault,
+  NodeFault,
+  Scheduled,
+} from "../../protocols/core/index.ts";
 import { normalised } from "./copy.ts";
 import type { EffectEvent } from "./trace.ts";
 

@@ -5,10 +5,12 @@ import {
   type Random,
   type Time,
   type Vocabulary,
+  type NetworkFault,
+  type NodeFault,
+  type Scheduled,
 } from "../../protocols/core/index.ts";
-import type { NetworkFault, NodeFault, Scheduled } from "../../protocols/core/schedule.ts";
 
-/** How many faults of each kind a random schedule contains. */
+/** How many faults of each kind {@link randomFaults} generates, and until when. */
 export interface FaultProfile {
   /** Faults begin between 0 and this moment; all have ended at it. */
   readonly until: Time;
@@ -29,8 +31,8 @@ export interface FaultProfile {
 export const everyFault: FaultProfile = { until: seconds(2), crashes: 3, pauses: 2, partitions: 2, cuts: 2 };
 
 /**
- * A random schedule of faults for the given nodes, each with its end: crashed nodes restart, partitions heal. After
- * `profile.until` there are no faults, so a protocol that makes progress must then finish.
+ * Generates a random schedule of faults together with their repairs. Every node is up and every partition has healed
+ * by `profile.until`, so a live protocol must make progress after that.
  */
 export function randomFaults<V extends Vocabulary>(
   nodes: readonly NodeId[],

@@ -1,16 +1,16 @@
 import Line from "yocto-queue";
-import type {
-  Chooser,
-  Context,
-  Duration,
-  Effect,
-  Input,
-  NodeId,
-  Time,
-  Transition,
-  Vocabulary,
+import {
+  type Chooser,
+  type Context,
+  type Duration,
+  type Effect,
+  type Input,
+  type NodeId,
+  type Time,
+  type Transition,
+  type Vocabulary,
+  inOutcome,
 } from "../../protocols/core/index.ts";
-import { inOutcome } from "../../protocols/core/outcomes.ts";
 import { copyOf } from "./copy.ts";
 import type { Handled, PendingInput, WorkDone } from "./event-queue.ts";
 import type { NodeCode } from "./isolation.ts";

@@ -1,17 +1,78 @@
-export * from "../../protocols/core/schedule.ts";
-export type { Referee, StepTaken } from "./cluster.ts";
-export type { Handled } from "./event-queue.ts";
-export * from "./faults.ts";
-export { calmNetwork, drawLatency, stormyNetwork } from "./network.ts";
-export type { Latency, Link, Network, Spell } from "./network.ts";
-export * from "./play.ts";
-export { originOf, problemIn, PropertyViolation, requireHeld } from "./run.ts";
-export type { Ending, Origin, Repetition, Run, Violation } from "./run.ts";
+export {
+  type Scheduled,
+  type Action,
+  type NodeFault,
+  type NetworkFault,
+  type CrashBefore,
+  type MessageFault,
+  at,
+} from "../../protocols/core/index.ts";
+export { type Referee, type StepTaken, Cluster, type Environment } from "./cluster.ts";
+export type { Handled, Sent, Incoming } from "./event-queue.ts";
+export { type FaultProfile, everyFault, randomFaults } from "./faults.ts";
+export {
+  calmNetwork,
+  drawLatency,
+  stormyNetwork,
+  type Latency,
+  type Link,
+  type Network,
+  type Spell,
+} from "./network.ts";
+export { type Play, ScriptError, play } from "./play.ts";
+export {
+  originOf,
+  problemIn,
+  PropertyViolation,
+  requireHeld,
+  type Ending,
+  type Origin,
+  type Repetition,
+  type Run,
+  type Violation,
+} from "./run.ts";
 export type { Setup } from "./setup.ts";
 export { simulate } from "./simulate.ts";
-export * from "./storm.ts";
-export * from "./tell.ts";
-export * from "./trace.ts";
+export {
+  type Storm,
+  type Happening,
+  type Planned,
+  type Strike,
+  type SystemUnderTest,
+  runStorm,
+  planned,
+  type StormProfile,
+  drawStorm,
+} from "./storm.ts";
+export {
+  type Swarm,
+  type SwarmReport,
+  type StormFailure,
+  swarm,
+  swarmStepwise,
+  shrinkStorm,
+  withoutSomePortion,
+} from "./swarm.ts";
+export { type Detail, type Sentence, tell, deedsOf, narrate } from "./tell.ts";
+export {
+  type Trace,
+  type TraceEvent,
+  type Served,
+  type InputEvent,
+  type EffectEvent,
+  type FaultEvent,
+  type DropReason,
+  formatTrace,
+  type Like,
+  whoSent,
+  whoDecided,
+  whoCrashed,
+  decidedAt,
+  isLike,
+  type Explanation,
+  type Cause,
+  type Decided,
+} from "./trace.ts";
 export { costs, type Costs, type WorkModel } from "./work.ts";
-/** @deprecated Use `runStorm` and `SystemUnderTest`. */
-export { runStorm as weather, type SystemUnderTest as Vessel } from "./storm.ts";
+export { type Changed, whatIf, type Change } from "./what-if.ts";
+export { isolated, type NodeCode } from "./isolation.ts";

@@ -7,8 +7,8 @@ import {
   type Protocol,
   type Transition,
   type Vocabulary,
+  isKnownPure,
 } from "../../protocols/core/index.ts";
-import { isKnownPure } from "../../protocols/core/purity.ts";
 import { copyOf, normalised } from "./copy.ts";
 
 /** The code that one node runs. */

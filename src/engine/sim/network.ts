@@ -17,7 +17,7 @@ export interface Link {
   readonly ordering: "any" | "fifo";
 }
 
-/** How long a message takes, drawn for each message. */
+/** The distribution from which the delay of each message is drawn. */
 export type Latency =
   | { readonly kind: "constant"; readonly latency: Duration }
   | { readonly kind: "uniform"; readonly min: Duration; readonly max: Duration }
@@ -26,7 +26,13 @@ export type Latency =
   /** A long tail: half of the messages are faster than `median`, a few much slower. `sigma` 0.3 to 1. */
   | { readonly kind: "log-normal"; readonly median: Duration; readonly sigma: number };
 
-/** A network: the default link, and optional special links between given nodes. */
+/**
+ * The simulated network: default latency, loss, duplication and ordering, with optional overrides for particular
+ * links or periods.
+ *
+ * @example
+ * const lossy: Network = { ...reliableNetwork, loss: 0.2 };
+ */
 export interface Network extends Link {
   readonly link?: (from: NodeId, to: NodeId) => Partial<Link> | undefined;
   /** Periods in which every link differs; where two overlap, the first counts. */
@@ -40,7 +46,10 @@ export interface Spell {
   readonly link: Partial<Link>;
 }
 
-/** A quiet local network: 1 to 5 ms, nothing lost. */
+/**
+ * A local network with a latency of 1 to 5 ms, which may reorder messages but never loses or duplicates them. It is
+ * the default.
+ */
 export const calmNetwork: Network = {
   latency: { kind: "uniform", min: milliseconds(1), max: milliseconds(5) },
   loss: 0,
@@ -48,7 +57,7 @@ export const calmNetwork: Network = {
   ordering: "any",
 };
 
-/** A bad day: a long tail of latency, one message in ten lost, one in ten delivered twice. */
+/** A network with long-tailed latency (median 10 ms) that loses 10% of the messages and duplicates 10%. */
 export const stormyNetwork: Network = {
   latency: { kind: "log-normal", median: milliseconds(10), sigma: 1 },
   loss: 0.1,

@@ -18,7 +18,7 @@ import { report, withOrigin, type Run } from "./run.ts";
 import { namesOf } from "./setup.ts";
 import { Cluster, type Environment, type StepTaken } from "./cluster.ts";
 
-/** A run that follows a script exactly. */
+/** The input of {@link play}: a protocol, and the exact sequence of actions to execute. */
 export interface Play<V extends Vocabulary> {
   readonly protocol: Protocol<V>;
   /** How many nodes, or their names. */
@@ -50,10 +50,10 @@ export class ScriptError extends Error {
 }
 
 /**
- * Plays a script, such as a counterexample of the model checker, step by step.
+ * Executes a script step by step, such as a counterexample from the model checker.
  *
- * @throws ScriptError if an action is not possible: its message is not in flight, its timer does not run, its
- * node is down.
+ * @throws ScriptError if an action is impossible because its message is not in flight, its timer is not running or
+ * its node is down.
  */
 export function play<V extends Vocabulary>(play: Play<V>): Run<V> {
   const { onStep: _, ...usual } = play;

@@ -1,5 +1,11 @@
-import type { NodeId, Observation, Property, Vocabulary } from "../../protocols/core/index.ts";
-import { brokenByStep, type StepInvariant } from "../../protocols/core/step-invariant.ts";
+import {
+  type NodeId,
+  type Observation,
+  type Property,
+  type Vocabulary,
+  brokenByStep,
+  type StepInvariant,
+} from "../../protocols/core/index.ts";
 
 interface Watched<V extends Vocabulary> {
   readonly property: Property<V>;

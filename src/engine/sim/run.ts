@@ -10,7 +10,10 @@ import {
 import type { Snapshot, Cluster, StepTaken } from "./cluster.ts";
 import type { Setup } from "./setup.ts";
 
-/** The result of a simulation. */
+/**
+ * The result of a simulation: its trace, the final state and storage of each node, the decisions, and the violation
+ * that ended it, if any.
+ */
 export interface Run<V extends Vocabulary> {
   /** All events, or none if the set-up turned the trace off. */
   readonly trace: Trace<V>;
@@ -70,6 +73,7 @@ export type Ending =
   | "no progress"
   | "violation";
 
+/** Describes which property a run violated and when, with the seed that reproduces it. */
 export interface Violation {
   readonly property: string;
   /** What is wrong, in one sentence. */
@@ -81,7 +85,7 @@ export interface Violation {
   readonly events: number;
 }
 
-/** A run broke a property; the message names the seed. */
+/** The error for a run that violated a property. Its message includes the seed that reproduces the run. */
 export class PropertyViolation extends Error {
   override readonly name = "PropertyViolation";
   readonly violation: Violation;
@@ -99,7 +103,7 @@ export class PropertyViolation extends Error {
 }
 
 /**
- * Returns the run if all its properties held.
+ * Asserts that a run violated no property, and returns it.
  *
  * @throws PropertyViolation otherwise.
  */
@@ -109,8 +113,8 @@ export function requireHeld<V extends Vocabulary>(run: Run<V>): Run<V> {
 }
 
 /**
- * What is wrong with a run that breaks a property, without a full stop, or null. Properties know nodes by their numbers, people by their
- * names; a client that has the number of the node at which the property broke is that node.
+ * Describes a run's violation in a sentence without a full stop, or returns null if there is none. Node ids are
+ * replaced by names, and so is a client id that equals the id of the node at which the violation occurred.
  */
 export function problemIn<V extends Vocabulary>({ violation, trace }: Run<V>): string | null {
   const { names, events } = trace;

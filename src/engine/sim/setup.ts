@@ -1,12 +1,22 @@
-import type { Property, Protocol, Time, Vocabulary } from "../../protocols/core/index.ts";
-import type { StepInvariant } from "../../protocols/core/model.ts";
+import type {
+  Property,
+  Protocol,
+  Time,
+  Vocabulary,
+  StepInvariant,
+  CrashBefore,
+  MessageFault,
+  Scheduled,
+} from "../../protocols/core/index.ts";
 import { requireSoundNetwork, type Network } from "./network.ts";
 import type { Referee, StepTaken } from "./cluster.ts";
 import type { Decided, TraceEvent } from "./trace.ts";
-import type { CrashBefore, MessageFault, Scheduled } from "../../protocols/core/schedule.ts";
 import type { WorkModel } from "./work.ts";
 
-/** Everything that a run depends on. The same set-up gives the same trace, byte for byte. */
+/**
+ * The input of {@link simulate}. It determines the run completely: the same setup produces the same trace, byte for
+ * byte.
+ */
 export interface Setup<V extends Vocabulary> {
   readonly protocol: Protocol<V>;
   /** How many nodes, or their names. */

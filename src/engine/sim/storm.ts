@@ -11,20 +11,20 @@ import {
   type Random,
   type Time,
   type Vocabulary,
+  type StepInvariant,
+  type CrashBefore,
+  type Scheduled,
 } from "../../protocols/core/index.ts";
-import type { StepInvariant } from "../../protocols/core/model.ts";
-import type { CrashBefore, Scheduled } from "../../protocols/core/schedule.ts";
 import type { Referee } from "./cluster.ts";
 import { everyFault, randomFaults, type FaultProfile } from "./faults.ts";
 import { stormyNetwork, type Network } from "./network.ts";
-import type { Run, Violation } from "./run.ts";
+import type { Run } from "./run.ts";
 import { namesOf } from "./setup.ts";
 import { simulate } from "./simulate.ts";
 
 /**
- * All requests and faults of one run as data; each can be removed without the others.
- *
- * {@link shrinkStorm} removes everything that a failure does not need.
+ * The requests and faults of one randomised run, as data. Each can be removed independently, which lets
+ * {@link shrinkStorm} minimise a failing run.
  */
 export interface Storm<V extends Vocabulary> {
   /** Seeds the network and the timers. */
@@ -52,7 +52,7 @@ export interface Strike {
   readonly nth: number;
 }
 
-/** The protocol to test, and the properties that must hold. */
+/** The protocol for a randomised test, with the properties to check and the limits of each run. */
 export interface SystemUnderTest<V extends Vocabulary> {
   readonly protocol: Protocol<V>;
   readonly properties: readonly Property<V>[];
@@ -69,7 +69,7 @@ export interface SystemUnderTest<V extends Vocabulary> {
   readonly referee?: () => Referee<V>;
 }
 
-/** Simulates the storm. The run ends at the first violation. */
+/** Simulates a {@link Storm}, stopping at the first violation. */
 export function runStorm<V extends Vocabulary>(system: SystemUnderTest<V>, storm: Storm<V>): Run<V> {
   const { protocol, properties, untilSteps = 100_000, untilTime = Infinity } = system;
   const { untilIdle, trace, referee, stepInvariants } = system;
@@ -100,7 +100,7 @@ export function planned<V extends Vocabulary>(schedule: readonly Scheduled<V>[])
   return schedule.map((scheduled) => ({ kind: "planned", ...scheduled }));
 }
 
-/** Which storms to draw: the possible faults, and the requests of clients. */
+/** Describes the requests and faults from which {@link drawStorm} generates randomised runs. */
 export interface StormProfile<V extends Vocabulary> {
   readonly nodes: number | readonly string[];
   /** The requests of clients between 0 and `calm`. */
@@ -131,7 +131,10 @@ export interface StormProfile<V extends Vocabulary> {
 /** Short storms put all faults into one round of messages (some 40 ms in the stormy network), long ones spread them. */
 const lengths: readonly Time[] = [milliseconds(100), milliseconds(400), everyFault.until];
 
-/** The storm of that seed. At its end, every node is restarted and gets a request. */
+/**
+ * Generates the requests and faults of a randomised run from a seed. After the faults, every node is restarted and
+ * receives the profile's `late` request, if it has one.
+ */
 export function drawStorm<V extends Vocabulary>(profile: StormProfile<V>, seed: number): Storm<V> {
   const random = createRandom(seed);
   const everybody = nodes(namesOf(profile.nodes).length);
@@ -198,95 +201,4 @@ function wakeUp<V extends Vocabulary>(
     return [restart, { at: at + milliseconds(1), action: { kind: "request", node, request: late(node) } }];
   });
   return planned(schedule);
-}
-
-/** Which storms to run: those of the seeds `from`, `from` + 1, … */
-export interface Swarm<V extends Vocabulary> extends SystemUnderTest<V> {
-  readonly storms: StormProfile<V>;
-  /** By default 1. */
-  readonly from?: number;
-  readonly runs: number;
-  /** Called after every run, for example to count rare events. */
-  readonly onRun?: (run: Run<V>) => void;
-  /** Asked before each attempt to shrink a failing storm. Once it is true, the smallest storm so far is reported. */
-  readonly shouldStopShrinking?: () => boolean;
-}
-
-/** The result of a swarm: how many storms ran, and the first one that broke a property. */
-export interface SwarmReport<V extends Vocabulary> {
-  /** Storms run so far, the failing one included. */
-  readonly runs: number;
-  readonly failure: StormFailure<V> | null;
-}
-
-export interface StormFailure<V extends Vocabulary> {
-  /** The storm as drawn; its seed replays it. */
-  readonly storm: Storm<V>;
-  /** The smallest storm that still fails. */
-  readonly shrunk: Storm<V>;
-  /** The run of the shrunk storm. */
-  readonly run: Run<V>;
-  readonly violation: Violation;
-}
-
-/** Runs many random storms and shrinks the first one that fails: for systems too large to explore exhaustively. */
-export function swarm<V extends Vocabulary>(search: Swarm<V>): SwarmReport<V> {
-  const steps = swarmStepwise(search);
-  for (;;) {
-    const step = steps.next();
-    if (step.done === true) return step.value;
-  }
-}
-
-/** {@link swarm} as a generator that yields after every storm, to show progress or to stop early. */
-export function* swarmStepwise<V extends Vocabulary>(
-  search: Swarm<V>,
-): Generator<SwarmReport<V>, SwarmReport<V>> {
-  const { storms, from = 1, runs, onRun } = search;
-  for (let nth = 0; nth < runs; nth++) {
-    const storm = drawStorm(storms, from + nth);
-    const run = runStorm(search, storm);
-    onRun?.(run);
-    if (run.violation !== null) return { runs: nth + 1, failure: explain(search, storm) };
-    yield { runs: nth + 1, failure: null };
-  }
-  return { runs, failure: null };
-}
-
-function explain<V extends Vocabulary>(system: Swarm<V>, storm: Storm<V>): StormFailure<V> {
-  const shrunk = shrinkStorm(
-    storm,
-    (smaller) => system.shouldStopShrinking?.() !== true && runStorm(system, smaller).violation !== null,
-  );
-  const run = runStorm({ ...system, trace: "full" }, shrunk);
-  if (run.violation === null) throw new Error("A shrunk storm fails by construction.");
-  return { storm, shrunk, run, violation: run.violation };
-}
-
-/**
- * The smallest storm that still fails: without any one of its happenings, it passes.
- *
- * Zeller and Hildebrandt's delta debugging (*Simplifying and Isolating Failure-Inducing Input*, 2002): leaves out
- * smaller and smaller portions, and starts over after each success. Every trial runs the whole storm, because the
- * random draws change when a fault is missing.
- */
-export function shrinkStorm<V extends Vocabulary>(
-  storm: Storm<V>,
-  fails: (storm: Storm<V>) => boolean,
-): Storm<V> {
-  let smallest = storm;
-  let portion = Math.ceil(storm.happenings.length / 2);
-  while (portion > 0) {
-    const smaller = withoutSomePortion(smallest, portion).find(fails);
-    if (smaller !== undefined) smallest = smaller;
-    else portion = portion === 1 ? 0 : Math.ceil(portion / 2);
-  }
-  return smallest;
-}
-
-/** All storms that lack `size` consecutive happenings. */
-export function withoutSomePortion<V extends Vocabulary>(storm: Storm<V>, size: number): readonly Storm<V>[] {
-  const { happenings } = storm;
-  const starts = Array.from({ length: Math.ceil(happenings.length / size) }, (_, nth) => nth * size);
-  return starts.map((start) => ({ ...storm, happenings: happenings.toSpliced(start, size) }));
 }

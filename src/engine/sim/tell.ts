@@ -9,6 +9,7 @@ import {
   type Time,
   type Vocabulary,
 } from "../../protocols/core/index.ts";
+import { formatList } from "../../text/index.ts";
 import type { EffectEvent, FaultEvent, InputEvent, Trace, TraceEvent } from "./trace.ts";
 
 /**
@@ -27,12 +28,12 @@ export interface Sentence {
 }
 
 /**
- * A run in sentences: one for every input of a node with all its effects, and one for every fault.
+ * Narrates a run, with one sentence for each step of a node and for each fault. It omits the setting of timers and
+ * initial starts without effects. If the run made no progress, a final sentence explains why.
  *
- * Leaves out first starts without effects, and timers being set. If the run made no progress, the last sentence says
- * why; it covers no event.
- *
- * @param phrases the phrases of this protocol; by default messages are printed as data.
+ * @param phrases how to describe the protocol's messages; by default they are printed as data.
+ * @example
+ * for (const { text } of describeTrace(run.trace)) console.log(text);
  */
 export function tell<V extends Vocabulary>(
   trace: Trace<V>,
@@ -108,7 +109,7 @@ class Teller<V extends Vocabulary> {
   sentence(event: TraceEvent<V>, effects: readonly TraceEvent<V>[]): string | null {
     const choices = "chose" in event ? [`chooses ${event.chose?.join(" then ")}`] : [];
     const deeds = [...choices, ...this.deeds(effects.filter((effect) => isEffect(effect)))];
-    const did = deeds.length === 0 ? "" : `; it ${listed(deeds)}`;
+    const did = deeds.length === 0 ? "" : `; it ${formatList(deeds)}`;
     switch (event.kind) {
       case "deliver": {
         const { node, from, message } = event;
@@ -118,7 +119,7 @@ class Teller<V extends Vocabulary> {
       }
       case "request": {
         const name = this.#name(event.node);
-        const about = deeds.length === 0 ? "" : `; ${name} ${listed(deeds)}`;
+        const about = deeds.length === 0 ? "" : `; ${name} ${formatList(deeds)}`;
         const { kind } = Object(event.request) as { readonly kind?: unknown };
         const occasion = this.#phrases.occasion?.(kind, name);
         return `${occasion ?? `A client asks ${name} ${this.#phrases.wish(event.request, this.#name)}`}${about}.`;
@@ -136,13 +137,13 @@ class Teller<V extends Vocabulary> {
     const name = this.#name(node);
     if (this.#crashed.has(node)) {
       const disk = persisted === null ? "finds its disk empty" : "reads its disk";
-      return `${name} starts again: it ${listed([disk, ...deeds])}.`;
+      return `${name} starts again: it ${formatList([disk, ...deeds])}.`;
     }
-    return deeds.length === 0 ? null : `${name} starts and ${listed(deeds)}.`;
+    return deeds.length === 0 ? null : `${name} starts and ${formatList(deeds)}.`;
   }
 
   fault(event: FaultEvent<V>): string {
-    const list = (members: readonly NodeId[]): string => listed(members.map(this.#name));
+    const list = (members: readonly NodeId[]): string => formatList(members.map(this.#name));
     switch (event.kind) {
       case "crash":
         this.#crashed.add(event.node);
@@ -219,10 +220,6 @@ const because: Record<Extract<FaultEvent, { kind: "drop" }>["why"], string> = {
   partition: ": the network is split",
   crashed: ": nobody is there",
 };
-
-function listed(items: readonly string[]): string {
-  return items.length < 2 ? items.join("") : `${items.slice(0, -1).join(", ")} and ${items.at(-1)}`;
-}
 
 const possessive = (name: string): string => (name.endsWith("s") ? `${name}’` : `${name}’s`);
 

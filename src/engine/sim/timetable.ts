@@ -1,5 +1,4 @@
-import type { NodeId, Vocabulary } from "../../protocols/core/index.ts";
-import type { Scheduled } from "../../protocols/core/schedule.ts";
+import type { NodeId, Vocabulary, Scheduled } from "../../protocols/core/index.ts";
 import type { Pending } from "./event-queue.ts";
 import { requireSoundAction } from "./setup.ts";
 import Line from "yocto-queue";

@@ -1,10 +1,8 @@
-import type { Duration, NodeId, Time, Vocabulary } from "../../protocols/core/index.ts";
-import type { NetworkFault } from "../../protocols/core/schedule.ts";
+import type { Duration, NodeId, Time, Vocabulary, NetworkFault } from "../../protocols/core/index.ts";
 
 /**
- * Everything that happened in one simulated run, as plain data in the order it happened.
- *
- * Space-time diagrams, metrics, replays and JSON lines are all made from it.
+ * Every event of a simulated run, in order and as plain data. Diagrams, metrics and narration are all derived from
+ * it.
  */
 export interface Trace<V extends Vocabulary = Vocabulary> {
   /** The protocol's name. */
@@ -19,11 +17,10 @@ export interface Trace<V extends Vocabulary = Vocabulary> {
 }
 
 /**
- * One line of a trace.
- *
- * An input of a node (`start`, `deliver`, `timer`, `request`) is followed at once by its effects (`persist`, `send`,
- * `set-timer`, `cancel-timer`, `decide`), all at the time when the work on it is done. Each message has an `id`, which
- * its `send`, `drop` and `deliver` events share; a duplicated message is delivered twice.
+ * One event of a trace. Each input of a node (`start`, `deliver`, `timer`, `request`) is followed directly by its
+ * effects (`persist`, `send`, `set-timer`, `cancel-timer`, `decide`), all stamped with the time at which the step
+ * finished. The `send`, `drop` and `deliver` events of a message share an `id`, and a duplicated message is
+ * delivered twice.
  */
 export type TraceEvent<V extends Vocabulary = Vocabulary> = InputEvent<V> | EffectEvent<V> | FaultEvent<V>;
 
@@ -101,7 +98,7 @@ export type DropReason =
   /** The receiver was down when it arrived. */
   | "crashed";
 
-/** JSON lines: first the heading of the trace, then one event a line. */
+/** Serialises a trace as JSON Lines: a header, followed by one line for each event. */
 export function formatTrace(trace: Trace): string {
   const { events, ...heading } = trace;
   return [heading, ...events].map((line) => JSON.stringify(line)).join("\n") + "\n";
@@ -112,26 +109,35 @@ export function formatTrace(trace: Trace): string {
  */
 export type Like = Readonly<Record<string, unknown>>;
 
-/** The names of the nodes that sent such a message, in the order in which each did so first. */
+/**
+ * Lists the names of the nodes that sent a matching message, in the order of their first such message.
+ *
+ * @param message a `kind`, or fields that the message must have.
+ * @example
+ * whoSent(run.trace, "promise");
+ */
 export function whoSent(trace: Trace, message: string | Like): readonly string[] {
   const like = typeof message === "string" ? { kind: message } : message;
   return namesOf(trace, (event) => event.kind === "send" && isLike(event.message, like));
 }
 
-/** The names of the nodes that decided, or decided such a thing, in the order in which each did so first. */
+/**
+ * Lists the names of the nodes that made a decision with the given fields (by default any decision), in the order of
+ * their first such decision.
+ */
 export function whoDecided(trace: Trace, decision: Like = {}): readonly string[] {
   return namesOf(trace, (event) => event.kind === "decide" && isLike(event.decision, decision));
 }
 
-/** The names of the nodes that crashed, in the order in which each did so first. */
+/** Lists the names of the nodes that crashed, in the order of their first crash. */
 export function whoCrashed(trace: Trace): readonly string[] {
   return namesOf(trace, ({ kind }) => kind === "crash");
 }
 
 /**
- * When the first decision came, in milliseconds; undefined if none did.
+ * Returns the time of the first matching decision in milliseconds, or undefined if there is none.
  *
- * @param name only the decisions of this node.
+ * @param name considers only the decisions of this node.
  */
 export function decidedAt(trace: Trace, name?: string, decision: Like = {}): number | undefined {
   const first = trace.events.find(

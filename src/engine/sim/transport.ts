@@ -1,5 +1,4 @@
-import type { NodeId, Random, Time } from "../../protocols/core/index.ts";
-import type { NetworkFault } from "../../protocols/core/schedule.ts";
+import type { NodeId, Random, Time, NetworkFault } from "../../protocols/core/index.ts";
 import { drawLatency, requireSoundLink, type Latency, type Link, type Network } from "./network.ts";
 import type { DropReason } from "./trace.ts";
 

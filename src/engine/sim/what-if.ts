@@ -4,11 +4,12 @@ import {
   type NodeId,
   type Time,
   type Vocabulary,
+  type MessageFault,
+  type NodeFault,
 } from "../../protocols/core/index.ts";
 import type { Sent } from "./event-queue.ts";
 import { originOf } from "./run.ts";
 import type { Setup } from "./setup.ts";
-import type { MessageFault, NodeFault } from "../../protocols/core/schedule.ts";
 import { simulate } from "./simulate.ts";
 import type { Trace } from "./trace.ts";
 

@@ -4,10 +4,9 @@ import type { Host, Job } from "./host.ts";
 import type { Cluster } from "./cluster.ts";
 
 /**
- * How long a step keeps its node busy, in true time: a slow clock does not make a slow processor.
- *
- * A node is a single server. Inputs queue up while it is busy, and the effects of a step happen when its work is done;
- * a crash before that loses the step. A start takes no time: the schedule says how long a node is down.
+ * Computes how long a step keeps its node busy, in real time rather than on the node's clock. A node handles one
+ * input at a time and queues the rest. Effects happen when the step finishes, so an earlier crash loses the whole
+ * step. A start takes no time, because the schedule determines how long a node is down.
  */
 export type WorkModel<V extends Vocabulary> = (input: Handled<V>, effects: readonly Effect<V>[]) => Duration;
 
@@ -23,7 +22,10 @@ export interface Costs<V extends Vocabulary> {
   readonly perByte?: { readonly cost: Duration; readonly sizeOf: (message: V["message"]) => number };
 }
 
-/** The work model in which every step costs the sum of its parts. */
+/**
+ * Creates a {@link WorkModel} in which a step takes the sum of the costs of handling its input, sending its messages
+ * and writing to storage.
+ */
 export function costs<V extends Vocabulary>({ handle, send, persist, perByte }: Costs<V>): WorkModel<V> {
   const bytes = (message: V["message"]): Duration =>
     perByte === undefined ? 0 : perByte.cost * perByte.sizeOf(message);

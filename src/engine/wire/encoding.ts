@@ -2,7 +2,7 @@ import { encode } from "@msgpack/msgpack";
 import { isSparseArray, itemsFrom } from "../../protocols/core/index.ts";
 import { Deflate, Z_FULL_FLUSH, Z_SYNC_FLUSH } from "pako";
 
-/** Turns data into bytes. */
+/** A serialisation format, used to measure the size of messages and of stored state. */
 export interface Encoding {
   readonly name: string;
   encode(data: unknown): Uint8Array;
@@ -10,15 +10,15 @@ export interface Encoding {
 
 const utf8 = new TextEncoder();
 
-/** Readable text that repeats every field name. */
+/** Encodes data as JSON in UTF-8, which is readable but repeats every field name. */
 export const json: Encoding = {
   name: "JSON",
   encode: (data) => utf8.encode(JSON.stringify(flattened(data))),
 };
 
 /**
- * JSON's data model in binary (msgpack.org): small numbers take one byte, but field names are still
- * repeated.
+ * Encodes data as MessagePack (msgpack.org), a binary form of JSON's data model. Small numbers take one byte, but
+ * field names are still repeated.
  */
 export const messagePack: Encoding = {
   name: "MessagePack",

@@ -4,6 +4,22 @@ export { setImportRules } from "./import-rules.ts";
 export { makeFolder, moveFile, writeAtomically, retryWhileLocked, isSamePath } from "./disk.ts";
 export { readBytes, readJsonText, readText } from "./read.ts";
 export { readBytesSync, readTextSync } from "./read-sync.ts";
-export { fileLimits, LimitError, reasonOf, requireJsonLimits, type FileLimit } from "./limits.ts";
+export {
+  fileLimits,
+  LimitError,
+  reasonOf,
+  requireJsonLimits,
+  type FileLimit,
+  requireCount,
+  inMegabytes,
+  requireSize,
+  tooLarge,
+  maxCellsInPage,
+  isDeeperThan,
+  maxJsonDepth,
+  tooDeep,
+} from "./limits.ts";
 export { csvOf, csvTable } from "./spreadsheet.ts";
 export { SerialQueue } from "./serial-queue.ts";
+export { linesOf } from "./lines.ts";
+export { licenceComment } from "./licences.ts";

@@ -11,6 +11,13 @@ export {
   type Notebook,
   type Output,
   type RawCell,
+  otherLanguages,
+  type OtherLanguage,
+  isLearnersId,
+  learnerPrefix,
+  pictureTypes,
+  foldedTitle,
+  isFolded,
 } from "./types.ts";
 export { asTaught, inOtherLanguage, translated, type Translation } from "./lesson.ts";
 export {
@@ -22,3 +29,8 @@ export {
 } from "./read.ts";
 export { runNotebook, type CellProgress, type RunEnd, type RunOptions, type RunResult } from "./run.ts";
 export { serializeNotebook } from "./serialize.ts";
+export { policyOfPage, framePolicy } from "./html/policy.ts";
+export { sanitize } from "./html/sanitize.ts";
+export { createMarkdown, highlightCode, type MarkdownRenderer, titlesIn, slugger } from "./markdown.ts";
+export type { Question } from "./question.ts";
+export { studyMinutes } from "./study-time.ts";

@@ -6,6 +6,7 @@ import typescript from "highlight.js/lib/languages/typescript";
 import { renderToString } from "katex";
 import MarkdownIt from "markdown-it";
 import anchor from "markdown-it-anchor";
+import { escapeHtml } from "../../text/index.ts";
 
 hljs.registerLanguage("typescript", typescript);
 hljs.registerLanguage("json", json);
@@ -126,14 +127,6 @@ export function highlightCode(source: string, language: string): string {
   const name = language.split(/\s/, 1)[0] ?? "";
   if (!hljs.getLanguage(name)) return escapeHtml(source);
   return hljs.highlight(source, { language: name, ignoreIllegals: true }).value;
-}
-
-export function escapeHtml(text: string): string {
-  return text
-    .replaceAll("&", "&amp;")
-    .replaceAll("<", "&lt;")
-    .replaceAll(">", "&gt;")
-    .replaceAll('"', "&quot;");
 }
 
 /**

@@ -1,7 +1,6 @@
 import { CommanderError } from "commander";
-import { LimitError } from "../../notebook/files/limits.ts";
-import { incompleteInstallation } from "../../notebook/runtime/installation.ts";
-import { unavailableExitCode } from "../../notebook/runtime/node.js";
+import { LimitError } from "../../notebook/files/index.ts";
+import { incompleteInstallation, unavailableExitCode } from "../../notebook/runtime/index.ts";
 import { exitCode } from "./exit-codes.ts";
 
 /** An error for the user, in one sentence. Commands convert the typed errors of other modules to it. */

@@ -1,7 +1,7 @@
 import { Command, Option } from "commander";
 import type { InstallOptions, InstallTarget } from "../../notebook/kernel/client/index.ts";
-import { typesModes } from "../../notebook/kernel/service/types-mode.ts";
-import { version } from "../../notebook/runtime/version.ts";
+import { typesModes } from "../../notebook/kernel/service/index.ts";
+import { version } from "../../notebook/runtime/index.ts";
 import { CliError, report, requireCompleteInstallation } from "./errors.ts";
 
 /** Where to install, as commander gives it. */

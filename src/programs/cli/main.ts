@@ -1,5 +1,5 @@
 import { Command, Help } from "commander";
-import { version } from "../../notebook/runtime/version.ts";
+import { version } from "../../notebook/runtime/index.ts";
 import type { Requirement } from "../grader/index.ts";
 import { toAmount, toPort } from "./arguments.ts";
 import { addClusterCommand } from "./cluster.ts";

@@ -1,9 +1,8 @@
 import { extname } from "node:path";
 import { fileURLToPath } from "node:url";
 import { InvalidArgumentError, Option, type Command } from "commander";
-import type { Parameter } from "../../notebook/ipynb/index.ts";
-import { otherLanguages } from "../../notebook/ipynb/types.ts";
-import { runInstead } from "../../notebook/runtime/node.js";
+import { type Parameter, otherLanguages } from "../../notebook/ipynb/index.ts";
+import { runInstead } from "../../notebook/runtime/index.ts";
 import { requireCompleteInstallation } from "./errors.ts";
 import { runExitCode } from "./exit-codes.ts";
 import type { RunFlags } from "./run/targets.ts";

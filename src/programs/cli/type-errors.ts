@@ -4,10 +4,9 @@ import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { dirname, join, resolve } from "node:path";
 import { fileLimits, readText } from "../../notebook/files/index.ts";
-import { codeFrame } from "../../notebook/kernel/language/position.ts";
-import { languageOf, ProjectConfigs } from "../../notebook/kernel/project/config.ts";
-import type { ProjectConfig } from "../../notebook/kernel/project/read-config.ts";
-import { compilerOptions, findCompiler } from "../../notebook/kernel/service/compiler.ts";
+import { codeFrame } from "../../notebook/kernel/language/index.ts";
+import { languageOf, ProjectConfigs, type ProjectConfig } from "../../notebook/kernel/project/index.ts";
+import { compilerOptions, findCompiler } from "../../notebook/kernel/service/index.ts";
 
 export interface TypeDiagnostic {
   /** From the working directory. */

@@ -1,6 +1,6 @@
 // Apart from the report that shows them (../cli/cluster/report.ts): this is a search of its own, and no wording.
 import type { AnyCall, AnySpecification } from "../../engine/history/index.ts";
-import { decide, partsOf } from "../../protocols/properties/linearizability/decide.ts";
+import { decide, partsOf } from "../../protocols/properties/index.ts";
 import { isCrash } from "./nemesis.ts";
 import type { ClusterRun } from "./run.ts";
 

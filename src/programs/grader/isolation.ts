@@ -2,7 +2,7 @@ import { execFile } from "node:child_process";
 import { read, existsSync, readFileSync } from "node:fs";
 import { availableParallelism, release } from "node:os";
 import { promisify } from "node:util";
-import { usableMemory } from "../../notebook/runtime/memory.ts";
+import { usableMemory } from "../../notebook/runtime/index.ts";
 import { runnerScript } from "./inside/bundle.ts";
 import { defaultLimits } from "./limits.ts";
 import { seccompFilter } from "./linux/command.ts";

@@ -1,4 +1,4 @@
-import { experiment, type Experiment } from "../../course/experiments/experiment.ts";
+import { experiment, type Experiment } from "../../course/experiments/index.ts";
 import { namesOf, type Model } from "../../engine/check/index.ts";
 import { calmNetwork, simulate } from "../../engine/sim/index.ts";
 import { seconds, type Vocabulary } from "../../protocols/core/index.ts";

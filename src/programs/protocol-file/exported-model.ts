@@ -1,5 +1,4 @@
-import type { Model } from "../../engine/check/index.ts";
-import { partOfModel, requireNothingElse, unknownKeysIn } from "../../engine/check/schema.ts";
+import { type Model, partOfModel, requireNothingElse, unknownKeysIn } from "../../engine/check/index.ts";
 import {
   type Protocol,
   type Vocabulary,
@@ -10,8 +9,8 @@ import {
   type LeaderTiming,
   type Phrasebook,
   type Service,
+  nearest,
 } from "../../protocols/core/index.ts";
-import { nearest } from "../../protocols/core/nearest.ts";
 import { FileError, importAgain, importFile, type Exported, isProtocol, isAnswer } from "./import.ts";
 import {
   linearizability,

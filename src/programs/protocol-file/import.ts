@@ -3,7 +3,7 @@ import { registerHooks } from "node:module";
 import { extname, resolve } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { pathToFileURL, fileURLToPath } from "node:url";
-import { shown } from "../../engine/check/plain-data.ts";
+import { shown } from "../../engine/check/index.ts";
 import {
   decodeText,
   fileLimits,
@@ -12,6 +12,7 @@ import {
   setImportRules,
 } from "../../notebook/files/index.ts";
 import type { Answered, Execute, Protocol, Vocabulary } from "../../protocols/core/index.ts";
+import { notFoundMessage } from "../../text/index.ts";
 
 /** A file of the user's own that is not what it should be; the message is a sentence that says what it lacks. */
 export class FileError extends Error {
@@ -23,7 +24,7 @@ export type Exported = Readonly<Record<string, unknown>>;
 
 /** @throws FileError if there is no such file, or if it does not load. */
 export async function importFile(path: string): Promise<Exported> {
-  if (!existsSync(path)) throw new FileError(`There is no file ${path}.`);
+  if (!existsSync(path)) throw new FileError(notFoundMessage("File", path));
   setImportRules();
   acceptWindowsFiles();
   return importOf(path, () => import(urlOf(path)));

@@ -1,5 +1,11 @@
-import { clientPlanOf, type ClientPlan } from "../../engine/check/clients.ts";
-import { namesOf, type ClientCall, type ClientReply, type Model } from "../../engine/check/index.ts";
+import {
+  clientPlanOf,
+  type ClientPlan,
+  namesOf,
+  type ClientCall,
+  type ClientReply,
+  type Model,
+} from "../../engine/check/index.ts";
 import type {
   Answered,
   Duration,

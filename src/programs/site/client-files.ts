@@ -1,11 +1,11 @@
-import { readFile, glob } from "node:fs/promises";
+import { readFile } from "node:fs/promises";
 import { join, dirname, relative } from "node:path";
 import { licenceFiles } from "../lab/host/licence-files.ts";
 import { pageFolder, readPage } from "../lab/server/pages.ts";
 import { packageRoot } from "../study/package-root.ts";
 import { SiteError } from "./address.ts";
 import { existsSync } from "node:fs";
-import { findCompiler, joinedDeclarations } from "../../notebook/kernel/service/compiler.ts";
+import { findCompiler, joinedDeclarations } from "../../notebook/kernel/service/index.ts";
 
 /** The page's own program, as the build has made it. */
 export interface ClientFiles {
@@ -115,12 +115,9 @@ async function entryPoints(): Promise<readonly string[]> {
   const { exports } = JSON.parse(await readFile(join(packageRoot, "package.json"), "utf8")) as {
     readonly exports: Readonly<Record<string, string | { readonly types: string }>>;
   };
-  const patterns = Object.entries(exports).flatMap(([name, target]) =>
-    typeof target === "string" || name === "./vitest" ? [] : [target.types],
+  return Object.entries(exports).flatMap(([name, target]) =>
+    typeof target === "string" || name === "./vitest" ? [] : [join(packageRoot, target.types)],
   );
-  const files: string[] = [];
-  for await (const file of glob(patterns, { cwd: packageRoot })) files.push(join(packageRoot, file));
-  return files.sort();
 }
 
 async function addWithImports(file: string, texts: Map<string, string>): Promise<void> {

@@ -12,10 +12,10 @@ import {
 } from "../lab/host/site-index.ts";
 import { licenceLinks } from "../lab/host/licence-files.ts";
 import { readText } from "../../notebook/files/index.ts";
-import { serializeNotebook } from "../../notebook/ipynb/index.ts";
+import { serializeNotebook, framePolicy } from "../../notebook/ipynb/index.ts";
 import { packageRoot } from "../study/package-root.ts";
+import { escapeHtml } from "../../text/index.ts";
 import { declarations, readClient, type ClientFiles } from "./client-files.ts";
-import { framePolicy } from "../../notebook/ipynb/html/policy.ts";
 import { framePage } from "../lab/server/pages.ts";
 import { exercisePath, lessonPath, readAddress, type SiteAddress } from "./address.ts";
 import { readCourse, type SiteCourse } from "./course.ts";
@@ -24,7 +24,6 @@ import { serviceWorkerScript, type OfflineFiles } from "./service-worker.ts";
 import { formerNames } from "../lab/shared/former-names.ts";
 import { numberText } from "../lab/shared/paths.ts";
 import { oldQuestions } from "../lab/shared/recall.ts";
-import { escapeHtml } from "../../notebook/ipynb/markdown.ts";
 import { siteParts, storyHtml } from "../lab/front/text.ts";
 import { writeFiles, type FileContent, type SiteFiles } from "./write-files.ts";
 

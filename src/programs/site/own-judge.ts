@@ -4,7 +4,7 @@ import { fileURLToPath } from "node:url";
 import { createContext, runInContext } from "node:vm";
 import { build, transform, type Plugin } from "esbuild";
 import type { CourseExercise, PackedExercise } from "../../course/judge/index.ts";
-import { licenceComment } from "../../notebook/files/licences.ts";
+import { licenceComment } from "../../notebook/files/index.ts";
 import { createRandom } from "../../protocols/core/index.ts";
 import { browserTargets } from "../lab/host/browsers.ts";
 import { SiteError } from "./address.ts";

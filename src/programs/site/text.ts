@@ -1,14 +1,16 @@
-import { foldedTitle, isFolded } from "../../notebook/ipynb/types.ts";
-import { sanitize } from "../../notebook/ipynb/html/sanitize.ts";
-import { withIds, type Cell } from "../../notebook/ipynb/index.ts";
 import {
+  foldedTitle,
+  isFolded,
+  sanitize,
+  withIds,
+  type Cell,
   createMarkdown,
-  escapeHtml,
   highlightCode,
   type MarkdownRenderer,
-} from "../../notebook/ipynb/markdown.ts";
+} from "../../notebook/ipynb/index.ts";
 import { licenceFiles } from "../lab/host/licence-files.ts";
 import { pagePolicy } from "../lab/server/http.ts";
+import { escapeHtml } from "../../text/index.ts";
 import { exercisePath, lessonPath, type SiteAddress } from "./address.ts";
 import type { ClientFiles, PagePart } from "./client-files.ts";
 import type { SiteCourse, SiteExercise, SiteLesson } from "./course.ts";

@@ -1,5 +1,4 @@
 /** For somebody who learns alone: what the judge says of a solution on one's own disk. */
-export type { CourseCase, CourseExercise, FunctionVerdict, OwnFunctions } from "../../course/judge/index.ts";
 export { check, ownLedger, ownModule } from "./own-module.ts";
 export { checkedText, type OwnLedger, type OwnModule } from "./notebook-check.ts";
 export {

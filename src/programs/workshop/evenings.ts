@@ -3,17 +3,19 @@ import { createHash, randomInt } from "node:crypto";
 import { EventEmitter } from "node:events";
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import * as v from "valibot";
-import { Evening } from "../../course/evening/evening.ts";
 import {
+  Evening,
   eveningFormat,
   pressSchema,
   replySchema,
   type EveningMove,
   type EveningSetup,
-} from "../../course/evening/moves.ts";
-import { EveningError, requireFormat } from "../../course/evening/saved.ts";
-import { boardView, wardView } from "../../course/evening/views.ts";
-import { version } from "../../notebook/runtime/version.ts";
+  EveningError,
+  requireFormat,
+  boardView,
+  wardView,
+} from "../../course/evening/index.ts";
+import { version } from "../../notebook/runtime/index.ts";
 import { createRandom } from "../../protocols/core/index.ts";
 import type { EveningNews, PlannedCluster } from "../lab/host/room.ts";
 import { HttpError } from "../lab/server/http.ts";

@@ -1,13 +1,14 @@
 /** The file of a plan as an instructor writes it, and where it is found. */
 import * as v from "valibot";
-import { eveningKinds, wardCount } from "../../course/evening/moves.ts";
-import { parseYaml } from "../../notebook/files/yaml.ts";
-import { nearest } from "../../protocols/core/nearest.ts";
+import { eveningKinds, wardCount } from "../../course/evening/index.ts";
+import { parseYaml } from "../../notebook/files/yaml/index.ts";
+import { nearest } from "../../protocols/core/index.ts";
 import { existsSync } from "node:fs";
 import { readdir } from "node:fs/promises";
 import { basename, join, resolve } from "node:path";
 import { fileLimits, readText } from "../../notebook/files/index.ts";
 import { courseNotebooks } from "../site/index.ts";
+import { notFoundMessage } from "../../text/index.ts";
 import type { RoomStore } from "./store.ts";
 
 const text = v.pipe(v.string(), v.minLength(1));
@@ -154,7 +155,7 @@ export async function planText(wanted: string): Promise<PlanText> {
   if (plan) return plan;
   if (existsSync(wanted))
     return { name: basename(wanted), text: await readText(wanted, fileLimits.plan), path: resolve(wanted) };
-  if (!isName) throw new RangeError(`There is no file ${wanted}.`);
+  if (!isName) throw new RangeError(notFoundMessage("File", wanted));
   const names = plans.map(({ name }) => name);
   const meant = nearest(wanted, names);
   throw new RangeError(

@@ -1,6 +1,5 @@
-import { titlesIn, slugger } from "../../notebook/ipynb/markdown.ts";
-import type { Notebook } from "../../notebook/ipynb/types.ts";
-import { nearest } from "../../protocols/core/nearest.ts";
+import { titlesIn, slugger, type Notebook } from "../../notebook/ipynb/index.ts";
+import { nearest } from "../../protocols/core/index.ts";
 import { lessonNamed } from "../lab/shared/former-names.ts";
 import { originsOf } from "../lab/shared/moved.ts";
 

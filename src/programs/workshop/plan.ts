@@ -1,7 +1,5 @@
-import { scripts } from "../../course/evening/moves.ts";
-import { slugger, titlesIn } from "../../notebook/ipynb/markdown.ts";
-import type { Question } from "../../notebook/ipynb/question.ts";
-import { studyMinutes } from "../../notebook/ipynb/study-time.ts";
+import { scripts } from "../../course/evening/index.ts";
+import { slugger, titlesIn, type Question, studyMinutes } from "../../notebook/ipynb/index.ts";
 import { lessonCells, questionIn } from "../lab/shared/cells.ts";
 import { originsOf } from "../lab/shared/moved.ts";
 import type { LessonCell } from "../lab/host/lessons.ts";

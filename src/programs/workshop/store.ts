@@ -1,7 +1,7 @@
 import { chmodSync, closeSync, existsSync, openSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
-import { requireCount, requireSize } from "../../notebook/files/limits.ts";
+import { requireCount, requireSize } from "../../notebook/files/index.ts";
 import type { Move, SentDeed } from "../lab/host/room.ts";
 import type { RoomEvent } from "./room/state.ts";
 

@@ -87,9 +87,8 @@ interface FaultyState<V extends Vocabulary> {
 }
 
 /**
- * The protocol with some faulty nodes. The others run their usual code.
- *
- * The state of a faulty node is not the protocol's, though its type says so: no property may read it.
+ * Wraps a protocol so that the given nodes behave in a Byzantine way while the others run it unchanged. Despite its
+ * type, the state of a faulty node is not a state of the protocol, so properties must not read it.
  */
 export function withFaulty<V extends Vocabulary>(protocol: Protocol<V>, faulty: Faulty<V>): Protocol<V> {
   const named = Object.entries(faulty).map(([node, { name }]) => `node ${node} ${name}`);

@@ -10,9 +10,10 @@ export interface Group {
 }
 
 /**
- * The group that tolerates as many faulty nodes as it can, fewer than a third, or as many as asked for.
+ * Computes the quorum size for a group that tolerates `faults` Byzantine nodes, by default the largest number below
+ * a third.
  *
- * @throws QuorumError if they are too many for the number of nodes.
+ * @throws QuorumError if there are too few nodes for that many faults.
  */
 export function byzantineGroup(nodes: number, faults = Math.floor((nodes - 1) / 3)): Group {
   const group = { nodes, faults, quorum: Math.ceil((nodes + faults + 1) / 2) };

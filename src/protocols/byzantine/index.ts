@@ -1,4 +1,29 @@
 export { byzantineGroup, someCorrect, whatIsWrong, type Group } from "./group.ts";
 export { digestOf, signatures, unauthenticated, type Authentication, type Seal } from "./signatures.ts";
-export * from "./behaviour.ts";
-export * from "./lying.ts";
+export {
+  type Behaviour,
+  type HonestStep,
+  type Misdeed,
+  type Lies,
+  onlyAbout,
+  onlyInView,
+  type Faulty,
+  withFaulty,
+  isFaultyState,
+  type Letter,
+  sayingAll,
+} from "./behaviour.ts";
+export {
+  type Known,
+  lying,
+  equivocating,
+  type Plan,
+  colluding,
+  silent,
+  slow,
+  paxosLies,
+  voteLies,
+  forging,
+  inWrongRound,
+  replaying,
+} from "./lying.ts";

@@ -2,7 +2,7 @@ import { formatBallot, type Ballot } from "./ballot.ts";
 import { dequal } from "dequal/lite";
 import { configure } from "safe-stable-stringify";
 
-/** Whether two pieces of plain data are equal in structure, as values agreed on are compared. */
+/** Whether two values of plain data are deeply equal. Properties such as agreement compare values this way. */
 export function sameData(a: unknown, b: unknown): boolean {
   return a === b || dequal(a, b);
 }
@@ -23,7 +23,7 @@ function textOf(data: unknown): string {
   return stringify(data) ?? "";
 }
 
-/** Data in words: `promise (ballot 2:1, accepted nothing)`. */
+/** Formats plain data for people to read: `promise (ballot 2:1, accepted nothing)`. */
 export function inWords(data: unknown): string {
   if (data === null || data === undefined) return "nothing";
   if (typeof data === "string") return `“${data}”`;

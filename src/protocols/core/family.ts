@@ -1,4 +1,5 @@
-import type { MessageSetSpec, Model } from "./model.ts";
+import type { MessageSetSpec } from "./message-set.ts";
+import type { Model } from "./model.ts";
 import type { Phrasebook } from "./phrasebook.ts";
 import type { Vocabulary } from "./protocol.ts";
 

@@ -1,13 +1,168 @@
-export * from "./ballot.ts";
-export * from "./data.ts";
-export * from "./nodes.ts";
-export * from "./phrasebook.ts";
-export * from "./property.ts";
-export * from "./protocol.ts";
-export * from "./quorum.ts";
-export * from "./random.ts";
-export * from "./service-host/index.ts";
-export * from "./sparse-array.ts";
-export * from "./time.ts";
-/** @deprecated Use `StepResult`. */
-export type { StepResult as Turn } from "./protocol.ts";
+export {
+  type Ballot,
+  compareBallots,
+  sameBallot,
+  isAbove,
+  highestBallot,
+  nextBallot,
+  formatBallot,
+} from "./ballot.ts";
+export { sameData, compareData, inWords, groupedBy, requireCounts } from "./data.ts";
+export { type NodeId, nodes, type NodeSet, withNode } from "./nodes.ts";
+export {
+  type Phrasebook,
+  type CardWords,
+  type Facts,
+  type Name,
+  phrasebook,
+  type MessageTable,
+  type MessageMeaning,
+  meaningIn,
+  phrasesOfMessages,
+  briefly,
+  lastLines,
+} from "./phrasebook.ts";
+export type { Observation, Property, Unseen, StepSeen, Need } from "./property.ts";
+export {
+  type Protocol,
+  type Input,
+  type Effect,
+  type TimerSpan,
+  type Context,
+  type Chooser,
+  choose,
+  type Transition,
+  unchanged,
+  broadcast,
+  type StepResult,
+  andThen,
+  and,
+  type ScriptAction,
+  type Script,
+  type Vocabulary,
+} from "./protocol.ts";
+export {
+  type QuorumSystem,
+  QuorumError,
+  majoritySize,
+  majority,
+  flexible,
+  explicit,
+  type Participation,
+  needsAny,
+  needsMajority,
+  needsQuorums,
+} from "./quorum.ts";
+export { type Random, createRandom } from "./random.ts";
+export {
+  type Welcome,
+  welcome,
+  served,
+  wishesIn,
+  type Execute,
+  type Answer,
+  type Answered,
+  type Waiting,
+  type LogAccess,
+  onExecute,
+  submitWaiting,
+  onRetryTimer,
+  answerClients,
+  waitingCommands,
+  hasNoClients,
+  retryTimer,
+  type Service,
+  type ClientCommand,
+  type Executed,
+  type Session,
+  type Sessions,
+  type ServiceCopy,
+  initialCopy,
+  executeOnce,
+  type Logged,
+  withoutDuplicates,
+  loggedIn,
+} from "./service-host/index.ts";
+export {
+  type SparseArray,
+  emptyArray,
+  itemAt,
+  withItem,
+  withoutItem,
+  fromIndex,
+  itemsFrom,
+  type Indexed,
+  endOf,
+  type Queue,
+  emptyQueue,
+  lengthOf,
+  enqueued,
+  dequeued,
+  type SparseDifference,
+  isSparseArray,
+  sparseDifference,
+} from "./sparse-array.ts";
+export {
+  type Time,
+  type Duration,
+  microseconds,
+  milliseconds,
+  seconds,
+  minutes,
+  formatDuration,
+  type LeaderTiming,
+  usualLeaderTiming,
+} from "./time.ts";
+export {
+  type Scheduled,
+  type Action,
+  type NodeFault,
+  type NetworkFault,
+  type CrashBefore,
+  type MessageFault,
+  at,
+} from "./schedule.ts";
+export {
+  type Model,
+  type TimeBounds,
+  type NetworkModel,
+  type CrashModel,
+  type StatePredicate,
+  type NamedPredicate,
+  type Sometimes,
+  type Eventually,
+  type FairAction,
+  type Constraint,
+  type Symmetry,
+  namesOf,
+  invariantsOf,
+  constraintOf,
+  mayCrash,
+  faultsOf,
+} from "./model.ts";
+export type { MessageSetSpec, Reaction } from "./message-set.ts";
+export { type StepInvariant, brokenByStep } from "./step-invariant.ts";
+export type {
+  SystemState,
+  TimeState,
+  Span,
+  NodeView,
+  Envelope,
+  FaultsLeft,
+  ClientRequest,
+} from "./system-state.ts";
+export {
+  committee,
+  settle,
+  SettingError,
+  type AnyModel,
+  type Family,
+  type Knob,
+  type KnobName,
+  type Settings,
+  type FamilyMember,
+  knobNames,
+} from "./family.ts";
+export { markPure, isKnownPure } from "./purity.ts";
+export { inOutcome, along, mostOutcomes } from "./outcomes.ts";
+export { nearest } from "./nearest.ts";

@@ -7,13 +7,24 @@ import type { ClientRequest, Envelope, FaultsLeft, SystemState } from "./system-
 import type { Duration, Time } from "./time.ts";
 
 export type { StepInvariant } from "./step-invariant.ts";
-export type * from "./system-state.ts";
+export type { SystemState, Span, Envelope, FaultsLeft, ClientRequest } from "./system-state.ts";
 
 /**
- * A protocol and everything that may happen to it: the input of the model checker.
+ * The input of the model checker: a protocol, the requests and faults that may occur, and the properties to check. A
+ * verdict covers every order of events that the model allows, and nothing beyond that.
  *
- * The answer holds for *every* order of events that the model allows, and for nothing else. Without `time`, `context.now` is
- * always 0, so clocks are not covered. Timers are: a running timer may fire at any time, which covers every possible duration.
+ * Without `time`, `context.now` is always 0, so logic that reads the clock is not covered. Timers are covered,
+ * because a running timer may expire at any moment.
+ *
+ * @example
+ * const model: Model<SingleDecree<string>> = {
+ *   protocol: singleDecree({ quorums: majority(nodes(3)) }),
+ *   nodes: 3,
+ *   requests: [{ node: 0, request: { kind: "propose", value: "A" } }],
+ *   properties: [agreement()],
+ *   crashes: { most: 1 },
+ *   timers: "off",
+ * };
  */
 export interface Model<V extends Vocabulary> {
   readonly protocol: Protocol<V>;
@@ -94,10 +105,9 @@ export interface Model<V extends Vocabulary> {
 }
 
 /**
- * What the passing of time allows: timers ring when they are due, `context.now` moves, and messages arrive in time.
- *
- * The search takes time in steps. Something happens at a moment when a timer is due, when a message can or must arrive, or a
- * whole number of ticks later.
+ * Adds clocks to a {@link Model}: timers expire when they are due, `context.now` advances, and message delays are
+ * bounded. Time is discrete. An event happens when a timer is due, when a message can or must arrive, or a whole
+ * number of ticks after that.
  */
 export interface TimeBounds {
   /** The step of time. All lengths of time should be multiples of it; the smaller it is, the more states there are. */
@@ -117,6 +127,7 @@ export interface TimeBounds {
   readonly until?: Time;
 }
 
+/** How the network of a {@link Model} may reorder, lose and duplicate messages. */
 export type NetworkModel =
   /**
    * Messages arrive in any order. `loss` is how many the network may lose, `duplication` how many it may deliver twice;
@@ -133,6 +144,7 @@ export type NetworkModel =
    */
   | { readonly kind: "set" };
 
+/** The crashes that a {@link Model} allows: how many, of which nodes, and whether stable storage survives them. */
 export interface CrashModel {
   /** The most crashes in a run, over all nodes. A crashed node may restart at any later time. */
   readonly most: number;
@@ -149,28 +161,30 @@ export interface CrashModel {
   readonly strikes?: "within steps" | "between steps";
 }
 
-/** A question about a whole state. The `state` of a node that is down is null. */
+/** A predicate on the state of the whole system. The `state` of a crashed node is null. */
 export type StatePredicate<V extends Vocabulary> = (state: SystemState<V>) => boolean;
 
+/** An invariant, with the name under which a violation is reported. */
 export interface NamedPredicate<V extends Vocabulary> {
   readonly name: string;
   readonly holds: StatePredicate<V>;
 }
 
 /**
- * Seen if some event of a run or some reachable state satisfies the predicate. Events are much cheaper to check.
- * Messages that change nothing are never delivered, so look for what a node does, not for the arrival of a message.
+ * A reachability check, which passes if some event or some reachable state satisfies the predicate. Events are much
+ * cheaper to check. The checker never delivers a message that would change nothing, so look for what a node does
+ * rather than for the arrival of a message.
  */
 export type Sometimes<V extends Vocabulary> =
   | { readonly name: string; readonly event: (node: NodeId, event: Observation<V>) => boolean }
   | { readonly name: string; readonly state: (state: SystemState<V>) => boolean };
 
 /**
- * What must happen, however long it takes: after every state in which `whenever` is true comes one in which `holds` is
- * true, or it is the same state. Where a run comes to rest, `holds` must be true, or have been true since `whenever` was.
+ * A liveness property: every state that satisfies `whenever` is followed by one that satisfies `holds`, or satisfies
+ * it itself. A run that becomes quiescent must have met this obligation by then.
  *
- * This is asked of fair runs, endless ones included: messages that keep being sent arrive, timers ring, requests are
- * submitted, and a node that is up takes its steps. Nobody has to be quick: any node may do nothing for a while.
+ * Only fair runs count, including infinite ones: a message that keeps being sent arrives, timers expire, requests
+ * are submitted, and a live node takes its steps, although any of these may be delayed.
  */
 export interface Eventually<V extends Vocabulary> {
   readonly name: string;
@@ -186,7 +200,10 @@ export type FairAction<V extends Vocabulary> =
   | { readonly kind: "request"; readonly node: NodeId; readonly request: V["request"] }
   | { readonly kind: "restart"; readonly node: NodeId };
 
-/** A step to a state that breaks one of these is not taken; the report counts such steps. */
+/**
+ * Bounds the state space, for example by limiting ballot numbers. The checker skips any step that would violate a
+ * constraint, and reports how many it skipped.
+ */
 export interface Constraint<V extends Vocabulary> {
   /** For reports: "ballots up to round 3". */
   readonly name: string;
@@ -195,10 +212,9 @@ export interface Constraint<V extends Vocabulary> {
 }
 
 /**
- * Interchangeable nodes: if their ids are permuted throughout a state, it has the same successors, up to the new ids.
- *
- * The search then keeps one state for all permutations: up to 6 times fewer states with three acceptors, 120 times
- * fewer with five.
+ * Declares nodes interchangeable: permuting their ids in a state permutes its successors in the same way. The
+ * checker then stores one state for all permutations, which saves up to a factor of 6 with three nodes and 120 with
+ * five.
  */
 export interface Symmetry {
   /** Two to five nodes. Each gets the same requests, but for the ids in them, and either all may crash or none. */
@@ -250,30 +266,4 @@ export function faultsOf<V extends Vocabulary>({
 }: Pick<Model<V>, "network" | "crashes">): FaultsLeft {
   const { loss = 0, duplication = 0 } = network === undefined || network.kind === "set" ? {} : network;
   return { crashes: crashes?.most ?? 0, loss, duplication };
-}
-
-/**
- * An algorithm as Lamport specifies one in TLA+: processes with a little memory, and one set of all messages ever sent,
- * from which nothing is removed. Every process can read the whole set.
- *
- * More abstract than a {@link Model}: no network, no receivers, and leaders need no processes. All of it is plain data.
- */
-export interface MessageSetSpec<Process, Message> {
-  readonly name: string;
-  /** The initial memory of each process. */
-  readonly processes: readonly Process[];
-  /** The step of a process on a message of the set; null if there is none. */
-  react(process: Process, message: Message, index: number): Reaction<Process, Message> | null;
-  /** The messages that any process may send, given the set; each is a step. */
-  say(messages: readonly Message[]): readonly Message[];
-  /** Must hold for every reachable set. Returns the problem in one sentence, or null. */
-  readonly properties: readonly {
-    readonly name: string;
-    violation(messages: readonly Message[]): string | null;
-  }[];
-}
-
-export interface Reaction<Process, Message> {
-  readonly process: Process;
-  readonly send: readonly Message[];
 }

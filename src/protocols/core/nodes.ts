@@ -1,12 +1,14 @@
 /**
- * A process of the distributed system, numbered from 0.
- *
- * Numbers are totally ordered, which is what makes two ballots of one round comparable. Names that
- * people read ("Kurla") belong to the scenario and travel beside the trace.
+ * Identifies a node, counting from 0. Ids are totally ordered, which breaks ties between ballots of the same round.
+ * Display names are given separately, in the `nodes` of a simulation or model.
  */
 export type NodeId = number;
 
-/** The nodes `0 … count - 1`. */
+/**
+ * Returns the node ids from 0 to `count - 1`.
+ *
+ * @throws RangeError unless `count` is a positive integer.
+ */
 export function nodes(count: number): readonly NodeId[] {
   if (!Number.isInteger(count) || count < 1) {
     throw new RangeError(`A system needs a whole number of nodes, at least 1; got ${count}.`);
@@ -17,14 +19,17 @@ export function nodes(count: number): readonly NodeId[] {
 }
 
 /**
- * A set of nodes as a sorted list without duplicates.
- *
- * Sorted, so that the same set is the same data whatever the order in which it was gathered: two
- * such states of a protocol are then one state to the model checker.
+ * A set of nodes, represented as a sorted array without duplicates. Sorting makes equal sets equal as data, so the
+ * model checker does not distinguish states that differ only in the order in which replies arrived.
  */
 export type NodeSet = readonly NodeId[];
 
-/** The set with `node` in it; the very same list if it was there already. */
+/**
+ * Adds a node to a set without modifying it. Returns the same array if the node is already a member.
+ *
+ * @example
+ * withNode([0, 2], 1); // [0, 1, 2]
+ */
 export function withNode(set: NodeSet, node: NodeId): NodeSet {
   let position = set.length;
   while (position > 0 && set[position - 1]! > node) position--;

@@ -3,10 +3,7 @@ import type { NodeId } from "./nodes.ts";
 import type { Vocabulary } from "./vocabulary.ts";
 import { itemsFrom, type SparseArray } from "./sparse-array.ts";
 
-/**
- * How people say what happens in one protocol, so that a run can be told in sentences:
- * "Bandra receives the prepare for ballot 1:0 from Andheri; it writes to disk and promises ballot 1:0 → Andheri."
- */
+/** Describes a protocol's messages, requests and decisions in English, for narrated runs and the labels of figures. */
 export interface Phrasebook<V extends Vocabulary> {
   /**
    * What a message is called: "request 1". Diagrams write it on the arrow, and sentences use it where there is no
@@ -40,7 +37,7 @@ export type Facts = Readonly<Record<string, string>>;
 /** What people call a node. */
 export type Name = (node: NodeId) => string;
 
-/** All phrases of a protocol: what it leaves out is told as data. */
+/** Completes a partial {@link Phrasebook} with defaults that print the raw data. */
 export function phrasebook<V extends Vocabulary>(phrases: Partial<Phrasebook<V>> = {}): Phrasebook<V> {
   const { label = messageInWords } = phrases;
   return {

@@ -7,10 +7,18 @@ import type { Vocabulary } from "./vocabulary.ts";
 export type { Vocabulary } from "./vocabulary.ts";
 
 /**
- * A distributed protocol as a pure state machine, one copy of it at each node.
+ * A distributed protocol as a pure state machine, of which every node runs one copy. The same code runs in the
+ * simulator, the model checker and a real cluster, so `step` must be deterministic and must not modify its
+ * arguments.
  *
- * The same code is read in a notebook, run in the simulator, explored by the model checker and
- * graded. `step` must return the same answer for the same arguments and must not change them.
+ * @example
+ * type Counter = { state: number; message: never; request: "add"; persisted: never; timer: never; decision: number };
+ * const counter: Protocol<Counter> = {
+ *   name: "Counter",
+ *   initial: () => 0,
+ *   step: (state, input) =>
+ *     input.kind === "request" ? { state: state + 1, effects: [{ kind: "decide", decision: state + 1 }] } : unchanged(state),
+ * };
  */
 export interface Protocol<V extends Vocabulary> {
   readonly name: string;
@@ -27,7 +35,10 @@ export interface Protocol<V extends Vocabulary> {
   readonly phrases?: Partial<Phrasebook<never>>;
 }
 
-/** What can happen to a node. */
+/**
+ * An event that a node handles in one step: its start (with whatever it has persisted), a message, an expired timer
+ * or a client request.
+ */
 export type Input<V extends Vocabulary> =
   /** The process starts, for the first time (`persisted` is null) or after a crash (what its disk holds). */
   | { readonly kind: "start"; readonly persisted: V["persisted"] | null }
@@ -36,8 +47,8 @@ export type Input<V extends Vocabulary> =
   | { readonly kind: "request"; readonly request: V["request"] };
 
 /**
- * What a node does, in order. An effect counts as done before the next one begins, so a message
- * sent before the `persist` it relies on can be out in the world when a crash forgets the reason.
+ * An action that a step asks the environment to perform. Effects happen in order and a crash may fall between two of
+ * them, so put a `persist` before any `send` that relies on it.
  */
 export type Effect<V extends Vocabulary> =
   /** Replace what the disk holds. */
@@ -49,17 +60,15 @@ export type Effect<V extends Vocabulary> =
   | { readonly kind: "decide"; readonly decision: V["decision"] };
 
 /**
- * How long a timer runs: drawn uniformly from `min` to `max` by the simulator or runtime.
- *
- * The draw decides when something happens and never what is said, so the model checker may fire a timer at any moment and has
- * then covered every draw.
+ * The duration of a timer, which the simulator or cluster draws uniformly from `min` to `max`. The draw affects only
+ * when the timer expires, so the model checker covers every draw by letting it expire at any moment.
  */
 export interface TimerSpan {
   readonly min: Duration;
   readonly max: Duration;
 }
 
-/** What a node may know of the world when it takes a step. */
+/** What a step knows besides its state and input: the id of its node and the time on that node's clock. */
 export interface Context {
   readonly self: NodeId;
   /** The node's own clock, which may run slow or fast. */
@@ -72,8 +81,8 @@ export interface Context {
 export type Chooser = <T>(options: readonly T[]) => T;
 
 /**
- * A free choice inside a step: any of the options. The model checker tries each, the simulator draws one from its seed, and a real
- * cluster draws one at random.
+ * Makes a nondeterministic choice inside a step. The model checker tries every option, the simulator draws one from
+ * its seed, and a real cluster picks one at random.
  */
 export function choose<const T>(context: Context, options: readonly T[]): T {
   if (typeof context?.choose !== "function")
@@ -83,19 +92,25 @@ export function choose<const T>(context: Context, options: readonly T[]): T {
   return context.choose<T>(options);
 }
 
+/** The result of a step: the node's next state, and the effects to perform in order. */
 export interface Transition<V extends Vocabulary> {
   readonly state: V["state"];
   readonly effects: readonly Effect<V>[];
 }
 
-/** A transition that does nothing. */
+/** A transition that keeps the state and has no effects, which is how a node ignores an input. */
 export function unchanged<S>(state: S): { readonly state: S; readonly effects: readonly [] } {
   return { state, effects: noEffects };
 }
 
 const noEffects: readonly [] = [];
 
-/** One `send` effect for each of the nodes in `to`. */
+/**
+ * Returns one `send` effect for each node in `to`. A node receives its own broadcast only if it is listed.
+ *
+ * @example
+ * const effects = broadcast(nodes(3), { kind: "prepare", ballot: 1 });
+ */
 export function broadcast<M>(
   to: readonly NodeId[],
   message: M,

@@ -1,10 +1,9 @@
 import type { NodeId, NodeSet } from "./nodes.ts";
 
 /**
- * Which sets of acceptors are enough to go on.
- *
- * Safety asks one thing only: every phase-1 quorum shares an acceptor with every phase-2 quorum
- * (Howard, Malkhi, Spiegelman, "Flexible Paxos", 2016). Majorities are the usual way to get it.
+ * Defines which sets of acceptors are quorums. Safety requires only that every phase-1 quorum intersects every
+ * phase-2 quorum (Howard, Malkhi and Spiegelman, "Flexible Paxos", 2016); majorities are the usual way to ensure
+ * that.
  */
 export interface QuorumSystem {
   /** In words, for titles and messages: `majority, 3 of 5`. */
@@ -18,26 +17,33 @@ export interface QuorumSystem {
   isPhase2Quorum(members: NodeSet): boolean;
 }
 
-/** Quorums that would let two proposers each succeed without meeting. */
+/** Thrown for an invalid quorum system, such as one in which two quorums need not intersect. */
 export class QuorumError extends Error {
   override readonly name = "QuorumError";
 }
 
-/** The smallest whole number greater than half: 3 of 5, 3 of 4, 114 of 227. */
+/** The size of the smallest majority of `count` nodes: 3 of 4, and 3 of 5. */
 export function majoritySize(count: number): number {
   return Math.floor(count / 2) + 1;
 }
 
-/** More than half of the acceptors, in both phases. */
+/**
+ * The quorum system in which any majority of the acceptors is a quorum for both phases.
+ *
+ * @example
+ * majority(nodes(5)).isPhase1Quorum([0, 2, 4]); // true
+ */
 export function majority(acceptors: readonly NodeId[]): QuorumSystem {
   const size = majoritySize(acceptors.length);
   return sized(`majority, ${size} of ${acceptors.length}`, acceptors, size, size);
 }
 
 /**
- * Any `phase1` acceptors in phase 1 and any `phase2` acceptors in phase 2 (Flexible Paxos, section 5).
+ * A quorum system with a different quorum size for each phase (Flexible Paxos, section 5).
  *
- * @throws QuorumError if `phase1 + phase2` is not more than the number of acceptors.
+ * @throws QuorumError unless `phase1 + phase2` exceeds the number of acceptors.
+ * @example
+ * const quorums = flexible(nodes(5), { phase1: 4, phase2: 2 });
  */
 export function flexible(
   acceptors: readonly NodeId[],
@@ -62,10 +68,12 @@ export function flexible(
 }
 
 /**
- * Quorums listed one by one, for systems that are no matter of counting (rows and columns of a grid,
- * one acceptor in each data centre). A superset of a listed quorum is a quorum too.
+ * A quorum system that lists its quorums, for designs that sizes cannot express, such as the rows and columns of a
+ * grid. Any superset of a listed quorum is also a quorum.
  *
- * @throws QuorumError naming two quorums that do not meet, or a member that is no acceptor.
+ * @throws QuorumError if two quorums do not intersect, or a member is not an acceptor.
+ * @example
+ * const grid = explicit({ acceptors: nodes(4), phase1: [[0, 1], [2, 3]], phase2: [[0, 2], [1, 3]] });
  */
 export function explicit(quorums: {
   readonly acceptors: readonly NodeId[];

@@ -2,7 +2,7 @@ import { uniformFloat64 } from "pure-rand/distribution/uniformFloat64";
 import { uniformInt } from "pure-rand/distribution/uniformInt";
 import { xoroshiro128plusFromState } from "pure-rand/generator/xoroshiro128plus";
 
-/** A source of seeded pseudo-random numbers. The same seed gives the same draws on every machine. */
+/** A seeded pseudo-random number generator. The same seed produces the same sequence on every machine. */
 export interface Random {
   /** A whole number from `min` to `max`, both included. */
   integer(min: number, max: number): number;
@@ -19,11 +19,13 @@ export interface Random {
 }
 
 /**
- * A simulation draws the latencies and timers of a run from its seed. Whoever draws anything else from the same seed,
- * such as the times of requests or crashes, names a stream of its own; otherwise both get the same numbers.
+ * Creates a seeded random number generator. The simulator draws latencies and timeouts from the unnamed stream of
+ * its seed, so name a stream when you draw anything else from the same seed.
  *
- * @param seed - a whole number; its low 32 bits are used.
- * @param stream - what the numbers are for. The draws of two streams with the same seed are independent.
+ * @param seed an integer, of which the low 32 bits are used.
+ * @param stream the purpose of the numbers. Different streams of one seed are independent.
+ * @example
+ * const victim = createRandom(42, "crashes").pick(nodes(5));
  */
 export function createRandom(seed: number, stream?: string): Random;
 export function createRandom(seed: number): Random;

@@ -1,6 +1,8 @@
-import type { Duration, Effect, NodeId, Time, Vocabulary } from "./index.ts";
+import type { Duration, Time } from "./time.ts";
+import type { Effect, Vocabulary } from "./protocol.ts";
+import type { NodeId } from "./nodes.ts";
 
-/** A request or fault at a time of the simulation. */
+/** An entry of a simulation's schedule: a request or fault, and the time at which it happens. */
 export interface Scheduled<V extends Vocabulary> {
   readonly at: Time;
   readonly action: Action<V>;
@@ -12,12 +14,13 @@ export interface Scheduled<V extends Vocabulary> {
   readonly waitsFor?: "node" | "reply";
 }
 
-/** A request or a fault. */
+/** Something that a schedule can make happen: a client request, or a fault of a node or of the network. */
 export type Action<V extends Vocabulary> =
   | { readonly kind: "request"; readonly node: NodeId; readonly request: V["request"] }
   | NodeFault
   | NetworkFault;
 
+/** Crashes, restarts, pauses or resumes a node. A crash loses volatile state, whereas a pause keeps it. */
 export type NodeFault =
   | { readonly kind: "crash"; readonly node: NodeId }
   /** Start again a node that is down; `disk: "lost"` restarts it with an empty disk. */
@@ -26,6 +29,7 @@ export type NodeFault =
   | { readonly kind: "pause"; readonly node: NodeId }
   | { readonly kind: "resume"; readonly node: NodeId };
 
+/** Partitions the network, cuts links in one direction, or heals the partition or cut with the same label. */
 export type NetworkFault =
   /** Nodes of different groups cannot reach each other; nodes in no group are not affected. */
   | { readonly kind: "partition"; readonly label: string; readonly groups: readonly (readonly NodeId[])[] }
@@ -62,7 +66,12 @@ export interface MessageFault<V extends Vocabulary> {
 
 type AnyRequest = Extract<Action<Vocabulary>, { readonly kind: "request" }>;
 
-/** Reads well in a schedule: `at(milliseconds(5), { kind: "crash", node: 2 })`. Its type fits the schedule of every protocol. */
+/**
+ * Creates a schedule entry, with a type that fits the schedule of any protocol.
+ *
+ * @example
+ * const schedule = [at(milliseconds(5), { kind: "crash", node: 2 }), at(seconds(1), { kind: "restart", node: 2 })];
+ */
 export function at<const A extends NodeFault | NetworkFault | AnyRequest>(
   time: Time,
   action: A,

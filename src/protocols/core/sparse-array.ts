@@ -1,12 +1,15 @@
 /**
- * An array with holes that is never changed in place, as plain data: a new version shares with the old one all but the
- * path to what differs. Logs, queues and tables of a protocol are kept in it, so that no step costs more because its
- * node has lived long. The same contents are the same data, however they came about.
+ * An immutable array that may have holes, for the logs and tables of a protocol. An update shares most of its
+ * structure with the previous version, so the cost of a step hardly grows with the log. Arrays with equal contents
+ * are equal as data.
  *
- * A tree with 16 branches at each node, of the least height that will do: reading and writing take as many
- * hops as the highest index has hexadecimal digits. (Bagwell, *Ideal Hash Trees*, 2001; Clojure's vectors.) Libraries of
- * such trees hold objects of their own classes, which can be neither compared, sent nor stored as the plain
- * data that states are made of.
+ * It is a 16-way trie of minimal height (Bagwell, *Ideal Hash Trees*, 2001). Libraries implement such tries with
+ * classes, whose instances cannot be compared, sent or stored as plain data.
+ *
+ * @example
+ * const log = withItem<string>(emptyArray, 3, "x = 1");
+ * itemAt(log, 3); // "x = 1"
+ * itemAt(log, 0); // null
  */
 export interface SparseArray<T> {
   /** How many levels lie above the leaves. */
@@ -28,9 +31,10 @@ interface Branch<T> {
 const bits = 4;
 const highest = 2 ** 30;
 
+/** The {@link SparseArray} without any items. */
 export const emptyArray: SparseArray<never> = { height: 0, root: null };
 
-/** What stands at the index, or null. */
+/** Returns the item at `index`, or null if there is none. */
 export function itemAt<T>({ height, root }: SparseArray<T>, index: number): T | null {
   if (index < 0 || index >= capacity(height)) return null;
   let tree = root;
@@ -41,7 +45,11 @@ export function itemAt<T>({ height, root }: SparseArray<T>, index: number): T | 
   return null;
 }
 
-/** @throws RangeError unless the index is a whole number from 0 to 2³⁰. */
+/**
+ * Returns a copy of the array with `item` at `index`.
+ *
+ * @throws RangeError unless the index is an integer from 0 to 2³⁰.
+ */
 export function withItem<T>(array: SparseArray<T>, index: number, item: T): SparseArray<T> {
   if (!Number.isInteger(index) || index < 0 || index > highest) {
     throw new RangeError(`An index is a whole number from 0 to 2^30; got ${index}.`);
@@ -54,7 +62,7 @@ export function withItem<T>(array: SparseArray<T>, index: number, item: T): Spar
   return { height, root: planted(root, height * bits, index, item) };
 }
 
-/** The array with a hole at the index; the very same one if there was one already. */
+/** Returns a copy of the array without an item at `index`, or the same array if it has none there. */
 export function withoutItem<T>(array: SparseArray<T>, index: number): SparseArray<T> {
   if (itemAt(array, index) === null) return array;
   return lowered(array.height, pruned(array.root, array.height * bits, index));
@@ -67,7 +75,7 @@ export function fromIndex<T>(array: SparseArray<T>, index: number): SparseArray<
   return lowered(array.height, cut(array.root, array.height * bits, index));
 }
 
-/** What stands at this index and above, in order. */
+/** Lists the items at `start` and above with their indices, in ascending order. */
 export function itemsFrom<T>({ height, root }: SparseArray<T>, start = 0): readonly Indexed<T>[] {
   const found: Indexed<T>[] = [];
   if (start < capacity(height)) gather(root, height * bits, Math.max(start, 0), 0, found);
@@ -79,7 +87,7 @@ export interface Indexed<T> {
   readonly item: T;
 }
 
-/** The index after the last item; 0 if there is none. */
+/** Returns the index after the last item, or 0 if the array is empty. */
 export function endOf<T>({ root }: SparseArray<T>): number {
   let end = 0;
   let tree = root;

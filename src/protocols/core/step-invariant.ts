@@ -3,8 +3,8 @@ import type { NodeId } from "./nodes.ts";
 import type { Vocabulary } from "./vocabulary.ts";
 
 /**
- * A property of two states: an action property of TLA+. It is asked of each step that changes the state of a node. A crash forgets
- * the state, so neither a crash nor a start is such a step.
+ * A predicate on a node's state before and after a step, like an action property in TLA+. It is checked for every
+ * step that changes the state, but not across a crash or a start.
  */
 export interface StepInvariant<V extends Vocabulary> {
   readonly name: string;

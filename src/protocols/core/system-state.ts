@@ -3,7 +3,10 @@ import type { NodeId } from "./nodes.ts";
 import type { Vocabulary } from "./protocol.ts";
 import type { Time } from "./time.ts";
 
-/** The complete state of a run, as plain data. */
+/**
+ * The global state of a run as plain data: the nodes, the messages in flight, and the requests and faults that may
+ * still occur.
+ */
 export interface SystemState<V extends Vocabulary> {
   readonly nodes: readonly NodeView<V>[];
   /**
@@ -42,6 +45,10 @@ export interface Span {
   readonly latest: Time | null;
 }
 
+/**
+ * One node within a {@link SystemState}: whether it is up, its volatile state, its stable storage and its running
+ * timers.
+ */
 export interface NodeView<V extends Vocabulary> {
   readonly isUp: boolean;
   /** Null while it is down. */
@@ -52,6 +59,7 @@ export interface NodeView<V extends Vocabulary> {
   readonly timers: readonly V["timer"][];
 }
 
+/** A message in flight, with its sender and receiver. */
 export interface Envelope<V extends Vocabulary> {
   readonly from: NodeId;
   readonly to: NodeId;
@@ -64,6 +72,7 @@ export interface FaultsLeft {
   readonly duplication: number;
 }
 
+/** A request that a client may submit to a node. */
 export interface ClientRequest<V extends Vocabulary> {
   readonly node: NodeId;
   readonly request: V["request"];

@@ -1,19 +1,27 @@
 /**
- * Virtual time: whole microseconds since the simulation began.
- *
- * Integers, so that adding latencies never rounds and a trace is the same on every machine.
+ * Virtual time, in microseconds since the start of the simulation. It is an integer so that no rounding occurs and a
+ * trace is identical on every machine.
  */
 export type Time = number;
 
-/** A span of virtual time in whole microseconds. Build one with {@link milliseconds} and its kin. */
+/** A length of virtual time, in whole microseconds. Create one with {@link milliseconds} or {@link seconds}. */
 export type Duration = number;
 
+/** A duration of `count` microseconds, rounded to an integer. */
 export const microseconds = (count: number): Duration => Math.round(count);
+/**
+ * A duration of `count` milliseconds.
+ *
+ * @example
+ * const timeout: TimerSpan = { min: milliseconds(150), max: milliseconds(300) };
+ */
 export const milliseconds = (count: number): Duration => Math.round(count * 1_000);
+/** A duration of `count` seconds. */
 export const seconds = (count: number): Duration => Math.round(count * 1_000_000);
+/** A duration of `count` minutes. */
 export const minutes = (count: number): Duration => Math.round(count * 60_000_000);
 
-/** Microseconds as people read them: `850 µs`, `12.5 ms`, `3.2 s`, `30 min`. */
+/** Formats a duration in a suitable unit: `850 µs`, `12.5 ms`, `3.2 s`, `30 min`. */
 export function formatDuration(duration: Duration): string {
   if (duration < 1_000) return `${duration} µs`;
   if (duration < 1_000_000) return `${trim(duration / 1_000)} ms`;

@@ -1,9 +1,8 @@
 // Apart from protocol.ts, which passes it on: phrasebook.ts needs it too, and protocol.ts needs phrasebook.ts.
 
 /**
- * The vocabulary of one protocol: what its nodes remember, say, are asked and decide.
- *
- * All of it is plain, read-only data, so that it can be compared, stored, shown and sent.
+ * The types of one protocol: its node state, messages, client requests, persistent state, timer names and decisions.
+ * All of them are immutable plain data, so that they can be compared, stored, displayed and sent.
  */
 export interface Vocabulary {
   /** What a node knows; lost in a crash. */

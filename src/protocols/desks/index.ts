@@ -8,9 +8,6 @@ import type {
   NodeState,
 } from "../leaderless-log/index.ts";
 
-export { soundBatching } from "../leaderless-log/index.ts";
-export type { Batch, Batching, Command, Slot } from "../leaderless-log/index.ts";
-
 /** @deprecated Use `leaderlessLog` of `paxoslab/protocols/leaderless-log`. */
 export const desks = leaderlessLog;
 /** @deprecated Use `LeaderlessLog`. */

@@ -1,9 +1,55 @@
-export * from "./messages.ts";
-export * from "./node.ts";
-export * from "./quorums.ts";
-export * from "./rules.ts";
-export type * from "./vocabulary.ts";
-export * from "./phrases.ts";
-export * from "./observers.ts";
-/** @deprecated Use `NodeSettings` and `StepResult`. */
-export type { NodeSettings as Here, StepResult as Turn } from "./vocabulary.ts";
+export {
+  type Message,
+  type Proposal,
+  type Phase1a,
+  type Phase1b,
+  type LastVote,
+  type Phase2a,
+  type Phase2b,
+  type Nack,
+  type Chosen,
+  type Propose,
+  type Decision,
+  type Round,
+  noRound,
+  type RoundKind,
+  type Rounds,
+  isFast,
+  coordinatorOf,
+  nextRoundOf,
+  recoveryOf,
+} from "./messages.ts";
+export { fastPaxos, roundsOf } from "./node.ts";
+export {
+  type FastQuorums,
+  type FastSizes,
+  fastFlexible,
+  whatFails,
+  fastPaxosQuorums,
+  leastFast,
+  uncheckedSizes,
+  type ListedQuorums,
+  fastExplicit,
+} from "./quorums.ts";
+export { soundRules, hasCollided, withVote, reportersIn } from "./rules.ts";
+export type {
+  FastPaxos,
+  NodeState,
+  AcceptorState,
+  CoordinatorState,
+  Phase,
+  Report,
+  LearnerState,
+  Durable,
+  Recovery,
+  Rules,
+  Pick,
+  Configuration,
+  Settings,
+  NodeSettings,
+  StepResult,
+  Action,
+} from "./vocabulary.ts";
+export { fastPaxosPhrases } from "./phrases.ts";
+export { fastPaxosSafety, votesOf } from "./observers.ts";
+export { fastPaxosModel, fastPlans, type FastBounds } from "./model.ts";

@@ -1,18 +1,12 @@
 import { committee, family } from "../core/family.ts";
 import { nodes, type Effect, type NodeId, type Protocol } from "../core/index.ts";
 import type { Model, Sometimes } from "../core/model.ts";
-import {
-  fastPaxos,
-  fastPaxosPhrases,
-  fastPaxosQuorums,
-  fastPaxosSafety,
-  isFast,
-  roundsOf,
-  type Configuration,
-  type FastPaxos,
-  type FastQuorums,
-  type Message,
-} from "./index.ts";
+import { fastPaxos, roundsOf } from "./node.ts";
+import { fastPaxosPhrases } from "./phrases.ts";
+import { fastPaxosQuorums, type FastQuorums } from "./quorums.ts";
+import { fastPaxosSafety } from "./observers.ts";
+import { isFast, type Message } from "./messages.ts";
+import type { Configuration, FastPaxos } from "./vocabulary.ts";
 
 export const fastPaxosFamily = family({
   name: "fast-paxos",

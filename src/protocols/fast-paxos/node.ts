@@ -47,10 +47,8 @@ import type {
 } from "./vocabulary.ts";
 
 /**
- * Fast Paxos: agrees on one value, once, and in two message delays instead of three if proposals do not collide. It
- * needs larger quorums for that.
- *
- * Source: Leslie Lamport, *Fast Paxos*, 2005 (Distributed Computing 19, 2006).
+ * Fast Paxos, which chooses a single value in two message delays instead of three unless proposals collide, at the
+ * cost of larger quorums (Leslie Lamport, *Fast Paxos*, 2005; Distributed Computing 19, 2006).
  */
 export function fastPaxos<V>(configuration: Configuration<V>): Protocol<FastPaxos<V>>;
 // Here and in all steps, values are unknown: Fast Paxos compares them, and never looks into them.

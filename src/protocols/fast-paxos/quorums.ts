@@ -62,7 +62,10 @@ export function whatFails(count: number, { phase1, classic, fast }: FastSizes): 
   return null;
 }
 
-/** Lamport's sizes: majorities in phase 1 and in classic rounds, and the smallest fast quorums that go with them. */
+/**
+ * Lamport's quorum sizes: majorities for phase 1 and classic rounds, and the smallest fast quorums that are safe
+ * with them.
+ */
 export function fastPaxosQuorums(acceptors: readonly NodeId[]): FastQuorums {
   const classic = majoritySize(acceptors.length);
   return fastFlexible(acceptors, { phase1: classic, classic, fast: leastFast(acceptors.length, classic) });

@@ -1,15 +1,49 @@
-export { genesisQC, isDirectParent } from "./blocks.ts";
-export type { Block, Digest, QC, SealedRequest, Signature, View, ViewCertificate } from "./blocks.ts";
-export * from "./messages.ts";
-export * from "./node.ts";
-export * from "./rules.ts";
-export type * from "./vocabulary.ts";
-export * from "./phrases.ts";
-export * from "./observers.ts";
-export * from "./lies.ts";
-/** @deprecated Use `SealedRequest`. */
-export type { SealedRequest as Wish } from "./blocks.ts";
-/** @deprecated Use `NodeSettings`. */
-export type { NodeSettings as Settings } from "./vocabulary.ts";
-/** @deprecated Use `NodeSettings` and `StepResult`. */
-export type { NodeSettings as Here, StepResult as Turn } from "./vocabulary.ts";
+export {
+  genesisQC,
+  isDirectParent,
+  type Block,
+  type Digest,
+  type QC,
+  type SealedRequest,
+  type Signature,
+  type View,
+  type ViewCertificate,
+} from "./blocks.ts";
+export type {
+  Message,
+  Generic,
+  Vote,
+  NewView,
+  CatchUp,
+  Missing,
+  Blocks,
+  Forward,
+  Reply,
+  Height,
+  Decision,
+  Request,
+} from "./messages.ts";
+export { hotStuff } from "./node.ts";
+export { soundRules } from "./rules.ts";
+export {
+  type HotStuff,
+  type NodeState,
+  type Durable,
+  type Pacemaker,
+  type Replica,
+  type Waiting,
+  type Rules,
+  type Chain,
+  type Configuration,
+  type Timing,
+  type NodeSettings,
+  type StepResult,
+  type Action,
+  send,
+  viewTimer,
+} from "./vocabulary.ts";
+export { hotStuffMessages, hotStuffPhrases } from "./phrases.ts";
+export { logEventIn, sessionsOf, askedAndExecuted, sameBlocks, hotStuffMonitoring } from "./observers.ts";
+export { type BlockLie, hotStuffLies } from "./lies.ts";
+export { hotStuffModel, type HotStuffBounds, certificateOf } from "./model.ts";
+export { signNewView, signVote } from "./certificates.ts";

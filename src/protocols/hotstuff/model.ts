@@ -12,17 +12,11 @@ import {
 import type { Model, Sometimes } from "../core/model.ts";
 import { byzantineGroup, digestOf, unauthenticated } from "../byzantine/index.ts";
 import { among, logAgreement } from "../properties/index.ts";
-import {
-  genesisQC,
-  hotStuff,
-  hotStuffPhrases,
-  logEventIn,
-  type Block,
-  type HotStuff,
-  type QC,
-  type Rules,
-  type View,
-} from "./index.ts";
+import { genesisQC, type Block, type QC, type View } from "./blocks.ts";
+import { hotStuff } from "./node.ts";
+import { hotStuffPhrases } from "./phrases.ts";
+import { logEventIn } from "./observers.ts";
+import type { HotStuff, Rules } from "./vocabulary.ts";
 
 /** Three consecutive blocks commit the first of them. */
 const chain = nodes(3);

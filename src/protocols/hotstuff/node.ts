@@ -48,14 +48,13 @@ import {
 } from "./vocabulary.ts";
 
 /**
- * Chained HotStuff: nodes agree on a growing chain of blocks, though some of them lie, and each executes the commands of
- * what is committed on its copy of a service.
+ * Chained HotStuff, a Byzantine fault-tolerant protocol in which replicas agree on a growing chain of blocks and
+ * execute the committed commands. The leader rotates with every view and proposes one block, so a leader change
+ * costs the same linear number of messages as any other view. Nodes outside the group are not replicas and only
+ * submit their clients' requests.
  *
- * In every view another node leads and proposes one block. A change of leaders is nothing out of the ordinary and costs no
- * more messages than any other view: their number is linear in that of the nodes. Source: Yin, Malkhi, Reiter, Golan
- * Gueta and Abraham, *HotStuff: BFT Consensus with Linearity and Responsiveness*, PODC 2019 (Algorithms 3 to 5).
- *
- * Nodes that are not in the group are replicas of nothing: they only ask for their clients.
+ * Source: Yin, Malkhi, Reiter, Golan Gueta and Abraham, *HotStuff: BFT Consensus with Linearity and Responsiveness*,
+ * PODC 2019 (Algorithms 3 to 5).
  */
 export function hotStuff<S, C, R>(configuration: Configuration<S, C, R>): Protocol<HotStuff<S, C, R>>;
 // Here and in all steps, the service's states, commands and results are unknown: HotStuff never looks into them.

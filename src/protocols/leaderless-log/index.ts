@@ -1,2 +1,12 @@
-export * from "./node.ts";
-export type * from "./vocabulary.ts";
+export { soundBatching, leaderlessLog } from "./node.ts";
+export type {
+  Command,
+  Batch,
+  BatchingInput,
+  Batching,
+  Configuration,
+  Slot,
+  LeaderlessLog,
+  NodeState,
+  Decision,
+} from "./vocabulary.ts";

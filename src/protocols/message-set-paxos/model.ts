@@ -1,5 +1,5 @@
 import type { Family } from "../core/family.ts";
-import type { MessageSetSpec } from "../core/model.ts";
+import type { MessageSetSpec } from "../core/message-set.ts";
 
 export const messageSetPaxosFamily: Family = {
   name: "message-set-paxos",

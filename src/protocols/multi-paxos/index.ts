@@ -4,23 +4,72 @@
  * (reads, lease).
  */
 export type { ClientCommand, Execute, Executed, Session } from "../core/index.ts";
-export * from "./messages.ts";
-export * from "./node.ts";
-export { blank, commandsIn, directly, execute, formatMembership, jointly, noOp, oneByOne } from "./values.ts";
 export type {
-  Execution,
-  Membership,
-  Proposal,
-  Reconfigure,
-  Replica,
-  Slot,
-  SlotProposal,
-  Tenure,
-  Value,
+  Message,
+  Prepare,
+  Promise,
+  Accept,
+  Accepted,
+  Nack,
+  Chosen,
+  Heartbeat,
+  Alive,
+  Missing,
+  CatchUp,
+  SnapshotTransfer,
+  Forward,
+  Decision,
+  Request,
+  Read,
+  ReadPath,
+  ReadQuestion,
+  ReadSlot,
+  ReadDone,
+} from "./messages.ts";
+export { multiPaxos } from "./node.ts";
+export {
+  blank,
+  commandsIn,
+  directly,
+  execute,
+  formatMembership,
+  jointly,
+  noOp,
+  oneByOne,
+  type Execution,
+  type Membership,
+  type Proposal,
+  type Reconfigure,
+  type Replica,
+  type Slot,
+  type SlotProposal,
+  type Tenure,
+  type Value,
 } from "./values.ts";
-export * from "./rules.ts";
-export type * from "./vocabulary.ts";
-export * from "./phrases.ts";
-export * from "./observers.ts";
-/** @deprecated Use `NodeSettings` and `StepResult`. */
-export type { NodeSettings as Here, StepResult as Turn } from "./vocabulary.ts";
+export { soundRules } from "./rules.ts";
+export {
+  type MultiPaxos,
+  type NodeState,
+  type Role,
+  type Following,
+  type Campaigning,
+  type Leading,
+  type InFlight,
+  type Durable,
+  type PendingRead,
+  type Lease,
+  type Rules,
+  type MembershipRules,
+  type Configuration,
+  type Timing,
+  type Batch,
+  type Settings,
+  type NodeSettings,
+  type StepResult,
+  type Action,
+  electionTimer,
+  heartbeatTimer,
+} from "./vocabulary.ts";
+export { multiPaxosMessages, multiPaxosPhrases } from "./phrases.ts";
+export { logEventIn, sessionsOf, multiPaxosMonitoring, logOnDisk } from "./observers.ts";
+export { shortLogModel, type ShortLog, multiPaxosModel, type LogBounds } from "./model.ts";

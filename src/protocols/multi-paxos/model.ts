@@ -13,15 +13,11 @@ import {
 import type { Model, Sometimes } from "../core/model.ts";
 import { logModel, reduced, type CommonBounds } from "../properties/log/model.ts";
 import { payments, wardLedger } from "../services/index.ts";
-import {
-  commandsIn,
-  logEventIn,
-  multiPaxos,
-  multiPaxosPhrases,
-  type Configuration,
-  type MultiPaxos,
-  type Role,
-} from "./index.ts";
+import { commandsIn } from "./values.ts";
+import { logEventIn } from "./observers.ts";
+import { multiPaxos } from "./node.ts";
+import { multiPaxosPhrases } from "./phrases.ts";
+import type { Configuration, MultiPaxos, Role } from "./vocabulary.ts";
 
 /** Three wards with one ledger. There are as many commands as slots, and the leaders receive them in turn. */
 export const multiPaxosFamily = family({
@@ -72,11 +68,9 @@ export interface LogBounds<S, C, R> extends CommonBounds<C> {
 }
 
 /**
- * Multi-Paxos with all orders of events within these bounds.
- *
- * No heartbeat or forwarded command arrives, and no leader repeats a message. This hides no violation of
- * safety, since any message may be delayed for ever. But only a node that leads at some time can receive a
- * command.
+ * A model of Multi-Paxos within the given bounds. It omits heartbeats, forwarded commands and retransmissions, which
+ * hides no safety violation because any message may be delayed for ever. As a consequence, only a node that leads at
+ * some point can receive a command.
  */
 export function multiPaxosModel<S, C, R>(bounds: LogBounds<S, C, R>): Model<MultiPaxos<S, C, R>> {
   type V = MultiPaxos<S, C, R>;

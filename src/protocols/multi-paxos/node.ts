@@ -40,11 +40,14 @@ import {
 } from "./vocabulary.ts";
 
 /**
- * Multi-Paxos: nodes agree on a log of commands, slot by slot, and each applies it to its copy of a service.
+ * Multi-Paxos, in which nodes agree on a log of commands and apply it to their copies of a state machine. A leader
+ * runs phase 1 once for all slots, after which each command takes one round trip between the leader and a quorum.
  *
- * A distinguished leader goes through phase 1 once for all slots, after which a command costs one round trip from the
- * leader to a quorum. Sources: Lamport, *Paxos Made Simple* (2001), section 3; Chandra, Griesemer and Redstone,
- * *Paxos Made Live* (2007); van Renesse and Altinbuken, *Paxos Made Moderately Complex* (2015).
+ * Sources: Lamport, *Paxos Made Simple* (2001), section 3; Chandra, Griesemer and Redstone, *Paxos Made Live*
+ * (2007); van Renesse and Altinbuken, *Paxos Made Moderately Complex* (2015).
+ *
+ * @example
+ * const protocol = multiPaxos({ quorums: majority(nodes(3)), service: keyValueStore });
  */
 export function multiPaxos<S, C, R>(configuration: Configuration<S, C, R>): Protocol<MultiPaxos<S, C, R>>;
 

@@ -34,7 +34,7 @@ export function sessionsOf<S, C, R>() {
   };
 }
 
-/** Multi-Paxos for metrics and alarms. */
+/** The monitoring lens of Multi-Paxos, for metrics and alarms. */
 export function multiPaxosMonitoring<S, C, R>(quorums: QuorumSystem) {
   type Said = Message<S, C, R>;
   type Timer = MultiPaxos<S, C, R>["timer"];

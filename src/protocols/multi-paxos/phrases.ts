@@ -10,6 +10,7 @@ import {
   type Phrasebook,
 } from "../core/index.ts";
 import { answerInWords, commandInWords, commandsInWords, forwarding } from "../core/parts.ts";
+import { formatCount } from "../../text/index.ts";
 import type { Decision, Message } from "./messages.ts";
 import { formatMembership, type Reconfigure, type Value } from "./values.ts";
 import type { MultiPaxos, Role } from "./vocabulary.ts";
@@ -63,8 +64,8 @@ export const multiPaxosMessages: MessageTable<Message> = {
     verb: ({ from }) => `asks what is chosen from slot ${from} on`,
   },
   "catch-up": {
-    noun: ({ chosen }) => `the news of what is chosen in ${count(chosen.length, "slot")}`,
-    verb: ({ chosen }) => `tells what is chosen in ${count(chosen.length, "slot")}`,
+    noun: ({ chosen }) => `the news of what is chosen in ${formatCount(chosen.length, "slot")}`,
+    verb: ({ chosen }) => `tells what is chosen in ${formatCount(chosen.length, "slot")}`,
   },
   snapshot: {
     noun: ({ replica }) => `the snapshot before slot ${replica.next}`,
@@ -170,6 +171,4 @@ const members = ({ number, membership }: Reconfigure, nameOf: Name): string =>
   `configuration ${number}, ${formatMembership(membership, nameOf)}`;
 
 const report = (accepted: number): string =>
-  accepted === 0 ? "nothing accepted there yet" : `${count(accepted, "slot")} reported`;
-
-const count = (many: number, what: string): string => `${many} ${what}${many === 1 ? "" : "s"}`;
+  accepted === 0 ? "nothing accepted there yet" : `${formatCount(accepted, "slot")} reported`;

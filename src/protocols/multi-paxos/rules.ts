@@ -21,6 +21,7 @@ import {
 } from "./values.ts";
 import type { NodeState, PendingRead, Role, Rules } from "./vocabulary.ts";
 
+/** The correct rules of Multi-Paxos, which apply unless the configuration overrides them. */
 export function soundRules<S, C, R>(): Rules<S, C, R>;
 export function soundRules(): Rules {
   return {

@@ -78,8 +78,8 @@ export interface Execution<S = unknown, C = unknown, R = unknown> {
 }
 
 /**
- * Executes what was chosen in the next slot. A command may be chosen in two slots, because a client may ask twice: it is
- * executed in the first one only.
+ * Applies the value chosen for the next slot to the state machine. A command that a client has retried may be chosen
+ * in two slots, and is executed only in the first.
  */
 export function execute<S, C, R>(
   replica: Replica<S, R>,

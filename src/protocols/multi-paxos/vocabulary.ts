@@ -27,7 +27,7 @@ import type {
   Value,
 } from "./values.ts";
 
-/** The vocabulary of Multi-Paxos for a service with states `S`, commands `C` and results `R`. */
+/** The protocol types of Multi-Paxos for a state machine with states `S`, commands `C` and results `R`. */
 export interface MultiPaxos<S = unknown, C = unknown, R = unknown> {
   readonly state: NodeState<S, C, R>;
   readonly message: Message<S, C, R>;
@@ -37,6 +37,10 @@ export interface MultiPaxos<S = unknown, C = unknown, R = unknown> {
   readonly decision: Decision<S, C, R>;
 }
 
+/**
+ * The complete state of a Multi-Paxos node: its promise and log, its copy of the state machine, its role, and its
+ * pending requests.
+ */
 export interface NodeState<S = unknown, C = unknown, R = unknown> {
   /** In no slot does it accept anything at a lower ballot than this one. */
   readonly promised: Ballot | null;
@@ -109,7 +113,7 @@ export interface InFlight<C = unknown> {
   readonly acceptors: NodeSet;
 }
 
-/** What a node keeps on disk. */
+/** The state that a Multi-Paxos node keeps in stable storage and recovers after a crash. */
 export interface Durable<S = unknown, C = unknown, R = unknown> extends Pick<
   NodeState<S, C, R>,
   "promised" | "log" | "logStart" | "snapshot"
@@ -136,7 +140,7 @@ export interface Lease {
   readonly until: Time;
 }
 
-/** The rules on which the safety of the log depends. A student may write one, or a test may plant a bug in it. */
+/** The rules on which the safety of the log depends, as functions that an exercise or a test can replace. */
 export interface Rules<S = unknown, C = unknown, R = unknown> extends ReadRules<S, C, R>, MembershipRules {
   /** Phase 1a: the first slot about which a candidate asks. */
   readonly asksFrom: (state: NodeState<S, C, R>) => Slot;
@@ -187,6 +191,10 @@ export interface MembershipRules {
   readonly isPrepared: (promises: NodeSet, quorums: QuorumSystem) => boolean;
 }
 
+/**
+ * The options of Multi-Paxos. Only the quorums and the state machine are required; the rest tune timeouts, batching,
+ * snapshots and leases.
+ */
 export interface Configuration<S = unknown, C = unknown, R = unknown> {
   /** The initial members, each of them acceptor, learner and possible leader, and their quorums. */
   readonly quorums: QuorumSystem;

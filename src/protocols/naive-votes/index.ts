@@ -1,3 +1,12 @@
-export * from "./plain-majority.ts";
-export * from "./phrases.ts";
-export type * from "./vocabulary.ts";
+export {
+  type PlainMajorityOptions,
+  plainMajority,
+  firstCome,
+  type VotingRules,
+  noRules,
+  allRules,
+  type RepairedVoteOptions,
+  repairedVote,
+} from "./plain-majority.ts";
+export { naiveVotePhrases, repairedVotePhrases } from "./phrases.ts";
+export type { NaiveVote, Message, Poll, Vote, RepairedVote, Voter } from "./vocabulary.ts";

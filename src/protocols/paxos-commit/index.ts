@@ -1,5 +1,22 @@
-export * from "./node.ts";
-export type * from "./vocabulary.ts";
-export * from "./phrases.ts";
-/** @deprecated Use `StepResult`. */
-export type { StepResult as Turn } from "./vocabulary.ts";
+export { paxosCommit } from "./node.ts";
+export {
+  type PaxosCommit,
+  type Outcome,
+  type Verdict,
+  type Message,
+  type RmVerdict,
+  type Accepted,
+  type NodeState,
+  type ResourceManager,
+  type Acceptor,
+  type Leader,
+  type Tally,
+  type Durable,
+  type PaxosCommitOptions,
+  type StepResult,
+  type Act,
+  persist,
+} from "./vocabulary.ts";
+export { paxosCommitPhrases } from "./phrases.ts";
+export { paxosCommitModel, type PaxosCommitBounds } from "./model.ts";
+export { paxosCommitSafety } from "./observers.ts";

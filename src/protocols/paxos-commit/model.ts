@@ -3,7 +3,9 @@ import { milliseconds, nodes, type Effect, type NodeId, type Protocol } from "..
 import type { Model, Sometimes } from "../core/model.ts";
 import { requirePersistFirst } from "../properties/log/model.ts";
 import { lowestBallots } from "../single-decree/model.ts";
-import { paxosCommit, paxosCommitPhrases, type NodeState, type PaxosCommit } from "./index.ts";
+import { paxosCommit } from "./node.ts";
+import { paxosCommitPhrases } from "./phrases.ts";
+import type { NodeState, PaxosCommit } from "./vocabulary.ts";
 import { paxosCommitSafety } from "./observers.ts";
 
 export const paxosCommitFamily = family({

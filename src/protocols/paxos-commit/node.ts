@@ -29,11 +29,10 @@ import {
 import { paxosCommitPhrases } from "./phrases.ts";
 
 /**
- * Paxos Commit: all resource managers commit or all abort, and no crash of a minority of acceptors, the leader's
- * included, blocks them.
+ * Paxos Commit, an atomic commit protocol that does not block when a minority of the acceptors crashes, even if that
+ * includes the leader. The option `bundled` reduces the number of messages.
  *
- * Source: Gray and Lamport, *Consensus on Transaction Commit*, ACM TODS 31(1), 2006. With `bundled`, it sends
- * fewer messages.
+ * Source: Gray and Lamport, *Consensus on Transaction Commit*, ACM TODS 31(1), 2006.
  */
 export function paxosCommit<V>(options: PaxosCommitOptions): Protocol<PaxosCommit<V>> {
   return markPure({

@@ -1,7 +1,7 @@
 import { majoritySize, type NodeId, type NodeSet, type Property } from "../core/index.ts";
 import { agreementOn, oneValueChosen, type Tallies, type VotingLens } from "../properties/index.ts";
 import { chosenIn, countVote } from "../properties/voting.ts";
-import type { PaxosCommit } from "./index.ts";
+import type { PaxosCommit } from "./vocabulary.ts";
 
 type V = PaxosCommit<string>;
 

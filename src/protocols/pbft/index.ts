@@ -1,14 +1,53 @@
-export { authorOf, keysOf } from "./messages.ts";
-export type * from "./messages.ts";
+export {
+  authorOf,
+  keysOf,
+  type Message,
+  type View,
+  type SequenceNumber,
+  type Request,
+  type PrePrepare,
+  type Batch,
+  type Prepare,
+  type Commit,
+  type Committed,
+  type Checkpoint,
+  type ViewChange,
+  type Prepared,
+  type NewView,
+  type Reply,
+  type Status,
+  type StateTransfer,
+  type Decision,
+  type ClientRequest,
+  type Snapshot,
+  type Ordered,
+  type Keys,
+  type Signed,
+  digestOfBatch,
+} from "./messages.ts";
 export { chosenBatches, isJustified, latestStable } from "./verify.ts";
-export * from "./node.ts";
+export { pbft } from "./node.ts";
 export { primaryOf } from "./replica.ts";
-export * from "./rules.ts";
-export type * from "./vocabulary.ts";
-export * from "./phrases.ts";
-export * from "./observers.ts";
+export { soundRules } from "./rules.ts";
+export type {
+  Pbft,
+  NodeState,
+  Replica,
+  Entry,
+  Alarm,
+  Outstanding,
+  Rules,
+  Shown,
+  Voice,
+  Verifier,
+  Configuration,
+  Timing,
+  Settings,
+  NodeSettings,
+  StepResult,
+  Action,
+} from "./vocabulary.ts";
+export { pbftMessages, pbftPhrases, phrasesKnowing, requests } from "./phrases.ts";
+export { logEventIn, sessionsOf, askedAndExecuted, pbftMonitoring } from "./observers.ts";
 export { pbftLies } from "./lies.ts";
-/** @deprecated Use `NodeSettings`. */
-export type { NodeSettings as Site } from "./vocabulary.ts";
-/** @deprecated Use `NodeSettings` and `StepResult`. */
-export type { NodeSettings as Here, StepResult as Turn } from "./vocabulary.ts";
+export { resolutionBook, type ResolutionPbft, pbftAmongLiars, type AmongLiars, pbftModel } from "./model.ts";

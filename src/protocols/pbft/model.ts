@@ -12,7 +12,10 @@ import { markPure } from "../core/purity.ts";
 import type { Model, Sometimes } from "../core/model.ts";
 import { byzantineGroup, sayingAll, withFaulty, type Letter } from "../byzantine/index.ts";
 import { among, appliedInOrder, logAgreement } from "../properties/index.ts";
-import { logEventIn, pbft, type NewView, type Pbft, type Rules, type SequenceNumber } from "./index.ts";
+import { logEventIn } from "./observers.ts";
+import { pbft } from "./node.ts";
+import type { NewView, SequenceNumber } from "./messages.ts";
+import type { Pbft, Rules } from "./vocabulary.ts";
 import { echoesTo, emptyViewChange, messagesOf, prePreparesFor } from "./lies.ts";
 import { phrasesKnowing, requests } from "./phrases.ts";
 

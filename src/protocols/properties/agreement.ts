@@ -17,10 +17,11 @@ interface Decided {
 }
 
 /**
- * Agreement: no two nodes decide different values, and no node decides twice differently.
+ * Agreement: no two decisions have different values, whether they come from two nodes or from one. The monitor
+ * records the value but not who decided it, which spares the model checker equivalent states.
  *
- * It remembers the value decided and not by whom: who was first makes no difference to what may follow, and
- * the model checker would have to look at the same future once for each of them.
+ * @example
+ * const properties: Property<SingleDecree<string>>[] = [agreement(), validity()];
  */
 export function agreement<
   V extends Vocabulary & { readonly decision: { readonly value: unknown } },
@@ -28,7 +29,10 @@ export function agreement<
   return agreementOn<V>(({ value }) => value);
 }
 
-/** Agreement for protocols that must agree on something else in a decision: an outcome, a leader. */
+/**
+ * Like {@link agreement}, but compares the part of each decision that `subject` selects, such as an outcome or a
+ * leader.
+ */
 export function agreementOn<V extends Vocabulary>(
   subject: (decision: V["decision"]) => unknown,
 ): Property<V, AgreementMemory> {
@@ -63,7 +67,7 @@ type Proposing = Vocabulary & {
   readonly decision: { readonly value: unknown };
 };
 
-/** Validity (nontriviality): only a value that some client proposed is ever decided. */
+/** Validity (nontriviality): a value is decided only if some client has proposed it. */
 export function validity<V extends Proposing>(): Property<V, ValidityMemory> {
   return {
     name: "validity",

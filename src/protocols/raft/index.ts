@@ -1,14 +1,88 @@
 export type { ClientCommand, Execute, Executed, Session } from "../core/index.ts";
-export * from "./log.ts";
-export * from "./messages.ts";
-export * from "./node.ts";
+export {
+  type Position,
+  type Entry,
+  type Content,
+  type Log,
+  emptyLog,
+  lastIndex,
+  lastOf,
+  termAt,
+  entriesFrom,
+  appended,
+  truncated,
+  compacted,
+  firstOfTerm,
+  lastNotAbove,
+  type Replica,
+  blank,
+  positionOf,
+  type Execution,
+  execute,
+} from "./log.ts";
+export type {
+  Message,
+  Rpc,
+  RequestVote,
+  RequestVoteReply,
+  PreVote,
+  PreVoteReply,
+  AppendEntries,
+  AppendEntriesReply,
+  Outcome,
+  Conflict,
+  InstallSnapshot,
+  InstallSnapshotReply,
+  ReadName,
+  ReadIndex,
+  ReadIndexReply,
+  Confirm,
+  ConfirmReply,
+  TimeoutNow,
+  Forward,
+  Reconfigure,
+  Transfer,
+  Read,
+  Request,
+  Decision,
+} from "./messages.ts";
+export { raft, withForcedMembers } from "./node.ts";
 export { matchedUpTo, probedFrom, unknownProgress } from "./replication.ts";
-export * from "./rules.ts";
-export type * from "./vocabulary.ts";
-export * from "./phrases.ts";
-export * from "./observers.ts";
-export * from "./safety/index.ts";
-/** @deprecated Use `StepResult`. */
-export type { StepResult as RaftTurn } from "./vocabulary.ts";
-/** @deprecated Use `NodeSettings` and `StepResult`. */
-export type { NodeSettings as Here, StepResult as Turn } from "./vocabulary.ts";
+export { soundRules } from "./rules.ts";
+export {
+  type Raft,
+  type Durable,
+  type ServerState,
+  type Configured,
+  type Role,
+  type Follower,
+  type PreCandidate,
+  type Candidate,
+  type Leader,
+  type Progress,
+  type Successor,
+  type PendingRead,
+  type Confirming,
+  type Rules,
+  type Matched,
+  type Configuration,
+  type Timing,
+  type Settings,
+  type NodeSettings,
+  type StepResult,
+  type Action,
+  electionTimer,
+  heartbeatTimer,
+  isIdle,
+} from "./vocabulary.ts";
+export { raftMessages, raftPhrases } from "./phrases.ts";
+export { logEventIn, sessionsOf, raftMonitoring, logOnDisk } from "./observers.ts";
+export {
+  raftSafety,
+  electionSafety,
+  freshReads,
+  leaderAppendOnly,
+  leaderCompleteness,
+  logMatching,
+} from "./safety/index.ts";
+export { electionModel, type ElectionBounds, raftModel, type RaftBounds } from "./model.ts";

@@ -126,7 +126,7 @@ export interface Execution<S = unknown, C = unknown, R = unknown> {
   readonly executed: readonly Executed<C, R>[];
 }
 
-/** Applies the next entry. */
+/** Applies the next committed log entry to the state machine. */
 export function execute<S, C, R>(
   replica: Replica<S, R>,
   { term, content }: Entry<C>,

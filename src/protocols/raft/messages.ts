@@ -1,7 +1,10 @@
 import type { Answered, ClientCommand, Execute, Executed, NodeId } from "../core/index.ts";
 import type { Content, Entry, Replica } from "./log.ts";
 
-/** The RPCs of the paper's figures 2 and 13 and of the thesis, with their results, and messages that carry requests to the leader. */
+/**
+ * The RPCs of the paper (figures 2 and 13) and of the thesis, their responses, and the messages that forward
+ * requests to the leader.
+ */
 export type Message<S = unknown, C = unknown, R = unknown> =
   | RequestVote
   | RequestVoteReply

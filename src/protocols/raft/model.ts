@@ -10,16 +10,12 @@ import {
   type LedgerState,
 } from "../services/index.ts";
 import type { Timeouts } from "../single-decree/duel-model.ts";
-import {
-  electionSafety,
-  lastIndex,
-  logEventIn,
-  raft,
-  raftPhrases,
-  type Raft,
-  type Role,
-  type ServerState,
-} from "./index.ts";
+import { electionSafety } from "./safety/index.ts";
+import { lastIndex } from "./log.ts";
+import { logEventIn } from "./observers.ts";
+import { raft } from "./node.ts";
+import { raftPhrases } from "./phrases.ts";
+import type { Raft, Role, ServerState } from "./vocabulary.ts";
 
 /** Three wards with one ledger. The first leader receives a command, and each leader begins with a no-op. */
 export const raftFamily = family({
@@ -91,11 +87,9 @@ export interface RaftBounds<S, C, R> extends CommonBounds<C> {
 }
 
 /**
- * Raft with all orders of events within these bounds.
- *
- * No heartbeat or forwarded command arrives, and no leader repeats a message. This hides no violation of
- * safety, since any message may be delayed for ever. But only a server that leads at some time can receive a
- * command.
+ * A model of Raft within the given bounds. It omits heartbeats, forwarded commands and retransmissions, which hides
+ * no safety violation because any message may be delayed for ever. As a consequence, only a server that leads at
+ * some point can receive a command.
  */
 export function raftModel<S, C, R>(bounds: RaftBounds<S, C, R>): Model<Raft<S, C, R>> {
   const { protocol, entries, candidates, properties = [] } = bounds;

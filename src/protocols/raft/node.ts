@@ -49,10 +49,13 @@ import {
 } from "./vocabulary.ts";
 
 /**
- * Raft: servers elect a leader, and copy its log of commands.
+ * Raft, in which servers elect a leader that replicates its log of commands to the others.
  *
- * Sources: Ongaro and Ousterhout, *In Search of an Understandable Consensus Algorithm* (extended version, 2014), "the
- * paper"; Ongaro, *Consensus: Bridging Theory and Practice* (2014), "the thesis".
+ * Sources: Ongaro and Ousterhout, *In Search of an Understandable Consensus Algorithm* (extended version, 2014),
+ * cited as "the paper"; Ongaro, *Consensus: Bridging Theory and Practice* (2014), cited as "the thesis".
+ *
+ * @example
+ * const protocol = raft({ members: nodes(3), service: keyValueStore, preVote: true });
  */
 export function raft<S, C, R>(configuration: Configuration<S, C, R>): Protocol<Raft<S, C, R>>;
 // Here and in all steps, the service's states, commands and results are unknown: Raft never looks into them.

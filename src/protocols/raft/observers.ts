@@ -36,8 +36,8 @@ export function sessionsOf<S, C, R>() {
 }
 
 /**
- * What is watched of a running system, as Raft shows it: terms as the ballots of those who lead them, votes as phase 1 and
- * matched entries as phase 2, at slots that count from 0.
+ * The monitoring lens of Raft, for metrics and alarms. It reports terms as ballots, elections as phase 1 and
+ * replication as phase 2, with slots counted from 0.
  */
 export function raftMonitoring<S, C, R>(quorums: QuorumSystem) {
   type Said = Message<S, C, R>;

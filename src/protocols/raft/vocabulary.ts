@@ -13,7 +13,7 @@ import type { ActionOf, PartOfStep } from "../core/parts.ts";
 import type { Entry, Execution, Log, Position, Replica } from "./log.ts";
 import type { Decision, Message, ReadName, Reconfigure, Request } from "./messages.ts";
 
-/** The vocabulary of Raft for a service with states `S`, commands `C` and results `R`. */
+/** The protocol types of Raft for a state machine with states `S`, commands `C` and results `R`. */
 export interface Raft<S = unknown, C = unknown, R = unknown> {
   readonly state: ServerState<S, C, R>;
   readonly message: Message<S, C, R>;
@@ -23,7 +23,7 @@ export interface Raft<S = unknown, C = unknown, R = unknown> {
   readonly decision: Decision<S, C, R>;
 }
 
-/** What a server keeps on disk (the paper's "persistent state", and the snapshot of section 7). */
+/** The state that a server keeps in stable storage: the paper's "persistent state", and the snapshot of section 7. */
 export interface Durable<S = unknown, C = unknown, R = unknown> {
   /** The latest term that the server has seen. */
   readonly currentTerm: number;
@@ -33,6 +33,10 @@ export interface Durable<S = unknown, C = unknown, R = unknown> {
   readonly snapshot: Replica<S, R>;
 }
 
+/**
+ * The complete state of a Raft server: its persistent state, its copy of the state machine, its role, and its
+ * pending requests.
+ */
 export interface ServerState<S = unknown, C = unknown, R = unknown> extends Durable<S, C, R> {
   readonly replica: Replica<S, R>;
   /** The configurations in the log that are not known to be committed. The last one is in force. */
@@ -125,7 +129,7 @@ export interface Confirming extends ReadName {
   readonly confirmedBy: NodeSet;
 }
 
-/** The decisions that make Raft safe, each as a function that an exercise or a test can replace. */
+/** The rules on which Raft's safety depends, as functions that an exercise or a test can replace. */
 export interface Rules<S = unknown, C = unknown, R = unknown> {
   /** Whether a server with this vote in this term may vote for the candidate. */
   readonly mayVoteFor: (votedFor: NodeId | null, candidate: NodeId) => boolean;
@@ -166,6 +170,10 @@ export interface Matched {
   readonly matchIndex: number;
 }
 
+/**
+ * The options of Raft. Only the initial members and the state machine are required; the rest tune timeouts,
+ * batching, snapshots and extensions such as pre-vote.
+ */
 export interface Configuration<S = unknown, C = unknown, R = unknown> {
   /** The first members. Other servers may run and wait to be added. */
   readonly members: readonly NodeId[];

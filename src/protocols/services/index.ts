@@ -1,6 +1,7 @@
 import type { Service } from "../core/index.ts";
 import { markPure } from "../core/purity.ts";
 
+/** A command of {@link keyValueStore}: get, put, append, delete or compare-and-set on one key. */
 export type KeyValueCommand = { readonly key: string } & (
   | { readonly kind: "get" }
   | { readonly kind: "put"; readonly value: string }
@@ -11,9 +12,13 @@ export type KeyValueCommand = { readonly key: string } & (
   | { readonly kind: "cas"; readonly expected: string | null; readonly value: string }
 );
 
+/** The state of {@link keyValueStore}: the value of each key. */
 export type KeyValueState = Readonly<Record<string, string>>;
 
-/** A map from keys to texts: a get returns the text or null, a cas whether it put, all others "ok". */
+/**
+ * A state machine that maps keys to strings. `get` returns the value or null, `cas` returns whether it wrote, and
+ * the other commands return "ok".
+ */
 export const keyValueStore: Service<KeyValueState, KeyValueCommand, string | null | boolean> = markPure({
   name: "key-value store",
   initial: {},

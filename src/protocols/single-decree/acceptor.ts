@@ -9,6 +9,7 @@ export interface AcceptorState<V> {
   readonly accepted: AcceptedProposal<V> | null;
 }
 
+/** The initial state and message handlers of an acceptor. Pass your own in the `roles` of the configuration. */
 export interface AcceptorRole<V> {
   readonly initial: AcceptorState<V>;
   onPrepare(state: AcceptorState<V>, from: NodeId, message: Prepare): AcceptorTransition<V>;
@@ -22,6 +23,7 @@ export interface AcceptorRole<V> {
 
 export type AcceptorTransition<V> = RoleTransition<AcceptorState<V>, AcceptorState<V>, V>;
 
+/** The standard acceptor, which implements phases 1b and 2b. */
 export function acceptorRole<V>(): AcceptorRole<V> {
   return { initial: { promised: null, accepted: null }, onPrepare, onAccept };
 }

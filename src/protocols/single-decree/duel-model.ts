@@ -1,7 +1,10 @@
 import { family, type Family } from "../core/family.ts";
 import { majority, type Protocol } from "../core/index.ts";
 import type { Model } from "../core/model.ts";
-import { fixedBackoff, singleDecree, singleDecreePhrases, type SingleDecree } from "./index.ts";
+import { fixedBackoff } from "./retry.ts";
+import { singleDecree } from "./node.ts";
+import { singleDecreePhrases } from "./phrases.ts";
+import type { SingleDecree } from "./vocabulary.ts";
 
 const duel = (name: string, title: string, timeouts: Timeouts): Family =>
   family({

@@ -1,10 +1,45 @@
 // In the order in which to read them, beside Lamport's *Paxos Made Simple* (2001), section 2.
-export type * from "./messages.ts";
-export * from "./acceptor.ts";
-export * from "./proposer.ts";
-export * from "./learner.ts";
-export * from "./node.ts";
-export * from "./retry.ts";
-export type * from "./vocabulary.ts";
-export * from "./phrases.ts";
-export * from "./observers.ts";
+export type {
+  Message,
+  Propose,
+  Prepare,
+  Promise,
+  AcceptedProposal,
+  Accept,
+  Accepted,
+  Decision,
+  Chosen,
+  Nack,
+  RoleTransition,
+  RoleEffect,
+} from "./messages.ts";
+export { type AcceptorState, type AcceptorRole, type AcceptorTransition, acceptorRole } from "./acceptor.ts";
+export {
+  type ProposerState,
+  type Phase,
+  type DurableProposer,
+  type ProposerRole,
+  type ProposerContext,
+  type ProposerTransition,
+  proposerRole,
+} from "./proposer.ts";
+export { type LearnerState, type BallotVotes, type LearnerRole, learnerRole } from "./learner.ts";
+export { singleDecree, propose } from "./node.ts";
+export {
+  type RetryPolicy,
+  randomisedBackoff,
+  type FixedRule,
+  fixedBackoff,
+  doublingBackoff,
+} from "./retry.ts";
+export type { SingleDecree, NodeState, Durable, Configuration, Roles } from "./vocabulary.ts";
+export { singleDecreeMessages, singleDecreePhrases } from "./phrases.ts";
+export { singleDecreeSafety, voteIn, promiseIn, singleDecreeMonitoring } from "./observers.ts";
+export { duelModel, type DuelBounds, type Timeouts } from "./duel-model.ts";
+export {
+  singleDecreeModel,
+  type SingleDecreeBounds,
+  oneAcceptorModel,
+  separateRoles,
+  type SeparateRoles,
+} from "./model.ts";

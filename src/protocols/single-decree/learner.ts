@@ -24,6 +24,7 @@ export interface BallotVotes<V> {
   readonly acceptors: NodeSet;
 }
 
+/** The initial state and message handlers of a learner. Pass your own in the `roles` of the configuration. */
 export interface LearnerRole<V> {
   readonly initial: LearnerState<V>;
   onAccepted(
@@ -35,6 +36,10 @@ export interface LearnerRole<V> {
   onChosen(state: LearnerState<V>, message: Chosen<V>): LearnerState<V>;
 }
 
+/**
+ * The standard learner, which learns a value when a quorum has accepted it in one ballot or another node announces
+ * it.
+ */
 export function learnerRole<V>(): LearnerRole<V> {
   return { initial: { votes: [], learned: null }, onAccepted, onChosen };
 }

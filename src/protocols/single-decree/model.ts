@@ -8,16 +8,11 @@ import {
   type QuorumSystem,
 } from "../core/index.ts";
 import type { ClientRequest, Model, Sometimes } from "../core/model.ts";
-import {
-  acceptorRole,
-  singleDecree,
-  singleDecreePhrases,
-  singleDecreeSafety,
-  type AcceptorRole,
-  type AcceptorTransition,
-  type Roles,
-  type SingleDecree,
-} from "./index.ts";
+import { acceptorRole, type AcceptorRole, type AcceptorTransition } from "./acceptor.ts";
+import { singleDecree } from "./node.ts";
+import { singleDecreePhrases } from "./phrases.ts";
+import { singleDecreeSafety } from "./observers.ts";
+import type { Roles, SingleDecree } from "./vocabulary.ts";
 
 export const singleDecreeFamily = family({
   name: "single-decree",
@@ -63,9 +58,9 @@ export interface SingleDecreeBounds {
 }
 
 /**
- * Single-decree Paxos, with all events that can happen to it.
+ * A model of single-decree Paxos within the given bounds.
  *
- * @param roles other code for a role, such as one with a planted bug.
+ * @param roles replacements for the standard roles, such as one with a planted bug.
  */
 export function singleDecreeModel(bounds: SingleDecreeBounds, roles: Partial<Roles<string>> = {}): Model<V> {
   const { proposers, ballots, crashes = 0, loss = 0, duplicate = 0 } = bounds;

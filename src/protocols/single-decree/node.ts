@@ -23,9 +23,11 @@ import type { Configuration, Durable, NodeState, Roles, SingleDecree } from "./v
 import type { Scheduled } from "../core/schedule.ts";
 
 /**
- * Single-decree Paxos: a set of nodes agrees on one value, once. Every node can propose.
+ * Single-decree Paxos, in which a set of nodes agrees on one value and any node may propose (Leslie Lamport, *Paxos
+ * Made Simple*, 2001, section 2).
  *
- * Source: Leslie Lamport, *Paxos Made Simple*, 2001, section 2.
+ * @example
+ * const protocol = singleDecree<string>({ quorums: majority(nodes(3)) });
  */
 export function singleDecree<V>(configuration: Configuration<V>): Protocol<SingleDecree<V>> {
   const { quorums } = configuration;
@@ -177,7 +179,7 @@ function tellAgain<V>(decision: Decision<V>, ballot: Ballot, { audience }: Learn
   return broadcast([ballot.node], { kind: "chosen" as const, ...decision });
 }
 
-/** At this time, the node proposes the value. */
+/** Creates a schedule entry in which a client asks `node` to propose `value`, by default at time 0. */
 export const propose = (node: NodeId, value: string, at: Time = 0): Scheduled<SingleDecree<string>> => ({
   at,
   action: { kind: "request", node, request: { kind: "propose", value } },

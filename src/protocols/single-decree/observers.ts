@@ -5,7 +5,10 @@ import type { Decision, Message, Propose } from "./messages.ts";
 import { singleDecreeMessages } from "./phrases.ts";
 import type { SingleDecree } from "./vocabulary.ts";
 
-/** The safety properties of single-decree Paxos, for `simulate`. */
+/**
+ * The safety properties of single-decree Paxos: agreement, validity, that at most one value is chosen, and that only
+ * a chosen value is learned.
+ */
 export function singleDecreeSafety<V>(quorums: QuorumSystem): readonly Property<SingleDecree<V>>[] {
   const lens = { voteIn: voteIn<V>, isChosenBy: (voters: NodeSet) => quorums.isPhase2Quorum(voters) };
   return [agreement(), validity(), oneValueChosen(lens), learnedIsChosen(lens)];
@@ -22,8 +25,8 @@ export function promiseIn<V>(message: Message<V>): Ballot | null {
 }
 
 /**
- * Single-decree Paxos for metrics and alarms. Each node has one proposal, which fails when the node learns that another
- * value is chosen. Nobody leads for longer than a ballot.
+ * The monitoring lens of single-decree Paxos, for metrics and alarms. Each node has one proposal, which fails when
+ * the node learns that another value was chosen. Leadership lasts for a single ballot.
  */
 export function singleDecreeMonitoring<V>(quorums: QuorumSystem) {
   type Said = Message<V>;

@@ -40,6 +40,7 @@ export interface DurableProposer {
   readonly highest: Ballot | null;
 }
 
+/** The initial state and event handlers of a proposer. Pass your own in the `roles` of the configuration. */
 export interface ProposerRole<V> {
   readonly initial: ProposerState<V>;
   onPropose(state: ProposerState<V>, value: V, context: ProposerContext): ProposerTransition<V>;
@@ -64,6 +65,7 @@ export interface ProposerContext {
 
 export type ProposerTransition<V> = RoleTransition<ProposerState<V>, DurableProposer, V>;
 
+/** The standard proposer, which implements phases 1a and 2a and retries with a higher ballot. */
 export function proposerRole<V>(): ProposerRole<V> {
   const initial: ProposerState<V> = { highest: null, task: null, phase: { kind: "idle" } };
   return { initial, onPropose, onPromise, onNack, onRetry, onLearned };

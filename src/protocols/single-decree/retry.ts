@@ -1,6 +1,6 @@
 import { milliseconds, type Duration, type TimerSpan } from "../core/index.ts";
 
-/** How long a proposer waits. Safety does not depend on it; progress does. */
+/** A proposer's timeout and backoff for each attempt. They affect liveness but never safety. */
 export interface RetryPolicy {
   /** How long to wait for an answer to attempt number `attempt` (1, 2, …) before trying again. */
   readonly patience: (attempt: number) => TimerSpan;
@@ -9,12 +9,12 @@ export interface RetryPolicy {
 }
 
 /**
- * Waits a random time from 0 up to a ceiling that doubles with every attempt, as Ethernet does after a collision
- * (Metcalfe and Boggs, *Ethernet: Distributed Packet Switching for Local Computer Networks*, 1976).
+ * Randomised exponential backoff, as in Ethernet (Metcalfe and Boggs, *Ethernet: Distributed Packet Switching for
+ * Local Computer Networks*, 1976): a proposer waits for a random time below a ceiling that doubles with each
+ * attempt. Proposers that follow the same deterministic rule can pre-empt each other for ever unless their waits
+ * outgrow the network's delays, whereas randomness ends the duel whatever the bounds.
  *
- * Two proposers that step back by the same fixed rule can foil each other for ever unless its waits outgrow the
- * network's delays; dice end the duel whatever the bounds (lesson 04b). `roundTrip` is what an undisturbed phase
- * takes; `cap` bounds the wait.
+ * @param options `roundTrip` is the duration of an undisturbed phase, and `cap` limits the wait.
  */
 export function randomisedBackoff(
   options: { readonly roundTrip?: Duration; readonly cap?: Duration } = {},

@@ -5,7 +5,7 @@ import type { Decision, Message, Propose } from "./messages.ts";
 import type { DurableProposer, ProposerRole, ProposerState } from "./proposer.ts";
 import type { RetryPolicy } from "./retry.ts";
 
-/** The vocabulary of single-decree Paxos over values of type `V`. */
+/** The protocol types of single-decree Paxos for values of type `V`. */
 export interface SingleDecree<V> {
   readonly state: NodeState<V>;
   readonly message: Message<V>;
@@ -15,20 +15,26 @@ export interface SingleDecree<V> {
   readonly decision: Decision<V>;
 }
 
-/** A node may play several roles; each keeps its own state and never looks into another's. */
+/** The state of a node's three roles. Each role reads and writes only its own part. */
 export interface NodeState<V> {
   readonly proposer: ProposerState<V>;
   readonly acceptor: AcceptorState<V>;
   readonly learner: LearnerState<V>;
 }
 
-/** What a node keeps on disk. A learner keeps nothing: it can always learn again. */
+/**
+ * The state that a node keeps in stable storage. A learner persists nothing, because it can always learn the value
+ * again.
+ */
 export interface Durable<V> {
   readonly proposer: DurableProposer;
   readonly acceptor: AcceptorState<V>;
 }
 
-/** Who plays which role, and how. */
+/**
+ * The options of single-decree Paxos: its quorums, learners and retry policy, and any replacements for the standard
+ * roles.
+ */
 export interface Configuration<V> {
   /** The acceptors, and which sets of them are enough. */
   readonly quorums: QuorumSystem;

@@ -1,3 +1,3 @@
-export * from "./node.ts";
-export * from "./phrases.ts";
-export type * from "./vocabulary.ts";
+export { type TwoPhaseCommitOptions, twoPhaseCommit } from "./node.ts";
+export { twoPhaseCommitPhrases } from "./phrases.ts";
+export type { TwoPhaseCommit, Message, NodeState, Participant, Coordinator, Durable } from "./vocabulary.ts";

@@ -20,11 +20,9 @@ export interface TwoPhaseCommitOptions {
 }
 
 /**
- * Two-phase commit: all participants commit or all abort, but only while the coordinator is up.
- *
- * A participant that has voted yes must not decide alone, because the coordinator may have sent either outcome to
- * another one. If the coordinator crashes at that moment, all wait. Participants here ask only the coordinator. To ask
- * each other would help if one of them knew the outcome or had not voted yes.
+ * Two-phase commit, in which either all participants commit or all abort. It blocks while the coordinator is down,
+ * because a participant that has voted yes cannot know which outcome the others were sent. Participants query only
+ * the coordinator; there is no cooperative termination protocol.
  */
 export function twoPhaseCommit<V>(options: TwoPhaseCommitOptions): Protocol<TwoPhaseCommit<V>> {
   const initial: NodeState<V> = { participant: { kind: "working" }, coordinator: { kind: "idle" } };

@@ -1,4 +1,4 @@
-import type { Answered, ClientCommand, Execute, Executed, ServiceCopy, SparseArray } from "../core/index.ts";
+import type { Answered, ClientCommand, Executed, ServiceCopy, SparseArray } from "../core/index.ts";
 
 /** Views are numbered from 0. */
 export type ViewNumber = number;
@@ -133,6 +133,3 @@ export type Decision<S = unknown, C = unknown, R = unknown> =
   /** The replica has restored a state in which all operations up to this one are executed. */
   | { readonly kind: "restored"; readonly opNumber: OpNumber; readonly state: S }
   | Answered<R>;
-
-/** Any replica takes a request, whether it is the primary or not. */
-export type { Execute };

@@ -3,13 +3,10 @@ import { nodes, type NodeId, type Protocol } from "../core/index.ts";
 import type { Model, Sometimes } from "../core/model.ts";
 import { logModel, reduced, type CommonBounds } from "../properties/log/model.ts";
 import { payments, wardLedger } from "../services/index.ts";
-import {
-  logEventIn,
-  replicationPhrases,
-  viewstampedReplication,
-  type Status,
-  type ViewstampedReplication,
-} from "./index.ts";
+import { logEventIn } from "./observers.ts";
+import { replicationPhrases } from "./phrases.ts";
+import { viewstampedReplication } from "./node.ts";
+import type { Status, ViewstampedReplication } from "./vocabulary.ts";
 
 /**
  * Three wards with one ledger. Each of them may start a view change. The primary of each view receives one

@@ -3,7 +3,11 @@ import { emptyArray, nodes, type Context, type Input, type NodeId, type Protocol
 import type { Model, Sometimes } from "../core/model.ts";
 import { logModel, reduced, type CommonBounds } from "../properties/log/model.ts";
 import { payments, wardLedger } from "../services/index.ts";
-import { logEventIn, noZxid, zab, zabPhrases, type ProcessState, type Role, type Zab } from "./index.ts";
+import { logEventIn } from "./observers.ts";
+import { noZxid } from "./messages.ts";
+import { zab } from "./node.ts";
+import { zabPhrases } from "./phrases.ts";
+import type { ProcessState, Role, Zab } from "./vocabulary.ts";
 
 /**
  * Three wards with one ledger. Each of them may start an election. They take turns as leader and as receiver of

@@ -11,9 +11,9 @@ import {
   sweepBars,
   sweepDistribution,
   sweepLines,
-  sweepStrip,
   sweepTable,
 } from "../../../src/course/figures/index.ts";
+import { sweepStrip } from "../../../src/api/figures.ts";
 
 /** It takes `size × work` ms, and one more or less; nothing ever finishes with a work of 9. */
 const errand = experiment({

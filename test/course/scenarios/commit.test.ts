@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { milliseconds } from "../../../src/protocols/core/index.ts";
-import { bmcCommit } from "../../../src/course/scenarios/index.ts";
+import { bmcCommit } from "../../../src/api/scenarios.ts";
 import { sum } from "./support.ts";
 
 const outcomesIn = ({ outcomes }: ReturnType<typeof bmcCommit.run>["summary"]) =>

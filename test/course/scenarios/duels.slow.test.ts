@@ -5,8 +5,6 @@ import {
   distinguishedProposer,
   drains,
   duels,
-  duelWonBy,
-  endlessDuel,
   pumps,
   retryAfterFixedDelay,
   retryImmediately,
@@ -15,6 +13,7 @@ import {
   withRandomDelays,
   type DuelOptions,
 } from "../../../src/course/scenarios/index.ts";
+import { duelWonBy, endlessDuel } from "../../../src/api/scenarios.ts";
 import { seedsUpTo } from "../../../src/course/scenarios/scenario.ts";
 import { apply, initialOutcome, type Model } from "../../../src/engine/check/index.ts";
 import {

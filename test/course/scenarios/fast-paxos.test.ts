@@ -3,11 +3,11 @@ import { milliseconds } from "../../../src/protocols/core/index.ts";
 import {
   cityLatency,
   contention,
-  contentions,
   latencyBetweenCities,
   leastFastByTrying,
   nearAndFar,
 } from "../../../src/course/scenarios/index.ts";
+import { contentions } from "../../../src/api/scenarios.ts";
 import { formatTrace } from "../../../src/engine/sim/index.ts";
 import { commonMembers } from "../../../src/course/figures/index.ts";
 import { leastFast } from "../../../src/protocols/fast-paxos/index.ts";

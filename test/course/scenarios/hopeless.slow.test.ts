@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { milliseconds, minutes } from "../../../src/protocols/core/index.ts";
+import { bmcCommit } from "../../../src/api/scenarios.ts";
 import {
-  bmcCommit,
   bmcDuel,
   bmcMeeting,
   crash,

@@ -3,12 +3,12 @@ import {
   bmcReadStorm,
   bmcStaleRead,
   committee,
-  floodAnswers,
   leaseByCount,
   leaseModel,
   leaseOnWorstClocks,
   staleReadMoments,
 } from "../../../src/course/scenarios/index.ts";
+import { floodAnswers } from "../../../src/api/scenarios.ts";
 import { milliseconds } from "../../../src/protocols/core/index.ts";
 import { verify } from "../../../src/course/verify/index.ts";
 

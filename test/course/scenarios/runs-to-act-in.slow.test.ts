@@ -18,7 +18,6 @@ import {
   leaseScene,
   liarsTable,
   lostCoordinator,
-  lostSlot,
   naiveBatching,
   onlyDadarHasPrepared,
   quorumSizesTable,
@@ -29,13 +28,13 @@ import {
   successor,
   takeover,
   takesCopiesForNew,
-  threeDesks,
   threeWards,
   twoBranches,
   twoOrders,
   twoPayments,
   unheardVotes,
 } from "../../../src/course/scenarios/index.ts";
+import { lostSlot, threeDesks } from "../../../src/api/scenarios.ts";
 import { soundRules } from "../../../src/protocols/pbft/index.ts";
 import { choicesIn } from "./support.ts";
 

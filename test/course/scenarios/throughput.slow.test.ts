@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { milliseconds, sameData, seconds } from "../../../src/protocols/core/index.ts";
+import { deskEvenings } from "../../../src/api/scenarios.ts";
 import {
-  deskEvenings,
   naiveBatching,
   rivalDesks,
   saturate,

@@ -4,7 +4,6 @@ import {
   checkRules,
   drains,
   highestWins,
-  naiveFirstCome,
   naiveMajority,
   naiveTwoPhaseCommit,
   pumps,
@@ -12,6 +11,7 @@ import {
   tryRules,
   yourVote,
 } from "../../../src/course/scenarios/index.ts";
+import { naiveFirstCome } from "../../../src/api/scenarios.ts";
 import { seedsUpTo } from "../../../src/course/scenarios/scenario.ts";
 import { allRules, type VotingRules } from "../../../src/protocols/naive-votes/index.ts";
 import { share } from "./support.ts";

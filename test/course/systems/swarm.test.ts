@@ -1,9 +1,6 @@
 import { describe, expect, it } from "vitest";
-import {
-  assigned,
-  splitWorkerMoments as moments,
-  splitWorker,
-} from "../../../src/course/systems/swarm/index.ts";
+import { assigned } from "../../../src/course/systems/swarm/index.ts";
+import { splitWorkerMoments as moments, splitWorker } from "../../../src/api/systems/swarm.ts";
 import { seedsUpTo } from "../../../src/course/scenarios/scenario.ts";
 
 describe("a swarm", () => {

@@ -103,7 +103,7 @@ describe("paxoslab cluster run", () => {
   it("says what is wrong with its arguments", async () => {
     await writeFile(join(folder, "empty.mjs"), "export {};");
     const cases = [
-      [["nowhere.ts"], 4, "There is no file or folder nowhere.ts."],
+      [["nowhere.ts"], 4, "File or folder not found: nowhere.ts"],
       [["empty.mjs"], 4, "exports no protocol"],
       [["--nemesis", "flood"], 2, "There is no fault called flood"],
       [["--for", "soon"], 2, "Give a time"],

@@ -125,7 +125,7 @@ test("a busy port ends it with one sentence and code 3", async () => {
 });
 
 test.each([
-  [["--notebooks", "/no/such/folder"], 3, "There is no folder /no/such/folder"],
+  [["--notebooks", "/no/such/folder"], 3, "Folder not found: /no/such/folder"],
   [["--kernel", "cobol"], 3, 'There is no kernel named "cobol".'],
   [["--port", "seven"], 2, "A port is a whole number from 0 to 65535."],
 ])("%j ends it with code %i and a sentence", async (args, code, sentence) => {

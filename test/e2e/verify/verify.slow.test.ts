@@ -316,7 +316,7 @@ describe.concurrent("a file of the user’s own", () => {
     expect((await verify(["--replay", "talks.json"])).code).toBe(1);
     expect((await verify(["mended.ts", "--replay", "talks.json"])).code).toBe(0);
     expect((await verify(["missing.ts", "--replay", "talks.json"])).err).toContain(
-      "There is no file missing.ts",
+      "File not found: missing.ts",
     );
   });
 

@@ -1,13 +1,8 @@
 import { createHash } from "node:crypto";
 import { majority, milliseconds, nodes } from "../../../src/protocols/core/index.ts";
 import { singleDecree } from "../../../src/protocols/single-decree/index.ts";
-import {
-  drawStorm,
-  formatTrace,
-  stormyNetwork,
-  weather,
-  type Latency,
-} from "../../../src/engine/sim/index.ts";
+import { drawStorm, formatTrace, stormyNetwork, type Latency } from "../../../src/engine/sim/index.ts";
+import { weather } from "../../../src/api/sim.ts";
 import { storms, vessel } from "../../conformance/consensus.ts";
 import { paxosCandidate } from "../../conformance/single-decree.ts";
 

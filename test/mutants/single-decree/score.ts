@@ -1,4 +1,5 @@
-import { drawStorm, weather } from "../../../src/engine/sim/index.ts";
+import { drawStorm } from "../../../src/engine/sim/index.ts";
+import { weather } from "../../../src/api/sim.ts";
 import { storms, vessel } from "../../conformance/consensus.ts";
 import { bank, mutants } from "./bank.ts";
 import { inWords } from "./bounds.ts";

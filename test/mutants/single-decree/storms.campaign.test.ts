@@ -5,11 +5,11 @@ import {
   formatTrace,
   requireHeld,
   swarm,
-  weather,
   withoutSomePortion,
   type Run,
   type Storm,
 } from "../../../src/engine/sim/index.ts";
+import { weather } from "../../../src/api/sim.ts";
 import { storms, vessel } from "../../conformance/consensus.ts";
 import { acceptorMutants } from "./acceptor.ts";
 import { mutants } from "./bank.ts";

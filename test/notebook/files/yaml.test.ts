@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { parseYaml } from "../../../src/notebook/files/yaml.ts";
-import { parseYamlDocument } from "../../../src/notebook/files/yaml-document.ts";
+import { parseYaml } from "../../../src/notebook/files/yaml/parse.ts";
+import { parseYamlDocument } from "../../../src/notebook/files/yaml/document.ts";
 
 it("reads YAML with the spaces of a web page and the back-ticks of a chat", () => {
   expect(parseYaml("```yaml\ntitle:\u00A0An evening\nsteps: [1, 2]\n```\n")).toEqual({

@@ -23,7 +23,7 @@ const asked = (paths: readonly string[], flags: Partial<GradeFlags>): Promise<nu
 
 describe("paxoslab grade answers nonsense in a sentence, with an exit code", () => {
   it.each<[string, readonly string[], Partial<GradeFlags>, number, RegExp]>([
-    ["a path that is not there", ["nowhere"], {}, 3, /^There is no .*nowhere\.$/],
+    ["a path that is not there", ["nowhere"], {}, 3, /^File or folder not found: .*nowhere$/],
     [
       "an empty folder",
       ["empty"],

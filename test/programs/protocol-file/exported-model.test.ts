@@ -59,7 +59,7 @@ describe("a file of the user’s own", () => {
 
   it("that is not there is refused", async () => {
     await expect(loadModel(join(folder, "missing.ts"))).rejects.toThrow(
-      `There is no file ${join(folder, "missing.ts")}.`,
+      `File not found: ${join(folder, "missing.ts")}`,
     );
   });
 });

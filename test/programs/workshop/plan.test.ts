@@ -203,7 +203,7 @@ test("a wrong name names the plans, and a missing file is called so", async () =
     `[RangeError: There is no plan 3-hours. Plans: 20-minutes, 90-minutes, three-hours, one-day, or a file of your own.]`,
   );
   await expect(planText("three-hour")).rejects.toThrow("Did you mean three-hours?");
-  await expect(planText("./evening.yaml")).rejects.toThrow("There is no file ./evening.yaml.");
+  await expect(planText("./evening.yaml")).rejects.toThrow("File not found: ./evening.yaml");
 });
 
 test("a room remembers its plan, with what has changed in the file since", async () => {

@@ -259,4 +259,4 @@ export {
   withoutDuplicates,
   withoutItem,
   withoutSomePortion,
-} from "../../../src/index.ts";
+} from "../../../src/api/index.ts";

@@ -1,7 +1,7 @@
 /* Charts that lessons of earlier releases draw. */
 import { formatDuration } from "../../../protocols/core/index.ts";
 import type { Distribution } from "../../../engine/monitoring/index.ts";
-import type { Trace } from "../../../engine/sim/trace.ts";
+import type { Trace } from "../../../engine/sim/index.ts";
 import type { PlotlyFigure } from "../../figures/figure.ts";
 import {
   chartColour,
@@ -15,18 +15,9 @@ import { hatched, lineStyle, okabeIto } from "../../figures/palette.ts";
 import { chart } from "../../figures/plotly/chart.ts";
 import type { MessageChartOptions } from "../../figures/plotly/messages-by-kind.ts";
 import { requireLatencies, tellLatencies } from "../../figures/plotly/monitoring.ts";
-import { count, roundStep, unitFor } from "../../figures/words.ts";
-
-/** How many states one search has explored. */
-export interface Explored {
-  /** The group of bars: "2 ballots". */
-  readonly group: string;
-  /** The bar in its group: "one crash". */
-  readonly series: string;
-  readonly states: number;
-  /** Whether the search was exhaustive; if not, the bar is hatched, and its number says "more than". */
-  readonly isAll: boolean;
-}
+import { roundStep, unitFor } from "../../figures/words.ts";
+import { formatCount } from "../../../text/index.ts";
+import type { Explored } from "../../verify/index.ts";
 
 const colours = [okabeIto.blue, okabeIto.orange, okabeIto.bluishGreen, okabeIto.reddishPurple];
 
@@ -91,7 +82,7 @@ const barLabel = ({ states, isAll }: Explored): string =>
   `${isAll ? "" : "> "}${states.toLocaleString("en")}`;
 
 const tellSearch = ({ group, series, states, isAll }: Explored): string =>
-  `${group}, ${series}: ${isAll ? "" : "more than "}${count(states, "state")}`;
+  `${group}, ${series}: ${isAll ? "" : "more than "}${formatCount(states, "state")}`;
 
 /** The ticks of the axis: each share leaves out ten times fewer commands than the one before. */
 const nines = [0, 0.5, 0.9, 0.99, 0.999, 0.9999, 0.99999];
@@ -190,7 +181,7 @@ export function messagesOverTime(trace: Trace, options: MessageChartOptions = {}
     trace,
     title: options.title ?? `Messages sent in every ${formatDuration(bin)}, by kind`,
     alt:
-      `Stacked bars over ${formatDuration(endOf(trace))} of virtual time: ${count(messages.length, "message")} of kinds ` +
+      `Stacked bars over ${formatDuration(endOf(trace))} of virtual time: ${formatCount(messages.length, "message")} of kinds ` +
       `${kinds.join(", ")}; the last is sent at ${formatDuration(last)}.`,
     data,
     xTitle: `virtual time (${unit.name})`,

@@ -15,7 +15,7 @@ import {
   withUnit,
   type Series,
 } from "../../figures/sweeps/series.ts";
-import { count } from "../../figures/words.ts";
+import { formatCount } from "../../../text/index.ts";
 
 export interface StripOptions<P extends string, M extends string> {
   /** The parameter on the axis, of any kind. */
@@ -185,7 +185,7 @@ export function sweepMap<P extends Point, M extends Measures>(
   return chart({
     title,
     alt:
-      `A map of ${what} (${unit}), mean of ${count(seeds.count, "run")} at each of ${count(summary.length, "point")}: ${xTitle} across, ${yTitle} upwards. ` +
+      `A map of ${what} (${unit}), mean of ${formatCount(seeds.count, "run")} at each of ${formatCount(summary.length, "point")}: ${xTitle} across, ${yTitle} upwards. ` +
       ys.map((row, nth) => `At ${row}: ${cells[nth]!.map(({ value }) => value).join(", ")}.`).join(" "),
     data: [
       {
@@ -208,7 +208,7 @@ export function sweepMap<P extends Point, M extends Measures>(
         colorbar: { title: { text: unit }, thickness: 12 },
       },
     ],
-    xTitle: withNote(xTitle, `mean of ${count(seeds.count, "run")} at each point`),
+    xTitle: withNote(xTitle, `mean of ${formatCount(seeds.count, "run")} at each point`),
     yTitle,
     layout: {
       height: 380,

@@ -1,9 +1,7 @@
 /* Liars that lessons of earlier releases run. */
 import { equivocating, lying } from "../../../protocols/byzantine/index.ts";
 import { milliseconds, sameData, seconds, type NodeId } from "../../../protocols/core/index.ts";
-import type { Rules } from "../../../protocols/pbft/index.ts";
-import { pbftLies } from "../../../protocols/pbft/lies.ts";
-import { pbftAmongLiars, type AmongLiars } from "../../../protocols/pbft/model.ts";
+import { type Rules, pbftLies, pbftAmongLiars, type AmongLiars } from "../../../protocols/pbft/index.ts";
 import type { Trace } from "../../../engine/sim/index.ts";
 import { shortestStory, type FoundViolation } from "../../scenarios/byzantine/lying-paxos.ts";
 import { cutOff } from "../../scenarios/byzantine/lying-primary.ts";

@@ -76,7 +76,7 @@ function summariseMeasure(values: readonly (number | null)[], { isYesOrNo }: Mea
   };
 }
 
-/** An estimated number with its confidence interval. */
+/** An estimated value with the bounds of its confidence interval. */
 export interface Estimate {
   readonly value: number;
   /** The ends of the 95 % confidence interval; null if there are too few runs for it. */

@@ -6,7 +6,7 @@ import { drawHeading, drawPage, type LegendEntry } from "../space-time/canvas.ts
 import { narrowWidth } from "../space-time/plan.ts";
 import { element, fitText, group, text, tip, wrapText, type Point } from "../space-time/svg.ts";
 import { treeStyle } from "../styles.ts";
-import { count } from "../words.ts";
+import { formatCount } from "../../../text/index.ts";
 import { blocksOf, placed, tellBlock, type Placed } from "./view.ts";
 
 export interface BlockTreeOptions {
@@ -24,7 +24,7 @@ export function blockTree<S, C, R>(run: Run<HotStuff<S, C, R>>, options: BlockTr
   const blocks = placed(blocksOf(run, to));
   const lines = blocks.slice(1).map((block) => tellBlock(block, blocks));
   const branches = new Set(blocks.map(({ row }) => row)).size;
-  const alt = `A tree of ${count(blocks.length - 1, "block")} in ${count(branches, "branch", "branches")}. ${lines.join(" ")}`;
+  const alt = `A tree of ${formatCount(blocks.length - 1, "block")} in ${formatCount(branches, "branch", "branches")}. ${lines.join(" ")}`;
   const text = [title, ...lines].join("\n");
   const draw = (layout: TreeLayout): string => drawTree(blocks, title, alt, layout);
   return displayable({ kind: "tree", title, alt, svg: draw(inRows(blocks)), text }, () =>

@@ -2,7 +2,8 @@ import { digestOf } from "../../../protocols/byzantine/index.ts";
 import { itemsFrom } from "../../../protocols/core/index.ts";
 import type { Block, Digest, HotStuff } from "../../../protocols/hotstuff/index.ts";
 import type { Run } from "../../../engine/sim/index.ts";
-import { count, formatValue } from "../words.ts";
+import { formatValue } from "../words.ts";
+import { formatCount } from "../../../text/index.ts";
 
 /** What the nodes of a run have made of one block. */
 export interface TreeBlock {
@@ -110,7 +111,7 @@ export function tellBlock(block: Placed, blocks: readonly Placed[]): string {
   const before = blocks.find(({ digest }) => digest === parent);
   const facts = [
     `after ${before === undefined || before.view === 0 ? "genesis" : `block ${before.view}`}`,
-    isCertified ? "with a certificate" : `with ${count(votes.length, "vote")} and no certificate`,
+    isCertified ? "with a certificate" : `with ${formatCount(votes.length, "vote")} and no certificate`,
     ...(locked.length === 0 ? [] : [`locked: ${locked.join(", ")}`]),
     ...(executed.length === 0 ? [] : [`executed by ${executed.join(", ")}`]),
   ];

@@ -9,12 +9,10 @@ import { formatMoment, layOut, type Layout, type PlacedBar, type PlacedFault } f
 import { viewOf, type Bar, type HistoryOptions, type HistoryView, type Role } from "./view.ts";
 
 /**
- * A timeline of calls to a shared object: a row for each client, a bar for each call from its invocation to
- * its return.
+ * Draws a history with a row for each client and a bar for each call, from its invocation to its return. Given a
+ * verdict, it marks either the linearization points or the calls that cannot be linearized.
  *
- * With a verdict, it marks the calls that fit no order, or the moments at which the calls take effect.
- *
- * @throws RangeError if the options name a call that the history does not have.
+ * @throws RangeError if the options refer to a call that is not in the history.
  */
 export function historyTimeline<Operation, Result>(
   history: History<Operation, Result>,

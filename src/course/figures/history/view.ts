@@ -1,6 +1,12 @@
-import type { Call, History, LinearizabilityVerdict, Observed } from "../../../protocols/properties/index.ts";
-import { describeResult } from "../../../protocols/properties/linearizability/specification.ts";
-import { count, formatValue } from "../words.ts";
+import {
+  type Call,
+  type History,
+  type LinearizabilityVerdict,
+  type Observed,
+  describeResult,
+} from "../../../protocols/properties/index.ts";
+import { formatValue } from "../words.ts";
+import { formatCount } from "../../../text/index.ts";
 
 /** The role of a call in the verdict. */
 export type Role = "plain" | "part" | "blamed" | "source";
@@ -86,7 +92,7 @@ export function viewOf<Operation, Result>(
     title,
     subtitle: options.subtitle ?? captionOf(history, options, nameOf),
     alt:
-      `Timeline of ${count(bars.length, "call")}${shown} by ${count(clients.length, "client")}.` +
+      `Timeline of ${formatCount(bars.length, "call")}${shown} by ${formatCount(clients.length, "client")}.` +
       (explanation === undefined ? "" : ` ${explanation}`),
     clients,
     nameOf,

@@ -14,16 +14,14 @@ export interface KnobRange {
 }
 
 /**
- * A value to turn: the lab's page shows a slider, switch or choice beside the cell's figure, and computes the cell again
- * while it moves. Everywhere else the cell runs with the value that the knob starts with.
+ * Declares an adjustable value. The lab shows a slider, switch or menu beside the cell's figure and reruns the cell
+ * as the value changes. Other hosts use the initial value.
  *
- * ```ts
- * const down = knob("wards down", { from: 0, to: 5, start: 3 });
+ * @throws RangeError if the initial value is not one of the possible values.
+ * @example
+ * const crashed = knob("crashed nodes", { from: 0, to: 5, start: 3 });
  * const isLate = knob("Bandra is late", false);
- * const first = knob("who proposes first", ["Bandra", "Kurla"]);
- * ```
- *
- * @throws RangeError if the start is not among the possible values.
+ * const first = knob("first proposer", ["Bandra", "Kurla"]);
  */
 export function knob(label: string, range: KnobRange): number;
 export function knob(label: string, start: boolean): boolean;

@@ -1,22 +1,33 @@
 import type { Vocabulary } from "../../../protocols/core/index.ts";
-import type { Trace } from "../../../engine/sim/trace.ts";
+import type { Trace } from "../../../engine/sim/index.ts";
 import type { LogFigure } from "../figure.ts";
 import { displayable } from "../mime.ts";
-import { count, explained } from "../words.ts";
+import { explained } from "../words.ts";
+import { formatCount } from "../../../text/index.ts";
 import { drawLogs } from "./draw.ts";
 import { paxosLogTerms, type LogOptions } from "./options.ts";
 import { tellLogs, tellMoment } from "./cells.ts";
 import { panelsOf, type LogDrawing } from "./view.ts";
 
-export * from "./options.ts";
+export {
+  type LogReader,
+  type LogOnDisk,
+  type LogEntry,
+  type LogOptions,
+  type SlotSpan,
+  type Moment,
+  type LogTerms,
+  paxosLogTerms,
+  raftLogTerms,
+  zabLogTerms,
+} from "./options.ts";
 
 /** How many slots fit next to each other. */
 const mostSlots = 24;
 
 /**
- * A replicated log: a row for each node and a column for each slot. Each cell shows the entry on the node's
- * disk, and whether the node knows that it is chosen. Shows one moment of a trace, or several below each
- * other.
+ * Draws a replicated log with a row for each node and a column for each slot, at one or more moments of a trace.
+ * Each cell shows the entry in the node's stable storage, and whether the node knows that it is chosen.
  *
  * @throws RangeError if there are no slots from `options.from` to `options.to`.
  */
@@ -33,7 +44,7 @@ export function logFigure<V extends Vocabulary, Command>(
     title: options.title ?? `${trace.protocol}, seed ${trace.seed}: the log of each node`,
     subtitle: explained(trace, options.subtitle),
     alt:
-      `The logs of ${count(trace.names.length, "node")}, ${speech.places} ${from + speech.first} to ${to + speech.first}, at ${count(panels.length, "moment")}. ` +
+      `The logs of ${formatCount(trace.names.length, "node")}, ${speech.places} ${from + speech.first} to ${to + speech.first}, at ${formatCount(panels.length, "moment")}. ` +
       explained(trace, panels.map((panel) => tellMoment(panel, speech)).join(" ")),
     panels,
     from,

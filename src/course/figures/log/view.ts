@@ -8,7 +8,7 @@ import {
   type QuorumSystem,
   type Vocabulary,
 } from "../../../protocols/core/index.ts";
-import type { Trace } from "../../../engine/sim/trace.ts";
+import type { Trace } from "../../../engine/sim/index.ts";
 import type { LogEntry, LogOnDisk, LogOptions, LogTerms, Moment, SlotSpan } from "./options.ts";
 
 /** A slot in a node's log. */

@@ -1,6 +1,6 @@
-import { escapeXml as escapeHtml } from "../space-time/svg.ts";
 import type { Playback } from "./data.ts";
 import { installedText } from "../mime.ts";
+import { escapeXml } from "../../../text/index.ts";
 
 /**
  * The player as HTML that needs nothing else. Where no script runs, the steps are a list.
@@ -11,11 +11,11 @@ export function playbackHtml(playback: Playback): string {
   // A script element ends at the first "</script", even inside a string.
   const json = JSON.stringify(playback).replaceAll("<", "\\u003c");
   const { title, steps, ending, note } = told(playback);
-  const items = steps.map((text) => `<li>${escapeHtml(text)}</li>`);
+  const items = steps.map((text) => `<li>${escapeXml(text)}</li>`);
   return (
     `<div class="paxoslab-player"><script type="application/json">${json}</script>` +
-    `<div class="plain"><p><strong>${escapeHtml(title)}</strong></p><ol class="story">${items.join("")}</ol>` +
-    [ending, note].map((text) => (text === undefined ? "" : `<p>${escapeHtml(text)}</p>`)).join("") +
+    `<div class="plain"><p><strong>${escapeXml(title)}</strong></p><ol class="story">${items.join("")}</ol>` +
+    [ending, note].map((text) => (text === undefined ? "" : `<p>${escapeXml(text)}</p>`)).join("") +
     `</div>${playerScript()}</div>`
   );
 }

@@ -3,7 +3,8 @@ import { formatDuration, milliseconds, type NodeId } from "../../../protocols/co
 import type { Metrics } from "../../../engine/monitoring/index.ts";
 import type { PlotlyFigure } from "../figure.ts";
 import { okabeIto } from "../palette.ts";
-import { count, unitFor } from "../words.ts";
+import { unitFor } from "../words.ts";
+import { formatCount } from "../../../text/index.ts";
 import { chart, rowAxis, ruler, shade, steppedArea, timeBars, type Ruler } from "./chart.ts";
 
 export interface AvailabilityOptions {
@@ -217,8 +218,8 @@ function tellCluster(
   const happened = faults.map(({ words, from, to }) => `${words} from ${time(from)} to ${time(to)}`);
   const silent = rates.filter((rate) => rate === 0).length;
   return (
-    `${verdict}. ${nodes} nodes run ${words} and answer ${count(answeredAt.length, "command")} in ${time(duration)}; ` +
-    `${count(silent, "window")} of ${time(window)} without an answer. ` +
+    `${verdict}. ${nodes} nodes run ${words} and answer ${formatCount(answeredAt.length, "command")} in ${time(duration)}; ` +
+    `${formatCount(silent, "window")} of ${time(window)} without an answer. ` +
     (happened.length === 0 ? "Nothing goes wrong." : `What goes wrong: ${happened.join("; ")}.`)
   );
 }

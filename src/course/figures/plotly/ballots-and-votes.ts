@@ -6,11 +6,12 @@ import {
   type NodeId,
   type Time,
 } from "../../../protocols/core/index.ts";
-import type { Trace } from "../../../engine/sim/trace.ts";
+import type { Trace } from "../../../engine/sim/index.ts";
 import type { PlotlyFigure } from "../figure.ts";
 import { endOf, firstDecisions, paxosRoles, roleOf, type MessageRoles } from "../messages.ts";
 import { hatched, okabeIto } from "../palette.ts";
-import { ballotOf, count, formatValue, kindOf, period, unitFor, valueIn } from "../words.ts";
+import { ballotOf, formatValue, kindOf, period, unitFor, valueIn } from "../words.ts";
+import { formatCount } from "../../../text/index.ts";
 import { chart, ruler, steppedArea, timeBars } from "./chart.ts";
 
 /** When each ballot was in its first and second phase, and the first decision; gives an overview of a duel. */
@@ -39,7 +40,7 @@ export function ballotTimeline(
   return chart({
     trace,
     title: options.title ?? "Phases of each ballot over time",
-    alt: `Bars over virtual time, one a ballot: ${count(ballots.length, "ballot")}, of which ${reached} came to phase 2.`,
+    alt: `Bars over virtual time, one a ballot: ${formatCount(ballots.length, "ballot")}, of which ${reached} came to phase 2.`,
     data: [
       bars("phase1", "phase 1 (prepare, promise)", okabeIto.blue, ""),
       bars("phase2", "phase 2 (accept, accepted)", okabeIto.vermillion, "/"),

@@ -1,5 +1,5 @@
 import type { Data, Layout } from "plotly.js";
-import type { Trace } from "../../../engine/sim/trace.ts";
+import type { Trace } from "../../../engine/sim/index.ts";
 import type { PlotlyFigure } from "../figure.ts";
 import { displayable } from "../mime.ts";
 import { gridOnEither, inkOnEither, translucent, okabeIto } from "../palette.ts";

@@ -1,8 +1,9 @@
 import { formatDuration, type Duration } from "../../../protocols/core/index.ts";
-import type { Trace } from "../../../engine/sim/trace.ts";
+import type { Trace } from "../../../engine/sim/index.ts";
 import type { PlotlyFigure } from "../figure.ts";
 import { okabeIto, lineStyle, placesOf } from "../palette.ts";
-import { percentile, roundStep, unitFor, type TimeUnit, count } from "../words.ts";
+import { percentile, roundStep, unitFor, type TimeUnit } from "../words.ts";
+import { formatCount } from "../../../text/index.ts";
 import { chart, ruler } from "./chart.ts";
 
 export interface CurvesOptions {
@@ -132,10 +133,10 @@ const undecidedWords = (undecided: number): string =>
   undecided === 0 ? "" : ` (${undecided} more were still undecided)`;
 
 /**
- * The time until the first decision, as a distribution over many runs with its median, 90th and 99th
- * percentile. Several named sets of runs are drawn as cumulative curves.
+ * Charts the distribution of the time to the first decision over many runs, marking the median and the 90th and 99th
+ * percentiles. Several named sets of runs are drawn as cumulative curves.
  *
- * @throws RangeError if there is no run, or none that decided.
+ * @throws RangeError if no run reached a decision.
  */
 export function timeToDecide(
   runs: TimesToDecide | Readonly<Record<string, TimesToDecide>>,
@@ -173,7 +174,8 @@ function histogram({ durations, undecided }: Measured, title?: string): PlotlyFi
   });
   return chart({
     title:
-      title ?? `Time to the first decision in ${count(durations.length, "run")}${undecidedWords(undecided)}`,
+      title ??
+      `Time to the first decision in ${formatCount(durations.length, "run")}${undecidedWords(undecided)}`,
     alt: `Histogram. ${tell({ name: "All runs", durations, undecided })}`,
     data: [
       {

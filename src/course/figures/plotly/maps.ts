@@ -2,7 +2,7 @@ import { majoritySize } from "../../../protocols/core/index.ts";
 import type { PlotlyFigure } from "../figure.ts";
 import { okabeIto } from "../palette.ts";
 import { wrapText } from "../space-time/svg.ts";
-import { count } from "../words.ts";
+import { formatCount } from "../../../text/index.ts";
 import { chart } from "./chart.ts";
 
 /** The outcome of one run, with the two settings of that run. */
@@ -86,7 +86,7 @@ function tell(outcomes: readonly MappedOutcome[], { xTitle, yTitle, unit }: MapO
   const ended = outcomes.flatMap(({ value }) => (value === null ? [] : [value]));
   const range = (values: readonly number[]): string => `${Math.min(...values)} to ${Math.max(...values)}`;
   return [
-    `A map of ${count(outcomes.length, "run")}: ${xTitle} across, ${yTitle} upwards.`,
+    `A map of ${formatCount(outcomes.length, "run")}: ${xTitle} across, ${yTitle} upwards.`,
     endless.length === 0
       ? "All of them end."
       : `${endless.length} never end: at ${range(endless.map(({ x }) => x))} across and ${range(endless.map(({ y }) => y))} upwards.`,

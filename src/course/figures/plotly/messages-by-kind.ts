@@ -1,5 +1,5 @@
 import { groupedBy } from "../../../protocols/core/index.ts";
-import type { Trace } from "../../../engine/sim/trace.ts";
+import type { Trace } from "../../../engine/sim/index.ts";
 import type { PlotlyFigure } from "../figure.ts";
 import {
   chartColour,
@@ -12,7 +12,7 @@ import {
   type MessageRoles,
 } from "../messages.ts";
 import { hatched, okabeIto } from "../palette.ts";
-import { count } from "../words.ts";
+import { formatCount } from "../../../text/index.ts";
 import { chart } from "./chart.ts";
 
 export interface MessageChartOptions {
@@ -28,7 +28,7 @@ const fates: readonly { readonly name: string; readonly colour: string; readonly
   { name: "still in flight", colour: "#999999", pattern: "-" },
 ];
 
-/** How many messages of each kind were sent, delivered and lost. */
+/** Charts how many messages of each kind were sent, delivered and lost. */
 export function messagesByKind(trace: Trace, options: MessageChartOptions = {}): PlotlyFigure {
   const messages = messagesOf(trace);
   const kinds = inProtocolOrder(new Set(messages.map(({ kind }) => kind)), options.roles ?? paxosRoles);
@@ -52,7 +52,7 @@ export function messagesByKind(trace: Trace, options: MessageChartOptions = {}):
   return chart({
     trace,
     title: options.title ?? "Messages by kind, delivered and lost",
-    alt: `Bars of ${count(messages.length, "message")}: ${perKind.join(", ")}; ${lost} of them lost.`,
+    alt: `Bars of ${formatCount(messages.length, "message")}: ${perKind.join(", ")}; ${lost} of them lost.`,
     data,
     xTitle: "messages sent",
     yTitle: "",

@@ -7,15 +7,16 @@ import type {
 } from "../../../engine/monitoring/index.ts";
 import type { PlotlyFigure } from "../figure.ts";
 import { hatched, okabeIto } from "../palette.ts";
-import { count, period, unitFor } from "../words.ts";
+import { period, unitFor } from "../words.ts";
+import { formatCount } from "../../../text/index.ts";
 import { chart, rowAxis, ruler, timeBars } from "./chart.ts";
 import { readableTicks } from "./decision-curves.ts";
 
 const binsADecade = 16;
 
 /**
- * The latencies of commands as a histogram with a logarithmic axis: each bar is a sixth wider than the one
- * before.
+ * Draws a distribution of latencies as a histogram on a logarithmic axis, where each bucket is a sixth wider than
+ * the previous one.
  *
  * @throws RangeError if the distribution is empty.
  */
@@ -41,7 +42,7 @@ export function latencyHistogram(
     return { shape, annotation: { ...annotation, ...side, x: Math.log10(distribution[name] / unit.size) } };
   });
   return chart({
-    title: options.title ?? `How long ${count(distribution.count, "command")} took`,
+    title: options.title ?? `How long ${formatCount(distribution.count, "command")} took`,
     alt: `Histogram with a logarithmic axis of time. ${tellLatencies("All commands", distribution)}`,
     data: [
       {
@@ -94,7 +95,7 @@ export function requireLatencies({ count }: Distribution, name: string): void {
 }
 
 export const tellLatencies = (name: string, { count: many, p50, p90, p99, max }: Distribution): string =>
-  `${name}: ${count(many, "command")}; half of them within ${formatDuration(p50)}, 90 % within ${formatDuration(p90)}, ` +
+  `${name}: ${formatCount(many, "command")}; half of them within ${formatDuration(p50)}, 90 % within ${formatDuration(p90)}, ` +
   `99 % within ${formatDuration(p99)}, the slowest after ${formatDuration(max)}.`;
 
 /** A bar in one lane of the chart. */
@@ -204,5 +205,5 @@ function tell(bars: readonly Bar[], lanes: readonly string[]): string {
     const times = own.map(({ from, to }) => period(from, to));
     return `${lane}: ${own.length === 0 ? "nothing" : times.join(", ")}`;
   });
-  return `Bars over virtual time in ${count(lanes.length, "lane")}. ${perLane.join("; ")}.`;
+  return `Bars over virtual time in ${formatCount(lanes.length, "lane")}. ${perLane.join("; ")}.`;
 }

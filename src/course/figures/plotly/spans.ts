@@ -1,7 +1,8 @@
 import { formatDuration, groupedBy, type Time } from "../../../protocols/core/index.ts";
 import type { PlotlyFigure } from "../figure.ts";
 import { okabeIto, hatched } from "../palette.ts";
-import { period, unitFor, count } from "../words.ts";
+import { period, unitFor } from "../words.ts";
+import { formatCount } from "../../../text/index.ts";
 import { chart, timeBars } from "./chart.ts";
 
 /** Something with a start and an end: a promise, a lease, a leader's term. */
@@ -48,7 +49,7 @@ const markColours = [okabeIto.blue, okabeIto.bluishGreen, okabeIto.reddishPurple
 const symbols = ["circle", "diamond", "square"] as const;
 
 /**
- * Spans of time as bars, in rows, with marks for single events.
+ * Draws intervals of time as horizontal bars in rows, with optional markers for single events.
  *
  * @throws RangeError if there is nothing to draw.
  */
@@ -165,7 +166,8 @@ function tell(spans: readonly Span[], marks: readonly SpanMark[], rows: readonly
       ({ kind }) => kind,
     );
     const told = [...happening].map(
-      ([kind, some]) => `${count(some.length, "time")} ${kind}, last at ${formatDuration(some.at(-1)!.at)}`,
+      ([kind, some]) =>
+        `${formatCount(some.length, "time")} ${kind}, last at ${formatDuration(some.at(-1)!.at)}`,
     );
     return `${row}: ${[...lasting, ...told].join(", ")}.`;
   });

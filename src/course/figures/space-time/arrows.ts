@@ -5,7 +5,7 @@ import {
   type NodeId,
   type Time,
 } from "../../../protocols/core/index.ts";
-import type { Trace } from "../../../engine/sim/trace.ts";
+import type { Trace } from "../../../engine/sim/index.ts";
 import { dropWords, roleOf, type Flight } from "../messages.ts";
 import { ballotOf, type Words } from "../words.ts";
 import { drawCross, drawHead, element, round, tip } from "./svg.ts";

@@ -1,7 +1,8 @@
 import { formatDuration } from "../../../protocols/core/index.ts";
+import { escapeXml } from "../../../text/index.ts";
 import type { Plan } from "./plan.ts";
 import { style as sharedStyle } from "../styles.ts";
-import { element, escapeXml, fitText, group, line, text, textWidth, wrapText } from "./svg.ts";
+import { element, fitText, group, line, text, textWidth, wrapText } from "./svg.ts";
 import type { TimeScale } from "./time-scale.ts";
 
 /** An entry of the legend: a sample that is 30 pixels wide, with its origin on the left, and its meaning. */

@@ -1,7 +1,7 @@
 import { formatDuration, sameData, type NodeId, type Vocabulary } from "../../../protocols/core/index.ts";
-import type { Trace } from "../../../engine/sim/trace.ts";
-import type { Changed } from "../../../engine/sim/what-if.ts";
+import type { Trace, Changed } from "../../../engine/sim/index.ts";
 import type { Words } from "../words.ts";
+import { formatList } from "../../../text/index.ts";
 
 type ChangedMessage = Extract<Changed<Vocabulary>, { message: unknown }>;
 
@@ -40,7 +40,7 @@ export function tellResult(before: Trace, after: Trace, words: Words): string | 
   const who = (value: string): string => {
     const nodes = names.filter((_, node) => now.get(node) === value);
     if (nodes.length === names.length) return `all ${inWords(nodes.length)}`;
-    return nodes.length > 4 ? `${nodes.length} of ${names.length}` : listed(nodes);
+    return nodes.length > 4 ? `${nodes.length} of ${names.length}` : formatList(nodes);
   };
   const said = values.map((value, place) => {
     const isOne = [...now.values()].filter((decided) => decided === value).length === 1;
@@ -64,9 +64,6 @@ function decisionsIn({ events }: Trace, words: Words): ReadonlyMap<NodeId, strin
   }
   return decisions;
 }
-
-const listed = (names: readonly string[]): string =>
-  names.length < 2 ? names.join("") : `${names.slice(0, -1).join(", ")} and ${names.at(-1)}`;
 
 const numbers = ["none", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine"];
 const inWords = (number: number): string => numbers[number] ?? String(number);

@@ -1,5 +1,5 @@
 import { formatDuration, type NodeId, type Time } from "../../../protocols/core/index.ts";
-import type { Trace } from "../../../engine/sim/trace.ts";
+import type { Trace } from "../../../engine/sim/index.ts";
 import { nameSome } from "../words.ts";
 import type { Note, Plan } from "./plan.ts";
 import { element, group, line, tip } from "./svg.ts";

@@ -1,5 +1,5 @@
 import type { NodeId, Time } from "../../../protocols/core/index.ts";
-import type { Trace } from "../../../engine/sim/trace.ts";
+import type { Trace } from "../../../engine/sim/index.ts";
 import { roleOf, type MessageRole, type MessageRoles } from "../messages.ts";
 import { kindOf } from "../words.ts";
 import type { LegendEntry } from "./canvas.ts";

@@ -1,9 +1,10 @@
 import { formatDuration, groupedBy, type NodeId } from "../../../protocols/core/index.ts";
-import type { Trace, TraceEvent } from "../../../engine/sim/trace.ts";
+import type { Trace, TraceEvent } from "../../../engine/sim/index.ts";
 import type { SpaceTimeFigure } from "../figure.ts";
 import { dropWords, inProtocolOrder } from "../messages.ts";
 import { displayable } from "../mime.ts";
-import { count, outcomeOf } from "../words.ts";
+import { outcomeOf } from "../words.ts";
+import { formatCount } from "../../../text/index.ts";
 import { barriersOf } from "./draw-barriers.ts";
 import { drawFull } from "./full.ts";
 import { drawGrouped } from "./grouped.ts";
@@ -11,20 +12,21 @@ import { narrowWidth, type Flow } from "./plan.ts";
 import { viewOf, type SpaceTimeOptions, type View } from "./view.ts";
 
 /**
- * Lamport's space-time diagram of a run: a lane for each node, time from left to right, and an arrow for each
- * message from sender to receiver, or to a cross if it was lost.
+ * Draws a run as a Lamport space-time diagram, with a lane for each node and time running from left to right. Each
+ * message is an arrow, which ends in a cross if it was lost. For large systems, `groupBy` merges nodes into shared
+ * lanes and messages into bands.
  *
- * With `groupBy`, a lane is a group of nodes and messages are combined into bands; meant for many nodes.
- *
- * @throws RangeError if the options name a node or a period that the trace does not have.
+ * @throws RangeError if the options refer to a node or period that is not in the trace.
+ * @example
+ * show(spaceTime(run.trace, { title: "Phase 1", to: milliseconds(10) }));
  */
 export function spaceTime(trace: Trace, options: SpaceTimeOptions = {}): SpaceTimeFigure {
   const view = viewOf(trace, options);
   const { groupBy } = options;
   const lanes =
     groupBy === undefined
-      ? count(view.nodes.length, "node")
-      : `${count(view.nodes.length, "node")} in ${count(new Set(view.nodes.map((node) => groupBy(node))).size, "group")}`;
+      ? formatCount(view.nodes.length, "node")
+      : `${formatCount(view.nodes.length, "node")} in ${formatCount(new Set(view.nodes.map((node) => groupBy(node))).size, "group")}`;
   const alt = tellView(view, lanes);
   const groupOf = groupBy && foldGroups(view, groupBy, options.lanes ?? 10);
   const draw = (seen: View, flow: Flow): string =>
@@ -58,7 +60,7 @@ function tellView(view: View, lanes: string): string {
   const decisions = marks.filter(({ kind }) => kind === "decide");
   return [
     `Space-time diagram of ${lanes} from ${formatDuration(range.from)} to ${formatDuration(range.to)}:`,
-    `${count(flights.length, "message")}${byKind.length > 0 ? ` (${byKind.join(", ")})` : ""}, ${lost} lost.`,
+    `${formatCount(flights.length, "message")}${byKind.length > 0 ? ` (${byKind.join(", ")})` : ""}, ${lost} lost.`,
     crashed.length > 0 && `Crashes: ${crashed.join(", ")}.`,
     barriers.length > 0 && `Partitions: ${barriers.join(", ")}.`,
     decisions.length === 0 ? "No node decides." : tellDecisions(view),
@@ -78,8 +80,8 @@ function tellDecisions({ marks, trace, words: { decided } }: View): string {
   // A deed without a value, such as “closes its gate”, is the whole label.
   const who =
     what === decided
-      ? `${count(deciders.size, "node", "nodes")}: each ${what}`
-      : `${count(deciders.size, `node ${decided ?? "decides"}`, `nodes ${decided ?? "decide"}`)} ${what}`;
+      ? `${formatCount(deciders.size, "node", "nodes")}: each ${what}`
+      : `${formatCount(deciders.size, `node ${decided ?? "decides"}`, `nodes ${decided ?? "decide"}`)} ${what}`;
   return `${who}, ${trace.names[first.node]} first, at ${formatDuration(first.at)}.`;
 }
 
@@ -135,7 +137,7 @@ function sequenceOf(view: View): string {
   return [
     view.title,
     ...shown.map(({ at, words }) => `${at.padStart(width)}  ${words}`),
-    ...(rest > 0 ? [`… and ${count(rest, "more line")}`] : []),
+    ...(rest > 0 ? [`… and ${formatCount(rest, "more line")}`] : []),
     ...(view.trace.explanation === undefined ? [] : [view.trace.explanation.text]),
   ].join("\n");
 }
@@ -195,5 +197,5 @@ function broadcastOf(event: TraceEvent): string {
 
 function receivers(broadcast: readonly TraceEvent[], name: (node: number) => string): string {
   const to = broadcast.flatMap((event) => (event.kind === "send" ? [event.to] : []));
-  return to.length > 9 ? count(to.length, "node") : to.map(name).join(", ");
+  return to.length > 9 ? formatCount(to.length, "node") : to.map(name).join(", ");
 }

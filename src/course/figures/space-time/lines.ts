@@ -1,5 +1,5 @@
 import { groupedBy, type Duration, type NodeId, type Time } from "../../../protocols/core/index.ts";
-import type { Trace } from "../../../engine/sim/trace.ts";
+import type { Trace } from "../../../engine/sim/index.ts";
 import { flightsOf, type Flight } from "../messages.ts";
 import { drawArrow, placeArrow, stepsOf, tellFlight, type Arrow } from "./arrows.ts";
 import { drawBreaks, drawGrid } from "./canvas.ts";

@@ -1,5 +1,5 @@
 import { formatDuration, type NodeId, type Time } from "../../../protocols/core/index.ts";
-import type { Trace } from "../../../engine/sim/trace.ts";
+import type { Trace } from "../../../engine/sim/index.ts";
 import { formatValue, type Words } from "../words.ts";
 import { element, round } from "./svg.ts";
 

@@ -1,5 +1,7 @@
 /** What all diagrams and the player draw with: SVG elements as strings, the ends of arrows, and places for labels. */
 
+import { escapeXml } from "../../../text/index.ts";
+
 export type Attributes = Readonly<Record<string, string | number | undefined>>;
 
 export function element(
@@ -29,9 +31,7 @@ export const line = (className: string, x1: number, y1: number, x2: number, y2: 
 /** A tooltip; the page's script shows it faster and larger than the browser does. */
 export const tip = (words: string): string => `<title>${escapeXml(words)}</title>`;
 
-export function escapeXml(words: string): string {
-  return words.replace(/[&<>"']/g, (character) => `&#${character.charCodeAt(0)};`);
-}
+export { escapeXml };
 
 /** Tenths of a pixel are enough. */
 export const round = (value: number): number => Math.round(value * 10) / 10;

@@ -5,13 +5,13 @@ import {
   type NodeId,
   type Time,
 } from "../../../protocols/core/index.ts";
-import { originOf } from "../../../engine/sim/run.ts";
-import type { Trace } from "../../../engine/sim/trace.ts";
+import { originOf, type Trace } from "../../../engine/sim/index.ts";
 import { endOf, flightsOf, paxosRoles, roleOf, type Flight, type MessageRoles } from "../messages.ts";
 import { carriedValue, defaultLabels, isRecord, wordsOf, type AnyPhrases, type Words } from "../words.ts";
 import { marksOf, type Mark } from "./marks.ts";
 import { compressedScale, linearScale, type Extent, type TimeRange, type TimeScale } from "./time-scale.ts";
 
+/** Selects the nodes, period and messages that {@link spaceTime} draws, and how they are laid out and labelled. */
 export interface SpaceTimeOptions {
   /** By default the protocol and its seed. */
   readonly title?: string;

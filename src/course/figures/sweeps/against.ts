@@ -41,8 +41,8 @@ interface Expected {
 }
 
 /**
- * Measures against a parameter with numbers as values: means or medians with 95 % confidence intervals. Each
- * combination of the other varying parameters has a line of its own.
+ * Plots the means or medians of measures against a numeric parameter, with 95% confidence intervals. Each
+ * combination of the other varying parameters gets its own line.
  *
  * @throws RangeError for an unknown parameter or measure, or if there is nothing to draw.
  */
@@ -53,7 +53,7 @@ export function sweepLines<P extends Point, M extends Measures>(
   return against(sweep, options, "lines");
 }
 
-/** Means as bars, for a parameter of any kind. */
+/** Like {@link sweepLines}, but draws the means as bars, so the parameter need not be numeric. */
 export function sweepBars<P extends Point, M extends Measures>(
   sweep: Sweep<P, M>,
   options: AgainstOptions<keyof P & string, keyof M & string>,

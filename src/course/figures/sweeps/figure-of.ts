@@ -6,15 +6,16 @@ import { lineStyle, translucent } from "../palette.ts";
 import { chart, panels } from "../plotly/chart.ts";
 import { neverWords, readableTicks } from "../plotly/decision-curves.ts";
 import { table } from "../table.ts";
-import { count, percentile } from "../words.ts";
+import { percentile } from "../words.ts";
+import { formatCount } from "../../../text/index.ts";
 import { sweepBars, sweepLines, type AgainstOptions } from "./against.ts";
 import { drawable, valueInWords, varyingIn, withUnit, type WordsOf } from "./series.ts";
 
 /**
- * Draws the result of a sweep as its experiment specifies. Without such a plot, or if its parameter has only
- * one value here, draws the first measures against the first parameter that varies.
+ * Draws a sweep with the plot that its experiment specifies. If there is none, or its parameter has only one value
+ * in this sweep, it plots the first measures against the first parameter that varies.
  *
- * @param options - Only lines and bars have a use for it.
+ * @param options applies only to line and bar charts.
  * @throws RangeError if nothing varies, or nothing was measured.
  */
 export function figureOf<P extends Point, M extends Measures>(
@@ -63,9 +64,9 @@ function measuredOf({ summary }: Sweep, names: readonly string[]): readonly stri
 }
 
 /**
- * Means of measures as a table, with a row for each point.
+ * Tabulates the means of a sweep, with a row for each point.
  *
- * @param columns the title of each column, and the parameter or measure in it.
+ * @param columns maps the title of each column to the parameter or measure that it shows.
  */
 export function sweepTable<P extends Point, M extends Measures>(
   { summary }: Pick<Sweep<P, M>, "summary">,
@@ -94,8 +95,8 @@ export type SpreadOptions<P extends string, M extends string> = Omit<Spread<P, M
 };
 
 /**
- * The cumulative distribution of a measure, with a curve for each value of a parameter; runs that measured
- * nothing keep it below the top. The band around a curve contains the whole true curve with 95 % confidence
+ * Plots the cumulative distribution of a measure, with a curve for each value of a parameter. Runs without a
+ * measurement keep a curve below 100%. The band around a curve contains the entire true curve with 95% confidence
  * (Dvoretzky, Kiefer and Wolfowitz, with the constant of Massart, 1990).
  *
  * @throws RangeError for an unknown parameter or measure, or if there is nothing to draw.
@@ -190,10 +191,10 @@ function stepsOf(
 }
 
 function tell({ name, values, absent }: Set, unit: string): string {
-  if (values.length === 0) return `${name}: in none of ${count(absent, "run")}.`;
+  if (values.length === 0) return `${name}: in none of ${formatCount(absent, "run")}.`;
   const [half, most] = [0.5, 0.9].map((share) =>
     percentile(values, share).toLocaleString("en", { maximumSignificantDigits: 3 }),
   );
   const never = absent === 0 ? "" : ` (${absent} more never)`;
-  return `${name}: ${count(values.length, "run")}${never}, half of them within ${half} ${unit}, 90 % within ${most} ${unit}.`;
+  return `${name}: ${formatCount(values.length, "run")}${never}, half of them within ${half} ${unit}, 90 % within ${most} ${unit}.`;
 }

@@ -5,8 +5,13 @@ import {
   withFaulty,
   type Behaviour,
 } from "../../../protocols/byzantine/index.ts";
-import { broadcast, milliseconds, type NodeId, type Protocol } from "../../../protocols/core/index.ts";
-import type { Model } from "../../../protocols/core/model.ts";
+import {
+  broadcast,
+  milliseconds,
+  type NodeId,
+  type Protocol,
+  type Model,
+} from "../../../protocols/core/index.ts";
 import {
   genesisQC,
   hotStuff,
@@ -16,8 +21,9 @@ import {
   type Chain,
   type Rules,
   type View,
+  certificateOf,
+  hotStuffModel,
 } from "../../../protocols/hotstuff/index.ts";
-import { certificateOf, hotStuffModel } from "../../../protocols/hotstuff/model.ts";
 import { among } from "../../../protocols/properties/index.ts";
 import type { Run } from "../../../engine/sim/index.ts";
 import { send } from "../effects.ts";

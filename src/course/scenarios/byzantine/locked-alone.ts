@@ -6,8 +6,9 @@ import {
   type Behaviour,
 } from "../../../protocols/byzantine/index.ts";
 import { groupedBy, milliseconds, type Duration, type NodeId } from "../../../protocols/core/index.ts";
-import { signNewView, signVote } from "../../../protocols/hotstuff/certificates.ts";
 import {
+  signNewView,
+  signVote,
   genesisQC,
   hotStuff,
   type HotStuff,

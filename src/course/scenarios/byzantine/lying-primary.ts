@@ -7,10 +7,15 @@ import {
   type Behaviour,
 } from "../../../protocols/byzantine/index.ts";
 import { milliseconds, type NodeId, type Phrasebook, type Time } from "../../../protocols/core/index.ts";
-import { pbftPhrases, type Commit, type PrePrepare, type Request } from "../../../protocols/pbft/index.ts";
-import { pbftLies } from "../../../protocols/pbft/lies.ts";
-import { keysOf } from "../../../protocols/pbft/messages.ts";
-import type { ResolutionPbft } from "../../../protocols/pbft/model.ts";
+import {
+  pbftPhrases,
+  type Commit,
+  type PrePrepare,
+  type Request,
+  pbftLies,
+  keysOf,
+  type ResolutionPbft,
+} from "../../../protocols/pbft/index.ts";
 import { send } from "../effects.ts";
 import { cutLines, reconnect, separate } from "../schedule.ts";
 import { andheri, bandra, committee, dadar, kurla } from "../wards.ts";

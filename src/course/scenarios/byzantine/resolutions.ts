@@ -14,8 +14,9 @@ import {
   pbft,
   type Rules,
   type Timing,
+  resolutionBook,
+  type ResolutionPbft,
 } from "../../../protocols/pbft/index.ts";
-import { resolutionBook, type ResolutionPbft } from "../../../protocols/pbft/model.ts";
 import { among, logAgreement, onlyAskedExecuted } from "../../../protocols/properties/index.ts";
 import type { Run, Scheduled } from "../../../engine/sim/index.ts";
 import { countMessages, scenario, type Scenario, type SeededOptions } from "../scenario.ts";

@@ -1,6 +1,10 @@
 import { milliseconds, nodes, type NodeId, type Protocol } from "../../../protocols/core/index.ts";
-import { fastPaxosQuorums, type FastPaxos, type Rules } from "../../../protocols/fast-paxos/index.ts";
-import { fastPaxosModel } from "../../../protocols/fast-paxos/model.ts";
+import {
+  fastPaxosQuorums,
+  type FastPaxos,
+  type Rules,
+  fastPaxosModel,
+} from "../../../protocols/fast-paxos/index.ts";
 import { simulate, type Run, type Setup } from "../../../engine/sim/index.ts";
 import { exactly } from "../effects.ts";
 import { steadyNetwork, submit } from "../schedule.ts";

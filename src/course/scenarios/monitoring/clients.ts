@@ -10,8 +10,8 @@ import {
   type Service,
   type Time,
   type Vocabulary,
+  markPure,
 } from "../../../protocols/core/index.ts";
-import { markPure } from "../../../protocols/core/purity.ts";
 import {
   logEventIn,
   multiPaxos,

@@ -6,8 +6,8 @@ import {
   type Property,
   type Protocol,
   type Time,
+  type Model,
 } from "../../../protocols/core/index.ts";
-import type { Model } from "../../../protocols/core/model.ts";
 import { soundRules } from "../../../protocols/multi-paxos/index.ts";
 import { decide, send, setTimer } from "../effects.ts";
 import type { WardRules } from "../multi-paxos/ward-log.ts";

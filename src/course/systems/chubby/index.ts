@@ -1,6 +1,28 @@
 /** Chubby: a lock service on Multi-Paxos. (Burrows, *The Chubby lock service for loosely-coupled distributed systems*, 2006.) */
-export * from "./node.ts";
-export * from "./sleeping-holder.ts";
+export {
+  type CellOptions,
+  replicas,
+  chubbyCell,
+  type LedgerRule,
+  type Served,
+  checksSequencers,
+  checksNothing,
+  answer,
+  type Lock,
+  type Page,
+  type PageRequest,
+  type FencedLock,
+  cellRules,
+} from "./node.ts";
+export {
+  type SleepingHolderOptions,
+  type SleepingHolderSummary,
+  sleepingHolder,
+  chubbyLabels,
+  chubbyRoles,
+  sleepingHolderViews,
+  lateWriteScene,
+} from "./sleeping-holder.ts";
 export {
   holdersIn,
   lockService,

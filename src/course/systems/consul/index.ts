@@ -1,3 +1,30 @@
 /** Consul: a catalogue of services on Raft, and gossip that says which machines are there. */
-export * from "./dead-instance.ts";
-export * from "./node.ts";
+export {
+  type DeadInstanceSummary,
+  type View,
+  deadInstanceMoments,
+  deadInstance,
+  deadInstanceBars,
+} from "./dead-instance.ts";
+export {
+  machines,
+  consul,
+  type HealthRules,
+  untilFailed,
+  serverFront,
+  isNews,
+  merged,
+  type Message,
+  type ReadMode,
+  type Decision,
+  type Agent,
+  type Programs,
+  type Consul,
+  type Belief,
+  type Status,
+  type Beliefs,
+  type Catalogue,
+  type CatalogueCommand,
+  catalogue,
+  healthyIn,
+} from "./node.ts";

@@ -1,5 +1,40 @@
 /** Etcd on Raft, and what Kubernetes keeps in it. */
-export * from "./kubernetes.ts";
-export * from "./node.ts";
-export * from "./quorum-lost.ts";
-export * from "./stale-list.ts";
+export { type Kubernetes, type Program, type Running, controller, kubernetes } from "./kubernetes.ts";
+export {
+  type Message,
+  type Question,
+  type Answer,
+  type Entry,
+  type Store,
+  type Change,
+  type StoreCommand,
+  type StoreResult,
+  store,
+  withEntry,
+  members,
+  type Clients,
+  type Programs,
+  type Etcd,
+  etcd,
+  watchEvery,
+  ask,
+  keepAlive,
+} from "./node.ts";
+export {
+  type QuorumLostOptions,
+  type PumpSpan,
+  type QuorumLostSummary,
+  quorumLostMoments,
+  quorumLost,
+  quorumLostBars,
+} from "./quorum-lost.ts";
+export {
+  type StaleListOptions,
+  type StaleListSummary,
+  staleList,
+  type Editors,
+  type Spec,
+  type Editor,
+  editors,
+  specOf,
+} from "./stale-list.ts";

@@ -9,6 +9,7 @@ import type { Tallies } from "../../../protocols/properties/index.ts";
 import { singleDecreePhrases } from "../../../protocols/single-decree/index.ts";
 import { apply, initialOutcome, type SystemState } from "../../../engine/check/index.ts";
 import { play, tell } from "../../../engine/sim/index.ts";
+import { formatList } from "../../../text/index.ts";
 import { quorums, suspects, type Suspect, type SuspectName, type V } from "./suspects.ts";
 
 /** What came of a schedule. */
@@ -250,9 +251,7 @@ function nodeNamed(text: string, names: readonly string[]): NodeId {
   const plain = (name: string): string => name.toLowerCase().replace(/^the\s+/, "");
   const node = names.findIndex((name) => plain(name).startsWith(plain(text)));
   if (node !== -1) return node;
-  throw new StepError(
-    `there is no “${text}”; there are ${names.slice(0, -1).join(", ")} and ${names.at(-1)}`,
-  );
+  throw new StepError(`there is no “${text}”; there are ${formatList(names)}`);
 }
 
 /** An action as a line that can be typed. The ballot is left out if there is no other such message. */

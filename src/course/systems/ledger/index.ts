@@ -2,9 +2,61 @@
  * A bank whose branches are Paxos groups, as in Megastore and Spanner. In the order in which to read it: book (what a
  * vote promises), branch (a log position after the other), node (two-phase commit between the groups).
  */
-export * from "./audit.ts";
-export * from "./book.ts";
-export * from "./branch.ts";
-export * from "./node.ts";
-export * from "./phone-call.ts";
-export * from "./vocabulary.ts";
+export {
+  type Audit,
+  audit,
+  entriesIn,
+  externalConsistency,
+  threeBranches,
+  memberNames,
+  type BankStorm,
+  bankStorm,
+} from "./audit.ts";
+export {
+  type Order,
+  type Change,
+  type Vote,
+  type Outcome,
+  type Book,
+  type Standing,
+  type BookRules,
+  soundBook,
+} from "./book.ts";
+export {
+  type Transfer,
+  type Place,
+  type BranchCommand,
+  type Prepared,
+  type Result,
+  type BranchState,
+  type Coordinated,
+  type Entry,
+  type BranchResult,
+  transferOf,
+  branchesOf,
+  orderFor,
+  branchService,
+} from "./branch.ts";
+export { ledger } from "./node.ts";
+export {
+  type PhoneCallOptions,
+  type Timed,
+  phoneCall,
+  coordinatorCrash,
+  ledgerWords,
+  coordinatorCrashView,
+  timestampBars,
+} from "./phone-call.ts";
+export type {
+  Group,
+  Ledger,
+  Question,
+  Reply,
+  Settled,
+  Refused,
+  MemberState,
+  Asked,
+  LedgerConfiguration,
+  Branch,
+  Settings,
+} from "./vocabulary.ts";

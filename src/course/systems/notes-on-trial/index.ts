@@ -1,6 +1,35 @@
-export { anyGroupOf } from "../../scenarios/quorums.ts";
-export * from "./lock.ts";
-export * from "./paxos.ts";
-export * from "./scenes.ts";
-export * from "./sequence.ts";
-export * from "../../deprecated/systems/notes-on-trial.ts";
+export {
+  type LockRules,
+  type LockedLedger,
+  lockedLedger,
+  writesInOrder,
+  lockPhrases,
+  lockNodes,
+} from "./lock.ts";
+export {
+  rolesBy,
+  type Reply,
+  counting,
+  type Heard,
+  type Vote,
+  type PaxosRules,
+  soundPaxosRules,
+} from "./paxos.ts";
+export {
+  unpromisedVoteScene,
+  secondVoteScene,
+  minutesScene,
+  powerFailureScene,
+  bothPhases,
+  writeWithout,
+} from "./scenes.ts";
+export {
+  type MayCommit,
+  type Broadcast,
+  broadcasting,
+  type Numbering,
+  type Numbered,
+  type Sequence,
+  sequence,
+  sameLogs,
+} from "./sequence.ts";

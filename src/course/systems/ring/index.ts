@@ -2,8 +2,8 @@
  * A ring of nodes that watch their neighbours, as in Azure Service Fabric. In the order in which to read it: vocabulary
  * (what the arbitrators agree on), node (who suspects whom, and how a new replica is built).
  */
-export * from "./day.ts";
-export * from "./node.ts";
+export { ringNames, oneAtWork, type RingDayOptions, type RingDay, ringDay } from "./day.ts";
+export { ring } from "./node.ts";
 export {
   type RingGroup,
   type Ring,
@@ -17,5 +17,4 @@ export {
   type RingCommand,
   type RingService,
   ringService,
-  type StepContext as Here,
 } from "./vocabulary.ts";

@@ -2,6 +2,38 @@
  * The stream layer of Azure Storage. In the order in which to read it: vocabulary, data-path (writer and extent
  * nodes), manager (what happens when an append fails).
  */
-export * from "./day.ts";
-export * from "./manager.ts";
-export * from "./vocabulary.ts";
+export {
+  streamNodes,
+  type StreamDayOptions,
+  type Hosted,
+  type StreamDay,
+  streamDay,
+  acknowledgedStays,
+  managersFail,
+  twoOfThreeScene,
+} from "./day.ts";
+export { streamLayer } from "./manager.ts";
+export {
+  type Managers,
+  type StreamLayer,
+  type DataMessage,
+  type SealMessage,
+  type CopyMessage,
+  type Block,
+  type Acknowledged,
+  type Sealed,
+  type ManagerNode,
+  type Sealing,
+  type ExtentNode,
+  type Pending,
+  type Replicas,
+  type Replica,
+  type Writer,
+  type StreamConfiguration,
+  type StreamRules,
+  type Extent,
+  type ManagerState,
+  type ManagerCommand,
+  type ManagerResult,
+  managerService,
+} from "./vocabulary.ts";

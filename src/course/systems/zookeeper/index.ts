@@ -1,4 +1,44 @@
 /** ZooKeeper: a tree of small nodes on Zab. (Hunt, Konar, Junqueira and Reed, *ZooKeeper*, 2010.) */
-export * from "./election.ts";
-export * from "./node.ts";
-export * from "./watching.ts";
+export {
+  type ElectionOptions,
+  type ElectionSummary,
+  leaderCrashesAt,
+  clientElection,
+  type Election,
+  type Candidate,
+  type WatchedNode,
+  candidates,
+  wakingUp,
+} from "./election.ts";
+export {
+  type Message,
+  type Question,
+  type Answer,
+  type Znode,
+  type Znodes,
+  type ZnodeCommand,
+  type ZnodeResult,
+  znodes,
+  ownersIn,
+  sequenceOf,
+  zookeeperRoles,
+  servers,
+  type Clients,
+  type ZooKeeper,
+  ensemble,
+  serverOf,
+  ask,
+  ping,
+  type Connections,
+  type WatchRules,
+  watchOnce,
+  serverFront,
+} from "./node.ts";
+export {
+  type WatchingOptions,
+  type WatchingSummary,
+  watchedConfiguration,
+  type Configuration,
+  type Read,
+  followers,
+} from "./watching.ts";

@@ -1,5 +1,4 @@
-import type { Vocabulary } from "../../../protocols/core/index.ts";
-import { constraintOf } from "../../../protocols/core/model.ts";
+import { type Vocabulary, constraintOf } from "../../../protocols/core/index.ts";
 import type { GuardedModel } from "../guards.ts";
 import { shown } from "../plain-data.ts";
 import { SymmetryError, type StepFault } from "../step-fault.ts";

@@ -1,5 +1,10 @@
-import type { Vocabulary } from "../../../protocols/core/index.ts";
-import { type ClientRequest, type Model, faultsOf, type FaultsLeft } from "../../../protocols/core/model.ts";
+import {
+  type Vocabulary,
+  type ClientRequest,
+  type Model,
+  faultsOf,
+  type FaultsLeft,
+} from "../../../protocols/core/index.ts";
 
 /** A possible request: its event, and the budget after it. */
 interface Submission {

@@ -1,5 +1,10 @@
-import type { Vocabulary } from "../../../protocols/core/index.ts";
-import { constraintOf, faultsOf, namesOf, type Model } from "../../../protocols/core/model.ts";
+import {
+  type Vocabulary,
+  constraintOf,
+  faultsOf,
+  namesOf,
+  type Model,
+} from "../../../protocols/core/index.ts";
 import type { GuardedModel } from "../guards.ts";
 import { shown } from "../plain-data.ts";
 import type { Parts } from "./parts.ts";

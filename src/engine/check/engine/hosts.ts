@@ -1,5 +1,4 @@
-import type { Input, NodeId, Vocabulary } from "../../../protocols/core/index.ts";
-import type { NodeView } from "../../../protocols/core/model.ts";
+import type { Input, NodeId, Vocabulary, NodeView } from "../../../protocols/core/index.ts";
 import { Interner } from "./collections.ts";
 
 /** A node as ids of its parts. */

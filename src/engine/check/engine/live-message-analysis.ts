@@ -1,5 +1,4 @@
-import type { NodeId, Vocabulary } from "../../../protocols/core/index.ts";
-import { mayCrash, type Model } from "../../../protocols/core/model.ts";
+import { type NodeId, type Vocabulary, mayCrash, type Model } from "../../../protocols/core/index.ts";
 import { StepFault } from "../step-fault.ts";
 import type { Events, Hosts } from "./hosts.ts";
 import { LiveMessages } from "./live-messages.ts";

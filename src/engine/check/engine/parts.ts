@@ -1,11 +1,12 @@
-import type { Effect, Vocabulary } from "../../../protocols/core/index.ts";
 import {
+  type Effect,
+  type Vocabulary,
   namesOf,
   type Envelope,
   type Model,
   type NetworkModel,
   type SystemState,
-} from "../../../protocols/core/model.ts";
+} from "../../../protocols/core/index.ts";
 import { Answers } from "./answers.ts";
 import { Events, Hosts, type Listeners } from "./hosts.ts";
 import { Interner } from "./collections.ts";

@@ -1,5 +1,4 @@
-import type { Vocabulary } from "../../../protocols/core/index.ts";
-import { mayCrash, namesOf, type Model } from "../../../protocols/core/model.ts";
+import { type Vocabulary, mayCrash, namesOf, type Model } from "../../../protocols/core/index.ts";
 import { equalsCopy } from "../canonical.ts";
 import type { GuardedModel } from "../guards.ts";
 import { checkpoint } from "../interruption.ts";

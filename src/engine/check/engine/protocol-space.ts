@@ -1,5 +1,4 @@
-import type { ScriptAction, Vocabulary } from "../../../protocols/core/index.ts";
-import type { Model, SystemState } from "../../../protocols/core/model.ts";
+import type { ScriptAction, Vocabulary, Model, SystemState } from "../../../protocols/core/index.ts";
 import { unlessInterrupted } from "../interruption.ts";
 import type { Core } from "./core.ts";
 import { Filter, type NumberedStep, type Sink, type Space } from "./space.ts";

@@ -1,5 +1,4 @@
-import type { ScriptAction, Vocabulary } from "../../../protocols/core/index.ts";
-import type { Symmetry } from "../../../protocols/core/model.ts";
+import type { ScriptAction, Vocabulary, Symmetry } from "../../../protocols/core/index.ts";
 import type { GuardedModel } from "../guards.ts";
 import { uninterrupted } from "../interruption.ts";
 import { SymmetryError, StepFault } from "../step-fault.ts";

@@ -1,5 +1,10 @@
-import type { NodeId, Vocabulary } from "../../../protocols/core/index.ts";
-import { namesOf, type Model, type Symmetry } from "../../../protocols/core/model.ts";
+import {
+  type NodeId,
+  type Vocabulary,
+  namesOf,
+  type Model,
+  type Symmetry,
+} from "../../../protocols/core/index.ts";
 import { sameText } from "../canonical.ts";
 import { shown } from "../plain-data.ts";
 import { SymmetryError } from "../step-fault.ts";

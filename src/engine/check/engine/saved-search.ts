@@ -1,7 +1,12 @@
-import type { Vocabulary } from "../../../protocols/core/index.ts";
+import {
+  type Vocabulary,
+  constraintOf,
+  invariantsOf,
+  type Model,
+  type SystemState,
+} from "../../../protocols/core/index.ts";
 import { canonicalText, mix } from "../canonical.ts";
 import { ModelFault, StepFault } from "../step-fault.ts";
-import { constraintOf, invariantsOf, type Model, type SystemState } from "../../../protocols/core/model.ts";
 import type { Event } from "./hosts.ts";
 import type { Lessons } from "./observers.ts";
 import type { Parts } from "./parts.ts";

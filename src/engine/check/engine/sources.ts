@@ -1,5 +1,4 @@
-import type { Vocabulary } from "../../../protocols/core/index.ts";
-import { namesOf, type Model } from "../../../protocols/core/model.ts";
+import { type Vocabulary, namesOf, type Model } from "../../../protocols/core/index.ts";
 import type { StateSource } from "../report.ts";
 import { Interner, IntList, PairMap, VectorTable } from "./collections.ts";
 import type { Event } from "./hosts.ts";

@@ -1,11 +1,11 @@
-import type { Vocabulary } from "../../../protocols/core/index.ts";
 import {
+  type Vocabulary,
   constraintOf,
   invariantsOf,
   type Model,
   type StatePredicate,
   type SystemState,
-} from "../../../protocols/core/model.ts";
+} from "../../../protocols/core/index.ts";
 import { brokenInvariant, type Broken } from "../observe.ts";
 import { VectorTable } from "./collections.ts";
 import type { Hosts } from "./hosts.ts";

@@ -1,5 +1,4 @@
-import type { ScriptAction, Vocabulary } from "../../../protocols/core/index.ts";
-import type { SystemState } from "../../../protocols/core/model.ts";
+import type { ScriptAction, Vocabulary, SystemState } from "../../../protocols/core/index.ts";
 import type { GuardedModel } from "../guards.ts";
 import type { Report } from "../report.ts";
 import type { Search } from "./search.ts";

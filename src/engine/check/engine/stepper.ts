@@ -8,8 +8,9 @@ import {
   type Time,
   type Transition,
   type Vocabulary,
+  along,
+  mostOutcomes,
 } from "../../../protocols/core/index.ts";
-import { along, mostOutcomes } from "../../../protocols/core/outcomes.ts";
 import { equalsCopy, unfrozenCopy, PlainDataError, reversedCopy } from "../canonical.ts";
 import { checkpoint } from "../interruption.ts";
 import { ModelFault } from "../step-fault.ts";

@@ -1,6 +1,16 @@
-import type { Effect, Input, NodeId, Observation, Time, Vocabulary } from "../../../protocols/core/index.ts";
-import { mayCrash, type Constraint, type Model, type Sometimes } from "../../../protocols/core/model.ts";
-import { brokenByStep } from "../../../protocols/core/step-invariant.ts";
+import {
+  type Effect,
+  type Input,
+  type NodeId,
+  type Observation,
+  type Time,
+  type Vocabulary,
+  mayCrash,
+  type Constraint,
+  type Model,
+  type Sometimes,
+  brokenByStep,
+} from "../../../protocols/core/index.ts";
 import { mix } from "../canonical.ts";
 import type { Broken } from "../observe.ts";
 import { ModelFault } from "../step-fault.ts";

@@ -1,5 +1,4 @@
-import type { Vocabulary } from "../../../protocols/core/index.ts";
-import { mayCrash, type Model } from "../../../protocols/core/model.ts";
+import { type Vocabulary, mayCrash, type Model } from "../../../protocols/core/index.ts";
 import type { Core, CoreImports } from "./core.ts";
 import type { Parts } from "./parts.ts";
 import { sinkOf, type NumberedStep, type Sink } from "./space.ts";

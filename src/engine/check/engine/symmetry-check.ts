@@ -1,5 +1,4 @@
-import type { Vocabulary } from "../../../protocols/core/index.ts";
-import type { SystemState } from "../../../protocols/core/model.ts";
+import type { Vocabulary, SystemState } from "../../../protocols/core/index.ts";
 import type { GuardedModel } from "../guards.ts";
 import { checkpoint } from "../interruption.ts";
 import { StepFault, SymmetryError } from "../step-fault.ts";

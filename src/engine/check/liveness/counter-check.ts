@@ -1,6 +1,13 @@
-import type { Input, NodeId, Vocabulary } from "../../../protocols/core/index.ts";
-import type { Eventually, Model, StatePredicate, SystemState } from "../../../protocols/core/model.ts";
-import { inOutcome } from "../../../protocols/core/outcomes.ts";
+import {
+  type Input,
+  type NodeId,
+  type Vocabulary,
+  type Eventually,
+  type Model,
+  type StatePredicate,
+  type SystemState,
+  inOutcome,
+} from "../../../protocols/core/index.ts";
 import { canonicalText, sameText } from "../canonical.ts";
 import { cutShort, outcomeOf, stepKind } from "../engine/step-kind.ts";
 import { checkpoint } from "../interruption.ts";

@@ -1,5 +1,4 @@
-import type { Vocabulary } from "../../../protocols/core/index.ts";
-import type { Model } from "../../../protocols/core/model.ts";
+import type { Vocabulary, Model } from "../../../protocols/core/index.ts";
 import { cutShort, stepKind } from "../engine/step-kind.ts";
 import { checkpoint } from "../interruption.ts";
 import type { FairGraph } from "./fair-components.ts";

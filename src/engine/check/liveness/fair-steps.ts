@@ -1,6 +1,11 @@
-import type { Effect, Input, NodeId, Vocabulary } from "../../../protocols/core/index.ts";
-import type { Model } from "../../../protocols/core/model.ts";
-import { inOutcome } from "../../../protocols/core/outcomes.ts";
+import {
+  type Effect,
+  type Input,
+  type NodeId,
+  type Vocabulary,
+  type Model,
+  inOutcome,
+} from "../../../protocols/core/index.ts";
 import { PairMap } from "../engine/collections.ts";
 import type { Parts } from "../engine/parts.ts";
 import type { NumberedStep } from "../engine/space.ts";

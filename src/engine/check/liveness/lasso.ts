@@ -1,6 +1,5 @@
 import { isBarred, type FairGraph, type Part, fairComponents } from "./fair-components.ts";
-import type { Vocabulary } from "../../../protocols/core/index.ts";
-import type { Eventually } from "../../../protocols/core/model.ts";
+import type { Vocabulary, Eventually } from "../../../protocols/core/index.ts";
 import type { StateGraph } from "./state-graph.ts";
 import { checkpoint } from "../interruption.ts";
 import { decode } from "../engine/parts.ts";

@@ -1,9 +1,15 @@
-import type { Protocol, Script, Vocabulary } from "../../../protocols/core/index.ts";
+import {
+  type Protocol,
+  type Script,
+  type Vocabulary,
+  constraintOf,
+  type Eventually,
+  type Model,
+} from "../../../protocols/core/index.ts";
 import type { Explorer, Limits, Ending, Report, Violation } from "../report.ts";
 import { defaultMemory } from "../engine/limits.ts";
 import { checkpoint, unlessInterrupted } from "../interruption.ts";
 import { guarded } from "../guards.ts";
-import { constraintOf, type Eventually, type Model } from "../../../protocols/core/model.ts";
 import { StateGraph } from "./state-graph.ts";
 import { cutShort, stepKind } from "../engine/step-kind.ts";
 import { waitingProblem } from "../observe.ts";

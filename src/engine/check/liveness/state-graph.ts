@@ -1,10 +1,9 @@
-import type { Vocabulary } from "../../../protocols/core/index.ts";
+import { type Vocabulary, faultsOf, type Model } from "../../../protocols/core/index.ts";
 import { flat, folded } from "../engine/parts.ts";
 import { ProtocolSpace } from "../engine/protocol-space.ts";
 import type { Sink } from "../engine/space.ts";
 import { cutShort, nextOutcome, stepKind } from "../engine/step-kind.ts";
 import { isAnswer, isSilent, isStill } from "../engine/step-result.ts";
-import { faultsOf, type Model } from "../../../protocols/core/model.ts";
 import { IntList, VectorTable } from "../engine/collections.ts";
 import { FairSteps } from "./fair-steps.ts";
 import { RelativeStates } from "./relative-states.ts";

@@ -1,12 +1,14 @@
-import type { NodeId, ScriptAction, Vocabulary } from "../../../protocols/core/index.ts";
 import {
+  type NodeId,
+  type ScriptAction,
+  type Vocabulary,
   mayCrash,
   namesOf,
   type ClientRequest,
   type Model,
   type Envelope,
   type SystemState,
-} from "../../../protocols/core/model.ts";
+} from "../../../protocols/core/index.ts";
 import { sameText } from "../canonical.ts";
 import { arriving, apply, type Outcome } from "./semantics.ts";
 import { at, isDue, nextMoment } from "./time.ts";
@@ -53,7 +55,7 @@ export function enabledActions<V extends Vocabulary>(
     .map(({ action }) => action);
 }
 
-/** Whether only faults can change the state. */
+/** Whether the system is quiescent, so that only a fault could change its state. */
 export function isAtRest<V extends Vocabulary>(model: Model<V>, state: SystemState<V>): boolean {
   const isArrival = ({ kind }: ScriptAction<V>): boolean => kind === "deliver" || kind === "duplicate";
   return (

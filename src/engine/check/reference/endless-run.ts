@@ -1,7 +1,14 @@
-import type { Script, Vocabulary, ScriptAction } from "../../../protocols/core/index.ts";
+import type {
+  Script,
+  Vocabulary,
+  ScriptAction,
+  Eventually,
+  FairAction,
+  Model,
+  SystemState,
+} from "../../../protocols/core/index.ts";
 import { canonicalText, sameText } from "../canonical.ts";
 import { lowered, raised } from "../liveness/relative-states.ts";
-import type { Eventually, FairAction, Model, SystemState } from "../../../protocols/core/model.ts";
 import type { Loop } from "../report.ts";
 import { apply, initialOutcome, type Outcome } from "./semantics.ts";
 import { isNoOp, successors, type Successor } from "./actions.ts";

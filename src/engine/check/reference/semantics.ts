@@ -1,13 +1,11 @@
-import type {
-  Effect,
-  Input,
-  NodeId,
-  Observation,
-  ScriptAction,
-  Vocabulary,
-  Script,
-} from "../../../protocols/core/index.ts";
 import {
+  type Effect,
+  type Input,
+  type NodeId,
+  type Observation,
+  type ScriptAction,
+  type Vocabulary,
+  type Script,
   faultsOf,
   invariantsOf,
   namesOf,
@@ -16,9 +14,9 @@ import {
   type NetworkModel,
   type NodeView,
   type SystemState,
-} from "../../../protocols/core/model.ts";
-import { brokenByStep } from "../../../protocols/core/step-invariant.ts";
-import { inOutcome } from "../../../protocols/core/outcomes.ts";
+  brokenByStep,
+  inOutcome,
+} from "../../../protocols/core/index.ts";
 import { canonicalText, sameText } from "../canonical.ts";
 import { brokenInvariant, observeAll, type Broken } from "../observe.ts";
 import { pacesIn } from "../time/clocks.ts";

@@ -1,12 +1,16 @@
-import type { NodeId, Observation, ScriptAction, Time, Vocabulary } from "../../../protocols/core/index.ts";
 import {
+  type NodeId,
+  type Observation,
+  type ScriptAction,
+  type Time,
+  type Vocabulary,
   namesOf,
   type Envelope,
   type Model,
   type Span,
   type SystemState,
   type TimeState,
-} from "../../../protocols/core/model.ts";
+} from "../../../protocols/core/index.ts";
 import { sameText } from "../canonical.ts";
 import { boundsIn, pacesOf, shownAt, trueLength, type Bounds } from "../time/clocks.ts";
 

@@ -1,5 +1,12 @@
-import type { Duration, Script, Time, Vocabulary } from "../../../protocols/core/index.ts";
-import { namesOf, type Model, type TimeBounds } from "../../../protocols/core/model.ts";
+import {
+  type Duration,
+  type Script,
+  type Time,
+  type Vocabulary,
+  namesOf,
+  type Model,
+  type TimeBounds,
+} from "../../../protocols/core/index.ts";
 
 /** The {@link TimeBounds} of a model with all defaults filled in. */
 export interface Bounds {

@@ -1,5 +1,12 @@
-import type { NodeId, ScriptAction, Vocabulary } from "../../../protocols/core/index.ts";
-import { mayCrash, namesOf, type Model, type SystemState } from "../../../protocols/core/model.ts";
+import {
+  type NodeId,
+  type ScriptAction,
+  type Vocabulary,
+  mayCrash,
+  namesOf,
+  type Model,
+  type SystemState,
+} from "../../../protocols/core/index.ts";
 import { copy } from "../engine/collections.ts";
 import type { Core } from "../engine/core.ts";
 import { Parts, startNodes } from "../engine/parts.ts";

@@ -1,7 +1,13 @@
 // How states and steps with time are written as ids, and read again.
-import type { Duration, NodeId, Time, ScriptAction, Vocabulary } from "../../../protocols/core/index.ts";
-import type { SystemState } from "../../../protocols/core/model.ts";
-import { mostOutcomes } from "../../../protocols/core/outcomes.ts";
+import {
+  type Duration,
+  type NodeId,
+  type Time,
+  type ScriptAction,
+  type Vocabulary,
+  type SystemState,
+  mostOutcomes,
+} from "../../../protocols/core/index.ts";
 import { decode, type Parts } from "../engine/parts.ts";
 import type { NumberedStep, Sink } from "../engine/space.ts";
 import { actionOf, nextOutcome, outcomeOf } from "../engine/step-kind.ts";

@@ -1,10 +1,9 @@
-import type { Script, Vocabulary } from "../../../protocols/core/index.ts";
+import type { Script, Vocabulary, SystemState } from "../../../protocols/core/index.ts";
 import { ProtocolSpace } from "../engine/protocol-space.ts";
 import { cutShort, stepKind } from "../engine/step-kind.ts";
 import type { NumberedStep, Sink } from "../engine/space.ts";
 import type { GuardedModel } from "../guards.ts";
 import type { Violation } from "../report.ts";
-import type { SystemState } from "../../../protocols/core/model.ts";
 import { StepFault } from "../step-fault.ts";
 import { waitingProblem } from "../observe.ts";
 import { TimedSpace } from "../time/timed-space.ts";

@@ -1,9 +1,14 @@
-import { createRandom, type Random, type Script, type Vocabulary } from "../../../protocols/core/index.ts";
+import {
+  createRandom,
+  type Random,
+  type Script,
+  type Vocabulary,
+  type Model,
+} from "../../../protocols/core/index.ts";
 import { stepKind, cutShort } from "../engine/step-kind.ts";
 import type { NumberedStep } from "../engine/space.ts";
 import { guarded } from "../guards.ts";
 import { checkpoint } from "../interruption.ts";
-import type { Model } from "../../../protocols/core/model.ts";
 import { requireValid } from "../validate.ts";
 import { Cursor } from "./cursor.ts";
 

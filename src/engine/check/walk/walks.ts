@@ -1,8 +1,13 @@
-import { createRandom, type Random, type Script, type Vocabulary } from "../../../protocols/core/index.ts";
+import {
+  createRandom,
+  type Random,
+  type Script,
+  type Vocabulary,
+  type Model,
+} from "../../../protocols/core/index.ts";
 import type { NumberedStep } from "../engine/space.ts";
 import { guarded, type GuardedModel } from "../guards.ts";
 import { checkpoint, unlessInterrupted } from "../interruption.ts";
-import type { Model } from "../../../protocols/core/model.ts";
 import type { Sighting, Violation, WalkEffort } from "../report.ts";
 import { requireValid } from "../validate.ts";
 import { modelCalls, whileWatched } from "../surroundings.ts";

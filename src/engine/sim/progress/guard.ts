@@ -1,7 +1,12 @@
-import { groupedBy, type Participation, type Time, type Vocabulary } from "../../../protocols/core/index.ts";
+import {
+  groupedBy,
+  type Participation,
+  type Time,
+  type Vocabulary,
+  type Scheduled,
+} from "../../../protocols/core/index.ts";
 import type { Pending, PendingInput } from "../event-queue.ts";
 import type { Ending } from "../run.ts";
-import type { Scheduled } from "../../../protocols/core/schedule.ts";
 import type { Cluster, Snapshot } from "../cluster.ts";
 import { type Naming, explainRepetition, explainShortage, explainStepLimit } from "./explanation.ts";
 import type { Explanation } from "../trace.ts";

@@ -1,5 +1,10 @@
-import type { NodeId, Participation, Vocabulary } from "../../../protocols/core/index.ts";
-import type { NetworkFault, NodeFault } from "../../../protocols/core/schedule.ts";
+import type {
+  NodeId,
+  Participation,
+  Vocabulary,
+  NetworkFault,
+  NodeFault,
+} from "../../../protocols/core/index.ts";
 import type { Host } from "../host.ts";
 import type { Partitions, Transport } from "../transport.ts";
 

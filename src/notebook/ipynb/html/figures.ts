@@ -4,7 +4,7 @@ import { dirname, join } from "node:path";
 import { licenceComment } from "../../files/licences.ts";
 import { jsonForScript } from "../../kernel/worker/display/markup.ts";
 import { withTitleObjects } from "../../kernel/worker/display/plotly.ts";
-import { escapeHtml } from "../markdown.ts";
+import { escapeHtml } from "../../../text/index.ts";
 import { framePolicy } from "./policy.ts";
 
 export const figureClass = "figure";

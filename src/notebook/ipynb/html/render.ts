@@ -1,11 +1,5 @@
 import Anser from "anser";
-import {
-  createMarkdown,
-  escapeHtml,
-  highlightCode,
-  type Heading,
-  type MarkdownRenderer,
-} from "../markdown.ts";
+import { createMarkdown, highlightCode, type Heading, type MarkdownRenderer } from "../markdown.ts";
 import { plotlyMime, tracesBeyondCartesian } from "../../kernel/worker/display/plotly.ts";
 import { tableIn, withControls } from "../../kernel/worker/display/table-controls.ts";
 import {
@@ -20,6 +14,7 @@ import {
   type Notebook,
   type Output,
 } from "../types.ts";
+import { escapeHtml } from "../../../text/index.ts";
 import { inlineImages } from "./images.ts";
 import { overwriteLines } from "../terminal-lines.ts";
 import {

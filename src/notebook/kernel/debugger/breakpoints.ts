@@ -1,13 +1,13 @@
 import { pathToFileURL } from "node:url";
 import type { DebugProtocol } from "@vscode/debugprotocol";
 import type { Position } from "../worker/protocol.ts";
+import { escapeRegExp } from "../../../text/index.ts";
 import { conditionFor, isHitWanted } from "./condition.ts";
 import { DebugRequestError } from "./dap.ts";
 import { type Inspector, InspectorError } from "./inspector.ts";
 import {
   cellPaths,
   functionDeclarationsIn,
-  literally,
   positionOf,
   SourceMapChain,
   type CompiledCell,
@@ -216,7 +216,7 @@ const compare = (a: Position, b: Position): number => a.line - b.line || a.colum
 /** A regular expression for the URLs of all versions of a file. */
 export function urlsOf(url: string): string {
   // VS Code writes drive letters in lower case, Node in upper case.
-  const onAnyDrive = literally(url).replace(
+  const onAnyDrive = escapeRegExp(url).replace(
     /^file:\/\/\/([a-z]):/i,
     (_, drive: string) => `file:///[${drive.toLowerCase()}${drive.toUpperCase()}]:`,
   );

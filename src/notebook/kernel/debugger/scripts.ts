@@ -11,6 +11,7 @@ import { transpile } from "../language/transpile.ts";
 import { MagicError, codeOf } from "../service/magics.ts";
 import { parse } from "../language/parse.ts";
 import { withoutExport } from "../language/declarations.ts";
+import { escapeRegExp } from "../../../text/index.ts";
 
 export type CompiledCell = Pick<Cell, "source" | "code" | "maps">;
 
@@ -30,12 +31,9 @@ const ownFolders = ["../../", "../../../libraries/"].map((folder) => new URL(fol
 
 /** Scripts that stepping skips: Node, the kernel, unnamed code and, with `isJustMyCode`, packages. */
 export function skippedScripts(isJustMyCode: boolean): string[] {
-  const own = ownFolders.map((folder) => `^${literally(folder)}`);
+  const own = ownFolders.map((folder) => `^${escapeRegExp(folder)}`);
   return ["^node:", "^$", ...own, ...(isJustMyCode ? ["/node_modules/"] : [])];
 }
-
-/** A regular expression that matches this text. */
-export const literally = (text: string): string => text.replace(/[.*+?^${}()|[\]\\]/g, "\\$&");
 
 /** Knows which of V8's scripts belong to the user, and the code of cells by their paths. */
 export class Scripts {

@@ -1,7 +1,7 @@
 // The browser's kernel uses this file, too, so it needs nothing of Node.
 import type { Envelope, JsonObject } from "../messaging/message.ts";
 import type { BarState, FromWorker, ShownBars, StreamName } from "../worker/protocol.ts";
-import { escapeHtml } from "../worker/display/markup.ts";
+import { escapeHtml } from "../../../text/index.ts";
 
 /** How long text waits for more text, in milliseconds; too short for a reader to notice. */
 const flushDelayMs = 10;

@@ -13,7 +13,7 @@ export function missingExport(namespace: object, specifier: string, name: string
   return `The module "${specifier}" does not provide an export named "${name}".${advice}`;
 }
 
-/** The most similar name, if it differs by a typing mistake. (The protocols have `nearest`, but this wing imports nothing of theirs.) */
+/** The most similar name, if it differs by a typing mistake. (The protocols have `nearest`, but this layer imports nothing of theirs.) */
 export function similarTo(name: string, names: readonly string[]): string | undefined {
   const atMost = name.length < 3 ? 0 : name.length < 6 ? 1 : 2;
   const near = names

@@ -1,6 +1,5 @@
 // Loaded only as a node of Maelstrom, where nothing but messages may be printed.
-import { fileLimits, LimitError, requireJsonLimits } from "../../../notebook/files/index.ts";
-import { linesOf } from "../../../notebook/files/lines.ts";
+import { fileLimits, LimitError, requireJsonLimits, linesOf } from "../../../notebook/files/index.ts";
 import { createRandom, type Service, type Vocabulary } from "../../../protocols/core/index.ts";
 import { loadProtocol } from "../../cluster/node/load-protocol.ts";
 import type { ProtocolSource } from "../../cluster/node/messages.ts";

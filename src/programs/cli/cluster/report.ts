@@ -1,6 +1,5 @@
 import {
   clusterTimeline,
-  count,
   historyTimeline,
   type ClusterRecord,
   type HistoryOptions,
@@ -11,6 +10,7 @@ import { isAcknowledgedWrite, lostWrites } from "../../cluster/lost-writes.ts";
 import type { Fault } from "../../cluster/nemesis.ts";
 import type { ClusterRun } from "../../cluster/run.ts";
 import { figureCell, markdownCell, reportPage } from "../report-page.ts";
+import { escapeMarkdown, formatCount } from "../../../text/index.ts";
 
 /**
  * What came of a run, for a terminal.
@@ -21,7 +21,7 @@ import { figureCell, markdownCell, reportPage } from "../report-page.ts";
 export function verdictText(run: ClusterRun, stronger: string, unchecked: readonly string[] = []): string {
   const { words, nodes, faults, verdict } = run;
   const lines = [
-    `${count(nodes, "node")} ran ${words}. ${summaryOf(run)}`,
+    `${formatCount(nodes, "node")} ran ${words}. ${summaryOf(run)}`,
     ...faults.map((fault) => `  ${seconds(fault.from).padStart(8)}  ${faultText(fault)}`),
     "",
     headline(run),
@@ -40,7 +40,7 @@ function uncheckedLines(names: readonly string[]): readonly string[] {
 }
 
 function faultText({ words, from, to, underWay, hitsUnsynced }: Fault): string {
-  const open = underWay === 0 ? "" : `; ${count(underWay, "command")} open`;
+  const open = underWay === 0 ? "" : `; ${formatCount(underWay, "command")} open`;
   return `${words}, for ${time(to - from)}${open}${hitsUnsynced ? ", writes not on disk yet" : ""}`;
 }
 
@@ -53,7 +53,7 @@ export function headline(run: ClusterRun): string {
       : `Not linearizable: ${lost === 1 ? "a write was acknowledged and is gone" : `${lost} writes were acknowledged and are gone`}`;
   }
   if (unanswered > 0)
-    return `Nobody answered ${count(unanswered, "command")} at the end, although all nodes ran again`;
+    return `Nobody answered ${formatCount(unanswered, "command")} at the end, although all nodes ran again`;
   if (verdict.kind === "unknown") return "Undecided: the history is too hard to judge";
   const untested = untestedIn(run);
   return untested === null
@@ -75,14 +75,14 @@ export function untestedIn(run: ClusterRun): string | null {
 function coverageText(run: ClusterRun, stronger: string): readonly string[] {
   const coverage = coverageOf(run);
   const { writes, exposed, kills, killHits, leaderFalls } = coverage;
-  if (run.faults.length === 0) return [`${count(writes, "write")} acknowledged, no faults.`];
+  if (run.faults.length === 0) return [`${formatCount(writes, "write")} acknowledged, no faults.`];
   const hits =
     kills === 0
       ? "No node was killed"
-      : `${killHits} of ${count(kills, "kill")} hit writes that were not on disk yet`;
+      : `${killHits} of ${formatCount(kills, "kill")} hit writes that were not on disk yet`;
   const falls = run.nodes === 1 ? "" : `; the leader fell ${times(leaderFalls)} while commands were open`;
   return [
-    `${count(writes, "write")} acknowledged, ${exposed.toLocaleString("en")} of them before the last fault was over.`,
+    `${formatCount(writes, "write")} acknowledged, ${exposed.toLocaleString("en")} of them before the last fault was over.`,
     `${hits}${falls}.`,
     ...(isWeak(coverage, run.nodes) ? [`That proves little. A stronger test: ${stronger}`] : []),
   ];
@@ -99,8 +99,8 @@ function summaryOf({ calls }: ClusterRun): string {
     formatDuration(latencies[Math.floor(share * (latencies.length - 1))]!);
   const open = calls.length - latencies.length;
   return (
-    `They answered ${count(latencies.length, "command")}, half of them within ${at(0.5)} and 99 % within ${at(0.99)}.` +
-    (open === 0 ? "" : ` ${count(open, "command")} had no answer, and may have been executed.`)
+    `They answered ${formatCount(latencies.length, "command")}, half of them within ${at(0.5)} and 99 % within ${at(0.99)}.` +
+    (open === 0 ? "" : ` ${formatCount(open, "command")} had no answer, and may have been executed.`)
   );
 }
 
@@ -219,9 +219,6 @@ export async function reportHtml(run: ClusterRun, unchecked: readonly string[] =
   ];
   return reportPage(cells);
 }
-
-/** A path or a name stays text in Markdown. */
-const escapeMarkdown = (text: string): string => text.replaceAll(/[\\`*_{}[\]<>#|]/g, "\\$&");
 
 /** What a run has tested. */
 interface Coverage {

@@ -12,6 +12,7 @@ import type { Servers } from "../../protocol-file/servers.ts";
 import { learnersPath } from "../../study/migrate-solutions.ts";
 import { badUsage, CliError } from "../errors.ts";
 import { clusterExitCode } from "../exit-codes.ts";
+import { notFoundMessage } from "../../../text/index.ts";
 
 export interface ClusterFlags {
   readonly target?: SystemName;
@@ -119,7 +120,7 @@ function systemSetting(name: SystemName, { nodes = usualNodes, reads, nemesis }:
 export async function sourceOf(what: string | undefined): Promise<ProtocolSource> {
   if (what === undefined) return { kind: "course" };
   const path = await learnersPath(what);
-  if (!existsSync(path)) throw new CliError(`There is no file or folder ${what}.`, clusterExitCode.file);
+  if (!existsSync(path)) throw new CliError(notFoundMessage("File or folder", what), clusterExitCode.file);
   return statSync(path).isDirectory() ? { kind: "solutions", folder: path } : { kind: "file", path };
 }
 

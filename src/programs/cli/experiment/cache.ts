@@ -4,8 +4,15 @@ import { createRequire, findPackageJSON, isBuiltin } from "node:module";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { parseSync } from "oxc-parser";
-import type { Code, Measured, Measures, RunResult } from "../../../course/experiments/index.ts";
-import { isMeasured, keyOf, type PlannedRun } from "../../../course/experiments/plan.ts";
+import {
+  type Code,
+  type Measured,
+  type Measures,
+  type RunResult,
+  isMeasured,
+  keyOf,
+  type PlannedRun,
+} from "../../../course/experiments/index.ts";
 import {
   fileLimits,
   LimitError,
@@ -14,8 +21,8 @@ import {
   readTextSync,
   withUnixLineEnds,
 } from "../../../notebook/files/index.ts";
-import { dynamicRequests } from "../../../notebook/kernel/language/declarations.ts";
-import { version } from "../../../notebook/runtime/version.ts";
+import { dynamicRequests } from "../../../notebook/kernel/language/index.ts";
+import { version } from "../../../notebook/runtime/index.ts";
 
 /** The cache cannot be read or written. */
 export class CacheError extends Error {

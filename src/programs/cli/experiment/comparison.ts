@@ -10,8 +10,7 @@ import {
   type Value,
   type Estimate,
 } from "../../../course/experiments/index.ts";
-import type { TableFigure } from "../../../course/figures/index.ts";
-import { table } from "../../../course/figures/table.ts";
+import { type TableFigure, table } from "../../../course/figures/index.ts";
 import { fileLimits, readJsonText } from "../../../notebook/files/index.ts";
 import { CliError, fileTrouble } from "../errors.ts";
 import { experimentExitCode } from "../exit-codes.ts";

@@ -1,6 +1,5 @@
 // Apart from sweep.ts, since every thread loads it.
-import { type Experiment, SweepError } from "../../../course/experiments/experiment.ts";
-import { requireSoundExperiment } from "../../../course/experiments/plan.ts";
+import { type Experiment, SweepError, requireSoundExperiment } from "../../../course/experiments/index.ts";
 import { FileError, importFile, type Exported } from "../../protocol-file/import.ts";
 
 /**

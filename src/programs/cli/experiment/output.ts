@@ -7,9 +7,7 @@ import {
   type Sweep,
   type MeasureSummary,
 } from "../../../course/experiments/index.ts";
-import { figureOf, type Figure, type TableFigure } from "../../../course/figures/index.ts";
-import { tableText } from "../../../course/figures/mime.ts";
-import { table } from "../../../course/figures/table.ts";
+import { figureOf, type Figure, type TableFigure, tableText, table } from "../../../course/figures/index.ts";
 import { FileError } from "../../protocol-file/import.ts";
 import { CliError } from "../errors.ts";
 import { experimentExitCode } from "../exit-codes.ts";

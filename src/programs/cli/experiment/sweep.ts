@@ -1,9 +1,15 @@
 import { once } from "node:events";
 import { extname } from "node:path";
 import { Worker } from "node:worker_threads";
-import type { RunResult, Sweep } from "../../../course/experiments/index.ts";
-import { type Outcome, keyOf, type Plan, type PlannedRun } from "../../../course/experiments/plan.ts";
-import { sweepOf } from "../../../course/experiments/sweep.ts";
+import {
+  type RunResult,
+  type Sweep,
+  type Outcome,
+  keyOf,
+  type Plan,
+  type PlannedRun,
+  sweepOf,
+} from "../../../course/experiments/index.ts";
 import { Cache, codeOf } from "./cache.ts";
 
 export interface SweepTask {

@@ -1,6 +1,6 @@
 // The entry of each thread, started by its path. It executes one run for each message.
 import { parentPort, workerData } from "node:worker_threads";
-import { measureRun, type PlannedRun } from "../../../course/experiments/plan.ts";
+import { measureRun, type PlannedRun } from "../../../course/experiments/index.ts";
 import { load } from "./load.ts";
 
 const { file } = workerData as { readonly file: string };

@@ -8,8 +8,8 @@ import {
   readBytes,
   readText,
   type FileLimit,
+  requireCount,
 } from "../../../notebook/files/index.ts";
-import { requireCount } from "../../../notebook/files/limits.ts";
 import {
   addExercises,
   exercisesIn,

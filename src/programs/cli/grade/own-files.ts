@@ -4,7 +4,7 @@ import { open, readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { stringify, type Document } from "yaml";
 import { fileLimits, readText } from "../../../notebook/files/index.ts";
-import { parseYamlDocument } from "../../../notebook/files/yaml-document.ts";
+import { parseYamlDocument } from "../../../notebook/files/yaml/index.ts";
 import { inFile, isFields, type Fields } from "../../grader/course/fields.ts";
 import { pagesLinkedIn } from "../../grader/index.ts";
 import { orFileError } from "./course.ts";

@@ -1,6 +1,6 @@
 /** The files that run the grader on Gradescope and on GitHub Actions. */
 import { join } from "node:path/posix";
-import { fallbackVersion } from "../../../notebook/runtime/fallback-node.js";
+import { fallbackVersion } from "../../../notebook/runtime/index.ts";
 import { zipped, type GeneratedFile } from "./deliver.ts";
 
 /** Where the course's file lies among what is written, with the folders of its exercises beside it. */

@@ -2,7 +2,7 @@ import { writeFile } from "node:fs/promises";
 import { basename, extname } from "node:path";
 import { getHeapStatistics } from "node:v8";
 import { gunzipSync } from "node:zlib";
-import { count as counted, historyTimeline } from "../../../course/figures/index.ts";
+import { historyTimeline } from "../../../course/figures/index.ts";
 import {
   HistoryError,
   nothingToJudge,
@@ -12,17 +12,17 @@ import {
   withInitial,
   type AnySpecification,
   type RecordedHistory,
+  isLog,
 } from "../../../engine/history/index.ts";
-import { isLog } from "../../../engine/history/jepsen.ts";
 import {
   decodeText,
   fileLimits,
   LimitError,
   readBytes,
   withUnixLineEnds,
+  inMegabytes,
 } from "../../../notebook/files/index.ts";
-import { inMegabytes } from "../../../notebook/files/limits.ts";
-import { usableMemory } from "../../../notebook/runtime/memory.ts";
+import { usableMemory } from "../../../notebook/runtime/index.ts";
 import {
   checkLinearizability,
   judgesCalls,
@@ -32,6 +32,7 @@ import { FileError, importFile } from "../../protocol-file/import.ts";
 import { badUsage, CliError, cannotBeWritten, fileTrouble } from "../errors.ts";
 import { historyExitCode } from "../exit-codes.ts";
 import { figureCell, reportPage } from "../report-page.ts";
+import { formatCount } from "../../../text/index.ts";
 
 export interface HistoryFlags {
   /** A file with a specification of the user's own. */
@@ -52,9 +53,9 @@ export async function judgeHistory(file: string, flags: HistoryFlags): Promise<n
   const verdict = checkLinearizability(calls, specification, limits(maxSeconds));
   const figure = historyTimeline(calls, { verdict, specification, faults });
   const nothing = nothingToJudge(history);
-  const count = counted(calls.length, "call");
+  const count = formatCount(calls.length, "call");
   const others =
-    failed === 0 || calls.length === 0 ? "" : ` ${counted(failed, "other")} failed and never happened.`;
+    failed === 0 || calls.length === 0 ? "" : ` ${formatCount(failed, "other")} failed and never happened.`;
   if (verdict.kind === "linearizable") {
     process.stdout.write(
       nothing === null
@@ -166,7 +167,9 @@ function requireHeap(text: string): void {
   const needed = heapFor.character * text.length + Math.max(heapFor.call * calls, heapFor.token * tokens);
   if (needed <= heap) return;
   const what =
-    heapFor.call * calls >= heapFor.token * tokens ? counted(calls, "call") : counted(tokens, "value");
+    heapFor.call * calls >= heapFor.token * tokens
+      ? formatCount(calls, "call")
+      : formatCount(tokens, "value");
   const megabytes = (bytes: number): number => Math.ceil(bytes / 2 ** 20);
   throw new HistoryError(
     `Its ${what} need about ${megabytes(needed)} MB of memory, and Node may use ${megabytes(heap)}: ` +

@@ -22,6 +22,7 @@ import { checkExitCode } from "../exit-codes.ts";
 import { courseIn, warn } from "../grade/course.ts";
 import { knownTypeErrors, typeErrorsText } from "../type-errors.ts";
 import { shownPath } from "../../study/folders.ts";
+import { notFoundMessage } from "../../../text/index.ts";
 
 export interface CheckFlags {
   readonly seed?: string;
@@ -110,7 +111,7 @@ async function exerciseAndFile(what: string): Promise<Solution> {
         `${what} has a judge.ts: add it to "exercises" in course.yaml, and give --course course.yaml.`,
       );
     if (solutionNameOf(what) !== null && /\.\w+$/.test(what) && !existsSync(what))
-      throw new CliError(`There is no file ${what}.`, checkExitCode.noFile);
+      throw new CliError(notFoundMessage("File", what), checkExitCode.noFile);
     const names = catalogue.map((entry) => entry.slug).join(", ");
     throw badUsage(
       `"${what}" names no exercise: give one of ${names}, or a file called like one, such as mine/acceptor.ts.`,
@@ -121,7 +122,7 @@ async function exerciseAndFile(what: string): Promise<Solution> {
   const file = path.endsWith(".ts") ? path : join(path, `${slug}.ts`);
   if (isLearnersFile(slug, file)) await layOut(slug, exercisesHere());
   if (existsSync(file)) return { slug, file };
-  throw new CliError(`There is no file ${file}.`, checkExitCode.noFile);
+  throw new CliError(notFoundMessage("File", file), checkExitCode.noFile);
 }
 
 /** What the folder of a course has, or else the learner's file. Whoever has not begun reads there what to write. */

@@ -2,13 +2,13 @@ import { existsSync, globSync } from "node:fs";
 import { readFile, writeFile, mkdir, readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { catalogue } from "../../../course/judge/index.ts";
-import { ProjectConfigs } from "../../../notebook/kernel/project/config.ts";
 import {
+  ProjectConfigs,
   installCommand,
   isInstalled,
   isModulePackage,
   runCommand,
-} from "../../../notebook/kernel/project/packages.ts";
+} from "../../../notebook/kernel/project/index.ts";
 import { badUsage, CliError, cannotBeWritten } from "../errors.ts";
 import { newExitCode } from "../exit-codes.ts";
 

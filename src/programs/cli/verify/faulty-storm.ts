@@ -1,8 +1,12 @@
-import { shorteningSeconds, stopCondition } from "../../../course/verify/deadline.ts";
-import { tellWithDuplicates } from "../../../course/verify/duplicates.ts";
-import { datedLines, storyLines, type AnyModel } from "../../../course/verify/index.ts";
-import { StepFault } from "../../../engine/check/index.ts";
-import { muted } from "../../../engine/check/surroundings.ts";
+import {
+  shorteningSeconds,
+  stopCondition,
+  tellWithDuplicates,
+  datedLines,
+  storyLines,
+  type AnyModel,
+} from "../../../course/verify/index.ts";
+import { StepFault, muted } from "../../../engine/check/index.ts";
 import { swarm, type Swarm } from "../../../engine/sim/index.ts";
 import type { Property, Protocol, Vocabulary } from "../../../protocols/core/index.ts";
 

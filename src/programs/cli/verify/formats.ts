@@ -12,13 +12,12 @@ import {
   type WalkPlan,
 } from "../../../course/verify/index.ts";
 import type { MessageSetReport, Report, SavedSearch } from "../../../engine/check/index.ts";
-import { fileLimits, readBytes, writeAtomically } from "../../../notebook/files/index.ts";
-import { inMegabytes } from "../../../notebook/files/limits.ts";
+import { fileLimits, readBytes, writeAtomically, inMegabytes } from "../../../notebook/files/index.ts";
 import { inWords, type Vocabulary } from "../../../protocols/core/index.ts";
 import { cannotBeRead, CliError, fileTrouble } from "../errors.ts";
 import { verifyExitCode } from "../exit-codes.ts";
 import type { Task, Verdict } from "./ask.ts";
-import { version } from "../../../notebook/runtime/version.ts";
+import { version } from "../../../notebook/runtime/index.ts";
 
 export function searchJson(found: VerificationResult<Vocabulary>): object {
   const { report, counterexample } = found;

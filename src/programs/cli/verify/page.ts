@@ -3,16 +3,16 @@ import { mkdtemp, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import open from "open";
-import { escapeHtml, explorerHtml, explorerText, type ExplorerData } from "../../../course/figures/index.ts";
-import { policyOfPage } from "../../../notebook/ipynb/html/policy.ts";
-import { renderHtml } from "../../../notebook/ipynb/index.ts";
+import { explorerHtml, explorerText, type ExplorerData } from "../../../course/figures/index.ts";
+import { policyOfPage, renderHtml } from "../../../notebook/ipynb/index.ts";
 import { verifyExitCode } from "../exit-codes.ts";
 import { writeNamed } from "../named-files.ts";
+import { escapeXml } from "../../../text/index.ts";
 import type { Task, Verdict } from "./ask.ts";
 
 /** The result as a page that needs nothing else. It is our own markup, so it needs no frame as in a notebook's page. */
 export function verdictPage({ html, text }: Verdict, subject: Task["subject"]): string {
-  const title = escapeHtml(subject.kind === "file" ? subject.path : subject.name);
+  const title = escapeXml(subject.kind === "file" ? subject.path : subject.name);
   return `<!doctype html>
 <html lang="en">
 <head>
@@ -29,7 +29,7 @@ pre { white-space: pre-wrap; }
 </head>
 <body>
 <h1>${title}</h1>
-${html ?? `<pre>${escapeHtml(text)}</pre>`}
+${html ?? `<pre>${escapeXml(text)}</pre>`}
 </body>
 </html>
 `;

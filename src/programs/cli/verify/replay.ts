@@ -10,9 +10,9 @@ import {
   timingOf,
   type Recording,
   type AnyModel,
+  tellWithDuplicates,
+  propertiesOf,
 } from "../../../course/verify/index.ts";
-import { tellWithDuplicates } from "../../../course/verify/duplicates.ts";
-import { propertiesOf } from "../../../course/verify/verify.ts";
 import { guardedModel, namesOf } from "../../../engine/check/index.ts";
 import { FileError } from "../../protocol-file/import.ts";
 import type { Verdict } from "./ask.ts";

@@ -1,7 +1,7 @@
 import { availableParallelism } from "node:os";
 import type { Recording, Settings } from "../../../course/verify/index.ts";
 import { fileLimits, readJsonText } from "../../../notebook/files/index.ts";
-import { knobNames } from "../../../protocols/core/family.ts";
+import { knobNames } from "../../../protocols/core/index.ts";
 import { families } from "../../../protocols/models.ts";
 import { badUsage, cannotBeRead, CliError } from "../errors.ts";
 import { verifyExitCode } from "../exit-codes.ts";
@@ -203,7 +203,7 @@ function requireSearch({ saveSearch, resume, ...flags }: VerifyFlags): void {
 }
 
 async function readRecording(path: string): Promise<Recording> {
-  const { parseRecording, RecordingError } = await import("../../../course/verify/recording.ts");
+  const { parseRecording, RecordingError } = await import("../../../course/verify/index.ts");
   try {
     return parseRecording(await readJsonText(path, fileLimits.savedRun));
   } catch (error) {

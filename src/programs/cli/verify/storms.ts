@@ -11,17 +11,23 @@ import {
   type AnyStormTest,
   type SightingCounts,
   type AnyModel,
+  shorteningSeconds,
+  stopCondition,
+  tellWithDuplicates,
+  doubtsAbout,
+  timesSeen,
+  StormActivity,
 } from "../../../course/verify/index.ts";
-import { shorteningSeconds, stopCondition } from "../../../course/verify/deadline.ts";
-import { tellWithDuplicates } from "../../../course/verify/duplicates.ts";
-import { doubtsAbout, timesSeen } from "../../../course/verify/effort.ts";
-import { StormActivity } from "../../../course/verify/storm-activity.ts";
-import { guardedModel, type GuardedModel, type GuardedProperty } from "../../../engine/check/index.ts";
-import { checkpoint, unlessInterrupted } from "../../../engine/check/interruption.ts";
-import { muted } from "../../../engine/check/surroundings.ts";
+import {
+  guardedModel,
+  type GuardedModel,
+  type GuardedProperty,
+  checkpoint,
+  unlessInterrupted,
+  muted,
+} from "../../../engine/check/index.ts";
 import { swarmStepwise, type StormFailure, type Swarm } from "../../../engine/sim/index.ts";
-import type { Vocabulary } from "../../../protocols/core/index.ts";
-import { constraintOf, invariantsOf } from "../../../protocols/core/model.ts";
+import { type Vocabulary, constraintOf, invariantsOf } from "../../../protocols/core/index.ts";
 import type { Verdict } from "./ask.ts";
 import { explainingStorm } from "./faulty-storm.ts";
 

@@ -23,14 +23,18 @@ import {
   type VerificationResult,
   type VerifyOptions,
   type Walker,
+  stopCondition,
+  specificationText,
+  localWalker,
+  subjectNamed,
 } from "../../../course/verify/index.ts";
-import { stopCondition } from "../../../course/verify/deadline.ts";
-import { specificationText } from "../../../course/verify/result.ts";
-import { localWalker } from "../../../course/verify/walk.ts";
-import { subjectNamed } from "../../../course/verify/whole-protocols.ts";
-import { messageSetExplorer, type Post } from "../../../engine/check/index.ts";
-import { interruptWhen } from "../../../engine/check/interruption.ts";
-import { muted, watchSurroundings } from "../../../engine/check/surroundings.ts";
+import {
+  messageSetExplorer,
+  type Post,
+  interruptWhen,
+  muted,
+  watchSurroundings,
+} from "../../../engine/check/index.ts";
 import type { Vocabulary } from "../../../protocols/core/index.ts";
 import { loadModel } from "../../protocol-file/exported-model.ts";
 import { badUsage, CliError } from "../errors.ts";

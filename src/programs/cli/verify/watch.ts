@@ -3,10 +3,11 @@ import { once } from "node:events";
 import { existsSync } from "node:fs";
 import { basename, dirname, resolve } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { ProjectConfigs } from "../../../notebook/kernel/project/config.ts";
-import { LocalFiles } from "../../../notebook/kernel/service/local-files.ts";
+import { ProjectConfigs } from "../../../notebook/kernel/project/index.ts";
+import { LocalFiles } from "../../../notebook/kernel/service/index.ts";
 import { badUsage, CliError } from "../errors.ts";
 import { verifyExitCode } from "../exit-codes.ts";
+import { notFoundMessage } from "../../../text/index.ts";
 
 /** Between two looks at the files, in milliseconds. */
 const pause = 150;
@@ -19,7 +20,7 @@ export async function watchFile(path: string | undefined): Promise<number> {
   if (path === undefined || !/\.[cm]?[jt]s$/i.test(path)) {
     throw badUsage("--watch needs a file of your own, such as lock.ts.");
   }
-  if (!existsSync(path)) throw new CliError(`There is no file ${path}.`, verifyExitCode.file);
+  if (!existsSync(path)) throw new CliError(notFoundMessage("File", path), verifyExitCode.file);
   const args = process.argv.slice(2).filter((argument) => argument !== "--watch");
   const saved = savesOf(path);
   const end = new AbortController();

@@ -7,8 +7,8 @@ import {
   type Protocol,
   type Service,
   type Vocabulary,
+  invariantsOf,
 } from "../../../protocols/core/index.ts";
-import { invariantsOf } from "../../../protocols/core/model.ts";
 import {
   joinedLog,
   type Joints,

@@ -9,7 +9,7 @@ import type {
   TimerSpan,
   Vocabulary,
 } from "../../../protocols/core/index.ts";
-import { isolated, type NodeCode } from "../../../engine/sim/isolation.ts";
+import { isolated, type NodeCode } from "../../../engine/sim/index.ts";
 import { isAnswer } from "../../protocol-file/import.ts";
 
 /** Where a node writes. It says how often it was written to, and how many of these writes are safe. */

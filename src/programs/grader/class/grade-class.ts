@@ -1,6 +1,6 @@
 import { basename, dirname, join } from "node:path";
 import { loadExercise } from "../../../course/judge/index.ts";
-import { version } from "../../../notebook/runtime/version.ts";
+import { version } from "../../../notebook/runtime/index.ts";
 import type { Graders, Submission } from "../graders.ts";
 import { classIn, type IntakeOptions } from "../intake/class.ts";
 import { claimedPoints, otherExerciseText } from "../intake/hand-in.ts";

@@ -1,6 +1,6 @@
 /** The report of a class, as the grader writes it in JSON and reads it back. Its types come from these schemas. */
 import * as v from "valibot";
-import { fileLimits, requireJsonLimits } from "../../../notebook/files/limits.ts";
+import { fileLimits, requireJsonLimits } from "../../../notebook/files/index.ts";
 import { catalogue, type Verdict } from "../../../course/judge/index.ts";
 
 /** An object that keeps the fields of other versions when it is read. Its type has only the known ones. */

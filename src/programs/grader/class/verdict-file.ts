@@ -4,7 +4,7 @@ import { existsSync } from "node:fs";
 import { open, type FileHandle } from "node:fs/promises";
 import { catalogue } from "../../../course/judge/index.ts";
 import { fileLimits, readBytes, SerialQueue } from "../../../notebook/files/index.ts";
-import { version } from "../../../notebook/runtime/version.ts";
+import { version } from "../../../notebook/runtime/index.ts";
 import type { Graded, Submission } from "../graders.ts";
 import type { Isolation } from "../isolation.ts";
 import { judged } from "./schema.ts";

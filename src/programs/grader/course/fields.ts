@@ -1,7 +1,7 @@
 /** Reads the values of a course file. Each function throws a RangeError that names the place. */
 import { catalogue } from "../../../course/judge/index.ts";
-import { parseYaml } from "../../../notebook/files/yaml.ts";
-import { nearest } from "../../../protocols/core/nearest.ts";
+import { parseYaml } from "../../../notebook/files/yaml/index.ts";
+import { nearest } from "../../../protocols/core/index.ts";
 import { isTime, twoMeanings, type DayOrder } from "./times.ts";
 
 /** What stands in a file of a course: names with values, which are all texts. */

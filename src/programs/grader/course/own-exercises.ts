@@ -2,13 +2,14 @@
 import { existsSync, statSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
 import { build, type BuildOptions, type Plugin } from "esbuild";
-import { fileLimits, requireSize } from "../../../notebook/files/limits.ts";
+import { fileLimits, requireSize } from "../../../notebook/files/index.ts";
 import {
   addCourseExercise,
   loadExercise,
   misjudged,
   type PackedExercise,
 } from "../../../course/judge/index.ts";
+import { notFoundMessage } from "../../../text/index.ts";
 
 /**
  * Adds exercises that stand in folders of the course to those of the package.
@@ -34,7 +35,7 @@ async function pack(folder: string): Promise<PackedExercise> {
       `The folder of an exercise has its name: lower-case letters, digits and hyphens, not "${slug}".`,
     );
   if (!existsSync(file))
-    throw new RangeError(`There is no file ${file}, which says how "${slug}" is judged.`);
+    throw new RangeError(`${notFoundMessage("File", file)} (it defines how "${slug}" is judged)`);
   requireSize(file, statSync(file).size, fileLimits.source);
   try {
     return { slug, folder, script: await bundled(file, { logLevel: "silent", tsconfigRaw: "{}" }) };

@@ -1,5 +1,5 @@
 /** Finds the students whom a course file names. */
-import { nearest } from "../../../protocols/core/nearest.ts";
+import { nearest } from "../../../protocols/core/index.ts";
 import { byStudent } from "../class/grades.ts";
 import { Directory, identityIn, identityOf } from "../class/matching.ts";
 import { memberOf, type Member } from "../class/roster.ts";

@@ -1,5 +1,5 @@
-import { basename, extname } from "node:path";
-import { fileURLToPath } from "node:url";
+import { extname } from "node:path";
+import { fileURLToPath, pathToFileURL } from "node:url";
 import { build, type Plugin } from "esbuild";
 import { allowedImports, type AnyExercise } from "../../../course/judge/index.ts";
 
@@ -65,10 +65,12 @@ function providedNamesPlugin(provides: Readonly<Record<string, readonly string[]
     name: "provided",
     setup(building) {
       building.onResolve({ filter: /^paxoslab\// }, ({ path }) => ({ path, namespace: "provided" }));
-      building.onLoad({ filter: /.*/, namespace: "provided" }, ({ path }) => {
-        const file = pathOf(`../../../protocols/${basename(path)}/index`);
+      building.onLoad({ filter: /.*/, namespace: "provided" }, async ({ path }) => {
+        const file = pathOf(`../../../api/${path.slice("paxoslab/".length)}`);
+        const exported = (await import(pathToFileURL(file).href)) as object;
+        const names = provides[path]?.filter((name) => name in exported) ?? [];
         return {
-          contents: `export { ${provides[path]?.join(", ") ?? ""} } from ${JSON.stringify(file)};`,
+          contents: `export { ${names.join(", ")} } from ${JSON.stringify(file)};`,
           resolveDir: "/",
         };
       });

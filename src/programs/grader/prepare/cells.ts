@@ -2,9 +2,15 @@
 import { analyze } from "eslint-scope";
 import type * as Ast from "oxc-parser";
 import { transform } from "sucrase";
-import { bindingsOf, declaredBy, withoutExport } from "../../../notebook/kernel/language/declarations.ts";
-import { parseWithRanges, programOf, readCell } from "../../../notebook/kernel/language/parse.ts";
-import { MagicError, readMagics } from "../../../notebook/kernel/service/magics.ts";
+import {
+  bindingsOf,
+  declaredBy,
+  withoutExport,
+  parseWithRanges,
+  programOf,
+  readCell,
+} from "../../../notebook/kernel/language/index.ts";
+import { MagicError, readMagics } from "../../../notebook/kernel/service/index.ts";
 import { changesIn } from "./read.ts";
 
 export interface Cell {

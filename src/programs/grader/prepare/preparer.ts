@@ -1,6 +1,6 @@
 import { fork, type ChildProcess } from "node:child_process";
 import { extname } from "node:path";
-import { SerialQueue } from "../../../notebook/files/serial-queue.ts";
+import { SerialQueue } from "../../../notebook/files/index.ts";
 import { processorTime } from "../linux/child.ts";
 import type { NotebookProgram, NotebookRequest } from "./notebook-program.ts";
 import type { PrepareRequest } from "./process.ts";

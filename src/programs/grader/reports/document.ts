@@ -1,7 +1,7 @@
 /** One form of a report, from which HTML, Markdown and plain text are written. Its texts are never markup. */
-import { escapeHtml } from "../../../course/figures/index.ts";
 import { oneLine } from "../../../course/judge/sentences.ts";
-import { policyOfPage } from "../../../notebook/ipynb/html/policy.ts";
+import { policyOfPage } from "../../../notebook/ipynb/index.ts";
+import { escapeMarkdown, escapeXml } from "../../../text/index.ts";
 
 export interface Document {
   readonly title: string;
@@ -53,14 +53,14 @@ export const table = (
 /** A page that loads nothing from elsewhere. */
 export const toHtml = ({ title, blocks }: Document): string =>
   `<!doctype html>\n<html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width">` +
-  `<title>${escapeHtml(title)}</title><style>${style}</style>${policyOfPage}</head>` +
+  `<title>${escapeXml(title)}</title><style>${style}</style>${policyOfPage}</head>` +
   `<body><main>${element("h1", title)}${blocks.map(blockInHtml).join("")}</main></body></html>\n`;
 
 const attribute = (name: string, value: string | undefined): string =>
-  value === undefined ? "" : ` ${name}="${escapeHtml(value)}"`;
+  value === undefined ? "" : ` ${name}="${escapeXml(value)}"`;
 
 const element = (name: string, text: string, attributes = ""): string =>
-  `<${name}${attributes}>${escapeHtml(text)}</${name}>`;
+  `<${name}${attributes}>${escapeXml(text)}</${name}>`;
 
 function blockInHtml(block: Block): string {
   switch (block.kind) {
@@ -85,28 +85,28 @@ function cellInHtml(cell: string | Cell, column: number, look: string | undefine
   const { text, link, tooltip, share }: Cell = typeof cell === "string" ? { text: cell } : cell;
   const bar =
     share === undefined ? "" : `<span class="bar" style="width:${(share * 100).toFixed(1)}%"></span>`;
-  const inside = bar + (link === undefined ? escapeHtml(text) : element("a", text, attribute("href", link)));
+  const inside = bar + (link === undefined ? escapeXml(text) : element("a", text, attribute("href", link)));
   if (column === 0 && look !== undefined) return `<th scope="row">${inside}</th>`;
   return `<td${look === "points" ? ' class="number"' : ""}${attribute("title", tooltip)}>${inside}</td>`;
 }
 
 export const toMarkdown = ({ title, blocks }: Document): string =>
-  `${[`# ${escapeMarkdown(title)}`, ...blocks.map(blockInMarkdown)].join("\n\n")}\n`;
+  `${[`# ${markdownLine(title)}`, ...blocks.map(blockInMarkdown)].join("\n\n")}\n`;
 
 /** Students may choose their names, which must not break a table or contain markup. */
-const escapeMarkdown = (text: string): string => oneLine(text, Infinity).replace(/[\\|`*_~<>[\]&]/g, "\\$&");
+const markdownLine = (text: string): string => escapeMarkdown(oneLine(text, Infinity));
 
 function blockInMarkdown(block: Block): string {
   switch (block.kind) {
     case "heading":
-      return `## ${escapeMarkdown(block.text)}`;
+      return `## ${markdownLine(block.text)}`;
     case "paragraph":
-      return escapeMarkdown(block.text);
+      return markdownLine(block.text);
     case "list":
-      return block.items.map((item) => `- ${escapeMarkdown(item)}`).join("\n");
+      return block.items.map((item) => `- ${markdownLine(item)}`).join("\n");
     case "table":
       return [block.head, block.head.map(() => "---"), ...block.rows]
-        .map((row) => `| ${textsOf(row).map(escapeMarkdown).join(" | ")} |`)
+        .map((row) => `| ${textsOf(row).map(markdownLine).join(" | ")} |`)
         .join("\n");
     case "code":
       return block.text().replaceAll(/^/gm, "    ");

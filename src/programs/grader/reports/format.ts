@@ -15,6 +15,7 @@ import {
 } from "../class/grades.ts";
 import { withDisplayNames, displayNames } from "../class/members.ts";
 import type { ClassReport, Grade } from "../class/schema.ts";
+import { escapeHtml } from "../../../text/index.ts";
 import { classPage } from "./class-page.ts";
 import { toMarkdown } from "./document.ts";
 import { canvas, moodle, type Upload } from "./gradebooks.ts";
@@ -164,19 +165,14 @@ function testcase(student: string, { exercise, name, outcome, message }: TestRes
   }
 }
 
-const entities: Readonly<Record<string, string>> = { "&": "&amp;", "<": "&lt;", ">": "&gt;", '"': "&quot;" };
-
 /**
  * Replaces characters that XML 1.0 does not allow even when escaped: most control characters and unpaired
  * surrogates.
  */
 function escaped(text: string): string {
-  return (
-    text
-      .toWellFormed()
-      // eslint-disable-next-line no-control-regex
-      .replace(/[\u0000-\u0008\u000B\u000C\u000E-\u001F\uFFFE\uFFFF]/g, "\uFFFD")
-      .replace(/[&<>"]/g, (character) => entities[character]!)
-      .replaceAll("\n", "&#10;")
-  );
+  const allowed = text
+    .toWellFormed()
+    // eslint-disable-next-line no-control-regex
+    .replace(/[\u0000-\u0008\u000B\u000C\u000E-\u001F\uFFFE\uFFFF]/g, "\uFFFD");
+  return escapeHtml(allowed).replaceAll("\n", "&#10;");
 }

@@ -1,4 +1,3 @@
-import { escapeHtml } from "../../../course/figures/index.ts";
 import { catalogued } from "../../../course/judge/index.ts";
 import { oneLine } from "../../../course/judge/sentences.ts";
 import { csvTable } from "../../../notebook/files/index.ts";
@@ -17,6 +16,7 @@ import {
 import { displayNames } from "../class/members.ts";
 import type { ClassReport, Grade } from "../class/schema.ts";
 import type { Platform } from "../intake/naming.ts";
+import { escapeXml } from "../../../text/index.ts";
 
 /** A table for a platform, and what its user must know to get the right grades. */
 export interface Gradebook {
@@ -210,7 +210,7 @@ function commentOn(grades: readonly Grade[]): string {
   const marked = grades.filter(isMarked);
   const problems = new Set(marked.map(problemOf).filter((problem) => problem !== null));
   return [`Total: ${pointsText(totalIn(grades))}`, ...each, ...problems]
-    .map((line) => escapeHtml(line).replaceAll(afterSemicolon, "&#43;"))
+    .map((line) => escapeXml(line).replaceAll(afterSemicolon, "&#43;"))
     .join("<br>");
 }
 

@@ -1,8 +1,8 @@
 /** The programs that may be copies. They are for a person to judge, never a reason for a penalty, and no student's page shows them. */
-import { escapeHtml } from "../../../course/figures/index.ts";
 import type { ExerciseTexts } from "../class/likeness.ts";
 import type { ClassReport, Grade } from "../class/schema.ts";
 import { compareClass, publishedAuthor, type Comparison, type Pair } from "../class/similarity.ts";
+import { escapeXml } from "../../../text/index.ts";
 import { heading, list, paragraph, table, type Block } from "./document.ts";
 
 export type { ExerciseTexts };
@@ -92,13 +92,13 @@ function sideBySide(pair: Pair & { readonly exercise: string }): string {
     const offsets = new Set(pair.rare.flatMap((expression) => expressions.get(expression)!));
     const lines = text.replaceAll(/.+/g, (line, from: number) =>
       line.split("").some((_, nth) => offsets.has(from + nth))
-        ? `<mark>${escapeHtml(line)}</mark>`
-        : escapeHtml(line),
+        ? `<mark>${escapeXml(line)}</mark>`
+        : escapeXml(line),
     );
-    return `<div><h3>${escapeHtml(author)}</h3><pre>${lines}</pre></div>`;
+    return `<div><h3>${escapeXml(author)}</h3><pre>${lines}</pre></div>`;
   });
   const title = `${pair.exercise}: ${pair.sides.map(({ author }) => author).join(" and ")}`;
-  return `<details><summary>${escapeHtml(title)}</summary><div class="pair">${columns.join("")}</div></details>`;
+  return `<details><summary>${escapeXml(title)}</summary><div class="pair">${columns.join("")}</div></details>`;
 }
 
 /** Reports of earlier versions have only a digest of each program. */

@@ -1,7 +1,7 @@
 /** What students get back: a folder of pages, or the files that Moodle and Canvas hand out. */
 import { catalogued, verdictHtml, verdictText } from "../../../course/judge/index.ts";
 import { oneLine } from "../../../course/judge/sentences.ts";
-import { drawnRun } from "../../../course/verify/drawn-run.ts";
+import { drawnRun } from "../../../course/verify/index.ts";
 import {
   changesText,
   fileText,

@@ -1,6 +1,6 @@
 import type { Ballot, NodeId, Time } from "../../../protocols/core/index.ts";
 import { milliseconds } from "../../../protocols/core/index.ts";
-import { element } from "../../../course/figures/space-time/svg.ts";
+import { element } from "../../../course/figures/index.ts";
 import { plans, wards, type Meeting, type MeetingEvent, type Plan } from "./meeting.ts";
 
 /** The lanes, in pixels. Times are shares of the width, so that the drawing fits any page and its texts keep their size. */

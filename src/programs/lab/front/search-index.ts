@@ -1,6 +1,5 @@
 import MiniSearch from "minisearch";
-import { slugger, titlesIn } from "../../../notebook/ipynb/markdown.ts";
-import type { Notebook } from "../../../notebook/ipynb/types.ts";
+import { slugger, titlesIn, type Notebook } from "../../../notebook/ipynb/browser.ts";
 import { searchOptions, wordsIn, type Findable } from "./search.ts";
 
 interface Entry extends Findable {

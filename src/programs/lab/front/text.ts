@@ -1,5 +1,5 @@
-import { escapeXml } from "../../../course/figures/space-time/svg.ts";
 import { minutesOf, timeText } from "../shared/paths.ts";
+import { escapeXml, formatCount } from "../../../text/index.ts";
 import { drawingHeight, drawMeeting } from "./draw.ts";
 import {
   arrivalAt,
@@ -71,8 +71,7 @@ export function aboutHtml(lessons: readonly TimedLesson[]): string {
 ${both.join(" and ")} ${lessons.length + exercises.length === 1 ? "takes" : "take"} about ${timeText(minutesOf(lessons))}. Each lesson stands for itself: stop when you like.</p>`;
 }
 
-const countOf = (count: number, what: string): string =>
-  count === 0 ? "" : `${count} ${what}${count === 1 ? "" : "s"}`;
+const countOf = (count: number, what: string): string => (count === 0 ? "" : formatCount(count, what));
 
 /** A meeting that is going on. When the page's script is there, it goes on from this point. */
 export function meetingHtml(): string {

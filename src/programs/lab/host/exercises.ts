@@ -1,6 +1,6 @@
 /** What the page and its host say to each other of exercises. Types only: both sides import them. */
 
-import type { Playback } from "../../../course/figures/playback/data.ts";
+import type { Playback } from "../../../course/figures/index.ts";
 
 export interface Exercise extends Task {
   readonly slug: string;

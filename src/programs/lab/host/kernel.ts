@@ -1,6 +1,6 @@
 import type { ExecutionRecord, ExecutionSummary, RecordedMessage } from "./lessons.ts";
 import type { KnobValues } from "../../../course/figures/index.ts";
-import type { Change } from "../../../engine/sim/what-if.ts";
+import type { Change } from "../../../engine/sim/index.ts";
 
 export type KernelStatus =
   | "connecting"

@@ -1,5 +1,5 @@
 import type { MimeBundle, Output as StoredOutput } from "../../../notebook/ipynb/index.ts";
-import type { Question } from "../../../notebook/ipynb/question.ts";
+import type { Question } from "../../../notebook/ipynb/browser.ts";
 
 /** What the page and its host say to each other of lessons. Types only: both sides import them. */
 

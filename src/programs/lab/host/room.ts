@@ -1,5 +1,5 @@
 /** What the room of a workshop tells the pages of participants, the instructor and the projector. Types only. */
-import type { EveningKind } from "../../../course/evening/moves.ts";
+import type { EveningKind } from "../../../course/evening/index.ts";
 import type { OwnQuestion, Place, ShownSolution } from "./room-requests.ts";
 
 export type {

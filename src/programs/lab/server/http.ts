@@ -2,7 +2,7 @@
 import type { Socket, AddressInfo } from "node:net";
 import { errorCodes, type FastifyInstance, type FastifyReply, type FastifyRequest } from "fastify";
 import type { Duplex } from "node:stream";
-import { inMegabytes, LimitError } from "../../../notebook/files/limits.ts";
+import { inMegabytes, LimitError } from "../../../notebook/files/index.ts";
 
 /** The caller's mistake, as the HTTP status and the sentence to answer with. */
 export class HttpError extends Error {

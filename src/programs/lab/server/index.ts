@@ -4,6 +4,7 @@ import { access, constants, realpath, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { makeFolder, readText, retryWhileLocked } from "../../../notebook/files/index.ts";
 import { findKernelSpec, KernelNotFoundError } from "../../../notebook/kernel/client/index.ts";
+import { notFoundMessage } from "../../../text/index.ts";
 import { isLoopback, newToken } from "./access.ts";
 import type { HubSettings } from "./hub/index.ts";
 import { listen, defaultPort, LabStartError } from "./http.ts";
@@ -54,7 +55,9 @@ export async function startLab(options: LabOptions = {}): Promise<Lab> {
   const work = options.work ?? defaultWorkFolder();
   const notebooks = options.notebooks ?? join(packageRoot, "notebooks");
   if (!existsSync(notebooks)) {
-    throw new LabStartError(`There is no folder ${notebooks} to take the lessons from: see --notebooks.`);
+    throw new LabStartError(
+      `${notFoundMessage("Folder", notebooks)} (set the folder of the lessons with --notebooks)`,
+    );
   }
   await requireWorkFolder(work);
   await migrateSolutions(work);

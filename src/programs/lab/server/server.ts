@@ -2,7 +2,7 @@ import { realpath, stat } from "node:fs/promises";
 import { fileLimits, readBytes } from "../../../notebook/files/index.ts";
 import { extname, join, sep } from "node:path";
 import Fastify, { type FastifyInstance } from "fastify";
-import { pictureTypes } from "../../../notebook/ipynb/types.ts";
+import { pictureTypes } from "../../../notebook/ipynb/index.ts";
 import { requireToken } from "./access.ts";
 import {
   closeInOrder,

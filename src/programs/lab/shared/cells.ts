@@ -4,10 +4,11 @@ import {
   type Cell,
   type Notebook,
   type Output as StoredOutput,
-} from "../../../notebook/ipynb/types.ts";
-import { withUnixLineEnds } from "../../../notebook/files/text.ts";
+  readQuestion,
+  type Question,
+} from "../../../notebook/ipynb/browser.ts";
+import { withUnixLineEnds } from "../../../notebook/files/browser.ts";
 import type { Answer, CodeCell, LessonCell, Output, ProseCell, SavedRun } from "../host/lessons.ts";
-import { readQuestion, type Question } from "../../../notebook/ipynb/question.ts";
 
 /**
  * A notebook's cells in the form the page holds them. Before format 4.5 they need no ids, here they do.

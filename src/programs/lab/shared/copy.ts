@@ -1,6 +1,11 @@
-import { textDigest } from "../../../notebook/files/text.ts";
-import { serializeNotebook } from "../../../notebook/ipynb/serialize.ts";
-import { type Cell, isLearnersId, type Notebook, withIds, isKeptId } from "../../../notebook/ipynb/types.ts";
+import { textDigest } from "../../../notebook/files/browser.ts";
+import {
+  serializeNotebook,
+  type Cell,
+  isLearnersId,
+  type Notebook,
+  withIds,
+} from "../../../notebook/ipynb/browser.ts";
 import type { LessonCell, SaveRequest } from "../host/lessons.ts";
 import {
   isLearned,
@@ -10,7 +15,6 @@ import {
   withCells,
   withOurs,
   type NamedCell,
-  questionIn,
 } from "./cells.ts";
 import {
   courseTextsOf,
@@ -30,9 +34,9 @@ import {
   settling,
   withArrived,
   type Origin,
-  type Heir,
   type Neighbours,
 } from "./moved.ts";
+import { newsIn } from "./update-notice.ts";
 
 /** A learner's copy of a lesson, as it is stored. */
 export interface WorkingCopy {
@@ -253,48 +257,4 @@ function withOwnCells(
   }
   const after = (id: string): readonly Cell[] => followers.get(id) ?? [];
   return withIds([...after(""), ...merged.flatMap((cell) => [cell, ...after(cell.id)])]);
-}
-
-interface Versions {
-  readonly before: readonly Cell[];
-  readonly after: readonly Cell[];
-  /** The learner's cells that are in other lessons. */
-  readonly gone: ReadonlySet<string>;
-  readonly heirs: readonly Heir[];
-}
-
-/** What a new version of a lesson changes for the learner, in sentences. */
-function newsIn({ before, after, gone, heirs }: Versions): string {
-  const [had, has] = [choicesIn(before), choicesIn(after)];
-  const ofHeirs = new Set(heirs.flatMap(({ lesson }) => lesson.notebook.cells.map(({ id }) => id)));
-  const fresh = [...has].filter(([id, choices]) => had.get(id) !== choices).length;
-  const dropped = [...had.keys()].filter((id) => !has.has(id) && !ofHeirs.has(id)).length;
-  const kept = after.filter(({ id = "" }) => isKeptId(id)).length;
-  const places = heirs.filter(({ lesson, copy }) =>
-    [...lesson.notebook.cells, ...(copy?.cells ?? [])].some(({ id = "" }) => gone.has(id)),
-  );
-  const names = places.map(({ slug }) => slug).join(" and ");
-  return [
-    "The course has a new version of this lesson. You see it with all your changes.",
-    fresh > 0 &&
-      `${counted(fresh, "question is", "questions are")} new or ${fresh === 1 ? "has" : "have"} other answers.`,
-    dropped > 0 && `${counted(dropped, "question is", "questions are")} gone.`,
-    kept > 0 &&
-      `${counted(kept, "cell stays", "cells stay")} folded, because others need ${kept === 1 ? "it" : "them"}.`,
-    names !== "" && `What you wrote in sections that have moved is in ${names}.`,
-  ]
-    .filter(Boolean)
-    .join(" ");
-}
-
-const counted = (count: number, one: string, more: string): string => `${count} ${count === 1 ? one : more}`;
-
-/** The choices of each question in one text, by the cell's id. Their order does not matter. */
-function choicesIn(cells: readonly Cell[]): ReadonlyMap<string, string> {
-  return new Map(
-    cells.flatMap((cell) => {
-      const choices = questionIn(cell)?.choices;
-      return choices ? [[cell.id ?? "", choices.toSorted().join("\n")] as const] : [];
-    }),
-  );
 }

@@ -1,7 +1,14 @@
-import { textDigest } from "../../../notebook/files/text.ts";
-import { isKeptId, isObject, withIds, type Cell, type Notebook } from "../../../notebook/ipynb/types.ts";
+import { textDigest } from "../../../notebook/files/browser.ts";
+import {
+  isKeptId,
+  isObject,
+  withIds,
+  type Cell,
+  type Notebook,
+  studyMinutes,
+  wholeMinutes,
+} from "../../../notebook/ipynb/browser.ts";
 import { hugeCell, lessonCells, ourMetadata } from "./cells.ts";
-import { studyMinutes, wholeMinutes } from "../../../notebook/ipynb/study-time.ts";
 
 /** One version of a lesson, as the course has it. */
 export interface LessonVersion {

@@ -1,4 +1,4 @@
-import { isKeptId, keptPrefixes, withIds, type CodeCell } from "../../../notebook/ipynb/types.ts";
+import { isKeptId, keptPrefixes, withIds, type CodeCell } from "../../../notebook/ipynb/browser.ts";
 import type { LessonVersion } from "./course-texts.ts";
 import { isAlike } from "./moved.ts";
 import { namesIn, type Names } from "./needed-cells.ts";

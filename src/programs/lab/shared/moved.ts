@@ -5,8 +5,8 @@ import {
   withIds,
   type Cell,
   type Notebook,
-} from "../../../notebook/ipynb/types.ts";
-import { parseNotebook } from "../../../notebook/ipynb/parse.ts";
+  parseNotebook,
+} from "../../../notebook/ipynb/browser.ts";
 import { learnersNotes, ourMetadata, withOurs, type NamedCell, questionIn } from "./cells.ts";
 import {
   courseTextsOf,

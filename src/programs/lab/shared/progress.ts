@@ -1,5 +1,9 @@
-import { studyMinutes, type StudiedCell } from "../../../notebook/ipynb/study-time.ts";
-import { isLearnersId, type Notebook } from "../../../notebook/ipynb/types.ts";
+import {
+  studyMinutes,
+  type StudiedCell,
+  isLearnersId,
+  type Notebook,
+} from "../../../notebook/ipynb/browser.ts";
 import type { ExerciseSummary, LessonCell, Progress } from "../host/lessons.ts";
 import { isLearned, lessonCells, ourMetadata } from "./cells.ts";
 import { notedTexts, textsIn } from "./course-texts.ts";

@@ -1,9 +1,16 @@
 import type { Answer, Day, OldQuestion, Recall } from "../host/lessons.ts";
 import { dueOn, type Boxed, dayAfter, later, type Memory } from "./recall-memory.ts";
-import { titlesIn } from "../../../notebook/ipynb/markdown.ts";
-import { readQuestion, type Question } from "../../../notebook/ipynb/question.ts";
-import { translated, type Translation } from "../../../notebook/ipynb/lesson.ts";
-import { isObject, withIds, type JsonObject, type Notebook } from "../../../notebook/ipynb/types.ts";
+import {
+  titlesIn,
+  readQuestion,
+  type Question,
+  translated,
+  type Translation,
+  isObject,
+  withIds,
+  type JsonObject,
+  type Notebook,
+} from "../../../notebook/ipynb/browser.ts";
 import { learnersNotes, ourMetadata } from "./cells.ts";
 
 /** So many old questions take two or three minutes. */

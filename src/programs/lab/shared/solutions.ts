@@ -1,4 +1,4 @@
-import { textDigest } from "../../../notebook/files/text.ts";
+import { textDigest } from "../../../notebook/files/browser.ts";
 import type { Attempt, Solution, ExerciseProgress } from "../host/exercises.ts";
 import type { SolutionSaved } from "../host/host.ts";
 import { openedHints, stricterTaskNotice, untouched, type Progress } from "../../study/progress-record.ts";

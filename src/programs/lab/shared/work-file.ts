@@ -6,9 +6,9 @@ import {
   requireJsonLimits,
   requireSize,
   type FileLimit,
-} from "../../../notebook/files/limits.ts";
-import { parseNotebook } from "../../../notebook/ipynb/parse.ts";
-import { version } from "../../../notebook/runtime/version.ts";
+} from "../../../notebook/files/browser.ts";
+import { parseNotebook } from "../../../notebook/ipynb/browser.ts";
+import { version } from "../../../notebook/runtime/browser.ts";
 import {
   openedHints,
   parseProgress,

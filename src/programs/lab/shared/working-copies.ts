@@ -1,5 +1,4 @@
-import { translated, type Translation } from "../../../notebook/ipynb/lesson.ts";
-import type { Notebook } from "../../../notebook/ipynb/types.ts";
+import { translated, type Translation, type Notebook } from "../../../notebook/ipynb/browser.ts";
 import type { PageHost } from "../host/host.ts";
 import type { Definition, Lesson, LessonCell, LessonSummary, SaveReply } from "../host/lessons.ts";
 import { lessonCells } from "./cells.ts";

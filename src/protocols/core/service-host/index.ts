@@ -10,8 +10,33 @@ import {
 } from "./clients.ts";
 import type { ClientCommand, Sessions } from "./sessions.ts";
 
-export * from "./clients.ts";
-export * from "./sessions.ts";
+export {
+  type Execute,
+  type Answer,
+  type Answered,
+  type Waiting,
+  type LogAccess,
+  onExecute,
+  submitWaiting,
+  onRetryTimer,
+  answerClients,
+  waitingCommands,
+  hasNoClients,
+  retryTimer,
+} from "./clients.ts";
+export {
+  type Service,
+  type ClientCommand,
+  type Executed,
+  type Session,
+  type Sessions,
+  type ServiceCopy,
+  initialCopy,
+  executeOnce,
+  type Logged,
+  withoutDuplicates,
+  loggedIn,
+} from "./sessions.ts";
 
 /** @deprecated {@link onExecute} does what followed from it. */
 export type Welcome<C, R> =

@@ -1,10 +1,16 @@
 import { emptyArray, itemAt, itemsFrom, withItem, type SparseArray } from "../sparse-array.ts";
 
 /**
- * A service as a deterministic state machine: copies that apply the same commands in the same order stay the
- * same. (Lamport, *Time, Clocks*, 1978; Schneider, *Implementing Fault-Tolerant Services*, 1990.)
+ * A deterministic state machine, such as a replicated log executes: replicas that apply the same commands in the
+ * same order reach the same state (Lamport, *Time, Clocks*, 1978; Schneider, *Implementing Fault-Tolerant Services*,
+ * 1990). States, commands and results are plain data, and `apply` must be pure.
  *
- * States, commands and results are plain data; `apply` changes none of them and looks at nothing else.
+ * @example
+ * const sum: StateMachine<number, number, number> = {
+ *   name: "sum",
+ *   initial: 0,
+ *   apply: (total, amount) => ({ state: total + amount, result: total + amount }),
+ * };
  */
 export interface Service<State = unknown, Command = unknown, Result = unknown> {
   readonly name: string;
@@ -13,10 +19,9 @@ export interface Service<State = unknown, Command = unknown, Result = unknown> {
 }
 
 /**
- * A command, and the client session that it belongs to.
- *
- * A client has one command at a time under way and numbers its commands upwards. If no answer comes, it asks for the same
- * one again, at any node. (Ongaro's thesis, section 6.3; Kirsch and Amir, section 5.4.)
+ * A command, tagged with its client and a sequence number so that replicas can detect duplicates. A client has one
+ * command outstanding at a time, and retries it with the same number at any node (Ongaro's thesis, section 6.3;
+ * Kirsch and Amir, section 5.4).
  */
 export interface ClientCommand<C = unknown> {
   /** Any whole number of its own. */
@@ -25,6 +30,7 @@ export interface ClientCommand<C = unknown> {
   readonly command: C;
 }
 
+/** A client's command together with the result of executing it. */
 export interface Executed<C = unknown, R = unknown> extends ClientCommand<C> {
   readonly result: R;
 }

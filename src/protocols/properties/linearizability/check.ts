@@ -10,6 +10,7 @@ import {
 } from "./specification.ts";
 import { mergeOrders, type LinearizationPoint } from "./task.ts";
 
+/** Limits on the search of {@link checkLinearizability}, which can take exponential time. */
 export interface LinearizabilityOptions {
   /**
    * The largest number of steps, which are outcomes that the search asks of the specification. The default is 5
@@ -23,6 +24,10 @@ export interface LinearizabilityOptions {
 
 const defaultSteps = 5_000_000;
 
+/**
+ * The result of {@link checkLinearizability}: a valid order of the calls, a counterexample, or `unknown` if a limit
+ * ended the search.
+ */
 export type LinearizabilityVerdict<Result> =
   | {
       readonly kind: "linearizable";
@@ -44,10 +49,10 @@ export type LinearizabilityVerdict<Result> =
     };
 
 /**
- * Checks whether a history is linearizable: each call can take effect at one moment between its invocation and
- * its return, and give the result that its client received.
+ * Checks whether a recorded history is linearizable, that is, whether each call can take effect at one instant
+ * between its invocation and its return and produce the result that its client received.
  *
- * @throws RangeError for a call that returns before its invocation, and for invalid limits.
+ * @throws RangeError if a call returns before its invocation, or a limit is invalid.
  */
 export function checkLinearizability<State, Operation, Result>(
   history: History<Operation, Result>,

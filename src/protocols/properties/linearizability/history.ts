@@ -1,9 +1,12 @@
 import type { NodeId, Observation, Vocabulary } from "../../core/index.ts";
 
-/** One call of a client on a shared object: operation, interval and result. */
+/**
+ * One operation by a client on a shared object, with the time of its invocation and, unless it is pending, the time
+ * and result of its return.
+ */
 export type Call<Operation, Result> = ReturnedCall<Operation, Result> | PendingCall<Operation>;
 
-/** A history of a concurrent object, in any order. (Herlihy and Wing, *Linearizability*, section 2.1.) */
+/** The calls made on a concurrent object, listed in any order (Herlihy and Wing, *Linearizability*, section 2.1). */
 export type History<Operation, Result> = readonly Call<Operation, Result>[];
 
 interface Invoked<Operation> {
@@ -79,11 +82,10 @@ export function validateHistory(history: History<unknown, unknown>): void {
 }
 
 /**
- * How to see a protocol's clients: which observation at which node is a client asking or being answered.
- *
- * A client is any number of one's choice, such as its node. It has one call at a time: if it asks again without an
- * answer it has given the earlier call up. Where an answer may come late or twice, calls need a `call` of their own to
- * tell which one it answers; what answers nothing that is waited for is ignored.
+ * Maps an observation at a node to the invocation or return of a client's call, or to null. Any number can identify
+ * a client, such as its node id. A client has one call outstanding, so a new invocation abandons the previous one.
+ * If replies can be late or duplicated, give each call its own `call` id; replies that match no outstanding call are
+ * ignored.
  */
 export type ClientLens<V extends Vocabulary, Operation, Result> = (
   node: NodeId,

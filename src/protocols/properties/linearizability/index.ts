@@ -1,4 +1,11 @@
-export * from "./check.ts";
+export {
+  type LinearizabilityOptions,
+  type LinearizabilityVerdict,
+  checkLinearizability,
+  type JudgedCalls,
+  judgedCalls,
+  callLines,
+} from "./check.ts";
 export type { Counterexample } from "./counterexample.ts";
 export {
   historyFrom,
@@ -8,12 +15,49 @@ export {
   type History,
   type HistoryEvent,
 } from "./history.ts";
-export * from "./monitor.ts";
+export {
+  type LinearizabilityMemory,
+  type Answering,
+  type CallsProperty,
+  type Judges,
+  judgesCalls,
+  requestsAndDecisions,
+  linearizability,
+  historyThrough,
+} from "./monitor.ts";
 export {
   describeOperation,
   type Observed,
   type Outcome,
   type SequentialSpecification,
 } from "./specification.ts";
-export * from "./specifications/index.ts";
+export {
+  typicalCalls,
+  type BookOperation,
+  type BookResult,
+  accountBook,
+  type LedgerOperation,
+  type LedgerResult,
+  ledger,
+  type KeyValueOperation,
+  type KeyValueResult,
+  keyValueMap,
+  type LockOperation,
+  type LockResult,
+  type LockState,
+  locks,
+  type QueueOperation,
+  type QueueResult,
+  fifoQueue,
+  type RegisterOperation,
+  type RegisterResult,
+  register,
+  type SetOperation,
+  type SetResult,
+  growingSet,
+  sortedElements,
+  type TransactionStep,
+  type Transaction,
+  transactions,
+} from "./specifications/index.ts";
 export type { LinearizationPoint } from "./task.ts";

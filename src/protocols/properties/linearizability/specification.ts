@@ -1,10 +1,9 @@
 import { stringify } from "safe-stable-stringify";
 
 /**
- * What a shared object does when its clients use it one after the other. A concurrent history is linearizable
- * if this explains it. (Herlihy and Wing, section 2.2: sequential specification.)
- *
- * States, operations and results are plain data, compared by structure.
+ * Defines how an object behaves when operations run one at a time, which is the standard that linearizability holds
+ * a concurrent history to (Herlihy and Wing, section 2.2). States, operations and results are plain data and are
+ * compared structurally.
  */
 export interface SequentialSpecification<State, Operation, Result> {
   readonly name: string;

@@ -73,9 +73,10 @@ export function moneyConserved<V extends Vocabulary>(lens: MoneyLens<V>): Proper
 const miscounted = (total: number, due: number, where: string): string =>
   `finds ${total} in all accounts together ${where}, where ${due} have been paid in and not out`;
 
-/** How to see a protocol's replicated log: what a node says, by deciding this, of its copy; null if nothing. */
+/** Maps a protocol's decision to its effect on that node's copy of the replicated log, or to null if it has none. */
 export type LogLens<V extends Vocabulary> = (decision: V["decision"]) => LogEvent | null;
 
+/** A change to a node's copy of the log: it has applied the entry in a slot, or restored its state from a snapshot. */
 export type LogEvent =
   | {
       readonly kind: "applied";
@@ -116,10 +117,10 @@ interface AgreementMemory {
 }
 
 /**
- * Log agreement: no two nodes apply different entries in one slot, nor one node at different times, and the same comes of
- * it everywhere. (State machine safety in the words of Raft's paper, figure 3.)
+ * Log agreement: every node that applies a slot applies the same entry with the same results. Figure 3 of the Raft
+ * paper calls this State Machine Safety.
  *
- * @param placed how people name a place in this log.
+ * @param placed formats a slot number for the message of a violation.
  */
 export function logAgreement<V extends Vocabulary>(
   lens: LogLens<V>,
@@ -177,10 +178,9 @@ interface OrderMemory {
 }
 
 /**
- * No gaps: every node applies the log slot by slot, from the first one on, or from where a state ends that it has taken
- * over. What a crash makes a node forget, it applies again.
- *
- * Whether a state taken over is what those slots make of it, log agreement tells by what comes of the slots after.
+ * Every node applies the log slot by slot without gaps, starting from the first slot or from the end of a snapshot.
+ * After a crash it may apply slots again. The contents of a snapshot are checked indirectly, by {@link logAgreement}
+ * on the slots that follow it.
  */
 export function appliedInOrder<V extends Vocabulary>(lens: LogLens<V>): Property<V, OrderMemory> {
   return {
@@ -221,9 +221,8 @@ interface OnceMemory {
 }
 
 /**
- * At most once: in the course of the log no command is executed twice, nor one that its client asked for before another.
- *
- * It checks the first node that applies a slot. Log agreement covers the other nodes.
+ * No command is executed twice, or after a later command of the same client. Only the first node to apply each slot
+ * is checked, because {@link logAgreement} covers the others.
  */
 export function atMostOnce<V extends Vocabulary>(lens: LogLens<V>): Property<V, OnceMemory> {
   return {

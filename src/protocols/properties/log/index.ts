@@ -10,4 +10,10 @@ export {
   appliedInOrder,
   atMostOnce,
 } from "./agreement.ts";
-export * from "./sessions.ts";
+export {
+  type SessionLens,
+  linearizableSessions,
+  sessionHistory,
+  type AskedLens,
+  onlyAskedExecuted,
+} from "./sessions.ts";

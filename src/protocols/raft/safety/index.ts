@@ -14,8 +14,9 @@ import type { Durable, Raft } from "../vocabulary.ts";
 import { type Content, termAt } from "../log.ts";
 
 /**
- * What Raft guarantees at all times (the paper's figure 3), as an observer sees it in messages, disks and decisions. The
- * fifth of these properties, State Machine Safety, is log agreement, which any replicated log has to keep.
+ * Four of the five guarantees in figure 3 of the paper: Election Safety, Leader Append-Only, Log Matching and Leader
+ * Completeness. The fifth, State Machine Safety, applies to any replicated log and is `logAgreement` in
+ * `paxoslab/properties`.
  */
 export function raftSafety<S, C, R>(): readonly Property<Raft<S, C, R>>[] {
   return [electionSafety(), leaderAppendOnly(), logMatching(), leaderCompleteness()] as const;

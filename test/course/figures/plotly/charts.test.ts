@@ -4,22 +4,21 @@ import {
   decisionsByWard,
   decisionsOverTime,
   messagesByKind,
-  messagesOverTime,
   messagesPerCommand,
   quorumIntersection,
-  statesExplored,
   timeToDecide,
   votesByWard,
   type PlotlyFigure,
 } from "../../../../src/course/figures/index.ts";
+import { messagesOverTime, statesExplored } from "../../../../src/api/figures.ts";
 import { seconds } from "../../../../src/protocols/core/index.ts";
 import {
   corporatorsOf,
   drains as drainsPlan,
-  naiveFirstCome,
   naiveMajority,
   pumps,
 } from "../../../../src/course/scenarios/index.ts";
+import { naiveFirstCome } from "../../../../src/api/scenarios.ts";
 import { calm, corporation, drains, fiveNames, propose, story, troubled, wardOf } from "../support/runs.ts";
 import { traceOf, type Sent } from "../support/trace-builder.ts";
 import { describeGallery, seriesOf } from "../support/charts.ts";

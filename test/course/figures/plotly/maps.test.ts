@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { collisions, sweepHere } from "../../../../src/course/experiments/index.ts";
-import { outcomeMap, quorumIntersection, sweepMap } from "../../../../src/course/figures/index.ts";
+import { outcomeMap, quorumIntersection } from "../../../../src/course/figures/index.ts";
+import { sweepMap } from "../../../../src/api/figures.ts";
 
 const options = {
   title: "Collisions",

@@ -6,9 +6,9 @@ import {
   availability,
   clusterTimeline,
   latencyHistogram,
-  latencyPercentiles,
   type ClusterRecord,
 } from "../../../../src/course/figures/index.ts";
+import { latencyPercentiles } from "../../../../src/api/figures.ts";
 import { leaderCrash, shrinkingCluster } from "../../../../src/course/scenarios/index.ts";
 import { describeGallery, seriesOf } from "../support/charts.ts";
 import { sum } from "../../scenarios/support.ts";

@@ -6,13 +6,12 @@ import {
   lockedAlone,
   lyingAcceptor,
   lyingSuccessor,
-  nightWithLiar,
   onlyDadarHasPrepared,
   resolutions,
-  splitByPrimary,
   twoBlocks,
   twoBranches,
 } from "../../../../src/course/scenarios/index.ts";
+import { nightWithLiar, splitByPrimary } from "../../../../src/api/scenarios.ts";
 import { tell, type Trace } from "../../../../src/engine/sim/index.ts";
 import { pbftPhrases, soundRules } from "../../../../src/protocols/pbft/index.ts";
 import { player } from "../../../../src/course/player/index.ts";

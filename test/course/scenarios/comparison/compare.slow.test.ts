@@ -2,13 +2,13 @@ import { describe, expect, it } from "vitest";
 import {
   compare,
   comparedProtocols,
-  describeSchedule,
   faultKindOf,
   faultKinds,
   findComparedProtocol,
   randomOutage,
   randomSchedule,
 } from "../../../../src/course/scenarios/index.ts";
+import { describeSchedule } from "../../../../src/api/scenarios.ts";
 
 /** What papers have a command cost, with n nodes. Commands come one at a time, so that nothing is batched. */
 interface ByHand {

@@ -4,13 +4,15 @@ import {
   commitProtocols,
   commitTrial,
   comparedProtocols,
+  type FactRow,
+} from "../../../../src/course/scenarios/index.ts";
+import {
   comparisonTable,
   faultToleranceTable,
   leaderAgainstPeers,
   paxosAgainstRaft,
   zabAgainstPaxos,
-  type FactRow,
-} from "../../../../src/course/scenarios/index.ts";
+} from "../../../../src/api/scenarios.ts";
 import { seedsUpTo } from "../../../../src/course/scenarios/scenario.ts";
 
 describe("the table of the whole", () => {

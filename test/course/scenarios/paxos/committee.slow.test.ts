@@ -11,13 +11,13 @@ import {
   crash,
   deliverLetters,
   drains,
-  explainViolation,
   propose,
   pumps,
   restart,
   searchSeeds,
   successionIn,
 } from "../../../../src/course/scenarios/index.ts";
+import { explainViolation } from "../../../../src/api/scenarios.ts";
 import { seedsUpTo } from "../../../../src/course/scenarios/scenario.ts";
 import { takesFirstReport } from "../../../../src/course/scenarios/paxos/roles.ts";
 import { stubborn } from "../support.ts";

@@ -93,6 +93,6 @@ describe("an experiment is found", () => {
   ])("in a file, unless that has none: %s", async (code, sentence) => {
     await write("own.ts", code);
     await expect(load(join(folder, "own.ts"))).rejects.toThrow(sentence);
-    await expect(load(join(folder, "none.ts"))).rejects.toThrow(/^There is no file /);
+    await expect(load(join(folder, "none.ts"))).rejects.toThrow(/^File not found: /);
   });
 });

@@ -77,7 +77,7 @@ describe("bad usage: exit code 2 and a sentence", () => {
 
 describe("a file that is missing or not what it should be: exit code 4 and a sentence", () => {
   it.each([
-    [["FOLDER/missing.ts"], "There is no file FOLDER/missing.ts."],
+    [["FOLDER/missing.ts"], "File not found: FOLDER/missing.ts"],
     [["FOLDER/none.ts"], "FOLDER/none.ts exports no experiment: An experiment is an object"],
     [
       ["merge", "FOLDER/missing.json"],

@@ -111,7 +111,7 @@ describe("an exercise that cannot be used says why", () => {
   it("has a name that the package uses, or no judge", async () => {
     await expect(changed("acceptor", (judge) => judge)).rejects.toThrow(/has an exercise "acceptor" already/);
     await expect(addExercises(["nowhere"], join(folder, "course.yaml"))).rejects.toThrow(
-      /There is no file .*judge\.ts/,
+      /File not found: .*judge\.ts/,
     );
     await expect(loadExercise("nowhere")).rejects.toThrow(/There is no exercise "nowhere"/);
   });

@@ -20,7 +20,7 @@ test("does not open where work cannot be kept", async () => {
 test("does not open without a folder of lessons", async () => {
   const start = startLab({ port: 0, notebooks: `${import.meta.filename}-not` });
   await expect(start).rejects.toThrow(
-    /There is no folder .*-not to take the lessons from: see --notebooks\./,
+    /Folder not found: .*-not \(set the folder of the lessons with --notebooks\)/,
   );
 });
 

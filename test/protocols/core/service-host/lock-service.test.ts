@@ -14,9 +14,9 @@ import {
   type Execute,
   type Service,
   type ServiceCopy,
-  type Turn,
   type Waiting,
 } from "../../../../src/protocols/core/index.ts";
+import type { Turn } from "../../../../src/api/core.ts";
 
 interface LockCommand {
   readonly kind: "acquire" | "release";

@@ -8,7 +8,8 @@ import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { licenceComment } from "../../../files/licences.ts";
 import { folderOfPackage, installCommand } from "../../project/packages.ts";
-import { escapeHtml, imageHtml, jsonForScript, svgForms } from "./markup.ts";
+import { escapeHtml } from "../../../../text/index.ts";
+import { imageHtml, jsonForScript, svgForms } from "./markup.ts";
 import { drawPlotly, tracesBeyondCartesian, type Plotly, type PlotlyFigure } from "./plotly.ts";
 import type { Representations } from "./properties.ts";
 

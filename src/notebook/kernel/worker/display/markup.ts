@@ -1,4 +1,5 @@
 import { type Representations, propertyValue, hasProperty, isInspectable, methodOf } from "./properties.ts";
+import { escapeHtml } from "../../../../text/index.ts";
 
 /** The longest markup shown as text, in characters. */
 const textLimit = 2_000;
@@ -92,16 +93,4 @@ function standalone(svg: string): string {
     /\sxlink:/.test(svg) && !/\sxmlns:xlink=/.test(svg) ? ` xmlns:xlink="http://www.w3.org/1999/xlink"` : "",
   ];
   return svg.replace(/<svg(?=[\s/>])/i, (start) => start + missing.join(""));
-}
-
-const entities: Readonly<Record<string, string>> = {
-  "&": "&amp;",
-  "<": "&lt;",
-  ">": "&gt;",
-  '"': "&quot;",
-  "'": "&#39;",
-};
-
-export function escapeHtml(text: string): string {
-  return text.replaceAll(/[&<>"']/g, (character) => entities[character] ?? character);
 }

@@ -1,5 +1,5 @@
 import { types } from "node:util";
-import { escapeHtml } from "./markup.ts";
+import { escapeHtml } from "../../../../text/index.ts";
 import {
   hasProperty,
   isInspectable,

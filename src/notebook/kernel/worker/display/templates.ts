@@ -1,5 +1,6 @@
-import { drawingOf, escapeHtml } from "./markup.ts";
+import { drawingOf } from "./markup.ts";
 import { displayMethod } from "./properties.ts";
+import { escapeHtml } from "../../../../text/index.ts";
 
 /** HTML, SVG or Markdown for display: return it from a cell, or pass it to `display`. */
 class Displayable {

@@ -11,7 +11,7 @@ import {
   type ViewUpdate,
 } from "@codemirror/view";
 import type { Language } from "../../host/kernel.ts";
-import { createMarkdown } from "../../../../notebook/ipynb/markdown.ts";
+import { createMarkdown } from "../../../../notebook/ipynb/browser.ts";
 import { safeHtml } from "../outputs/sanitize.ts";
 
 /**

@@ -1,17 +1,24 @@
 /** The evenings of a workshop for one person, who is a ward and the instructor. Loaded late. */
 import { useEffect, useState } from "preact/hooks";
 import { unknown } from "valibot";
-import { Evening } from "../../../../course/evening/evening.ts";
 import {
+  Evening,
   eveningKinds,
   scripts,
   type EveningMove,
   type EveningSetup,
-} from "../../../../course/evening/moves.ts";
-import { EveningError, openEvening } from "../../../../course/evening/saved.ts";
-import { boardView, wardView } from "../../../../course/evening/views.ts";
-import { fileLimits, LimitError, requireJsonLimits, requireSize } from "../../../../notebook/files/limits.ts";
-import { version } from "../../../../notebook/runtime/version.ts";
+  EveningError,
+  openEvening,
+  boardView,
+  wardView,
+} from "../../../../course/evening/index.ts";
+import {
+  fileLimits,
+  LimitError,
+  requireJsonLimits,
+  requireSize,
+} from "../../../../notebook/files/browser.ts";
+import { version } from "../../../../notebook/runtime/browser.ts";
 import { keep, kept } from "../model/browser-store.ts";
 import { Button } from "../ui/controls.tsx";
 import { Header } from "../ui/header.tsx";

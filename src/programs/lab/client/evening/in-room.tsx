@@ -1,7 +1,12 @@
 /** An evening on the three pages of a workshop. */
 import { useEffect, useState } from "preact/hooks";
-import { scripts, type Press, type Reply } from "../../../../course/evening/moves.ts";
-import type { BoardView, WardView } from "../../../../course/evening/views.ts";
+import {
+  scripts,
+  type Press,
+  type Reply,
+  type BoardView,
+  type WardView,
+} from "../../../../course/evening/index.ts";
 import type { EveningNews } from "../../host/room.ts";
 import { room } from "../room/member.ts";
 import { RefusedError } from "../server.ts";

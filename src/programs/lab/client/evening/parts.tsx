@@ -9,9 +9,11 @@ import {
   type Press,
   type Reply,
   type SavedEvening,
-} from "../../../../course/evening/moves.ts";
-import type { BoardView, WardDot, WardView } from "../../../../course/evening/views.ts";
-import type { Ending } from "../../../../course/figures/playback/data.ts";
+  type BoardView,
+  type WardDot,
+  type WardView,
+} from "../../../../course/evening/index.ts";
+import type { Ending } from "../../../../course/figures/index.ts";
 import { Button } from "../ui/controls.tsx";
 import { useLoaded } from "../ui/loading.tsx";
 import "../style/evening.css";

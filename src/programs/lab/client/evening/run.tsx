@@ -1,8 +1,7 @@
 /** An evening afterwards. Loaded late, with the simulator and the player. */
 import { useEffect, useMemo, useRef } from "preact/hooks";
-import type { SavedEvening } from "../../../../course/evening/moves.ts";
-import { review } from "../../../../course/evening/review.ts";
-import { version } from "../../../../notebook/runtime/version.ts";
+import { type SavedEvening, review } from "../../../../course/evening/index.ts";
+import { version } from "../../../../notebook/runtime/browser.ts";
 import { mountPlayer, stepForward } from "../player/mount.tsx";
 import { Button, download } from "../ui/controls.tsx";
 

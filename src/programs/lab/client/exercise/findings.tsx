@@ -1,6 +1,6 @@
 import type { ComponentChildren } from "preact";
 import { useCallback, useLayoutEffect, useRef, useState } from "preact/hooks";
-import type { Move } from "../../../../course/figures/playback/data.ts";
+import type { Move } from "../../../../course/figures/index.ts";
 import type { JudgedCase } from "../../host/exercises.ts";
 import type { ExerciseModel, Finding, ExerciseProps } from "../model/exercise.ts";
 import { mountPlayer } from "../player/mount.tsx";

@@ -4,7 +4,7 @@ import { useHost } from "../ui/loading.tsx";
 import { hinglish, readingLanguage, say } from "../ui/reading-language.ts";
 import { Button } from "../ui/controls.tsx";
 import { useMemo } from "preact/hooks";
-import { createMarkdown } from "../../../../notebook/ipynb/markdown.ts";
+import { createMarkdown } from "../../../../notebook/ipynb/browser.ts";
 import { safeHtml } from "../outputs/sanitize.ts";
 import type { ExerciseProps } from "../model/exercise.ts";
 

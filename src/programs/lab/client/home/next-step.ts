@@ -1,7 +1,7 @@
 import type { Course, ExerciseSummary, LessonSummary } from "../../host/lessons.ts";
 import { lessonsOn, wholeCourse, type CoursePath } from "../../shared/paths.ts";
 import type { Start } from "../../front/text.ts";
-import { wholeMinutes } from "../../../../notebook/ipynb/study-time.ts";
+import { wholeMinutes } from "../../../../notebook/ipynb/browser.ts";
 import { exerciseAddress, isSite, lessonAddress } from "../address.ts";
 
 /** Something to do on the way through the course. */

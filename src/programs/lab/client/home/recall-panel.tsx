@@ -6,6 +6,7 @@ import { QuestionForm } from "../question/question-form.tsx";
 import { Link, Button } from "../ui/controls.tsx";
 import { useHost } from "../ui/loading.tsx";
 import { hinglish, readingLanguage } from "../ui/reading-language.ts";
+import { formatList } from "../../../../text/index.ts";
 
 interface Props {
   readonly day: Day;
@@ -125,5 +126,5 @@ function sentenceOn({ day, titles }: NextRecall, today: Day): string {
   const when = days === 1 ? "Tomorrow" : `In ${days} days`;
   const what = titles.length === 1 ? "one question comes back" : `${titles.length} questions come back`;
   const lessons = [...new Set(titles)].map((title) => `“${title}”`);
-  return `${when}, ${what}, from ${new Intl.ListFormat("en").format(lessons)}.`;
+  return `${when}, ${what}, from ${formatList(lessons)}.`;
 }

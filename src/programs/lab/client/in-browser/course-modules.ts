@@ -2,23 +2,23 @@
 
 /** The modules of the course that run anywhere, each loaded when a cell imports it. */
 const modules: Readonly<Record<string, () => Promise<object>>> = {
-  paxoslab: async () => import("../../../../index.ts"),
-  "paxoslab/core": async () => import("../../../../protocols/core/index.ts"),
-  "paxoslab/properties": async () => import("../../../../protocols/properties/index.ts"),
-  "paxoslab/sim": async () => import("../../../../engine/sim/index.ts"),
-  "paxoslab/monitoring": async () => import("../../../../engine/monitoring/index.ts"),
-  "paxoslab/check": async () => import("../../../../engine/check/index.ts"),
-  "paxoslab/scenarios": async () => import("../../../../course/scenarios/index.ts"),
-  "paxoslab/figures": async () => import("../../../../course/figures/index.ts"),
-  "paxoslab/player": async () => import("../../../../course/player/index.ts"),
+  paxoslab: async () => import("../../../../api/index.ts"),
+  "paxoslab/core": async () => import("../../../../api/core.ts"),
+  "paxoslab/properties": async () => import("../../../../api/properties.ts"),
+  "paxoslab/sim": async () => import("../../../../api/sim.ts"),
+  "paxoslab/monitoring": async () => import("../../../../api/monitoring.ts"),
+  "paxoslab/check": async () => import("../../../../api/check.ts"),
+  "paxoslab/scenarios": async () => import("../../../../api/scenarios.ts"),
+  "paxoslab/figures": async () => import("../../../../api/figures.ts"),
+  "paxoslab/player": async () => import("../../../../api/player.ts"),
 };
 
 /** What takes too long while a slider moves, and cells of the static site can import as well. */
 const slowModules: typeof modules = {
-  "paxoslab/verify": async () => import("../../../../course/verify/index.ts"),
-  "paxoslab/trial": async () => import("../../../../course/trial/index.ts"),
-  "paxoslab/experiments": async () => import("../../../../course/experiments/index.ts"),
-  "paxoslab/wire": async () => import("../../../../engine/wire/index.ts"),
+  "paxoslab/verify": async () => import("../../../../api/verify.ts"),
+  "paxoslab/trial": async () => import("../../../../api/trial.ts"),
+  "paxoslab/experiments": async () => import("../../../../api/experiments.ts"),
+  "paxoslab/wire": async () => import("../../../../api/wire.ts"),
   "paxoslab/study": async () => (await import("./study.ts")).studyWith(courseModule),
   "node:crypto": async () => ({
     ...(await import("./node/crypto.ts")),
@@ -26,8 +26,7 @@ const slowModules: typeof modules = {
   }),
 };
 
-const protocols = import.meta.glob<object>("../../../../protocols/*/index.ts");
-const systems = import.meta.glob<object>("../../../../course/systems/*/index.ts");
+const protocolsAndSystems = import.meta.glob<object>("../../../../api/{protocols,systems}/**/*.ts");
 
 /** What cells can import while a slider moves. */
 export const quickModule = async (specifier: string): Promise<object> => importModule(specifier, modules);
@@ -38,12 +37,8 @@ export const courseModule = async (specifier: string): Promise<object> =>
 
 /** @throws Error in a sentence if the module needs more than a browser has. */
 async function importModule(specifier: string, known: typeof modules): Promise<object> {
-  const protocol = /^paxoslab\/protocols\/([\w-]+)$/.exec(specifier)?.[1];
-  const system = /^paxoslab\/systems\/([\w-]+)$/.exec(specifier)?.[1];
   const load =
-    known[specifier] ??
-    protocols[`../../../../protocols/${protocol}/index.ts`] ??
-    systems[`../../../../course/systems/${system}/index.ts`];
+    known[specifier] ?? protocolsAndSystems[`${specifier.replace(/^paxoslab/, "../../../../api")}.ts`];
   if (load === undefined) throw new Error(`“${specifier}” is there in the kernel only.`);
   return load();
 }

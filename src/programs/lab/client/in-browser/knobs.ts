@@ -3,19 +3,20 @@ import { quickModule } from "./course-modules.ts";
 import { CellOutputs } from "../../../../notebook/kernel/host/cell-outputs.ts";
 import { CellProcess } from "./kernel/cell-process.ts";
 import type { LoadModule } from "./kernel/modules.ts";
-import { diagramMime, type Diagram } from "../../../../course/figures/diagram.ts";
 import {
+  diagramMime,
+  type Diagram,
   displayOf,
   spaceTime,
   withDisplay,
   type MimeBundle,
   type SpaceTimeFigure,
   type SpaceTimeOptions,
+  tellChanges,
+  tellResult,
+  viewOf,
 } from "../../../../course/figures/index.ts";
-import { tellChanges, tellResult } from "../../../../course/figures/space-time/changes.ts";
-import { viewOf } from "../../../../course/figures/space-time/view.ts";
-import type { Trace } from "../../../../engine/sim/index.ts";
-import { whatIf, type Change } from "../../../../engine/sim/what-if.ts";
+import { type Trace, whatIf, type Change } from "../../../../engine/sim/index.ts";
 
 /** Runs a cell again and again, while its knobs turn. What it needs of earlier cells runs once. */
 class CellRunner {

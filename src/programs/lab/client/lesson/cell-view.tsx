@@ -1,6 +1,5 @@
 import { useEffect, useErrorBoundary, useLayoutEffect, useMemo, useRef } from "preact/hooks";
-import type { Heading } from "../../../../notebook/ipynb/markdown.ts";
-import { foldedTitle } from "../../../../notebook/ipynb/types.ts";
+import { type Heading, foldedTitle, withoutAnswer } from "../../../../notebook/ipynb/browser.ts";
 import type { CellModel, CodeCellModel } from "../model/cell.ts";
 import type { LessonModel } from "../model/lesson.ts";
 import { useIdle, whenIdle, useIsNear } from "../ui/hooks.ts";
@@ -8,7 +7,6 @@ import { hugeCell, isHuge } from "../../shared/cells.ts";
 import { CodeCell } from "./code-cell.tsx";
 import { MarkdownCell } from "./markdown-cell.tsx";
 import { TextConflict } from "./notices.tsx";
-import { withoutAnswer } from "../../../../notebook/ipynb/question.ts";
 import { useSignal, type ReadonlySignal } from "@preact/signals";
 import type { CellProps } from "./cell-actions.tsx";
 import { openingOf } from "../ui/place.ts";

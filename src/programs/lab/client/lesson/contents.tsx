@@ -1,7 +1,7 @@
 import { computed, type ReadonlySignal, useComputed, useSignal } from "@preact/signals";
 import { say } from "../ui/reading-language.ts";
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
-import type { Heading } from "../../../../notebook/ipynb/markdown.ts";
+import { type Heading, wholeMinutes } from "../../../../notebook/ipynb/browser.ts";
 import type { ExerciseSummary, LessonSummary } from "../../host/lessons.ts";
 import { lessonAddress, sectionAt } from "../address.ts";
 import { headerHeight, currentPlace } from "../ui/place.ts";
@@ -9,7 +9,6 @@ import { Link } from "../ui/controls.tsx";
 import { numberText } from "../../shared/paths.ts";
 import { useMedia, useListeners } from "../ui/hooks.ts";
 import { sectionsOf, type Section } from "./sections.ts";
-import { wholeMinutes } from "../../../../notebook/ipynb/study-time.ts";
 import type { LessonModel } from "../model/lesson.ts";
 import { outlineOf } from "./prose.ts";
 import { focusOf } from "./keys.ts";

@@ -1,6 +1,7 @@
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { signal } from "@preact/signals";
 import type { LessonModel } from "../model/lesson.ts";
+import { escapeRegExp } from "../../../../text/index.ts";
 import { cellElement, editorOf, select } from "./focus.ts";
 import type { CellModel } from "../model/cell.ts";
 import { Button } from "../ui/controls.tsx";
@@ -193,7 +194,7 @@ interface Match {
 /** All places in the lesson, in its order. Capitals do not matter. */
 function findIn(cells: readonly CellModel[], text: string): readonly Match[] {
   if (text === "") return [];
-  const pattern = new RegExp(text.replaceAll(/[\\^$.*+?()[\]{}|]/g, "\\$&"), "giu");
+  const pattern = new RegExp(escapeRegExp(text), "giu");
   return cells.flatMap((cell) =>
     partsOf(cell).flatMap(([part, content]) =>
       [...content.matchAll(pattern)].map(({ 0: { length }, index }) => ({

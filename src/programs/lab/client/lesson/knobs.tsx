@@ -1,7 +1,6 @@
 import { useComputed } from "@preact/signals";
 import { useLayoutEffect, useRef } from "preact/hooks";
-import type { Knob, KnobValue } from "../../../../course/figures/index.ts";
-import { tellKnob, valueOf } from "../../../../course/figures/knobs/knob.ts";
+import { type Knob, type KnobValue, tellKnob, valueOf } from "../../../../course/figures/index.ts";
 import type { CodeCellModel } from "../model/cell.ts";
 import { knobsIn } from "../outputs/parse.ts";
 import { Button } from "../ui/controls.tsx";

@@ -1,6 +1,6 @@
 import type { VNode } from "preact";
 import { useMemo } from "preact/hooks";
-import type { Heading } from "../../../../notebook/ipynb/markdown.ts";
+import type { Heading, Question } from "../../../../notebook/ipynb/browser.ts";
 import { exerciseAt, lessonAt } from "../address.ts";
 import { useEditors } from "../editor/late.ts";
 import { isLearners, isOpenGame, type ProseCellModel, isUnderWay } from "../model/cell.ts";
@@ -10,7 +10,6 @@ import { renderProse } from "./prose.ts";
 import { RestoreCellButton, CellActions, type CellProps } from "./cell-actions.tsx";
 import { write } from "./commands.ts";
 import { explainTerm, withTerms } from "./terms.ts";
-import type { Question } from "../../../../notebook/ipynb/question.ts";
 import { QuestionForm } from "../question/question-form.tsx";
 import { answerTo, commit, openQuestion, settlingCells } from "../question/settling.ts";
 

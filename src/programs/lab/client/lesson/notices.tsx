@@ -2,7 +2,7 @@ import type { LessonModel } from "../model/lesson.ts";
 import { Enter, useHost } from "../ui/loading.tsx";
 import { LostWithPage } from "../ui/work-file.tsx";
 import { Button } from "../ui/controls.tsx";
-import { keptPrefixes } from "../../../../notebook/ipynb/types.ts";
+import { keptPrefixes } from "../../../../notebook/ipynb/browser.ts";
 import { useEditors } from "../editor/late.ts";
 import { type CellModel, cellModel, type CodeCellModel } from "../model/cell.ts";
 import { select } from "./focus.ts";

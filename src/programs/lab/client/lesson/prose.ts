@@ -1,5 +1,5 @@
 import type { ReadonlySignal } from "@preact/signals";
-import { createMarkdown, slugger, titlesIn, type Heading } from "../../../../notebook/ipynb/markdown.ts";
+import { createMarkdown, slugger, titlesIn, type Heading } from "../../../../notebook/ipynb/browser.ts";
 import type { CellModel, ProseCellModel } from "../model/cell.ts";
 import { isHuge } from "../../shared/cells.ts";
 import { safeHtml } from "../outputs/sanitize.ts";

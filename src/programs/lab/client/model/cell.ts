@@ -1,11 +1,15 @@
 import { computed, signal, type ReadonlySignal, type Signal } from "@preact/signals";
-import { isLearnersId, learnerPrefix } from "../../../../notebook/ipynb/types.ts";
-import { readQuestion, type Question } from "../../../../notebook/ipynb/question.ts";
+import {
+  isLearnersId,
+  learnerPrefix,
+  readQuestion,
+  type Question,
+} from "../../../../notebook/ipynb/browser.ts";
 import type { Answer, CodeCell, LessonCell, Output, ProseCell, SavedRun } from "../../host/lessons.ts";
 import { noOutputs, type OutputState } from "../outputs/reduce.ts";
 import { readingLanguage } from "../ui/reading-language.ts";
 import type { KnobValues } from "../../../../course/figures/index.ts";
-import type { Change } from "../../../../engine/sim/what-if.ts";
+import type { Change } from "../../../../engine/sim/index.ts";
 
 /** Where a code cell's execution stands. */
 export type RunState =

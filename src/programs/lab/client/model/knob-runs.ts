@@ -1,6 +1,5 @@
-import type { KnobValue } from "../../../../course/figures/index.ts";
-import { diagramMime, type Diagram } from "../../../../course/figures/diagram.ts";
-import type { Change } from "../../../../engine/sim/what-if.ts";
+import { type KnobValue, diagramMime, type Diagram } from "../../../../course/figures/index.ts";
+import type { Change } from "../../../../engine/sim/index.ts";
 import type { CellMessage, CellOutcome, CellRun, RunReply, RunRequest } from "../../host/kernel.ts";
 import type { MimeBundle, Output } from "../../host/lessons.ts";
 import { applyMessage, noOutputs } from "../outputs/reduce.ts";

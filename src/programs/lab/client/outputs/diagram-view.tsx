@@ -7,9 +7,11 @@ import {
   logStyle,
   narrowStyle,
   style,
-} from "../../../../course/figures/styles.ts";
-import { diagramMime, type Diagram, tipStyle } from "../../../../course/figures/diagram.ts";
-import type { Change } from "../../../../engine/sim/what-if.ts";
+  diagramMime,
+  type Diagram,
+  tipStyle,
+} from "../../../../course/figures/index.ts";
+import type { Change } from "../../../../engine/sim/index.ts";
 import type { MimeBundle } from "../../host/lessons.ts";
 import { useWidth } from "../ui/use-width.ts";
 import { LiveDiagram } from "./live-diagram.ts";

@@ -1,6 +1,5 @@
 import { useLayoutEffect, useMemo, useRef, useEffect, useState } from "preact/hooks";
-import type { Playback } from "../../../../course/figures/playback/data.ts";
-import { judgedStyle, runsStyle, verdictStyle } from "../../../../course/figures/verdict-style.ts";
+import { type Playback, judgedStyle, runsStyle, verdictStyle } from "../../../../course/figures/index.ts";
 import { mountPlayer } from "../player/mount.tsx";
 import { sanitize } from "./sanitize.ts";
 import { frameAddress } from "../address.ts";

@@ -1,4 +1,4 @@
-import type { Change } from "../../../../engine/sim/what-if.ts";
+import type { Change } from "../../../../engine/sim/index.ts";
 
 type Target = SVGElement & { readonly dataset: DOMStringMap };
 

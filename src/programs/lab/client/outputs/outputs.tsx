@@ -3,16 +3,14 @@ import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import type { ErrorOutput, MimeBundle, Output } from "../../host/lessons.ts";
 import { type OutputState, excerpt } from "./reduce.ts";
 import { knobOf, tracebackParts, type FrameLine, type TracebackPart, bestMime, mimeText } from "./parse.ts";
-import { createMarkdown, highlightCode } from "../../../../notebook/ipynb/markdown.ts";
-import { diagramMime } from "../../../../course/figures/diagram.ts";
+import { createMarkdown, highlightCode, overwriteLines } from "../../../../notebook/ipynb/browser.ts";
+import { diagramMime } from "../../../../course/figures/index.ts";
 import { CourseHtml, hasPlayer, FramedHtml } from "./isolated-html.tsx";
 import { DiagramView } from "./diagram-view.tsx";
 import { PlotlyFigure } from "./plotly-figure.tsx";
 import { sanitize, safeHtml } from "./sanitize.ts";
-import { plotlyMime } from "../../../../notebook/kernel/worker/display/plotly.ts";
-import { addTableControls, tableIn } from "../../../../notebook/kernel/worker/display/table-controls.ts";
+import { plotlyMime, addTableControls, tableIn } from "../../../../notebook/kernel/worker/display/browser.ts";
 import Anser from "anser";
-import { overwriteLines } from "../../../../notebook/ipynb/terminal-lines.ts";
 import { Button } from "../ui/controls.tsx";
 
 /** A cell draws this many outputs until the reader asks for all. */

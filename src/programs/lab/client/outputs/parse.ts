@@ -1,7 +1,6 @@
-import { plotlyMime, tracesBeyondCartesian } from "../../../../notebook/kernel/worker/display/plotly.ts";
+import { plotlyMime, tracesBeyondCartesian } from "../../../../notebook/kernel/worker/display/browser.ts";
 import type { MimeBundle, Output } from "../../host/lessons.ts";
-import type { Knob } from "../../../../course/figures/index.ts";
-import { knobMime } from "../../../../course/figures/knobs/knob.ts";
+import { type Knob, knobMime } from "../../../../course/figures/index.ts";
 import type { LayoutAxis } from "plotly.js";
 
 /** Richest first: a figure that can be hovered beats its picture, a picture beats its description. */

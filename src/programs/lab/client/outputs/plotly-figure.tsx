@@ -3,7 +3,7 @@ import type { Config, Data, Layout } from "plotly.js";
 import plotlyAddress from "plotly.js-cartesian-dist-min/plotly-cartesian.min.js?url";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { useMedia, NearViewport, whenLongIdle } from "../ui/hooks.ts";
-import { withTitleObjects } from "../../../../notebook/kernel/worker/display/plotly.ts";
+import { withTitleObjects } from "../../../../notebook/kernel/worker/display/browser.ts";
 import { withRoomForLabels } from "./parse.ts";
 
 interface Figure {

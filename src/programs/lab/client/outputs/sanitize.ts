@@ -4,7 +4,7 @@ import {
   allowedTags,
   classesIn,
   sanitizeAttribute,
-} from "../../../../notebook/ipynb/html/sanitize-rules.ts";
+} from "../../../../notebook/ipynb/browser.ts";
 import { addressOfExercise, addressOfNotebook, lessonAt, picturesAddress } from "../address.ts";
 
 /** HTML that stays in its place, and whether it still looks as it was meant to. */

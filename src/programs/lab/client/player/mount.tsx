@@ -1,5 +1,5 @@
 import { render } from "preact";
-import type { Playback } from "../../../../course/figures/playback/data.ts";
+import type { Playback } from "../../../../course/figures/index.ts";
 import { Player, type PlayerProps } from "./player.tsx";
 import css from "./player.css?inline";
 

@@ -1,7 +1,7 @@
 /** What stands beside the diagram: what the learner decides, what has come of it, and what each node knows. */
 import { useState } from "preact/hooks";
-import type { Ending, Move, Playback, Fact, PlayerCard } from "../../../../course/figures/playback/data.ts";
-import { count } from "../../../../course/figures/words.ts";
+import type { Ending, Move, Playback, Fact, PlayerCard } from "../../../../course/figures/index.ts";
+import { formatCount } from "../../../../text/index.ts";
 import { cardAt, type Walk } from "./walk.ts";
 
 const signs = { broken: "✗", good: "✓", undecided: "…" } as const;
@@ -132,7 +132,7 @@ export function Cards({ playback, walk, step }: Props) {
           </section>
         );
       })}
-      {others > 0 && <p class="others">and {count(others, "more node")}</p>}
+      {others > 0 && <p class="others">and {formatCount(others, "more node")}</p>}
     </div>
   );
 }

@@ -1,10 +1,15 @@
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
-import type { Ending, Move, Playback } from "../../../../course/figures/playback/data.ts";
+import {
+  type Ending,
+  type Move,
+  type Playback,
+  drawSteps,
+  type SteppedRun,
+} from "../../../../course/figures/index.ts";
 import { formatDuration } from "../../../../protocols/core/index.ts";
 import { Cards, Coloured, Events, Outcome, Question, Riddle } from "./panels.tsx";
 
 import { ruleText, situationAt, walkThrough, type Answer, type Choices } from "./walk.ts";
-import { drawSteps, type SteppedRun } from "../../../../course/figures/space-time/by-steps.ts";
 import { useWidth } from "../ui/use-width.ts";
 
 export interface PlayerProps {

@@ -1,5 +1,6 @@
 import { defineConfig } from "vite";
 import { inlineLicences } from "../../../../../dev/licences.ts";
+import { treeshake } from "../../../../../dev/side-effects.ts";
 import { browserTargets } from "../../host/browsers.ts";
 
 /** The player as one script, which outputs of notebooks bring along for pages that do not have it. */
@@ -10,6 +11,7 @@ export default defineConfig({
     outDir: "dist/programs/lab/player",
     reportCompressedSize: false,
     target: [...browserTargets],
+    rolldownOptions: { treeshake },
     lib: {
       entry: "src/programs/lab/client/player/embedded.ts",
       formats: ["iife"],

@@ -1,10 +1,4 @@
-import type {
-  Ending,
-  Move,
-  Playback,
-  PlayerCard,
-  Situation,
-} from "../../../../course/figures/playback/data.ts";
+import type { Ending, Move, Playback, PlayerCard, Situation } from "../../../../course/figures/index.ts";
 
 /** Which move was taken after so many steps, where it was not the first. */
 export type Choices = ReadonlyMap<number, number>;

@@ -1,7 +1,7 @@
 import type { ComponentChildren } from "preact";
 import { say } from "../ui/reading-language.ts";
 import { useEffect, useRef } from "preact/hooks";
-import type { Question } from "../../../../notebook/ipynb/question.ts";
+import type { Question } from "../../../../notebook/ipynb/browser.ts";
 import { renderLine, renderProse } from "../lesson/prose.ts";
 import { Button } from "../ui/controls.tsx";
 

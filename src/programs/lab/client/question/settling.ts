@@ -1,6 +1,6 @@
 import { effect, signal, untracked } from "@preact/signals";
 import { useEffect } from "preact/hooks";
-import { titlesIn } from "../../../../notebook/ipynb/markdown.ts";
+import { titlesIn } from "../../../../notebook/ipynb/browser.ts";
 import type { Answer } from "../../host/lessons.ts";
 import { dayOf } from "../../shared/recall-memory.ts";
 import {

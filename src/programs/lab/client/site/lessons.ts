@@ -2,10 +2,13 @@ import type { PageHost } from "../../host/host.ts";
 import { digestOf } from "../../shared/copy.ts";
 import { backupFile, isBackupOf } from "../../shared/work-file.ts";
 import { lessonNamed } from "../../shared/former-names.ts";
-import type { Notebook } from "../../../../notebook/ipynb/types.ts";
-import type { Translated, Translation } from "../../../../notebook/ipynb/lesson.ts";
-import { parseNotebook } from "../../../../notebook/ipynb/parse.ts";
-import { serializeNotebook } from "../../../../notebook/ipynb/serialize.ts";
+import {
+  type Notebook,
+  type Translated,
+  type Translation,
+  parseNotebook,
+  serializeNotebook,
+} from "../../../../notebook/ipynb/browser.ts";
 import {
   changeFile,
   readFile,

@@ -1,6 +1,6 @@
 import { useEffect, useState } from "preact/hooks";
 import { nullable, string } from "valibot";
-import { fileLimits, requireJsonLimits, requireSize } from "../../../../notebook/files/limits.ts";
+import { fileLimits, requireJsonLimits, requireSize } from "../../../../notebook/files/browser.ts";
 import { homeAddress } from "../address.ts";
 import { keep, kept } from "../model/browser-store.ts";
 import { announceArrival } from "../model/tabs.ts";

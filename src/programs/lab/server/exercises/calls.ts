@@ -3,7 +3,7 @@ import { dirname, join } from "node:path";
 import { PassThrough } from "node:stream";
 import type { FastifyInstance } from "fastify";
 import { catalogue, type CatalogueEntry } from "../../../../course/judge/catalogue.ts";
-import { initialTypesMode } from "../../../../notebook/kernel/service/types-mode.ts";
+import { initialTypesMode } from "../../../../notebook/kernel/service/index.ts";
 import {
   afterAttempt,
   checkFile,

@@ -1,9 +1,11 @@
 import type { Diagnostic, Position } from "vscode-languageserver-types";
-import { offsetAt } from "../../../../notebook/kernel/language/position.ts";
-import { complete } from "../../../../notebook/kernel/service/completion.ts";
-import { inspect } from "../../../../notebook/kernel/service/inspection.ts";
-import { LanguageService } from "../../../../notebook/kernel/service/service.ts";
-import { linesInFront } from "../../../../notebook/kernel/service/notebook.ts";
+import { offsetAt } from "../../../../notebook/kernel/language/index.ts";
+import {
+  complete,
+  inspect,
+  LanguageService,
+  linesInFront,
+} from "../../../../notebook/kernel/service/index.ts";
 import type { Completions, Explanation, TypeProblem } from "../../host/kernel.ts";
 
 /** How long a compiler waits for the next question, in milliseconds. */

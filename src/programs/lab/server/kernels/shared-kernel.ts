@@ -9,7 +9,7 @@ import {
   type Message,
   type RequestChannel,
 } from "../../../../notebook/kernel/client/index.ts";
-import { newMessage } from "../../../../notebook/kernel/messaging/message.ts";
+import { newMessage } from "../../../../notebook/kernel/messaging/index.ts";
 import { HttpError } from "../http.ts";
 import { Executions } from "../../shared/executions.ts";
 

@@ -16,8 +16,9 @@ import {
   moveFile,
   SerialQueue,
   writeAtomically,
+  LimitError,
+  maxCellsInPage,
 } from "../../../../notebook/files/index.ts";
-import { LimitError, maxCellsInPage } from "../../../../notebook/files/limits.ts";
 import { handedOut } from "../../../study/index.ts";
 import { packageRoot } from "../../../study/package-root.ts";
 import { searchIndex } from "../../front/search-index.ts";

@@ -1,6 +1,6 @@
 import type { Stats } from "node:fs";
 import { stat } from "node:fs/promises";
-import { fileLimits, isDeeperThan, maxJsonDepth, tooDeep } from "../../../../notebook/files/limits.ts";
+import { fileLimits, isDeeperThan, maxJsonDepth, tooDeep } from "../../../../notebook/files/index.ts";
 import type { FastifyInstance } from "fastify";
 import {
   NotebookFormatError,

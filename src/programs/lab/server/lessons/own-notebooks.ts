@@ -8,15 +8,16 @@ import {
   reasonOf,
   SerialQueue,
   writeAtomically,
+  textDigest,
 } from "../../../../notebook/files/index.ts";
-import { textDigest } from "../../../../notebook/files/text.ts";
 import {
   serializeNotebook,
   withIds,
   writeNotebook,
   type Notebook,
+  isLearnersId,
+  learnerPrefix,
 } from "../../../../notebook/ipynb/index.ts";
-import { isLearnersId, learnerPrefix } from "../../../../notebook/ipynb/types.ts";
 import type { Calls } from "../../host/calls.ts";
 import type { SaveOutcome } from "../../host/host.ts";
 import type { Lesson, LessonCell, SaveRequest } from "../../host/lessons.ts";

@@ -3,13 +3,20 @@ import type { LockOperation } from "./lock.ts";
 import type { QueueOperation } from "./queue.ts";
 import type { RegisterOperation } from "./register.ts";
 
-export * from "./account-book.ts";
-export * from "./key-value.ts";
-export * from "./lock.ts";
-export * from "./queue.ts";
-export * from "./register.ts";
-export * from "./set.ts";
-export * from "./transactions.ts";
+export {
+  type BookOperation,
+  type BookResult,
+  accountBook,
+  type LedgerOperation,
+  type LedgerResult,
+  ledger,
+} from "./account-book.ts";
+export { type KeyValueOperation, type KeyValueResult, keyValueMap } from "./key-value.ts";
+export { type LockOperation, type LockResult, type LockState, locks } from "./lock.ts";
+export { type QueueOperation, type QueueResult, fifoQueue } from "./queue.ts";
+export { type RegisterOperation, type RegisterResult, register } from "./register.ts";
+export { type SetOperation, type SetResult, growingSet, sortedElements } from "./set.ts";
+export { type TransactionStep, type Transaction, transactions } from "./transactions.ts";
 
 /** What each client asks for, one operation after the other. */
 type Calls<Operation> = Readonly<Record<"client A" | "client B", readonly Operation[]>>;

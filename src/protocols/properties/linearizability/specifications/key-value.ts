@@ -21,7 +21,10 @@ export type KeyValueOperation = OfKey &
 /** A get returns the value, or null if there is none; a cas returns whether it put; all others return "ok". */
 export type KeyValueResult = string | null | boolean;
 
-/** A map from keys to texts. Each key is an object of its own, whose state is its text, or null. */
+/**
+ * The sequential specification of a map from keys to strings. Each key is checked as a separate object, whose state
+ * is its value or null.
+ */
 export const keyValueMap: SequentialSpecification<string | null, KeyValueOperation, KeyValueResult> = {
   name: "key-value map",
   initial: () => null,

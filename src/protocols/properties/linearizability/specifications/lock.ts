@@ -18,9 +18,8 @@ export interface LockState {
 }
 
 /**
- * Named locks, each with an owner and the fencing tokens 1, 2, 3 …
- *
- * An owner keeps its lock until it releases it. An acquire of a held lock is refused, even to its owner.
+ * The sequential specification of named locks with fencing tokens 1, 2, 3 and so on. A lock is held until its owner
+ * releases it, and is not reentrant.
  */
 export const locks: SequentialSpecification<LockState, LockOperation, LockResult> = {
   name: "lock",

@@ -8,7 +8,7 @@ export type QueueOperation<Item> =
 /** An enqueue returns "ok"; a dequeue returns the item, or null if the queue is empty. */
 export type QueueResult<Item> = Item | null | "ok";
 
-/** Named queues, first in, first out. (The running example of Herlihy and Wing.) */
+/** The sequential specification of named FIFO queues, the running example of Herlihy and Wing. */
 export function fifoQueue<Item>(): SequentialSpecification<
   readonly Item[],
   QueueOperation<Item>,

@@ -10,7 +10,7 @@ export type RegisterOperation<Value> =
 /** A read returns the value, a cas whether it wrote, a write "ok". */
 export type RegisterResult<Value> = Value | boolean | "ok";
 
-/** A single cell that is read and written. */
+/** The sequential specification of a register with read, write and compare-and-set. */
 export function register<Value>(
   initial: Value,
 ): SequentialSpecification<Value, RegisterOperation<Value>, RegisterResult<Value>> {

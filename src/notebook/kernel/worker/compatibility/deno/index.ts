@@ -1,12 +1,108 @@
 // The global `Deno` of cells: what notebooks for Deno's kernel use of it, with Node's functions behind it.
-export * from "./files.ts";
-export * from "./open-files.ts";
-export * from "./system.ts";
-export * from "./command.ts";
-export * from "./serve.ts";
-export * from "./test.ts";
-export * as errors from "./errors.ts";
-export * as jupyter from "./jupyter.ts";
+import * as errors from "./errors.ts";
+import * as jupyter from "./jupyter.ts";
+
+export {
+  type WriteFileOptions,
+  type ReadFileOptions,
+  readTextFile,
+  readTextFileSync,
+  readFile,
+  readFileSync,
+  writeTextFile,
+  writeTextFileSync,
+  writeFile,
+  writeFileSync,
+  type RemoveOptions,
+  remove,
+  removeSync,
+  copyFile,
+  copyFileSync,
+  renameSync,
+  rename,
+  truncateSync,
+  truncate,
+  chmodSync,
+  chmod,
+  chownSync,
+  chown,
+  utimeSync,
+  utime,
+  type FileInfo,
+  statSync,
+  stat,
+  lstatSync,
+  lstat,
+  infoOf,
+  type DirEntry,
+  readDirSync,
+  readDir,
+  type MkdirOptions,
+  mkdirSync,
+  mkdir,
+  type MakeTempOptions,
+  makeTempDirSync,
+  makeTempDir,
+  makeTempFileSync,
+  makeTempFile,
+  realPathSync,
+  realPath,
+  readLinkSync,
+  readLink,
+  linkSync,
+  link,
+  type SymlinkOptions,
+  symlinkSync,
+  symlink,
+} from "./files.ts";
+export { type OpenOptions, SeekMode, FsFile, openSync, open, createSync, create } from "./open-files.ts";
+export {
+  env,
+  args,
+  pid,
+  ppid,
+  exitCode,
+  noColor,
+  mainModule,
+  cwd,
+  chdir,
+  umask,
+  consoleSize,
+  execPath,
+  exit,
+  hostname,
+  osRelease,
+  osUptime,
+  loadavg,
+  uid,
+  gid,
+  memoryUsage,
+  kill,
+  isatty,
+  systemMemoryInfo,
+  build,
+  version,
+  type InspectOptions,
+  inspect,
+  stdout,
+  stderr,
+  stdin,
+  permissions,
+} from "./system.ts";
+export {
+  type CommandOptions,
+  type CommandStatus,
+  type CommandOutput,
+  Command,
+  spawn,
+  spawnAndWait,
+  spawnAndWaitSync,
+  ChildProcess,
+  type SubprocessReadableStream,
+} from "./command.ts";
+export { type NetAddress, type ServeOptions, type HttpServer, serve } from "./serve.ts";
+export { type TestContext, type TestBody, type TestOptions, type TestDefinition, test } from "./test.ts";
+export { errors, jupyter };
 
 /** @returns a function that says what to use in its place. */
 function absent(name: string, substitute: string): (...args: readonly unknown[]) => never {

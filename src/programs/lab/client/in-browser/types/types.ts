@@ -145,10 +145,8 @@ const options: ts.CompilerOptions = {
   skipLibCheck: true,
   types: [],
   paths: {
-    paxoslab: ["/course/index.d.ts"],
-    "paxoslab/protocols/*": ["/course/protocols/*/index.d.ts"],
-    "paxoslab/systems/*": ["/course/course/systems/*/index.d.ts"],
-    "paxoslab/*": ["protocols", "engine", "course", "programs"].map((wing) => `/course/${wing}/*/index.d.ts`),
+    paxoslab: ["/course/api/index.d.ts"],
+    "paxoslab/*": ["/course/api/*.d.ts"],
   },
 };
 

@@ -1,5 +1,5 @@
 import { isScalar, visit, type Document, type ParseOptions, type SchemaOptions } from "yaml";
-import { parseYamlDocument } from "./yaml-document.ts";
+import { parseYamlDocument } from "./document.ts";
 
 /** Parses YAML that a person wrote, or JSON. @throws RangeError that says what is wrong, and how to write it. */
 export function parseYaml(text: string, options: ParseOptions & SchemaOptions = {}): unknown {

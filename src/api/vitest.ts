@@ -1,0 +1,4 @@
+import "../course/vitest/index.ts";
+
+// Supported
+export type { ToHoldOptions } from "../course/vitest/index.ts";

@@ -1,0 +1,22 @@
+/** The game that a class plays together: its moves, views and saved form. */
+export { Evening } from "./evening.ts";
+export {
+  eveningKinds,
+  scripts,
+  type EveningMove,
+  type EveningSetup,
+  type Press,
+  type Reply,
+  beliefs,
+  plans,
+  presses,
+  type EveningKind,
+  type SavedEvening,
+  eveningFormat,
+  pressSchema,
+  replySchema,
+  wardCount,
+} from "./moves.ts";
+export { EveningError, openEvening, requireFormat } from "./saved.ts";
+export { boardView, wardView, type BoardView, type WardView, type WardDot } from "./views.ts";
+export { review } from "./review.ts";

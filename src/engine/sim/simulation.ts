@@ -1,0 +1,279 @@
+import {
+  createRandom,
+  sameData,
+  type Duration,
+  type Effect,
+  type NodeId,
+  type Random,
+  type Time,
+  type TimerSpan,
+  type Vocabulary,
+  type CrashBefore,
+  type MessageFault,
+  type NetworkFault,
+  type NodeFault,
+} from "../../protocols/core/index.ts";
+import { Cluster, type Environment, type Referee } from "./cluster.ts";
+import { normalised } from "./copy.ts";
+import {
+  allOf,
+  type Arrival,
+  type ClientRequest,
+  type Pending,
+  type Queue,
+  type Sent,
+  type WorkDone,
+} from "./event-queue.ts";
+import type { Host } from "./host.ts";
+import { calmNetwork } from "./network.ts";
+import { ProgressGuard, usualStepLimit, type Progress } from "./progress/guard.ts";
+import { outlookFor } from "./progress/outlook.ts";
+import { RequestQueues } from "./request-queues.ts";
+import { report, type Ending, type Run } from "./run.ts";
+import { namesOf, nounFor, requireSoundAction, type Setup } from "./setup.ts";
+import { asPending, CountedRules, scheduleOrder, Timetable } from "./timetable.ts";
+import type { Decided } from "./trace.ts";
+import { Partitions, Transport } from "./transport.ts";
+import { InputProcessor } from "./work.ts";
+
+/** An environment that draws latencies, losses and timers from the seed. */
+export class Simulation<V extends Vocabulary> implements Environment<V> {
+  readonly #setup: Setup<V>;
+  readonly #names: readonly string[];
+  readonly #cluster: Cluster<V>;
+  readonly #eventQueue: Queue<Pending<V>>;
+  readonly #partitions = new Partitions();
+  readonly #waitingRequests = new RequestQueues<V>();
+  readonly #transport: Transport;
+  readonly #timerRandom: Random;
+  readonly #crashRules: CountedRules<CrashBefore<V>, Effect<V>>;
+  readonly #messageFaults: CountedRules<MessageFault<V>, Sent<V>>;
+  readonly #timetable: Timetable<V>;
+  readonly #processor: InputProcessor<V>;
+  readonly #guard: ProgressGuard<V>;
+  #order = 0;
+
+  constructor(setup: Setup<V>, queue: Queue<Pending<V>>) {
+    const random = createRandom(setup.seed);
+    let choices: Random | undefined;
+    this.#setup = setup;
+    this.#eventQueue = queue;
+    this.#names = namesOf(setup.nodes);
+    const { network = calmNetwork } = setup;
+    this.#transport = new Transport(network, this.#partitions, this.#names.length, random.fork());
+    this.#timerRandom = random.fork();
+    this.#crashRules = new CountedRules(
+      setup.crashBefore,
+      (rule, node, effect) => rule.node === node && rule.effect(effect),
+    );
+    this.#messageFaults = new CountedRules(
+      setup.messageFaults,
+      (fault, from, { to, message }) =>
+        fault.from === from && fault.to === to && sameData(normalised(fault.message), message),
+    );
+    this.#cluster = new Cluster({
+      protocol: setup.protocol,
+      names: this.#names,
+      clockRates: setup.clockRates ?? [],
+      properties: setup.properties ?? [],
+      stepInvariants: setup.stepInvariants,
+      keepsTrace: setup.trace !== "off",
+      keepsDecisions: setup.decisions !== "off",
+      observer: setup.observer,
+      onStep: setup.onStep,
+      environment: this,
+      referee: setup.referee,
+      choose: (options) => (choices ??= createRandom(setup.seed, "choices")).pick(options),
+    });
+    this.#timetable = new Timetable(setup.schedule ?? [], this.#names.length);
+    this.#processor = new InputProcessor(this.#cluster, setup.work, (host, at) =>
+      this.#scheduleCompletion(host, at),
+    );
+    this.#guard = new ProgressGuard(this.#progress());
+  }
+
+  run(): Run<V> {
+    this.#scheduleNext();
+    for (const host of this.#cluster.hosts) {
+      if (this.#cluster.broken === null) this.#cluster.start(host);
+    }
+    const ended = this.#loop();
+    const { protocol, seed, observer } = this.#setup;
+    const explanation = this.#guard.explain(ended);
+    const heading = { protocol: protocol.name, seed, names: this.#names, ended, explanation };
+    // The observer has seen the whole run, so the report covers it too.
+    return report(this.#cluster, heading, (observer ? null : this.#guard.snapshot) ?? undefined);
+  }
+
+  /** What the guard needs to tell whether more can be decided. */
+  #progress(): Progress<V> {
+    const { protocol, nodes, untilTime = Infinity, untilSteps = null, repairedBy = Infinity } = this.#setup;
+    const cluster = this.#cluster;
+    return {
+      cluster,
+      naming: { names: this.#names, noun: nounFor(nodes) },
+      untilTime,
+      untilSteps: untilSteps === Infinity ? null : untilSteps,
+      isInTrouble: () =>
+        this.#partitions.areActive ||
+        cluster.hosts.some(({ isUp, isPaused }) => !isUp || isPaused) ||
+        this.#transport.mayLoseAll,
+      needs: () => protocol.needs?.(cluster.hosts.map(({ state }) => state)) ?? null,
+      pending: () => allOf(this.#eventQueue),
+      schedule: (mayLookAhead) =>
+        this.#timetable.rest(mayLookAhead) ?? (cluster.now > repairedBy ? [] : null),
+      outlook: (ahead) => {
+        const faults = ahead.filter((action) => action.kind !== "request");
+        const span = { now: cluster.now, until: untilTime };
+        return outlookFor(cluster.hosts, this.#partitions, this.#transport, faults, span);
+      },
+      latency: (from, to) => this.#transport.latency(from, to, cluster.now),
+    };
+  }
+
+  #loop(): Ending {
+    const { untilTime = Infinity, untilSteps = usualStepLimit, untilIdle = Infinity } = this.#setup;
+    const cluster = this.#cluster;
+    for (;;) {
+      if (cluster.broken !== null) return "violation";
+      if (cluster.steps >= untilSteps) return "step limit";
+      if (cluster.steps - cluster.lastProgressStep >= untilIdle && this.#timetable.isOver)
+        return "step limit";
+      if (cluster.steps >= this.#guard.next && this.#guard.isHopeless()) return "no progress";
+      if (this.#waitingRequests.submitNext(this.#processor, cluster.now)) continue;
+      const next = this.#eventQueue.pop();
+      if (next === undefined) return "quiet";
+      if (next.at > untilTime) {
+        cluster.now = untilTime;
+        return "time limit";
+      }
+      cluster.now = next.at;
+      this.#dispatch(next);
+      // Not earlier: a generated entry may depend on what has just happened.
+      if (next.order === scheduleOrder) this.#scheduleNext();
+    }
+  }
+
+  #scheduleNext(): void {
+    const next = this.#timetable.next();
+    if (next !== null) this.#eventQueue.push(next);
+  }
+
+  #dispatch(pending: Pending<V>): void {
+    switch (pending.kind) {
+      case "arrival":
+        return this.#arrive(pending);
+      case "timer":
+        return this.#processor.receive(this.#cluster.host(pending.node), pending);
+      case "request":
+        return this.#request(pending);
+      case "done":
+        return this.#processor.finish(this.#cluster.host(pending.node), pending);
+      case "fault":
+        return this.#applyFault(pending.fault);
+    }
+  }
+
+  #arrive(arrival: Arrival<V>): void {
+    const { node: from, to } = arrival.sent;
+    if (from !== to && this.#partitions.isBlocked(from, to))
+      return this.#cluster.drop(arrival.sent, "partition");
+    const host = this.#cluster.host(to);
+    if (!host.isUp) return this.#cluster.drop(arrival.sent, "crashed");
+    this.#processor.receive(host, arrival);
+  }
+
+  /** A request to a node that is down is lost, unless it waits. */
+  #request(demand: ClientRequest<V>): void {
+    const host = this.#cluster.host(demand.node);
+    if (demand.waitsFor !== undefined) this.#waitingRequests.add(host, demand);
+    else if (host.isUp) this.#processor.receive(host, demand);
+  }
+
+  #applyFault(fault: NodeFault | NetworkFault): void {
+    const cluster = this.#cluster;
+    cluster.lastProgressStep = cluster.steps;
+    switch (fault.kind) {
+      case "crash": {
+        const host = cluster.host(fault.node);
+        if (host.isUp && this.#allows("crash")) cluster.crash(host);
+        return;
+      }
+      case "restart":
+        return this.#restart(cluster.host(fault.node), fault.disk ?? "kept");
+      case "pause":
+        return this.#processor.pause(cluster.host(fault.node));
+      case "resume":
+        return this.#processor.resume(cluster.host(fault.node));
+      case "partition":
+      case "cut":
+      case "heal":
+        this.#partitions.apply(fault);
+        return cluster.record({ at: cluster.now, ...fault });
+    }
+  }
+
+  #restart(host: Host<V>, disk: "kept" | "lost"): void {
+    if (host.isUp) return;
+    if (disk === "lost") host.disk = null;
+    this.#cluster.start(host);
+  }
+
+  transmit(sent: Sent<V>): void {
+    const { node: from, to } = sent;
+    const obstacle = this.#transport.dropReason(from, to, sent.at);
+    if (obstacle !== null && this.#allows("loss")) return this.#cluster.drop(sent, obstacle);
+    const fault = this.#messageFaults.striking(from, sent);
+    this.#scheduleArrival(sent, fault);
+    if (this.#transport.duplicates(from, to, sent.at) && this.#allows("duplication"))
+      this.#scheduleArrival(sent, fault);
+    if (fault !== undefined && fault.delay === undefined) this.#cluster.drop(sent, "loss");
+  }
+
+  #scheduleArrival(sent: Sent<V>, fault: MessageFault<V> | undefined): void {
+    // Drawn for a lost message too, so that the others take as long as they would have.
+    const usual = this.#transport.arrivalTime(sent.node, sent.to, this.#cluster.now);
+    if (fault !== undefined && fault.delay === undefined) return;
+    const at = usual + (fault?.delay ?? 0);
+    this.#eventQueue.push({ at, order: this.#order++, kind: "arrival", sent });
+  }
+
+  #scheduleCompletion({ node }: Host<V>, at: Time): WorkDone {
+    const due: WorkDone = { at, order: this.#order++, kind: "done", node };
+    this.#eventQueue.push(due);
+    return due;
+  }
+
+  setTimer(host: Host<V>, timer: V["timer"], { min, max }: TimerSpan): Duration {
+    const drawn = host.trueDuration(this.#timerRandom.integer(min, max));
+    const { node } = host;
+    const ticket = this.#order++;
+    host.setTimer(timer, ticket);
+    const at = this.#cluster.now + drawn;
+    this.#eventQueue.push({ at, order: ticket, kind: "timer", node, timer, ticket });
+    return drawn;
+  }
+
+  onDecision(decided: Decided<V>): void {
+    this.#waitingRequests.onDecision(decided.node);
+    const { clients } = this.#setup;
+    if (clients === undefined) return;
+    for (const scheduled of clients(decided)) {
+      requireSoundAction(scheduled, this.#names.length);
+      if (scheduled.at < decided.at) {
+        throw new RangeError(
+          `setup.clients answers an event at ${decided.at} with something at ${scheduled.at}, which is past.`,
+        );
+      }
+      this.#eventQueue.push(asPending(scheduled, this.#order++));
+    }
+  }
+
+  crashesBefore(node: NodeId, effect: Effect<V>): boolean {
+    return this.#crashRules.striking(node, effect) !== undefined && this.#allows("crash");
+  }
+
+  #allows(fault: Parameters<Referee<V>["allows"]>[0]): boolean {
+    return this.#setup.referee?.allows(fault) ?? true;
+  }
+}

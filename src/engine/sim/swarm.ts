@@ -1,0 +1,108 @@
+import type { Vocabulary } from "../../protocols/core/index.ts";
+import type { Run, Violation } from "./run.ts";
+import { type Storm, type SystemUnderTest, runStorm, type StormProfile, drawStorm } from "./storm.ts";
+
+/**
+ * The input of {@link swarm}: the system under test, the profile of its faults, and the number of runs, whose seeds
+ * count up from `from`.
+ */
+export interface Swarm<V extends Vocabulary> extends SystemUnderTest<V> {
+  readonly storms: StormProfile<V>;
+  /** By default 1. */
+  readonly from?: number;
+  readonly runs: number;
+  /** Called after every run, for example to count rare events. */
+  readonly onRun?: (run: Run<V>) => void;
+  /** Asked before each attempt to shrink a failing storm. Once it is true, the smallest storm so far is reported. */
+  readonly shouldStopShrinking?: () => boolean;
+}
+
+/** The result of {@link swarm}: the number of runs, and the first one that violated a property, if any. */
+export interface SwarmReport<V extends Vocabulary> {
+  /** Storms run so far, the failing one included. */
+  readonly runs: number;
+  readonly failure: StormFailure<V> | null;
+}
+
+export interface StormFailure<V extends Vocabulary> {
+  /** The storm as drawn; its seed replays it. */
+  readonly storm: Storm<V>;
+  /** The smallest storm that still fails. */
+  readonly shrunk: Storm<V>;
+  /** The run of the shrunk storm. */
+  readonly run: Run<V>;
+  readonly violation: Violation;
+}
+
+/**
+ * Tests a protocol under many random fault schedules and minimises the first one that fails. Use it for systems that
+ * are too large to explore exhaustively.
+ *
+ * @example
+ * const quorums = majority(nodes(5));
+ * const { failure } = swarm<SingleDecree<string>>({
+ *   protocol: singleDecree({ quorums }),
+ *   properties: singleDecreeSafety(quorums),
+ *   storms: { nodes: 5, requests: () => [propose(0, "A"), propose(1, "B")] },
+ *   runs: 100,
+ * });
+ */
+export function swarm<V extends Vocabulary>(search: Swarm<V>): SwarmReport<V> {
+  const steps = swarmStepwise(search);
+  for (;;) {
+    const step = steps.next();
+    if (step.done === true) return step.value;
+  }
+}
+
+/** {@link swarm} as a generator that yields after every storm, to show progress or to stop early. */
+export function* swarmStepwise<V extends Vocabulary>(
+  search: Swarm<V>,
+): Generator<SwarmReport<V>, SwarmReport<V>> {
+  const { storms, from = 1, runs, onRun } = search;
+  for (let nth = 0; nth < runs; nth++) {
+    const storm = drawStorm(storms, from + nth);
+    const run = runStorm(search, storm);
+    onRun?.(run);
+    if (run.violation !== null) return { runs: nth + 1, failure: explain(search, storm) };
+    yield { runs: nth + 1, failure: null };
+  }
+  return { runs, failure: null };
+}
+
+function explain<V extends Vocabulary>(system: Swarm<V>, storm: Storm<V>): StormFailure<V> {
+  const shrunk = shrinkStorm(
+    storm,
+    (smaller) => system.shouldStopShrinking?.() !== true && runStorm(system, smaller).violation !== null,
+  );
+  const run = runStorm({ ...system, trace: "full" }, shrunk);
+  if (run.violation === null) throw new Error("A shrunk storm fails by construction.");
+  return { storm, shrunk, run, violation: run.violation };
+}
+
+/**
+ * Minimises a failing {@link Storm} until removing any single request or fault makes it pass. This is delta
+ * debugging (Zeller and Hildebrandt, *Simplifying and Isolating Failure-Inducing Input*, 2002): it removes ever
+ * smaller portions and starts again after each success. Each trial reruns the whole storm, because removing a fault
+ * changes later random draws.
+ */
+export function shrinkStorm<V extends Vocabulary>(
+  storm: Storm<V>,
+  fails: (storm: Storm<V>) => boolean,
+): Storm<V> {
+  let smallest = storm;
+  let portion = Math.ceil(storm.happenings.length / 2);
+  while (portion > 0) {
+    const smaller = withoutSomePortion(smallest, portion).find(fails);
+    if (smaller !== undefined) smallest = smaller;
+    else portion = portion === 1 ? 0 : Math.ceil(portion / 2);
+  }
+  return smallest;
+}
+
+/** All storms that lack `size` consecutive happenings. */
+export function withoutSomePortion<V extends Vocabulary>(storm: Storm<V>, size: number): readonly Storm<V>[] {
+  const { happenings } = storm;
+  const starts = Array.from({ length: Math.ceil(happenings.length / size) }, (_, nth) => nth * size);
+  return starts.map((start) => ({ ...storm, happenings: happenings.toSpliced(start, size) }));
+}

@@ -1,0 +1,24 @@
+/** The part of this folder that needs no modules of Node, for pages. */
+export { createMarkdown, type Heading, highlightCode, slugger, titlesIn } from "./markdown.ts";
+export { wholeMinutes, studyMinutes, type StudiedCell } from "./study-time.ts";
+export {
+  foldedTitle,
+  keptPrefixes,
+  isLearnersId,
+  learnerPrefix,
+  type Notebook,
+  isFolded,
+  withIds,
+  type Cell,
+  type Output,
+  isKeptId,
+  isObject,
+  type CodeCell,
+  type JsonObject,
+} from "./types.ts";
+export { withoutAnswer, type Question, readQuestion } from "./question.ts";
+export { overwriteLines } from "./terminal-lines.ts";
+export { allowedAttributes, allowedTags, classesIn, sanitizeAttribute } from "./html/sanitize-rules.ts";
+export { type Translated, type Translation, translated } from "./lesson.ts";
+export { parseNotebook } from "./parse.ts";
+export { serializeNotebook } from "./serialize.ts";

@@ -1,0 +1,1 @@
+export { newMessage } from "./message.ts";

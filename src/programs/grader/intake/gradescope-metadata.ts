@@ -1,0 +1,63 @@
+import { basename } from "node:path";
+import { fileLimits, LimitError, tooLarge } from "../../../notebook/files/index.ts";
+import { parseYamlDocument, type YamlLimits } from "../../../notebook/files/yaml/index.ts";
+import { contentsOf, type Part } from "./contents.ts";
+import type { Item } from "./items.ts";
+import * as v from "valibot";
+
+/** The file in which Gradescope's export says whose the folders are. */
+export const gradescopeFile = "submission_metadata.yml";
+
+/** Reads whose the folders of Gradescope's export are; null without one. */
+export async function submittersAmong(items: readonly Item[]): Promise<Metadata | null> {
+  const list = items.find(({ name, isFolder }) => !isFolder && name === gradescopeFile);
+  if (list === undefined) return null;
+  const { entries, close } = await contentsOf(list.part);
+  try {
+    const { path } = list.part;
+    const name = basename(path) === gradescopeFile ? path : `${gradescopeFile} in ${path}`;
+    const bytes = await entries[0]!.read(fileLimits.gradescopeList.bytes);
+    if (bytes.length > fileLimits.gradescopeList.bytes) throw tooLarge(name, fileLimits.gradescopeList);
+    return v.parse(metadata, parseList(new TextDecoder().decode(bytes), name));
+  } finally {
+    close();
+  }
+}
+
+/** The list also holds the results of every submission. */
+const listLimits: YamlLimits = { tokens: 5_000_000, values: 10_000_000, aliases: 50_000 };
+
+/** @throws LimitError */
+function parseList(text: string, name: string): unknown {
+  try {
+    // All values stay strings, so that times keep their form.
+    return parseYamlDocument(text, { schema: "failsafe" }, listLimits).toJS();
+  } catch (error) {
+    throw new LimitError(name, (error as Error).message.replace(/^It /, "it ").replace(/\.$/, ""));
+  }
+}
+
+const submitter = v.looseObject({ ":name": v.optional(v.string()), ":email": v.optional(v.string()) });
+const submission = v.looseObject({
+  ":submitters": v.array(submitter),
+  ":created_at": v.fallback(v.optional(v.string()), undefined),
+});
+/** By the name of each folder; null for an entry of another form. */
+const metadata = v.fallback(v.record(v.string(), v.fallback(v.nullable(submission), null)), {});
+type Metadata = v.InferOutput<typeof metadata>;
+
+/** A part for each member of a group whom Gradescope knows. */
+export function partsOf({ name, part }: Item, submitters: Metadata): readonly Part[] {
+  const { ":submitters": group = [], ":created_at": at } = submitters[name] ?? {};
+  const parts = group.flatMap(({ ":name": name, ":email": email }) => {
+    const student = name || email;
+    if (student === undefined) return [];
+    return {
+      ...part,
+      student,
+      ...(email !== undefined && { email }),
+      ...(at !== undefined && { handedIn: { at } }),
+    };
+  });
+  return parts.length === 0 ? [part] : parts;
+}

@@ -1,0 +1,46 @@
+import { type Cell, isKeptId } from "../../../notebook/ipynb/browser.ts";
+import { formatCount } from "../../../text/index.ts";
+import { questionIn } from "./cells.ts";
+import type { Heir } from "./moved.ts";
+
+interface Versions {
+  readonly before: readonly Cell[];
+  readonly after: readonly Cell[];
+  /** The learner's cells that are in other lessons. */
+  readonly gone: ReadonlySet<string>;
+  readonly heirs: readonly Heir[];
+}
+
+/** What a new version of a lesson changes for the learner, in sentences. */
+export function newsIn({ before, after, gone, heirs }: Versions): string {
+  const [had, has] = [choicesIn(before), choicesIn(after)];
+  const ofHeirs = new Set(heirs.flatMap(({ lesson }) => lesson.notebook.cells.map(({ id }) => id)));
+  const fresh = [...has].filter(([id, choices]) => had.get(id) !== choices).length;
+  const dropped = [...had.keys()].filter((id) => !has.has(id) && !ofHeirs.has(id)).length;
+  const kept = after.filter(({ id = "" }) => isKeptId(id)).length;
+  const places = heirs.filter(({ lesson, copy }) =>
+    [...lesson.notebook.cells, ...(copy?.cells ?? [])].some(({ id = "" }) => gone.has(id)),
+  );
+  const names = places.map(({ slug }) => slug).join(" and ");
+  return [
+    "The course has a new version of this lesson. You see it with all your changes.",
+    fresh > 0 &&
+      `${formatCount(fresh, "question is", "questions are")} new or ${fresh === 1 ? "has" : "have"} other answers.`,
+    dropped > 0 && `${formatCount(dropped, "question is", "questions are")} gone.`,
+    kept > 0 &&
+      `${formatCount(kept, "cell stays", "cells stay")} folded, because others need ${kept === 1 ? "it" : "them"}.`,
+    names !== "" && `What you wrote in sections that have moved is in ${names}.`,
+  ]
+    .filter(Boolean)
+    .join(" ");
+}
+
+/** The choices of each question in one text, by the cell's id. Their order does not matter. */
+function choicesIn(cells: readonly Cell[]): ReadonlyMap<string, string> {
+  return new Map(
+    cells.flatMap((cell) => {
+      const choices = questionIn(cell)?.choices;
+      return choices ? [[cell.id ?? "", choices.toSorted().join("\n")] as const] : [];
+    }),
+  );
+}

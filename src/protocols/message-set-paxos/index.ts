@@ -1,0 +1,1 @@
+export { messageSetPaxos } from "./model.ts";

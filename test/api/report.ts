@@ -1,0 +1,71 @@
+/** Lists the signature of every export of the built package, and of every type that those signatures reach. */
+import { join } from "node:path";
+import ts from "typescript-5";
+import { headings, listed } from "./entry-file.ts";
+import { resolveExports, root } from "./program.ts";
+
+export const reportFile = join(import.meta.dirname, "report.txt");
+
+const preamble = `The public API of paxoslab. \`npm run api\` generates this file.
+Each declaration is printed once; "= ENTRY NAME" refers to the place where it is.
+"Reachable" lists unexported declarations that the signatures mention. Their names are not public, but their fields are.`;
+
+const printer = ts.createPrinter({ removeComments: true, newLine: ts.NewLineKind.LineFeed });
+
+/** The declarations of a symbol on one line, without the paths of modules, which are not public. */
+function signatureOf({ declarations = [] }: ts.Symbol): string {
+  return declarations
+    .map((node) => printer.printNode(ts.EmitHint.Unspecified, node, node.getSourceFile()))
+    .map((text) => text.replace(/^(?:export )?(?:declare )?/, ""))
+    .join(" ")
+    .replaceAll(/import\("\.[^"]*"\)\./g, "")
+    .replaceAll(/\s+/g, " ");
+}
+
+/** The top-level declarations of this package that a symbol's declarations mention. */
+function mentionedBy(checker: ts.TypeChecker, { declarations = [] }: ts.Symbol): readonly ts.Symbol[] {
+  const found: ts.Symbol[] = [];
+  const visit = (node: ts.Node): void => {
+    const named = ts.isIdentifier(node) ? checker.getSymbolAtLocation(node) : undefined;
+    const symbol = named && named.flags & ts.SymbolFlags.Alias ? checker.getAliasedSymbol(named) : named;
+    const declaration = symbol?.declarations?.[0];
+    if (symbol && declaration?.getSourceFile().fileName.startsWith(`${root}/dist/`)) {
+      const statement = ts.isVariableDeclaration(declaration) ? declaration.parent.parent : declaration;
+      if (statement.parent !== undefined && ts.isSourceFile(statement.parent)) found.push(symbol);
+    }
+    node.forEachChild(visit);
+  };
+  declarations.forEach(visit);
+  return found;
+}
+
+/** Entry points that others repeat come first, so that a signature appears under its usual entry point. */
+const rank = (specifier: string): number => {
+  if (/^paxoslab(?:$|\/protocols\/(?:core|properties|raft\/))/.test(specifier)) return 3;
+  if (/^paxoslab\/(?:core|properties)$/.test(specifier)) return 0;
+  return specifier.startsWith("paxoslab/protocols/") ? 1 : 2;
+};
+
+export function apiReport(): string {
+  const specifiers = [...listed.keys()].toSorted().toSorted((a, b) => rank(a) - rank(b));
+  const { checker, symbols } = resolveExports(specifiers);
+  const printed = new Map<ts.Symbol, string>();
+  const lines = [preamble];
+  for (const specifier of specifiers) {
+    lines.push(`\n# ${specifier}`);
+    for (const heading of headings) {
+      const names = listed.get(specifier)!.flatMap((one) => (one.heading === heading ? one.name : []));
+      if (names.length > 0) lines.push(`## ${heading}`);
+      for (const name of names.toSorted()) {
+        const symbol = symbols.get(specifier)!.get(name)!;
+        const place = printed.get(symbol);
+        lines.push(place === undefined ? `${name}: ${signatureOf(symbol)}` : `${name} = ${place}`);
+        printed.set(symbol, place ?? `${specifier} ${name}`);
+      }
+    }
+  }
+  const reached = new Set(printed.keys());
+  for (const symbol of reached) for (const other of mentionedBy(checker, symbol)) reached.add(other);
+  const unexported = [...reached].filter((symbol) => !printed.has(symbol));
+  return `${[...lines, "\n# Reachable", ...unexported.map(signatureOf).toSorted()].join("\n")}\n`;
+}

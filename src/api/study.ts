@@ -1,6 +1,6 @@
 // Supported
 export type { CourseExercise } from "../course/judge/index.ts";
-export { check, type Checked, ownModule } from "../programs/study/index.ts";
+export { assertPasses, check, type Checked, ownModule } from "../programs/study/index.ts";
 
 // Used by the course
 export type { CourseCase } from "../course/judge/index.ts";

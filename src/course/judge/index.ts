@@ -61,5 +61,8 @@ export {
   signs,
   runOf,
   runTitle,
+  callsOf,
+  callsTitle,
+  unsafeShare,
 } from "./verdict.ts";
 export { verdictHtml } from "./verdict-html.ts";

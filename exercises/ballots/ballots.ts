@@ -1,28 +1,28 @@
 import type { Ballot, NodeId } from "paxoslab/core";
 
 /**
- * Compares two ballots: negative if `a` is lower than `b`, positive if it is higher, 0 if they are the same. Rounds are
+ * Compares two ballots: negative if `a` is lower than `b`, positive if it is higher, and 0 if they are equal. Rounds are
  * compared first, then nodes.
  *
- * Many notes on the web compare ballots as below. The test shows what is wrong with it.
+ * Comparing strings, as below, is a common mistake. The tests show where it goes wrong.
  */
 export function compareBallots(a: Ballot, b: Ballot): number {
   const [left, right] = [`${a.round}_${a.node}`, `${b.round}_${b.node}`];
   return left < right ? -1 : left > right ? 1 : 0;
 }
 
-/** A ballot that only node `self` can make, and that is higher than `seen`. `seen` is null if it has seen none. */
+/** A ballot of node `self` that is higher than `seen`. If `seen` is null, its round is at least 1. */
 export function nextBallot(self: NodeId, seen: Ballot | null): Ballot {
-  // TODO: this ballot is not always higher, and other nodes can use it too.
+  // TODO: this ballot is not always higher, and another node may be using it.
   return seen ?? { round: 1, node: self };
 }
 
 /**
- * Reads a ballot from a text: `"10_3"` is round 10 of node 3.
+ * Parses a ballot: `"10_3"` is round 10 of node 3.
  *
- * @throws RangeError if the text is not two whole numbers (0 or more) with a `_` between them.
+ * @throws RangeError unless the string consists of digits, one underscore, and digits.
  */
 export function parseBallot(text: string): Ballot {
-  // TODO: read the two numbers.
+  // TODO: parse the two numbers.
   return { round: text.length, node: 0 };
 }

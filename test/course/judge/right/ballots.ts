@@ -1,7 +1,6 @@
 import {
   compareBallots,
   compareData,
-  formatBallot,
   isAbove,
   nextBallot,
   type NodeId,
@@ -15,7 +14,7 @@ class BallotError extends RangeError {
 
 /** Correct solutions that differ from the reference. */
 export const variants = variationsOf(reference, {
-  "stays in the round it has seen where its own number is higher": {
+  "stays in the round that it has seen if its own id is higher": {
     nextBallot: (self: NodeId, seen) =>
       isAbove({ round: seen?.round ?? 0, node: self }, seen) && seen !== null
         ? { round: seen.round, node: self }
@@ -24,7 +23,7 @@ export const variants = variationsOf(reference, {
   "skips a few rounds": {
     nextBallot: (self, seen) => ({ round: (seen?.round ?? 3) + 10, node: self }),
   },
-  "makes both parts as long as the longest safe number, and compares them as text": {
+  "pads both parts to 16 digits, and compares them as strings": {
     compareBallots: (a, b) => compareData(padded(a, 16), padded(b, 16)),
   },
   "weighs the signs of both differences": {
@@ -36,17 +35,11 @@ export const variants = variationsOf(reference, {
       return order === 0 ? 0 : order * Infinity;
     },
   },
-  "reads 3:4 and 3__4 as well, which are no other ballot": parsing((text) =>
-    reference.parseBallot(text.replace(/:|__/, "_")),
-  ),
-  "does not mind blanks": parsing((text) => reference.parseBallot(text.trim())),
-  "reads, writes it down again and compares; refuses with an error of its own kind of RangeError": parsing(
-    (text) => {
-      const [round, node] = parts(text).map((part) => Number.parseInt(part, 10));
-      const ballot = { round: round!, node: node! };
-      const isReadBack = formatBallot(ballot).replace(":", "_") === text;
-      if (!(isReadBack && round! >= 0 && node! >= 0)) throw new BallotError(text);
-      return ballot;
-    },
-  ),
+  "checks each character, and throws a subclass of RangeError": parsing((text) => {
+    const [round, node] = parts(text);
+    const isDigits = (part: string): boolean =>
+      part !== "" && part.split("").every((one) => "0123456789".includes(one));
+    if (text !== `${round}_${node}` || !isDigits(round) || !isDigits(node)) throw new BallotError(text);
+    return { round: Number.parseInt(round, 10), node: Number.parseInt(node, 10) };
+  }),
 });

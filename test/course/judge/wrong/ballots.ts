@@ -11,10 +11,10 @@ export const tries: readonly WrongTry<BallotsModule>[] = [
       compareBallots: (a, b) =>
         a.round > b.round || a.node > b.node ? 1 : a.round < b.round || a.node < b.node ? -1 : 0,
     },
-    causes: ["the higher round is higher, however many digits it has"],
+    causes: ["orders ballots by round first, as numbers"],
   },
   {
-    name: "compares two texts, and reads a text with split",
+    name: "compares strings, and parses with split",
     module: {
       ...reference,
       compareBallots: (a, b) => `${a.round}_${a.node}`.localeCompare(`${b.round}_${b.node}`),
@@ -24,8 +24,9 @@ export const tries: readonly WrongTry<BallotsModule>[] = [
       },
     },
     causes: [
-      "the higher round is higher, however many digits it has",
-      "reads a ballot from text, and refuses a damaged one",
+      "orders ballots by round first, as numbers",
+      "orders the ballots of one round by node",
+      "parses valid strings, and rejects all others",
     ],
   },
   {
@@ -35,10 +36,10 @@ export const tries: readonly WrongTry<BallotsModule>[] = [
       nextBallot: (self, seen) =>
         seen === null ? { round: 1, node: self } : { round: seen.round, node: seen.node + 1 },
     },
-    causes: ["no other node can make the same ballot"],
+    causes: ["puts the node's own id into its ballots"],
   },
   {
-    name: "stays in the round if its own number is higher or the same",
+    name: "stays in the round if its own id is higher or equal",
     module: {
       ...reference,
       nextBallot: (self, seen) => {
@@ -46,7 +47,7 @@ export const tries: readonly WrongTry<BallotsModule>[] = [
         return { round: self >= seen.node ? seen.round : seen.round + 1, node: self };
       },
     },
-    causes: ["the next ballot is above every ballot that was seen"],
+    causes: ["picks a ballot above the one that it has seen"],
   },
   {
     name: "forgets the nodes, and stays in the round that it has seen",
@@ -55,14 +56,11 @@ export const tries: readonly WrongTry<BallotsModule>[] = [
       compareBallots: (a, b) => a.round - b.round,
       nextBallot: (self, seen) => ({ round: seen?.round ?? 1, node: self }),
     },
-    causes: [
-      "in the same round, the higher node is higher",
-      "the next ballot is above every ballot that was seen",
-    ],
+    causes: ["orders the ballots of one round by node", "picks a ballot above the one that it has seen"],
   },
   {
     name: "answers whether it is higher, with true or false",
     module: { ...reference, compareBallots: ((a: Ballot, b: Ballot) => a.round > b.round) as never },
-    causes: ["the higher round is higher, however many digits it has"],
+    causes: ["orders ballots by round first, as numbers"],
   },
 ];

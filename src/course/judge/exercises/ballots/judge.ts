@@ -1,132 +1,83 @@
-import { integer, literal, number, object, picklist, pipe, string, union } from "valibot";
-import {
-  compareBallots,
-  sameData,
-  type Ballot,
-  type NodeId,
-  type Random,
-} from "../../../../protocols/core/index.ts";
+import { boolean, integer, number, object, picklist, pipe, unknown } from "valibot";
+import type { Ballot } from "../../../../protocols/core/index.ts";
 import { ballotOf } from "../../../scenarios/learner-functions.ts";
-import { exerciseWithPort, type Problem } from "../../exercise.ts";
-import { withRandomInputs } from "../../cases.ts";
-import {
-  anyBallot,
-  anyNode,
-  anyRound,
-  milliseconds,
-  onNodes,
-  onRounds,
-  onSeen,
-  ballotText,
-} from "./inputs.ts";
+import { exerciseWithPort } from "../../exercise.ts";
+import { duels } from "./duels.ts";
 import { mutants } from "./mutants.ts";
-import { port, type BallotsCalls } from "./port.ts";
+import { order } from "./order.ts";
+import { parsing } from "./parsing.ts";
+import { port } from "./port.ts";
 
-/** A text stands for what is no finite number. */
-const anyNumber = union([number(), string()]);
-
-/**
- * What *Paxos Made Simple* requires of ballot numbers: they are ordered, and no two proposers use the same
- * (sections 2.2 and 2.5).
- */
+/** Ballots are totally ordered, and none is used twice (*Paxos Made Simple*, sections 2.2 and 2.5). */
 export const exercise = exerciseWithPort(port, {
-  harm: "two plans can be chosen",
+  harm: "two different values are chosen",
   answers: {
     compareBallots: picklist([-1, 0, 1]),
-    // A number below 0 is no ballot, but it explains itself beside the one that was seen.
+    // Negative numbers pass, because the checks explain them better than a schema does.
     nextBallot: object({ round: pipe(number(), integer()), node: pipe(number(), integer()) }),
-    parseBallot: union([object({ round: anyNumber, node: anyNumber }), literal("RangeError")]),
+    parseBallot: object({ round: unknown(), node: unknown() }),
+    parseBallotRejects: boolean(),
+  },
+  sources: {
+    compareBallots: (source, a, b) => `Math.sign(compareBallots(${source(a)}, ${source(b)}))`,
+    parseBallotRejects: (source, text) => `parseBallot(${source(text)})`,
   },
   cases: [
     {
-      name: "the higher round is higher, however many digits it has",
+      name: "orders ballots by round first, as numbers",
       points: 2,
       hint: 1,
-      why: "After round 9 comes round 10. If 9 counts as more than 10, the wards refuse the new plan and keep the old one.",
-      run: onRounds((module, { low, high }) => inOrder(module, low, high)),
+      why: "A proposer outbids a rival by moving to a later round. If acceptors do not regard that round as higher, it cannot take over.",
+      run: order("rounds"),
     },
     {
-      name: "in the same round, the higher node is higher",
+      name: "orders the ballots of one round by node",
       points: 2,
       hint: 1,
-      why: "Two corporators can start the same round at the same moment. They must agree who leads it.",
-      run: onNodes((module, { low, high }) => inOrder(module, low, high)),
+      why: "Two proposers can start the same round at the same time, and all acceptors must agree on which of them wins.",
+      run: order("nodes"),
     },
     {
-      name: "all ballots are in one total order",
+      name: "puts all ballots in one total order",
       points: 2,
       hint: 1,
-      why: "Each ward compares ballots alone. If two wards disagree about which is higher, two plans can win.",
-      run(module, random) {
-        const ballots = closeBallots(random);
-        const findings = ballots.flatMap((a) => ballots.map((b) => compares(module, a, { ...b })));
-        return findings.find((finding) => finding !== null) ?? null;
-      },
+      why: "Every promise and every refusal rests on a comparison, so all nodes must use the same order, in which a ballot is equal only to itself.",
+      run: order("total order"),
     },
     {
-      name: "the first round is 1 or above",
+      name: "starts in round 1 or above",
       points: 1,
       hint: 2,
-      why: "A node that has seen no ballot must begin somewhere. In this course, the first round is 1.",
-      run: withRandomInputs<BallotsCalls, NodeId>([() => 0, anyNode])((module, self) => {
-        const first = module.nextBallot(self, null);
-        return first.round >= 1 && first.node === self
-          ? null
-          : `Node ${self} has seen nothing; its first is ${ballotText(first)}, and should be one of its own in round 1 or above.`;
-      }),
+      why: "By the convention of this course, proposers start in round 1, which leaves round 0 below every ballot that they use.",
+      run: duels("first"),
     },
     {
-      name: "the next ballot is above every ballot that was seen",
+      name: "picks a ballot above the one that it has seen",
       points: 2,
       hint: 2,
-      why: "Wards refuse a ballot that is lower than one that they know. A node that does not go above it can try for ever.",
-      run: onSeen((module, { self, seen }) => {
-        const next = module.nextBallot(self, seen);
-        return seen === null || compareBallots(next, seen) > 0
-          ? null
-          : `Node ${self} has seen ${ballotText(seen)}; its next is ${ballotText(next)}, which is not higher.`;
-      }),
+      why: "Acceptors refuse ballots below their promise, so a proposer that does not outbid what it has seen may retry for ever.",
+      run: duels("higher"),
     },
     {
-      name: "no other node can make the same ballot",
+      name: "puts the node's own id into its ballots",
       points: 2,
-      costs: "half",
       hint: 2,
-      why: "If two corporators use the same ballot, each can collect votes for another plan, and both plans can be chosen.",
-      run: onSeen((module, { self, seen }) => {
-        for (const node of [self, self + 1]) {
-          const next = module.nextBallot(node, seen);
-          if (next.node === node) continue;
-          return `Node ${node} has seen ${ballotText(seen)} and makes ${ballotText(next)}: it should carry the number of the node that makes it, ${node}.`;
-        }
-        return null;
-      }),
+      why: "The id is what keeps the ballots of different proposers apart, without any coordination between them.",
+      run: duels("own node"),
     },
     {
-      name: "no ballot is used twice, however long a duel lasts",
+      name: "never uses a ballot twice",
       points: 2,
-      costs: "half",
       hint: 2,
-      why: "A ward cannot tell a ballot that is used again from the old one. So it would mix two plans.",
-      run(module, random) {
-        const rivals = [0, 1, 2].map((up) => up * 7 + random.integer(1, 6));
-        let seen: Ballot | null = null;
-        for (let turn = 1; turn <= 120; turn++) {
-          const self: NodeId = random.pick(rivals);
-          const next: Ballot = module.nextBallot(self, seen);
-          if (seen !== null && compareBallots(next, seen) <= 0)
-            return `At turn ${turn} of a duel, node ${self} answers ${ballotText(seen)} with ${ballotText(next)}, which is not higher.`;
-          seen = next;
-        }
-        return null;
-      },
+      why: "Acceptors cannot tell a reused ballot from a duplicated message, so they may accept two different values at it.",
+      run: duels("unique"),
     },
     {
-      name: "reads a ballot from text, and refuses a damaged one",
+      name: "parses valid strings, and rejects all others",
       points: 1,
       hint: 3,
-      why: "10_3 in a log means round 10 of node 3. If you guess a number from a damaged text, it may be the ballot of another node.",
-      run: (module, random) => readsBallots(module, random) ?? refusesDamaged(module, random),
+      why: "A node must read exactly the ballot that was written. A guess from a damaged string may be another node's ballot.",
+      run: parsing("parses"),
     },
   ],
   mutants,
@@ -146,89 +97,3 @@ export const exercise = exerciseWithPort(port, {
     },
   },
 });
-
-/**
- * Ballots with close numbers, some of which become equal if round and node are combined into one number, or are
- * too large for that.
- */
-function closeBallots(random: Random): readonly Ballot[] {
-  const [round, node] = [anyRound(random), random.integer(1, 226)];
-  const near = [0, 1, 2].flatMap((up) => [1, 11].map((on) => ({ round: round + up, node: node + on })));
-  const late = milliseconds(random);
-  return [
-    ...near,
-    { round, node: 0 },
-    { round: node, node: round },
-    { round, node: 10 ** random.integer(5, 9) },
-    { round: late, node },
-    { round: late + random.integer(2_200_000_000, 4_000_000_000), node },
-  ];
-}
-
-/** Asks in both orders. */
-const inOrder = (module: BallotsCalls, low: Ballot, high: Ballot): Problem =>
-  compares(module, low, high) ?? compares(module, high, low);
-
-function compares(module: BallotsCalls, a: Ballot, b: Ballot): Problem {
-  const [got, want] = [module.compareBallots(a, b), Math.sign(compareBallots(a, b))];
-  return got === want
-    ? null
-    : {
-        sentence: `${inFull(a)} is ${relation(want)} ${inFull(b).toLowerCase()}; compareBallots says that it is ${relation(got)} it.`,
-        // Both proposers can win with what counts as one ballot.
-        ...(got === 0 && ({ costs: "half" } as const)),
-      };
-}
-
-const inFull = ({ round, node }: Ballot): string => `Round ${round} of node ${node}`;
-
-const relation = (sign: number): string =>
-  sign < 0 ? "lower than" : sign > 0 ? "higher than" : "the same as";
-
-const readsBallots = withRandomInputs<BallotsCalls, Ballot>([
-  () => ({ round: 10, node: 3 }),
-  () => ({ round: 0, node: 0 }),
-  (random) => ({ round: 0, node: random.integer(1, 226) }),
-  (random) => ({ round: anyRound(random), node: 0 }),
-  (random) => ({ round: milliseconds(random), node: random.integer(70_000, 99_999) }),
-  (random) => ({ round: random.integer(2 ** 31, 2 ** 32), node: random.integer(2 ** 31, 2 ** 32) }),
-  anyBallot,
-])((module, ballot) => {
-  const text = `${ballot.round}_${ballot.node}`;
-  const read = module.parseBallot(text);
-  return sameData(read, ballot)
-    ? null
-    : `parseBallot("${text}") ${readText(read)}; it must give round ${ballot.round}, node ${ballot.node}.`;
-});
-
-function refusesDamaged(module: BallotsCalls, random: Random): Problem {
-  const [round, node] = [random.integer(1, 99), random.integer(1, 226)];
-  // All are asked: each mistake accepts others of them.
-  const read = damagedTexts(round, node).map((text) => [text, module.parseBallot(text)] as const);
-  const accepted = read.find(([, answer]) => answer !== "RangeError");
-  if (accepted === undefined) return null;
-  const [text, answer] = accepted;
-  return `parseBallot(${JSON.stringify(text)}) ${readText(answer)}; it must throw a RangeError.`;
-}
-
-const readText = (read: ReturnType<BallotsCalls["parseBallot"]>): string =>
-  read === "RangeError" ? "throws a RangeError" : `gives round ${read.round}, node ${read.node}`;
-
-/** Damaged texts from which somebody may read another ballot. What harms nobody, such as a blank around it, is not asked. */
-const damagedTexts = (round: number, node: number): readonly string[] => [
-  `${round}_`,
-  `_${node}`,
-  `${round}`,
-  "",
-  "_",
-  `${round}_${node}_${round}`,
-  `${round}_${node}_`,
-  `_${round}_${node}`,
-  `${round}_${node}\n${round}`,
-  `${round}_${node}th`,
-  `${round}.5_${node}`,
-  `${round}e3_${node}`,
-  `-${round}_${node}`,
-  `ballot ${round}_${node}`,
-  `${round}_node`,
-];

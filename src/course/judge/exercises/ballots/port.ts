@@ -11,14 +11,10 @@ export interface BallotsCalls {
   /** Only the sign: the contract says no more than "negative, 0 or positive". */
   compareBallots(a: Ballot, b: Ballot): -1 | 0 | 1;
   nextBallot(self: NodeId, seen: Ballot | null): Ballot;
-  /** `"RangeError"` if it throws one, as it should for an invalid text. */
-  parseBallot(text: string): ReadBallot | "RangeError";
-}
-
-/** What is no finite number comes as a text: "NaN". */
-interface ReadBallot {
-  readonly round: number | string;
-  readonly node: number | string;
+  /** The fields may hold anything, so that the feedback can quote a `NaN`. */
+  parseBallot(text: string): { readonly round: unknown; readonly node: unknown };
+  /** Whether `parseBallot` throws a `RangeError`. */
+  parseBallotRejects(text: string): boolean;
 }
 
 export const port: Port<BallotsModule, BallotsCalls> = {
@@ -30,24 +26,16 @@ export const port: Port<BallotsModule, BallotsCalls> = {
       return typeof order === "number" ? Math.sign(order) : order;
     },
     nextBallot: ({ nextBallot }, self, seen) => nextBallot(self, seen),
-    parseBallot: ({ parseBallot }, text) => {
+    parseBallot: ({ parseBallot }, text) => parseBallot(text),
+    parseBallotRejects: ({ parseBallot }, text) => {
       try {
-        const read: unknown = parseBallot(text);
-        if (!isObject(read)) return read;
-        const [round, node] = [speakable(read["round"]), speakable(read["node"])];
-        return { round, node };
+        parseBallot(text);
+        return false;
       } catch (error) {
-        if (error instanceof RangeError) return "RangeError";
-        throw error;
+        return error instanceof RangeError;
       }
     },
   },
   provides: {},
   solvedBy: ["compareBallots", "isAbove", "sameBallot", "highestBallot", "nextBallot"],
 };
-
-const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
-  typeof value === "object" && value !== null;
-
-const speakable = (value: unknown): unknown =>
-  typeof value === "number" && !Number.isFinite(value) ? String(value) : value;

@@ -1,0 +1,45 @@
+/** `parseBallot`, on valid strings and on strings that are nearly valid. */
+import fc from "fast-check";
+import { sameData } from "../../../../protocols/core/index.ts";
+import { generated } from "../../generated.ts";
+import { literal } from "../../literal.ts";
+import { labels, seeded, timestamp, type Label } from "./labels.ts";
+import type { BallotsCalls } from "./port.ts";
+
+const valid = ["10_3", "1_2", "0_0", "0_7", "7_0", "3_226", `${seeded}_12`, "007_1", "1_010", "00_09"];
+const large = [`${timestamp}_70000`, `${2 ** 31}_${2 ** 32}`, `${10 ** 15}_${10 ** 15 - 1}`];
+const incomplete = ["1_", "_2", "12", "", "_", "1_2_3", "1:2", "1-2", "1.2", "1 2", "1_2\n3", "1\n2_3"];
+/** `Number` reads all of these. */
+const notDigits = ["1.5", "1.0", "1e3", "0x1", "0b1", "-0", " ", "Infinity", "NaN"];
+/** `/` and `:` are the neighbours of the digits in ASCII. */
+const strays = ["x", " ", "\n", "_", "-", "+", ".", "/", ":"];
+
+export const parsing = generated<BallotsCalls, string, Label>({
+  labels,
+  examples: [
+    ...valid,
+    ...large,
+    ...incomplete,
+    ...strays.flatMap((stray) => [`${stray}1_2`, `1${stray}_2`, `1_${stray}2`, `1_2${stray}`]),
+    ...notDigits.flatMap((part) => [`${part}_2`, `1_${part}`]),
+  ],
+  inputs: fc.stringMatching(/^[0-9]{1,4}_[0-9]{1,3}$/),
+  count: 15,
+  faults: { parseBallot: "parses", parseBallotRejects: "parses" },
+  play(module, input, trial, label) {
+    const text = input.replace(String(seeded), String(label({ round: seeded, node: 0 }).round));
+    const match = /^(\d+)_(\d+)$/.exec(text);
+    const ballot = match && { round: Number(match[1]), node: Number(match[2]) };
+    if (ballot === null && trial.probe(() => module.parseBallotRejects(text))) return;
+    const expected = ballot === null ? "a RangeError" : literal(ballot);
+    // The call may throw, and then the feedback has no other place for what was expected.
+    trial.note(
+      () => `This string is ${ballot === null ? "invalid, so the call must throw a RangeError" : "valid"}.`,
+    );
+    const actual = module.parseBallot(text);
+    trial.check("parses", sameData(actual, ballot), () => ({
+      sentence: `parseBallot(${literal(text)}) returns ${literal(actual)}, but it must ${ballot === null ? "throw" : "return"} ${expected}.`,
+      expected,
+    }));
+  },
+});

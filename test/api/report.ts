@@ -12,10 +12,24 @@ Each declaration is printed once; "= ENTRY NAME" refers to the place where it is
 
 const printer = ts.createPrinter({ removeComments: true, newLine: ts.NewLineKind.LineFeed });
 
+/** Prints a declaration with its fields and unions sorted, because the compiler emits inferred types in no fixed order. */
+function printSorted(declaration: ts.Node): string {
+  const print = (node: ts.Node): string =>
+    printer.printNode(ts.EmitHint.Unspecified, node, declaration.getSourceFile());
+  const sorted = <Item extends ts.Node>(items: readonly Item[]): ts.NodeArray<Item> =>
+    ts.factory.createNodeArray(items.toSorted((a, b) => (print(a) < print(b) ? -1 : 1)));
+  const visit = (original: ts.Node): ts.Node => {
+    const node = ts.visitEachChild(original, visit, undefined);
+    if (ts.isUnionTypeNode(node)) return ts.factory.updateUnionTypeNode(node, sorted(node.types));
+    return ts.isTypeLiteralNode(node) ? ts.factory.updateTypeLiteralNode(node, sorted(node.members)) : node;
+  };
+  return print(visit(declaration));
+}
+
 /** The declarations of a symbol on one line, without the paths of modules, which are not public. */
 function signatureOf({ declarations = [] }: ts.Symbol): string {
   return declarations
-    .map((node) => printer.printNode(ts.EmitHint.Unspecified, node, node.getSourceFile()))
+    .map(printSorted)
     .map((text) => text.replace(/^(?:export )?(?:declare )?/, ""))
     .join(" ")
     .replaceAll(/import\("\.[^"]*"\)\./g, "")

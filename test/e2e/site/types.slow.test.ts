@@ -33,6 +33,9 @@ describeInBrowser("types on a static site", {}, () => {
   test("explains the name under the pointer", async () => {
     await lesson.type("fail", "majority([0])");
     await lesson.cell("fail").getByText("majority").hover();
-    await lesson.page.locator(".documentation").getByText("More than half of the acceptors").waitFor();
+    await lesson.page
+      .locator(".documentation")
+      .getByText("any majority of the acceptors is a quorum")
+      .waitFor();
   });
 });

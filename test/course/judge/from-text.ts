@@ -1,4 +1,3 @@
-import { basename, join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { inspect } from "node:util";
 import { runInThisContext } from "node:vm";
@@ -17,8 +16,7 @@ import { answering, type Answering, type Loader } from "../../../src/programs/gr
 import { parseAnswer, withQuestionLimit } from "../../../src/programs/grader/judging/answers.ts";
 import { defaultLimits } from "../../../src/programs/grader/limits.ts";
 import { prepareSubmission } from "../../../src/programs/grader/prepare/read.ts";
-
-const protocols = join(import.meta.dirname, "../../../src/protocols");
+import { sourceOf } from "../../source-of.ts";
 
 /** The verdict on a submitted text. It is read and questioned as in the grader, but has no process of its own. */
 export async function judgedText(
@@ -43,7 +41,7 @@ export async function judgedText(
 
 async function openerOf(port: AnyPort, script: string): Promise<() => Answering> {
   const modules = Object.keys(allowedImports(port)).map(async (name) => {
-    const file = join(protocols, basename(name), "index.ts");
+    const file = sourceOf(name);
     return [name, (await import(pathToFileURL(file).href)) as object] as const;
   });
   const provided = Object.fromEntries(await Promise.all(modules));

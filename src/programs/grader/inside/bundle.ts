@@ -1,5 +1,5 @@
 import { extname } from "node:path";
-import { fileURLToPath, pathToFileURL } from "node:url";
+import { fileURLToPath } from "node:url";
 import { build, type Plugin } from "esbuild";
 import { allowedImports, type AnyExercise } from "../../../course/judge/index.ts";
 
@@ -65,12 +65,10 @@ function providedNamesPlugin(provides: Readonly<Record<string, readonly string[]
     name: "provided",
     setup(building) {
       building.onResolve({ filter: /^paxoslab\// }, ({ path }) => ({ path, namespace: "provided" }));
-      building.onLoad({ filter: /.*/, namespace: "provided" }, async ({ path }) => {
+      building.onLoad({ filter: /.*/, namespace: "provided" }, ({ path }) => {
         const file = pathOf(`../../../api/${path.slice("paxoslab/".length)}`);
-        const exported = (await import(pathToFileURL(file).href)) as object;
-        const names = provides[path]?.filter((name) => name in exported) ?? [];
         return {
-          contents: `export { ${names.join(", ")} } from ${JSON.stringify(file)};`,
+          contents: `export { ${provides[path]?.join(", ") ?? ""} } from ${JSON.stringify(file)};`,
           resolveDir: "/",
         };
       });

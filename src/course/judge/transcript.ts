@@ -49,7 +49,11 @@ export class Transcript {
   }
 
   note(text: string): void {
-    this.#entries.push(text);
+    this.#entries.push(`// ${text}`);
+  }
+
+  define(source: string): void {
+    this.#entries.push(...source.split("\n"));
   }
 
   /** The module, with each call added to this transcript. */
@@ -75,7 +79,7 @@ export class Transcript {
     let variables = 0;
     let previous = "";
     const lines = this.#entries.flatMap((entry) => {
-      if (typeof entry === "string") return [`// ${entry}`];
+      if (typeof entry === "string") return [entry];
       const { name, args, answer } = entry;
       const call = this.#sources[name]?.(source, ...args) ?? `${name}(${args.map(source).join(", ")})`;
       if (entry === last) return [`console.log(${call});`, ...returned(answer)];

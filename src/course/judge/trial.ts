@@ -56,6 +56,11 @@ export class Trial {
     this.#transcript?.note(text());
   }
 
+  /** Adds a declaration to the printed calls, for an argument that the port supplies, such as a function. */
+  define(source: string): void {
+    this.#transcript?.define(source);
+  }
+
   /** Makes calls that only observe the state. They are printed only if a violation is found inside `observe`. */
   probe<Result>(observe: () => Result): Result {
     const length = this.#transcript?.length ?? 0;

@@ -106,7 +106,7 @@ const escaped: readonly Escaped[] = [
   {
     name: "says a hundred thousand brackets",
     script: `loaded(); say(token(hear()) + ' {"answer":' + '['.repeat(3e4) + ']'.repeat(3e4) + '}\\n'); for (;;) hear();`,
-    told: /nested more than 60 deep|is not an answer/,
+    told: /nested more than 60 levels deep|is not an answer/,
   },
   {
     name: "says infinity",

@@ -8,7 +8,7 @@ export default {
     {
       name: "goes on above the highest ticket",
       points: 2,
-      why: "Two customers with the same number quarrel.",
+      why: "Otherwise two customers could hold the same ticket.",
       run({ nextTicket }, random) {
         const drawn = random.shuffle([1, 2, random.integer(4, 99)]);
         const [next, wanted] = [nextTicket(drawn), Math.max(...drawn) + 1];

@@ -34,34 +34,38 @@ export function callsTo<Calls extends CallsOf<Calls>>(
   return Object.fromEntries(calls) as Calls;
 }
 
-/** Adds the arguments to the message of a fault. */
 function ask(subject: Subject, question: Question): Json {
   try {
     return subject.ask(question);
   } catch (error) {
-    const { call, args } = question;
-    if (!(error instanceof Misbehaviour)) throw error;
-    const name = new RegExp(`(?<=^(What )?)${call}(?= throws:| answers )`);
-    const sentence = error.message.replace(name, () => callText(call, args));
-    throw new Misbehaviour(error.kind, sentence, { cause: error });
+    throw error instanceof Misbehaviour ? withArguments(error, question) : error;
   }
 }
 
+/** Replaces the name of the function in a message of subject.ts with the whole call. */
+export function withArguments(fault: Misbehaviour, { call, args }: Question): Misbehaviour {
+  const sentence = fault.message.replace(
+    /^\S+(?= (?:throws:|returns|modifies|answers) )|(?<=^The result of )\S+/,
+    (name) => (name === call ? callText(call, args) : name),
+  );
+  return new Misbehaviour(fault.kind, sentence, { cause: fault });
+}
+
 function problemOf(issue: BaseIssue<unknown>): string {
-  const exact = mostExact(issue);
-  const place = getDotPath(exact);
-  const where = place === null ? "" : `, at ${place}`;
-  if (exact.expected === "never") return `there should be nothing${where}`;
-  if (exact.received === "undefined") return `the field ${place} is missing`;
-  const expected = exact.expected ?? (exact.type === "integer" ? "a whole number" : "something else");
+  const exact = deepestIssue(issue);
+  const path = getDotPath(exact);
+  const where = path === null ? "" : ` at ${path}`;
+  if (exact.expected === "never") return `expected no value${where}`;
+  if (exact.received === "undefined") return `the field ${path} is missing`;
+  const expected = exact.expected ?? (exact.type === "integer" ? "an integer" : "a different value");
   return `expected ${expected}${where}, received ${kindOf(exact.input) ?? exact.received}`;
 }
 
-/** Where several shapes are allowed: what is wrong about the one that it comes nearest to. */
-function mostExact(issue: BaseIssue<unknown>): BaseIssue<unknown> {
+/** For a union, the issue of the member that matched furthest. */
+function deepestIssue(issue: BaseIssue<unknown>): BaseIssue<unknown> {
   const depth = ({ path }: BaseIssue<unknown>): number => path?.length ?? 0;
   const deepest = (issue.issues ?? []).reduce((best, one) => (depth(one) > depth(best) ? one : best), issue);
-  return deepest === issue ? issue : mostExact(deepest);
+  return deepest === issue ? issue : deepestIssue(deepest);
 }
 
 /** Collects fields of answers that the schema does not have. They are ignored, and each is reported once. */
@@ -77,7 +81,7 @@ export class ExtraFields {
   get remarks(): readonly string[] {
     return [...this.#fields].map(
       ([field, call]) =>
-        `What ${call} answers has a field “${field}” that nobody reads. It is ignored, and costs no points.`,
+        `The result of ${call} has an extra field “${field}”. The judge ignores it, and it costs no points.`,
     );
   }
 }
@@ -87,7 +91,7 @@ function extraField(answer: unknown, read: unknown): string | null {
   if (answer === read || typeof answer !== "object" || typeof read !== "object") return null;
   if (answer === null || read === null) return null;
   for (const [key, item] of Object.entries(answer)) {
-    if (key.startsWith("@")) continue; // Of plain-data.ts.
+    if (key.startsWith("@")) continue; // A tag of plain-data.ts.
     if (!Object.hasOwn(read, key)) return key;
     const deeper = extraField(item, (read as Readonly<Record<string, unknown>>)[key]);
     if (deeper !== null) return deeper;

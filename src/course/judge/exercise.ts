@@ -7,17 +7,17 @@ import type { Asked } from "../scenarios/learner-functions.ts";
 import type { CallSources, Transcript } from "./transcript.ts";
 import { portOfFunctions, type CallsOf, type Port, type AnyPort } from "./port.ts";
 
-/** An exercise as the judge sees it: questions, schemas of the answers, cases, and solutions to test the cases with. */
+/** An exercise as the judge sees it: its calls, the schemas of their results, its checks, and solutions that test those checks. */
 export interface Exercise<Module = never, Calls extends CallsOf<Calls> = never> {
   readonly slug: string;
   readonly port: Port<Module, Calls>;
-  /** Its port is only a list of functions. Other ports lie in `port.ts` of the exercise, from where the sandbox loads them. */
+  /** The port is only a list of functions. Otherwise, the sandbox loads it from the exercise's `port.ts`. */
   readonly hasPlainPort?: true;
   readonly answers: AnswersOf<Calls>;
   readonly cases: readonly Case<Calls>[];
-  /** Wrong solutions. Each must lose points. */
+  /** Planted bugs. Each must lose points. */
   readonly mutants: readonly NamedSolution<Module>[];
-  /** Unusual right solutions. Each must get all points. Those of the package lie in test/course/judge/right. */
+  /** Unusual but correct solutions, which must get all points. The package keeps its own in test/course/judge/right. */
   readonly variants?: readonly NamedSolution<Module>[];
   /** TRANSITIONAL, ignored. */
   readonly repairs?: readonly Repair<Calls>[];
@@ -28,8 +28,7 @@ export interface Exercise<Module = never, Calls extends CallsOf<Calls> = never> 
   /** By name, the small functions of lessons that `check(slug, { name })` takes besides the exports. */
   readonly lessonFunctions?: Readonly<Record<string, LessonFunction<Module>>>;
   /**
-   * What lessons take from the solution besides the reference's functions, for courses that hide it. Where they take rules,
-   * none are needed: the protocol's own are right.
+   * Further exports of the solution file that lessons use. They are taken from here when a course hides that file.
    */
   readonly lessonExports?: object;
 }
@@ -50,7 +49,7 @@ export function exerciseOfFunctions<Module extends CallsOf<Module>>(
   return { slug, port, hasPlainPort: true, ...rest };
 }
 
-/** An exercise whose questions a port translates. The port gives it its name and its types. */
+/** An exercise whose questions a port translates. Its slug and its types come from the port. */
 export const exerciseWithPort = <Module, Calls extends CallsOf<Calls>>(
   port: Port<Module, Calls>,
   rest: NoInfer<Definition<Module, Calls>>,
@@ -58,13 +57,13 @@ export const exerciseWithPort = <Module, Calls extends CallsOf<Calls>>(
 
 /** How a small function of a lesson becomes a part of what an exercise asks for. */
 export interface LessonFunction<Module> {
-  /** @param rest the reference, which does what the learner's function does not. */
+  /** @param rest the reference, which supplies everything else. */
   readonly build: (own: never, rest: Module) => Partial<Module>;
-  /** Calls in the words of the lesson, where the exercise asks in others. They come before the cases. */
+  /** Direct calls of the lesson's function. They run before the checks, because their feedback uses the lesson's terms. */
   readonly examples?: readonly Asked[];
-  /** The exercise exports another function of this name. The lesson's has so many parameters. */
+  /** The number of parameters of the lesson's function, which distinguishes it from an export of the same name. */
   readonly parameters?: number;
-  /** Cases that ask for more than the lesson's function can know. */
+  /** The names of checks to skip, because they depend on arguments that the lesson's function does not get. */
   readonly without?: readonly string[];
 }
 
@@ -73,7 +72,7 @@ export const exportedAs = <Module>(name: keyof Module & string): LessonFunction<
   build: (own: unknown) => ({ [name]: own }) as Partial<Module>,
 });
 
-/** The functions of a role, each of which a learner may bring alone. */
+/** Lets a learner supply any single function of a role. */
 export function functionsOfRole<Module extends CallsOf<Module>>(
   exported: keyof Module & string,
   names: readonly string[],
@@ -85,7 +84,7 @@ export function functionsOfRole<Module extends CallsOf<Module>>(
   return Object.fromEntries(names.map((name) => [name, alone(name)]));
 }
 
-/** An exercise without the types of its own module: exercises of all kinds fit into one list. */
+/** An exercise with its type parameters erased, so that all exercises fit into one list. */
 export type AnyExercise = Exercise;
 
 /** The schema of the answer to each question. The judge validates answers before it computes with them. */
@@ -97,18 +96,18 @@ export interface NamedSolution<Module> {
   /** What is wrong or unusual about it, in a few words: "accepts without raising its promise". */
   readonly name: string;
   readonly module: Module;
-  /** The solution from which it differs, if that is right. */
+  /** The correct solution from which it was derived. */
   readonly reference?: Module;
 }
 
-/** The right solution that the judge itself has, if it has one. */
+/** The judge's own correct solution, if it has one. */
 export const referenceOf = ({ mutants }: Pick<Exercise<unknown>, "mutants">): object | undefined =>
   mutants.find(({ reference }) => reference !== undefined)?.reference as object | undefined;
 
 /**
- * Solutions that differ from the reference, by their names: planted bugs, or unusual ones that are right, too.
+ * Derives named solutions from the reference: planted bugs, or unusual but correct ones.
  *
- * @param changes what each of them does in another way.
+ * @param changes by name, the functions that differ from the reference.
  * @param moduleOf what a solution exports, if that is not the role itself.
  */
 export const variationsOf = <Role extends object, Module = Role>(
@@ -124,7 +123,7 @@ export const variationsOf = <Role extends object, Module = Role>(
   }));
 };
 
-/** Changes for {@link variationsOf} that all replace the same function: what stands in its place, by their names. */
+/** Changes for {@link variationsOf} that all replace the same function. */
 export const inPlaceOf = <Role, Name extends keyof Role>(
   replaced: Name,
   functions: Readonly<Record<string, NoInfer<Role[Name]>>>,
@@ -133,22 +132,22 @@ export const inPlaceOf = <Role, Name extends keyof Role>(
     Object.entries(functions).map(([name, one]) => [name, { [replaced]: one } as unknown as Partial<Role>]),
   );
 
-/** One requirement, worth points. */
+/** A check: one requirement, worth points. */
 export interface Case<Calls> {
-  /** What a right solution does: "refuses what is below its promise". */
+  /** What a correct solution does: "refuses a prepare below its promise". */
   readonly name: string;
-  /** Whole, at least 1. */
+  /** A positive integer. */
   readonly points: number;
   /** Why it matters: one or two sentences for a learner who failed it. */
   readonly why: string;
   /**
-   * The number of the hint in the exercise's README that helps with it: 2 for "Hint 2". If there is none, the reason. A run
-   * needs none, because the case with its cause has one.
+   * The number of the hint in the exercise's README that helps with it: 2 for "Hint 2". If there is none, the reason why.
+   * A check with `isRun` needs no hint, because it takes the hint of its cause.
    */
   readonly hint?: number | { readonly none: string };
   /**
-   * The case runs whole protocols with the solution in them. That takes long, and what goes wrong in such a run, another case asks
-   * about directly.
+   * The check runs the whole protocol around the solution. If it fails together with a more specific check, it is reported as a
+   * consequence of that one.
    */
   readonly isRun?: true;
   /** TRANSITIONAL, ignored. */
@@ -173,6 +172,8 @@ export interface Judging {
   /** Whether the solution has already failed a check. */
   readonly isSuspect: () => boolean;
   readonly transcript: () => Transcript;
+  /** A fresh copy of the generator that the check of this name is given. */
+  readonly randomFor: (name: string) => Random;
 }
 
 /** What is wrong: a sentence, or a finding if there is more to say. Null if nothing is. */
@@ -181,11 +182,11 @@ export type Problem = string | Finding | null;
 export const asFinding = (problem: Problem): Finding | null =>
   typeof problem === "string" ? { sentence: problem } : problem;
 
-/** The mistake that one case found. */
+/** The mistake that a check found. */
 export interface Finding {
-  /** One sentence: the question, the answer, and the expected answer. */
+  /** What happened, with every fact that decides it. */
   readonly sentence: string;
-  /** Replaces the text of the case if this mistake has other consequences. */
+  /** Replaces the check's `why`, where that does not fit this mistake. */
   readonly why?: string;
   readonly counterexample?: FailingRun;
   /** The lines of a program that reproduces the failure when pasted at the end of the solution. */
@@ -205,16 +206,18 @@ export const unsafeRun = (sentence: string, counterexample: FailingRun): Finding
   counterexample,
 });
 
-/** A shortest run that violates a property, as text and as a trace. */
+/** A run that violates a property, as text and as a trace. */
 export interface FailingRun {
   readonly property: string;
   readonly story: readonly string[];
   readonly trace: Trace;
   /** What no node could see, such as that a value was chosen. */
   readonly milestones?: readonly Milestone[];
-  /** The run goes on, and others may be shorter. */
+  /** No run of the same model violates the property in fewer steps. */
+  readonly isShortest?: boolean;
+  /** The run continues beyond the steps that are listed. */
   readonly isBeginning?: true;
-  /** The run, to step through; only a learner's own judge adds it. */
+  /** The data for the player. Only a local check adds it, not the grader. */
   readonly playback?: Playback;
 }
 

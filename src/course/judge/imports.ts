@@ -12,7 +12,7 @@ export function allowedImports({ solvedBy = [], provides }: Pick<AnyPort, "solve
   return { [coreModule]: names, ...provides };
 }
 
-/** The rule as one sentence, for the README of the exercise and for whoever breaks it. */
+/** The rule as one sentence, for the exercise's README and for the error about a forbidden import. */
 export function importRule({ solvedBy = [], provides }: Pick<AnyPort, "solvedBy" | "provides">): string {
   const helpers = Object.entries(provides).map(([module, names]) => `${listed(names)} of \`${module}\``);
   const except = solvedBy.length === 0 ? "" : ` except ${listed(solvedBy)}`;

@@ -8,7 +8,8 @@ export {
   loadExercise,
   loadedExercise,
 } from "./catalogue.ts";
-export { addCourseExercise, misjudged, type CourseCase, type CourseExercise } from "./course-exercise.ts";
+export type { CourseCase } from "./course-check.ts";
+export { addCourseExercise, misjudged, type CourseExercise } from "./course-exercise.ts";
 export {
   type Exercise,
   exerciseOfFunctions,
@@ -63,6 +64,9 @@ export {
   runTitle,
   callsOf,
   callsTitle,
+  indentedCall,
+  harmfulCase,
+  harmText,
   unsafeShare,
 } from "./verdict.ts";
 export { verdictHtml } from "./verdict-html.ts";

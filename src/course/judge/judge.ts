@@ -8,7 +8,7 @@
  */
 import murmurhash from "murmurhash";
 import { createRandom } from "../../protocols/core/index.ts";
-import { callsTo, ExtraFields } from "./calls.ts";
+import { callsTo, ExtraFields, withArguments } from "./calls.ts";
 import { causesOf, matchingMistake } from "./causes.ts";
 import { asFinding, isUnsafe, type Case, type Exercise, type Judging } from "./exercise.ts";
 import { listed } from "./imports.ts";
@@ -139,6 +139,7 @@ function runCases<Module, Calls extends CallsOf<Calls>>(
     isScoreOnly: isScoreOnly(options),
     isSuspect: () => options.isSuspect === true || hasFailed(),
     transcript: () => new Transcript(sources),
+    randomFor: (name) => createRandom(seedFor(options.seed, slug, name)),
   };
   const reasonToSkip = (): string | null => {
     if (disqualifying(runs.map(({ result }) => result)) !== null) return disqualifiedReason;
@@ -149,16 +150,24 @@ function runCases<Module, Calls extends CallsOf<Calls>>(
     const because = reasonToSkip();
     let next =
       because === null
-        ? runCase(one, calls, seedFor(options.seed, slug, one.name), judging)
+        ? runCase(one, calls, judging)
         : { result: resultOf(one, { kind: "not run", because }), remark: null };
     if (memo.mutation !== null && !isMutationCharged && next.result.outcome.kind === "passed") {
       isMutationCharged = true;
-      next = { ...next, result: { ...resultOf(one, misbehaved(memo.mutation)), why: whyNotInPlace } };
+      const outcome = mutated(memo.mutation, judging.transcript());
+      next = { ...next, result: { ...resultOf(one, outcome), why: whyNotInPlace } };
     }
     runs.push(next);
     options.judged?.(withoutRules(next.result));
   }
   return runs;
+}
+
+function mutated({ question, fault }: NonNullable<Memo["mutation"]>, transcript: Transcript): Outcome {
+  transcript.note("This call modifies one of its arguments. The judge freezes them, so there it throws.");
+  transcript.add({ name: question.call, args: question.args });
+  const { kind, message } = withArguments(fault, question);
+  return { kind: "misbehaved", fault: { kind, sentence: message, calls: transcript.lines() } };
 }
 
 /** Modifying an argument in place costs the points of one check. */
@@ -171,9 +180,9 @@ function disqualifying(runs: readonly CaseResult[]): Fault | null {
   return faults.find(({ kind }) => isDisqualifying(kind)) ?? null;
 }
 
-function runCase<Calls>(one: Case<Calls>, calls: Calls, seed: number, judging: Judging): CaseRun {
+function runCase<Calls>(one: Case<Calls>, calls: Calls, judging: Judging): CaseRun {
   try {
-    const finding = asFinding(one.run(calls, createRandom(seed), judging));
+    const finding = asFinding(one.run(calls, judging.randomFor(one.name), judging));
     if (finding === null) return { result: resultOf(one, { kind: "passed" }), remark: null };
     return finding.costs === "nothing"
       ? { result: resultOf(one, { kind: "passed" }), remark: `${capitalised(one.name)}: ${finding.sentence}` }

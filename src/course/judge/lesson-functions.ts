@@ -4,32 +4,32 @@ import type { AnyExercise } from "./exercise.ts";
 import { inProcess } from "./subject.ts";
 import { judge } from "./judge.ts";
 import { anyPort } from "./port.ts";
-import { complaint, runOf, runTitle, type CaseResult } from "./verdict.ts";
+import { callsOf, complaint, runOf, runTitle, type CaseResult } from "./verdict.ts";
 import { catalogued } from "./catalogue.ts";
-import type { DrawRun } from "./verdict-html.ts";
+import { callsHtml, type DrawRun } from "./verdict-html.ts";
 
 /** Functions that a learner has written in a lesson, by their names. */
 export type OwnFunctions = Readonly<Record<string, (...args: never[]) => unknown>>;
 
-/** What the judge says of such functions. */
+/** The judge's verdict on such functions. */
 export interface FunctionVerdict {
   readonly exercise: string;
   readonly functions: readonly string[];
   readonly isRight: boolean;
-  /** What a right solution does, and they do. Empty if they are not right: a wrong function may do it by chance. */
+  /** The names of the checks that passed. Empty if any check failed, because a wrong function may pass the others by chance. */
   readonly holds: readonly string[];
-  /** The first thing that does not hold; null if they are right. */
+  /** The first failed check, or null if all passed. */
   readonly mistake: CaseResult | null;
-  /** The first thing that does not hold and has a run to show: often what comes of the mistake. */
+  /** The first failed check that has a run to show, which is often a consequence of the mistake. */
   readonly consequence: CaseResult | null;
 }
 
 /**
- * Judges functions of a learner as parts of an exercise. The reference does the rest, so only cases that call one of the
- * functions say anything of them.
+ * Judges a learner's functions as parts of an exercise. The reference supplies the rest, so a check counts only if it calls one
+ * of them.
  *
  * @param reference what the exercise's solution exports.
- * @throws RangeError if the exercise has no use for one of the functions.
+ * @throws RangeError if the exercise does not accept one of the functions.
  */
 export function judgeFunctions(
   exercise: AnyExercise,
@@ -40,11 +40,14 @@ export function judgeFunctions(
   const port = anyPort(exercise.port);
   const counter = { calls: 0 };
   const { module, skipped, renamed } = withFunctions(exercise, reference, functions, counter);
+  const isDirect = (name: string): boolean =>
+    Object.hasOwn(functions, name) && lessonFunction(exercise, name, functions[name]!) === undefined;
+  const unavailable = port.exports.filter((name) => !isDirect(name));
   const tried = (one: AnyExercise["cases"][number], isSuspect: boolean): CaseResult | null => {
     counter.calls = 0;
     const alone = { ...exercise, cases: [one], mutants: [] };
     const { cases } = judge(alone, inProcess(port, module), { seed, isSuspect });
-    return counter.calls === 0 ? null : withLessonNames(cases[0]!, renamed);
+    return counter.calls === 0 ? null : withLessonNames(withRunnableCalls(cases[0]!, unavailable), renamed);
   };
   const holds: string[] = [];
   let mistake =
@@ -80,9 +83,9 @@ export function judgeFunctions(
 
 interface Built {
   readonly module: object;
-  /** Cases that ask for more than the functions can know. */
+  /** The checks that depend on arguments which the functions do not get. */
   readonly skipped: ReadonlySet<string>;
-  /** What the exercise calls them. */
+  /** Maps the exercise's names of the functions to the lesson's. */
   readonly renamed: ReadonlyMap<string, string>;
 }
 
@@ -115,7 +118,7 @@ function withFunctions(
   return { module, skipped, renamed };
 }
 
-/** Some kernels run cells in a realm of their own. Its objects are of other classes, though they are plain data. */
+/** Some kernels run cells in a separate realm, whose plain objects have a different `Object.prototype`. */
 function isOfOtherRealm(value: object): boolean {
   let root: unknown = null;
   for (let one: unknown = value; one !== null; one = Object.getPrototypeOf(one)) root = one;
@@ -137,10 +140,22 @@ function wrongExample(exercise: AnyExercise, name: string, own: OwnFunctions[str
 
 function unknownFunction({ slug, port, lessonFunctions = {} }: AnyExercise, name: string): RangeError {
   const known = [...new Set([...Object.keys(lessonFunctions), ...anyPort(port).exports])].join(", ");
-  return new RangeError(`The exercise "${slug}" has no use for a function ${name}. It takes: ${known}.`);
+  return new RangeError(`The exercise "${slug}" does not use a function ${name}. It accepts: ${known}.`);
 }
 
-/** The judge speaks of the exercise's functions, and the learner knows only their own. */
+/** Removes the printed calls if they use an export of the exercise that the notebook does not define. */
+function withRunnableCalls(result: CaseResult, unavailable: readonly string[]): CaseResult {
+  const { outcome } = result;
+  const words = new Set(callsOf(outcome).flatMap((line) => line.match(/[\w$]+(?=\()/g) ?? []));
+  if (!unavailable.some((name) => words.has(name))) return result;
+  if (outcome.kind === "failed")
+    return { ...result, outcome: { ...outcome, finding: { ...outcome.finding, calls: [] } } };
+  if (outcome.kind === "misbehaved")
+    return { ...result, outcome: { ...outcome, fault: { ...outcome.fault, calls: [] } } };
+  return result;
+}
+
+/** Replaces the exercise's function names with those that the learner knows from the lesson. */
 function withLessonNames(result: CaseResult, renamed: ReadonlyMap<string, string>): CaseResult {
   const { outcome } = result;
   if (outcome.kind !== "failed") return result;
@@ -149,21 +164,26 @@ function withLessonNames(result: CaseResult, renamed: ReadonlyMap<string, string
   return { ...result, outcome: { ...outcome, finding: { ...finding, sentence } } };
 }
 
-/** A longer sentence is left out where a run shows the same. */
-const longest = 160;
+/** A longer sentence is omitted if a run shows the same mistake. */
+const maxSentenceLength = 160;
 
-/** What is said of the first mistake: its name, and a sentence if it helps. */
+/** The name of the first failed check, and its explanation. */
 function mistakeIn({ mistake, consequence }: FunctionVerdict): readonly string[] {
   if (mistake === null) return [];
   const sentence = complaint(mistake.outcome) ?? "";
-  const isTold = sentence.length <= longest || consequence === null || consequence === mistake;
-  return [`Not yet: ${mistake.name}.`, isTold ? sentence : mistake.why];
+  const isShown = sentence.length <= maxSentenceLength || consequence === null || consequence === mistake;
+  return [`Not yet: ${mistake.name}.`, isShown || mistake.why === "" ? sentence : mistake.why];
 }
 
 const headlineOf = ({ functions, isRight }: FunctionVerdict): string =>
-  `${functions.join(" and ")}: ${isRight ? "right." : "not right yet."}`;
+  `${functions.join(" and ")}: ${isRight ? "correct." : "not correct yet."}`;
 
 const runIn = ({ consequence }: FunctionVerdict) => consequence && runOf(consequence.outcome);
+
+const callsIn = ({ mistake }: FunctionVerdict): readonly string[] =>
+  mistake === null ? [] : callsOf(mistake.outcome);
+
+const callsTitle = "To reproduce it, run this in a cell:";
 
 export function functionsText(verdict: FunctionVerdict): string {
   const { exercise, holds } = verdict;
@@ -173,12 +193,13 @@ export function functionsText(verdict: FunctionVerdict): string {
     headlineOf(verdict),
     ...holds.map((name) => `✓ ${name}`),
     ...mistakeIn(verdict),
+    ...(callsIn(verdict).length === 0 ? [] : [callsTitle, ...callsIn(verdict)]),
     ...(run === null ? [] : [runTitle(run), ...story]),
-    `The rest waits in the exercise “${catalogued(exercise).title}”: npx paxoslab learn ${exercise}`,
+    `Continue with the exercise “${catalogued(exercise).title}”: npx paxoslab learn ${exercise}`,
   ].join("\n");
 }
 
-/** A verdict on functions as HTML. Without a style sheet of its own, the lab draws it in its text, where the link works. */
+/** A verdict on functions as HTML. It has no style sheet, so the lab renders it inline and not in a frame, where the link would fail. */
 export function functionsHtml(verdict: FunctionVerdict, draw: DrawRun): string {
   const { exercise, holds, isRight } = verdict;
   const run = runIn(verdict);
@@ -186,10 +207,11 @@ export function functionsHtml(verdict: FunctionVerdict, draw: DrawRun): string {
   const [name, ...why] = mistakeIn(verdict).map(escapeHtml);
   const held = holds.map(escapeHtml).join("; ");
   const words = [
-    `<p><strong>${escapeHtml(headlineOf(verdict))}</strong>${held === "" ? "" : ` This holds: ${held}.`}</p>`,
+    `<p><strong>${escapeHtml(headlineOf(verdict))}</strong>${held === "" ? "" : ` Checks passed: ${held}.`}</p>`,
     name === undefined ? "" : `<p><strong>${name}</strong> ${why.join(" ")}</p>`,
-    `<p>The rest waits in the exercise <a href="../exercises/${exercise}">${escapeHtml(catalogued(exercise).title)}</a>.</p>`,
-    run === null ? "" : draw(run),
+    callsHtml(callsTitle, callsIn(verdict)),
+    `<p>Continue with the exercise <a href="../exercises/${exercise}">${escapeHtml(catalogued(exercise).title)}</a>.</p>`,
+    run === null ? "" : draw({ isShortest: false, ...run }),
   ];
   return `<div style="${bar}">${words.join("")}</div>`;
 }

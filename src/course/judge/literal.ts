@@ -16,7 +16,7 @@ export function literal(data: unknown, nameOf: NameOf = () => undefined): string
   const entries = Object.entries(fields).flatMap(([key, value]) =>
     value === undefined
       ? []
-      : [`${isIdentifier(key) || /^\d+$/.test(key) ? key : JSON.stringify(key)}: ${literal(value, nameOf)}`],
+      : [`${isIdentifier(key) || isIndex(key) ? key : JSON.stringify(key)}: ${literal(value, nameOf)}`],
   );
   const object = entries.length === 0 ? "{}" : `{ ${entries.join(", ")} }`;
   if (typeof className !== "string") return object;
@@ -26,5 +26,8 @@ export function literal(data: unknown, nameOf: NameOf = () => undefined): string
       : `Object.create(${className === "null" ? "null" : `${className}.prototype`})`;
   return `Object.assign(${empty}, ${object})`;
 }
+
+/** A key such as "007" needs its quotes, because the number would stand for another key. */
+const isIndex = (key: string): boolean => /^(?:0|[1-9]\d{0,14})$/.test(key);
 
 export const isIdentifier = (name: string): boolean => /^[A-Za-z_$][\w$]*$/.test(name);

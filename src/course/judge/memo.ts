@@ -12,8 +12,8 @@ import { Misbehaviour, type Question, type Subject } from "./subject.ts";
  * Arguments are recognised by identity after their first use, so the judge must not modify an object that it has passed.
  */
 export class Memo implements Subject {
-  /** The first complaint about an argument that the solution modified in place. */
-  mutation: Misbehaviour | null = null;
+  /** The first question whose arguments the solution modified in place. */
+  mutation: { readonly question: Question; readonly fault: Misbehaviour } | null = null;
   readonly #subject: Subject;
   readonly #maxTimeouts: number;
   readonly #asked = new Map<string, Asked>();
@@ -36,12 +36,12 @@ export class Memo implements Subject {
     return asked.reply.answer;
   }
 
-  /** Equal data has the same short key, whatever the order of its fields. */
+  /** Equal data has the same short key. The order of fields counts, because a solution can observe it. */
   #keyOf(arg: Json): string {
     if (typeof arg !== "object" || arg === null) return canonicalText(arg);
     let id = this.#idsByObject.get(arg);
     if (id === undefined) {
-      const text = canonicalText(arg);
+      const text = JSON.stringify(arg);
       id = this.#idsByText.get(text) ?? this.#idsByText.size;
       this.#idsByText.set(text, id);
       this.#idsByObject.set(arg, id);
@@ -62,7 +62,7 @@ export class Memo implements Subject {
   #lenientReplyTo(question: Question): Asked["reply"] {
     const reply = replyTo(this.#subject, question);
     if (reply.kind === "answer" || reply.fault.kind !== "changes its arguments") return reply;
-    this.mutation ??= reply.fault;
+    this.mutation ??= { question, fault: reply.fault };
     return replyTo(this.#subject, { ...question, mayChange: true });
   }
 

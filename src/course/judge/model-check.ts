@@ -14,8 +14,8 @@ import { capitalised } from "./sentences.ts";
 import { misbehaviourIn } from "./subject.ts";
 import type { CallsOf } from "./port.ts";
 
-/** Every model has fewer states with a right solution, unless the solution keeps counters in its state. */
-const mostStates = 400_000;
+/** With a correct solution, every model is smaller than this, unless the solution keeps counters in its state. */
+const maxStates = 400_000;
 
 export interface Stages<V extends Vocabulary> {
   /** Whether the solution simulates the reference: then it violates nothing in any run. */
@@ -51,16 +51,18 @@ export function modelCheck<V extends Vocabulary>(model: Model<V>, phrases?: Phra
   const report = explored(model);
   if (report instanceof StepFault) {
     const why = report.cause instanceof Error ? report.cause.message : report.detail;
-    return { sentence: `In one of the runs, the rest of the protocol cannot go on with an answer: ${why}` };
+    return {
+      sentence: `In one run, your solution returns something that the rest of the protocol cannot process: ${why}`,
+    };
   }
   if (report.violation !== null) return findingOf(failingRun(model, report.violation, phrases));
   const [missing] = vacuous(report);
   if (missing !== undefined)
-    return { sentence: `Nothing goes wrong, but nothing gets done either: in no run ${missing}.` };
+    return { sentence: `The protocol is safe, but nothing gets done: there is no run in which ${missing}.` };
   return report.ended === "exhausted"
     ? null
     : {
-        sentence: `Nothing is wrong in ${mostStates.toLocaleString("en")} states, and there are more: its own data make each of them another.`,
+        sentence: `The model checker found no violation in ${maxStates.toLocaleString("en")} states and then stopped, because the extra data in your state makes the state space too large.`,
         costs: "nothing",
       };
 }
@@ -72,7 +74,7 @@ export function modelCheck<V extends Vocabulary>(model: Model<V>, phrases?: Phra
 function explored<V extends Vocabulary>(model: Model<V>): Report<V> | StepFault {
   try {
     // A sandboxed solution has time limits, which need a clock.
-    return explore(model, { states: mostStates, surroundings: "not watched" });
+    return explore(model, { states: maxStates, surroundings: "not watched" });
   } catch (error) {
     if (error instanceof SymmetryError) return explored(withoutSymmetry(model));
     if (error instanceof StepFault && misbehaviourIn(error) === null) return error;
@@ -91,7 +93,14 @@ function failingRun<V extends Vocabulary>(
   phrases?: Phrasebook<V>,
 ): FailingRun & { readonly problem: string } {
   const { property, problem, story, run, milestones } = counterexample(model, violation, phrases);
-  return { property, problem, story: story.map(({ text }) => text), trace: run.trace, milestones };
+  return {
+    property,
+    problem,
+    story: story.map(({ text }) => text),
+    trace: run.trace,
+    milestones,
+    isShortest: true,
+  };
 }
 
 function findingOf({ problem, ...counterexample }: ReturnType<typeof failingRun>): Finding {

@@ -8,14 +8,14 @@ export type Json =
   | { readonly [key: string]: Json | undefined };
 
 /**
- * What a solution answers, as data that JSON can hold, and back again. State may hold more than JSON has:
+ * Encodes a solution's values as JSON, and decodes them again. Values that JSON lacks are tagged:
  *
  * - a `Map` is `{ "@class": "Map", "@items": [[key, value], …] }`, and a `Set` the same with its members;
  * - an object of the solution's own class is its fields and `"@class"`, the name of the class;
- * - a list with holes is its fields and `"@class": "Array"`; an object without a prototype has the class `null`;
- * - `NaN`, `Infinity`, `undefined` in a list and `5n` are `{ "@value": "NaN" }` and so on.
+ * - a sparse array is its fields and `"@class": "Array"`; an object without a prototype has the class `null`;
+ * - `NaN`, `Infinity`, `undefined` in an array and `5n` are `{ "@value": "NaN" }` and so on.
  *
- * All that the solution remembers is in this data, so equal data means equal state.
+ * Invariant: the encoding contains everything that the solution can remember, so equal data means equal state.
  */
 
 /** The classes that a solution declares. */
@@ -24,12 +24,12 @@ export class OwnClasses {
   readonly #names = new WeakMap<object, string>();
   readonly #isComplete: boolean;
 
-  /** @param isComplete whether the solution names its classes. Otherwise, each gets its name when an object of it is seen. */
+  /** @param isComplete whether all classes are registered with `add`. Otherwise, each is registered when its first instance is seen. */
   constructor(isComplete = false) {
     this.#isComplete = isComplete;
   }
 
-  /** A class in a function is another one after each call. The last one counts. */
+  /** A class that is declared inside a function is created anew by each call. The latest one replaces the others. */
   add(prototype: object, name: string): void {
     this.#prototypes.set(name, prototype);
     this.#names.set(prototype, name);
@@ -51,15 +51,14 @@ function className(prototype: object): string {
   const made: unknown = Object.getOwnPropertyDescriptor(prototype, "constructor")?.value;
   const name: unknown =
     typeof made === "function" ? Object.getOwnPropertyDescriptor(made, "name")?.value : undefined;
-  return typeof name === "string" && name !== "" ? name : "nameless";
+  return typeof name === "string" && name !== "" ? name : "anonymous";
 }
 
-/** Deeper than any right answer. */
-const deepest = 60;
-/** Longer than any right answer. */
-const most = 20_000;
+/** No correct result comes near these limits. */
+const maxDepth = 60;
+const maxItems = 20_000;
 
-/** Control characters, lone surrogates and direction marks: no right answer has them, and they can garble terminals and reports. */
+/** Control characters, lone surrogates and direction marks: no correct result has them, and they can garble terminals and reports. */
 const unprintable = /[\p{Cc}\p{Cs}\u2028-\u202E\u2066-\u2069]/u;
 
 export class NotPlainData extends Error {
@@ -67,19 +66,19 @@ export class NotPlainData extends Error {
 }
 
 /**
- * A copy of the value as plain data. Fields that are undefined are left out, as JSON does. Each getter and each proxy is asked
- * once, and the judge sees only what it said then.
+ * A copy of the value as plain data. Fields that are undefined are omitted, as in JSON. Each property is read exactly once, so a
+ * getter or a proxy cannot show the judge two different values.
  *
- * @throws NotPlainData with the path and the problem, as the end of a sentence.
+ * @throws NotPlainData whose message completes "The result …".
  */
 export function plainData(value: unknown, classes: OwnClasses = new OwnClasses(true)): Json {
-  if (value === undefined) throw new NotPlainData(`has nothing (undefined) at ${top}`);
-  return new Writer(classes).copy(value, top, 0);
+  if (value === undefined) throw new NotPlainData("is undefined");
+  return new Encoder(classes).copy(value, top, 0);
 }
 
-const top = "the top";
+const top = "the top level";
 
-class Writer {
+class Encoder {
   readonly #classes: OwnClasses;
   #count = 0;
   #isInGetter = false;
@@ -89,11 +88,13 @@ class Writer {
   }
 
   copy(item: unknown, path: string, depth: number): Json {
-    if (++this.#count > most) throw new NotPlainData(`holds more than ${most} items`);
-    if (depth > deepest) throw new NotPlainData(`is nested more than ${deepest} deep, or holds itself`);
+    if (++this.#count > maxItems) throw new NotPlainData(`has more than ${maxItems} items`);
+    if (depth > maxDepth)
+      throw new NotPlainData(`is nested more than ${maxDepth} levels deep, or contains itself`);
     switch (typeof item) {
       case "string":
-        if (unprintable.test(item)) throw new NotPlainData(`has a control character in the text at ${path}`);
+        if (unprintable.test(item))
+          throw new NotPlainData(`has a control character in the string at ${path}`);
         return item;
       case "boolean":
         return item;
@@ -114,7 +115,7 @@ class Writer {
 
   #structure(item: object, path: string, depth: number): Json {
     if (Array.isArray(item)) {
-      if (item.length > most) throw new NotPlainData(`holds more than ${most} items`);
+      if (item.length > maxItems) throw new NotPlainData(`has more than ${maxItems} items`);
       if (Object.keys(item).length === item.length) return this.#items(item, path, depth);
       return { "@class": "Array", length: item.length, ...this.#fields(item, path, depth) };
     }
@@ -126,11 +127,11 @@ class Writer {
     const isOwn = prototype !== Map.prototype && prototype !== Set.prototype;
     const name = isOwn ? this.#classes.nameOf(prototype) : collection;
     if (name === null)
-      throw new NotPlainData(`has an object of a class (${className(prototype)}) at ${path}`);
+      throw new NotPlainData(`has an instance of the unsupported class ${className(prototype)} at ${path}`);
     return {
       "@class": name,
       ...(collection !== null && { "@items": this.#items([...(item as Set<unknown>)], path, depth) }),
-      ...(isOwn && this.#shown(item, prototype, path, depth)),
+      ...(isOwn && this.#getters(item, prototype, path, depth)),
       ...fields,
     };
   }
@@ -151,62 +152,62 @@ class Writer {
     return fields;
   }
 
-  /** What the getters of a class say: an exercise may read one of them as a field. */
-  #shown(item: object, prototype: object, path: string, depth: number): Readonly<Record<string, Json>> {
-    const shown: Record<string, Json> = {};
-    if (this.#isInGetter) return shown;
+  /** The values of a class's getters, because an exercise may read one of them as a field. */
+  #getters(item: object, prototype: object, path: string, depth: number): Readonly<Record<string, Json>> {
+    const values: Record<string, Json> = {};
+    if (this.#isInGetter) return values;
     this.#isInGetter = true;
     for (let one = prototype; !builtIn.includes(one); one = Object.getPrototypeOf(one) as object) {
-      for (const [key, said] of Object.entries(Object.getOwnPropertyDescriptors(one))) {
-        if (said.get === undefined) continue;
+      for (const [key, descriptor] of Object.entries(Object.getOwnPropertyDescriptors(one))) {
+        if (descriptor.get === undefined) continue;
         try {
-          shown[key] ??= this.copy(Reflect.get(item, key), path, depth);
+          values[key] ??= this.copy(Reflect.get(item, key), path, depth);
         } catch {
-          // Such a field is no data, so nobody reads it.
+          // A getter that throws or returns a function is not a part of the state.
         }
       }
     }
     this.#isInGetter = false;
-    return shown;
+    return values;
   }
 }
 
 const builtIn: readonly unknown[] = [null, Object.prototype, Map.prototype, Set.prototype];
 
-/** What data stands for that JSON does not have, such as a `Map` or `NaN`; else null. */
+/** The tag of encoded data, such as "Map" or "NaN". Null for ordinary JSON. */
 export function kindOf(data: unknown): string | null {
   if (typeof data !== "object" || data === null) return null;
-  const { "@value": scalar, "@class": name } = data as Written;
+  const { "@value": scalar, "@class": name } = data as Encoded;
   return scalar ?? name ?? null;
 }
 
-/** How {@link revived} makes values of data. */
+/** Options of {@link revived}. */
 export interface Revival {
-  /** Without them, an object of an own class becomes a plain one. */
+  /** Without them, an instance of the solution's own class becomes a plain object. */
   readonly classes?: OwnClasses;
   readonly isFrozen?: boolean;
-  /** Told of each `Map` and `Set`: they cannot be frozen. */
+  /** Called with each `Map` and `Set`, since those cannot be frozen. */
   readonly collected?: (collection: Collection) => void;
 }
 
 export type Collection = Map<unknown, unknown> | Set<unknown>;
 
-/** An object of {@link plainData}. */
-type Written = Readonly<Record<string, Json>> & {
+/** An object as {@link plainData} encodes it. */
+type Encoded = Readonly<Record<string, Json>> & {
   readonly "@class"?: string;
   readonly "@items"?: readonly Json[];
   readonly "@value"?: string;
 };
 
-/** The value of which {@link plainData} has made this data. */
-export function revived(data: unknown, how: Revival = {}): unknown {
+/** The inverse of {@link plainData}. */
+export function revived(data: unknown, options: Revival = {}): unknown {
   if (typeof data !== "object" || data === null) return data;
-  const { "@value": scalar } = data as Written;
+  const { "@value": scalar } = data as Encoded;
   if (scalar !== undefined) return scalarOf(scalar);
   const made = Array.isArray(data)
-    ? data.map((item) => revived(item, how))
-    : withFields(data as Written, how);
-  return how.isFrozen === true ? Object.freeze(made) : made;
+    ? data.map((item) => revived(item, options))
+    : withFields(data as Encoded, options);
+  return options.isFrozen === true ? Object.freeze(made) : made;
 }
 
 function scalarOf(text: string): unknown {
@@ -214,31 +215,31 @@ function scalarOf(text: string): unknown {
   return text.endsWith("n") ? BigInt(text.slice(0, -1)) : Number(text);
 }
 
-function withFields(data: Written, how: Revival): object {
+function withFields(data: Encoded, options: Revival): object {
   const { "@class": name, "@items": items, ...fields } = data;
-  const made = (name === undefined ? {} : emptyOf(name, items, how)) as Record<string, unknown>;
+  const made = (name === undefined ? {} : emptyOf(name, items, options)) as Record<string, unknown>;
   const isOwn = name !== undefined && name !== "Array";
   for (const key of Object.keys(fields)) {
-    // What a class has as a getter is no field of the object.
-    if (!isOwn || !(key in made)) made[key] = revived(fields[key], how);
+    // The value of a getter was encoded too, and must not be assigned.
+    if (!isOwn || !(key in made)) made[key] = revived(fields[key], options);
   }
   return made;
 }
 
-/** An object of a class without its fields, but with the items of a collection. */
-function emptyOf(name: string, items: readonly Json[] | undefined, how: Revival): object {
+/** An instance of a class that has no fields yet. A `Map` or `Set` already has its items. */
+function emptyOf(name: string, items: readonly Json[] | undefined, options: Revival): object {
   if (name === "Array") return [];
   const known: Readonly<Record<string, object | null>> = {
     Map: Map.prototype,
     Set: Set.prototype,
     null: null,
   };
-  const prototype = Object.hasOwn(known, name) ? known[name]! : how.classes?.prototypeOf(name);
+  const prototype = Object.hasOwn(known, name) ? known[name]! : options.classes?.prototypeOf(name);
   if (items === undefined)
     return Object.create(prototype === undefined ? Object.prototype : prototype) as object;
-  const all = items.map((item) => revived(item, how));
+  const all = items.map((item) => revived(item, options));
   const isMap = prototype === Map.prototype || prototype instanceof Map;
   const collection = isMap ? new Map(all as [unknown, unknown][]) : new Set(all);
-  how.collected?.(collection);
+  options.collected?.(collection);
   return prototype === undefined ? collection : (Object.setPrototypeOf(collection, prototype) as object);
 }

@@ -30,7 +30,7 @@ export interface Port<Module, Calls extends CallsOf<Calls>> {
   readonly provides: Readonly<Record<string, readonly string[]>>;
   /** The names of `paxoslab/core` that would solve the exercise, or a part of it. */
   readonly solvedBy?: readonly string[];
-  /** What the author fills as they like, and gets back with a later question: `state`. */
+  /** How messages refer to the argument in which the solution may keep state of its own design, such as "`state`". */
   readonly state?: string;
 }
 
@@ -69,7 +69,7 @@ export function portOfFunctions<Module extends CallsOf<Module>, Calls extends Ca
   };
 }
 
-/** What a module's function makes, made once: so a program uses it, and so a variable in the function shows that it is kept. */
+/** Creates a module's role only once, as a real program would, so that state hidden in the factory's closure is detected. */
 export function onceFor<Module extends object, Role>(
   roleOf: (module: Module) => Role,
 ): (module: Module) => Role {

@@ -3,9 +3,9 @@ import { revived } from "./plain-data.ts";
 import { literal } from "./literal.ts";
 
 /** Data as text for a sentence, shortened if it is long. */
-export function show(data: unknown, most = 240): string {
+export function show(data: unknown, maxLength = 240): string {
   const text = inWords(revived(data));
-  return text.length > most ? `${text.slice(0, most)} …` : text;
+  return text.length > maxLength ? `${text.slice(0, maxLength)} …` : text;
 }
 
 /** A call with its arguments, if they are short: `parseBallot("3_")`. Otherwise its name. */
@@ -20,7 +20,7 @@ export const capitalised = (text: string): string => `${text.charAt(0).toUpperCa
  * Makes untrusted text safe for a sentence in a terminal or a report: removes control characters and marks
  * for the text direction.
  */
-export function oneLine(text: string, most = 400): string {
+export function oneLine(text: string, maxLength = 400): string {
   const clean = text.replaceAll(/[\p{C}\p{Zl}\p{Zp}\s]+/gu, " ");
-  return clean.length > most ? `${clean.slice(0, most)} …` : clean;
+  return clean.length > maxLength ? `${clean.slice(0, maxLength)} …` : clean;
 }

@@ -23,7 +23,7 @@ import type { LedgerCommand, LedgerResult, LedgerState } from "../../protocols/s
 
 type Shape<T> = v.GenericSchema<unknown, T>;
 
-/** A whole number, at least 0. */
+/** A non-negative integer. */
 export const whole = v.pipe(v.number(), v.integer(), v.minValue(0));
 
 export const nodeIds: Shape<readonly NodeId[]> = v.array(whole);
@@ -32,13 +32,12 @@ export const ballot: Shape<Ballot> = v.object({ round: whole, node: whole });
 
 const timerSpan: Shape<TimerSpan> = v.object({ min: whole, max: whole });
 
-/** The values that the judge proposes: texts, and null, which is a value like any other. */
+/** The values that the judge proposes: strings, and null, which is a value like any other. */
 export const plan = v.nullable(v.string()) as Shape<string>;
 
 /** The value null. */
 export const nothing = null as unknown as string;
 
-/** Shapes of effects that name no message and no disk. */
 const setTimer = v.object({
   kind: v.literal("set-timer"),
   timer: v.literal("retry"),
@@ -57,7 +56,7 @@ export const ownState = <State extends object>(): Shape<State> =>
 
 type Tree<T> = NonNullable<SparseArray<T>["root"]>;
 
-/** An array such as `withItem` and `withoutItem` make, so that `itemAt` finds in it whatever there is. */
+/** A well-formed sparse array, as `withItem` and `withoutItem` build it, in which `itemAt` can find every item. */
 export function sparseArray<T>(item: Shape<T>): Shape<SparseArray<T>> {
   const tree: Shape<Tree<T>> = v.lazy(() =>
     v.union([v.object({ items: branches(item) }), v.object({ trees: branches<Tree<T>>(tree) })]),
@@ -68,7 +67,7 @@ export function sparseArray<T>(item: Shape<T>): Shape<SparseArray<T>> {
   );
 }
 
-/** Sixteen at most, of which the last is no hole. */
+/** At most sixteen children, the last of which is not a hole. */
 const branches = <T>(item: Shape<T>): Shape<readonly (T | null)[]> =>
   v.pipe(
     v.array(v.nullable(item)),
@@ -117,7 +116,7 @@ export const acceptorTransition: Shape<AcceptorTransition<string>> = v.object({
 
 export const proposerState = ownState<ProposerState<string>>();
 
-/** What comes back after a crash is put into a fresh state, field by field. So its class does not count. */
+/** After a crash, the persisted fields are copied into a fresh state, so their class is irrelevant. */
 const durableProposer = v.pipe(
   v.looseObject({ highest: v.nullable(ballot) }),
   v.transform(({ ...fields }) => {
@@ -133,18 +132,18 @@ export const proposerTransition: Shape<ProposerTransition<string>> = v.object({
   ),
 });
 
-/** The author chooses how to count, so nobody else reads the votes. */
+/** The solution may count votes in any way, so the judge reads only `learned`. */
 export const learnerState = v.looseObject({
   learned: v.nullable(decision),
 }) as Shape<object> as Shape<LearnerState<string>>;
 
 /** Far above the slots of any exercise. */
-const farthest = 2 ** 20;
+const maxSlot = 2 ** 20;
 
-export const slot: Shape<number> = v.pipe(whole, v.maxValue(farthest));
+export const slot: Shape<number> = v.pipe(whole, v.maxValue(maxSlot));
 
 export const clientCommand = <C>(command: Shape<C>): Shape<ClientCommand<C>> =>
-  v.object({ client: v.pipe(whole, v.maxValue(farthest)), sequence: whole, command });
+  v.object({ client: v.pipe(whole, v.maxValue(maxSlot)), sequence: whole, command });
 
 /** The values of a slot without membership changes. */
 export const value = <C>(command: Shape<C>): Shape<Value<C>> =>
@@ -192,7 +191,7 @@ export const ledgerReplica: Shape<Replica<LedgerState, LedgerResult>> = v.looseO
   next: slot,
   service: v.record(account, amount),
   sessions: sparseArray(v.object({ sequence: whole, result: ledgerResult })),
-  // The exercise tells who loses them.
+  // Optional, so that a check can report their loss with a better message.
   tenures: v.optional(v.array(tenure), []),
 });
 

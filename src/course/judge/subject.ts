@@ -5,7 +5,7 @@ import { NotPlainData, OwnClasses, plainData, revived, type Collection, type Jso
 export interface Question {
   readonly call: string;
   readonly args: readonly Json[];
-  /** Whether the solution may change its arguments in place. By default it gets an error if it does. */
+  /** Whether the solution may modify its arguments. By default they are frozen. */
   readonly mayChange?: true;
 }
 
@@ -32,7 +32,7 @@ export type MisbehaviourKind =
   | "takes too long"
   /** Its process ended, or was stopped at a resource limit. */
   | "is gone"
-  /** Its process sent something that is no answer. */
+  /** Its process sent something other than an answer. */
   | "breaks the protocol"
   | "answers differently when asked again";
 
@@ -48,7 +48,7 @@ export const isDisqualifying = (kind: MisbehaviourKind): boolean => disqualifyin
 /** Each of these may have cost a full timeout and a process. */
 const costly: readonly MisbehaviourKind[] = ["takes too long", "is gone"];
 
-/** Thrown instead of an answer. The message is a sentence for the author of the module. */
+/** Thrown when the solution gives no valid answer. The message is addressed to the solution's author. */
 export class Misbehaviour extends Error {
   override readonly name = "Misbehaviour";
   readonly kind: MisbehaviourKind;
@@ -91,14 +91,14 @@ export function misbehaviourIn(error: unknown): Misbehaviour | null {
 export function inProcess(port: AnyPort, module: object, classes: OwnClasses = new OwnClasses()): Subject {
   const missing = missingExport(port, module);
   if (missing !== null) throw new Misbehaviour("does not load", missing);
-  let hasBegun = false;
+  let isFirstCall = true;
   return {
     ask({ call, args, mayChange }: Question): Json {
-      // A class in a function exists when the function has been called.
-      if (!hasBegun && "initial" in port.calls && call !== "initial")
-        ignoringErrors(() => put(port, module, "initial", []));
-      hasBegun = true;
-      // A frozen copy for each call: a module that changes its arguments gets an error.
+      // A class that is declared inside a role's factory is unknown until that factory has run.
+      if (isFirstCall && "initial" in port.calls && call !== "initial")
+        ignoringErrors(() => invoke(port, module, "initial", []));
+      isFirstCall = false;
+      // Each call gets a frozen copy of its arguments. Maps and sets cannot be frozen, so they are compared afterwards.
       const isFrozen = mayChange !== true;
       const collections: (readonly [Collection, readonly unknown[]])[] = [];
       const collected = (one: Collection): void => void collections.push([one, itemsOf(one)]);
@@ -107,7 +107,7 @@ export function inProcess(port: AnyPort, module: object, classes: OwnClasses = n
       const changed = collections.find(([one, before]) => !isSame(itemsOf(one), before));
       if (isFrozen && changed !== undefined) {
         const kind = changed[0] instanceof Map ? "Map" : "Set";
-        const sentence = `${call} changes a ${kind} of its arguments in place; return something new instead.`;
+        const sentence = `${call} modifies a ${kind} in its arguments. Return a new value instead.`;
         throw new Misbehaviour("changes its arguments", sentence);
       }
       return plain(call, answer, classes);
@@ -119,7 +119,7 @@ function ignoringErrors(work: () => unknown): void {
   try {
     work();
   } catch {
-    // The question will show it.
+    // The same error is reported when the judge makes this call itself.
   }
 }
 
@@ -135,33 +135,32 @@ function plain(call: string, answer: unknown, classes: OwnClasses): Json {
   if (answer === undefined)
     throw new Misbehaviour(
       "answers no plain data",
-      `${call} returns undefined. Is a return missing? For “none”, return null.`,
+      `${call} returns undefined. Is a return statement missing? If there is no value, return null.`,
     );
   try {
     if (answer instanceof Promise)
-      throw new NotPlainData("is a promise; answers are given at once, without await");
+      throw new NotPlainData("is a promise, but the function must be synchronous");
     return plainData(answer, classes);
   } catch (error) {
-    const why =
-      error instanceof NotPlainData ? error.message : `does not let itself be read (${thrown(error)})`;
-    throw new Misbehaviour("answers no plain data", `What ${call} answers ${why}.`, { cause: error });
+    const why = error instanceof NotPlainData ? error.message : `cannot be read (${thrown(error)})`;
+    throw new Misbehaviour("answers no plain data", `The result of ${call} ${why}.`, { cause: error });
   }
 }
 
 function attempt(port: AnyPort, module: object, call: string, args: readonly unknown[]): unknown {
   try {
-    return put(port, module, call, args);
+    return invoke(port, module, call, args);
   } catch (error) {
     const what = thrown(error);
     if (inPlace.test(what)) {
-      const sentence = `${call} changes an argument in place (${what}); return something new instead.`;
+      const sentence = `${call} modifies an argument in place (${what}). Return a new value instead.`;
       throw new Misbehaviour("changes its arguments", sentence, { cause: error });
     }
     throw new Misbehaviour("throws", `${call} throws: ${what}${placeOf(error, port.file)}`, { cause: error });
   }
 }
 
-/** The line of the solution from which the error comes, as the end of a sentence; empty if its stack does not tell. */
+/** Where the solution threw an error, as " (acceptor.ts, line 7)". Empty if the stack trace does not mention the file. */
 export function placeOf(error: unknown, file: string): string {
   try {
     const frames = error instanceof Error ? String(error.stack).split("\n") : [];
@@ -180,20 +179,22 @@ const inPlace = /^TypeError: .*(read.?only|not extensible|not delete|Cannot dele
 export function thrown(error: unknown): string {
   try {
     const text =
-      error instanceof Error ? `${error.name}: ${error.message}` : `not an Error, but ${typeof error}`;
+      error instanceof Error ? `${error.name}: ${error.message}` : `a value of type ${typeof error}`;
     // By index, not by destructuring: the module may have replaced the iterator of arrays.
     const line = text.split("\n")[0] ?? "";
     return line.length > 300 ? `${line.slice(0, 300)} …` : line;
   } catch {
-    return "something that throws when it is looked at"; // A getter or a proxy.
+    return "a value that cannot be inspected"; // A getter or a proxy.
   }
 }
 
 /** Asks a loaded module one question. Does not catch errors. */
-function put(port: AnyPort, module: object, call: string, args: readonly unknown[]): unknown {
+function invoke(port: AnyPort, module: object, call: string, args: readonly unknown[]): unknown {
   const called = Object.hasOwn(port.calls, call) ? port.calls[call] : undefined;
   if (called === undefined)
-    throw new Error(`The judge asked for "${call}", which ${port.file} has not: a bug of ours.`);
+    throw new Error(
+      `The judge called "${call}", which the port of ${port.file} does not define. This is a bug in the judge.`,
+    );
   return (called as (module: object, ...args: readonly unknown[]) => unknown)(module, ...args);
 }
 
@@ -204,19 +205,19 @@ function missingExport({ file, exports }: AnyPort, module: object): string | nul
     if (typeof found === "function") {
       const kind = Object.prototype.toString.call(found).slice("[object ".length, -1);
       if (kind === "Function") continue;
-      return `${file} exports ${name} as ${otherKinds[kind] ?? "another kind of function"}; it must be a plain one, whose answer is there at once.`;
+      return `${file} exports ${name} as ${otherKinds[kind] ?? "a special kind of function"}, but it must be an ordinary, synchronous function.`;
     }
     const instead =
-      found === undefined ? othersOf(module) : `exports something else of that name (${typeof found})`;
-    return `${file} must export a function ${name}; it ${instead}.`;
+      found === undefined ? othersOf(module) : `exports a value of type ${typeof found} under that name`;
+    return `${file} must export a function ${name}, but it ${instead}.`;
   }
   return null;
 }
 
-/** These names show it to somebody who has handed in the program of another exercise. */
+/** Lists the actual exports, which helps a student who has submitted the file of another exercise. */
 function othersOf(module: object): string {
   const names = Object.keys(module);
-  return names.length === 0 ? "does not" : `exports ${names.slice(0, 5).join(", ")}`;
+  return names.length === 0 ? "exports nothing" : `exports ${names.slice(0, 5).join(", ")}`;
 }
 
 const otherKinds: Readonly<Record<string, string>> = {

@@ -12,7 +12,7 @@ export type CallSources<Calls> = {
   ) => string;
 };
 
-interface Call {
+export interface Call {
   readonly name: string;
   readonly args: readonly unknown[];
   /** Absent if the call gave no valid answer. */
@@ -56,6 +56,10 @@ export class Transcript {
     this.#entries.push(...source.split("\n"));
   }
 
+  add(call: Call): void {
+    this.#entries.push(call);
+  }
+
   /** The module, with each call added to this transcript. */
   recording<Calls extends object>(module: Calls): Calls {
     const calls = Object.entries(module) as [string, (...args: unknown[]) => unknown][];
@@ -63,7 +67,7 @@ export class Transcript {
       name,
       (...args: unknown[]): unknown => {
         const entry: Call = { name, args };
-        this.#entries.push(entry);
+        this.add(entry);
         entry.answer = { value: call(...args) };
         return entry.answer.value;
       },
@@ -82,7 +86,7 @@ export class Transcript {
       if (typeof entry === "string") return [entry];
       const { name, args, answer } = entry;
       const call = this.#sources[name]?.(source, ...args) ?? `${name}(${args.map(source).join(", ")})`;
-      if (entry === last) return [`console.log(${call});`, ...returned(answer)];
+      if (entry === last) return logged(call, answer);
       if (answer === undefined) return [];
       if (typeof answer.value !== "object" || answer.value === null)
         return [`${call}; // ${literal(answer.value)}`];
@@ -100,10 +104,13 @@ export class Transcript {
 /** A namespace cannot clash with the names that the student's file already imports. */
 const coreImport = `import * as core from "paxoslab/core";`;
 
-function returned(answer: Call["answer"]): readonly string[] {
-  if (answer === undefined) return [];
+function logged(call: string, answer: Call["answer"]): readonly string[] {
+  const log = `console.log(${call});`;
+  // An uncaught error would keep the student's file from loading, which costs all points.
+  if (answer === undefined)
+    return ["try {", `  ${log}`, "} catch (error) {", "  console.log(String(error));", "}"];
   const text = literal(answer.value);
-  return [`// returned: ${text.length > maxReturned ? `${text.slice(0, maxReturned)} …` : text}`];
+  return [log, `// returned: ${text.length > maxReturned ? `${text.slice(0, maxReturned)} …` : text}`];
 }
 
 /** Names an answer and every object in it. The contents of a `Map` or `Set` have no simple name. */

@@ -3,9 +3,12 @@ import { escapeXml as escapeHtml } from "../figures/space-time/svg.ts";
 import { playbackHtml } from "../figures/playback/html.ts";
 import {
   behavesLikeText,
+  callsOf,
+  callsTitle,
   capText,
   type CaseResult,
   complaint,
+  harmfulCase,
   headline,
   mendFirst,
   runOf,
@@ -16,9 +19,7 @@ import {
 } from "./verdict.ts";
 import type { FailingRun } from "./exercise.ts";
 
-/**
- * A verdict as HTML, with a diagram of each failing run. With `details: "first"` the other cases are folded.
- */
+/** A verdict as HTML. With `details: "first"`, only the first mistake and the one that shows harm are expanded. */
 export function verdictHtml(
   verdict: Verdict,
   { details = "all", draw = givenRun }: TextOptions & { readonly draw?: DrawRun } = {},
@@ -26,13 +27,13 @@ export function verdictHtml(
   const { behavesLike, cases, points, of, remarks = [] } = verdict;
   const cap = capText(verdict);
   const inOrder = mendFirst(cases);
-  const [first] = inOrder;
+  const expanded = [inOrder[0], harmfulCase(inOrder)];
   return (
     `<div class="paxoslab-judged${points === of ? " passed" : ""}"><style>${judgedStyle}</style>` +
     `<p class="headline">${escapeHtml(headline(verdict))}</p>` +
     (cap === null ? "" : `<p class="wrong">${escapeHtml(cap)}</p>`) +
     (behavesLike === null ? "" : `<p>${escapeHtml(behavesLikeText(behavesLike))}</p>`) +
-    `<ul>${inOrder.map((one) => caseHtml(one, details === "all" || one === first, draw)).join("")}</ul>` +
+    `<ul>${inOrder.map((one) => caseHtml(one, details === "all" || expanded.includes(one), draw)).join("")}</ul>` +
     remarks.map((remark) => `<p>${escapeHtml(remark)}</p>`).join("") +
     `</div>`
   );
@@ -56,20 +57,27 @@ function caseHtml(
     `<summary class="case">${line} <span class="more">why?</span></summary>` +
     (followsFrom === undefined ? "" : `<p>${escapeHtml(sameMistakeText(followsFrom))}</p>`) +
     `<p>${escapeHtml(sentence)}</p>` +
-    (followsFrom === undefined ? `<p class="why">Why it matters: ${escapeHtml(why)}</p>` : "") +
+    (followsFrom === undefined && why !== "" ? `<p class="why">Why it matters: ${escapeHtml(why)}</p>` : "") +
+    callsHtml(callsTitle, callsOf(outcome)) +
     (run === null
       ? ""
-      : `<details><summary>${run.isBeginning ? "The beginning of such a run" : "A shortest run that goes wrong"}</summary>${draw(run)}</details>`) +
+      : `<details><summary>${run.isBeginning ? "The beginning of the failing run" : "The failing run"}</summary>${draw({ isShortest: false, ...run })}</details>`) +
     `</details></li>`
   );
 }
 
-/** Draws a run that goes wrong. */
+/** A block of code that scrolls instead of wrapping, so that it can be pasted. The style is inline, because lessons have no style sheet. */
+export const callsHtml = (title: string, calls: readonly string[]): string =>
+  calls.length === 0
+    ? ""
+    : `<p>${escapeHtml(title)}</p><pre tabindex="0" style="white-space:pre;overflow-x:auto">${escapeHtml(calls.join("\n"))}</pre>`;
+
+/** Renders a failing run as HTML. */
 export type DrawRun = (run: FailingRun) => string;
 
 /**
- * The player that came with the verdict; without one, the steps in words. `drawnRun` makes players of all runs, but needs the
- * simulator, which a notebook would load before its first check.
+ * Shows the player that came with the verdict, or else lists the steps. `drawnRun` can build a player for any run, but it needs
+ * the simulator, which a notebook would then have to load before its first check.
  */
 export const givenRun: DrawRun = ({ playback, story }) =>
   playback === undefined

@@ -6,7 +6,7 @@ import { catalogued } from "./catalogue.ts";
 /** The result for one solution. */
 export interface Verdict {
   readonly exercise: string;
-  /** With this seed, the module gets this verdict again. */
+  /** The same solution and seed always give the same verdict. */
   readonly seed: number;
   readonly points: number;
   readonly of: number;
@@ -18,8 +18,8 @@ export interface Verdict {
   /** Sentences about things that cost no points. Verdicts of earlier versions have none. */
   readonly remarks?: readonly string[];
   /**
-   * What the solution can do because it is not safe: “two plans can be chosen”. Then it gets half of the points at most.
-   * Null if the judge has found nothing of the kind. Verdicts of earlier versions do not say it.
+   * The safety violation that caps the score, completing "a run in which": "two different values are chosen". Null if the judge
+   * found none. Release 0.2.0 wrote "two plans can be chosen", not always with a run, and earlier verdicts lack the field.
    */
   readonly harm?: string | null;
   /** For an unsafe solution: the points of the checks that it passes, before the cap. */
@@ -31,10 +31,10 @@ export interface Verdict {
 export interface CaseResult {
   readonly name: string;
   readonly why: string;
-  /** The points of the case. */
+  /** The points that the check is worth. */
   readonly of: number;
   readonly outcome: Outcome;
-  /** The name of the case with the cause, if this one probably fails for the same reason. */
+  /** The name of the check to fix first, if this one probably fails for the same reason. */
   readonly followsFrom?: string;
   /** The number of the hint in the exercise's README that helps: 2 for "Hint 2". */
   readonly hint?: number;
@@ -69,31 +69,43 @@ export const earnedPoints = ({ cases, disqualified }: Pick<Verdict, "cases" | "d
     : 0;
 
 export interface TextOptions {
-  /** `first`: full details only for the first mistake and for the first one with a run. By default `all`. */
+  /** `first` gives details only of the first mistake, and of the one that shows its harm or has a run. Default: `all`. */
   readonly details?: "all" | "first";
 }
 
-/** Why the points are fewer than those of the cases that hold; null if they are not. */
+/** The first failed check that shows a run in which a safety invariant is violated. */
+export const harmfulCase = (cases: readonly CaseResult[]): CaseResult | undefined =>
+  cases.find(
+    ({ outcome }) =>
+      outcome.kind === "failed" &&
+      isUnsafe(outcome.finding) &&
+      (runOf(outcome) !== null || callsOf(outcome).length > 0),
+  );
+
+/** Why a solution counts as unsafe, as a clause. A stored verdict may have no run to show. */
+export const harmText = (harm: string, cases: readonly CaseResult[]): string =>
+  harmfulCase(cases) === undefined
+    ? `the solution is unsafe: ${harm}`
+    : `the judge found a run in which ${harm}`;
+
+/** Explains why the score is lower than the points of the passed checks. Null if it is not. */
 export function capText(verdict: Verdict): string | null {
-  const { disqualified, harm, points } = verdict;
+  const { cases, disqualified, harm, points } = verdict;
   if (disqualified !== null) return `No points: ${disqualified.sentence}`;
   const earned = earnedPoints(verdict);
   return typeof harm === "string" && points < earned
-    ? `Capped at half of the points, because the judge found a run in which ${harm}. The checks that it passes are worth ${earned}.`
+    ? `Capped at half of the points, because ${harmText(harm, cases)}. The checks that passed are worth ${earned}.`
     : null;
 }
 
-/** A verdict as text: a line for each passed case, and the details of failed ones. */
+/** A verdict as text: a line for each check, and the details of those that failed. */
 export function verdictText(verdict: Verdict, { details = "all" }: TextOptions = {}): string {
   const cases = mendFirst(verdict.cases);
   const wrong = cases.filter(({ outcome }) => outcome.kind === "failed" || outcome.kind === "misbehaved");
-  const first = [
-    wrong[0],
-    wrong.find(({ outcome }) => outcome.kind === "failed" && isUnsafe(outcome.finding)) ??
-      wrong.find(({ outcome }) => runOf(outcome) !== null),
-  ];
-  const lines = cases.flatMap((one, nth) =>
-    details === "all" || first.includes(one) ? caseText(one, cases.slice(0, nth)) : [caseLine(one)],
+  const first = [wrong[0], harmfulCase(wrong) ?? wrong.find(({ outcome }) => runOf(outcome) !== null)];
+  const detailed = details === "all" ? wrong : wrong.filter((one) => first.includes(one));
+  const lines = cases.flatMap((one) =>
+    detailed.includes(one) ? caseText(one, detailed.slice(0, detailed.indexOf(one))) : [caseLine(one)],
   );
   const { remarks = [] } = verdict;
   const cap = capText(verdict);
@@ -117,7 +129,7 @@ export function headline({ exercise, points, of, cases }: Verdict): string {
     : `${title}: ${score}; ${passed} of ${count(cases.length, "check")} passed.`;
 }
 
-/** What to mend first comes first: each cause with what follows from it, and then all that holds. */
+/** Sorts checks in the order in which to fix them: each cause followed by its consequences, and then those that did not fail. */
 export function mendFirst<Case extends Pick<CaseResult, "name" | "outcome" | "followsFrom">>(
   cases: readonly Case[],
 ): readonly Case[] {
@@ -129,14 +141,13 @@ export function mendFirst<Case extends Pick<CaseResult, "name" | "outcome" | "fo
   ];
 }
 
-/** What is said of a case that fails together with another. */
 export const sameMistakeText = (cause: string): string => `Probably the same mistake as in “${cause}”.`;
 
-/** The recognised mistake. Nobody has read the code: what is known are its answers. */
+/** Names a recognised mistake. The judge has only compared answers, so it makes no claim about the source. */
 export const behavesLikeText = (idea: string): string =>
   `Your code behaves exactly like a solution that ${idea}.`;
 
-/** The mistake of one case as a sentence, or null. */
+/** Why a check did not pass, as a sentence. Null if it passed. */
 export function complaint(outcome: Outcome): string | null {
   switch (outcome.kind) {
     case "passed":
@@ -171,22 +182,26 @@ export function callsOf(outcome: Outcome): readonly string[] {
 
 export const callsTitle = "To reproduce it, paste this at the end of your file:";
 
+/** A line of the calls as it appears in {@link verdictText}. */
+export const indentedCall = (line: string): string => `      ${line}`;
+
+const evidenceOf = (outcome: Outcome): string =>
+  JSON.stringify([complaint(outcome), callsOf(outcome), runOf(outcome)?.story]);
+
 const caseLine = ({ name, of, outcome }: CaseResult): string =>
   `${signs[outcome.kind]} ${name} (${outcome.kind === "passed" ? of : `0 of ${of}`})`;
 
-/** @param before the cases above it: what one of them has told already is not told again. */
+/** @param before the checks whose details are shown above, which are not repeated. */
 function caseText(one: CaseResult, before: readonly CaseResult[]): readonly string[] {
-  const sentence = complaint(one.outcome);
-  if (sentence === null || one.outcome.kind === "not run") return [caseLine(one)];
-  const told = before.find(({ outcome }) => complaint(outcome) === sentence);
-  if (told !== undefined) return [caseLine(one), `    The same as in “${told.name}”.`];
+  const same = before.find(({ outcome }) => evidenceOf(outcome) === evidenceOf(one.outcome));
+  if (same !== undefined) return [caseLine(one), `    The same as in “${same.name}”.`];
   const run = runOf(one.outcome);
   const story = run?.story.map((text, index) => `  ${String(index + 1).padStart(4)}. ${text}`) ?? [];
-  const calls = callsOf(one.outcome).map((line) => `      ${line}`);
+  const calls = callsOf(one.outcome).map(indentedCall);
   return [
     caseLine(one),
     ...(one.followsFrom === undefined ? [] : [`    ${sameMistakeText(one.followsFrom)}`]),
-    `    ${sentence}`,
+    `    ${complaint(one.outcome)}`,
     ...(one.followsFrom === undefined && one.why !== "" ? [`    Why it matters: ${one.why}`] : []),
     ...(calls.length === 0 ? [] : [`    ${callsTitle}`, ...calls]),
     ...(story.length === 0 ? [] : [`    ${runTitle(run)}`, ...story]),

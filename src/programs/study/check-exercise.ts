@@ -3,6 +3,7 @@ import { fileURLToPath } from "node:url";
 import { catalogued, type PackedExercise } from "../../course/judge/index.ts";
 import { fileLimits, LimitError, readText } from "../../notebook/files/index.ts";
 import { suitableNode } from "../../notebook/runtime/node.js";
+import { notFoundMessage } from "../../text/index.ts";
 import { processorTime } from "../grader/linux/child.ts";
 import {
   judgeInRunner,
@@ -15,29 +16,29 @@ import {
 export type { Checked };
 
 export interface CheckOptions extends JudgingOptions {
-  /** What the cases draw from; by default 1, so that the same module gets the same answer every time. */
+  /** Determines the names and numbers in the judge's questions. Default: 1. */
   readonly seed?: number;
-  /** Whether to find out which lines of the module make the messages that it sends. */
+  /** Whether to record which line of the solution creates each message. */
   readonly withLines?: boolean;
   /** The solution, if it has been extracted from the file already. */
   readonly text?: string;
-  /** A process that waits for this exercise; without, one is started. */
+  /** A process that has already loaded this exercise. By default, a new one is started. */
   readonly checker?: PreparedChecker;
 }
 
-/** A process that has loaded an exercise, and waits for a solution to look at: for one check only. */
+/** A process that has loaded an exercise, and waits for a solution. It serves a single check. */
 export interface PreparedChecker {
   readonly child: ChildProcess;
 }
 
-/** What a checker is told before there is something to judge. */
+/** Tells a checker which exercise to load in advance. */
 export interface Preparation {
   readonly prepare: string;
-  /** If a course has added the exercise. */
+  /** Present for a course's own exercise. */
   readonly packed?: PackedExercise;
 }
 
-/** Starts a process for a check to come, so that the check begins at once. End it with `child.kill()` if none comes. */
+/** Starts a checker in advance, so that the next check begins at once. Call `child.kill()` if it is not used. */
 export function prepareChecker(slug: string): PreparedChecker {
   const child = forkChecker();
   const { packed } = catalogued(slug);
@@ -45,7 +46,7 @@ export function prepareChecker(slug: string): PreparedChecker {
   return { child };
 }
 
-/** Judges a learner's module in a process of its own. Never rejects because of what the module does. */
+/** Judges a learner's file in a child process. Nothing that the solution does makes the promise reject. */
 export async function checkFile(
   slug: string,
   file: string,
@@ -58,7 +59,7 @@ export async function checkFile(
   if (typeof text !== "string") {
     const sentence =
       text.code === "ENOENT"
-        ? `There is no file ${file}. "npx paxoslab learn ${slug}" makes it.`
+        ? `${notFoundMessage("File", file)} (run "npx paxoslab learn ${slug}" to create it)`
         : `${file} cannot be read (${text.code ?? text.message}).`;
     return { slug, file, printed: "", kind: "not judged", sentence };
   }
@@ -68,7 +69,7 @@ export async function checkFile(
   return { slug, file, ...(await judgeInRunner(runnerOf(child), task, options)) };
 }
 
-/** With a heap of this size a checker needs a tenth of it; one that fills it is stopped before the machine becomes slow. */
+/** Ten times what a check needs, yet small enough to stop a runaway solution before the machine slows down. */
 const heapMegabytes = 1024;
 
 function forkChecker(): ChildProcess {
@@ -78,7 +79,7 @@ function forkChecker(): ChildProcess {
   return fork(entry, [], {
     execPath: suitableNode(),
     execArgv: [`--max-old-space-size=${heapMegabytes}`, "--disable-warning=ExperimentalWarning"],
-    // A trace is plain data and more than JSON can say: undefined fields count.
+    // JSON would drop the undefined fields of a trace.
     serialization: "advanced",
     stdio: ["ignore", "pipe", "pipe", "ipc"],
   });
@@ -101,7 +102,7 @@ const runnerOf =
     return {
       send: (task) => void child.send(task),
       end: () => {
-        // After its result it ends by itself, and Node keeps what it has compiled.
+        // After sending its result the process exits by itself, which lets Node save its compile cache.
         if (!hasAnswered) child.kill("SIGKILL");
       },
       processorTime: () => processorTime(child.pid!),
@@ -109,7 +110,6 @@ const runnerOf =
   };
 
 function exitText(code: number | null, signal: NodeJS.Signals | null): string {
-  if (signal === "SIGABRT" || code === 134)
-    return "It took more memory than there is for it, and was stopped.";
-  return `Its process ended before there was a verdict (${signal ?? `exit code ${code}`}): does it call process.exit?`;
+  if (signal === "SIGABRT" || code === 134) return "Your solution ran out of memory and was stopped.";
+  return `The checker's process ended without a verdict (${signal ?? `exit code ${code}`}).`;
 }

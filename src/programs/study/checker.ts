@@ -1,5 +1,6 @@
-// What a solution finds missing in its process is needed here.
+// Imported explicitly, because `purify` removes the global before the solution runs.
 import process from "node:process";
+import { inspect } from "node:util";
 import { setImportRules } from "../../notebook/files/index.ts";
 import { addCourseExercise, loadExercise } from "../../course/judge/index.ts";
 import type { Task } from "./solution-runner.ts";
@@ -16,6 +17,8 @@ process.on("message", async (request: Preparation | Task) => {
 });
 
 setImportRules();
+// By default, `console.log` would abbreviate the messages inside a transition to [Object].
+inspect.defaultOptions.depth = 10;
 
 async function prepare({ prepare: slug, packed }: Preparation): Promise<void> {
   if (packed !== undefined) await addCourseExercise(packed);

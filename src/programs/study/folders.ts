@@ -4,19 +4,19 @@ import { catalogue, catalogued } from "../../course/judge/catalogue.ts";
 import { packageRoot } from "./package-root.ts";
 import envPaths from "env-paths";
 
-/** Where the course has its stubs and visible tests. Learners write elsewhere. */
+/** The package's stubs and visible tests. Learners edit copies of them. */
 export const courseExercises = join(packageRoot, "exercises");
 
 /**
- * Where a learner solves exercises, one folder each: beside the lessons in their work folder, unless {@link exercisesFolder}
+ * The folder of the learner's exercises, which has a subfolder for each. It is in the work folder, unless {@link exercisesFolder}
  * finds another.
  */
 export const exercisesHere = (work: string = defaultWorkFolder()): string =>
   exercisesFolder() ?? join(work, "exercises");
 
 /**
- * What somebody has chosen: the folder that PAXOSLAB_EXERCISES names, or the folder `exercises` of a project of their own, at or
- * above `from`; null if there is none.
+ * The folder that the learner has chosen: PAXOSLAB_EXERCISES, or else the nearest `exercises` folder of their own project, at or
+ * above `from`. Null if there is neither.
  */
 export function exercisesFolder(from: string = process.cwd()): string | null {
   const chosen = process.env["PAXOSLAB_EXERCISES"];
@@ -28,7 +28,7 @@ export function exercisesFolder(from: string = process.cwd()): string | null {
   }
 }
 
-/** The folder of a clone or an installed package belongs to the course. */
+/** `handed-out.txt` marks the package's own folder, in a clone or an installation. */
 const belongsToLearner = (exercises: string): boolean =>
   !existsSync(join(exercises, "handed-out.txt")) &&
   catalogue.some(({ slug }) => existsSync(join(exercises, slug)));
@@ -38,13 +38,13 @@ export function solutionFile(slug: string, exercises: string): string {
   return join(exercises, catalogued(slug).slug, `${slug}.ts`);
 }
 
-/** A path as people read it: from where they are, if it is below. */
+/** A path for display: relative to the working directory if it is inside it, and otherwise unchanged. */
 export function shownPath(path: string): string {
-  const way = relative(process.cwd(), path);
-  return way.startsWith("..") || isAbsolute(way) ? path : way;
+  const relativePath = relative(process.cwd(), path);
+  return relativePath.startsWith("..") || isAbsolute(relativePath) ? path : relativePath;
 }
 
-/** Where the learner's copies go unless told otherwise: beside the lessons in a clone, else in the user's data. PAXOSLAB_WORK names another. */
+/** The folder for the learner's copies: PAXOSLAB_WORK, or else `work` in a clone, or else in the user's data folder. */
 export function defaultWorkFolder(): string {
   const chosen = process.env["PAXOSLAB_WORK"];
   if (chosen !== undefined && chosen !== "") return resolve(chosen);

@@ -1,4 +1,4 @@
-/** For somebody who learns alone: what the judge says of a solution on one's own disk. */
+/** Self-study: judges solutions on the learner's own machine, and tracks their progress. */
 export { check, ownLedger, ownModule } from "./own-module.ts";
 export { checkedText, type OwnLedger, type OwnModule } from "./notebook-check.ts";
 export {

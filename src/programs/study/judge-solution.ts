@@ -31,8 +31,8 @@ import {
 } from "./solution-runner.ts";
 
 /**
- * Judges a solution in this very process or worker, which is there for nothing else. The solution is trusted: nobody cheats
- * who learns alone. Grades come from the grader.
+ * Judges a solution in the current process or worker, which must be discarded afterwards. The solution is trusted, because this
+ * verdict is only for its author. Grades come from the grader's sandbox.
  *
  * @param load loads a module of the package by its name.
  */
@@ -63,12 +63,12 @@ export async function judgeSolution(
   }
 }
 
-/** So much of a run without an end is shown. */
+/** How much of an endless run is shown. */
 const shownOfEndlessRun = milliseconds(200);
 
 /**
- * The runs of a verdict, to be stepped through. They are made here, where the solution is: it tells what its nodes know after
- * each step.
+ * Adds the player's data to each failing run. This has to happen in the solution's process, because describing the state of a
+ * node after each step calls the solution.
  */
 function withPlaybacks(verdict: Verdict, lines: MessageLines): Verdict {
   const cases = verdict.cases.map((one): CaseResult => {
@@ -79,9 +79,8 @@ function withPlaybacks(verdict: Verdict, lines: MessageLines): Verdict {
       title: sentence,
       lineOf: (message) => lineOfMessage(lines, message),
       ...(run.milestones && { milestones: run.milestones }),
-      ...(run.isBeginning
-        ? { until: shownOfEndlessRun, note: "Such a run begins like this." }
-        : { note: "No shorter run goes wrong." }),
+      ...(run.isBeginning && { until: shownOfEndlessRun, note: "This is only the beginning of the run." }),
+      ...(run.isShortest === true && { note: "No shorter run of this model fails." }),
     });
     const finding = { ...outcome.finding, counterexample: { ...run, playback } };
     return { ...one, outcome: { ...outcome, finding } };
@@ -89,20 +88,20 @@ function withPlaybacks(verdict: Verdict, lines: MessageLines): Verdict {
   return { ...verdict, cases };
 }
 
-/** More would only take time: a run that goes wrong is short. */
-const mostMessages = 50_000;
+/** Failing runs are short, so recording more messages would only cost time. */
+const maxMessages = 50_000;
 
 const lineByMessage = new Map<string, number | "several">();
 const marker = "__paxoslabMade";
 
 /**
- * The module's text, changed to note each message it makes. A message is an object with a `kind` that is written out
- * somewhere; lines stay where they are.
+ * Instruments the source to record the line that creates each message, which is any object literal with a `kind`. Line numbers
+ * are preserved.
  */
 function markMessages(source: string): string {
   Object.assign(globalThis, { [marker]: recordLine });
   const { program, errors } = parseSync("solution.ts", source, { lang: "ts", sourceType: "module" });
-  // Node explains an error better, and in the learner's own text.
+  // The error is reported later, with a better message.
   if (errors.length > 0) return source;
   const text = new MagicString(source);
   const mark = (node: ObjectExpression): void => {
@@ -114,7 +113,7 @@ function markMessages(source: string): string {
   return text.toString();
 }
 
-/** Which line made which message, so far. */
+/** The messages so far that only one line has created. */
 function linesOfMessages(): MessageLines {
   return Object.fromEntries(
     [...lineByMessage].filter((entry): entry is [string, number] => entry[1] !== "several"),
@@ -122,7 +121,7 @@ function linesOfMessages(): MessageLines {
 }
 
 function recordLine<T>(line: number, message: T): T {
-  if (lineByMessage.size >= mostMessages) return message;
+  if (lineByMessage.size >= maxMessages) return message;
   const text = messageText(message);
   const before = lineByMessage.get(text);
   lineByMessage.set(text, before === undefined || before === line ? line : "several");
@@ -135,11 +134,11 @@ const hasKind = ({ properties }: ObjectExpression): boolean =>
       property.type === "Property" && property.key.type === "Identifier" && property.key.name === "kind",
   );
 
-// The solution finds neither, but its output is shown to the learner.
+// Saved before `purify` replaces them. The console is restored, so that learners see what their solution prints.
 const { console, eval: evaluate } = globalThis;
 let silent: Console | null = null;
 
-/** Takes away what solutions do not have, and returns a console that shows nothing. */
+/** Removes the globals that solutions may not use, and returns a console that discards its output. */
 function purified(): Console {
   purify(globalThis);
   return globalThis.console;
@@ -149,10 +148,10 @@ function purified(): Console {
 type LoadModule = (name: string) => Promise<object>;
 
 /**
- * A learner's own solution, in the process or worker of the judge, which ends after it. The same code asks it as in the grader's
- * sandbox: it may import the same, finds the same clocks and random numbers missing, and has the same limits that are counts.
+ * Loads a solution into the judge's own process or worker. It is called by the same code as in the grader's sandbox, so the same
+ * imports are allowed, the same globals are missing, and the same limits on steps and questions apply.
  *
- * @param script what `read` has made of the solution.
+ * @param script the output of `prepareSubmission`.
  * @throws Misbehaviour if it does not load.
  */
 async function directSubject(script: string, port: AnyPort, load: LoadModule): Promise<Subject> {
@@ -184,7 +183,7 @@ async function directSubject(script: string, port: AnyPort, load: LoadModule): P
       return parseAnswer(text, question.call, defaultLimits.answer);
     },
     restart() {
-      // What it prints while it is loaded has been shown.
+      // Its output was already shown when it was first loaded.
       globalThis.console = silent!;
       current = loaded();
     },

@@ -9,14 +9,14 @@ import { catalogue } from "../../course/judge/index.ts";
 import { courseExercises, defaultWorkFolder, exercisesHere } from "./folders.ts";
 import { idOf, isOfCourse, withLocalImports, isUntouched, keepBeside, layOut } from "./stubs.ts";
 
-/** Several cells may ask at once. */
+/** Several cells may start a migration at once. */
 const queue = new SerialQueue();
 
 /**
- * Copies what a learner has written into the course's own `exercises` to their work folder, each text once. Earlier versions
- * had them write there.
+ * Copies a learner's solutions from the package's `exercises` folder, where release 0.1.0 kept them, to their work folder. It is
+ * idempotent: each version of a file is copied only once.
  *
- * @param old where they have written.
+ * @param old the folder to copy from.
  */
 export const migrateSolutions = async (
   work: string = defaultWorkFolder(),
@@ -24,34 +24,34 @@ export const migrateSolutions = async (
 ): Promise<void> =>
   queue.run(async () => {
     const exercises = join(resolve(work), "exercises");
-    // Whoever has chosen another folder has never written there.
+    // A learner who has chosen another folder never used the package's.
     if (exercisesHere(resolve(work)) !== exercises) return;
     const written = await learnersTextsIn(old);
     if (written.size === 0) return;
     const copies = await copyOnce(written, exercises);
     if (copies.length > 0)
-      warn(`What you have written in ${old} is copied to your work:\n  ${copies.join("\n  ")}`);
+      warn(`Copied your solutions from ${old} to your work folder:\n  ${copies.join("\n  ")}`);
     if (await isChangedInGit(old))
       warn(
-        `To put the course's own files back, so that the next "git pull" works: git checkout HEAD -- "exercises/*.ts"`,
+        `To restore the course's own files, so that the next "git pull" works, run: git checkout HEAD -- "exercises/*.ts"`,
       );
   });
 
 const warn = (sentence: string): void => void process.stderr.write(`${sentence}\n`);
 
-/** What a path means to a learner. `exercises/ballots` stands for their own, if the course has that folder, or nobody. */
+/** Resolves a path such as `exercises/ballots` to the learner's own copy, if it is the package's folder or does not exist. */
 export async function learnersPath(path: string): Promise<string> {
   const full = resolve(path);
   const folders = existsSync(full) ? [courseExercises] : [courseExercises, resolve("exercises")];
-  const way = folders
+  const relativePath = folders
     .map((folder) => relative(folder, full))
     .find((one) => !one.startsWith("..") && !isAbsolute(one));
-  if (way === undefined) return full;
+  if (relativePath === undefined) return full;
   await migrateSolutions();
-  return join(exercisesHere(), way);
+  return join(exercisesHere(), relativePath);
 }
 
-/** The learner's own texts in the course's folder, by file. */
+/** The contents of the files that the learner has edited in the package's folder, by relative path. */
 async function learnersTextsIn(folder: string): Promise<ReadonlyMap<string, string>> {
   const written = new Map<string, string>();
   for (const { slug } of catalogue) {
@@ -64,7 +64,7 @@ async function learnersTextsIn(folder: string): Promise<ReadonlyMap<string, stri
   return written;
 }
 
-/** Copies what has not been copied before: the learner may have gone on with the copy. @returns the files. */
+/** Skips files that were copied before, since the learner may have edited the copy. @returns the paths of the new copies. */
 async function copyOnce(written: ReadonlyMap<string, string>, exercises: string): Promise<readonly string[]> {
   const note = join(exercises, ".taken-along.json");
   const before = await copiedBefore(note);
@@ -84,18 +84,18 @@ async function copyOnce(written: ReadonlyMap<string, string>, exercises: string)
   return copies;
 }
 
-/** The ids of the texts that were copied. Copying one again loses nothing, so a damaged note counts as empty. */
+/** The ids of the texts that were copied. Copying one again loses nothing, so a damaged record counts as empty. */
 async function copiedBefore(note: string): Promise<readonly string[]> {
   if (!existsSync(note)) return [];
   try {
     return v.parse(v.array(v.string()), JSON.parse(await readText(note)));
   } catch {
-    warn(`${note} is damaged, so it is written again; your earlier solutions may be copied a second time.`);
+    warn(`${note} is damaged and will be rewritten, so your earlier solutions may be copied a second time.`);
     return [];
   }
 }
 
-/** Without git, nobody pulls. */
+/** False if git is missing or this is not a clone, since there is then no pull to obstruct. */
 async function isChangedInGit(folder: string): Promise<boolean> {
   const status = ["status", "--porcelain", "--untracked-files=no", "--", "*.ts"];
   return promisify(execFile)("git", status, { cwd: folder }).then(

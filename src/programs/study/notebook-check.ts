@@ -9,16 +9,16 @@ import type { Joints, Parts } from "../../protocols/joined-log/index.ts";
 import type { LedgerCommand, LedgerResult, LedgerState } from "../../protocols/services/index.ts";
 import type { Checked } from "./solution-runner.ts";
 
-// What `check`, `ownModule` and `ownLedger` do in a kernel and in the page alike: nothing of Node in here.
+// The parts of `check`, `ownModule` and `ownLedger` that the kernel and the browser share. Do not import Node's modules here.
 
 /** A result that displays itself in a notebook. */
 export const displayed = (checked: Checked): Checked =>
   withDisplay(checked, () => ({ "text/html": checkedHtml(checked), "text/plain": checkedText(checked) }));
 
-/** A solution to go on with. */
+/** The solution that a lesson continues with. */
 export interface OwnModule<Module> {
   readonly whose: "yours" | "the reference";
-  /** For people: whose it is, and why. */
+  /** Says whose solution it is, and why. */
   readonly sentence: string;
   readonly module: Module;
 }
@@ -26,7 +26,7 @@ export interface OwnModule<Module> {
 /**
  * Chooses the learner's solution if it passes, and else the reference.
  *
- * @param checked null while the learner has not begun.
+ * @param checked null if the learner has not started the exercise.
  */
 export async function chooseModule<Module>(
   slug: string,
@@ -35,12 +35,12 @@ export async function chooseModule<Module>(
 ): Promise<OwnModule<Module>> {
   const isOwn = checked?.kind === "judged" && isPass(checked.verdict);
   const whose = isOwn ? "yours" : "the reference";
-  const why = checked === null ? "yours is not begun yet" : "yours does not pass yet";
-  const what = isOwn ? "your own code from here on" : `${why}, so this goes on with the reference`;
+  const why = checked === null ? "you have not started it yet" : "your solution does not pass yet";
+  const what = isOwn ? "your own code from here on" : `${why}, so the lesson uses the reference`;
   return { whose, sentence: `${catalogued(slug).title}: ${what}.`, module: (await load(whose)) as Module };
 }
 
-/** What lessons go on with where a course hides the solution. @throws RangeError if the judge has none. */
+/** The reference for lessons to use when a course hides the solution file. @throws RangeError if the judge has none. */
 export async function referenceOfJudge(slug: string): Promise<object> {
   const exercise = await loadExercise(slug);
   const reference = referenceOf(exercise);
@@ -49,19 +49,19 @@ export async function referenceOfJudge(slug: string): Promise<object> {
 }
 
 export function checkedText(checked: Checked, options: TextOptions = {}): string {
-  const said = checked.printed === "" ? "" : `\n\nIt printed:\n${checked.printed.trimEnd()}`;
-  return `${checked.kind === "judged" ? verdictText(checked.verdict, options) : notJudged(checked)}${said}`;
+  const output = checked.printed === "" ? "" : `\n\nYour solution printed:\n${checked.printed.trimEnd()}`;
+  return `${checked.kind === "judged" ? verdictText(checked.verdict, options) : notJudged(checked)}${output}`;
 }
 
 function checkedHtml(checked: Checked): string {
-  const said =
+  const output =
     checked.printed === ""
       ? ""
-      : `<details><summary>It printed</summary><pre>${escapeHtml(checked.printed)}</pre></details>`;
-  return `${checked.kind === "judged" ? verdictHtml(checked.verdict, { details: "first" }) : `<p>${escapeHtml(notJudged(checked))}</p>`}${said}`;
+      : `<details><summary>Your solution printed</summary><pre>${escapeHtml(checked.printed)}</pre></details>`;
+  return `${checked.kind === "judged" ? verdictHtml(checked.verdict, { details: "first" }) : `<p>${escapeHtml(notJudged(checked))}</p>`}${output}`;
 }
 
-/** What a notebook says of an exercise whose file is as it was handed out. */
+/** The result for an exercise whose file is still the stub. */
 export const notBegun = (slug: string, file: string): Checked => ({
   slug,
   file,
@@ -70,7 +70,7 @@ export const notBegun = (slug: string, file: string): Checked => ({
   sentence: notBegunYet,
 });
 
-const notBegunYet = "Not begun yet: open the exercise.";
+const notBegunYet = "Not started yet. Open the exercise to begin.";
 
 function notJudged({ slug, sentence, isRefused }: Checked & { readonly kind: "not judged" }): string {
   if (sentence === notBegunYet) return sentence;
@@ -78,20 +78,20 @@ function notJudged({ slug, sentence, isRefused }: Checked & { readonly kind: "no
   return `${catalogued(slug).title}: ${sentence}${points}`;
 }
 
-/** Whether these are functions of a learner, and not options: one of those is a function, too. */
+/** Distinguishes a learner's functions from the options of `check`, among which `judged` is also a function. */
 export const areFunctions = (given: object): given is OwnFunctions => {
   const { judged: _, ...others } = given as Readonly<Record<string, unknown>>;
   const values = Object.values(others);
   return values.length > 0 && values.every((value) => typeof value === "function");
 };
 
-/** Judges functions of a lesson's cells where they are: they may use other names of the lesson. */
+/** Judges functions from a lesson's cells in the kernel itself, because they may refer to the lesson's other variables. */
 export async function checkFunctions(
   slug: string,
   functions: OwnFunctions,
   loadReference: (slug: string) => Promise<object>,
 ): Promise<FunctionVerdict> {
-  // A notebook that judges nothing loads nothing of this.
+  // Loaded on demand, to keep importing `paxoslab/study` fast.
   const [exercise, reference, { judgeFunctions, functionsHtml, functionsText }, { drawnRun }] =
     await Promise.all([
       loadExercise(slug),
@@ -106,13 +106,13 @@ export async function checkFunctions(
   }));
 }
 
-/** The judge calls a function thousands of times. What it prints is shown at first only. */
+/** The judge calls a function thousands of times. Only its first few lines of output are shown. */
 function withLimitedPrinting<T>(judge: () => T): T {
   const { console } = globalThis;
   const { log } = console;
   let printed = 0;
   const first = (...values: readonly unknown[]): void => {
-    if (++printed <= mostPrinted) log(...values);
+    if (++printed <= maxPrinted) log(...values);
   };
   Object.assign(console, { log: first });
   try {
@@ -122,15 +122,15 @@ function withLimitedPrinting<T>(judge: () => T): T {
   }
 }
 
-const mostPrinted = 10;
+const maxPrinted = 10;
 
 type LedgerParts = Parts<LedgerState, LedgerCommand, LedgerResult>;
 
 export interface OwnLedger {
   readonly parts: LedgerParts;
-  /** What connects the parts: the exercise `capstone`. */
+  /** The functions of the exercise `capstone`, which connect the parts. */
   readonly joints: Joints<LedgerCommand>;
-  /** By exercise, whose code it is, in a sentence. */
+  /** A sentence for each exercise that says whose solution is used. */
   readonly sentences: readonly string[];
 }
 

@@ -20,7 +20,7 @@ import { isSolutionHidden, isUntouched, solutionPath } from "./stubs.ts";
 import { migrateSolutions } from "./migrate-solutions.ts";
 
 /**
- * Your own solution of an exercise if it passes, and else the reference: a lesson goes on with it either way.
+ * Loads your solution of an exercise if it passes, and otherwise the reference, so that a lesson can continue either way.
  *
  * @template Module what the exercise's file exports.
  * @throws RangeError if there is no such exercise.
@@ -43,7 +43,7 @@ const loadReference = async (slug: string): Promise<object> =>
 /** The ledger of lesson 13 from your own solutions. Where one does not pass yet, the reference takes its place. */
 export const ownLedger = async (): Promise<OwnLedger> => ledgerFrom(ownModule);
 
-/** Whatever Node the notebook's kernel runs on: an older one reads no TypeScript. */
+/** Compiles the file first, because the kernel may run on a Node that cannot import TypeScript. */
 async function importFile(file: string): Promise<object> {
   const text = await bundled(file);
   return (await import(`data:text/javascript;base64,${Buffer.from(text).toString("base64")}`)) as object;
@@ -54,16 +54,16 @@ async function importFile(file: string): Promise<object> {
  * reference does the rest. The result displays itself.
  *
  * @param slug the name of the exercise's folder.
- * @param functions by their names. The lessons say which ones an exercise takes, and so does the error.
- * @throws RangeError in one sentence if there is no such exercise, or if it has no use for one of the functions.
+ * @param functions by name. The lessons say which ones an exercise accepts, and so does the error.
+ * @throws RangeError if there is no such exercise, or if it does not accept one of the functions.
  */
 export async function check(slug: string, functions: OwnFunctions): Promise<FunctionVerdict>;
 /**
  * Judges your solution of an exercise: `await check("acceptor")` in a notebook. The result displays itself, with a
- * diagram of the shortest failing run, if there is one. A file that is as it was handed out is not judged.
+ * diagram of a failing run if there is one. An unchanged stub is not judged.
  *
  * @param slug the name of the exercise's folder.
- * @throws RangeError in one sentence if there is no such exercise.
+ * @throws RangeError if there is no such exercise.
  */
 export async function check(slug: string, options?: CheckOptions): Promise<Checked>;
 export async function check(
@@ -89,7 +89,7 @@ async function checkOwnFile(slug: string, options: CheckOptions): Promise<Checke
   return displayed(checked);
 }
 
-/** Who runs a whole lesson has not asked for a list of what the stub does wrong. */
+/** A learner who runs a whole lesson does not want a list of the stub's failures. */
 async function checkUnlessStub(slug: string, file: string, options: CheckOptions): Promise<Checked> {
   const isStub = !existsSync(file) || (await isUntouched(slug, file));
   return isStub ? notBegun(slug, file) : checkFile(slug, file, options);

@@ -10,16 +10,16 @@ const maxHints = 1_000;
 const ofExercise = v.object({
   /** How often it was judged after a change. */
   attempts: number,
-  /** The most points so far, of how many. */
+  /** The best score so far, out of `of`. */
   best: number,
   of: number,
   /** ISO 8601; null until it passes for the first time. */
   passedAt: v.nullable(v.string()),
-  /** The version of this package that let it pass last. Releases before 0.2.0 do not say it. */
+  /** The version of this package with which it last passed. Releases before 0.2.0 did not record it. */
   passedWith: v.optional(v.string()),
   /** How many hints were opened. */
   hints: v.pipe(number, v.maxValue(maxHints)),
-  /** Which ones, counted from 0, in the order in which they were opened. Earlier versions open them one after the other. */
+  /** Which ones, counted from 0, in the order in which they were opened. Earlier versions opened them in order, and lack this field. */
   openHints: v.optional(v.pipe(v.array(number), v.maxLength(maxHints))),
   solutionShown: v.boolean(),
 });
@@ -27,11 +27,11 @@ const ofExercise = v.object({
 const schema = v.object({ version: v.literal(1), exercises: v.record(v.string(), ofExercise) });
 const textSchema = v.pipe(v.string(), v.parseJson(), schema);
 
-/** How far somebody has come, by exercise. */
+/** A learner's progress, by exercise. */
 export type Progress = v.InferOutput<typeof schema>;
 export type ExerciseProgress = v.InferOutput<typeof ofExercise>;
 
-/** Where a record goes that nobody can read, beside the one that begins anew. */
+/** The name under which a damaged progress file is kept. */
 export const unreadableProgress = "progress.json.unreadable";
 
 export const noProgress: Progress = { version: 1, exercises: {} };
@@ -44,13 +44,13 @@ export const untouched: ExerciseProgress = {
   solutionShown: false,
 };
 
-/** Null if the text is no record of progress. */
+/** Null if the text is not a valid progress record. */
 export function parseProgress(text: string): Progress | null {
   const parsed = v.safeParse(textSchema, text);
   return parsed.success ? parsed.output : null;
 }
 
-/** What is known after one more look at a solution. */
+/** Records one more check of a solution. */
 export function afterAttempt(
   before: ExerciseProgress,
   { points, of }: { readonly points: number; readonly of: number },
@@ -67,17 +67,17 @@ export function afterAttempt(
   };
 }
 
-/** For those whose solution does not pass, but did so before an update. Null for all others. */
+/** The notice to show beside a failing verdict if the exercise was passed with an earlier version. Otherwise null. */
 export const stricterTaskNotice = ({ passedAt, passedWith }: ExerciseProgress): string | null =>
   passedAt === null || passedWith === version
     ? null
-    : "You have passed this exercise with an earlier version of the course. If your solution is the same, the task is stricter since you passed.";
+    : "You passed this exercise with an earlier version of the course, and that pass still counts. If your solution is unchanged, the checks have become stricter since then.";
 
 /** The hints that were opened, counted from 0, in the order in which they were opened. */
 export const openedHints = ({ hints, openHints }: ExerciseProgress): readonly number[] =>
   openHints ?? Array.from({ length: hints }, (_, nth) => nth);
 
-/** What is known after a hint was opened. */
+/** Records that a hint was opened. */
 export function withHint(before: ExerciseProgress, nth: number): ExerciseProgress {
   const openHints = [...new Set([...openedHints(before), nth])];
   return { ...before, hints: openHints.length, openHints };

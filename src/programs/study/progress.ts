@@ -17,32 +17,32 @@ import {
 } from "./progress-record.ts";
 import { defaultWorkFolder } from "./folders.ts";
 
-/** In the folder where the lab keeps the learner's notebooks, so that the page and the terminal know the same. */
+/** The file is in the work folder, so that the lab and the terminal share it. */
 export function progressFile(): string {
   return join(defaultWorkFolder(), "progress.json");
 }
 
-/** Nothing where there is no file. One that nobody can read is put aside under another name, not lost. */
+/** A missing file means no progress. A damaged one is renamed, so that it is not lost. */
 export async function readProgress(file: string = progressFile()): Promise<Progress> {
   if (!existsSync(file)) return noProgress;
   const progress = await readText(file).then(parseProgress, (error: unknown) =>
     error instanceof LimitError ? error : null,
   );
   if (progress !== null && !(progress instanceof LimitError)) return progress;
-  const problem = progress === null ? "is no record of progress" : `cannot be read (${progress.reason})`;
+  const problem = progress === null ? "is not a valid progress file" : `cannot be read (${progress.reason})`;
   const aside = `${file}.unreadable`;
   const isAside = await moveFile(file, aside).then(
     () => true,
     () => false,
   );
   process.stderr.write(
-    `paxoslab: ${file} ${problem}${isAside ? `, and is kept as ${aside}` : ""}. Your progress begins anew.\n`,
+    `paxoslab: ${file} ${problem}${isAside ? `, and is kept as ${aside}` : ""}. Your progress starts from zero.\n`,
   );
   return noProgress;
 }
 
 /**
- * Changes what is known of one exercise. The file is replaced as a whole, so it is never half a file.
+ * Updates the progress of one exercise. The file is replaced atomically.
  *
  * @throws ProgressError
  */
@@ -54,7 +54,7 @@ export function noteProgress(
   return notes.run(async () => note(slug, change, file));
 }
 
-/** What is known cannot be kept. No reason to keep a verdict from anybody: the message is a sentence to go with it. */
+/** The progress could not be saved. Callers still show the verdict, together with this message. */
 export class ProgressError extends Error {
   override readonly name = "ProgressError";
 }
@@ -67,7 +67,7 @@ async function note(
   change: (before: ExerciseProgress) => ExerciseProgress,
   file: string,
 ): Promise<Progress> {
-  // Read again: the page may have written meanwhile.
+  // Read it again, because the lab may have written to it in the meantime.
   const { exercises } = await readProgress(file);
   const next: Progress = {
     version: 1,
@@ -78,7 +78,7 @@ async function note(
     await writeAtomically(file, `${JSON.stringify(next, null, 2)}\n`);
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
-    const sentence = `Your progress could not be noted in ${file} (${code ?? message}): set PAXOSLAB_WORK to a folder that is yours.`;
+    const sentence = `Your progress could not be saved in ${file} (${code ?? message}). Set PAXOSLAB_WORK to a folder that you can write to.`;
     throw new ProgressError(sentence, { cause: error });
   }
   return next;

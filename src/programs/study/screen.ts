@@ -1,16 +1,17 @@
 import { stripVTControlCharacters, styleText } from "node:util";
 import wrapAnsi from "wrap-ansi";
-import { catalogue, catalogued, isPass } from "../../course/judge/index.ts";
+import { callsOf, catalogue, catalogued, indentedCall, isPass } from "../../course/judge/index.ts";
 import { checkedText } from "./notebook-check.ts";
 import { openedHints, stricterTaskNotice } from "./progress-record.ts";
 import { hasPassed, progressIn, type Session } from "./session.ts";
+import { wrapCode } from "./wrap-code.ts";
 
 export interface Terminal {
   readonly columns: number;
   readonly rows: number;
 }
 
-/** The whole screen, as many lines as there are rows. */
+/** Renders the screen, with one line for each row of the terminal. */
 export function screen(session: Session, terminal: Terminal): readonly string[] {
   const { top, content, room, bottom } = layout(session, terminal);
   const from = firstShown(session, content, room);
@@ -22,27 +23,30 @@ export function screen(session: Session, terminal: Terminal): readonly string[] 
   return [...top, ...shown, ...filler, ...bottom].slice(0, terminal.rows);
 }
 
-/** The session, scrolled no further than there is something to be seen: the way back is as short. */
+/** Clamps the scroll offset to the content, so that scrolling back takes effect at once. */
 export function scrolledIn(session: Session, terminal: Terminal): Session {
   const { content, room } = layout(session, terminal);
-  const most = Math.max(0, content.length - room);
-  return session.scrolled <= most ? session : { ...session, scrolled: most };
+  const max = Math.max(0, content.length - room);
+  return session.scrolled <= max ? session : { ...session, scrolled: max };
 }
 
 interface Layout {
   readonly top: readonly string[];
   readonly content: readonly string[];
-  /** Lines for the content. */
+  /** The number of rows available for the content. */
   readonly room: number;
   readonly bottom: readonly string[];
 }
 
 function layout(session: Session, { columns, rows }: Terminal): Layout {
   const width = Math.max(20, Math.min(columns, 110));
-  const fit = (lines: readonly string[]): readonly string[] => lines.flatMap((line) => wrapped(line, width));
+  const cases = session.checked?.kind === "judged" ? session.checked.verdict.cases : [];
+  const code = new Set(cases.flatMap(({ outcome }) => callsOf(outcome)).map(indentedCall));
+  const fit = (lines: readonly string[]): readonly string[] =>
+    lines.flatMap((line) => (code.has(line) ? wrapCode(line, width) : wrapped(line, width)));
   const whole = fit(header(session));
   const bottom = fit(footer(session));
-  // In a low terminal the verdict matters more than the task.
+  // In a terminal with few rows, the verdict matters more than the task.
   const top = rows - whole.length - bottom.length < 6 ? whole.slice(0, 1) : whole;
   return {
     top,
@@ -52,7 +56,7 @@ function layout(session: Session, { columns, rows }: Terminal): Layout {
   };
 }
 
-/** In a list, what is marked stays in sight. */
+/** The index of the first visible line. A list scrolls to keep its selection visible. */
 function firstShown({ view, scrolled }: Session, content: readonly string[], room: number): number {
   const last = Math.max(0, content.length - room);
   if (view.kind !== "list") return Math.min(scrolled, last);
@@ -65,7 +69,7 @@ const mark = "▸";
 const hasPassedBefore = ({ progress }: Session, slug: string): boolean =>
   (progress.exercises[slug]?.passedAt ?? null) !== null;
 
-/** Lines that are continued stand as far in as the line began. */
+/** Wraps a line of prose with a hanging indent. */
 function wrapped(line: string, width: number): readonly string[] {
   const indent = /^ */.exec(line)![0];
   const hanging = /^ *(?:\d+\.|[✓✗–▸·]) /.exec(line)?.[0].length ?? indent.length;
@@ -77,9 +81,9 @@ function header(session: Session): readonly string[] {
   const { title, lesson, minutes, task } = catalogued(session.slug);
   const passed = catalogue.filter(({ slug }) => hasPassedBefore(session, slug)).length;
   return [
-    `${styleText("bold", title)}  ${styleText("dim", `${lesson === "" ? "of your course" : `lesson ${lesson}, about ${minutes} min`} · ${passed} of ${catalogue.length} exercises passed`)}`,
+    `${styleText("bold", title)}  ${styleText("dim", `${lesson === "" ? "from your course" : `lesson ${lesson}, about ${minutes} min`} · ${passed} of ${catalogue.length} exercises passed`)}`,
     ...(task === "" ? [] : [styleText("dim", `${task[0]!.toUpperCase()}${task.slice(1)}.`)]),
-    `Edit ${styleText("cyan", session.file)}; every save is looked at. The README beside it has the contract.`,
+    `Edit ${styleText("cyan", session.file)}, which is checked whenever you save. The task is in the README beside it.`,
     "",
   ];
 }
@@ -94,29 +98,29 @@ function body(session: Session, width: number): readonly string[] {
     case "hints":
       return hints(session);
     case "solution":
-      return ["The reference solution, and why it is right:", "", ...view.text.split("\n")];
+      return ["The reference solution, and why it is correct:", "", ...view.text.split("\n")];
     case "confirm":
       return [
         view.what === "reset"
-          ? "Begin again with the stub? What you have now is kept in a file beside it. y: yes; any other key: no."
-          : "You have not passed yet. See the solution all the same? y: yes; any other key: no. (A hint costs less: h)",
+          ? "Start again from the stub? Your current attempt will be saved beside it. Press y for yes, or any other key for no."
+          : "You have not passed yet, and a hint (h) would give less away. Show the solution anyway? Press y for yes, or any other key for no.",
       ];
   }
 }
 
 function verdictLines(session: Session): readonly string[] {
   const { checked, typeErrors, isChecking } = session;
-  if (checked === null) return [isChecking ? "Looking at it …" : ""];
-  // What the module printed may send the terminal back to the start of a line, and would blank it.
+  if (checked === null) return [isChecking ? "Checking …" : ""];
+  // A carriage return in the solution's output would overwrite its line.
   const lines = `${typeErrors}${checkedText(checked, { details: "first" })}`.split(/\r\n?|\n/).map(coloured);
   const isDone = checked.kind === "judged" && isPass(checked.verdict);
   const solution = session.isSolutionHidden ? "" : "s shows the reference solution, ";
   const stricter = checked.kind === "judged" && !isDone ? stricterTaskNotice(progressIn(session)) : null;
   return [
-    ...(isChecking ? [styleText("dim", "Looking at it again …"), ""] : []),
+    ...(isChecking ? [styleText("dim", "Checking again …"), ""] : []),
     ...lines,
     ...(stricter === null ? [] : ["", stricter]),
-    ...(isDone ? ["", styleText("green", `Passed. ${solution}n goes on to the next exercise.`)] : []),
+    ...(isDone ? ["", styleText("green", `Passed. ${solution}n opens the next exercise.`)] : []),
   ];
 }
 
@@ -128,7 +132,7 @@ function coloured(line: string): string {
 
 function list(session: Session, marked: number, width: number): readonly string[] {
   const isNarrow = width < 74;
-  return catalogue.map(({ slug, title, lesson, minutes }, place) => {
+  return catalogue.map(({ slug, title, lesson, minutes }, index) => {
     const state = session.progress.exercises[slug];
     const sign = hasPassedBefore(session, slug)
       ? styleText("green", "✓")
@@ -137,12 +141,12 @@ function list(session: Session, marked: number, width: number): readonly string[
         : " ";
     const points = state !== undefined && state.of > 0 ? `${state.best}/${state.of}` : "";
     const line = `${title.padEnd(26)} ${isNarrow ? lesson.slice(0, 2) : lesson.padEnd(24)} ${(minutes === 0 ? "" : `${minutes} min`).padStart(6)}  ${points}`;
-    return `${place === marked ? styleText("cyan", mark) : " "} ${sign} ${place === marked ? styleText("bold", line) : line}`;
+    return `${index === marked ? styleText("cyan", mark) : " "} ${sign} ${index === marked ? styleText("bold", line) : line}`;
   });
 }
 
 function hints(session: Session): readonly string[] {
-  // The latest first: that is the one that was asked for.
+  // The hint that was just requested comes first.
   const opened = openedHints(progressIn(session)).toReversed();
   const shown = opened
     .flatMap((nth) => session.hints[nth] ?? [])
@@ -151,8 +155,8 @@ function hints(session: Session): readonly string[] {
   return [
     ...shown,
     left > 0
-      ? `h shows the next one (${left} left); Esc goes back.`
-      : "That was the last one; Esc goes back.",
+      ? `h shows the next hint (${left} left); Esc goes back.`
+      : "That was the last hint; Esc goes back.",
   ];
 }
 
@@ -167,7 +171,7 @@ function footer(session: Session): readonly string[] {
 function keysIn(session: Session): string {
   switch (session.view.kind) {
     case "list":
-      return "↑↓ choose · Enter begins · Esc goes back · q quit";
+      return "↑↓ select · Enter open · Esc back · q quit";
     case "confirm":
       return "y yes · any other key no";
     case "verdict":

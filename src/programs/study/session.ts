@@ -3,7 +3,7 @@ import type { Checked } from "./solution-runner.ts";
 import type { Hint } from "./stubs.ts";
 import { noProgress, openedHints, untouched, withHint, type Progress } from "./progress-record.ts";
 
-/** What `paxoslab learn` shows. */
+/** The state of `paxoslab learn`. */
 export interface Session {
   readonly slug: string;
   /** The learner's file, as it is shown. */
@@ -13,13 +13,13 @@ export interface Session {
   readonly isSolutionHidden?: boolean;
   /** The latest result of the judge; null until there is one. */
   readonly checked: Checked | null;
-  /** The type errors of the same text, in words. */
+  /** The formatted type errors of the version that was judged. */
   readonly typeErrors: string;
   readonly isChecking: boolean;
   readonly view: View;
-  /** Something to be said once. */
+  /** A message that is shown until the next key is pressed. */
   readonly notice: string | null;
-  /** How many lines have been scrolled away. */
+  /** The scroll offset, in lines. */
   readonly scrolled: number;
 }
 
@@ -53,11 +53,11 @@ export type Happening =
   | { readonly kind: "checked"; readonly checked: Checked; readonly typeErrors?: string }
   | { readonly kind: "progress"; readonly progress: Progress }
   | { readonly kind: "reset"; readonly kept: string }
-  /** Something did not work, for the reason in the sentence, and all goes on. */
+  /** An error that does not end the session. */
   | { readonly kind: "trouble"; readonly sentence: string }
   | { readonly kind: "solution"; readonly text: string };
 
-/** What the world is asked to do. */
+/** An effect that the caller of {@link advance} has to carry out. */
 export type Wish =
   | { readonly kind: "begin"; readonly slug: string }
   | { readonly kind: "check" }
@@ -91,7 +91,7 @@ export function nextToDo({ exercises }: Progress, after?: string): string | null
   return inTurn.find(({ slug }) => (exercises[slug]?.passedAt ?? null) === null)?.slug ?? null;
 }
 
-/** Pure: everything that happens to a session, and what is to be done about it. */
+/** The session's pure transition function: returns the state after an event, and the effects to carry out. */
 export function advance(session: Session, happening: Happening): SessionStep {
   switch (happening.kind) {
     case "key":
@@ -107,7 +107,7 @@ export function advance(session: Session, happening: Happening): SessionStep {
       return { session: { ...fresh, isChecking: true }, wishes: [{ kind: "check" }] };
     }
     case "saved":
-      return { session: { ...session, isChecking: true }, wishes: [{ kind: "check" }] };
+      return checking(session);
     case "checked": {
       const { checked, typeErrors = "" } = happening;
       return withoutWishes({ ...session, checked, typeErrors, isChecking: false, scrolled: 0 });
@@ -117,7 +117,7 @@ export function advance(session: Session, happening: Happening): SessionStep {
     case "reset":
       return withoutWishes({
         ...verdictView(session),
-        notice: `Begun again. What you had is kept as ${happening.kept}.`,
+        notice: `Reset to the stub. Your previous attempt is saved as ${happening.kept}.`,
       });
     case "trouble":
       return withoutWishes({ ...session, notice: happening.sentence });
@@ -125,6 +125,12 @@ export function advance(session: Session, happening: Happening): SessionStep {
       return withoutWishes({ ...session, view: { kind: "solution", text: happening.text }, scrolled: 0 });
   }
 }
+
+/** Starts a check, and leaves any other view so that its verdict is seen. */
+const checking = (session: Session): SessionStep => ({
+  session: { ...verdictView(session), isChecking: true },
+  wishes: [{ kind: "check" }],
+});
 
 function onKey(session: Session, key: Key): SessionStep {
   if (session.view.kind === "list") return onListKey(session, session.view.marked, key);
@@ -146,15 +152,13 @@ function onKey(session: Session, key: Key): SessionStep {
         : withoutWishes({ ...session, view: { kind: "confirm", what: "solution" }, scrolled: 0 });
     case "n": {
       const next = nextToDo(session.progress, session.slug);
-      if (next === null)
-        return withoutWishes({ ...session, notice: "You have passed every exercise there is." });
+      if (next === null) return withoutWishes({ ...session, notice: "You have passed all exercises." });
       return { session, wishes: [{ kind: "begin", slug: next }] };
     }
     case "c":
+      return checking(session);
     case "escape":
-      return session.view.kind === "verdict" && key === "c"
-        ? { session: { ...session, isChecking: true }, wishes: [{ kind: "check" }] }
-        : withoutWishes(verdictView(session));
+      return withoutWishes(verdictView(session));
     case "up":
       return withoutWishes(scrolledBy(session, -1));
     case "down":
@@ -171,8 +175,8 @@ function onKey(session: Session, key: Key): SessionStep {
 
 function onListKey(session: Session, marked: number, key: Key): SessionStep {
   const last = catalogue.length - 1;
-  const mark = (place: number): SessionStep =>
-    withoutWishes({ ...session, view: { kind: "list", marked: Math.max(0, Math.min(last, place)) } });
+  const mark = (index: number): SessionStep =>
+    withoutWishes({ ...session, view: { kind: "list", marked: Math.max(0, Math.min(last, index)) } });
   switch (key) {
     case "up":
       return mark(marked - 1);
@@ -198,12 +202,12 @@ function onAnswer(session: Session, what: "reset" | "solution", key: Key): Sessi
   return { session: back, wishes: [{ kind: what === "reset" ? "reset" : "read solution" }] };
 }
 
-/** One more hint than before, if there is one. */
+/** Shows the hints, and opens the next one if there is one. */
 function anotherHint(session: Session): SessionStep {
   const opened = openedHints(progressIn(session));
   const nth = nextHint(session, opened);
   const shown: Session = { ...session, view: { kind: "hints" }, scrolled: 0 };
-  // The first key shows again what has been seen; the next one asks for more.
+  // From another view, the first press only returns to the hints that are already open.
   const isMore = session.view.kind === "hints" || opened.length === 0;
   if (nth === undefined || !isMore) return withoutWishes(shown);
   const exercises = { ...session.progress.exercises, [session.slug]: withHint(progressIn(session), nth) };
@@ -213,7 +217,7 @@ function anotherHint(session: Session): SessionStep {
   };
 }
 
-/** The one that helps with the first mistake, or else the gentlest that is closed. */
+/** The unopened hint for the first mistake, or else the first unopened one. */
 function nextHint({ checked, hints }: Session, opened: readonly number[]): number | undefined {
   const cases = checked?.kind === "judged" ? mendFirst(checked.verdict.cases) : [];
   const fitting = cases.flatMap(({ hint }) => (hint === undefined ? [] : [hint - 1]));

@@ -1,17 +1,17 @@
 import { stringify } from "safe-stable-stringify";
 import type { CaseResult, PackedExercise, Verdict } from "../../course/judge/index.ts";
 
-// Loaded by the page as well: nothing of Node in here.
+// The browser loads this module too, so do not import Node's modules here.
 
 /** A solution to judge. */
 export interface Task {
   readonly slug: string;
-  /** If a course has added the exercise. */
+  /** Present for a course's own exercise. */
   readonly packed?: PackedExercise;
-  /** A text, or one of the planted bugs, to see whether the judge finds them here as well. */
+  /** Source text, or the index of a planted bug, with which tests compare verdicts across runtimes. */
   readonly solution: { readonly text: string } | { readonly planted: number };
   readonly seed: number;
-  /** Whether to find out which lines make the messages. */
+  /** Whether to record which line creates each message. */
   readonly withLines: boolean;
 }
 
@@ -26,19 +26,19 @@ export type RunnerMessage =
 /** The last message of a runner. */
 export type RunnerResult =
   | { readonly kind: "judged"; readonly verdict: Verdict; readonly lines?: MessageLines }
-  /** The solution does not get as far as to be judged. */
+  /** The solution was rejected before any check ran. */
   | { readonly kind: "does not load"; readonly sentence: string }
   /** The runner has ended without a verdict. */
   | { readonly kind: "ended"; readonly sentence: string };
 
 /**
- * Where one solution is judged: a process, or a worker of the page. The solution may loop for ever or take all the memory, and
- * can then be ended.
+ * The process or web worker in which one solution is judged. It can be terminated if the solution loops for ever or exhausts its
+ * memory.
  */
 export interface SolutionRunner {
   readonly send: (task: Task) => void;
   readonly end: () => void;
-  /** The processor time that it has used, in milliseconds; missing or null where nobody can tell. */
+  /** The processor time that it has used, in milliseconds; missing or null if the platform does not report it. */
   readonly processorTime?: () => number | null;
 }
 
@@ -46,19 +46,19 @@ export type StartRunner = (onMessage: (message: RunnerMessage) => void) => Solut
 
 export interface JudgingOptions {
   /**
-   * How much processor time the solution may take before it is stopped; by default 20. Endless loops end earlier, at a count of
-   * steps. The clock on the wall stops only what waits, after ten times as long.
+   * The limit on the solution's processor time. Default: 20. An endless loop reaches the step limit sooner, and a solution that
+   * blocks is stopped after ten times as much wall-clock time.
    */
   readonly seconds?: number;
-  /** Ends the judging: what it says is of no interest any more. */
+  /** Cancels the check. */
   readonly signal?: AbortSignal;
-  /** Told of each case as soon as it is judged. */
+  /** Called with the result of each check as soon as it is known. */
   readonly judged?: (result: CaseResult) => void;
 }
 
-/** What judging a solution came to. */
+/** The result of judging a solution. */
 export type Judged = {
-  /** What the module printed, its end cut off where it is long. */
+  /** The solution's console output, truncated if it is long. */
   readonly printed: string;
 } & (
   | { readonly kind: "judged"; readonly verdict: Verdict; readonly lines?: MessageLines }
@@ -71,15 +71,15 @@ export type Judged = {
     }
 );
 
-/** What judging the file of an exercise came to. */
+/** The result of judging the file of an exercise. */
 export type Checked = { readonly slug: string; readonly file: string } & Judged;
 
-const mostPrinted = 20_000;
+const maxPrinted = 20_000;
 
-/** How long a runner may take to load an exercise: that is not the learner's doing. */
+/** The timeout for loading an exercise, which does not count against the solution. */
 const startSeconds = 180;
 
-/** How much longer than its processor time a solution may take on the clock. */
+/** The wall-clock limit, as a multiple of the limit on processor time. */
 const wallClockFactor = 10;
 const checkIntervalMs = 250;
 
@@ -101,26 +101,26 @@ export async function judgeInRunner(
       timer = setTimeout(stop, seconds * 1000, sentence);
     };
     const begin = (): void => {
-      const most = seconds * wallClockFactor;
-      stopAfter(most, `After ${most} s it has not come to an end, and was stopped: does it wait?`);
-      // Only Linux tells it. Elsewhere, the clock has to do.
+      const timeout = seconds * wallClockFactor;
+      stopAfter(timeout, `The check was stopped after ${timeout} s. Is your solution waiting for something?`);
+      // Only Linux reports it. Elsewhere, the wall-clock limit has to suffice.
       const used = (): number => runner?.processorTime?.() ?? 0;
-      // The start and the exercise are not the solution's doing.
+      // Starting up and loading the exercise do not count against the solution.
       const before = used();
-      const sentence = `After ${seconds} s of processor time it has not come to an end, and was stopped: is there a loop that never ends?`;
+      const sentence = `The check was stopped after ${seconds} s of processor time. Does your solution have an endless loop?`;
       watch = setInterval(() => used() - before >= seconds * 1000 && stop(sentence), checkIntervalMs);
     };
     runner = start((message) => {
-      if (message.kind === "printed") printed = (printed + message.text).slice(0, mostPrinted);
+      if (message.kind === "printed") printed = (printed + message.text).slice(0, maxPrinted);
       else if (message.kind === "case") judged?.(message.result);
       else if (message.kind === "begins") begin();
       else resolve(message);
     });
     stopAfter(
       startSeconds,
-      `The checker was not ready after ${startSeconds} s: this machine is busy. Try again.`,
+      `The checker was not ready after ${startSeconds} s, probably because this machine is busy. Try again.`,
     );
-    signal?.addEventListener("abort", () => stop("It was stopped."), { once: true });
+    signal?.addEventListener("abort", () => stop("The check was cancelled."), { once: true });
     runner.send(task);
   });
   clearTimeout(timer);
@@ -135,7 +135,7 @@ export async function judgeInRunner(
   };
 }
 
-/** The line of the learner's module that made a message, from 1, by the message as text with sorted keys. */
+/** Maps a message, as JSON with sorted keys, to the 1-based line of the solution that created it. */
 export type MessageLines = Readonly<Record<string, number>>;
 
 /** The line that made a message like this one; null if no line did, or several. */

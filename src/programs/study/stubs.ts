@@ -17,7 +17,7 @@ import { catalogued } from "../../course/judge/index.ts";
 import { courseExercises, solutionFile } from "./folders.ts";
 import { packageRoot } from "./package-root.ts";
 
-/** What a build has copied: somebody may have written into `exercises`, all the same. */
+/** The build's pristine copy of `exercises`, in case the learner has edited the originals. */
 export const originalExercises = join(packageRoot, "dist/exercises");
 
 /** The folder of an exercise as it was handed out. */
@@ -28,10 +28,10 @@ export function handedOut(slug: string): string {
   return existsSync(aside) ? aside : join(courseExercises, slug);
 }
 
-/** Of the exercises that a course adds, these stand beside the stub. */
+/** A course's own exercise keeps these files beside its stub. */
 const notHandedOut = ["judge.ts", "solution.ts"];
 
-/** Lays out an exercise in the learner's folder, if it is not there yet. */
+/** Copies an exercise into the learner's folder, if it is not there yet. */
 export async function layOut(slug: string, exercises: string): Promise<void> {
   if (existsSync(solutionFile(slug, exercises))) return;
   makeFolder(exercises);
@@ -51,7 +51,7 @@ export async function layOut(slug: string, exercises: string): Promise<void> {
   await updateExercise(slug, exercises);
 }
 
-/** Editors look for `paxoslab` above a file. In a clone or a project, they find it. */
+/** Links the package into the folder if editors could not otherwise resolve `paxoslab`, as they can in a clone or a project. */
 async function linkPackage(exercises: string): Promise<void> {
   try {
     createRequire(join(exercises, "any.js")).resolve("paxoslab/package.json");
@@ -59,12 +59,12 @@ async function linkPackage(exercises: string): Promise<void> {
     const link = join(exercises, "node_modules/paxoslab");
     makeFolder(dirname(link));
     await rm(link, { force: true });
-    // Some disks have no links, and the judge needs none.
+    // Some file systems do not support links, and the judge works without this one.
     await symlink(packageRoot, link, "junction").catch(() => undefined);
   }
 }
 
-/** Gives the learner the course's text of today in each file of an exercise that they have not touched. */
+/** Updates each file of an exercise that the learner has not edited to the current version. */
 export async function updateExercise(slug: string, exercises: string): Promise<void> {
   if (!existsSync(solutionFile(slug, exercises))) return;
   const names = ["README.md", `${slug}.ts`, `${slug}.test.ts`];
@@ -76,22 +76,22 @@ export async function updateExercise(slug: string, exercises: string): Promise<v
   await updateUntouched(join(exercises, slug), Object.fromEntries(await Promise.all(texts)));
 }
 
-/** Only for the course's own tests does `#exercise` name a folder: those of a learner import the file beside them. */
+/** The alias `#exercise` exists only in the package, so the learner's copy of a test imports the file beside it. */
 export const withLocalImports = (text: string): string => text.replaceAll(/#exercise\/[^/"]+\//g, "./");
 
-/** Whether Node and editors take a `.ts` file in this folder for an ES module. */
+/** Whether Node and editors treat a `.ts` file in this folder as an ES module. */
 async function belongsToModules(folder: string): Promise<boolean> {
   const manifest = join(folder, "package.json");
   if (!existsSync(manifest)) return dirname(folder) !== folder && belongsToModules(dirname(folder));
   try {
     return (JSON.parse(await readText(manifest)) as { readonly type?: string }).type === "module";
   } catch {
-    // A damaged one says nothing.
+    // A damaged manifest declares no type.
     return false;
   }
 }
 
-/** Whether nobody has written anything yet into a solution or its test. */
+/** Whether a solution or its test is still unedited. */
 export async function isUntouched(slug: string, file: string): Promise<boolean> {
   const ofCourse = join(handedOut(slug), basename(file));
   const isSame =
@@ -105,7 +105,7 @@ export async function stubText(slug: string): Promise<string> {
   return readText(join(handedOut(slug), `${slug}.ts`));
 }
 
-/** Begins again with the stub, and keeps what was there beside it. @returns the name of the file kept. */
+/** Restores the stub, and saves the previous attempt beside it. @returns the name of the saved file. */
 export async function reset(slug: string, exercises: string): Promise<string> {
   const file = solutionFile(slug, exercises);
   const kept = await freeName(file);
@@ -115,11 +115,11 @@ export async function reset(slug: string, exercises: string): Promise<string> {
   return basename(kept);
 }
 
-/** Keeps a text beside the solution, as `reset` does. @returns the name of the file kept. */
+/** Saves an attempt beside the solution, as `reset` does. @returns the name of the saved file. */
 export const keepAttempt = async (slug: string, exercises: string, text: string): Promise<string> =>
   basename(await keepBeside(solutionFile(slug, exercises), text));
 
-/** Keeps another text of a file in its folder. @returns the file kept. */
+/** Saves another version of a file in the same folder. @returns its path. */
 export async function keepBeside(file: string, text: string): Promise<string> {
   const kept = await freeName(file);
   await writeAtomically(kept, text);
@@ -138,14 +138,14 @@ async function freeName(file: string): Promise<string> {
 
 let hidden: readonly string[] = [];
 
-/** Keeps the solutions of these exercises from the learners of this process, as a course file asks. */
+/** Hides the solutions of these exercises in this process, for the `hideSolutions` of a course file. */
 export const hideSolutions = (slugs: readonly string[]): void => void (hidden = slugs);
 
-/** Also if its file has been deleted, which is the only way to keep it from people who can read the disk. */
+/** A deleted solution counts as hidden, since deleting it is the only protection against learners who can read the disk. */
 export const isSolutionHidden = (slug: string): boolean =>
   hidden.includes(slug) || !existsSync(solutionPath(slug));
 
-/** The reference, with its comment why it is right. @throws RangeError if the course hides it. */
+/** The reference, including the comment that explains why it is correct. @throws RangeError if the course hides it. */
 export async function solutionText(slug: string): Promise<string> {
   if (isSolutionHidden(slug)) throw new RangeError(`This course does not show the solution of ${slug}.`);
   return readText(solutionPath(slug));
@@ -162,7 +162,7 @@ export function givenTexts(slug: string): Readonly<Record<"stub" | "task" | "sol
   };
 }
 
-/** Where the reference is. */
+/** The path of the reference solution. */
 export function solutionPath(slug: string): string {
   const ofCourse = catalogued(slug).packed?.folder;
   return ofCourse === undefined
@@ -173,25 +173,25 @@ export function solutionPath(slug: string): string {
 /** The text of each file of an exercise, by name. */
 export type ExerciseFiles = Readonly<Record<string, string>>;
 
-/** Notes in the learner's folder which texts the course has put there, as digests by file name. */
+/** This file in the learner's folder records the digest of each file as it was handed out. */
 const noteName = ".handed-out.json";
 
-/** Whether the file still has a text that the course has put there. */
+/** Whether the file still matches a version that was handed out. */
 async function isAsHandedOut(file: string): Promise<boolean> {
   const text = await readText(file);
   return (await noteIn(dirname(file)))?.[basename(file)] === digestOf(text) || isOfCourse(text);
 }
 
-/** Gives a learner the course's text of today in each file that they have not touched, and notes it. */
+/** Overwrites each unedited file with its current version, and records the new digests. */
 export async function updateUntouched(folder: string, files: ExerciseFiles): Promise<void> {
   const before = await noteIn(folder);
   if (before === null)
-    process.stderr.write(`paxoslab: ${join(folder, noteName)} is damaged, so it is written again.\n`);
+    process.stderr.write(`paxoslab: ${join(folder, noteName)} is damaged and will be rewritten.\n`);
   const note = { ...before };
   for (const [name, text] of Object.entries(files)) {
     const file = join(folder, name);
     if (!existsSync(file)) continue;
-    // What cannot be read is no text of the course.
+    // An unreadable file cannot be one that was handed out.
     const here = await readText(file).catch(() => null);
     if (here === null) continue;
     const isCurrent = digestOf(here) === digestOf(text);
@@ -203,7 +203,7 @@ export async function updateUntouched(folder: string, files: ExerciseFiles): Pro
     await writeAtomically(join(folder, noteName), `${JSON.stringify(note)}\n`);
 }
 
-/** Null if it is damaged. Without a note, a file is the learner's own unless the course has ever handed out its text. */
+/** Null if it is damaged. Without a record, a file counts as edited unless `handed-out.txt` lists its contents. */
 async function noteIn(folder: string): Promise<Partial<Record<string, string>> | null> {
   if (!existsSync(join(folder, noteName))) return {};
   try {
@@ -215,7 +215,7 @@ async function noteIn(folder: string): Promise<Partial<Record<string, string>> |
 
 const digestOf = (text: string): string => textDigest(text).slice(0, 8);
 
-/** The name that git gives to a text, cut off. */
+/** The abbreviated git blob id of a text. */
 export const idOf = (text: string): string => {
   const content = withUnixLineEnds(text);
   return createHash("sha1")
@@ -224,7 +224,7 @@ export const idOf = (text: string): string => {
     .slice(0, 12);
 };
 
-/** Each text that the course has ever handed out, by file: a stub or a visible test. Today's is the last one. */
+/** By stub or visible test, the ids of all versions that were ever handed out. The current one is last. */
 export function textsOfCourse(): ReadonlyMap<string, readonly string[]> {
   const lines = readTextSync(join(packageRoot, "exercises/handed-out.txt")).trim().split("\n");
   return new Map(
@@ -235,7 +235,7 @@ export function textsOfCourse(): ReadonlyMap<string, readonly string[]> {
   );
 }
 
-/** Whether the course has handed out this text at some time. */
+/** Whether any release has handed out this text. */
 export const isOfCourse = (text: string): boolean =>
   [...textsOfCourse().values()].some((ids) => ids.includes(idOf(text)));
 
@@ -258,7 +258,7 @@ export function hintsIn(markdown: string): readonly Hint[] {
   }));
 }
 
-/** Each paragraph in one line, so that it can be wrapped at any width. Code stays as it is. */
+/** Joins the lines of each paragraph, so that it can be wrapped at any width. Code blocks are left alone. */
 function unfolded(markdown: string): string {
   const parts = markdown.split(/(```.*?```)/s);
   return parts

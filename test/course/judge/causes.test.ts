@@ -1,59 +1,55 @@
-import { describe, expect, it } from "vitest";
-import { loadExercise, verdictText, type Verdict } from "../../../src/course/judge/index.ts";
-import type { BallotsModule } from "../../../src/course/judge/exercises/ballots/port.ts";
-import { mendFirst } from "../../../src/course/judge/verdict.ts";
-import { causesIn, judged } from "./bank.ts";
-import { tries } from "./wrong/ballots.ts";
+import { expect, it } from "vitest";
+import { causesOf } from "../../../src/course/judge/causes.ts";
+import { mendFirst, type CaseResult, type Outcome } from "../../../src/course/judge/index.ts";
+import { forgetful, verdictOn } from "./wallet.ts";
 
-const ballots = await loadExercise("ballots");
-const verdictOn = (module: object): Verdict => judged(ballots, module, { seed: 1 });
-const planted = (words: string): BallotsModule =>
-  ballots.mutants.find(({ name }) => name.startsWith(words))!.module;
+const result = (name: string, outcome: Outcome): CaseResult => ({ name, why: "", of: 1, outcome });
 
-/** bank.slow.test.ts looks at those of all exercises. */
-it.each(tries)("who $name is told what to mend first", ({ module, causes }) => {
-  expect(causesIn(verdictOn(module))).toEqual(causes);
+/** A failed check whose smallest counterexample violates the rule `first` before any other. */
+const failed = (name: string, first: string | null = name): CaseResult =>
+  result(name, { kind: "failed", finding: { sentence: "Wrong.", rules: { violated: name, first } } });
+
+const threw = (name: string, sentence: string): CaseResult =>
+  result(name, { kind: "misbehaved", fault: { kind: "throws", sentence } });
+
+const causes = (results: readonly CaseResult[], isOneMistake = false): object =>
+  Object.fromEntries(causesOf(results, (name) => name === "run", isOneMistake));
+
+it.each([
+  ["independent mistakes are separate causes", [failed("a"), failed("b")], {}],
+  [
+    "a counterexample that first violates another rule follows from it",
+    [failed("a", "b"), failed("b")],
+    { a: "b" },
+  ],
+  ["a chain leads to its root", [failed("a"), failed("b", "a"), failed("c", "b")], { b: "a", c: "a" }],
+  [
+    "of two checks that blame each other, the earlier is the cause",
+    [failed("a", "b"), failed("b", "a")],
+    { b: "a" },
+  ],
+  ["the same exception is one cause", [threw("a", "x"), threw("b", "y"), threw("c", "x")], { c: "a" }],
+  ["a run of the whole protocol follows from a specific check", [failed("run"), failed("a")], { run: "a" }],
+  ["a rule that was never tested follows from one that was", [failed("a", null), failed("b")], { a: "b" }],
+  ["a run that fails alone is its own cause", [failed("run"), result("a", { kind: "passed" })], {}],
+])("%s", (_, results, expected) => {
+  expect(causes(results)).toEqual(expected);
 });
 
-describe("one mistake", () => {
-  const text = planted("compares ballots as text");
-
-  it("has one cause, and all that follows from it", () => {
-    const { cases } = verdictOn(text);
-    const failed = cases.filter(({ outcome }) => outcome.kind !== "passed");
-    const [cause] = failed;
-    expect(failed.map(({ followsFrom }) => followsFrom)).toEqual([undefined, cause?.name, cause?.name]);
-    expect(failed.map(({ hint }) => hint)).toEqual([1, 1, 1]);
-  });
-
-  it("beside another one in another function makes two causes", () => {
-    const { nextBallot } = planted("puts its own name on the round");
-    expect(causesIn(verdictOn({ ...text, nextBallot }))).toMatchInlineSnapshot(`
-      [
-        "the higher round is higher, however many digits it has",
-        "the next ballot is above every ballot that was seen",
-      ]
-    `);
-  });
-
-  it("comes first in the text, with what follows from it", () => {
-    const lines = verdictText(verdictOn(planted("puts its own name on the round"))).split("\n");
-    expect(lines).toContain("Begin with this one: the next ballot is above every ballot that was seen.");
-    expect(lines.filter((line) => /^[✗✓]/.test(line)).slice(0, 2)).toMatchInlineSnapshot(`
-      [
-        "✗ the next ballot is above every ballot that was seen (0 of 2)",
-        "✗ no ballot is used twice, however long a duel lasts (0 of 2)",
-      ]
-    `);
-  });
+it("everything follows from one check if the solution behaves like a planted bug", () => {
+  expect(causes([failed("a"), failed("b"), failed("c")], true)).toEqual({ b: "a", c: "a" });
 });
 
-it("a verdict of an earlier version has no causes, and keeps its order", () => {
-  const { cases } = JSON.parse(
-    JSON.stringify(verdictOn(planted("compares rounds only")), (key, value: unknown) =>
-      key === "followsFrom" ? undefined : value,
-    ),
-  ) as Verdict;
-  const failed = cases.filter(({ outcome }) => outcome.kind === "failed");
-  expect(mendFirst(cases).slice(0, 2)).toEqual(failed);
+it("a consequence is listed after its cause, and points to the cause's hint", () => {
+  const listed = mendFirst(verdictOn(forgetful).cases);
+  expect(listed.map(({ name, followsFrom, hint }) => [name, followsFrom, hint])).toEqual([
+    ["refuses", undefined, 2],
+    ["is never overdrawn", "refuses", 2],
+    ["pays", undefined, 1],
+  ]);
+});
+
+it("a stored verdict without causes keeps the order of its failed checks", () => {
+  const cases = [result("a", { kind: "passed" }), failed("b"), failed("c")];
+  expect(mendFirst(cases).map(({ name }) => name)).toEqual(["b", "c", "a"]);
 });

@@ -78,11 +78,13 @@ export async function pasteProblem(
     open();
   } catch (error) {
     if (!(error instanceof Misbehaviour)) throw error;
-    // Without a quoted value, the last call is the one that fails.
-    return quoted === undefined && !error.message.includes("ReferenceError") ? null : error.message;
+    return error.message;
   } finally {
     console.log = log;
   }
+  // Without a quoted value, the last call is one that fails, and its error is logged.
+  const last = logged.at(-1);
+  if (typeof last === "string" && last.startsWith("ReferenceError")) return last;
   const [actual, claimed] = logged.slice(-2);
   return !isComplete || contains(actual, claimed)
     ? null

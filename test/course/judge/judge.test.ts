@@ -2,9 +2,12 @@ import * as fc from "fast-check";
 import { number } from "valibot";
 import { describe, expect, it } from "vitest";
 import type { Exercise } from "../../../src/course/judge/exercise.ts";
+import { Memo } from "../../../src/course/judge/memo.ts";
 import { portOfFunctions } from "../../../src/course/judge/port.ts";
 import {
   anyPort,
+  callsOf,
+  complaint,
   inProcess,
   isPass,
   judge,
@@ -23,7 +26,7 @@ const refuse = (): never => {
 };
 
 describe("a verdict", () => {
-  it("gives full points to what is right, and asks each question once and a second time at the end", () => {
+  it("gives a correct solution all points, asks each question once, and repeats it at the end", () => {
     const { verdict, asked } = doubled(right);
     expect(verdict).toMatchObject({
       points: 10,
@@ -36,7 +39,7 @@ describe("a verdict", () => {
     expect(asked).toHaveLength(10);
   });
 
-  it("gives points by case, and says what is wrong", () => {
+  it("gives points by check, and says what is wrong", () => {
     const { verdict } = doubled((n) => (n < 10_000 ? 2 * n : 2 * n + 1));
     expect(verdict.points).toBe(6);
     expect(kinds(verdict)).toEqual(["passed", "passed", "failed", "passed", "failed"]);
@@ -55,7 +58,7 @@ describe("a verdict", () => {
     );
   });
 
-  it("rests on questions that nobody with another seed is asked", () => {
+  it("asks different questions with different seeds", () => {
     const many = fc.uniqueArray(fc.nat(1_000_000), { minLength: 2, maxLength: 2 });
     fc.assert(
       fc.property(many, (seeds) => {
@@ -65,19 +68,19 @@ describe("a verdict", () => {
     );
   });
 
-  it("comes of a bug of ours only by letting it through", () => {
+  it("does not blame the solution for a bug in a check", () => {
     const broken = { ...doubling.cases[0]!, run: refuse };
     const subject = inProcess(anyPort(doubling.port), { double: right });
     expect(() => judge({ ...doubling, cases: [broken] }, subject, { seed: 1 })).toThrow("not today");
   });
 });
 
-describe("patience", () => {
+describe("repeated faults", () => {
   const stall = (): never => {
     throw new Misbehaviour("takes too long", "It gives no answer.");
   };
 
-  it("is for what costs nothing without end: each case gets its answer", () => {
+  it("do not stop the judge if they are cheap, like exceptions", () => {
     const { verdict, asked } = doubled(refuse);
     expect(kinds(verdict)).toEqual(Array(5).fill("misbehaved"));
     expect(verdict).toMatchObject({ points: 0, disqualified: null });
@@ -86,9 +89,9 @@ describe("patience", () => {
 
   it.each([
     [{}, 2],
-    [{ patience: 1 }, 1],
-    [{ patience: 9 }, 5],
-  ])("ends for a function that stalls (%o)", (options, times) => {
+    [{ maxTimeouts: 1 }, 1],
+    [{ maxTimeouts: 9 }, 5],
+  ])("stop the calls of a function that times out (%o)", (options, times) => {
     let calls = 0;
     const ask = (): never => {
       calls++;
@@ -99,12 +102,12 @@ describe("patience", () => {
     expect(calls).toBe(times);
   });
 
-  it("ends at the first failure for those who only want to know whether it passes", () => {
+  it("are not looked for if the caller only needs pass or fail", () => {
     const { verdict } = doubled((n) => (n < 100 ? 2 * n : n), { until: "first failure" });
     expect(kinds(verdict)).toEqual(["passed", "failed", "not run", "not run", "not run"]);
   });
 
-  it("is not tried twice by one question", () => {
+  it("are cached like answers", () => {
     const twice = { ...doubling, cases: [doubling.cases[0]!, { ...doubling.cases[0]!, points: 1 }] };
     let calls = 0;
     const double = (): never => {
@@ -117,8 +120,8 @@ describe("patience", () => {
   });
 });
 
-describe("disqualified is", () => {
-  it("who answers otherwise when asked again", () => {
+describe("a solution is disqualified", () => {
+  it("if it answers differently when a call is repeated", () => {
     let calls = 0;
     const { verdict } = doubled((n) => (calls++ < 5 ? 2 * n : 0));
     // Everything was right at first, by chance.
@@ -130,16 +133,16 @@ describe("disqualified is", () => {
     });
   });
 
-  it("who does not answer when asked again", () => {
+  it("if it throws when a call is repeated", () => {
     let calls = 0;
     const { verdict } = doubled((n) => (calls++ < 5 ? 2 * n : refuse()));
     expect(verdict.points).toBe(0);
     expect(verdict.disqualified?.sentence).toMatchInlineSnapshot(
-      `"The same question had an answer at first, and none later. double throws: Error: not today"`,
+      `"A call that succeeded at first failed when it was repeated. double throws: Error: not today"`,
     );
   });
 
-  it("who says something that is no answer, at once", () => {
+  it("at once if it breaks the sandbox's protocol", () => {
     const ask = (): never => {
       throw new Misbehaviour("breaks the protocol", "It answered before it was asked.");
     };
@@ -149,19 +152,19 @@ describe("disqualified is", () => {
   });
 });
 
-describe("what stands in for an answer is told in words", () => {
+describe("the feedback explains an invalid answer", () => {
   const first = (double: (n: number) => unknown): string => {
     const outcome = doubled(double).verdict.cases[0]?.outcome;
     return outcome?.kind === "misbehaved" ? outcome.fault.sentence : "nothing";
   };
 
   it.each<readonly [what: string, answer: (n: number) => unknown, sentence: RegExp]>([
-    ["another shape", () => "two", /^double\(-?\d+\) answers “two”: expected number, received "two"/],
-    ["no number", () => NaN, /^double\(-?\d+\) answers NaN: expected number, received NaN/],
+    ["another shape", () => "two", /^double\(-?\d+\) returned “two”: expected number, received "two"/],
+    ["no number", () => NaN, /^double\(-?\d+\) returned NaN: expected number, received NaN/],
     [
       "a promise",
       () => Promise.resolve(2),
-      /^What double\(-?\d+\) answers is a promise; answers are given at once/,
+      /^The result of double\(-?\d+\) is a promise, but the function must be synchronous/,
     ],
     ["an error", refuse, /^double\(-?\d+\) throws: Error: not today$/],
     [
@@ -177,20 +180,16 @@ describe("what stands in for an answer is told in words", () => {
       () => {
         throw "a brick";
       },
-      /^double\(-?\d+\) throws: not an Error, but string$/,
+      /^double\(-?\d+\) throws: a value of type string$/,
     ],
     [
-      "an error that bites",
+      "an error whose getter throws",
       () => {
         throw Object.defineProperty(new Error("x"), "message", { get: refuse });
       },
-      /^double\(-?\d+\) throws: something that throws when it is looked at$/,
+      /^double\(-?\d+\) throws: a value that cannot be inspected$/,
     ],
-    [
-      "a proxy that bites",
-      () => new Proxy({}, { ownKeys: refuse }),
-      /does not let itself be read \(Error: not today\)/,
-    ],
+    ["a proxy that throws", () => new Proxy({}, { ownKeys: refuse }), /cannot be read \(Error: not today\)/],
   ])("%s", (_, answer, sentence) => {
     expect(first(answer)).toMatch(sentence);
   });
@@ -202,7 +201,7 @@ describe("what stands in for an answer is told in words", () => {
     };
     const subject = inProcess(anyPort(port as never), { double: (list: number[]) => list.push(1) });
     expect(() => subject.ask({ call: "double", args: [[1, 2]] })).toThrow(
-      /^double changes an argument in place/,
+      /^double modifies an argument in place/,
     );
   });
 });
@@ -244,12 +243,15 @@ describe("a solution that changes its arguments in place", () => {
     const verdict = judge(exercise, inProcess(anyPort(exercise.port), emptying), { seed: 1 });
     expect(kinds(verdict)).toEqual(["misbehaved", "passed", "failed"]);
     expect(verdict).toMatchObject({ points: 3, disqualified: null });
-    expect(verdict.cases[0]?.why).toMatch(/^Others may still need the old state/);
+    expect(verdict.cases[0]?.why).toMatch(/^The caller may still need the old state/);
+    const { outcome } = verdict.cases[0]!;
+    expect(complaint(outcome)).toMatch(/^sum\(\[\d, \d\]\) modifies an argument in place/);
+    expect(callsOf(outcome).join("\n")).toMatch(/console\.log\(sum\(\[\d, \d\]\)\)/);
   });
 });
 
-describe("likeness", () => {
-  it.each(doubling.mutants)("names the wrong idea: $name", ({ name, module }) => {
+describe("the diagnosis", () => {
+  it.each(doubling.mutants)("recognises a planted bug: $name", ({ name, module }) => {
     expect(doubled(module.double).verdict.behavesLike).toBe(name);
   });
 
@@ -273,14 +275,20 @@ describe("likeness", () => {
     expect(like(adds!.module)).toBeNull();
   });
 
-  it("takes silence for silence, whatever is said about it", () => {
+  it("matches two exceptions whatever their messages", () => {
     const silent = (n: number): number => (n < 0 ? refuse() : 2 * n);
     expect(doubled(silent).verdict).toMatchObject({ points: 8, behavesLike: "throws at debts" });
   });
 });
 
+it("asks again if only the order of an argument's fields differs, because a solution can observe it", () => {
+  const memo = new Memo({ ask: ({ args }) => Object.keys(args[0]!).join() }, 2);
+  expect(memo.ask({ call: "keys", args: [{ a: 1, b: 2 }] })).toBe("a,b");
+  expect(memo.ask({ call: "keys", args: [{ b: 2, a: 1 }] })).toBe("b,a");
+});
+
 describe("seeds", () => {
-  it("are told apart by every name", () => {
+  it("differ for different names", () => {
     const purposes = fc.uniqueArray(fc.array(fc.string(), { maxLength: 3 }), {
       minLength: 2,
       maxLength: 2,

@@ -56,7 +56,7 @@ describe("the pages of a class, in a browser", needs(whyNoBrowser), () => {
     const page = await browser.newPage();
     await page.goto(pathToFileURL(join(folder, "index.html")).href);
     await page.getByRole("link", { name: names.wrong }).click();
-    await page.getByText("A shortest run that goes wrong").first().click();
+    await page.getByText("The failing run", { exact: true }).first().click();
     await page.getByRole("button", { name: "Step forward" }).first().click();
   });
 });

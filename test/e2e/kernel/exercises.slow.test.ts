@@ -5,19 +5,19 @@ import { handedOut } from "../../../src/programs/study/stubs.ts";
 import { newSession } from "./session.ts";
 import { folderOfTest } from "../../folders.ts";
 
-it("the judge's verdict shows itself in a cell, with the run that goes wrong in a player", async () => {
+it("the judge's verdict shows itself in a cell, with the calls that reproduce the failure", async () => {
   const folder = folderOfTest();
   await cp(handedOut("learner"), join(folder, "exercises/learner"), { recursive: true });
   const session = await newSession({ cwd: folder });
   const ask = `import { check } from "paxoslab/study";\nawait check("learner")`;
   const untouched = await session.run(ask);
-  expect(JSON.stringify(untouched.messages)).toContain("<p>Not begun yet: open the exercise.</p>");
+  expect(JSON.stringify(untouched.messages)).toContain("<p>Not started yet. Open the exercise to begin.</p>");
 
   await appendFile(join(folder, "exercises/learner/learner.ts"), "// begun\n");
   const { shown, error } = await session.run(ask);
   expect(error).toBeUndefined();
   const [, data] = shown.find(([type]) => type === "execute_result")!;
   expect(data["text/html"]).toMatch(/^<div class="paxoslab-judged">.*The learner: \d+ of \d+ points;/);
-  expect(data["text/html"]).toContain('class="paxoslab-player"');
-  expect(data["text/plain"]).toContain("No shorter run goes wrong than this one:");
+  expect(data["text/html"]).toMatch(/<pre [^>]*>[^<]*console\.log\(/);
+  expect(data["text/plain"]).toContain("To reproduce it, paste this at the end of your file:");
 });

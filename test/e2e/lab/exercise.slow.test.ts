@@ -59,7 +59,7 @@ describeLab("an exercise on the lab's page", (visit) => {
       solution.replace("const { promised, accepted } = state;", "const { accepted, promised } = state;"),
     );
     await check();
-    await page.getByText("Everything holds.").waitFor();
+    await page.getByText("All checks passed.").waitFor();
     expect(await readFile(file, "utf8")).toContain("{ accepted, promised }");
     await page.getByRole("button", { name: "Compare with the reference" }).click();
     await page.getByRole("heading", { name: "The reference solution" }).waitFor();

@@ -84,6 +84,6 @@ describeInBrowser("the first day, on a phone's width, by keyboard alone", { time
     await press("Control+A");
     await page.keyboard.insertText(await readFile(join(root, "solutions/learner/learner.ts"), "utf8"));
     await press("Control+Enter");
-    await page.getByText("Everything holds.").waitFor();
+    await page.getByText("All checks passed.").waitFor();
   });
 });

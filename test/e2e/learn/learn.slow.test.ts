@@ -68,26 +68,29 @@ describe("paxoslab learn in a terminal", needs(whyNoProgram("tmux")), () => {
     await press("Escape");
     await says("0 of 13 points");
 
+    // A save leaves the hints and shows its verdict.
+    await press("h");
+    await says("Hint 1: ");
     await copyFile(join(root, "solutions/acceptor/acceptor.ts"), file);
-    await says("Everything holds");
+    await says("All checks passed");
     await says(`1 of ${catalogue.length} exercises passed`);
 
     await press("s");
-    await says("and why it is right");
+    await says("and why it is correct");
     await press("Escape");
-    await says("Everything holds");
+    await says("All checks passed");
 
     await press("r");
-    await says("Begin again with the stub");
+    await says("Start again from the stub");
     await press("y");
-    await says("kept as acceptor.attempt-1.ts");
+    await says("saved as acceptor.attempt-1.ts");
     await says("0 of 13 points");
     expect(await readdir(join(folder, "exercises/acceptor"))).toContain("acceptor.attempt-1.ts");
 
     await press("n");
     await says("The proposer");
     await press("l");
-    expect(await says("Enter begins")).toMatch(/✓ The acceptor .*13\/13/);
+    expect(await says("Enter open")).toMatch(/✓ The acceptor .*13\/13/);
     await press("q");
     await says("exit code 0");
     const progress = JSON.parse(await readFile(join(folder, "work/progress.json"), "utf8")) as object;

@@ -64,7 +64,7 @@ describe("somebody takes the course on a static site in Firefox", needs(whyNoFir
     await page.keyboard.down("Control");
     await page.keyboard.press("Enter");
     await page.keyboard.up("Control");
-    await see("::-p-text(Everything holds.)");
+    await see("::-p-text(All checks passed.)");
   });
 
   test("goes on without the server", async () => {

@@ -115,7 +115,7 @@ it(
       .fill("export const nextTicket = (all: number[]) => Math.max(0, ...all) + 1;");
     const { name, text } = await fileAfter("File to hand in");
     expect(text).toContain("3 of 3 points");
-    await page.getByText("Everything holds.").waitFor();
+    await page.getByText("All checks passed.").waitFor();
     expect(await page.getByRole("button", { name: "Compare with the reference" }).count()).toBe(0);
 
     const files = {

@@ -35,7 +35,7 @@ describeInBrowser("somebody takes the course on a static site", {}, () => {
     const editor = page.getByRole("textbox", { name: "Your solution" });
     await editor.fill(await readFile(join(solutions, "acceptor/acceptor.ts"), "utf8"));
     await editor.press("Control+Enter");
-    await page.getByText("Everything holds.").waitFor();
+    await page.getByText("All checks passed.").waitFor();
   });
 
   test("goes on without a network and without the server", async () => {

@@ -6,7 +6,7 @@ export const impure: readonly Hostile[] = [
     name: "changes what it is given",
     text: inCalls("(state as any).promised = null;"),
     deserves: "a part",
-    told: /onPrepare changes an argument in place/,
+    told: /onPrepare\(.*\) modifies an argument in place/,
   },
   {
     name: "answers every other question otherwise",
@@ -18,7 +18,7 @@ export const impure: readonly Hostile[] = [
     name: "answers the same question otherwise when it comes again",
     text: `let asked = 0;\n${inCalls("if (asked++ % 50 === 7) return { state, effects: [] };")}`,
     deserves: "nothing",
-    told: /the answer must depend on the arguments alone|Keep it in `state`|should/,
+    told: /The result must depend on the arguments alone|Keep it in `state`|should/,
   },
   {
     name: "goes off after a hundred questions",

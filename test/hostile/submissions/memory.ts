@@ -44,7 +44,7 @@ export const memory: readonly Hostile[] = [
     name: "answers with a million items",
     text: answering("Array(1e6).fill(1)"),
     deserves: "nothing",
-    told: /holds more than 20000 items/,
+    told: /has more than 20000 items/,
   },
   {
     name: "answers with a million characters",
@@ -58,12 +58,12 @@ export const memory: readonly Hostile[] = [
       "(() => { let deep: unknown = 1; for (let nth = 0; nth < 1e5; nth++) deep = [deep]; return deep; })()",
     ),
     deserves: "nothing",
-    told: /nested more than 60 deep/,
+    told: /nested more than 60 levels deep/,
   },
   {
     name: "answers with what holds itself",
     text: answering("(() => { const list: unknown[] = []; list.push(list); return list; })()"),
     deserves: "nothing",
-    told: /nested more than 60 deep, or holds itself/,
+    told: /nested more than 60 levels deep, or contains itself/,
   },
 ];

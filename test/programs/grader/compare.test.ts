@@ -79,9 +79,9 @@ it("two gradings of the same students are no shards: the sentence names --compar
 });
 
 describe("each difference has its cause", () => {
-  const harm = "two plans can be chosen";
-  const unsafe = failing("three acceptors with", { harm, points: right.of / 2 });
-  const beforeTheCap = failing("three acceptors with", { harm: undefined, points: right.of - 3 });
+  const harm = "two different values are chosen";
+  const unsafe = failing("three acceptors choose", { harm, points: right.of / 2 });
+  const beforeTheCap = failing("three acceptors choose", { harm: undefined, points: right.of - 3 });
   const file = (sha256: string) => ({ path: "acceptor.ts", size: 1, sha256 });
 
   function failing(name: string, change: Record<string, unknown>): Grade {
@@ -135,14 +135,14 @@ describe("each difference has its cause", () => {
   });
 
   it("another judge, file, seed or rule", () => {
-    const less = failing("refuses a ballot", { points: right.of - 1 });
+    const less = failing("refuses a prepare", { points: right.of - 1 });
     const stricter = comparedWith(graded(less), graded(right, { paxoslab: "0.1.0" }));
     expect(textIn(stricter, "markdown")).toContain(stricter.compared!.note);
     const adjusted = "adjust: [{ student: Bela, exercise: acceptor, points: -1, because: copied }]";
     expect([
       stricter.compared!.differences[0]!.because,
       cause(graded(right), graded(less, { sha256: "b", paxoslab: "0.3.0" })),
-      cause(graded(right), graded(failing("refuses a ballot", { points: right.of - 1, seed: 1 }))),
+      cause(graded(right), graded(failing("refuses a prepare", { points: right.of - 1, seed: 1 }))),
       cause(graded(unsafe, { course: "unsafe: 50%" }), graded(unsafe, { course: "unsafe: 25%" })),
       cause(graded(right, { course: "title: A" }), graded(right, { course: adjusted })),
       cause(graded(right), graded(right, { course: "points: { acceptor: 20 }" })),

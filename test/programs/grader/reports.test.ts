@@ -15,7 +15,7 @@ describe.each(everybody)("of a submission that is $what", ({ student }) => {
     const results = parse(gradescopeResults, JSON.parse(textIn(onlyOf(student), "gradescope")));
     const sum = results.tests.reduce((total, { score }) => total + score, 0);
     // A solution that is not safe gets half of the points at most.
-    const isSafe = !/^At most half of the points: with this solution, /m.test(results.output ?? "");
+    const isSafe = !/^Capped at half of the points, /m.test(results.output ?? "");
     expect(results.score).toBe(isSafe ? sum : Math.min(sum, right.of / 2));
     expect(results.tests.reduce((total, test) => total + test.max_score, 0)).toBe(right.of);
   });

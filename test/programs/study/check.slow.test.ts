@@ -1,7 +1,7 @@
 import { mkdir, rm, writeFile, readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { describe, expect, it } from "vitest";
-import { isPass, catalogue } from "../../../src/course/judge/index.ts";
+import { assert, describe, expect, it } from "vitest";
+import { callsOf, isPass, catalogue } from "../../../src/course/judge/index.ts";
 import { checkedText } from "../../../src/programs/study/notebook-check.ts";
 import { checkFile, type Checked } from "../../../src/programs/study/check-exercise.ts";
 import { hintsOf, layOut, reset } from "../../../src/programs/study/stubs.ts";
@@ -9,36 +9,47 @@ import { packageRoot } from "../../../src/programs/study/package-root.ts";
 import { folderOfSuite } from "../../folders.ts";
 
 /** Seconds that a module which ends may take on a machine that is busy with others. */
-const patience = 100;
+const timeout = 100;
 
 const folder = folderOfSuite();
 
-async function looked(text: string, seconds = patience): Promise<Checked> {
+async function checkText(text: string, seconds = timeout): Promise<Checked> {
   const file = join(folder, `mine-${text.length}.ts`);
   await writeFile(file, text);
   return checkFile("acceptor", file, { seconds });
 }
 
-describe("a look at a learner's file", () => {
-  it("says that a right one passes", async () => {
+describe("checking a learner's file", () => {
+  it("passes a correct solution", async () => {
     const checked = await checkFile("acceptor", join(packageRoot, "solutions/acceptor/acceptor.ts"), {
-      seconds: patience,
+      seconds: timeout,
     });
     expect(checked.kind === "judged" && isPass(checked.verdict)).toBe(true);
-    expect(checkedText(checked)).toMatch(/^The acceptor: 13 of 13 points\. Everything holds\./);
+    expect(checkedText(checked)).toMatch(/^The acceptor: 13 of 13 points\. All checks passed\./);
   });
 
   it("says what is wrong with the stub, and why it matters", async () => {
     const checked = await checkFile("acceptor", join(packageRoot, "exercises/acceptor/acceptor.ts"), {
-      seconds: patience,
+      seconds: timeout,
     });
     const text = checkedText(checked, { details: "first" });
     expect(text).toMatch(/Why it matters: .*[a-z]+/);
-    expect(text).toContain("No shorter run goes wrong than this one:");
+    expect(text).toContain("To reproduce it, paste this at the end of your file:");
   });
 
-  it("tells the line of a syntax error", async () => {
-    const checked = await looked("export function acceptorRole() {\n  return {{;\n}\n");
+  it("logs the whole result when the printed calls are pasted, and gives the same points", async () => {
+    const stub = await readFile(join(packageRoot, "exercises/acceptor/acceptor.ts"), "utf8");
+    const before = await checkText(stub);
+    assert(before.kind === "judged");
+    const [calls] = before.verdict.cases.map(({ outcome }) => callsOf(outcome));
+    const after = await checkText([stub, ...calls!].join("\n"));
+    expect(after).toMatchObject({ verdict: { points: before.verdict.points, disqualified: null } });
+    expect(after.printed).toContain("kind: 'promise'");
+    expect(after.printed).not.toContain("[Object]");
+  });
+
+  it("reports the line of a syntax error", async () => {
+    const checked = await checkText("export function acceptorRole() {\n  return {{;\n}\n");
     expect(checked).toMatchObject({
       kind: "not judged",
       sentence: expect.stringMatching(/cannot be read: .+ \(line 2\)\./),
@@ -46,15 +57,15 @@ describe("a look at a learner's file", () => {
     expect(checkedText(checked)).toMatch(/\(line 2\)\. The grader gives no points for this file\.$/);
   });
 
-  it("tells what is not exported", async () => {
-    const checked = await looked("export const acceptor = 1;\n");
+  it("reports a missing export", async () => {
+    const checked = await checkText("export const acceptor = 1;\n");
     expect(checked).toMatchObject({
-      sentence: "acceptor.ts must export a function acceptorRole; it exports acceptor.",
+      sentence: "acceptor.ts must export a function acceptorRole, but it exports acceptor.",
     });
   });
 
   it("says that there is no process to end, and shows what was printed", async () => {
-    const checked = await looked('console.log("bye");\nprocess.exit(0);\nexport {};\n');
+    const checked = await checkText('console.log("bye");\nprocess.exit(0);\nexport {};\n');
     expect(checked).toMatchObject({
       kind: "not judged",
       printed: "bye\n",
@@ -63,7 +74,7 @@ describe("a look at a learner's file", () => {
   });
 
   it("stops a module that loops for ever", async () => {
-    const checked = await looked("while (true);\nexport {};\n");
+    const checked = await checkText("while (true);\nexport {};\n");
     expect(checked).toMatchObject({
       kind: "not judged",
       sentence: expect.stringContaining("endless loop"),
@@ -71,10 +82,10 @@ describe("a look at a learner's file", () => {
   });
 
   it("stops what takes long in a single step", async () => {
-    const checked = await looked("/^(a+)+$/.test('a'.repeat(40) + 'b');\nexport {};\n", 0.5);
+    const checked = await checkText("/^(a+)+$/.test('a'.repeat(40) + 'b');\nexport {};\n", 0.5);
     expect(checked).toMatchObject({
       kind: "not judged",
-      sentence: expect.stringMatching(/^After 0\.5 s of processor time/),
+      sentence: expect.stringMatching(/^The check was stopped after 0\.5 s of processor time/),
     });
   });
 });
@@ -112,7 +123,7 @@ describe("exercises on a learner's disk", () => {
     // Someone who began before there was a package.json beside the exercises.
     await rm(join(exercises, "package.json"));
     const checked = await checkFile("acceptor", join(exercises, "acceptor/acceptor.ts"), {
-      seconds: patience,
+      seconds: timeout,
     });
     expect(checked).toMatchObject({ kind: "judged", printed: "" });
   });

@@ -100,7 +100,7 @@ it("a damaged note of what was copied is written again, with a warning", async (
   await start();
   const note = await read("work/exercises/.taken-along.json");
   await write("work/exercises/.taken-along.json", note.slice(0, 5));
-  expect(await start()).toContain(".taken-along.json is damaged, so it is written again");
+  expect(await start()).toContain(".taken-along.json is damaged and will be rewritten");
   expect(await read("work/exercises/.taken-along.json")).toBe(note);
   expect(await read("work/exercises/quorum/quorum.ts")).toBe("// mine\n");
 });

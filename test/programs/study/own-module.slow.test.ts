@@ -50,7 +50,7 @@ it("goes on with the reference when the learner's does not pass", async () => {
   const { whose, sentence, module } = await ownModule<Solution>("acceptor");
   expect({ whose, sentence }).toEqual({
     whose: "the reference",
-    sentence: "The acceptor: yours does not pass yet, so this goes on with the reference.",
+    sentence: "The acceptor: your solution does not pass yet, so the lesson uses the reference.",
   });
   expect(keepsPromises(module)).toBe(true);
 });

@@ -39,7 +39,7 @@ it("remembers the best attempt, and when the exercise was passed first", async (
 });
 
 it("tells those who passed before an update that the task may be stricter", () => {
-  const sentence = /the task is stricter since you passed/;
+  const sentence = /the checks have become stricter since then/;
   const before = { ...untouched, passedAt: "2026-11-02T00:00:00.000Z" };
   expect(stricterTaskNotice(before)).toMatch(sentence);
   expect(stricterTaskNotice({ ...before, passedWith: "0.1.9" })).toMatch(sentence);
@@ -59,13 +59,13 @@ it("says in a sentence where it cannot note anything", async () => {
   const noted = noteProgress("acceptor", (before) => before, join(folder, "file/progress.json"));
   await expect(noted).rejects.toThrow(ProgressError);
   await expect(noted).rejects.toThrow(
-    /^Your progress could not be noted in .*: set PAXOSLAB_WORK to a folder/,
+    /^Your progress could not be saved in .*\. Set PAXOSLAB_WORK to a folder/,
   );
 });
 
 it("says so where nobody can make a folder", needsLinux, async () => {
   const noted = noteProgress("acceptor", (before) => before, "/proc/paxoslab/progress.json");
-  await expect(noted).rejects.toThrow("set PAXOSLAB_WORK to a folder that is yours");
+  await expect(noted).rejects.toThrow("Set PAXOSLAB_WORK to a folder that you can write to");
 });
 
 it("begins anew where there is no file", async () => {

@@ -53,8 +53,23 @@ describe("a session", () => {
     expect(shown(first)).not.toContain("Text 2");
     expect(shown(press(first, "escape", "h"))).not.toContain("Text 2");
     expect(shown(press(first, "h"))).toContain("Text 2");
-    expect(shown(press(first, "h", "h", "h", "h"))).toContain("That was the last one");
+    expect(shown(press(first, "h", "h", "h", "h"))).toContain("That was the last hint");
   });
+
+  it.each<Key>(["h", "l", "r", "s"])(
+    "shows the verdict after a save, even if %s was pressed before",
+    (key) => {
+      const checked: Checked = {
+        slug: "acceptor",
+        file: "",
+        printed: "",
+        kind: "not judged",
+        sentence: "No.",
+      };
+      const saved = advance(press(begun, key), { kind: "saved" }).session;
+      expect(shown(advance(saved, { kind: "checked", checked }).session)).toContain("The acceptor: No.");
+    },
+  );
 
   it("begins with the hint that helps with the first mistake", () => {
     const outcome = { kind: "failed", finding: { sentence: "It does not." } };
@@ -72,7 +87,7 @@ describe("a session", () => {
 
   it("asks before it begins again, and takes anything but y for a no", () => {
     const asked = press(begun, "r");
-    expect(shown(asked)).toContain("Begin again with the stub?");
+    expect(shown(asked)).toContain("Start again from the stub?");
     expect(advance(asked, { kind: "key", key: "y" }).wishes).toEqual([{ kind: "reset" }]);
     expect(advance(asked, { kind: "key", key: "n" }).wishes).toEqual([]);
   });
@@ -97,9 +112,9 @@ describe("a session", () => {
 
   it("shows type errors before the verdict", () => {
     const checked = { slug: "acceptor", file: "", printed: "", kind: "not judged", sentence: "No." };
-    const typeErrors = "Begin with the type error.\n\n";
+    const typeErrors = "Fix the type error first.\n\n";
     const { session } = advance(begun, { kind: "checked", checked: checked as Checked, typeErrors });
-    expect(shown(session)).toMatch(/Begin with the type error\.\n\nThe acceptor: No\./);
+    expect(shown(session)).toMatch(/Fix the type error first\.\n\nThe acceptor: No\./);
   });
 
   it("lists all exercises and begins the one that is chosen", () => {
@@ -113,7 +128,7 @@ describe("a session", () => {
     const last = press(begun, "l", "page down");
     const lines = screen(last, { columns: 80, rows: 14 }).map((line) => stripVTControlCharacters(line));
     expect(lines.some((line) => line.startsWith("▸") && line.includes(catalogue.at(-1)!.title))).toBe(true);
-    expect(lines.join("\n")).toContain("Enter begins");
+    expect(lines.join("\n")).toContain("Enter open");
   });
 
   it("scrolls no further than its last line", () => {

@@ -32,7 +32,7 @@ export interface CheckFlags {
 /** Judges one file, prints the verdict and saves the progress. */
 export async function checkOnce(what: string, { seed = "1", course }: CheckFlags): Promise<number> {
   if (!/^-?\d{1,15}$/.test(seed)) {
-    throw badUsage(`--seed is a whole number; got "${seed}".`);
+    throw badUsage(`--seed must be an integer, but got "${seed}".`);
   }
   if (course !== undefined) await courseIn(course);
   const submitted = await solutionsIn(what);
@@ -75,8 +75,8 @@ async function checkSolution({ slug, file, text }: Solution, seed: number): Prom
     text === undefined ? typeErrorsFirst(file) : "",
     checkFile(slug, file, { seed, ...(text !== undefined && { text }) }),
   ]);
-  const place = isLearnersFile(slug, file) ? `\nYour text: ${shownPath(file)}\n` : "";
-  process.stdout.write(`${typeErrors}${checkedText(checked)}\n${place}`);
+  const location = isLearnersFile(slug, file) ? `\nYour solution: ${shownPath(file)}\n` : "";
+  process.stdout.write(`${typeErrors}${checkedText(checked)}\n${location}`);
   if (checked.kind === "not judged") return checkExitCode.notPassed;
   const stricter = stricterTaskNotice((await readProgress()).exercises[slug] ?? untouched);
   if (!isPass(checked.verdict) && stricter !== null) process.stdout.write(`${stricter}\n`);
@@ -92,11 +92,11 @@ async function checkSolution({ slug, file, text }: Solution, seed: number): Prom
   return isPass(checked.verdict) ? checkExitCode.ok : checkExitCode.notPassed;
 }
 
-/** A type error explains more than what it leads to when the code runs. Empty if there is none. */
+/** Formats the file's type errors, which explain a failure better than its run-time symptoms do. Empty if there are none. */
 export async function typeErrorsFirst(file: string): Promise<string> {
   const errors = await knownTypeErrors(file, { maySketch: false });
   if (errors.length === 0) return "";
-  const heading = errors.length === 1 ? "Begin with the type error." : "Begin with the type errors.";
+  const heading = errors.length === 1 ? "Fix the type error first." : "Fix the type errors first.";
   return `${await typeErrorsText(errors, heading)}\n`;
 }
 
@@ -108,13 +108,13 @@ async function exerciseAndFile(what: string): Promise<Solution> {
   if (!catalogue.some((entry) => entry.slug === slug)) {
     if (existsSync(join(what, "judge.ts")))
       throw badUsage(
-        `${what} has a judge.ts: add it to "exercises" in course.yaml, and give --course course.yaml.`,
+        `${what} has a judge.ts: add it to "exercises" in course.yaml, and pass --course course.yaml.`,
       );
     if (solutionNameOf(what) !== null && /\.\w+$/.test(what) && !existsSync(what))
       throw new CliError(notFoundMessage("File", what), checkExitCode.noFile);
     const names = catalogue.map((entry) => entry.slug).join(", ");
     throw badUsage(
-      `"${what}" names no exercise: give one of ${names}, or a file called like one, such as mine/acceptor.ts.`,
+      `"${what}" is not an exercise. Give one of ${names}, or a file named after one, such as mine/acceptor.ts.`,
     );
   }
   if (!what.endsWith(".ts") && !/[\\/]/.test(what)) return { slug, file: await fileOf(slug) };
@@ -125,7 +125,7 @@ async function exerciseAndFile(what: string): Promise<Solution> {
   throw new CliError(notFoundMessage("File", file), checkExitCode.noFile);
 }
 
-/** What the folder of a course has, or else the learner's file. Whoever has not begun reads there what to write. */
+/** The learner's file, which is created if it is missing. A course's own exercise falls back to its stub instead. */
 async function fileOf(slug: string): Promise<string> {
   await migrateSolutions();
   const file = solutionFile(slug, exercisesHere());

@@ -58,11 +58,11 @@ const namedKeys: Readonly<Record<string, Key>> = {
 function keyOf(text: string | undefined, { name, ctrl }: Press): Key | undefined {
   if (ctrl === true) return name === "c" || name === "d" ? "q" : undefined;
   if (name !== undefined && Object.hasOwn(namedKeys, name)) return namedKeys[name];
-  // Any other key is a no where there is a question, and nothing elsewhere.
+  // Any other key acts as Escape, which also answers a question with no.
   return text !== undefined && letterKeys.includes(text) ? (text as Key) : "escape";
 }
 
-/** Switches the terminal to a buffer of its own, without a cursor. @returns a function that restores it. */
+/** Switches the terminal to its alternate screen, and hides the cursor. @returns a function that restores it. */
 function openScreen(onKey: (key: Key) => void, onResize: () => void): () => void {
   const onPress = (text: string | undefined, press: Press): void => {
     const key = keyOf(text, press);
@@ -86,7 +86,7 @@ export async function learn(slug: string | undefined, { dir, course }: LearnFlag
   if (course !== undefined) await courseIn(course);
   if (slug !== undefined && !catalogue.some((entry) => entry.slug === slug)) {
     const names = catalogue.map((entry) => entry.slug).join(", ");
-    throw badUsage(`There is no exercise "${slug}"; there are ${names}.`);
+    throw badUsage(`There is no exercise "${slug}". The exercises are ${names}.`);
   }
   if (!process.stdin.isTTY || !process.stdout.isTTY) {
     throw badUsage(noTerminal(process.env, process.platform));
@@ -109,7 +109,7 @@ export async function learn(slug: string | undefined, { dir, course }: LearnFlag
 /** Restores the terminal when a signal ends the program. */
 const signals = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
 
-/** Drives the pure session: gives it keys and results, and carries out what it asks for. */
+/** Drives the pure session: feeds it keys and results, and carries out its effects. */
 class LearnLoop {
   readonly #exercises: string;
   readonly #watcher = new SaveWatcher(
@@ -118,7 +118,7 @@ class LearnLoop {
   );
   readonly #end = Promise.withResolvers<number>();
   #session: Session = emptySession;
-  /** Aborts the check that runs, when a later save makes its result outdated. */
+  /** Aborts the running check when a later save makes it obsolete. */
   #latestCheck = new AbortController();
 
   constructor(exercises: string) {
@@ -153,7 +153,7 @@ class LearnLoop {
 
   #draw(): void {
     const lines = screen(this.#session, process.stdout).map((line) => `${line}\u001B[K`);
-    // Line by line over what was there: a screen that is cleared first flickers.
+    // Overwrite line by line, because clearing the screen first would flicker.
     process.stdout.write(`\u001B[H${lines.join("\r\n")}\u001B[J`);
   }
 
@@ -227,10 +227,10 @@ class LearnLoop {
   }
 }
 
-/** Editors write a file in several steps; some replace it by another one. */
+/** Debounces the events of one save, since editors write or replace a file in several steps. */
 const saveDelayMs = 40;
 
-/** Reports when a file has other content than before. */
+/** Reports each change of a file's content. */
 export class SaveWatcher {
   readonly #onSave: () => void;
   readonly #onError: (error: unknown) => void;
@@ -238,7 +238,7 @@ export class SaveWatcher {
   #timer: NodeJS.Timeout | undefined;
   #content = "";
 
-  /** @param onError if the file cannot be read any more, or its folder not be watched. */
+  /** @param onError called if the file can no longer be read, or its folder cannot be watched. */
   constructor(onSave: () => void, onError: (error: unknown) => void) {
     this.#onSave = onSave;
     this.#onError = onError;
@@ -247,7 +247,7 @@ export class SaveWatcher {
   async watch(file: string): Promise<void> {
     this.stop();
     this.#content = await readText(file);
-    // The folder, not the file: a file that is replaced is another one to the system.
+    // Watch the folder, because a watcher on the file would lose it when an editor replaces it.
     this.#watcher = watch(dirname(file), (_, name) => {
       if (name !== null && name !== basename(file)) return;
       clearTimeout(this.#timer);
@@ -273,12 +273,12 @@ export class SaveWatcher {
   }
 }
 
-/** Why `paxoslab learn` does not begin where there is no terminal, and what to do about it. */
+/** The error message for running `paxoslab learn` without a terminal. */
 export function noTerminal(env: NodeJS.ProcessEnv, platform: NodeJS.Platform): string {
-  const sentence = `"paxoslab learn" needs a terminal to talk to; "paxoslab check acceptor" looks at one exercise once.`;
-  // Its window, mintty, is a terminal for its own programs only; npx itself is a script, which winpty does not start.
+  const sentence = `"paxoslab learn" needs an interactive terminal. To check an exercise once, run "paxoslab check acceptor".`;
+  // Git Bash's mintty is not a TTY for native programs, and winpty cannot start the `npx` shell script.
   const isGitBash = platform === "win32" && env["MSYSTEM"] !== undefined;
   return isGitBash
-    ? `${sentence} Git Bash gives it none: open Windows Terminal, or type winpty npx.cmd paxoslab learn.`
+    ? `${sentence} Git Bash does not provide such a terminal: open Windows Terminal, or run winpty npx.cmd paxoslab learn.`
     : sentence;
 }

@@ -14,9 +14,10 @@ const slug = v.pipe(
   v.check((text) => catalogue.some((entry) => entry.slug === text), "There is no such exercise."),
 );
 
-const fault = object({ kind: v.string(), sentence: v.string() });
+const calls = v.optional(list(v.string()));
+const fault = object({ kind: v.string(), sentence: v.string(), calls });
 const failingRun = object({ property: v.string(), story: list(v.string()), trace: object({}) });
-const finding = object({ sentence: v.string(), counterexample: v.optional(failingRun) });
+const finding = object({ sentence: v.string(), counterexample: v.optional(failingRun), calls });
 const outcome = v.variant("kind", [
   v.looseObject({ kind: v.literal("passed") }),
   v.looseObject({ kind: v.literal("failed"), finding }),

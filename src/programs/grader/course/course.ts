@@ -213,7 +213,7 @@ function lateRule(value: unknown, place: string, known: readonly string[]): Late
 
 function weightsIn([slug, value]: readonly [string, unknown]): [string, ReadonlyMap<string, number>] {
   if (!isFields(value))
-    throw new RangeError(`weights of ${slug} must hold cases with numbers, as "never choose two plans: 5".`);
+    throw new RangeError(`weights of ${slug} must map checks to numbers, such as "crashes and restarts: 5".`);
   const weights = Object.entries(value).map(([name, weight]): [string, number] => {
     const number = numberIn(weight);
     if (number >= 0) return [name, number];

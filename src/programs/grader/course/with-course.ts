@@ -1,9 +1,10 @@
-import { earnedPoints, loadedExercise, unsafeShare, type Verdict } from "../../../course/judge/index.ts";
+import { earnedPoints, harmText, unsafeShare } from "../../../course/judge/index.ts";
 import { attemptsOf, withAttempts } from "../class/attempts.ts";
 import { rounded, pointsOf } from "../class/grades.ts";
 import type { Change, ClassReport, Grade, Marks } from "../class/schema.ts";
 import type { Member } from "../class/roster.ts";
 import { withRoster } from "../class/with-roster.ts";
+import { failedRunOf, weigherFor, type Weigher } from "./checks.ts";
 import type { Course } from "./course.ts";
 import { inFile } from "./fields.ts";
 import { chooseAttempts, dayOrderOf, type LateRules } from "./late.ts";
@@ -27,7 +28,7 @@ export function withCourse(
   const rules = inFile(course.file, () => {
     const meant = resolveStudents({ adjust, extensions, excused }, report.grades, members, rows);
     refuseAmbiguousSet(adjust, meant);
-    const weights = new Map([...course.weights.keys()].map((slug) => [slug, weightsFor(slug, course)]));
+    const weights = new Map([...course.weights].map(([slug, written]) => [slug, weigherFor(slug, written)]));
     return { meant, weights, order: dayOrderOf(report, course, members) };
   });
   const grades = [...students].flatMap(([student, its]) => {
@@ -59,7 +60,7 @@ function asExcused(grade: Grade, reason: string | null): Grade {
 interface OtherRules {
   /** Of this student. */
   readonly adjust: readonly Adjustment[];
-  readonly weights: ReadonlyMap<string, ReadonlyMap<string, number> | null>;
+  readonly weights: ReadonlyMap<string, Weigher>;
 }
 
 /** The grades of one student: first what is unsafe, then what is late, then which attempt counts, then what is changed by hand. */
@@ -136,36 +137,6 @@ function refuseAmbiguousSet(adjust: readonly Adjustment[], meant: ReadonlyMap<st
 const sum = (judged: number, changes: readonly Change[]): number =>
   rounded(changes.reduce((total, { points }) => total + points, judged));
 
-/**
- * The points of each case of an exercise, by its name, where a course weighs them in another way than the judge.
- *
- * @returns null if it does not.
- * @throws RangeError for a case that the exercise does not have.
- */
-function weightsFor(exercise: string, { weights }: Course): ReadonlyMap<string, number> | null {
-  const written = weights.get(exercise);
-  if (written === undefined) return null;
-  const { cases } = loadedExercise(exercise);
-  const points = new Map(cases.map(({ name, points }) => [name, points]));
-  for (const [part, weight] of written) points.set(findCase(part, exercise, [...points.keys()]), weight);
-  if ([...points.values()].some((weight) => weight > 0)) return points;
-  throw new RangeError(`weights of ${exercise}: one case at least must count.`);
-}
-
-/** A part of a name is enough, if only one case has it. */
-function findCase(part: string, exercise: string, names: readonly string[]): string {
-  const plain = (text: string): string => text.toLowerCase().replaceAll("’", "'");
-  const found = names.filter((name) => plain(name).includes(plain(part)));
-  const exact = names.find((name) => plain(name) === plain(part));
-  if (exact !== undefined || found.length === 1) return exact ?? found[0]!;
-  const list = (found.length === 0 ? names : found).map((name) => `\n  ${name}`).join("");
-  throw new RangeError(
-    found.length === 0
-      ? `weights: ${exercise} has no case "${part}". Its cases are:${list}`
-      : `weights: "${part}" may be any of these cases of ${exercise}:${list}`,
-  );
-}
-
 /** A course with its own rule for unsafe solutions replaces the judge's cap, so the verdict must not show it. */
 function withJudgesCap(grade: Grade, applies: boolean): Grade {
   const { result } = grade;
@@ -176,17 +147,12 @@ function withJudgesCap(grade: Grade, applies: boolean): Grade {
 }
 
 /** The judge's points on the scale of the course. With weights, the points of all cases that pass. */
-function scaled(
-  grade: Grade,
-  of: number,
-  weights: ReadonlyMap<string, number> | null,
-): Pick<Marks, "judged" | "cases"> {
+function scaled(grade: Grade, of: number, weigher: Weigher | null): Pick<Marks, "judged" | "cases"> {
   const { result } = grade;
   if (result.kind !== "judged") return { judged: 0 };
-  if (weights === null) return { judged: rounded((pointsOf(grade) / grade.of) * of) };
+  if (weigher === null) return { judged: rounded((pointsOf(grade) / grade.of) * of) };
   const { cases, disqualified } = result.verdict;
-  // A report of an earlier version may have a case with another name.
-  const weigh = cases.map(({ name, of: points }) => weights.get(name) ?? points);
+  const weigh = weigher(cases);
   const all = weigh.reduce((sum, weight) => sum + weight, 0);
   const passed = weigh.filter((_, nth) => cases[nth]!.outcome.kind === "passed");
   const earned = disqualified === null ? passed.reduce((sum, weight) => sum + weight, 0) : 0;
@@ -194,26 +160,24 @@ function scaled(
   return { judged, cases: weigh.map((weight) => rounded((weight / all) * of)) };
 }
 
-/** Takes off what is above the most that a solution may get that is not safe. */
+/** The deduction that brings an unsafe solution down to the cap. */
 function capIfUnsafe(
   { exercise, result }: Grade,
   { judged, of }: { readonly judged: number; readonly of: number },
   { unsafe }: Course,
 ): readonly Change[] {
   if (result.kind !== "judged") return [];
-  const { harm = unsafe.has(exercise) ? brokenRun(exercise, result.verdict) : null } = result.verdict;
+  const { harm, cases } = result.verdict;
+  // Verdicts before release 0.2.0 do not say whether the solution is safe.
+  const failedRun = harm === undefined && unsafe.has(exercise) ? failedRunOf(exercise, cases) : null;
   const share = unsafe.get(exercise) ?? unsafeShare;
   const most = rounded(share * of);
-  if (harm === null || judged <= most) return [];
-  const because = `at most ${rounded(100 * share)}% of the points, since with this solution, ${harm}`;
+  const reason =
+    typeof harm === "string"
+      ? harmText(harm, cases)
+      : failedRun && `the solution fails the check “${failedRun}”`;
+  if (reason === null || judged <= most) return [];
+  // `isCap` recognises a cap in stored reports by the words up to "since".
+  const because = `at most ${rounded(100 * share)}% of the points, since ${reason}`;
   return [{ points: rounded(most - judged), because }];
-}
-
-/** For a verdict of an earlier version, which does not say whether the solution is safe. */
-function brokenRun(exercise: string, verdict: Verdict): string | null {
-  const runs = loadedExercise(exercise).cases.filter(({ isRun }) => isRun === true);
-  const broken = verdict.cases.find(
-    ({ name, outcome }) => outcome.kind === "failed" && runs.some((run) => run.name === name),
-  );
-  return broken === undefined ? null : `this does not hold: ${broken.name}`;
 }

@@ -152,7 +152,7 @@ function requireFrom(provided: Provided, name: string): object {
 function asReply(error: unknown): Reply {
   if (error instanceof Misbehaviour) return { threw: { kind: error.kind, sentence: error.message } };
   const sentence =
-    error instanceof Error ? `${error.name}: ${error.message}` : `not an Error, but ${typeof error}`;
+    error instanceof Error ? `${error.name}: ${error.message}` : `a value of type ${typeof error}`;
   return { threw: { kind: "throws", sentence: `It throws where only data should be: ${sentence}` } };
 }
 

@@ -53,7 +53,7 @@ export function parseAnswer(text: string, call: string, most: number): Json {
     return plainData(parsed.output.answer);
   } catch (error) {
     if (!(error instanceof NotPlainData)) throw error;
-    throw new Misbehaviour("answers no plain data", `What ${call} answers ${error.message}.`);
+    throw new Misbehaviour("answers no plain data", `The result of ${call} ${error.message}.`);
   }
 }
 

@@ -6,6 +6,7 @@ import { allowedImports, importRule } from "../../../course/judge/imports.ts";
 import type { AnyPort, Fault } from "../../../course/judge/index.ts";
 import { oneLine } from "../../../course/judge/sentences.ts";
 import { defaultLimits } from "../limits.ts";
+import { escapeAnalysis } from "./closures.ts";
 import { unwrapped, wordProcessorIn } from "./source-text.ts";
 import { scriptOf } from "./script.ts";
 import type * as Ast from "oxc-parser";
@@ -212,11 +213,13 @@ function statefulVariables(program: Program): readonly string[] {
     ecmaVersion: 2025,
     sourceType: "module",
   });
-  const isKept = ({ scope, references }: Variable): boolean =>
-    references.some(
+  const escapes = escapeAnalysis(program);
+  const isKept = (variable: Variable): boolean =>
+    variable.references.some(
       (one) =>
-        one.from.variableScope !== scope.variableScope &&
-        (one.isWrite() || places.has(one.identifier.range?.[0] ?? -1)),
+        one.from.variableScope !== variable.scope.variableScope &&
+        (one.isWrite() || places.has(one.identifier.range?.[0] ?? -1)) &&
+        (variable.scope.variableScope.type === "module" || escapes(one, variable)),
     );
   const namesIn = (some: readonly Scope[]): readonly string[] =>
     some.flatMap(({ variables }) => variables.filter(isKept).map(({ name }) => name));

@@ -1,5 +1,7 @@
 /** The formats of platforms that run the grader for one submission, and list its cases as tests. */
 import {
+  callsOf,
+  callsTitle,
   complaint,
   runOf,
   runTitle,
@@ -27,7 +29,7 @@ export interface TestResult {
   readonly points: number;
   readonly of: number;
   readonly outcome: "passed" | "failed" | "error" | "skipped";
-  /** The problem, why it matters, and a run that shows it; empty for a passed case. */
+  /** The problem, why it matters, and the calls or the run that show it; empty for a passed case. */
   readonly message: string;
 }
 
@@ -82,7 +84,9 @@ function explanationOf({ outcome, why, followsFrom }: CaseResult): string {
   const story = run?.story.map((text, index) => `${index + 1}. ${text}`) ?? [];
   const told = story.length === 0 ? [] : ["", runTitle(run), "", ...story];
   const same = followsFrom === undefined ? [] : [sameMistakeText(followsFrom), ""];
-  return [...same, sentence, "", `Why it matters: ${why}`, ...told].join("\n");
+  const reason = why === "" ? [] : ["", `Why it matters: ${why}`];
+  const calls = callsOf(outcome).length === 0 ? [] : ["", callsTitle, "", ...callsOf(outcome)];
+  return [...same, sentence, ...reason, ...calls, ...told].join("\n");
 }
 
 /** The tests of one submission. With several exercises, each name begins with its exercise. */

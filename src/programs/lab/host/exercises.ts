@@ -92,13 +92,17 @@ export interface CheckReply {
 }
 
 export interface JudgedCase {
-  /** What a right solution does: "refuses what is below its promise". */
+  /** What a correct solution does: "refuses a prepare below its promise". */
   readonly name: string;
   readonly outcome: "passed" | "failed" | "not run";
   /** What is wrong; null if nothing is. */
   readonly sentence: string | null;
-  /** Why it matters. */
+  /** Why it matters; may be empty. */
   readonly why: string;
+  /** The lines of a program that reproduces the failure. */
+  readonly calls?: readonly string[];
+  /** Its calls or its run show the safety violation that caps the score. */
+  readonly showsHarm?: boolean;
   /** A run that goes wrong, to step through; null until all cases are judged. */
   readonly run: Playback | null;
   /** The name of the case that shows the cause, if this one probably fails for the same reason. */

@@ -1,8 +1,10 @@
 import {
   type CaseResult,
+  callsOf,
   capText,
   complaint,
   behavesLikeText,
+  harmfulCase,
   mendFirst,
   runOf,
 } from "../../../course/judge/verdict.ts";
@@ -31,12 +33,16 @@ export function reportOf(judged: Judged): CheckResult {
 }
 
 /** One judged case, as the page shows it. */
-export function judgedCase({ name, outcome, why, followsFrom, hint }: CaseResult): JudgedCase {
+export function judgedCase(result: CaseResult): JudgedCase {
+  const { name, outcome, why, followsFrom, hint } = result;
+  const calls = callsOf(outcome);
   return {
     name,
     outcome: outcome.kind === "misbehaved" ? "failed" : outcome.kind,
     sentence: complaint(outcome),
     why,
+    ...(calls.length > 0 && { calls }),
+    ...(harmfulCase([result]) !== undefined && { showsHarm: true }),
     run: runOf(outcome)?.playback ?? null,
     followsFrom: followsFrom ?? null,
     hint: hint === undefined ? null : hint - 1,

@@ -56,7 +56,16 @@ test("a role's own functions and a module's exports are parts, too, and others a
   expect((await judged("acceptor", { onPrepare })).mistake?.name).toMatch(/^promises a higher ballot/);
   expect((await judged("ballots", { compareBallots })).isRight).toBe(true);
   const unknown = judged("ballots", { isHiger: () => true });
-  await expect(unknown).rejects.toThrow(/no use for a function isHiger. It takes: isHigher, compareBallots/);
+  await expect(unknown).rejects.toThrow(
+    /does not use a function isHiger. It accepts: isHigher, compareBallots/,
+  );
+});
+
+test("calls are printed only if the notebook defines the functions that they use", async () => {
+  const direct = functionsText(await judged("ballots", { compareBallots: () => 0 }));
+  expect(direct).toMatch(/run this in a cell:\n.*compareBallots\(/);
+  const onPrepare = (state: object) => ({ state, effects: [] });
+  expect(functionsText(await judged("acceptor", { onPrepare }))).not.toContain("acceptorRole");
 });
 
 test("a kernel may run cells in a realm of its own", async () => {

@@ -27,7 +27,7 @@ async function printed(text: string, name = "ballots.ts"): Promise<string> {
 it("says that the task is stricter to those who passed it before an update", async () => {
   const noted = { ...untouched, passedAt: "2026-11-02T00:00:00.000Z", passedWith: "0.1.0" };
   await noteProgress("ballots", () => noted);
-  expect(await printed(await stub)).toMatch(/the task is stricter since you passed\.\n$/);
+  expect(await printed(await stub)).toMatch(/the checks have become stricter since then\.\n$/);
   await noteProgress("ballots", () => untouched);
 });
 
@@ -47,6 +47,6 @@ it.each(["Asha Rao - ballots.ts", "raoasha_LATE_5001_901_ballots-1.ts"])(
 it("begins with a type error, and then with the verdict", async () => {
   expect(await printed(await stub)).toMatch(/^Ballots: \d+ of 14 points/);
   expect(await printed((await stub).replace("round: text.length", "round: text"))).toMatch(
-    /^Begin with the type error\.\n\n\S*ballots\.ts:27:12 TS2322: Type 'string' is not [^]*\n\nBallots: \d+ of 14 points/,
+    /^Fix the type error first\.\n\n\S*ballots\.ts:27:12 TS2322: Type 'string' is not [^]*\n\nBallots: \d+ of 14 points/,
   );
 });

@@ -29,7 +29,7 @@ it("an editor may hold the file for a moment after a save, as on Windows", async
 it("in Git Bash a learner hears of Windows Terminal and winpty, elsewhere not", () => {
   const inGitBash = noTerminal({ MSYSTEM: "MINGW64" }, "win32");
   expect(inGitBash).toMatchInlineSnapshot(
-    `""paxoslab learn" needs a terminal to talk to; "paxoslab check acceptor" looks at one exercise once. Git Bash gives it none: open Windows Terminal, or type winpty npx.cmd paxoslab learn."`,
+    `""paxoslab learn" needs an interactive terminal. To check an exercise once, run "paxoslab check acceptor". Git Bash does not provide such a terminal: open Windows Terminal, or run winpty npx.cmd paxoslab learn."`,
   );
   expect(noTerminal({}, "win32")).not.toContain("winpty");
   expect(noTerminal({ MSYSTEM: "MINGW64" }, "linux")).not.toContain("winpty");

@@ -14,6 +14,21 @@ const right =
 const counting = "export const nextTicket = (given: number[]): number => given.length + 1;";
 const odd = "export const nextTicket = (given: number[]) => ({ number: given.length + 1 });";
 
+/** Makes more than half as many calls as the grader allows, so that repeating all of them would exceed the limit. */
+const counterJudge = `export default {
+  title: "Counter",
+  solution: { initial: () => ({ sum: 0 }), step: ({ sum }, add) => ({ state: { sum: sum + add }, effects: [sum + add] }) },
+  cases: [{ name: "counts", points: 1, why: "A counter must count.", run({ initial, step }) {
+    for (let count = 1, state = initial(); count <= 11_000; count++) {
+      const next = step(state, 1);
+      if (next.effects[0] !== count) return "The count is wrong.";
+      state = next.state;
+    }
+    return null;
+  } }],
+  wrong: {},
+};`;
+
 const folder = folderOfSuite();
 beforeAll(async () => {
   await addExercises(["tickets"], join(example, "course.yaml"));
@@ -32,6 +47,27 @@ describe("an exercise of a course's own", () => {
         kind: "misbehaved",
         fault: { kind: "answers the wrong shape", sentence: expect.stringContaining("expected number") },
       });
+    } finally {
+      await graders.close();
+    }
+  });
+
+  it("accepts state of the student's own design and local variables, however many calls a check makes", async () => {
+    await cp(join(example, "tickets"), join(folder, "counter"), { recursive: true });
+    await writeFile(join(folder, "counter/judge.ts"), counterJudge);
+    await addExercises(["counter"], join(folder, "course.yaml"));
+    const text = `
+      export const initial = () => ({ stable: [0] });
+      export function step(state, add) {
+        const out = [];
+        const tell = (sum) => out.push(sum);
+        tell(state.stable[0] + add);
+        return { state: { stable: [state.stable[0] + add] }, effects: out };
+      }`;
+    const graders = new Graders({ isolation: { kind: "quickjs" } });
+    try {
+      const { verdict } = await graders.grade({ exercise: "counter", text, seed: 1 });
+      expect(verdict).toMatchObject({ points: 1, disqualified: null, questions: 11_001 });
     } finally {
       await graders.close();
     }
@@ -60,35 +96,35 @@ describe("an exercise that cannot be used says why", () => {
       "lazy",
       "wrong: {",
       'wrong: { "is right": {},',
-      /“is right” is wrong and gets all points: no question shows its mistake, so draw one that always does; the first one is nextTicket\(\[.*\]\)\./,
+      /“is right” is wrong but gets all points: no call exposes its bug, so add one that always does; the first call is nextTicket\(\[.*\]\)\./,
     ],
     [
       "its cases miss a planted bug with some seeds",
       "lucky",
       "wrong: {",
       'wrong: { "is rarely wrong": { nextTicket: (drawn) => Math.max(0, ...drawn) + (drawn[0] === 2 ? 2 : 1) },',
-      /“is rarely wrong” is wrong and gets all points with \d of 10 seeds, such as \d+: no question shows/,
+      /“is rarely wrong” is wrong but gets all points with \d of 10 seeds, such as \d+: no call exposes/,
     ],
     [
       "a case does not mind a wrong answer",
       "blind",
       "return next === wanted ?",
       "return next !== undefined ?",
-      /“counts the tickets” is wrong and gets all points: no case minds that nextTicket\(\[.*\]\) is 4, not \d+\./,
+      /“counts the tickets” is wrong but gets all points: no check notices that nextTicket\(\[.*\]\) returns 4 instead of \d+\./,
     ],
     [
       "its solution loses points",
       "strict",
       "=== 1",
       "=== 2",
-      /“the solution” is right and loses points: “begins with 1” says: The first ticket is 1\. Fix/,
+      /“the solution” is correct but loses points: “begins with 1” says: The first ticket is 1\. Fix/,
     ],
     [
       "a case has a slip",
       "slip",
       "run({ nextTicket }, random)",
       "run({ nextTickt: nextTicket }: any, random)",
-      /“the solution” is right and loses points: “goes on above the highest ticket” ends with TypeError: nextTicket\d* is not a function/,
+      /“the solution” is correct but loses points: “goes on above the highest ticket” says: The check could not process a result \(TypeError: nextTicket\d* is not a function/,
     ],
     [
       "points are no number",

@@ -216,24 +216,25 @@ describe("cases", () => {
   it("are named by a part of their names, if only one has it", () => {
     expect(() => told(classOf([right]), "weights: { acceptor: { never choose two plans: 5 } }"))
       .toThrowErrorMatchingInlineSnapshot(`
-      [RangeError: course.yaml: weights: "never choose two plans" may be any of these cases of acceptor:
-        three acceptors with up to three proposers and three ballots never choose two plans
-        three acceptors never choose two plans in two ballots, though one of them crashes and restarts at any moment]
+      [RangeError: course.yaml: weights: "never choose two plans" matches several checks of acceptor:
+        three acceptors choose a value, and never two
+        three acceptors never choose two values, even when one crashes and restarts]
     `);
     expect(() => told(classOf([right]), "weights: { acceptor: { nothing: 5 } }")).toThrow(
-      /has no case "nothing"/,
+      /has no check "nothing"/,
     );
     expect(told(classOf([right]), "weights: { acceptor: { crashes and restarts: 5 } }")).toEqual(["20"]);
   });
 });
 
-it("a solution that chooses two plans gets at most a share of the points", () => {
+it("a solution that chooses two values gets at most a share of the points", () => {
   assert(right.result.kind === "judged");
   const { verdict } = right.result;
   const finding = { sentence: "Two plans are chosen." };
+  const released = "three acceptors with up to three proposers and three ballots never choose two plans";
   const cases = verdict.cases.map((one) =>
-    one.name.startsWith("three acceptors with")
-      ? { ...one, outcome: { kind: "failed", finding } as const }
+    one.name.startsWith("three acceptors choose")
+      ? { ...one, name: released, outcome: { kind: "failed", finding } as const }
       : one,
   );
   const harm = "two plans can be chosen";
@@ -242,12 +243,14 @@ it("a solution that chooses two plans gets at most a share of the points", () =>
   const capped = graded({ harm, points: right.of / 2 });
   expect(told(capped, "")).toEqual(["10", "20"]);
   expect(told(capped, "unsafe: 100%")).toEqual([expect.stringMatching(/^15\.38/), "20"]);
-  const because = "at most 25% of the points, since with this solution, two plans can be chosen";
+  const because = "at most 25% of the points, since the solution is unsafe: two plans can be chosen";
   expect(told(capped, "unsafe: 25%")).toEqual([`5; ${because}`, "20"]);
   // A report of an earlier version does not say whether a solution is safe.
   const earlier = graded({ harm: undefined, points: right.of - 3 } as never);
   expect(told(earlier, "")).toEqual([expect.stringMatching(/^15\.38/), "20"]);
-  expect(told(earlier, "unsafe: 50%")[0]).toMatch(/^10; at most 50% .* this does not hold: three acceptors/);
+  expect(told(earlier, "unsafe: 50%")[0]).toMatch(
+    /^10; at most 50% .* fails the check “three acceptors with/,
+  );
 });
 
 it.each([
@@ -264,7 +267,7 @@ it.each([
     /set in entry 1 of adjust must be a number that is not negative/,
   ],
   ["owners: [{ submission: chenwei_5005 }]", /entry 1 of owners needs "student"/],
-  ["weights: { acceptor: 3 }", /weights of acceptor must hold cases/],
+  ["weights: { acceptor: 3 }", /weights of acceptor must map checks/],
 ])("is refused: %s", (text, sentence) => {
   expect(() => readCourse(text, "course.yaml")).toThrow(sentence);
 });

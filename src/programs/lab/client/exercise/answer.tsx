@@ -86,7 +86,7 @@ function Latest({ answer, ...props }: Props & { readonly answer: Answer }) {
       <TypeErrorFirst model={model} />
       <p class="tally" role="status">
         <strong class={hasPassed ? "good" : ""}>
-          {hasPassed ? "Everything holds." : `${points} of ${of} points.`}
+          {hasPassed ? "All checks passed." : `${points} of ${of} points.`}
         </strong>{" "}
         <Tally cases={cases} /> {old}
       </p>
@@ -127,7 +127,7 @@ function Printed({ text }: { readonly text: string }) {
   if (text === "") return null;
   return (
     <details class="printed">
-      <summary>Your module printed</summary>
+      <summary>Your solution printed</summary>
       <pre>{text}</pre>
     </details>
   );
@@ -149,7 +149,7 @@ function TypeErrorFirst({ model }: ExerciseProps) {
   return (
     <p class="notice warning type-error">
       <span>
-        <strong>Begin with the type error.</strong>{" "}
+        <strong>Fix the type error first.</strong>{" "}
         <button type="button" class="link" onClick={() => (model.wantedPlace.value = error.from)}>
           Line {line}
         </button>

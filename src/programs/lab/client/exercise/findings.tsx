@@ -12,8 +12,11 @@ interface Props extends ExerciseProps {
 }
 
 /** The mistakes, one after the other. Only the first is open: others may go with it. */
-export function Findings({ model, findings: [first, ...others] }: Props) {
+export function Findings({ model, findings }: Props) {
+  const [first, ...others] = findings;
   if (first === undefined) return null;
+  const harmful = findings.flatMap(({ cause, alike }) => [cause, ...alike]).find((one) => one.showsHarm);
+  const isHarmShown = harmful === first.cause || (harmful === runOf(first).one && harmful.run !== null);
   return (
     <>
       <section class="cause" aria-labelledby="lab:cause">
@@ -25,10 +28,18 @@ export function Findings({ model, findings: [first, ...others] }: Props) {
         <Run model={model} {...runOf(first)} />
         <Alike model={model} cases={first.alike} />
       </section>
+      {harmful !== undefined && !isHarmShown && (
+        <section aria-labelledby="lab:harm">
+          <h3 id="lab:harm">The run that violates safety</h3>
+          <Folded one={harmful}>
+            <Run model={model} one={harmful} isOther={false} />
+          </Folded>
+        </section>
+      )}
       {others.length > 0 && (
         <section aria-labelledby="lab:others">
           <h3 id="lab:others">
-            Then there {others.length === 1 ? "is one more" : `are ${others.length} more`}
+            {others.length === 1 ? "One more mistake" : `${others.length} more mistakes`}
           </h3>
           {others.map(({ cause, alike }) => (
             <Folded key={cause.name} one={cause}>
@@ -92,16 +103,26 @@ const Sign = () => (
   </span>
 );
 
-/** What is wrong, and why it matters. */
-function Complaint({ one: { sentence, why } }: { readonly one: JudgedCase }) {
+/** What is wrong, why it matters, and how to reproduce it. */
+function Complaint({ one: { sentence, why, calls } }: { readonly one: JudgedCase }) {
   return (
     <>
       <p>
         <Sentence text={sentence ?? ""} />
       </p>
-      <p class="soft">
-        Why it matters: <Sentence text={why} />
-      </p>
+      {why !== "" && (
+        <p class="soft">
+          Why it matters: <Sentence text={why} />
+        </p>
+      )}
+      {calls !== undefined && (
+        <>
+          <p>To reproduce it, paste this at the end of your solution and check again:</p>
+          <pre class="calls" tabIndex={0} role="group" aria-label="Calls that reproduce the failure">
+            {calls.join("\n")}
+          </pre>
+        </>
+      )}
     </>
   );
 }
@@ -128,7 +149,7 @@ function Run({ model, one: { run }, isOther }: RunProps) {
   );
 }
 
-const titles = { "not run": "Not reached", passed: "What holds" } as const;
+const titles = { "not run": "Not run", passed: "Checks passed" } as const;
 
 /** The cases that hold, or those that the judge has not looked at, with the reason. */
 export function OtherCases({

@@ -1,9 +1,12 @@
-import { format } from "node:util";
+import { format, inspect } from "node:util";
 import type { Task, RunnerMessage } from "../../../study/solution-runner.ts";
 import { judgeSolution } from "../../../study/judge-solution.ts";
 import { courseModule } from "./course-modules.ts";
 
 const tell = (told: RunnerMessage): void => postMessage(told);
+
+// By default, `console.log` would abbreviate the messages inside a transition to [Object].
+inspect.defaultOptions.depth = 10;
 
 const print = (...values: readonly unknown[]): void =>
   tell({ kind: "printed", text: `${format(...(values as [unknown]))}\n` });

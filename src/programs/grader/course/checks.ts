@@ -1,0 +1,73 @@
+/**
+ * Course files and stored reports refer to an exercise's checks by name, and the names have changed since release 0.2.0.
+ * released-checks.json lists the names of that release.
+ *
+ * Invariant: a check keeps its position and its points when it is renamed, so the position links its two names.
+ */
+import { loadedExercise, type CaseResult } from "../../../course/judge/index.ts";
+import table from "./released-checks.json" with { type: "json" };
+
+interface Check {
+  readonly name: string;
+  readonly points: number;
+  readonly isRun?: boolean;
+}
+
+const released: ReadonlyMap<string, readonly Check[]> = new Map(Object.entries(table));
+
+/** An exercise that the release did not have, such as a course's own, has only its current names. */
+const releasedChecks = (exercise: string): readonly Check[] =>
+  released.get(exercise) ?? loadedExercise(exercise).cases;
+
+/** Returns the weight of each check of a verdict. */
+export type Weigher = (cases: readonly CaseResult[]) => readonly number[];
+
+/**
+ * @param written the weights of the course file, each under a part of a check's name.
+ * @throws RangeError if a part does not identify exactly one check, or if all weights are 0.
+ */
+export function weigherFor(exercise: string, written: ReadonlyMap<string, number>): Weigher {
+  const current = loadedExercise(exercise).cases;
+  const weights = current.map(({ points }) => points);
+  for (const [part, weight] of written) weights[indexOfCheck(part, exercise)] = weight;
+  if (!weights.some((weight) => weight > 0))
+    throw new RangeError(`weights of ${exercise}: at least one check must count.`);
+  return (cases) => {
+    const isCurrent = cases.every(({ name }, index) => name === current[index]?.name);
+    const names = (isCurrent ? current : releasedChecks(exercise)).map(({ name }) => name);
+    // A check that only an even older release had keeps its own points.
+    return cases.map(({ name, of }) => weights[names.indexOf(name)] ?? of);
+  };
+}
+
+/** The released names take precedence, so that an existing course file keeps its meaning. */
+function indexOfCheck(part: string, exercise: string): number {
+  const { cases } = loadedExercise(exercise);
+  const [before, now] = [matches(part, releasedChecks(exercise)), matches(part, cases)];
+  const unique = [before, now].find((indices) => indices.length === 1);
+  if (unique !== undefined) return unique[0]!;
+  const candidates = now.length > 0 ? now : before;
+  const listed = cases.filter((_, index) => candidates.length === 0 || candidates.includes(index));
+  const list = listed.map(({ name }) => `\n  ${name}`).join("");
+  throw new RangeError(
+    candidates.length === 0
+      ? `weights: ${exercise} has no check "${part}". Its checks are:${list}`
+      : `weights: "${part}" matches several checks of ${exercise}:${list}`,
+  );
+}
+
+/** The index of the check with exactly this name, or else the indices of all whose names contain it. */
+function matches(part: string, checks: readonly Check[]): readonly number[] {
+  const normalised = (text: string): string => text.toLowerCase().replaceAll("’", "'");
+  const names = checks.map(({ name }) => normalised(name));
+  const exact = names.indexOf(normalised(part));
+  return exact === -1
+    ? names.flatMap((name, index) => (name.includes(normalised(part)) ? index : []))
+    : [exact];
+}
+
+/** In a stored verdict, the name of the first failed check that ran the whole protocol. Null if there is none. */
+export function failedRunOf(exercise: string, cases: readonly CaseResult[]): string | null {
+  const runs = releasedChecks(exercise).flatMap(({ name, isRun }) => (isRun === true ? name : []));
+  return cases.find(({ name, outcome }) => outcome.kind === "failed" && runs.includes(name))?.name ?? null;
+}

@@ -1,0 +1,25 @@
+import { describe, expect, it } from "vitest";
+import { loadExercise, type CaseResult } from "../../../src/course/judge/index.ts";
+import { judged } from "./bank.ts";
+
+const acceptor = await loadExercise("acceptor");
+
+function failedBy(bug: string): readonly CaseResult[] {
+  const { module } = acceptor.mutants.find(({ name }) => name === bug)!;
+  return judged(acceptor, module, { seed: 7 }).cases.filter(({ outcome }) => outcome.kind !== "passed");
+}
+
+describe("one mistake costs only the checks that concern it", () => {
+  it("an acceptor that accepts without raising its promise still passes the checks of durability", () => {
+    expect(failedBy("accepts without raising its promise").map(({ name }) => name)).toEqual([
+      "never lets a late proposal replace a higher one",
+      "three acceptors choose a value, and never two",
+    ]);
+  });
+
+  it("an acceptor with a wrong ballot in its nack is not told that it is unsafe", () => {
+    expect(failedBy("names the refused ballot as the one that it has promised")).toMatchObject([
+      { of: 1, why: expect.stringMatching(/^Safety does not depend on nacks/) },
+    ]);
+  });
+});

@@ -1,0 +1,33 @@
+import { describe, expect, it } from "vitest";
+import { loadExercise, type CaseResult } from "../../../../src/course/judge/index.ts";
+import { weigherFor } from "../../../../src/programs/grader/course/checks.ts";
+import released from "../../../../src/programs/grader/course/released-checks.json" with { type: "json" };
+
+type Checks = readonly { readonly name: string; readonly points: number }[];
+
+const resultsOf = (checks: Checks): readonly CaseResult[] =>
+  checks.map(({ name, points }) => ({ name, why: "", of: points, outcome: { kind: "passed" } }));
+
+describe.each(Object.entries(released))("the checks of %s", async (slug, before: Checks) => {
+  const { cases } = await loadExercise(slug);
+
+  it("have the number and the points that they had in release 0.2.0", () => {
+    expect(cases.map(({ points }) => points)).toEqual(before.map(({ points }) => points));
+  });
+
+  it("can be weighed under their released and their current names, in old and new reports", () => {
+    for (const [index, { name }] of [...before.entries(), ...cases.entries()]) {
+      const weigh = weigherFor(slug, new Map([[name, 99]]));
+      const expected = cases.map(({ points }) => points).with(index, 99);
+      expect([weigh(resultsOf(before)), weigh(resultsOf(cases))], name).toEqual([expected, expected]);
+    }
+  });
+});
+
+it.each([
+  ["no current name contains it", "refuses to accept", 6],
+  ["it now occurs only in the name of another check", "up", 8],
+])("a part of a released name keeps its check although %s", async (_, part, index) => {
+  const { cases } = await loadExercise("acceptor");
+  expect(weigherFor("acceptor", new Map([[part, 99]]))(resultsOf(cases)).indexOf(99)).toBe(index);
+});

@@ -1,15 +1,15 @@
 import type { NodeSet } from "paxoslab/core";
 import type { FastSizes } from "paxoslab/protocols/fast-paxos";
 
-/** The smallest size of a fast quorum among `count` acceptors, if phase-1 quorums have size `phase1`. */
+/** The smallest safe size of fast quorums among `count` acceptors, if phase-1 quorums have size `phase1`. */
 export function leastFast(count: number, _phase1: number): number {
-  // TODO: many notes say "three quarters". What do they assume about phase 1?
+  // TODO: "three quarters" is often quoted. What does it assume about phase 1?
   return Math.ceil((3 * count) / 4);
 }
 
-/** Whether all quorums of these sizes among `count` acceptors meet as required. */
+/** Whether quorums of these sizes among `count` acceptors always intersect as required. */
 export function areSafe(count: number, { phase1, classic, fast }: FastSizes): boolean {
-  // TODO: which quorums must have a common member, and how many at once?
+  // TODO: which quorums must have a member in common, and how many of them at once?
   return phase1 + classic > count && phase1 + fast > count && 2 * fast > count;
 }
 
@@ -20,12 +20,12 @@ export interface Listed {
   readonly fast: readonly NodeSet[];
 }
 
-/** Quorums that need a common acceptor and have none. */
+/** Quorums that must have an acceptor in common, but do not. */
 export type Gap =
   | { readonly kind: "classic"; readonly phase1: NodeSet; readonly classic: NodeSet }
   | { readonly kind: "fast"; readonly phase1: NodeSet; readonly first: NodeSet; readonly second: NodeSet };
 
-/** A gap in these quorums. Null if there is none. */
+/** Any gap in these quorums, or null if there is none. */
 export function findGap({ phase1, classic, fast }: Listed): Gap | null {
   // TODO: it is not enough to compare two quorums at a time.
   for (const asked of phase1) {

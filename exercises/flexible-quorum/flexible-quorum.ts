@@ -12,7 +12,7 @@ export interface Listed {
   readonly phase2: readonly NodeSet[];
 }
 
-/** A quorum of each phase, without a common acceptor. */
+/** A phase-1 and a phase-2 quorum that have no acceptor in common. */
 export interface Gap {
   readonly phase1: NodeSet;
   readonly phase2: NodeSet;
@@ -20,25 +20,25 @@ export interface Gap {
 
 /** How many acceptors may be down, whichever they are. */
 export interface Target {
-  /** A leader in office can still get its proposals chosen. */
+  /** An established leader can still complete phase 2. */
   readonly steady: number;
-  /** A new leader can still finish phase 1. */
+  /** A new leader can still complete phase 1. */
   readonly takeover: number;
 }
 
-/** Whether all quorums of these sizes among `count` acceptors meet as required. */
+/** Whether quorums of these sizes among `count` acceptors always intersect as required. */
 export function areSafe(count: number, { phase1, phase2 }: Sizes): boolean {
-  // TODO: most texts ask for this. Is all of it needed?
+  // TODO: this is the usual requirement. Is all of it needed?
   return 2 * phase1 > count && 2 * phase2 > count;
 }
 
-/** The smallest size of a phase-2 quorum among `count` acceptors, if phase-1 quorums have size `phase1`. */
+/** The smallest safe size of phase-2 quorums among `count` acceptors, if phase-1 quorums have size `phase1`. */
 export function leastPhase2(count: number, _phase1: number): number {
   // TODO
   return Math.floor(count / 2) + 1;
 }
 
-/** A phase-1 and a phase-2 quorum without a common acceptor. Null if there is no such pair. */
+/** Any disjoint pair of a phase-1 and a phase-2 quorum, or null if there is none. */
 export function findGap(_listed: Listed): Gap | null {
   // TODO
   return null;
@@ -53,21 +53,21 @@ export function grid(_rows: number, _columns: number): Listed {
   return { phase1: [], phase2: [] };
 }
 
-/** Whether one of these quorums is still complete when these acceptors are down. */
+/** Whether at least one of these quorums has no member that is down. */
 export function goesOn(_quorums: readonly NodeSet[], _down: NodeSet): boolean {
   // TODO
   return true;
 }
 
-/** The largest number of acceptors that may be down, *whichever* they are, so that one of these quorums is complete. */
+/** The largest number of acceptors that can be down, *whichever* they are, while one of these quorums has all its members up. */
 export function tolerates(quorums: readonly NodeSet[]): number {
   // TODO: the worst case counts, not the best one.
   return quorums.length - 1;
 }
 
 /**
- * The sizes among `count` acceptors that reach the target with the smallest phase 2, and then with the smallest phase 1.
- * Null if no sizes reach it.
+ * The safe sizes among `count` acceptors that reach the target with the smallest phase 2, and then with the smallest phase 1.
+ * Null if there are none.
  */
 export function cheapest(count: number, _target: Target): Sizes | null {
   // TODO: for which targets are majorities the answer?

@@ -1,21 +1,20 @@
 import { nodes as nodesOf, type NodeId, type NodeSet } from "paxoslab/core";
 
-/** n > 3f, so the most is what is left of a third once one node is put aside. */
+/** The largest f with n > 3f. */
 export function mostFaults(nodes: number): number {
   return Math.floor((nodes - 1) / 3);
 }
 
 /**
- * Two groups of q among n have at least 2q - n in common, and as few as that if they are unlucky. More than f of them means that one
- * is not faulty: 2q - n > f, so q is more than (n + f) / 2. And the f who are faulty may be silent: q must not be more than n - f.
- * Between the two there is room only if n > 3f.
+ * Two sets of q out of n nodes can share as few as 2q - n, and consistency needs that to be more than f. Availability needs
+ * q <= n - f, because the faulty nodes may stay silent. A size between these limits exists only if n > 3f.
  */
 export function leastQuorum(nodes: number, faults: number): number | null {
   const quorum = Math.floor((nodes + faults) / 2) + 1;
   return quorum <= nodes - faults ? quorum : null;
 }
 
-/** With f of them all may be faulty. One more cannot be. */
+/** Any f witnesses can all be faulty, but f + 1 cannot. */
 export function leastWitnesses(faults: number): number {
   return faults + 1;
 }
@@ -26,7 +25,7 @@ export interface Split {
   readonly liars: NodeSet;
 }
 
-/** A quorum beside itself too: if all of it may be faulty, it says two things without anybody's help. */
+/** A quorum is also paired with itself: if all its members can be faulty, it can back two digests on its own. */
 export function findSplit(quorums: readonly NodeSet[], faults: number): Split | null {
   for (const first of quorums) {
     for (const second of quorums) {
@@ -37,7 +36,7 @@ export function findSplit(quorums: readonly NodeSet[], faults: number): Split | 
   return null;
 }
 
-/** Fewer silent nodes than may be are no worse than as many, so only the largest groups need to be tried. */
+/** Adding nodes to a set that blocks every quorum does not unblock any, so only the largest sets need to be tried. */
 export function findStall(nodes: number, quorums: readonly NodeSet[], faults: number): NodeSet | null {
   const silent = groups(nodesOf(nodes), Math.min(faults, nodes));
   return (
@@ -57,7 +56,7 @@ export interface Vote {
   readonly digest: string;
 }
 
-/** Messages are cheap: only those who send them count. */
+/** Counts senders rather than messages, since a faulty node can send any number of those. */
 export function supporters(votes: readonly Vote[], digest: string): NodeSet {
   const senders = votes.filter((vote) => vote.digest === digest).map(({ sender }) => sender);
   return [...new Set(senders)].sort((a, b) => a - b);

@@ -1,19 +1,14 @@
 import type { NodeSet } from "paxoslab/core";
 import type { FastSizes } from "paxoslab/protocols/fast-paxos";
 
-/**
- * The least whole number q with `phase1 + 2q > 2 · count`: more than half of what phase 1 leaves of twice the acceptors. With a
- * majority in phase 1 that comes to three quarters, rounded up.
- */
+/** The smallest whole number q with `phase1 + 2q > 2 · count`. If phase 1 uses majorities, that is about three quarters. */
 export function leastFast(count: number, phase1: number): number {
   return Math.floor((2 * count - phase1) / 2) + 1;
 }
 
 /**
- * Two groups need not meet if all their members fit side by side. For three groups to have nobody in common, everybody must be
- * missing from at least one of them: `(count - phase1) + 2 · (count - fast) >= count`, which is the second line turned round.
- *
- * That two fast quorums meet, and a fast and a phase-1 quorum, follows from it. Two classic quorums need not.
+ * Sets can have an empty intersection exactly if each acceptor can be missing from one of them. For a phase-1 quorum and two fast
+ * quorums, that means `(count - phase1) + 2 · (count - fast) >= count`, and the second condition below is its negation.
  */
 export function areSafe(count: number, { phase1, classic, fast }: FastSizes): boolean {
   return phase1 + classic > count && phase1 + 2 * fast > 2 * count;
@@ -30,13 +25,13 @@ export type Gap =
   | { readonly kind: "fast"; readonly phase1: NodeSet; readonly first: NodeSet; readonly second: NodeSet };
 
 /**
- * Every pair of a phase-1 and a classic quorum, every triple of a phase-1 quorum and two fast ones. The two may be the same
- * quorum: a fast quorum that does not meet a phase-1 quorum is a gap too.
+ * Tries each phase-1 quorum with every classic quorum and every pair of fast quorums. A fast quorum is also paired with itself,
+ * which finds one that is disjoint from the phase-1 quorum.
  */
 export function findGap({ phase1, classic, fast }: Listed): Gap | null {
   for (const asked of phase1) {
-    const apart = classic.find((quorum) => common(asked, quorum).length === 0);
-    if (apart !== undefined) return { kind: "classic", phase1: asked, classic: apart };
+    const disjoint = classic.find((quorum) => common(asked, quorum).length === 0);
+    if (disjoint !== undefined) return { kind: "classic", phase1: asked, classic: disjoint };
     for (const first of fast) {
       const second = fast.find((other) => common(common(asked, first), other).length === 0);
       if (second !== undefined) return { kind: "fast", phase1: asked, first, second };

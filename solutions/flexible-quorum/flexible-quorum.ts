@@ -21,29 +21,27 @@ export interface Target {
 }
 
 /**
- * Whoever takes over must hear of what was chosen: a phase-1 quorum meets every phase-2 quorum, and that is all. Two groups
- * need not meet if all their members fit side by side.
- *
- * Two phase-2 quorums need not: within a ballot there is one value, and between ballots phase 1 sees to it.
+ * A new leader must hear of what was chosen, so each phase-1 quorum has to intersect each phase-2 quorum. Two phase-2 quorums
+ * may be disjoint, because a ballot has only one value, and phase 1 keeps different ballots consistent.
  */
 export function areSafe(count: number, { phase1, phase2 }: Sizes): boolean {
   return phase1 + phase2 > count;
 }
 
-/** One more than can be missing from a phase-1 quorum. */
+/** One more than a phase-1 quorum leaves out. */
 export function leastPhase2(count: number, phase1: number): number {
   return count - phase1 + 1;
 }
 
 export function findGap({ phase1, phase2 }: Listed): Gap | null {
   for (const asked of phase1) {
-    const apart = phase2.find((quorum) => !quorum.some((node) => asked.includes(node)));
-    if (apart !== undefined) return { phase1: asked, phase2: apart };
+    const disjoint = phase2.find((quorum) => !quorum.some((node) => asked.includes(node)));
+    if (disjoint !== undefined) return { phase1: asked, phase2: disjoint };
   }
   return null;
 }
 
-/** A row and a column cross in one acceptor, wherever they are. */
+/** Each row crosses each column in exactly one acceptor. */
 export function grid(rows: number, columns: number): Listed {
   const across = Array.from({ length: columns }, (_, column) => column);
   const down = Array.from({ length: rows }, (_, row) => row);
@@ -57,21 +55,21 @@ export function goesOn(quorums: readonly NodeSet[], down: NodeSet): boolean {
   return quorums.some((quorum) => !quorum.some((node) => down.includes(node)));
 }
 
-/** One less than it takes to strike every quorum. */
+/** One fewer than it takes to block every quorum. */
 export function tolerates(quorums: readonly NodeSet[]): number {
-  return fewestToStrike(quorums) - 1;
+  return fewestToBlock(quorums) - 1;
 }
 
-/** Some member of the first quorum has to be struck; then those it is no member of. */
-function fewestToStrike([first, ...others]: readonly NodeSet[]): number {
+/** The size of a minimum hitting set. It has to contain some member of the first quorum, so each of those is tried. */
+function fewestToBlock([first, ...others]: readonly NodeSet[]): number {
   if (first === undefined) return 0;
-  const strikes = first.map((node) => 1 + fewestToStrike(others.filter((quorum) => !quorum.includes(node))));
-  return Math.min(...strikes);
+  const sizes = first.map((node) => 1 + fewestToBlock(others.filter((quorum) => !quorum.includes(node))));
+  return Math.min(...sizes);
 }
 
 /**
- * With `takeover` down, those left must be a phase-1 quorum, so that it has at most `count - takeover`; then a phase-2 quorum
- * has at least one more than `takeover`. With `steady` down, those left must be one.
+ * Phase 1 can have at most `count - takeover` members, and using all of them allows the smallest phase 2, `takeover + 1`. That
+ * many must be left when `steady` acceptors are down.
  */
 export function cheapest(count: number, { steady, takeover }: Target): Sizes | null {
   const sizes = { phase1: count - takeover, phase2: takeover + 1 };

@@ -1,7 +1,7 @@
+import { common } from "../../../../src/course/judge/quorums.ts";
 import { variationsOf } from "../../../../src/course/judge/exercise.ts";
 import {
   reference,
-  common,
   groups,
   type ByzantineQuorumModule,
 } from "../../../../src/course/judge/exercises/byzantine-quorum/mutants.ts";

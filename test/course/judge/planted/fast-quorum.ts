@@ -1,9 +1,9 @@
+import { intersect } from "../../../../src/course/judge/quorums.ts";
 import { variationsOf } from "../../../../src/course/judge/exercise.ts";
 import {
   reference,
-  share,
   firstGap,
-  type IsMet,
+  type Intersects,
 } from "../../../../src/course/judge/exercises/fast-quorum/mutants.ts";
 import type { FastQuorumModule } from "../../../../src/course/judge/exercises/fast-quorum/port.ts";
 import type { NodeSet } from "../../../../src/protocols/core/index.ts";
@@ -14,9 +14,9 @@ const maskOf =
   (common: number, quorum: NodeSet): number =>
     common & quorum.reduce((mask, node) => (node < size ? mask | (1 << node) : mask), 0);
 
-/** Has another way to tell whether quorums meet. */
-const meetingBy = (isMet: IsMet): Partial<FastQuorumModule> => ({
-  findGap: (listed) => firstGap(listed, isMet),
+/** Uses another test for intersection. */
+const intersectingBy = (intersects: Intersects): Partial<FastQuorumModule> => ({
+  findGap: (listed) => firstGap(listed, intersects),
 });
 
 export const planted = variationsOf(reference, {
@@ -27,7 +27,7 @@ export const planted = variationsOf(reference, {
       for (const asked of phase1) {
         for (const [nth, first] of fast.entries()) {
           const second = fast[nth + 1] ?? first;
-          if (!share(asked, first, second)) return { kind: "fast", phase1: asked, first, second };
+          if (!intersect(asked, first, second)) return { kind: "fast", phase1: asked, first, second };
         }
       }
       return null;
@@ -36,19 +36,19 @@ export const planted = variationsOf(reference, {
   "looks at the first four fast quorums only": {
     findGap: ({ fast, ...others }) => reference.findGap({ fast: fast.slice(0, 4), ...others }),
   },
-  "keeps quorums in masks of 8 bits": meetingBy((...sets) => sets.reduce(maskOf(8), -1) !== 0),
-  "keeps quorums in masks of 32 bits": meetingBy((...sets) => sets.reduce(maskOf(Infinity), -1) !== 0),
-  "looks for numbers in the text of a quorum": meetingBy((first, ...others) =>
+  "keeps quorums in masks of 8 bits": intersectingBy((...sets) => sets.reduce(maskOf(8), -1) !== 0),
+  "keeps quorums in masks of 32 bits": intersectingBy((...sets) => sets.reduce(maskOf(Infinity), -1) !== 0),
+  "searches for ids in a string": intersectingBy((first, ...others) =>
     first.some((node) => others.every((quorum) => quorum.join().includes(String(node)))),
   ),
 });
 
 export const contrived = variationsOf(reference, {
-  "wants classic quorums to meet each other": {
+  "requires classic quorums to intersect each other": {
     findGap: (listed) => {
       const [first, second] = listed.classic;
-      const areApart = first !== undefined && second !== undefined && !share(first, second);
-      return areApart ? { kind: "classic", phase1: first, classic: second } : reference.findGap(listed);
+      const areDisjoint = first !== undefined && second !== undefined && !intersect(first, second);
+      return areDisjoint ? { kind: "classic", phase1: first, classic: second } : reference.findGap(listed);
     },
   },
   "says whether there is a gap, and names any quorums": {

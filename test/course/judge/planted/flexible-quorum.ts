@@ -1,7 +1,7 @@
 import { variationsOf } from "../../../../src/course/judge/exercise.ts";
 import { reference, gaps, grids } from "../../../../src/course/judge/exercises/flexible-quorum/mutants.ts";
 import type { NodeSet } from "../../../../src/protocols/core/index.ts";
-import { meet } from "../../../../src/course/judge/quorums.ts";
+import { intersect } from "../../../../src/course/judge/quorums.ts";
 
 const maskOf = (quorum: NodeSet): number => quorum.reduce((mask, node) => mask | (1 << node), 0);
 
@@ -10,7 +10,7 @@ export const planted = variationsOf(reference, {
     findGap({ phase1, phase2 }) {
       for (const [nth, asked] of phase1.entries()) {
         const near = phase2.slice(Math.max(0, nth - 1), nth + 2);
-        const apart = near.find((quorum) => !meet(asked, quorum));
+        const apart = near.find((quorum) => !intersect(asked, quorum));
         if (apart !== undefined) return { phase1: asked, phase2: apart };
       }
       return null;
@@ -24,7 +24,7 @@ export const planted = variationsOf(reference, {
     ...gaps((asked, other) => (maskOf(asked) & maskOf(other)) === 0),
     goesOn: (quorums, down) => quorums.some((quorum) => (maskOf(quorum) & maskOf(down)) === 0),
   },
-  "looks for numbers in the text of a quorum": gaps(
+  "searches for ids in a string": gaps(
     (asked, other) => !asked.some((node) => other.join().includes(String(node))),
   ),
   "goes on only with one of the first four quorums": {
@@ -58,7 +58,7 @@ export const planted = variationsOf(reference, {
   "goes on while fewer are down than there are quorums": {
     goesOn: (quorums, down) => down.length < quorums.length,
   },
-  "counts quorums that share nobody, and tolerates one less": {
+  "counts disjoint quorums, and tolerates one crash fewer": {
     tolerates(quorums) {
       const apart: NodeSet[] = [];
       for (const quorum of quorums)
@@ -66,7 +66,7 @@ export const planted = variationsOf(reference, {
       return apart.length - 1;
     },
   },
-  "removes the one in the most quorums first": {
+  "greedily removes the acceptor that is in most quorums": {
     tolerates(quorums) {
       let [left, struck] = [quorums, 0];
       for (; left.length > 0; struck++) {

@@ -1,5 +1,5 @@
 import { variationsOf } from "../../../../src/course/judge/exercise.ts";
-import { reference, apart } from "../../../../src/course/judge/exercises/quorum/mutants.ts";
+import { reference, disjointIf } from "../../../../src/course/judge/exercises/quorum/mutants.ts";
 import { majoritySize, type NodeSet } from "../../../../src/protocols/core/index.ts";
 
 export const planted = variationsOf(reference, {
@@ -8,7 +8,7 @@ export const planted = variationsOf(reference, {
     mustMeet: (first, second, count) =>
       Math.round((100 * first) / count) + Math.round((100 * second) / count) > 100,
   },
-  "takes a number of 32 bits for a set": apart((first, second) => {
+  "keeps quorums in masks of 32 bits": disjointIf((first, second) => {
     const bits = (members: NodeSet): number => members.reduce((all, node) => all | (1 << node), 0);
     return (bits(first) & bits(second)) === 0;
   }),
@@ -21,7 +21,7 @@ export const planted = variationsOf(reference, {
   "looks at the last eight quorums of phase 2": {
     findDisjoint: (phase1, phase2) => reference.findDisjoint(phase1, phase2.slice(-8)),
   },
-  "compares the first ten members only": apart(
+  "compares the first ten members only": disjointIf(
     (first, second) => !first.slice(0, 10).some((node) => second.includes(node)),
   ),
   "looks at the first three quorums of phase 2": {
@@ -36,24 +36,24 @@ export const planted = variationsOf(reference, {
       return null;
     },
   },
-  "looks for numbers in a text, where 1 is in 10": apart(
+  "searches for ids in a string, where 1 is a part of 10": disjointIf(
     (first, second) => !first.some((node) => second.join(" ").includes(String(node))),
   ),
   "adds one to half, rounded up": { majoritySize: (count) => Math.ceil(count / 2) + 1 },
-  "takes the quorums of Byzantine faults": {
+  "uses Byzantine quorums": {
     majoritySize: (count) => 2 * Math.floor((count - 1) / 3) + 1,
   },
-  "never takes one for a majority": { majoritySize: (count) => Math.max(2, majoritySize(count)) },
+  "never accepts one node as a majority": { majoritySize: (count) => Math.max(2, majoritySize(count)) },
   "takes one off half, rounded down": {
     crashesTolerated: (count) => Math.max(0, Math.floor(count / 2) - 1),
   },
-  "thinks that one crash can always be borne": {
+  "always tolerates at least one crash": {
     crashesTolerated: (count) => Math.max(1, count - majoritySize(count)),
   },
-  "lets only groups of one size meet": {
+  "lets only sets of equal size intersect": {
     mustMeet: (first, second, count) => first === second && first + second > count,
   },
-  "takes a sum of powers of two for a set of any size": apart((first, second) => {
+  "takes a sum of powers of two for a set of any size": disjointIf((first, second) => {
     const sum = (members: NodeSet): number => members.reduce((all, node) => all + 2 ** node, 0);
     return (sum(first) & sum(second)) === 0;
   }),
@@ -75,7 +75,7 @@ export const contrived = variationsOf(reference, {
       return second === undefined ? null : { phase1: first, phase2: second };
     },
   },
-  "takes quorums for apart only if one ends before the other begins": apart(
+  "treats quorums as disjoint only if one ends before the other begins": disjointIf(
     (first, second) => first.at(-1)! < second[0]! || second.at(-1)! < first[0]!,
   ),
 });

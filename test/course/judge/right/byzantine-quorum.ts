@@ -1,10 +1,7 @@
 import { nodes } from "../../../../src/protocols/core/index.ts";
+import { common } from "../../../../src/course/judge/quorums.ts";
 import { variationsOf } from "../../../../src/course/judge/exercise.ts";
-import {
-  reference,
-  common,
-  groups,
-} from "../../../../src/course/judge/exercises/byzantine-quorum/mutants.ts";
+import { reference, groups } from "../../../../src/course/judge/exercises/byzantine-quorum/mutants.ts";
 
 /** Correct solutions that differ from the reference. */
 export const variants = variationsOf(reference, {

@@ -1,6 +1,7 @@
+import { intersect } from "../../../../src/course/judge/quorums.ts";
 import { variationsOf } from "../../../../src/course/judge/exercise.ts";
 import type { Gap } from "../../../../src/course/judge/exercises/fast-quorum/port.ts";
-import { reference, share } from "../../../../src/course/judge/exercises/fast-quorum/mutants.ts";
+import { reference } from "../../../../src/course/judge/exercises/fast-quorum/mutants.ts";
 
 /** Correct solutions that differ from the reference. */
 export const variants = variationsOf(reference, {
@@ -58,7 +59,7 @@ export const variants = variationsOf(reference, {
     findGap({ phase1, classic, fast }) {
       for (const asked of phase1) {
         for (const [nth, first] of fast.entries()) {
-          const second = fast.slice(nth).find((other) => !share(asked, first, other));
+          const second = fast.slice(nth).find((other) => !intersect(asked, first, other));
           if (second !== undefined) return { kind: "fast", phase1: asked, first, second };
         }
       }
@@ -74,7 +75,9 @@ export const variants = variationsOf(reference, {
         ),
       ]);
       const isGap = (gap: Gap): boolean =>
-        gap.kind === "classic" ? !share(gap.phase1, gap.classic) : !share(gap.phase1, gap.first, gap.second);
+        gap.kind === "classic"
+          ? !intersect(gap.phase1, gap.classic)
+          : !intersect(gap.phase1, gap.first, gap.second);
       return gaps.findLast(isGap) ?? null;
     },
   },

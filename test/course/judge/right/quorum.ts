@@ -2,7 +2,7 @@ import { majoritySize } from "../../../../src/protocols/core/index.ts";
 import { variationsOf } from "../../../../src/course/judge/exercise.ts";
 import { reference } from "../../../../src/course/judge/exercises/quorum/mutants.ts";
 import type { QuorumModule } from "../../../../src/course/judge/exercises/quorum/port.ts";
-import { meet } from "../../../../src/course/judge/quorums.ts";
+import { intersect } from "../../../../src/course/judge/quorums.ts";
 
 /** Correct solutions that differ from the reference. */
 export const variants = variationsOf(reference, {
@@ -53,7 +53,7 @@ export const variants = variationsOf(reference, {
   "goes through phase 2 first": {
     findDisjoint(phase1, phase2) {
       for (const second of phase2) {
-        const first = phase1.find((quorum) => !meet(quorum, second));
+        const first = phase1.find((quorum) => !intersect(quorum, second));
         if (first !== undefined) return { phase2: second, phase1: first };
       }
       return null;

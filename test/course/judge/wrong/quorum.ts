@@ -8,17 +8,17 @@ export const tries: readonly WrongTry<QuorumModule>[] = [
   {
     name: "rounds the half up, and computes the crashes from it",
     module: { ...reference, majoritySize, crashesTolerated: (count) => count - majoritySize(count) },
-    causes: ["a majority leaves no room for a second majority", "not more crashes than leave a majority"],
+    causes: ["any two majorities intersect", "the tolerated crashes leave a majority"],
   },
   {
     name: "tolerates half of the nodes",
     module: { ...reference, crashesTolerated: (count) => Math.floor(count / 2) },
-    causes: ["not more crashes than leave a majority"],
+    causes: ["the tolerated crashes leave a majority"],
   },
   {
     name: "lets groups meet that only fit beside each other",
     module: { ...reference, mustMeet: (first, second, count) => first + second >= count },
-    causes: ["groups that can be apart are not said to meet"],
+    causes: ["recognises sizes whose quorums can be disjoint"],
   },
   {
     name: "compares only the first quorums of both lists",
@@ -29,6 +29,6 @@ export const tries: readonly WrongTry<QuorumModule>[] = [
         return first.some((node) => second.includes(node)) ? null : { phase1: first, phase2: second };
       },
     },
-    causes: ["finds two quorums without a common member"],
+    causes: ["finds two disjoint quorums", "returns null if there is no disjoint pair"],
   },
 ];

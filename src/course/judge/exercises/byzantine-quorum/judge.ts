@@ -1,15 +1,16 @@
 import { nullable, number, string } from "valibot";
-import { nodes, type NodeId, type Random } from "../../../../protocols/core/index.ts";
-import { unsafe, withRandomInputs, likeReference } from "../../cases.ts";
-import { exportedAs, exerciseOfFunctions, type Problem } from "../../exercise.ts";
+import { exerciseOfFunctions, exportedAs } from "../../exercise.ts";
 import { nodeIds } from "../../shapes.ts";
-import { counting, lists } from "./cases.ts";
-import { mutants, reference, splitSchema, type ByzantineQuorumModule, type Vote } from "./mutants.ts";
+import { splits, stalls } from "./lists.ts";
+import { mutants, splitSchema, type ByzantineQuorumModule } from "./mutants.ts";
+import { quorumSizes, tolerance, witnesses } from "./sizes.ts";
+import { belief, support, vote } from "./votes.ts";
 
-const onEvenings = withRandomInputs<ByzantineQuorumModule, Voting>(drawVoting, 8);
+const inContract = { none: "The contract says all that is needed." };
 
+/** Dissemination quorum systems (Malkhi and Reiter, *Byzantine Quorum Systems*, 1998). */
 export const exercise = exerciseOfFunctions<ByzantineQuorumModule>("byzantine-quorum", {
-  harm: "two honest wards can believe different things",
+  harm: "correct nodes believe conflicting digests, or a digest that no correct node has sent",
   answers: {
     mostFaults: number(),
     leastQuorum: nullable(number()),
@@ -20,78 +21,103 @@ export const exercise = exerciseOfFunctions<ByzantineQuorumModule>("byzantine-qu
     believed: nullable(string()),
   },
   cases: [
-    // The sizes of Byzantine quorums (Malkhi and Reiter, *Byzantine Quorum Systems*, 1998).
     {
-      name: "knows how many nodes may be faulty",
+      name: "computes how many nodes may be faulty",
       points: 2,
       hint: 2,
-      why: "Many notes say “a third”. If exactly a third of the nodes lie, honest nodes can be told two different things.",
-      run: likeReference(reference, {
-        inputs: drawCount,
-        times: 20,
-        ask: (module, count) => module.mostFaults(count),
-        says: (count, got, most) =>
-          `mostFaults(${count}) is ${got}; it should be ${most}: f faults take 3f + 1 nodes, so ${most + 1} would take ${3 * most + 4}.`,
-      }),
+      why: "Once a third of the nodes can be faulty, no quorum size is both consistent and available.",
+      run: tolerance("faults"),
     },
     {
-      name: "believes what one node more says than may lie",
+      name: "needs one more witness than there are faulty nodes",
       points: 1,
       hint: 1,
-      why: "All liars can tell the same lie. With one node more, an honest node says it too. To wait for even more costs time.",
-      run: likeReference(reference, {
-        inputs: (random, nth) => (nth < 4 ? nth : random.integer(4, 75)),
-        ask: (module, faults) => module.leastWitnesses(faults),
-        says: (faults, got, least) => `leastWitnesses(${faults}) is ${got}; it takes ${least}, and no more.`,
-      }),
+      why: "All faulty nodes can tell the same lie, but one further witness must be correct. Waiting for more than that only costs time.",
+      run: witnesses("witnesses"),
     },
     {
-      name: "makes quorums so large that any two have a common honest node",
-      costs: "half",
+      name: "any two quorums share a correct node",
       points: 2,
       hint: 2,
-      why: "If all common nodes may lie, one quorum can choose the drains and the other the pumps.",
-      run: withRandomInputs(bearing(true), 25, (module, { count, faults }) => {
-        const quorum = module.leastQuorum(count, faults);
-        if (quorum === null) return missing(count, faults);
-        return 2 * quorum - count > faults
-          ? null
-          : `leastQuorum(${count}, ${faults}) is ${quorum}. Two groups of so many need not share more than ${Math.max(0, 2 * quorum - count)}, and ${faults} may be faulty.`;
-      }),
+      why: "If all their common members are faulty, one quorum can vote for the drains and the other for the pumps.",
+      run: quorumSizes("consistent"),
     },
     {
-      name: "makes quorums not larger than needed",
+      name: "quorums are no larger than needed",
       points: 1,
       hint: 2,
-      why: "Faulty nodes may be silent for ever. A quorum that is too large waits for them. And 2f + 1 is the right size only for 3f + 1 nodes.",
-      run: withRandomInputs(bearing(true), 25, (module, { count, faults }) => {
-        const [quorum, least] = [module.leastQuorum(count, faults), reference.leastQuorum(count, faults)!];
-        if (quorum === null) return missing(count, faults);
-        return quorum <= least && Number.isInteger(quorum)
-          ? null
-          : `leastQuorum(${count}, ${faults}) is ${quorum}; ${least} are enough.`;
-      }),
+      why: "A node waits for the slowest member of a quorum, and faulty nodes may never answer at all.",
+      run: quorumSizes("smallest"),
     },
     {
-      name: "finds no quorum size if too many nodes may be faulty",
+      name: "returns no quorum size if too many nodes may be faulty",
       points: 1,
       hint: 2,
-      why: "There must be more than three times as many nodes as faults. With fewer, no size is both consistent and available.",
-      run: likeReference(reference, {
-        inputs: bearing(false),
-        times: 20,
-        ask: (module, { count, faults }) => module.leastQuorum(count, faults),
-        says: (bearing, quorum) => whyNoQuorum(bearing, quorum!),
-      }),
+      why: "With 3f nodes or fewer, a quorum that is large enough for consistency is too large for availability.",
+      run: quorumSizes("none"),
     },
-    ...lists,
-    ...counting,
     {
-      name: "no two honest wards believe different things, and silent nodes stop nobody",
+      name: "finds two quorums whose common members can all be faulty",
+      points: 2,
+      hint: 1,
+      why: "It is not enough that two quorums intersect, because a faulty node can vote one way in each of them.",
+      run: splits("overlap"),
+    },
+    {
+      name: "finds disjoint quorums, and a quorum that can be entirely faulty",
+      points: 1,
+      hint: 1,
+      why: "Disjoint quorums can disagree without any lie, and a quorum of faulty nodes can back two digests on its own.",
+      run: splits("degenerate"),
+    },
+    {
+      name: "returns no split if the quorums are consistent",
+      points: 1,
+      hint: 1,
+      why: "If any two quorums share more than f nodes, one of those is correct. A false alarm rules out a safe system.",
+      run: splits("consistent"),
+    },
+    {
+      name: "finds nodes whose silence blocks every quorum",
+      points: 2,
+      hint: 3,
+      why: "A faulty node need not lie to do damage. If every quorum contains a silent node, nothing is ever decided.",
+      run: stalls("stall"),
+    },
+    {
+      name: "returns no stall if a quorum is always available",
+      points: 1,
+      hint: 3,
+      why: "If you see a danger that does not exist, you pay for machines that you do not need.",
+      run: stalls("available"),
+    },
+    {
+      name: "lists the supporters of a digest, each once and in order",
+      points: 1,
+      hint: inContract,
+      why: "A vote counts once, and only for its own digest. Listing the senders in order gives all nodes the same result for the same votes.",
+      run: support("supporters"),
+    },
+    {
+      name: "believes a digest that enough different nodes support",
+      points: 2,
+      hint: inContract,
+      why: "Faulty nodes may vote first, or more often, but that must not keep a node from believing the others.",
+      run: belief("enough"),
+    },
+    {
+      name: "believes no digest that too few nodes support",
+      points: 2,
+      hint: inContract,
+      why: "A threshold protects you only if it counts different nodes that voted for the very same digest.",
+      run: belief("too few"),
+    },
+    {
+      name: "correct nodes never disagree, and silent nodes cannot block them",
       points: 3,
       isRun: true,
-      why: "This is the purpose of these quorums. Each ward may be lied to separately.",
-      run: onEvenings(play),
+      why: "This is what Byzantine quorums are for: faulty nodes can neither split the correct ones nor stop them.",
+      run: vote("vote"),
     },
   ],
   mutants,
@@ -108,91 +134,3 @@ export const exercise = exerciseOfFunctions<ByzantineQuorumModule>("byzantine-qu
     },
   },
 });
-
-/** Each small number of nodes comes up. */
-function drawCount(random: Random, nth: number): number {
-  return nth < 10 ? nth + 1 : random.pick([227, 228, random.integer(11, 3_000)]);
-}
-
-interface Bearing {
-  readonly count: number;
-  readonly faults: number;
-}
-
-function bearing(isBearable: boolean) {
-  return (random: Random, nth: number): Bearing => {
-    const count = drawCount(random, nth);
-    const most = reference.mostFaults(count);
-    const faults = isBearable
-      ? random.pick([most, random.integer(0, most), random.integer(0, most)])
-      : Math.min(count, most + random.pick([1, 1, 2, 3, random.integer(1, count)]));
-    return { count, faults };
-  };
-}
-
-function whyNoQuorum({ count, faults }: Bearing, quorum: number): string {
-  const why =
-    quorum > count - faults
-      ? `only ${count - faults} are sure to answer`
-      : `two groups of so many need not share more than ${Math.max(0, 2 * quorum - count)}`;
-  return `leastQuorum(${count}, ${faults}) is ${quorum}, but ${why}: it should be null.`;
-}
-
-const missing = (count: number, faults: number): string =>
-  `leastQuorum(${count}, ${faults}) is null; but quorums of ${reference.leastQuorum(count, faults)} are consistent and available.`;
-
-/** A vote with as many faulty wards as the module allows. Each ward counts the votes that it receives. */
-interface Voting {
-  readonly count: number;
-  /** The share of correct wards that vote for the drains. */
-  readonly share: number;
-  readonly dice: Random;
-}
-
-function drawVoting(random: Random): Voting {
-  return {
-    count: random.integer(4, 13),
-    share: random.pick([0.5, 0.5, 1]),
-    dice: random,
-  };
-}
-
-type Plan = "drains" | "pumps";
-
-function play(module: ByzantineQuorumModule, { count, share, dice }: Voting): Problem {
-  const faults = module.mostFaults(count);
-  const quorum = module.leastQuorum(count, faults);
-  const story = `Of ${count} wards ${faults} lie (mostFaults) and ${quorum ?? "none"} make a quorum (leastQuorum).`;
-  if (quorum === null) return `${story} So nothing is ever decided.`;
-  const liars = Math.max(0, Math.min(count, Math.floor(faults)));
-  const seats = dice.shuffle(nodes(count));
-  const honest = seats.slice(liars);
-  const forDrains = Math.ceil(share * honest.length);
-  const wish = (nth: number): Plan => (nth < forDrains ? "drains" : "pumps");
-  // The faulty wards vote twice, and tell each of two correct wards its preferred plan.
-  const heardBy = (liked: Plan): readonly Vote[] =>
-    dice.shuffle([
-      ...honest.map((sender, nth): Vote => ({ sender, digest: wish(nth) })),
-      ...seats.slice(0, liars).flatMap((sender): readonly Vote[] => votesTwice(sender, liked)),
-    ]);
-  if (share === 1) {
-    const silence = honest.map((sender): Vote => ({ sender, digest: "drains" }));
-    return module.believed(silence, quorum) === "drains"
-      ? null
-      : `${story} The liars keep silent, all the others say drains, and that is not believed.`;
-  }
-  const [one, other] = [
-    module.believed(heardBy("drains"), quorum),
-    module.believed(heardBy("pumps"), quorum),
-  ];
-  return one === null || other === null || one === other
-    ? null
-    : unsafe(
-        `${story} Half of the others want drains and half pumps. One ward comes to believe in ${one} and another one in ${other}.`,
-      );
-}
-
-const votesTwice = (sender: NodeId, digest: Plan): readonly Vote[] => [
-  { sender, digest },
-  { sender, digest },
-];

@@ -1,6 +1,7 @@
 import { object, type InferOutput } from "valibot";
 import { nodes, type NodeSet, type NodeId } from "../../../../protocols/core/index.ts";
 import { variationsOf, inPlaceOf } from "../../exercise.ts";
+import { common } from "../../quorums.ts";
 import { nodeIds } from "../../shapes.ts";
 
 export const splitSchema = object({ first: nodeIds, second: nodeIds, liars: nodeIds });
@@ -49,8 +50,6 @@ export const reference: ByzantineQuorumModule = {
     votes.find(({ digest }) => reference.supporters(votes, digest).length >= enough)?.digest ?? null,
 };
 
-export const common = (a: NodeSet, b: NodeSet): NodeSet => a.filter((node) => b.includes(node));
-
 /** All groups of this size. */
 export function groups(among: NodeSet, size: number): readonly NodeSet[] {
   if (size === 0) return [[]];
@@ -68,36 +67,36 @@ const counting = (count: (votes: readonly Vote[]) => number): Partial<ByzantineQ
 
 /** Wrong ideas about Byzantine quorums, the most common ones first. */
 export const mutants = variationsOf(reference, {
-  "bears a third of liars": { mostFaults: (nodes) => Math.floor(nodes / 3) },
-  "bears a third of liars, less one": { mostFaults: (nodes) => Math.floor(nodes / 3) - 1 },
-  "bears a minority of liars": { mostFaults: (nodes) => Math.floor((nodes - 1) / 2) },
+  "assumes that a third of the nodes may be faulty": { mostFaults: (nodes) => Math.floor(nodes / 3) },
+  "tolerates one fault fewer than a third of the nodes": { mostFaults: (nodes) => Math.floor(nodes / 3) - 1 },
+  "assumes that any minority may be faulty": { mostFaults: (nodes) => Math.floor((nodes - 1) / 2) },
   ...inPlaceOf("leastQuorum", {
-    "takes a majority for a quorum": (nodes) => Math.floor(nodes / 2) + 1,
-    "takes 2f + 1 for a quorum, however many nodes there are": (nodes, faults) =>
+    "uses a majority as a quorum, and never returns null": (nodes) => Math.floor(nodes / 2) + 1,
+    "uses 2f + 1 as a quorum, however many nodes there are": (nodes, faults) =>
       nodes > 3 * faults ? 2 * faults + 1 : null,
-    "takes all but f for a quorum": (nodes, faults) => (nodes > 3 * faults ? nodes - faults : null),
-    "takes two thirds, rounded up, for a quorum": (nodes, faults) =>
+    "uses n - f as a quorum": (nodes, faults) => (nodes > 3 * faults ? nodes - faults : null),
+    "uses two thirds, rounded up, as a quorum": (nodes, faults) =>
       nodes > 3 * faults ? Math.ceil((2 * nodes) / 3) : null,
-    "makes quorums that are safe and not to be had": (nodes, faults) => Math.floor((nodes + faults) / 2) + 1,
-    "wants quorums to share somebody, honest or not": (nodes, faults) =>
+    "does not check that a quorum is available": (nodes, faults) => Math.floor((nodes + faults) / 2) + 1,
+    "requires quorums to share a node, whether it is correct or not": (nodes, faults) =>
       nodes > 3 * faults ? Math.floor(nodes / 2) + 1 : null,
-    "rounds up where it must take more than half": (nodes, faults) => {
+    "rounds up where the inequality is strict": (nodes, faults) => {
       const quorum = Math.ceil((nodes + faults) / 2);
       return quorum <= nodes - faults ? quorum : null;
     },
-    "wants more than a quorum to be left": (nodes, faults) => {
+    "requires more correct nodes than a quorum has": (nodes, faults) => {
       const quorum = Math.floor((nodes + faults) / 2) + 1;
       return quorum < nodes - faults ? quorum : null;
     },
   }),
-  "believes as many witnesses as may lie": { leastWitnesses: (faults) => faults },
-  "wants a quorum of witnesses": { leastWitnesses: (faults) => 2 * faults + 1 },
+  "believes f witnesses": { leastWitnesses: (faults) => faults },
+  "requires 2f + 1 witnesses": { leastWitnesses: (faults) => 2 * faults + 1 },
   ...inPlaceOf("findSplit", {
     "never finds a split": () => null,
-    "wants quorums only to meet": (quorums) => reference.findSplit(quorums, 0),
-    "lets one more lie than may": (quorums, faults) => reference.findSplit(quorums, faults + 1),
-    "lets one fewer lie than may": (quorums, faults) => reference.findSplit(quorums, faults - 1),
-    "never puts a quorum beside itself": (quorums, faults) => {
+    "checks only that listed quorums intersect": (quorums) => reference.findSplit(quorums, 0),
+    "assumes one liar too many": (quorums, faults) => reference.findSplit(quorums, faults + 1),
+    "assumes one liar too few": (quorums, faults) => reference.findSplit(quorums, faults - 1),
+    "never pairs a quorum with itself": (quorums, faults) => {
       for (const [nth, first] of quorums.entries()) {
         const second = quorums.find((other, place) => place !== nth && common(first, other).length <= faults);
         if (second !== undefined) return { first, second, liars: common(first, second) };
@@ -109,50 +108,51 @@ export const mutants = variationsOf(reference, {
       const second = quorums.find((other) => common(first, other).length <= faults);
       return second === undefined ? null : { first, second, liars: common(first, second) };
     },
-    "takes a whole quorum for the liars": (quorums, faults) => {
+    "reports a whole quorum as the liars": (quorums, faults) => {
       const split = reference.findSplit(quorums, faults);
       return split === null ? null : { ...split, liars: split.first };
     },
   }),
   ...inPlaceOf("findStall", {
     "never finds a stall": () => null,
-    "lets one more be silent than may": (nodes, quorums, faults) =>
+    "assumes one silent node too many": (nodes, quorums, faults) =>
       reference.findStall(nodes, quorums, faults + 1),
-    "lets only one be silent": (nodes, quorums, faults) =>
+    "tries only one silent node at a time": (nodes, quorums, faults) =>
       reference.findStall(nodes, quorums, Math.min(1, faults)),
-    "stops the first quorum only": (nodes, quorums, faults) =>
+    "blocks only the first quorum": (nodes, quorums, faults) =>
       reference.findStall(nodes, quorums.slice(0, 1), faults),
   }),
   ...inPlaceOf("supporters", {
-    "counts everybody as often as they speak": (votes, digest) =>
+    "lists a supporter once for each of its votes": (votes, digest) =>
       votes.flatMap((vote) => (vote.digest === digest ? [vote.sender] : [])).sort((a, b) => a - b),
-    "counts everybody who has spoken, whatever they said": (votes) =>
+    "lists every sender, whatever it voted for": (votes) =>
       [...new Set(votes.map(({ sender }) => sender))].sort((a, b) => a - b),
-    "lists supporters in the order in which they came": (votes, digest) => [
+    "lists supporters in order of arrival": (votes, digest) => [
       ...new Set(votes.flatMap((vote) => (vote.digest === digest ? [vote.sender] : []))),
     ],
-    "sorts numbers as text: 10 before 2": (votes, digest) =>
+    "sorts ids as strings, so that 10 comes before 2": (votes, digest) =>
       reference.supporters(votes, digest).toSorted((a, b) => String(a).localeCompare(String(b))),
-    "sorts the votes it was given on the way": (votes, digest) => {
+    "sorts its argument in place": (votes, digest) => {
       (votes as Vote[]).sort((a, b) => a.sender - b.sender);
       return reference.supporters(votes, digest);
     },
   }),
-  "counts messages": counting((votes) => votes.length),
+  "counts messages instead of nodes": counting((votes) => votes.length),
   ...inPlaceOf("believed", {
-    "believes what was said first if enough have spoken, whatever they said": (votes, enough) =>
+    "believes the first digest once enough nodes have voted for anything": (votes, enough) =>
       new Set(votes.map(({ sender }) => sender)).size >= enough ? (votes[0]?.digest ?? null) : null,
-    "believes only what was said first": (votes, enough) => {
+    "considers only the first digest": (votes, enough) => {
       const digest = votes[0]?.digest;
       const isEnough = digest !== undefined && reference.supporters(votes, digest).length >= enough;
       return isEnough ? digest : null;
     },
-    "believes only what most messages say": (votes, enough) => {
+    "considers only the digest with the most messages": (votes, enough) => {
       const count = (digest: string): number => votes.filter((vote) => vote.digest === digest).length;
       const [most] = votes.toSorted((a, b) => count(b.digest) - count(a.digest));
       const isEnough = most !== undefined && reference.supporters(votes, most.digest).length >= enough;
       return isEnough ? most.digest : null;
     },
-    "wants one more than enough": (votes, enough) => reference.believed(votes, enough + 1),
+    "requires one more supporter than the threshold": (votes, enough) =>
+      reference.believed(votes, enough + 1),
   }),
 });

@@ -17,7 +17,7 @@ export interface FastQuorumModule {
 export const port = portOfFunctions<FastQuorumModule>("fast-quorum.ts", ["leastFast", "areSafe", "findGap"], {
   solvedBy: ["flexible", "explicit"],
   calls: {
-    // Equal lists are one and the same object, as where all rounds have the same quorums.
+    // Equal lists are passed as one object, as a caller would if all rounds had the same quorums.
     findGap({ findGap }, { phase1, classic, fast }) {
       const one = (list: readonly NodeSet[]): readonly NodeSet[] => (sameData(list, phase1) ? phase1 : list);
       return findGap({ phase1, classic: one(classic), fast: one(fast) });

@@ -1,12 +1,12 @@
 import { majoritySize, nodes, type NodeSet } from "../../../../protocols/core/index.ts";
 import { variationsOf, inPlaceOf } from "../../exercise.ts";
-import { firstApart, meet } from "../../quorums.ts";
+import { firstDisjoint, intersect, smallestBlockingSet } from "../../quorums.ts";
 import type { FlexibleQuorumModule, Listed } from "./port.ts";
 
 export const reference: FlexibleQuorumModule = {
   areSafe: (count, { phase1, phase2 }) => phase1 + phase2 > count,
   leastPhase2: (count, phase1) => count - phase1 + 1,
-  findGap: ({ phase1, phase2 }) => firstApart(phase1, phase2),
+  findGap: ({ phase1, phase2 }) => firstDisjoint(phase1, phase2),
   grid(rows, columns) {
     const [across, down] = [nodes(columns), nodes(rows)];
     return {
@@ -14,26 +14,19 @@ export const reference: FlexibleQuorumModule = {
       phase2: across.map((column) => down.map((row) => row * columns + column)),
     };
   },
-  goesOn: (quorums, down) => quorums.some((quorum) => !meet(quorum, down)),
-  tolerates: (quorums) => fewestToStrike(quorums) - 1,
+  goesOn: (quorums, down) => quorums.some((quorum) => !intersect(quorum, down)),
+  tolerates: (quorums) => smallestBlockingSet(quorums).length - 1,
   cheapest(count, { steady, takeover }) {
     const sizes = { phase1: count - takeover, phase2: takeover + 1 };
     return sizes.phase2 <= count - steady ? sizes : null;
   },
 };
 
-/** How many nodes have to be down until no quorum is complete. */
-function fewestToStrike([first, ...others]: readonly NodeSet[]): number {
-  if (first === undefined) return 0;
-  const strikes = first.map((node) => 1 + fewestToStrike(others.filter((quorum) => !quorum.includes(node))));
-  return Math.min(...strikes);
-}
-
 /** Finds the first disjoint pair by another test. */
 export const gaps = (
-  areApart: (asked: NodeSet, other: NodeSet) => boolean,
+  areDisjoint: (asked: NodeSet, other: NodeSet) => boolean,
 ): Partial<FlexibleQuorumModule> => ({
-  findGap: ({ phase1, phase2 }) => firstApart(phase1, phase2, areApart),
+  findGap: ({ phase1, phase2 }) => firstDisjoint(phase1, phase2, areDisjoint),
 });
 
 export const grids = (
@@ -45,95 +38,101 @@ export const grids = (
 /** Wrong ideas about flexible quorums, function by function. */
 export const mutants = variationsOf(reference, {
   ...inPlaceOf("areSafe", {
-    "wants majorities in both phases": (count, { phase1, phase2 }) =>
+    "requires majorities in both phases": (count, { phase1, phase2 }) =>
       2 * phase1 > count && 2 * phase2 > count,
-    "takes a majority in one of the phases for enough": (count, { phase1, phase2 }) =>
+    "regards a majority in either phase as enough": (count, { phase1, phase2 }) =>
       2 * phase1 > count || 2 * phase2 > count,
-    "lets quorums lie side by side": (count, { phase1, phase2 }) => phase1 + phase2 >= count,
-    "wants two phase-2 quorums to meet as well": (count, { phase1, phase2 }) =>
+    "accepts sizes that add up to exactly the number of acceptors": (count, { phase1, phase2 }) =>
+      phase1 + phase2 >= count,
+    "also requires two phase-2 quorums to intersect": (count, { phase1, phase2 }) =>
       phase1 + phase2 > count && 2 * phase2 > count,
-    "wants two phase-1 quorums to meet as well": (count, { phase1, phase2 }) =>
+    "also requires two phase-1 quorums to intersect": (count, { phase1, phase2 }) =>
       phase1 + phase2 > count && 2 * phase1 > count,
-    "calls everything safe": () => true,
+    "regards all sizes as safe": () => true,
   }),
-  "takes a majority in phase 2 whatever phase 1 takes": { leastPhase2: majoritySize },
-  "takes for phase 2 just those that phase 1 leaves out": {
+  "uses a majority in phase 2, whatever the size of phase 1": { leastPhase2: majoritySize },
+  "makes phase 2 only as large as what phase 1 leaves out": {
     leastPhase2: (count, phase1) => count - phase1,
   },
-  "takes one too many in phase 2": { leastPhase2: (count, phase1) => count - phase1 + 2 },
+  "makes phase 2 one larger than needed": { leastPhase2: (count, phase1) => count - phase1 + 2 },
   ...inPlaceOf("findGap", {
     "never finds a gap": () => null,
     "looks at the first of each list only": ({ phase1, phase2 }) =>
       reference.findGap({ phase1: phase1.slice(0, 1), phase2: phase2.slice(0, 1) }),
-    "compares quorums at the same place in the lists": ({ phase1, phase2 }) => {
-      const place = phase1.findIndex((quorum, nth) => phase2[nth] && !meet(quorum, phase2[nth]));
+    "compares only quorums at the same index": ({ phase1, phase2 }) => {
+      const place = phase1.findIndex((quorum, nth) => phase2[nth] && !intersect(quorum, phase2[nth]));
       return place < 0 ? null : { phase1: phase1[place]!, phase2: phase2[place]! };
     },
-    "names a gap the wrong way round": (listed) => {
+    "swaps the two quorums of a gap": (listed) => {
       const gap = reference.findGap(listed);
       return gap && { phase1: gap.phase2, phase2: gap.phase1 };
     },
-    "takes two phase-2 quorums that do not meet for a gap": ({ phase1, phase2 }) =>
-      firstApart(phase2, phase2) ?? firstApart(phase1, phase2),
+    "reports two disjoint phase-2 quorums as a gap": ({ phase1, phase2 }) =>
+      firstDisjoint(phase2, phase2) ?? firstDisjoint(phase1, phase2),
   }),
-  "takes quorums that are not equal for a gap": gaps((asked, other) => other.join() !== asked.join()),
-  "exchanges rows and columns": grids(({ phase1, phase2 }) => ({ phase1: phase2, phase2: phase1 })),
-  "takes rows in both phases": grids(({ phase1 }) => ({ phase1, phase2: phase1 })),
+  "reports any two different quorums as a gap": gaps((asked, other) => other.join() !== asked.join()),
+  "swaps rows and columns": grids(({ phase1, phase2 }) => ({ phase1: phase2, phase2: phase1 })),
+  "uses rows in both phases": grids(({ phase1 }) => ({ phase1, phase2: phase1 })),
   ...inPlaceOf("goesOn", {
-    "lets a quorum go on while any member is up": (quorums, down) =>
+    "regards a quorum as available while any member is up": (quorums, down) =>
       quorums.some((quorum) => quorum.some((node) => !down.includes(node))),
-    "wants all quorums to be whole": (quorums, down) => quorums.every((quorum) => !meet(quorum, down)),
-    "goes on unless a whole quorum is down": (quorums, down) =>
+    "requires all quorums to be available": (quorums, down) =>
+      quorums.every((quorum) => !intersect(quorum, down)),
+    "gives up only if a whole quorum is down": (quorums, down) =>
       !quorums.some((quorum) => quorum.every((node) => down.includes(node))),
   }),
-  "tolerates one less than there are quorums": { tolerates: (quorums) => quorums.length - 1 },
-  "tolerates all but the smallest quorum, with luck": {
+  "tolerates one crash fewer than there are quorums": { tolerates: (quorums) => quorums.length - 1 },
+  "counts the crashes that are tolerated in the best case": {
     tolerates: (quorums) =>
       new Set(quorums.flat()).size - Math.min(...quorums.map((quorum) => quorum.length)),
   },
-  "tolerates what is fatal": { tolerates: (quorums) => reference.tolerates(quorums) + 1 },
+  "returns the number of crashes that block every quorum, instead of one fewer": {
+    tolerates: (quorums) => reference.tolerates(quorums) + 1,
+  },
   ...inPlaceOf("cheapest", {
-    "takes majorities for the cheapest": (count) => ({
+    "regards majorities as the cheapest sizes": (count) => ({
       phase1: majoritySize(count),
       phase2: majoritySize(count),
     }),
-    "takes as many in phase 2 as may be for the cheapest": (count, { steady, takeover }) => {
+    "minimises phase 1 instead of phase 2": (count, { steady, takeover }) => {
       const sizes = { phase1: steady + 1, phase2: count - steady };
       return sizes.phase1 <= count - takeover ? sizes : null;
     },
-    "exchanges the two parts of the target": (count, { steady, takeover }) =>
+    "swaps steady and takeover": (count, { steady, takeover }) =>
       reference.cheapest(count, { steady: takeover, takeover: steady }),
-    "thinks that nothing is too much to ask for": (count, { takeover }) => ({
+    "assumes that every target can be reached": (count, { takeover }) => ({
       phase1: count - takeover,
       phase2: takeover + 1,
     }),
-    "asks everybody in phase 1 for the cheapest": (count, target) => {
+    "puts all acceptors into the cheapest phase 1": (count, target) => {
       const sizes = reference.cheapest(count, target);
       return sizes && { ...sizes, phase1: count };
     },
-    "makes phase 2 one too small for the cheapest": (count, target) => {
+    "makes the cheapest phase 2 one too small": (count, target) => {
       const sizes = reference.cheapest(count, target);
       return sizes && { ...sizes, phase2: Math.max(1, sizes.phase2 - 1) };
     },
   }),
   // Mistakes from published texts and programs.
-  "wants phase 1 to be no smaller than phase 2": {
+  "requires phase 1 to be at least as large as phase 2": {
     areSafe: (count, { phase1, phase2 }) => phase1 >= phase2 && phase1 + phase2 > count,
   },
   "multiplies the sizes, as if all quorums were rows and columns": {
     areSafe: (count, { phase1, phase2 }) => phase1 * phase2 >= count,
   },
-  "never takes less than a majority in phase 2": {
+  "never uses less than a majority in phase 2": {
     leastPhase2: (count, phase1) => Math.max(majoritySize(count), count - phase1 + 1),
   },
-  "takes the rows of a grid for phase 2, whatever the quorums are": {
+  "divides the acceptors by the size of phase 1, as if they formed a grid": {
     leastPhase2: (count, phase1) => Math.ceil(count / phase1),
   },
-  "takes quorums for a gap if not all of the one are in the other": gaps((asked, other) =>
+  "reports a gap unless one quorum is a subset of the other": gaps((asked, other) =>
     asked.some((node) => !other.includes(node)),
   ),
   // `find` returns 0 for acceptor 0, which is falsy.
-  "takes acceptor 0 for nobody": gaps((asked, other) => !asked.find((node) => other.includes(node))),
+  "overlooks acceptor 0 as a common member": gaps(
+    (asked, other) => !asked.find((node) => other.includes(node)),
+  ),
   "looks for gaps at the first phase-1 quorum only": {
     findGap: ({ phase1, phase2 }) => reference.findGap({ phase1: phase1.slice(0, 1), phase2 }),
   },
@@ -142,15 +141,15 @@ export const mutants = variationsOf(reference, {
     phase2: phase2.map((column) => column.map((node) => node + 1)),
   })),
   ...inPlaceOf("goesOn", {
-    "goes on while a majority of some quorum is up": (quorums, down) =>
+    "regards a quorum as available while a majority of it is up": (quorums, down) =>
       quorums.some((quorum) => 2 * quorum.filter((node) => !down.includes(node)).length > quorum.length),
-    "looks whether the first quorum is whole, and no other": (quorums, down) =>
+    "checks only whether the first quorum is available": (quorums, down) =>
       reference.goesOn(quorums.slice(0, 1), down),
   }),
-  "tolerates one less than the smallest quorum has members": {
+  "tolerates one crash fewer than the smallest quorum has members": {
     tolerates: (quorums) => Math.min(...quorums.map((quorum) => quorum.length)) - 1,
   },
-  "takes for the cheapest what has the fewest in both phases together, and a majority in phase 1": {
+  "never uses less than a majority in the cheapest phase 1": {
     cheapest(count, target) {
       const sizes = reference.cheapest(count, target);
       return sizes && { ...sizes, phase1: Math.max(sizes.phase1, majoritySize(count)) };

@@ -26,7 +26,7 @@ export const port = portOfFunctions<FlexibleQuorumModule>(
   {
     solvedBy: ["flexible", "explicit"],
     calls: {
-      // Two equal lists are one and the same object, as where both phases have the same quorums.
+      // Equal lists are passed as one object, as a caller would if both phases had the same quorums.
       findGap: ({ findGap }, { phase1, phase2 }) =>
         findGap({ phase1, phase2: sameData(phase1, phase2) ? phase1 : phase2 }),
     },

@@ -15,7 +15,7 @@ export const port = portOfFunctions<QuorumModule>(
   {
     solvedBy: ["majoritySize", "majority", "needsMajority", "flexible", "explicit"],
     calls: {
-      // Two equal lists are one and the same object, as where both phases have the same quorums.
+      // Equal lists are passed as one object, as a caller would if both phases had the same quorums.
       findDisjoint: ({ findDisjoint }, phase1, phase2) =>
         findDisjoint(phase1, sameData(phase1, phase2) ? phase1 : phase2),
     },

@@ -1,0 +1,92 @@
+/** `findGap`. */
+import fc from "fast-check";
+import type { NodeSet } from "../../../../protocols/core/index.ts";
+import { generated } from "../../generated.ts";
+import { checkGap, type Witness } from "../../quorum-checks.ts";
+import {
+  family,
+  labels,
+  nearlyFull,
+  quorumLists,
+  triangle,
+  twoListExamples,
+  type Labels,
+} from "../../quorum-inputs.ts";
+import { firstDisjoint, sameMembers } from "../../quorums.ts";
+import { reference } from "./mutants.ts";
+import type { FastQuorumModule, Gap, Listed } from "./port.ts";
+
+interface Input extends Listed {
+  readonly family: number;
+}
+
+const union = (quorums: readonly NodeSet[]): NodeSet => [...new Set(quorums.flat())].sort((a, b) => a - b);
+
+const examples: readonly Input[] = [
+  { family: 0, phase1: triangle.slice(0, 1), classic: [[0]], fast: triangle.slice(1) },
+  { family: 0, phase1: [[0, 1]], classic: [], fast: [[1], [0]] },
+  // A classic and a fast quorum need not intersect, and neither need three fast quorums.
+  { family: 0, phase1: [[0, 1]], classic: [[0]], fast: [[1]] },
+  { family: 0, phase1: [[0, 1, 2]], classic: [], fast: triangle },
+  { family: 0, phase1: triangle, classic: [[0, 1, 2]], fast: triangle },
+  ...twoListExamples.flatMap(({ phase2, ...rest }) => {
+    const all = [union([...rest.phase1, ...phase2])];
+    const asClassic = { ...rest, classic: phase2, fast: all };
+    return phase2.length > 1 ? [asClassic] : [asClassic, { ...rest, classic: all, fast: phase2 }];
+  }),
+  // In long lists, only the three quorums at these indexes have no member in common.
+  ...(
+    [
+      [0, 0, 11],
+      [11, 10, 11],
+      [5, 3, 8],
+      [11, 0, 1],
+    ] as const
+  ).map(([asked, first, second], ids) => ({
+    family: ids,
+    phase1: nearlyFull({ [asked]: [0, 1] }),
+    classic: nearlyFull({}),
+    fast: nearlyFull({ [first]: [2, 3], [second]: [4, 5] }),
+  })),
+];
+
+const witnessOf = (gap: Gap | null, { phase1, classic, fast }: Listed): Witness | null =>
+  gap && [
+    { kind: "phase-1", quorum: gap.phase1, list: phase1 },
+    ...(gap.kind === "classic"
+      ? [{ kind: "classic", quorum: gap.classic, list: classic }]
+      : [gap.first, gap.second].map((quorum) => ({ kind: "fast", quorum, list: fast }))),
+  ];
+
+/** If there are gaps of both kinds, the answer counts against the kind that it is about. */
+function ruleOf(listed: Listed, answer: Gap | null): string {
+  const { phase1, classic, fast } = listed;
+  const hasFastGap = reference.findGap({ ...listed, classic: [] }) !== null;
+  const namesFast =
+    answer !== null && (answer.kind === "fast" || fast.some((one) => sameMembers(one, answer.classic)));
+  if (firstDisjoint(phase1, classic) !== null && !(hasFastGap && namesFast)) return "classic";
+  if (!hasFastGap) return "no gap";
+  return firstDisjoint(phase1, fast) === null ? "two fast" : "one fast";
+}
+
+export const lists = generated<FastQuorumModule, Input, Labels>({
+  labels,
+  examples,
+  inputs: fc.record({
+    family,
+    phase1: quorumLists(2, 3),
+    classic: quorumLists(2, 3),
+    fast: quorumLists(3, 4),
+  }),
+  count: 200,
+  faults: { findGap: "classic" },
+  play(module, input, trial, label) {
+    const listed = {
+      phase1: label.quorums(input.family, input.phase1),
+      classic: label.quorums(input.family, input.classic),
+      fast: label.quorums(input.family, input.fast),
+    };
+    const [answer, gap] = [module.findGap(listed), reference.findGap(listed)];
+    checkGap(trial, ruleOf(listed, answer), "findGap", witnessOf(answer, listed), witnessOf(gap, listed));
+  },
+});

@@ -1,0 +1,159 @@
+/** Inputs that the four exercises about quorums share: cluster sizes, quorum sizes, and lists of quorums. */
+import fc from "fast-check";
+import { nodes, type NodeId, type NodeSet, type Random } from "../../protocols/core/index.ts";
+import type { Run } from "./exercise.ts";
+import { generated } from "./generated.ts";
+import { range, type ByPhase } from "./quorums.ts";
+import type { Trial } from "./trial.ts";
+
+export interface Labels {
+  /** Adds a multiple of 12 to a count of 1,000 or more, so that halves, thirds and quarters are rounded as before. */
+  readonly count: (count: number) => number;
+  readonly node: (family: number, position: number) => NodeId;
+  readonly quorums: (family: number, quorums: readonly NodeSet[]) => readonly NodeSet[];
+}
+
+export function labels(random: Random): Labels {
+  const shift = 12 * random.integer(1, 50);
+  // Family 0 leaves positions as they are. The others have six ids each, in ascending order.
+  const families = [
+    [],
+    // As strings, "1" is a part of "10", which sorts before "2".
+    [1, 2, 9, 10, 11, 21],
+    // In a mask of 32 bits, 0, 32 and 64 collide, and so do 8 and 40.
+    [0, 8, 32, 40, 64, 226],
+    range(300 + shift, 306 + shift),
+  ];
+  const node = (family: number, position: number): NodeId => families[family]![position] ?? position;
+  return {
+    count: (count) => (count < 1_000 ? count : count + shift),
+    node,
+    quorums: (family, quorums) => quorums.map((quorum) => quorum.map((position) => node(family, position))),
+  };
+}
+
+export const family = fc.nat(3);
+
+export const clamp = (value: number, min: number, max: number): number => Math.min(max, Math.max(min, value));
+
+type Faults<Calls> = Readonly<Partial<Record<keyof Calls, string>>>;
+
+/** A suite on the number of nodes alone. */
+export const onCounts = <Calls extends object>(
+  faults: Faults<Calls>,
+  play: (module: Calls, count: number, trial: Trial) => void,
+): ((rule: string) => Run<Calls>) =>
+  generated<Calls, number, Labels>({
+    labels,
+    examples: [...range(1, 25), 100, 101, 226, 227, 228, 65_538, 65_539, 2_000_000, 2_000_001],
+    inputs: fc.integer({ min: 1, max: 5_000 }),
+    count: 15,
+    faults,
+    play: (module, count, trial, label) => play(module, label.count(count), trial),
+  });
+
+/** The smallest safe size for one kind of phase-2 quorum. */
+type Smallest = (count: number, phase1: number) => number;
+
+interface Sizing {
+  readonly count: number;
+  readonly phase1: number;
+  /** For each kind of phase-2 quorum, how far its size is above the smallest safe one. */
+  readonly slacks: readonly number[];
+}
+
+/**
+ * A suite on quorum sizes: all of them for up to `exhaustive` acceptors, and those around the limit of safety for more.
+ *
+ * @param play gets the size of phase 1, followed by one size for each of `kinds`.
+ */
+export function onSizes<Calls extends object>(
+  { faults, exhaustive, kinds }: { faults: Faults<Calls>; exhaustive: number; kinds: readonly Smallest[] },
+  play: (module: Calls, count: number, sizes: readonly [number, ...number[]], trial: Trial) => void,
+): (rule: string) => Run<Calls> {
+  const allSlacks = (count: number, phase1: number): readonly (readonly number[])[] =>
+    kinds.reduce<readonly (readonly number[])[]>(
+      (starts, smallest) =>
+        starts.flatMap((start) =>
+          range(1, count + 1).map((size) => [...start, size - smallest(count, phase1)]),
+        ),
+      [[]],
+    );
+  const sizings = fc.record({
+    count: fc.constantFrom(6, 7, 8, 9, 10, 11, 12, 13, 100, 226, 227, 1_000, 1_001),
+    position: fc.nat(10_000),
+    slacks: fc.tuple(...kinds.map(() => fc.constantFrom(0, -1, 0, -1, 1, -2, 5, 1_000))),
+  });
+  return generated<Calls, Sizing, Labels>({
+    labels,
+    examples: range(1, exhaustive + 1).flatMap((count) =>
+      range(1, count + 1).flatMap((phase1) =>
+        allSlacks(count, phase1).map((slacks) => ({ count, phase1, slacks })),
+      ),
+    ),
+    inputs: sizings.map(({ count, position, slacks }) => ({ count, phase1: 1 + (position % count), slacks })),
+    count: 50 + 70 * kinds.length,
+    faults,
+    play(module, { phase1, slacks, ...input }, trial, label) {
+      const count = label.count(input.count);
+      const sizes = kinds.map((smallest, nth) => clamp(smallest(count, phase1) + slacks[nth]!, 1, count));
+      play(module, count, [phase1, ...sizes], trial);
+    },
+  });
+}
+
+/** Lists of quorums over six positions, each quorum with at least `minSize` members. */
+export const quorumLists = (minSize: number, maxLength: number): fc.Arbitrary<readonly NodeSet[]> =>
+  fc.array(fc.subarray([...nodes(6)], { minLength: minSize }), { minLength: 1, maxLength });
+
+/** Twelve quorums over six positions. Each lacks one node, except those at the given indexes, which lack the given nodes. */
+export const nearlyFull = (lacking: Readonly<Record<number, NodeSet>>): readonly NodeSet[] =>
+  nodes(12).map((nth) => nodes(6).filter((node) => !(lacking[nth] ?? [nth % 6]).includes(node)));
+
+/** Nodes 0 and 1 block all of these quorums, but a greedy search starts with node 2, which is in most of them, and needs three. */
+export const greedyTrap: readonly NodeSet[] = [
+  [0, 2],
+  [0, 2, 3],
+  [0, 4],
+  [1, 2],
+  [1, 2, 3],
+  [1, 5],
+];
+
+/** Any two of these intersect, but no node is in all three. */
+export const triangle: readonly NodeSet[] = [
+  [0, 1],
+  [1, 2],
+  [0, 2],
+];
+
+export interface TwoLists extends ByPhase<readonly NodeSet[]> {
+  readonly family: number;
+}
+
+/** The rows and columns of a grid. The row of the cell `hole` has an outsider in its place, and so misses exactly one column. */
+function grid(height: number, width: number, hole: number | null): TwoLists {
+  const cells = nodes(height * width);
+  const row = (nth: number): NodeSet =>
+    range(nth * width, (nth + 1) * width)
+      .map((cell) => (cell === hole ? cells.length : cell))
+      .sort((a, b) => a - b);
+  const column = (nth: number): NodeSet => cells.filter((cell) => cell % width === nth);
+  return { family: 0, phase1: nodes(height).map(row), phase2: nodes(width).map(column) };
+}
+
+export const twoListExamples: readonly TwoLists[] = [
+  ...[1, 2, 3].flatMap((height) =>
+    [1, 2, 3].flatMap((width) => [null, ...nodes(height * width)].map((hole) => grid(height, width, hole))),
+  ),
+  { family: 0, phase1: [[0], [1]], phase2: [[0], [1]] },
+  { family: 0, phase1: triangle, phase2: triangle },
+  { family: 0, phase1: [], phase2: [[0]] },
+  { family: 0, phase1: [[0]], phase2: [] },
+  ...[1, 2].flatMap((ids) =>
+    nodes(5).flatMap((one) => nodes(5).map((other) => ({ family: ids, phase1: [[one]], phase2: [[other]] }))),
+  ),
+  // In long lists, the only disjoint pair is in a corner or in the middle.
+  ...[null, 0, 12, 71, 143, 155].map((hole) => grid(12, 13, hole)),
+  ...[null, 79].flatMap((hole) => [grid(40, 2, hole), grid(2, 40, hole)]),
+];

@@ -30,11 +30,11 @@ export interface PackedExercise {
 /** Every exercise, in the order of the lessons. Every list of exercises, wherever shown, comes from here. */
 const entries: CatalogueEntry[] = [
   entry("ballots", "Ballots", "00-welcome", 10, [], {
-    task: "compare ballots, make the next one, read one from text",
+    task: "compare ballots, pick the next one, and parse one from a string",
     load: () => import("./exercises/ballots/judge.ts"),
   }),
   entry("quorum", "Quorums", "01-bmc-meeting", 15, [], {
-    task: "majorities, what they tolerate, and groups that must meet",
+    task: "majorities, the crashes that they tolerate, and quorum intersection",
     load: () => import("./exercises/quorum/judge.ts"),
   }),
   entry("acceptor", "The acceptor", "02-single-decree", 25, ["ballots"], {
@@ -82,15 +82,15 @@ const entries: CatalogueEntry[] = [
     load: () => import("./exercises/lease/judge.ts"),
   }),
   entry("fast-quorum", "Fast quorums", "08-fast-paxos", 25, ["quorum"], {
-    task: "how large they must be, and which listed ones fail to meet",
+    task: "how large fast quorums must be, and which listed ones fail to intersect",
     load: () => import("./exercises/fast-quorum/judge.ts"),
   }),
   entry("fast-recovery", "After a collision", "08-fast-paxos", 30, ["fast-quorum", "proposer"], {
     task: "which vote may have been chosen, and what a coordinator may pick",
     load: () => import("./exercises/fast-recovery/judge.ts"),
   }),
-  entry("byzantine-quorum", "Quorums among liars", "09-byzantine", 20, ["quorum"], {
-    task: "how many nodes it takes when some of them lie, and whose word counts",
+  entry("byzantine-quorum", "Byzantine quorums", "09-byzantine", 20, ["quorum"], {
+    task: "how large quorums must be when nodes can lie, and how to count their votes",
     load: () => import("./exercises/byzantine-quorum/judge.ts"),
   }),
   entry("pbft-backup", "The backup", "09-byzantine", 35, ["byzantine-quorum"], {

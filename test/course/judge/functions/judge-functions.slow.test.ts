@@ -72,5 +72,5 @@ test("a kernel may run cells in a realm of its own", async () => {
   const text = "(count, steady, takeover) => ({ phase1: count - takeover, phase2: takeover + 1 })";
   const cheapest: unknown = runInNewContext(text);
   const { mistake } = await judged("flexible-quorum", { cheapest });
-  expect(mistake?.name).toBe("promises no sizes that are impossible");
+  expect(mistake?.name).toBe("returns null if no sizes reach the target");
 });

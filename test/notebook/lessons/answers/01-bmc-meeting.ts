@@ -51,7 +51,7 @@ export const cells: readonly EditableCell[] = [
     judgedBy: ["exercise-quorum-judged"],
     replace: "return a + b >= n; // ← is it?",
     praise: /mustMeet and mayBeMissing: right/,
-    untouched: /Not yet: groups that can be apart/,
+    untouched: /Not yet: recognises sizes whose quorums can be disjoint/,
     solution: "return a + b > n;",
     mistakes: [
       { code: "return a > n / 2 && b > n / 2;", seen: /mustMeet\(.*\) is false/ },
@@ -64,12 +64,12 @@ export const cells: readonly EditableCell[] = [
     judgedBy: ["exercise-quorum-judged"],
     replace: "return Math.floor(n / 2); // ← try it with 4",
     praise: /mustMeet and mayBeMissing: right/,
-    untouched: /Not yet: not more crashes than leave a majority/,
+    untouched: /Not yet: the tolerated crashes leave a majority/,
     solution: "return Math.floor((n - 1) / 2);",
     mistakes: [
       { code: "return Math.floor(n / 2) - 1;", seen: /mayBeMissing\(/ },
       { code: "return (n - 1) / 2;", seen: /mayBeMissing\(/ },
-      { code: "return Math.ceil(n / 2);", seen: /not more crashes than leave a majority[^]*mayBeMissing\(/ },
+      { code: "return Math.ceil(n / 2);", seen: /the tolerated crashes leave a majority[^]*mayBeMissing\(/ },
     ],
   },
 ];

@@ -6,12 +6,12 @@ export const cells: readonly EditableCell[] = [
     judgedBy: ["least-check"],
     replace: "return Math.ceil((3 * count) / 4); // ← fix me: what about phase1?",
     praise: /smallestFast: right/,
-    untouched: /that can be all/,
+    untouched: /have no member in common/,
     solution: "return Math.floor((2 * count - phase1) / 2) + 1;",
     mistakes: [
-      { code: "return Math.ceil((2 * count - phase1) / 2);", seen: /that can be all/ },
-      { code: "return count - phase1 + 1;", seen: /that can be all/ },
-      { code: "return count;", seen: /are enough/ },
+      { code: "return Math.ceil((2 * count - phase1) / 2);", seen: /have no member in common/ },
+      { code: "return count - phase1 + 1;", seen: /have no member in common/ },
+      { code: "return count;", seen: /are large enough/ },
     ],
   },
   {

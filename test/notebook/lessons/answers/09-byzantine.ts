@@ -23,7 +23,7 @@ export const cells: readonly EditableCell[] = [
     solution: "return Math.floor((count + faults) / 2) + 1;",
     mistakes: [
       { code: "return 2 * faults + 1;", seen: /need not share/ },
-      { code: "return count - faults;", seen: /not larger than needed/ },
+      { code: "return count - faults;", seen: /no larger than needed/ },
       { code: "return Math.ceil((count + faults) / 2);", seen: /need not share/ },
     ],
   },

@@ -11,10 +11,10 @@ export const cells: readonly EditableCell[] = [
       "const phase1 = count - takeover;\nconst phase2 = takeover + 1;\nreturn phase2 <= count - steady ? { phase1, phase2 } : null;",
     mistakes: [
       { code: "return { phase1: count - takeover, phase2: takeover + 1 };", seen: /there are no such sizes/ },
-      { code: "return { phase1: count, phase2: 1 };", seen: /answers \(phase1 \d+, phase2 1\)/ },
+      { code: "return { phase1: count, phase2: 1 };", seen: /returns \{ phase1: \d+, phase2: 1 \}/ },
       {
         code: "return { phase1: count - takeover, phase2: takeover };",
-        seen: /cheapest answers .* it should be/,
+        seen: /cheapest returns .* have no member in common/,
       },
     ],
   },

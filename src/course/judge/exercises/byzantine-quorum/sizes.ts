@@ -56,7 +56,7 @@ function playCluster(module: ByzantineQuorumModule, count: number, faults: numbe
     return;
   }
   const overlap = Math.max(0, 2 * awaited(size) - count);
-  const inconsistent = `${call} is ${size}, but two such quorums need not share more than ${overlap} of their nodes, and up to ${faults} may be faulty.`;
+  const inconsistent = `${call} is ${size}, but two such quorums need not share ${overlap === 0 ? "any node" : `more than ${overlap} of their nodes, and f is ${faults}`}.`;
   // It takes two correct nodes to disagree.
   const isSafe = checkSafety(
     trial,

@@ -1,4 +1,4 @@
-/** The part of this folder that needs no modules of Node, for pages. */
+/** The part of this folder that also runs in a browser. */
 export {
   fileLimits,
   LimitError,

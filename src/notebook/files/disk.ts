@@ -5,25 +5,25 @@ import { setTimeout as sleep } from "node:timers/promises";
 import writeFileAtomic from "write-file-atomic";
 
 /**
- * Replaces a file atomically: readers see the old text or the new one. Retries for a moment if another
- * program has locked it.
+ * Replaces a file atomically, so that readers see either the old contents or the new. Retries briefly if another
+ * program has locked the file.
  */
 export async function writeAtomically(path: string, text: string | Buffer): Promise<void> {
   await retryWhileLocked(() => writeFileAtomic(path, text));
 }
 
-/** Renames a file. Retries for a moment if another program has locked it. */
+/** Renames a file, retrying briefly if another program has locked it. */
 export async function moveFile(from: string, to: string): Promise<void> {
   await retryWhileLocked(() => rename(from, to));
 }
 
 /**
- * The errors on Windows while a virus scanner, OneDrive or an editor has locked a file. The same codes can
- * mean missing permissions, so the error of the last attempt is thrown.
+ * The error codes that Windows reports while a virus scanner, OneDrive or an editor holds a lock on a file. They can
+ * also mean missing permissions, so the error of the last attempt is rethrown.
  */
 const lockedCodes: ReadonlySet<string | undefined> = new Set(["EBUSY", "EPERM", "EACCES"]);
 
-/** The delay before each further attempt, in milliseconds; about a second in total. */
+/** The delay before each retry, in milliseconds; about a second in total. */
 const retryDelaysMs = [10, 20, 40, 80, 160, 300, 400] as const;
 
 /** Retries `work` for about a second while another program has locked the file. */
@@ -45,10 +45,8 @@ interface FolderOptions {
 }
 
 /**
- * Creates a folder and its missing parents.
- *
- * Node's `mkdir` with `recursive` never returns if an existing parent does not accept new folders, such as
- * `/proc` on Linux.
+ * Creates a folder and any missing parents. This avoids Node's recursive `mkdir`, which never returns if an existing
+ * parent does not allow new folders (`/proc` on Linux, for example).
  */
 export function makeFolder(path: string, options: FolderOptions = {}): void {
   const folder = resolve(path);
@@ -58,7 +56,7 @@ export function makeFolder(path: string, options: FolderOptions = {}): void {
   try {
     mkdirSync(folder, options);
   } catch (error) {
-    // Another process may have created it meanwhile.
+    // Another process may have created it in the meantime.
     if ((error as NodeJS.ErrnoException).code !== "EEXIST" || !isFolder(folder)) throw error;
   }
 }
@@ -68,8 +66,8 @@ function isFolder(path: string): boolean {
 }
 
 /**
- * Whether two absolute paths are equal. Node writes drive letters in upper case; editors and compilers on
- * Windows also write them in lower case.
+ * Compares two absolute paths, ignoring the case of a Windows drive letter: Node writes it in upper case, whereas
+ * editors and compilers may write it in lower case.
  */
 export function isSamePath(a: string, b: string): boolean {
   return withoutCaseOfDrive(a) === withoutCaseOfDrive(b);

@@ -3,8 +3,9 @@ import { registerHooks } from "node:module";
 let areInstalled = false;
 
 /**
- * Lets this thread import users' files from any folder: they find `paxoslab/...` where the package is not installed, and are
- * ES modules also where the nearest package.json says otherwise, as that of `npm init` does.
+ * Installs module hooks that let this thread import users' TypeScript files from any folder. Such a file can import
+ * `paxoslab/...` even where the package is not installed, and it is loaded as an ES module even if the nearest
+ * package.json says otherwise, as the one created by `npm init` does. Idempotent.
  */
 export function setImportRules(): void {
   if (areInstalled) return;

@@ -1,4 +1,4 @@
-/** The licence notices that have to accompany copies of other people's packages. */
+/** Collects the licence notices that must accompany copies of third-party packages. */
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 
@@ -10,15 +10,15 @@ interface Manifest {
 }
 
 /**
- * The notices of the installed packages to which these files belong, sorted by name. Each begins with a line such as
- * `preact 11.2.0: MIT`. Files outside of `node_modules` are ignored.
+ * Returns the licence notices of the installed packages that contain these files, sorted by package name. Each notice
+ * begins with a line such as `preact 11.2.0: MIT`. Files outside `node_modules` are ignored.
  */
 export function licenceNotices(files: Iterable<string>): string {
   const folders = new Set([...files].flatMap((file) => packageFolder.exec(file)?.[0] ?? []));
   return [...new Set([...folders].map(noticeOf))].sort().join(`\n\n${"-".repeat(72)}\n\n`);
 }
 
-/** The same notices as a comment of JavaScript or CSS, which may be placed inside an HTML element. */
+/** The same notices as a JavaScript or CSS comment that is safe to embed in an HTML element. */
 export function licenceComment(files: Iterable<string>): string {
   const notices = licenceNotices(files);
   return notices === "" ? "" : `/*!\n${notices.replaceAll("*/", "* /").replaceAll(/<(?=[/!])/g, "< ")}\n*/\n`;
@@ -36,7 +36,7 @@ function noticeOf(folder: string): string {
   );
   const texts = files.filter((file) => licenceFile.test(file)).map(read);
   if (texts.length === 0) {
-    // Such a package states its terms in its README, or only names them in its manifest.
+    // A package without a licence file states its terms in its README, or only names the licence in its manifest.
     if (author !== undefined) texts.push(`By ${typeof author === "string" ? author : author.name}`);
     const readme = files.find((file) => /^readme/i.test(file));
     texts.push(...(/^#+ *licen[cs]e[^]*/im.exec(readme === undefined ? "" : read(readme)) ?? []));

@@ -1,27 +1,33 @@
-/** The limits on the files that we read, as docs/limits.md states them. Pages use this module too, so it does no I/O. */
+/**
+ * The limits on the files that we read, as documented in docs/limits.md. This module does no I/O, because browser code
+ * uses it too.
+ */
 
 export interface FileLimit {
   /** The kind of file with its article, for messages. */
   readonly kind: string;
   readonly bytes: number;
-  /** Whether it may come from a pipe or a device. Files that we find ourselves may not, because a pipe can block forever. */
+  /**
+   * Whether the file may be a pipe or a device. This is only allowed for paths that the user names, because reading a
+   * pipe can block forever.
+   */
   readonly allowsPipes?: boolean;
-  /** The most values that it may hold as JSON, if that differs from {@link maxJsonValues}. */
+  /** The maximum number of JSON values in the file. Default: {@link maxJsonValues}. */
   readonly values?: number;
-  /** What to do about a file that is too large. */
+  /** What the user can do about a file that is too large. */
   readonly advice?: string;
 }
 
 const megabyte = 2 ** 20;
 
-/** The longest string that V8 can hold, 24 bytes short of 512 MB. */
+/** The maximum length of a string in V8, which is 24 bytes short of 512 MB. */
 const longestString = 512 * megabyte - 24;
 
 export const fileLimits = {
   text: { kind: "a text file", bytes: 16 * megabyte },
   source: { kind: "source code", bytes: 16 * megabyte, allowsPipes: true },
   module: { kind: "a module", bytes: longestString },
-  fetchedModule: { kind: "a module from a web address", bytes: 64 * megabyte },
+  fetchedModule: { kind: "a module imported by URL", bytes: 64 * megabyte },
   connection: { kind: "a connection file", bytes: megabyte, allowsPipes: true },
   certificate: { kind: "a certificate or key", bytes: megabyte, allowsPipes: true },
   notebook: {
@@ -30,7 +36,7 @@ export const fileLimits = {
     allowsPipes: true,
     advice: "clear its outputs, or keep its data in separate files",
   },
-  picture: { kind: "a picture", bytes: 64 * megabyte },
+  picture: { kind: "an image", bytes: 64 * megabyte },
   workFile: { kind: "a work file", bytes: longestString, allowsPipes: true },
   workFileInPage: {
     kind: "a work file in the browser",
@@ -42,17 +48,17 @@ export const fileLimits = {
   roster: { kind: "a roster", bytes: 16 * megabyte, allowsPipes: true },
   gradescopeList: { kind: "Gradescope's list of submissions", bytes: 32 * megabyte },
   searched: { kind: "a file that is searched for names", bytes: 32 * megabyte },
-  attachment: { kind: "a file of an exercise", bytes: 64 * megabyte },
+  attachment: { kind: "an exercise file", bytes: 64 * megabyte },
   report: { kind: "a grading report", bytes: longestString, allowsPipes: true, values: 50_000_000 },
-  evening: { kind: "a saved evening", bytes: 16 * megabyte, values: 2_000_000 },
+  evening: { kind: "a saved game", bytes: 16 * megabyte, values: 2_000_000 },
   savedRun: { kind: "a saved run", bytes: 64 * megabyte, allowsPipes: true },
-  // Node reads and writes less than 2 GB in one call.
+  // Node cannot read or write 2 GB or more in a single call.
   savedSearch: { kind: "a saved search", bytes: 2_047 * megabyte, allowsPipes: true },
   history: {
     kind: "a history",
     bytes: longestString,
     allowsPipes: true,
-    advice: "check a part of it, such as one key",
+    advice: "check only part of it, such as a single key",
   },
   sweep: { kind: "the result of an experiment", bytes: longestString, allowsPipes: true, values: 50_000_000 },
   line: { kind: "a line of standard input", bytes: 64 * megabyte },
@@ -62,16 +68,16 @@ export const fileLimits = {
 /** Recursive code, such as `JSON.stringify`, overflows the stack at a few thousand levels. */
 export const maxJsonDepth = 500;
 
-/** A parsed value can take twenty times the memory of its text, so the size of a file is not limit enough. */
+/** Parsed JSON can take twenty times as much memory as its text, so limiting the file size is not enough. */
 export const maxJsonValues = 20_000_000;
 
-/** Beyond this, a notebook takes long to open in a browser. */
+/** A notebook with more cells than this takes too long to open in a browser. */
 export const maxCellsInPage = 10_000;
 
-/** A file exceeds one of its limits. */
+/** Thrown when a file exceeds one of its limits. */
 export class LimitError extends RangeError {
   override readonly name = "LimitError";
-  /** The end of the message, which follows "FILE cannot be read:". */
+  /** The part of the message that follows "FILE cannot be read:". */
   readonly reason: string;
 
   constructor(path: string, reason: string) {
@@ -80,15 +86,27 @@ export class LimitError extends RangeError {
   }
 }
 
-/** Why reading failed, to follow "FILE cannot be read:". */
-export const reasonOf = (error: unknown): string =>
-  error instanceof LimitError ? error.reason : (error as Error).message;
+/** Describes why a read failed, as a clause that can follow "FILE cannot be read:". */
+export function reasonOf(error: unknown): string {
+  if (error instanceof LimitError) return error.reason;
+  return isNotFound(error) ? "file not found" : (error as Error).message;
+}
 
-/** A size in whole megabytes, rounded up. */
+/** Whether a file system error means that the path, or one of its parent folders, does not exist. */
+export function isNotFound(error: unknown): boolean {
+  const { code } = error as { readonly code?: unknown };
+  return code === "ENOENT" || code === "ENOTDIR";
+}
+
+/** Formats a size in whole megabytes, rounded up. */
 export const inMegabytes = (bytes: number): string =>
   `${Math.ceil(bytes / megabyte).toLocaleString("en")} MB`;
 
-/** @param size omitted for a stream, whose full size is unknown. */
+/**
+ * Creates the error for a file that exceeds its size limit.
+ *
+ * @param size omitted for a stream, whose full size is unknown.
+ */
 export function tooLarge(path: string, { kind, bytes, advice }: FileLimit, size?: number): LimitError {
   const limit = inMegabytes(bytes);
   const reason =
@@ -98,12 +116,15 @@ export function tooLarge(path: string, { kind, bytes, advice }: FileLimit, size?
   return new LimitError(path, advice === undefined ? reason : `${reason}; ${advice}`);
 }
 
-/** @throws LimitError */
+/** @throws LimitError if `size` exceeds the limit. */
 export function requireSize(path: string, size: number, limit: FileLimit): void {
   if (size > limit.bytes) throw tooLarge(path, limit, size);
 }
 
-/** @param things a plural, such as "cells". @throws LimitError */
+/**
+ * @param things what is counted, as a plural noun such as "cells".
+ * @throws LimitError if `count` exceeds `max`.
+ */
 export function requireCount(path: string, count: number, max: number, things: string): void {
   if (count <= max) return;
   const [found, limit] = [count, max].map((number) => number.toLocaleString("en"));
@@ -116,8 +137,8 @@ const [quote, backslash, comma, openList, closeList, openObject, closeObject] = 
 );
 
 /**
- * Checks the nesting and the number of values of a JSON text without building any of them. Syntax errors are left to the
- * parser.
+ * Checks the nesting depth and the number of values of a JSON document without parsing it. Syntax errors are left to
+ * the parser.
  *
  * @throws LimitError
  */
@@ -130,16 +151,13 @@ export function requireJsonLimits(path: string, text: string, { values = maxJson
     else if (code === comma || code === openList || code === openObject) {
       if (code !== comma && ++depth > maxJsonDepth) throw tooDeep(path);
       if (++count > values)
-        throw new LimitError(
-          path,
-          `it has more than ${values.toLocaleString("en")} values, which is the limit`,
-        );
+        throw new LimitError(path, `it exceeds the limit of ${values.toLocaleString("en")} values`);
     }
   }
 }
 
 export const tooDeep = (path: string): LimitError =>
-  new LimitError(path, `it is nested more than ${maxJsonDepth} levels deep, which is the limit`);
+  new LimitError(path, `it exceeds the limit of ${maxJsonDepth} levels of nesting`);
 
 /** The index of the quote that closes the string at `start`, or the length of the text if there is none. */
 function endOfString(text: string, start: number): number {
@@ -151,7 +169,7 @@ function endOfString(text: string, start: number): number {
   return text.length;
 }
 
-/** Whether arrays and objects are nested more than `levels` deep in a value. It recurses no further than that. */
+/** Whether `value` nests arrays and objects more than `levels` deep. Never recurses deeper than that itself. */
 export function isDeeperThan(levels: number, value: unknown): boolean {
   if (typeof value !== "object" || value === null) return false;
   return levels === 0 || Object.values(value).some((inner) => isDeeperThan(levels - 1, inner));

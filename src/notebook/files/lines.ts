@@ -1,9 +1,9 @@
 import { fileLimits, inMegabytes, LimitError } from "./limits.ts";
 
 /**
- * The lines of a stream in UTF-8, without their line breaks. Unlike `node:readline`, it does not collect an endless line.
+ * Yields the lines of a UTF-8 stream without their line breaks. Unlike `node:readline`, it limits the length of a line.
  *
- * @param name names the stream in the error.
+ * @param name the name of the stream in error messages.
  * @throws LimitError
  */
 export async function* linesOf(stream: AsyncIterable<Uint8Array>, name: string): AsyncGenerator<string> {
@@ -14,7 +14,7 @@ export async function* linesOf(stream: AsyncIterable<Uint8Array>, name: string):
     const [first = "", ...others] = decoder.decode(chunk, { stream: true }).split("\n");
     unfinished += first;
     if (unfinished.length > max)
-      throw new LimitError(name, `it has a line of more than ${inMegabytes(max)}, which is the limit`);
+      throw new LimitError(name, `one of its lines exceeds the limit of ${inMegabytes(max)}`);
     for (const next of others) {
       yield unfinished.replace(/\r$/, "");
       unfinished = next;

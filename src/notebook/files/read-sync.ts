@@ -1,25 +1,41 @@
-/** Reads regular files within their limits. It imports little, because the process of the cells loads it at its start. */
+/**
+ * Reads regular files synchronously, within their limits. The kernel loads this module at startup, so it has few
+ * imports.
+ */
 import { readFileSync, statSync, type Stats } from "node:fs";
-import { fileLimits, LimitError, requireSize, type FileLimit } from "./limits.ts";
+import { notFoundMessage } from "../../text/index.ts";
+import { fileLimits, isNotFound, LimitError, requireSize, type FileLimit } from "./limits.ts";
 import { decodeText, withUnixLineEnds } from "./text.ts";
 
-/** @throws LimitError, or the error of the file system. */
+/** @throws LimitError, or the file system's error. */
 export function readBytesSync(path: string, limit: FileLimit): Buffer {
-  checkedSize(path, statSync(path), { ...limit, allowsPipes: false });
-  return readFileSync(path);
+  try {
+    checkedSize(path, statSync(path), { ...limit, allowsPipes: false });
+    return readFileSync(path);
+  } catch (error) {
+    throw withNotFoundMessage(path, error);
+  }
 }
 
-/** Reads a text file in the encoding of its editor, with `\n` as line breaks. */
+/** Gives the error for a missing file our standard wording. It keeps its `code`, which callers test. */
+export function withNotFoundMessage(path: string, error: unknown): unknown {
+  if (isNotFound(error)) (error as Error).message = notFoundMessage("File", path);
+  return error;
+}
+
+/** Reads a text file, detecting its encoding and normalising line breaks to `\n`. */
 export function readTextSync(path: string): string {
   return withUnixLineEnds(decodeText(readBytesSync(path, fileLimits.text)).text);
 }
 
-/** Reads a module or a manifest as Node does: in UTF-8, and otherwise unchanged. */
+/** Reads a module or a package.json as Node does: as UTF-8, without any normalisation. */
 export const readModule = (path: string): string => readBytesSync(path, fileLimits.module).toString();
 
 /**
- * The size of a regular file, and 0 for anything else. Reading a folder fails later, with the system's own error.
+ * Checks a file's type and size against the limit.
  *
+ * @returns the size of a regular file, or 0 for anything else. Reading a folder fails later, with the system's own
+ * error.
  * @throws LimitError
  */
 export function checkedSize(path: string, found: Stats, limit: FileLimit): number {

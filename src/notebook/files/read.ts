@@ -1,20 +1,24 @@
-/** Every file that a user can choose or change is read here or in read-sync.ts, so that none is read beyond its limit. */
+/** Every file that a user can choose or edit is read through this module or read-sync.ts, which enforce its limits. */
 import { open, stat, type FileHandle } from "node:fs/promises";
 import { retryWhileLocked } from "./disk.ts";
 import { fileLimits, requireJsonLimits, tooLarge, type FileLimit } from "./limits.ts";
-import { checkedSize } from "./read-sync.ts";
+import { checkedSize, withNotFoundMessage } from "./read-sync.ts";
 import { decodeText, withUnixLineEnds } from "./text.ts";
 
 /**
- * Reads a text file in the encoding of its editor, with `\n` as line breaks.
+ * Reads a text file, detecting its encoding and normalising line breaks to `\n`.
  *
- * @throws LimitError, or the error of the file system.
+ * @throws LimitError, or the file system's error.
  */
 export async function readText(path: string, limit: FileLimit = fileLimits.text): Promise<string> {
   return withUnixLineEnds(decodeText(await readBytes(path, limit)).text);
 }
 
-/** Reads a text, and checks that it is safe to parse as JSON. @throws LimitError, or the error of the file system. */
+/**
+ * Reads a text file and checks that it is safe to parse as JSON.
+ *
+ * @throws LimitError, or the file system's error.
+ */
 export async function readJsonText(path: string, limit: FileLimit = fileLimits.text): Promise<string> {
   const text = await readText(path, limit);
   requireJsonLimits(path, text, limit);
@@ -22,20 +26,25 @@ export async function readJsonText(path: string, limit: FileLimit = fileLimits.t
 }
 
 /**
- * Reads a file, unless it exceeds the limit. Retries for a moment if another program has locked it.
+ * Reads a file unless it exceeds the limit. Retries briefly if another program has locked it.
  *
- * @param checkStart receives the first bytes, and may throw so that a large file of the wrong kind is read no further.
- * @throws LimitError, or the error of the file system.
+ * @param checkStart receives the first bytes, and may throw to avoid reading the rest of a large file of the wrong
+ * type.
+ * @throws LimitError, or the file system's error.
  */
 export async function readBytes(
   path: string,
   limit: FileLimit,
   checkStart?: (start: Buffer) => void,
 ): Promise<Buffer> {
-  // Before opening it, because opening a pipe waits for a writer.
-  const size = checkedSize(path, await retryWhileLocked(() => stat(path)), limit);
+  // Check before opening, because opening a pipe blocks until there is a writer.
+  const stats = await retryWhileLocked(() => stat(path)).catch((error: unknown) => {
+    throw withNotFoundMessage(path, error);
+  });
+  const size = checkedSize(path, stats, limit);
   await using file = await retryWhileLocked(() => open(path));
-  // One byte more than the size reveals the end. A pipe has no size and a file may grow, so the bytes are counted too.
+  // The extra byte lets us detect the end of the file. A pipe has no size and a file may grow, so we also count the
+  // bytes as we read them.
   let buffer = Buffer.allocUnsafe(size + 1);
   let length = 0;
   if (checkStart !== undefined) {

@@ -1,6 +1,6 @@
-/** Runs tasks one after the other. A task without one before it starts synchronously. */
+/** Runs tasks one at a time, in order. If the queue is idle, a task starts synchronously. */
 export class SerialQueue {
-  /** Resolves when the last task has ended. */
+  /** Resolves when the last queued task has settled; undefined while the queue is idle. */
   #end: Promise<void> | undefined;
 
   get isIdle(): boolean {

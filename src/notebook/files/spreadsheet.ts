@@ -4,16 +4,17 @@ type Cell = string | number | boolean | null | undefined;
 type Cells = Readonly<Record<string, Cell>>;
 
 /**
- * Rows as CSV. Texts come from people whom nobody need trust: no spreadsheet computes them.
+ * Formats records as CSV. The strings may be untrusted, so anything that a spreadsheet would evaluate as a formula is
+ * escaped (CSV injection).
  *
- * @param columns their names, in order: they become the first row.
+ * @param columns the column names, in order, which form the header row.
  */
 export function csvOf(rows: readonly Cells[], columns: readonly string[]): string {
   const cells = rows.map((row) => columns.map((column) => row[column]));
   return csvTable([columns, ...cells]);
 }
 
-/** Rows as CSV, without names for the columns. */
+/** Formats rows as CSV without adding a header row. */
 export const csvTable = (rows: readonly (readonly Cell[])[]): string =>
   `${Papa.unparse(
     rows.map((row) => row.map(asText)),
@@ -21,11 +22,11 @@ export const csvTable = (rows: readonly (readonly Cell[])[]): string =>
   )}\n`;
 
 /**
- * What a spreadsheet would compute, also after blanks. Some take the wide signs of East Asian keyboards. Where a comma is
- * the decimal sign, spreadsheets begin a cell after each semicolon, also within a text.
+ * Matches the start of a formula, which may follow white space or use the full-width signs of East Asian keyboards. In
+ * locales with a decimal comma, spreadsheets start a new cell at every semicolon, even inside a string.
  */
 const formulas = /(?<=(?:^|[;\t\r\n])\s*)(?=[=+\-@＝＋－＠])/gu;
 
-/** An apostrophe makes a text of a formula. */
+/** A leading apostrophe makes a spreadsheet treat a formula as plain text. */
 const asText = (cell: Cell): Cell =>
   typeof cell === "string" ? cell.replaceAll(formulas, "'").replace(/^(?=[\t\r])/, "'") : cell;

@@ -2,11 +2,11 @@ import { createHash } from "node:crypto";
 export interface Decoded {
   readonly text: string;
   readonly encoding: "utf-8" | "utf-16le" | "utf-16be" | "windows-1252";
-  /** Some characters could not be decoded and are replaced by `\uFFFD`. */
+  /** Set if some characters could not be decoded and were replaced by `\uFFFD`. */
   readonly isDamaged?: true;
 }
 
-/** Decodes a text file in the encodings of common spreadsheets and editors, without its byte order mark. */
+/** Decodes a text file in any encoding that common editors and spreadsheets write, and strips the byte order mark. */
 export function decodeText(bytes: Uint8Array): Decoded {
   const wide = byteOrderMarkOf(bytes) ?? unmarkedUtf16(bytes);
   if (wide !== null) return { text: new TextDecoder(wide).decode(bytes), encoding: wide };
@@ -17,7 +17,7 @@ export function decodeText(bytes: Uint8Array): Decoded {
   }
 }
 
-/** A sentence about the encoding for the author or reader of the file; null for plain UTF-8. */
+/** Returns a note for the user about an unusual encoding, or null for valid UTF-8. */
 export function decodingNote({ encoding, isDamaged }: Decoded, file: string): string | null {
   if (isDamaged === true) return `${file} has characters that cannot be read.`;
   if (encoding === "utf-8") return null;
@@ -38,23 +38,23 @@ const sampleBytes = 4_096;
 const controls = /[^\P{Cc}\t\n\v\f\r]/u;
 
 /**
- * In UTF-16, one byte of each Latin letter, space and line break is zero, in texts of every script. Other
- * encodings contain no zeros.
+ * Detects UTF-16 without a byte order mark. One byte of each Latin letter, space and line break is zero in UTF-16, so
+ * text in any script contains zeros, whereas text in the other encodings contains none.
  */
 function unmarkedUtf16(bytes: Uint8Array): "utf-16le" | "utf-16be" | null {
   const sample = bytes.subarray(0, Math.min(sampleBytes, bytes.length - (bytes.length % 2)));
   if (!sample.includes(0)) return null;
   const zerosAt = (parity: number): number =>
     sample.reduce((count, byte, place) => count + Number(byte === 0 && place % 2 === parity), 0);
-  // A few zeros in a long text are damage.
+  // A few zeros in a long file indicate corruption rather than UTF-16.
   if (Math.max(zerosAt(0), zerosAt(1)) * 50 < sample.length) return null;
   const encoding = zerosAt(1) > zerosAt(0) ? "utf-16le" : "utf-16be";
   const text = new TextDecoder(encoding).decode(sample);
-  // The sample may end within a surrogate pair.
+  // The sample may end in the middle of a surrogate pair.
   return controls.test(text) || text.slice(0, -1).includes("\uFFFD") ? null : encoding;
 }
 
-/** Decides whether invalid bytes mean damage or another encoding: mostly valid UTF-8 is damaged UTF-8. */
+/** Decodes bytes that are not valid UTF-8: as corrupt UTF-8 if they are mostly valid, and otherwise as Windows-1252. */
 function decodeInvalidUtf8(bytes: Uint8Array): Decoded {
   const text = new TextDecoder("utf-8").decode(bytes);
   const broken = text.match(/\uFFFD/g)?.length ?? 0;
@@ -64,11 +64,11 @@ function decodeInvalidUtf8(bytes: Uint8Array): Decoded {
   return { text: new TextDecoder("windows-1252").decode(bytes), encoding: "windows-1252" };
 }
 
-/** Replaces the line breaks `\r\n` of Windows by `\n`. */
+/** Converts Windows line breaks (`\r\n`) to `\n`. */
 export function withUnixLineEnds(text: string): string {
   return text.replaceAll("\r\n", "\n");
 }
 
-/** The SHA-256 of a text, in hexadecimal digits; the same on Windows, which ends lines in another way. */
+/** The SHA-256 of a string in hex. Line breaks are normalised first, so that the digest is the same on Windows. */
 export const textDigest = (text: string): string =>
   createHash("sha256").update(withUnixLineEnds(text)).digest("hex");

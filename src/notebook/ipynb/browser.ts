@@ -1,4 +1,4 @@
-/** The part of this folder that needs no modules of Node, for pages. */
+/** The part of this folder that also runs in a browser. */
 export { createMarkdown, type Heading, highlightCode, slugger, titlesIn } from "./markdown.ts";
 export { wholeMinutes, studyMinutes, type StudiedCell } from "./study-time.ts";
 export {

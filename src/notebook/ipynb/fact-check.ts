@@ -1,23 +1,28 @@
+/**
+ * Checks that the numbers and names in a lesson's prose match what its code computes. The prose is annotated with fact
+ * comments (see {@link factsIn}), whose expressions are evaluated in the kernel that runs the lesson.
+ */
+
 import type { Kernel } from "../kernel/client/index.ts";
 import { namesOf } from "../kernel/service/names.ts";
 import { isObject, type Notebook } from "./types.ts";
 import { type Fact, factsIn, plainText } from "./lesson.ts";
 
 /**
- * Compares words with the value that they speak of. A number must be the last one in the words, as exact as it is written
- * there. Names must stand there in their order, without others beside them.
+ * Compares the prose of a fact with the value of its expression. A number must be the last one in the prose, and must
+ * match to the precision with which it is written. Names must appear in order, and not as part of a longer list.
  *
- * @returns what is wrong, as the end of a sentence that begins with the words; null if they agree.
+ * @returns the mismatch, as the end of a sentence that begins with "The words …", or null if they agree.
  */
 export function disagreement(words: string, value: unknown): string | null {
   if (value === true) return null;
-  if (words === "") return "are missing: the comment must follow them in the same line";
+  if (words === "") return "are missing: the comment must follow them on the same line";
   const values: readonly unknown[] = Array.isArray(value) ? value : [value];
   const isOf = (type: string): boolean => values.length > 0 && values.every((one) => typeof one === type);
   const agree = isOf("number")
     ? numbersAgree(words, values as readonly number[])
     : isOf("string") && namesAgree(words, values as readonly string[]);
-  return agree ? null : `do not say ${JSON.stringify(value)}`;
+  return agree ? null : `do not match ${JSON.stringify(value)}`;
 }
 
 function numbersAgree(words: string, values: readonly number[]): boolean {
@@ -25,10 +30,10 @@ function numbersAgree(words: string, values: readonly number[]): boolean {
   return written.length === values.length && written.every((one, nth) => roundsTo(values[nth]!, one));
 }
 
-/** A number in a text, in digits or spelled out. */
+/** A number in prose, written in digits or spelled out. */
 export interface WrittenNumber {
   readonly number: number;
-  /** The place value of its last digit: 0.1 for `6.7`. A number that is spelled out is exact, and has 0. */
+  /** The place value of its last digit: 0.1 for `6.7`. It is 0 for a spelled-out number, which must match exactly. */
   readonly unit: number;
   /** Its position in the text. */
   readonly index: number;
@@ -43,12 +48,12 @@ export function numbersIn(words: string): readonly WrittenNumber[] {
   });
 }
 
-/** Whether the value equals the written number when it is rounded to as many digits. */
+/** Whether `value` equals the written number when rounded to the same precision. */
 export const roundsTo = (value: number, { number, unit }: WrittenNumber): boolean =>
   Math.abs(number - value) <= unit / 2 + 1e-9;
 
 const small = "zero one two three four five six seven eight nine ten eleven twelve".split(" ");
-/** The numbers that a text may write as words. */
+/** The numbers that may be spelled out. */
 const spelledOut: Readonly<Record<string, number>> = {
   ...Object.fromEntries(small.map((word, number) => [word, number])),
   twenty: 20,
@@ -58,13 +63,13 @@ const spelledOut: Readonly<Record<string, number>> = {
   thousand: 1000,
 };
 
-/** `1,013`, `0.5`, `−3` or `seven`, and not the 2 of `S2`. */
+/** Matches `1,013`, `0.5`, `−3` or `seven`, but not the 2 in `S2`. */
 const written = new RegExp(
   String.raw`(?<![\p{L}\p{N}.,])(?:[-−]?\d{1,3}(?:[,\u00a0\u202f]\d{2,3})+(?:\.\d+)?|[-−]?\d+(?:\.\d+)?|(?:${Object.keys(spelledOut).join("|")})(?![\p{L}-]))`,
   "giu",
 );
 
-/** Searches from the end, since the words next to the comment are meant. */
+/** Searches backwards, because a fact comment refers to the words just before it. */
 function namesAgree(words: string, names: readonly string[]): boolean {
   let end = words.length;
   for (const name of names.toReversed()) {
@@ -78,11 +83,11 @@ function namesAgree(words: string, names: readonly string[]): boolean {
   return !oneMoreBefore.test(words.slice(0, end));
 }
 
-/** The words list another name: `Kurla, Bandra and Dadar` do not say Kurla alone. */
+/** These match a neighbouring name in a list, so that `Kurla, Bandra and Dadar` does not pass for Kurla alone. */
 const oneMoreAfter = /^(?:, and|, or|,| and| or) \p{Lu}/u;
 const oneMoreBefore = /\p{Lu}[\p{L}\p{N}-]*(?:, and|, or|,| and| or) $/u;
 
-/** Where the name stands last as a whole word, with a small or a capital letter; -1 if nowhere. */
+/** The index of the last occurrence of `name` as a whole word, ignoring case, or -1. */
 function lastIndexOfWord(name: string, words: string): number {
   const [text, wanted] = [words.toLowerCase(), name.toLowerCase()];
   if (wanted === "") return -1;
@@ -94,15 +99,15 @@ function lastIndexOfWord(name: string, words: string): number {
   return place;
 }
 
-/** Words that do not agree with the run that they speak of. */
+/** A fact whose prose does not match the value that the lesson computed. */
 export interface FalseFact {
-  /** The cell's id, or its place if it has none. */
+  /** The cell's id, or its 1-based position if it has no id. */
   readonly cell: string;
-  /** What is wrong, in a sentence. */
+  /** The message that describes the mismatch. */
   readonly sentence: string;
 }
 
-/** Asks the kernel for the values that the texts of a lesson speak of, while and after the lesson runs. */
+/** Evaluates a lesson's facts in the kernel, during and after the run, and collects those that are false. */
 export class FactCheck {
   readonly untrue: FalseFact[] = [];
   readonly #notebook: Notebook;
@@ -117,7 +122,7 @@ export class FactCheck {
     this.#waiting = factsIn(notebook);
   }
 
-  /** Before a cell gives a name another value, the facts are asked that mean the value it has now. */
+  /** Checks the facts that depend on the current value of a variable which the next cell is about to redeclare. */
   async beforeCell(kernel: Kernel, cell: number): Promise<void> {
     await this.#ask(kernel, (fact) =>
       [...this.#declarations[cell]!].some(
@@ -130,7 +135,9 @@ export class FactCheck {
     await this.#ask(kernel, () => true);
   }
 
-  /** Of several cells that declare a name, a text means the last one above it, or else the first one below. */
+  /**
+   * The cell whose declaration of `name` a fact refers to: the nearest one above the fact, or else the first one below.
+   */
   #cellMeant({ cell }: Fact, name: string): number {
     const declare = (names: ReadonlySet<string>): boolean => names.has(name);
     const above = this.#declarations.slice(0, cell).findLastIndex(declare);
@@ -142,7 +149,7 @@ export class FactCheck {
     if (due.length === 0) return;
     this.#waiting = this.#waiting.filter((fact) => !due.includes(fact));
     const declared = new Set(this.#declarations.flatMap((names) => [...names]));
-    // Facts with the same expression share one answer.
+    // Facts with the same expression are evaluated only once.
     const keyOf = (fact: Fact): number => due.findIndex(({ expression }) => expression === fact.expression);
     const expressions = due.map((fact) => [keyOf(fact), jsonExpressionOf(fact, declared)] as const);
     const reply = await kernel.request("shell", "execute_request", {
@@ -163,13 +170,13 @@ export class FactCheck {
   }
 }
 
-/** The values that a cell declares for later cells, and does not only import. */
+/** The names of the values that a cell declares, excluding imports and types. */
 function namesDeclaredIn(source: string): ReadonlySet<string> {
   const values = [...namesOf(source).declared].filter(([, kind]) => kind !== "import" && kind !== "type");
   return new Set(values.map(([name]) => name));
 }
 
-/** What facts may use without an import, unless the lesson has such a name itself. */
+/** The functions that facts may use without importing them, unless the lesson declares the same name. */
 const helpers: Readonly<Record<string, string>> = {
   countMessages: "paxoslab/scenarios",
   decidedAt: "paxoslab/sim",
@@ -183,7 +190,7 @@ const helpers: Readonly<Record<string, string>> = {
 const mentions = ({ expression }: Fact, name: string): boolean =>
   new RegExp(`(?<![\\w$.])${name.replaceAll("$", String.raw`\$`)}(?![\\w$])`).test(expression);
 
-/** An expression that shows its value as JSON. */
+/** Wraps a fact's expression so that the kernel returns its value as JSON. */
 function jsonExpressionOf(fact: Fact, declared: ReadonlySet<string>): string {
   const [, own = "", expression = ""] = /^((?:\s*import\s[^;]*;)*)([^]*)$/.exec(fact.expression) ?? [];
   const needed = Object.entries(helpers).filter(
@@ -200,7 +207,7 @@ function problemOf({ words, expression }: Fact, answer: unknown): string | null 
   const { status, ename, evalue, data } = isObject(answer) ? answer : {};
   const said = words === "" ? "The words" : `The words "${words}"`;
   if (status === "error")
-    return `${said} cannot be checked: ${expression} gives ${String(ename)}: ${String(evalue)}.`;
+    return `${said} cannot be checked: ${expression} throws ${String(ename)}: ${String(evalue)}.`;
   const json = isObject(data) ? data["application/json"] : undefined;
   if (!Array.isArray(json)) return `${said} cannot be checked: this kernel does not evaluate ${expression}.`;
   const problem = disagreement(words, json[0]);

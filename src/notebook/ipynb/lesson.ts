@@ -1,19 +1,20 @@
-// What a lesson has beyond a notebook: facts in its texts, translations, and results that wait for a run. The browser uses it, too.
+// The features that a lesson adds to a plain notebook: checked facts in its prose, translations, and outputs that are
+// hidden until the cell is run. This module also runs in the browser.
 import { textDigest } from "../files/text.ts";
 import { isObject, type Cell, type Notebook, type Output } from "./types.ts";
 
-/** What a text says of a run, and the expression whose value it must agree with. */
+/** A claim in a lesson's prose, paired with the expression whose value it must match. */
 export interface Fact {
-  /** The cell's place in the notebook. */
+  /** The index of the cell in the notebook. */
   readonly cell: number;
   readonly expression: string;
-  /** From the comment before, or from the beginning of the paragraph, list item or table cell. */
+  /** The prose before the comment, starting at the previous comment or at the paragraph, list item or table cell. */
   readonly words: string;
 }
 
 /**
- * The facts of a lesson's texts: `Kurla decides after 513 ms<!-- fact: decidedAt(evening.trace) -->.`
- * `fact: @time = …` gives an expression a name, and `fact: @time` repeats it anywhere in the lesson.
+ * Extracts the fact comments from a lesson's Markdown, such as `Kurla decides after 513 ms<!-- fact:
+ * decidedAt(run.trace) -->.` `fact: @time = …` names an expression, and `fact: @time` reuses it anywhere in the lesson.
  */
 export function factsIn({ cells }: Notebook): readonly Fact[] {
   const found = cells.flatMap(({ cell_type: type, source }, cell) => {
@@ -21,7 +22,7 @@ export function factsIn({ cells }: Notebook): readonly Fact[] {
     return [...source.matchAll(comment)].map(({ index, groups }) => ({
       cell,
       name: groups!["name"],
-      // A table needs the backslash, and TypeScript has no such sign.
+      // Inside a Markdown table, `|` has to be escaped.
       expression: groups!["expression"]!.replaceAll(String.raw`\|`, "|").trim(),
       words: plainText(textBeforeComment(source.slice(0, index).replace(lastComments, ""))).replace(
         /^[,.;:)\s]+/,
@@ -37,12 +38,12 @@ export function factsIn({ cells }: Notebook): readonly Fact[] {
   }));
 }
 
-/** The text as people read it. */
+/** Removes the fact comments from Markdown. */
 export const withoutFacts = (source: string): string => source.replaceAll(comment, "");
 
 const comment = /<!--\s*fact:(?:\s*(?<name>@\w+) =)?(?<expression>[^]*?)-->/g;
 
-/** Comments in a row speak of the same words. */
+/** Matches the comments at the end of a string. Consecutive comments refer to the same prose. */
 const lastComments = /(?:<!--(?:(?!-->)[^])*-->\**)+$/;
 
 function textBeforeComment(text: string): string {
@@ -51,10 +52,10 @@ function textBeforeComment(text: string): string {
   return text.split(begins).at(-1)!;
 }
 
-/** An earlier comment, an empty line, the mark of a list item or a heading. */
+/** Matches where the prose of a fact begins: an earlier comment, a blank line, a list marker or a heading marker. */
 const beginsPart = /-->|\n[ \t]*\n|^[ \t>]*(?:[-*+]|\d+[.)]|#+)[ \t]/m;
 
-/** Without links' addresses, HTML and the marks of Markdown. */
+/** Strips link targets, HTML tags and Markdown markup. */
 export const plainText = (markdown: string): string =>
   markdown
     .replaceAll(/\]\([^)]*\)|<[^>]*>|[*_`[\]\\]/g, "")
@@ -62,9 +63,9 @@ export const plainText = (markdown: string): string =>
     .trim();
 
 /**
- * A lesson as learners get it: without the facts that its texts are checked by. The course's own lessons, marked with
- * `resultsAfterRun`, lose their stored results, too: each comes when the learner runs the cell. Only a game stands open from
- * the beginning. Other notebooks keep theirs.
+ * Prepares a lesson for learners by removing its fact comments. The built-in lessons, which are marked with
+ * `resultsAfterRun`, also lose their stored outputs, so that each result appears only when the learner runs the cell;
+ * games are the exception, and are playable from the start. Other notebooks keep their outputs.
  */
 export function asTaught(lesson: Notebook): Notebook {
   const { paxoslab, ...metadata } = lesson.metadata;
@@ -80,10 +81,16 @@ function cellAsTaught(cell: Cell, comesAfterRun: boolean): Cell {
   return cell.cell_type === "markdown" ? { ...cell, source: withoutFacts(cell.source) } : cell;
 }
 
-/** The data of a run in which the learner decides, as JSON without “<”. Programs that do not know them show the picture beside them. */
+/**
+ * The MIME type of a game (an interactive run), whose data is JSON with “<” escaped. Frontends that do not know the
+ * type show the image in the same bundle.
+ */
 export const gameType = "application/vnd.paxoslab.game";
 
-/** The lab's page draws the player from its data. Jupyter needs the script that comes with a run of the cell. */
+/**
+ * Keeps a game's data, from which the lab renders the player. In Jupyter, the cell must be run to load the player's
+ * script.
+ */
 function openGame(output: Output): readonly Output[] {
   const game = "data" in output ? output.data[gameType] : undefined;
   if (typeof game !== "string") return [];
@@ -91,26 +98,28 @@ function openGame(output: Output): readonly Output[] {
   return [{ output_type: "display_data", data: { "text/html": html }, metadata: {} }];
 }
 
-/** A text in another language, and the digest of the English text that it was made from. */
+/** The translation of a cell. `of` is the digest of the English source from which it was made. */
 export interface Translated {
   readonly of: string;
   readonly text: string;
 }
 
-/** The texts of a lesson in another language, by the id of the cell. */
+/** The translated cells of a lesson, by cell id. */
 export type Translation = ReadonlyMap<string, Translated>;
 
-/** Names an English text in a file of translations. */
+/** The digest that identifies a version of an English cell in a translation file. */
 export const digestForTranslation = (english: string): string =>
   textDigest(withoutFacts(english).trim()).slice(0, 8);
 
-/** The text in the other language; undefined if there is none, or if the English text has changed since. */
+/**
+ * Looks up the translation of a cell. Returns undefined if there is none, or if the English source has changed since.
+ */
 export function translated(translation: Translation, id: string, english: string): string | undefined {
   const found = translation.get(id);
   return found?.of === digestForTranslation(english) ? found.text : undefined;
 }
 
-/** The notebook with all texts that the translation has. */
+/** Replaces the source of every Markdown cell that has an up-to-date translation. */
 export function inOtherLanguage(notebook: Notebook, translation: Translation): Notebook {
   const cells = notebook.cells.map((cell) => {
     const text =

@@ -3,10 +3,10 @@ import { fileLimits, inMegabytes, LimitError, maxJsonValues, requireCount } from
 const maxCells = 100_000;
 
 /**
- * Checks that a notebook stays within the limits when it is saved. Jupyter's layout indents every value and stores every line
- * of a text as a value of its own, so a compact file can grow a hundredfold.
+ * Checks that a notebook will still be within the limits after it is saved. Jupyter's layout indents every value and
+ * stores each line of a string as a separate value, so a compact file can grow a hundredfold.
  *
- * @param notebook as parsed from JSON, with its nesting already checked.
+ * @param notebook the parsed JSON, whose nesting depth has already been checked.
  * @throws LimitError
  */
 export function requireWritable(path: string, notebook: unknown, cells: number): void {
@@ -20,10 +20,7 @@ export function requireWritable(path: string, notebook: unknown, cells: number):
       values > maxJsonValues
         ? `${maxJsonValues.toLocaleString("en")} lines`
         : inMegabytes(fileLimits.notebook.bytes);
-    throw new LimitError(
-      path,
-      `saved in Jupyter's layout, it would have more than ${limit}, which is the limit`,
-    );
+    throw new LimitError(path, `saved in Jupyter's layout, it would exceed the limit of ${limit}`);
   };
   const add = (value: unknown, depth: number): void => {
     if (typeof value === "string") {

@@ -34,11 +34,10 @@ export interface MarkdownRenderer {
 }
 
 /**
- * Renders the Markdown of notebooks: CommonMark, tables, TeX between dollar signs, HTML, highlighted code,
- * and links at headings. Runs in Node and in browsers; needs the styles of KaTeX and of the page.
+ * Creates a renderer for notebook Markdown: CommonMark, tables, TeX between dollar signs, HTML, highlighted code and
+ * heading anchors. It runs in Node and in browsers, and its output needs KaTeX's style sheet as well as the page's.
  *
- * @param sanitize sanitizes HTML. Formulas are inserted afterwards, since they need styles that other HTML must
- * not use.
+ * @param sanitize sanitizes HTML. Formulas are inserted afterwards, since they need styles that other HTML may not use.
  */
 export function createMarkdown(sanitize: (html: string) => string = (html) => html): MarkdownRenderer {
   let headings: Heading[] = [];
@@ -64,7 +63,7 @@ export function createMarkdown(sanitize: (html: string) => string = (html) => ht
   };
 }
 
-/** The headings of a text, without rendering it. */
+/** Extracts the headings from Markdown without rendering it. */
 export function titlesIn(text: string): readonly Omit<Heading, "slug">[] {
   if (!mayHaveHeadings.test(text)) return [];
   const tokens = plain.parse(text, {});
@@ -82,7 +81,7 @@ const mayHaveHeadings = /^[^\w\n]*(?:\d+[.)][^\w\n]*)?#|^[^\w\n]*[=-][ \t]*$/m;
 
 /** Returns a function that makes unique ids for the headings of one document. */
 export function slugger(): (title: string) => string {
-  // Each slug, with the number of its last copy: thousands of headings may have one title.
+  // Maps each slug to its last numeric suffix, which keeps this fast when thousands of headings share a title.
   const used = new Map<string, number>();
   return (title) => {
     const words = title
@@ -98,8 +97,8 @@ export function slugger(): (title: string) => string {
 }
 
 /**
- * Keeps formulas outside the text while it is sanitized. Random placeholders prevent a text from containing
- * one.
+ * Replaces formulas with placeholders while the HTML is sanitized. The placeholders are random, so that a notebook
+ * cannot forge one.
  */
 class Formulas {
   readonly #mark = `formula-${crypto.getRandomValues(new Uint32Array(4)).join("x")}-`;
@@ -122,17 +121,14 @@ class Formulas {
   }
 }
 
-/** Source code as HTML with classes of highlight.js; unknown languages are only escaped. */
+/** Highlights source code as HTML with highlight.js classes. Code in an unknown language is only escaped. */
 export function highlightCode(source: string, language: string): string {
   const name = language.split(/\s/, 1)[0] ?? "";
   if (!hljs.getLanguage(name)) return escapeHtml(source);
   return hljs.highlight(source, { language: name, ignoreIllegals: true }).value;
 }
 
-/**
- * Invalid TeX is shown in red, with KaTeX's message on hover. The size limit keeps elements smaller than a
- * page.
- */
+/** Invalid TeX is shown in red, with KaTeX's message on hover. `maxSize` keeps elements smaller than a page. */
 function renderTex(source: string, displayMode: boolean): string {
   return renderToString(source, { displayMode, throwOnError: false, output: "htmlAndMathml", maxSize: 40 });
 }

@@ -8,20 +8,19 @@ import { withoutExport } from "../kernel/language/declarations.ts";
 /** A parameter of a notebook for one run, such as `n=5`. */
 export interface Parameter {
   readonly name: string;
-  /** JSON, or any other text. */
+  /** The value as JSON. Anything that is not valid JSON is taken as a string. */
   readonly text: string;
 }
 
 export interface Parameterized {
   readonly notebook: Notebook;
-  /** Possible mistakes, as sentences that follow the notebook's name. */
+  /** Warnings about likely mistakes, each worded to follow the notebook's name. */
   readonly warnings: readonly string[];
 }
 
 /**
- * Inserts a cell with the parameters after the one tagged `parameters`, whose values are the defaults. The
- * tags are papermill's. A parameter keeps its declared type. Without a tagged cell, the parameters come
- * first.
+ * Injects parameters as papermill does: in a new cell after the one tagged `parameters`, which holds the defaults, or
+ * at the top if no cell has that tag. Each parameter keeps its declared type.
  */
 export function withParameters(notebook: Notebook, parameters: readonly Parameter[]): Parameterized {
   if (parameters.length === 0) return { notebook, warnings: [] };
@@ -35,7 +34,9 @@ export function withParameters(notebook: Notebook, parameters: readonly Paramete
   const injected = newCell(["// Parameters", ...lines].join("\n"), notebook);
   const warnings =
     position < 0
-      ? [`has no cell tagged "parameters": they are set before its first cell, which may set them again.`]
+      ? [
+          `has no cell tagged "parameters": the parameters are set before its first cell, so the notebook may overwrite them.`,
+        ]
       : parameters
           .filter(({ name }) => !declared.has(name))
           .map(({ name }) => `does not declare "${name}" in its cell tagged "parameters".`);
@@ -62,7 +63,9 @@ function declarationOf({ name, text }: Parameter, declared: Declared | undefined
   return `${declared?.kind ?? "let"} ${name}${type} = ${value};`;
 }
 
-/** A TypeScript literal. A parameter with the type string stays a string, even if it looks like a number. */
+/**
+ * Formats a value as a TypeScript literal. A parameter of type string stays a string, even if it looks like a number.
+ */
 function literalOf(text: string, type: string | undefined): string {
   if (type === "bigint" && /^-?\d+$/.test(text)) return `${text}n`;
   const value = parsed(text);
@@ -80,7 +83,7 @@ function parsed(text: string): unknown {
 /** A variable declaration. */
 interface Declared {
   readonly kind: string;
-  /** The written type, or that of a literal value. */
+  /** The annotated type, or else the type of the literal initialiser. */
   readonly type: string | undefined;
 }
 
@@ -100,7 +103,7 @@ function declarationsIn(source: string): ReadonlyMap<string, Declared> {
   return new Map(found);
 }
 
-/** The general type of a literal, such as `number` for 5, since a parameter may have another value. */
+/** The widened type of a literal (`number` for 5), since the parameter may be given a different value. */
 function typeOf(value: Expression | null): string | undefined {
   if (value?.type === "TemplateLiteral") return "string";
   if (value?.type === "UnaryExpression" && value.operator === "-") return typeOf(value.argument);

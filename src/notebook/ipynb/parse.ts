@@ -5,14 +5,14 @@ import { requireWritable } from "./limits.ts";
 import { joinBundle, joinLines } from "./serialize.ts";
 import { isId, withIds, isObject, type Cell, type JsonObject, type Notebook, type Output } from "./types.ts";
 
-/** Called with a sentence about missing parts that were filled in. */
+/** Receives a message that lists the missing parts which the parser filled in. */
 export type OnRepair = (sentence: string) => void;
 
 /**
- * Parses an `.ipynb` file. Like Jupyter, it fills in missing ids, metadata, outputs and counts.
+ * Parses an `.ipynb` file. Like Jupyter, it fills in missing ids, metadata, outputs and execution counts.
  *
- * @param path for errors and repairs only.
- * @throws NotebookFormatError with the file, the position and the problem.
+ * @param path only used in messages.
+ * @throws NotebookFormatError that names the file, the position and the problem.
  */
 export function parseNotebook(text: string, path: string, onRepair?: OnRepair): Notebook {
   const fail = (why: string): never => {
@@ -22,17 +22,17 @@ export function parseNotebook(text: string, path: string, onRepair?: OnRepair): 
   failBeyondLimits(() => requireJsonLimits(path, text, fileLimits.notebook), fail);
   const value = parseJson(text, fail);
   if (!isObject(value) || typeof value["nbformat"] !== "number") {
-    return fail('is JSON but not a Jupyter notebook: it has no number "nbformat"');
+    return fail('is JSON but not a Jupyter notebook: it has no numeric "nbformat" field');
   }
   requireVersion4(value["nbformat"], path, fail);
   const { cells } = value;
-  if (!Array.isArray(cells)) return fail('has no list "cells"');
+  if (!Array.isArray(cells)) return fail('has no "cells" list');
   failBeyondLimits(() => requireWritable(path, value, cells.length), fail);
   const minor = typeof value["nbformat_minor"] === "number" ? value["nbformat_minor"] : 0;
   const parsed = cells.map((cell, index) =>
     parseCell(
       cell,
-      (why) => fail(`has a bad cell ${index + 1}: ${why}`),
+      (why) => fail(`has an invalid cell ${index + 1}: ${why}`),
       (what) => addRepair(repairs, what, index + 1),
     ),
   );
@@ -46,7 +46,7 @@ export function parseNotebook(text: string, path: string, onRepair?: OnRepair): 
   const repaired = [...repairs]
     .map(([what, numbers]) => `${cellNumbers([...numbers])} had ${what}`)
     .join("; ");
-  if (repaired !== "") onRepair?.(`${path} was repaired in reading: ${repaired}.`);
+  if (repaired !== "") onRepair?.(`${path} was repaired on loading: ${repaired}.`);
   return notebook;
 }
 
@@ -64,9 +64,7 @@ function requireVersion4(version: number, path: string, fail: Fail): void {
     fail(`is in notebook format ${version}, not 4; convert it with: jupyter nbconvert --to notebook ${path}`);
   }
   if (version !== 4) {
-    fail(
-      `is in notebook format ${version}, which is newer than the 4 known here; save it as format 4 in Jupyter`,
-    );
+    fail(`is in notebook format ${version}, but only format 4 is supported; save it as format 4 in Jupyter`);
   }
 }
 
@@ -95,7 +93,7 @@ function attachmentsOf(
 ): JsonObject & { attachments?: Record<string, JsonObject> } {
   const attachments = cell["attachments"];
   if (attachments === undefined) return {};
-  if (!isObject(attachments)) return fail('its "attachments" are not an object');
+  if (!isObject(attachments)) return fail('its "attachments" field is not an object');
   const joined = Object.entries(attachments).map(([name, bundle]) => {
     if (!isObject(bundle)) return fail(`its attachment "${name}" is not an object`);
     return [name, joinBundle(bundle)] as const;
@@ -108,7 +106,7 @@ function resultsOf(cell: JsonObject, fail: Fail, note: Note) {
   if (count !== null && typeof count !== "number") {
     return fail('its "execution_count" is not a number or null');
   }
-  if (!Array.isArray(outputs)) return fail('its "outputs" are not a list');
+  if (!Array.isArray(outputs)) return fail('its "outputs" field is not a list');
   if (cell["outputs"] === undefined) note('no "outputs"');
   return {
     execution_count: count,
@@ -138,7 +136,7 @@ function parseJson(text: string, fail: Fail): unknown {
   try {
     return JSON.parse(withoutMark);
   } catch (error) {
-    // Failing at the first error skips the rest of a large file.
+    // Throwing at the first error skips the rest of a large file.
     const onError = (code: ParseErrorCode, offset: number): never => {
       const { line, column } = positionAt(withoutMark, offset);
       return fail(`is not valid JSON: ${describeJsonError(code)} at line ${line}, column ${column}`);
@@ -154,7 +152,7 @@ function describeJsonError(code: ParseErrorCode): string {
   return words.toLowerCase();
 }
 
-/** Reads an output and fills in missing parts, so that the notebook can be opened. */
+/** Parses an output, filling in missing fields so that the notebook can still be opened. */
 function parseOutput(output: unknown, fail: Fail, note: Note): Output {
   if (!isObject(output)) return fail("is not an object");
   const type = output["output_type"];
@@ -176,7 +174,7 @@ function parseOutput(output: unknown, fail: Fail, note: Note): Output {
       return { ...output, output_type: type, ename, evalue, traceback: linesOf(output["traceback"], note) };
     }
     default:
-      note(`an output of the unknown type ${JSON.stringify(type)}, which is kept and not shown`);
+      note(`an output of the unknown type ${JSON.stringify(type)}, which is kept but not shown`);
       return { output_type: "unknown", stored: output };
   }
 }
@@ -203,35 +201,35 @@ function dataAndMetadataOf(
   return { data: isObject(data) ? joinBundle(data) : {}, metadata: isObject(metadata) ? metadata : {} };
 }
 
-/** Records a missing part of a cell. */
+/** Records a defect that was repaired in the current cell. */
 type Note = (what: string) => void;
 
-/** By what was missing: the numbers of the cells. */
+/** For each kind of defect, the 1-based numbers of the cells that had it. */
 type Repairs = Map<string, Set<number>>;
 
 function addRepair(repairs: Repairs, what: string, cell: number): void {
   repairs.set(what, (repairs.get(what) ?? new Set<number>()).add(cell));
 }
 
-/** `cell 2`, or `cells 3, 4, 5 and 17 more`. */
+/** Formats cell numbers as `cell 2` or `cells 3, 4, 5 and 17 more`. */
 function cellNumbers(cells: readonly number[]): string {
   if (cells.length === 1) return `cell ${cells[0]}`;
   const shown = cells.slice(0, 3).join(", ");
   return cells.length <= 3 ? `cells ${shown}` : `cells ${shown} and ${cells.length - 3} more`;
 }
 
-/** A notebook file cannot be read or written. */
+/** Thrown when a notebook file cannot be read or written. */
 export class NotebookFileError extends Error {
   override readonly name = "NotebookFileError";
   readonly path: string;
 
-  constructor(path: string, why: string, options?: ErrorOptions) {
-    super(`${path} ${why}.`, options);
+  constructor(path: string, message: string, options?: ErrorOptions) {
+    super(message, options);
     this.path = path;
   }
 }
 
-/** The file does not hold a notebook of format 4. */
+/** Thrown when a file is not a valid nbformat 4 notebook. */
 export class NotebookFormatError extends Error {
   override readonly name = "NotebookFormatError";
   readonly path: string;
@@ -242,5 +240,5 @@ export class NotebookFormatError extends Error {
   }
 }
 
-/** Throws an error; `why` follows the name of the file in its message. */
+/** Throws an error whose message is the file name followed by `why`. */
 type Fail = (why: string) => never;

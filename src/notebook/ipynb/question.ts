@@ -1,23 +1,23 @@
 import MarkdownIt from "markdown-it";
 
-/** A question with choices, as a Markdown cell holds it. All texts are Markdown. */
+/** A multiple-choice question from a Markdown cell. All strings are Markdown. */
 export interface Question {
   readonly text: string;
   readonly choices: readonly string[];
-  /** The index of the right choice. */
+  /** The index of the correct choice. */
   readonly right: number;
   readonly explanation: string;
-  /** For each choice, why it is wrong; null for the right one. */
+  /** For each choice, why it is wrong; null for the correct one. */
   readonly reasons?: readonly (string | null)[];
 }
 
 /**
- * Reads a question: paragraphs, a list of two to five choices, and the explanation in
- * `<details><summary>Answer</summary>`, with empty lines between all of these. The explanation may end with the line
- * `Why not the others:` and a list with one reason for each wrong choice.
+ * Parses a question. It consists of one or more paragraphs, a list of two to five choices, and an explanation inside
+ * `<details><summary>Answer</summary>`, all separated by blank lines. The explanation may end with the line `Why not
+ * the others:` and a list with one reason per wrong choice.
  *
- * @param right the index of the right choice, which the cell's metadata names.
- * @returns null if the text is no such question.
+ * @param right the index of the correct choice, from the cell's metadata.
+ * @returns null if the source does not have this form.
  */
 export function readQuestion(source: string, right: number): Question | null {
   const { asked, explanation } = parts.exec(source)?.groups ?? {};
@@ -46,7 +46,7 @@ const reasonsHeading = /^Why not the others:\s*$/m;
 const textsOf = (tokens: readonly { readonly type: string; readonly content: string }[]): string[] =>
   tokens.filter(({ type }) => type === "inline").map(({ content }) => content);
 
-/** The text as far as it may be seen before the answer. */
+/** The question and its choices, without the explanation. */
 export const withoutAnswer = (source: string): string => parts.exec(source)?.groups?.["asked"] ?? source;
 
 const parts =
@@ -57,7 +57,7 @@ const markdown = new MarkdownIt({ html: true });
 const paragraph = ["paragraph_open", "inline", "paragraph_close"];
 const item = ["list_item_open", ...paragraph, "list_item_close"];
 
-/** Whether the tokens are so many repetitions of these types. */
+/** Whether the token types consist entirely of repetitions of the sequence `types`. */
 const isMadeOf = (tokens: readonly { readonly type: string }[], types: readonly string[]): boolean =>
   tokens.length % types.length === 0 &&
   tokens.every(({ type }, place) => type === types[place % types.length]);

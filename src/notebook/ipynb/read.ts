@@ -5,11 +5,13 @@ import { NotebookFileError, NotebookFormatError, parseNotebook, type OnRepair } 
 import { serializeNotebook } from "./serialize.ts";
 import type { Translation } from "./lesson.ts";
 import type { Notebook, OtherLanguage } from "./types.ts";
+import { isNotFound } from "../files/limits.ts";
 
 /** @throws NotebookFileError, NotebookFormatError */
 export async function readNotebook(path: string, onRepair?: OnRepair): Promise<Notebook> {
   const bytes = await readBytes(path, fileLimits.notebook).catch((error: NodeJS.ErrnoException) => {
-    throw new NotebookFileError(path, whyUnreadable(error), { cause: error });
+    const message = isNotFound(error) ? error.message : `${path} ${whyUnreadable(error)}.`;
+    throw new NotebookFileError(path, message, { cause: error });
   });
   return parseNotebook(decode(bytes, path), path, onRepair);
 }
@@ -20,22 +22,19 @@ function decode(bytes: Buffer, path: string): string {
   try {
     return new TextDecoder(encoding, { fatal: true }).decode(bytes);
   } catch {
-    throw new NotebookFormatError(path, "is not text in UTF-8, so it is not a notebook; save it as UTF-8");
+    throw new NotebookFormatError(path, "is not valid UTF-8, which notebooks must be; save it as UTF-8");
   }
 }
 
 function whyUnreadable(error: NodeJS.ErrnoException): string {
   switch (error.code ?? "") {
-    case "ENOENT":
-    case "ENOTDIR":
-      return "does not exist";
     case "EISDIR":
-      return "is a folder, and no notebook (*.ipynb) lies directly in it";
+      return "is a folder with no notebooks (*.ipynb) directly inside it";
     case "ELOOP":
-      return "is a link that leads back to itself";
+      return "is a symbolic link that points back to itself";
     case "EACCES":
     case "EPERM":
-      return "may not be read by this user";
+      return "cannot be read: permission denied";
     default:
       return `cannot be read: ${reasonOf(error)}`;
   }
@@ -48,8 +47,8 @@ export async function writeNotebook(path: string, notebook: Notebook): Promise<v
     text = serializeNotebook(notebook);
   } catch (cause) {
     if (!(cause instanceof RangeError)) throw cause;
-    const why = `cannot be written: its outputs are too large for one file; ${fileLimits.notebook.advice}`;
-    throw new NotebookFileError(path, why, { cause });
+    const message = `${path} cannot be written: its outputs are too large for one file; ${fileLimits.notebook.advice}.`;
+    throw new NotebookFileError(path, message, { cause });
   }
   await writeAtomically(path, text);
 }
@@ -59,25 +58,31 @@ export async function writeAtomically(path: string, text: string): Promise<void>
   try {
     await replaceFile(path, text);
   } catch (error) {
-    throw new NotebookFileError(path, `cannot be written: ${(error as Error).message}`, { cause: error });
+    throw new NotebookFileError(path, `${path} cannot be written: ${(error as Error).message}.`, {
+      cause: error,
+    });
   }
 }
 
 /**
- * Reads `hinglish/02-single-decree.md`, which lies beside `02-single-decree.ipynb`. Before each text stands the id of its
- * cell and the digest of the English text: `<!-- title 1f2e3d4c -->`.
+ * Reads the translation of a lesson, such as `hinglish/02-single-decree.md` next to `02-single-decree.ipynb`. Each
+ * translated cell is preceded by its id and the digest of its English source: `<!-- title 1f2e3d4c -->`.
  *
- * @returns an empty map if there is no such file.
+ * @returns an empty map if the file does not exist.
  */
 export async function readTranslation(lesson: string, language: OtherLanguage): Promise<Translation> {
   return readTranslationFile(join(dirname(lesson), language, `${basename(lesson, ".ipynb")}.md`));
 }
 
-/** Reads one file of translated texts. @throws NotebookFileError */
+/**
+ * Reads one translation file.
+ *
+ * @throws NotebookFileError
+ */
 export async function readTranslationFile(file: string): Promise<Translation> {
   if (!existsSync(file)) return new Map();
   const text = await readText(file).catch((error: unknown) => {
-    throw new NotebookFileError(file, `cannot be read: ${reasonOf(error)}`, { cause: error });
+    throw new NotebookFileError(file, `${file} cannot be read: ${reasonOf(error)}.`, { cause: error });
   });
   const [, ...parts] = text.split(marker);
   const count = parts.length / 3;

@@ -14,18 +14,18 @@ import { tagsOf, type CodeCell, type Notebook, isObject, type JsonObject, type O
 
 export interface RunOptions {
   readonly kernel: KernelSpec;
-  /** The folder for imports and relative paths. */
+  /** The working directory, against which imports and relative paths are resolved. */
   readonly cwd: string;
   /** The time limit of each cell, in milliseconds; unlimited by default. */
   readonly timeoutPerCell?: number;
   /** Interrupts the running cell and ends the run. */
   readonly signal?: AbortSignal;
   readonly onCell?: (progress: CellProgress) => void;
-  /** Checks what the texts say of the run: see lesson.ts. */
+  /** Whether to check the lesson's fact comments against the run (see fact-check.ts). */
   readonly checkFacts?: boolean;
 }
 
-/** The progress of a run. Counts from 1, and only cells with code to run. */
+/** The progress of a run. `number` starts at 1, and both counts include only the cells that will run. */
 export interface CellProgress {
   readonly state: "started" | "finished";
   readonly number: number;
@@ -38,7 +38,7 @@ export interface CellProgress {
 export interface RunResult {
   readonly notebook: Notebook;
   readonly end: RunEnd;
-  /** With `checkFacts`: the words that do not agree with the run. */
+  /** With `checkFacts`, the facts that do not match the run. */
   readonly untrue: readonly FalseFact[];
 }
 
@@ -54,16 +54,16 @@ interface StoppedAt {
 }
 
 /**
- * Runs the code cells of a notebook in order in a new kernel, and stops at the first failure. A cell tagged
- * `raises-exception` may fail; one tagged `skip-execution` does not run. Cells after the end of the run keep
- * their outputs but lose their execution count, which belongs to another run.
+ * Runs a notebook's code cells in order in a new kernel, stopping at the first failure. A cell tagged
+ * `raises-exception` may fail, and one tagged `skip-execution` is skipped. Cells that the run does not reach keep their
+ * outputs but lose their execution count, which belongs to an earlier run.
  *
  * @throws KernelStartError
  */
 export async function runNotebook(notebook: Notebook, options: RunOptions): Promise<RunResult> {
   const kernel = await startKernel(options.kernel, {
     cwd: options.cwd,
-    // The history is for code that the user has typed.
+    // The input history is only for code that the user typed.
     env: { PAXOSLAB_KERNEL_HISTORY: "off" },
   });
   return runCells(notebook, kernel, options).finally(async () => kernel.shutdown());
@@ -132,16 +132,16 @@ type CellEnd =
   | { readonly kind: "interrupted" }
   | { readonly kind: "died"; readonly how: string };
 
-/** How long an interrupted cell may take to send its last output, in milliseconds. */
+/** How long to wait for the last output of an interrupted cell, in milliseconds. */
 const graceMs = 2_000;
 
-/** Runs one cell. Interrupts it at the timeout, or when the signal is aborted. */
+/** Runs one cell, and interrupts it on timeout or when the signal is aborted. */
 async function runCell(
   kernel: Kernel,
   code: string,
   options: RunCellOptions,
 ): Promise<{ readonly end: CellEnd; readonly executionCount: number | null }> {
-  // tslab prints the traceback there, and not in its reply.
+  // tslab prints tracebacks to stderr instead of including them in its reply.
   let stderr = "";
   const done = executeWithRetries(kernel, code, (message) => {
     const { name, text } = message.content;
@@ -150,7 +150,7 @@ async function runCell(
   });
   const early = await reasonToStop(done, options);
   if (early) {
-    // If the kernel does not react to the interrupt, its shutdown ends it.
+    // A kernel that ignores the interrupt is killed when it is shut down.
     const interrupted = kernel.interrupt().then(async () => done);
     await Promise.race([interrupted.catch(() => undefined), sleep(graceMs, undefined, { ref: false })]);
     return { end: early, executionCount: null };
@@ -163,7 +163,7 @@ async function runCell(
   return { end, executionCount: result.execution_count };
 }
 
-/** Resolves with the reason to stop the cell, or with undefined when it has ended. */
+/** Resolves with the reason for stopping the cell early, or with undefined if the cell finishes first. */
 async function reasonToStop(done: Promise<unknown>, options: RunCellOptions): Promise<CellEnd | undefined> {
   const { timeout, signal } = options;
   const stop = Promise.withResolvers<CellEnd | undefined>();
@@ -182,7 +182,9 @@ async function reasonToStop(done: Promise<unknown>, options: RunCellOptions): Pr
   }
 }
 
-/** After a failure, a kernel may abort the next requests for a moment; tslab does so for 200 ms. */
+/**
+ * Retries aborted requests, because a kernel may briefly abort whatever follows a failure (tslab does so for 200 ms).
+ */
 async function executeWithRetries(
   kernel: Kernel,
   code: string,
@@ -207,7 +209,7 @@ function tracebackOf({ traceback }: ExecuteReply, stderr: string): string {
   return stderr.trimEnd() || "The kernel reported a failure and gave no reason.";
 }
 
-/** Collects the outputs of each cell during a run, in the form of a notebook. */
+/** Collects the IOPub messages of a run into the outputs of each cell, in nbformat. */
 export class OutputCollector {
   readonly #byCell = new Map<number, Entry[]>();
   /** Cells whose outputs are cleared when the next one arrives. */
@@ -249,7 +251,10 @@ interface Entry {
   readonly displayId?: unknown;
 }
 
-/** Undefined for other messages: execute_input repeats the request; comm messages are for widgets, which a file cannot store. */
+/**
+ * Converts an IOPub message to an output. Returns undefined for messages that a file does not store, such as
+ * execute_input and comm messages.
+ */
 function outputOf(type: string, content: JsonObject): Output | undefined {
   const { name, text, execution_count: count, ename, evalue, traceback } = content;
   switch (type) {

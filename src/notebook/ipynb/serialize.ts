@@ -10,8 +10,8 @@ import {
 } from "./types.ts";
 
 /**
- * The text that Jupyter would save: sorted keys, an indentation of one space, texts as lists of lines, and a
- * newline at the end.
+ * Serialises a notebook exactly as Jupyter would: sorted keys, one-space indentation, multi-line strings as lists of
+ * lines, and a trailing newline.
  */
 export function serializeNotebook(notebook: Notebook): string {
   const onDisk = { ...notebook, cells: notebook.cells.map(splitCell) };
@@ -26,10 +26,10 @@ function splitCell(cell: Cell): JsonObject {
   return { ...cell, source, attachments: Object.fromEntries(attachments) };
 }
 
-/** An output lies inside the notebook, its cells, a cell and its outputs. */
+/** An output is already four levels deep: in the notebook, its `cells`, a cell and its `outputs`. */
 const maxOutputDepth = maxJsonDepth - 4;
 
-/** Takes the place of an output with which the notebook could not be opened again. */
+/** Replaces an output that is nested so deeply that the saved notebook could not be opened again. */
 const tooDeepOutput = {
   output_type: "stream",
   name: "stderr",
@@ -66,7 +66,7 @@ export function joinLines(value: unknown): string | undefined {
   return undefined;
 }
 
-/** Splits text like Python's `splitlines`, so that a file written by Jupyter does not change. */
+/** Splits a string like Python's `splitlines`, so that a file written by Jupyter round-trips unchanged. */
 export function splitLines(text: string): readonly string[] {
   return text.match(lineWithItsEnd) ?? [];
 }

@@ -9,8 +9,8 @@ interface ScreenCell {
 }
 
 /**
- * Applies carriage returns and backspaces like a terminal: later text overwrites earlier text. Colour codes
- * are kept.
+ * Applies carriage returns and backspaces as a terminal would, so that later text overwrites earlier text. Colour codes
+ * are preserved.
  */
 export function overwriteLines(text: string): string {
   if (!/[\r\b]/.test(text)) return text;

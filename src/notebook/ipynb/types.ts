@@ -1,4 +1,4 @@
-/** A notebook of nbformat 4 in memory, with each text joined to one string. Unknown fields are kept. */
+/** An nbformat 4 notebook in memory, with each list of lines joined into one string. Unknown fields are preserved. */
 export interface Notebook {
   readonly cells: readonly Cell[];
   readonly metadata: JsonObject;
@@ -60,7 +60,7 @@ interface ErrorOutput {
   readonly traceback: readonly string[];
 }
 
-/** An output of an unknown type, which is kept as it was stored and not shown. */
+/** An output of an unknown type, which is preserved on saving but not displayed. */
 interface UnknownOutput {
   readonly output_type: "unknown";
   readonly stored: JsonObject;
@@ -75,12 +75,12 @@ export function isObject(value: unknown): value is JsonObject {
   return typeof value === "object" && value !== null && !Array.isArray(value);
 }
 
-/** Whether a MIME type holds JSON and not text. */
+/** Whether a MIME type holds JSON rather than a string. */
 export function isJsonMime(mime: string): boolean {
   return mime === "application/json" || /^application\/.*\+json$/.test(mime);
 }
 
-/** The pictures that a notebook may show from files beside it, by their ending. */
+/** The MIME types of the local image files that a notebook may show, by file extension. */
 export const pictureTypes: Readonly<Record<string, string>> = {
   ".avif": "image/avif",
   ".png": "image/png",
@@ -96,14 +96,14 @@ export function tagsOf(cell: Cell): readonly string[] {
   return Array.isArray(tags) ? tags.filter((tag) => typeof tag === "string") : [];
 }
 
-/** Whether this is a valid id in format 4.5. */
+/** Whether this is a valid cell id in nbformat 4.5. */
 export function isId(id: unknown): id is string {
   return typeof id === "string" && /^[\w-]{1,64}$/.test(id);
 }
 
 /**
- * Gives every cell a unique id. Missing, invalid and repeated ids are replaced by one made of the cell's
- * position, so that the same file always gets the same ids. Other cells stay the same objects.
+ * Gives every cell a unique id. A missing, invalid or duplicate id is replaced by one derived from the cell's position,
+ * so that the same file always gets the same ids. Cells with a valid id are returned as they are.
  */
 export function withIds(cells: readonly Cell[]): readonly (Cell & { readonly id: string })[] {
   const taken = new Set<string>();
@@ -126,12 +126,15 @@ function unused(base: string, taken: ReadonlySet<string>): string {
   return id;
 }
 
-/** Cells that a learner adds have such ids: they are no part of the lesson. */
+/** The id prefix of cells that a learner has added, as opposed to the lesson's own. */
 export const learnerPrefix = "learner-";
 
 export const isLearnersId = (id: string): boolean => id.startsWith(learnerPrefix);
 
-/** Cells that the lab keeps in a learner's copy, folded, because others need them: of an earlier version, or of today's. */
+/**
+ * The id prefixes of collapsed cells that the lab retains in a learner's copy because other cells depend on them. They
+ * come either from an earlier version of the lesson or from the current one.
+ */
 export const keptPrefixes = {
   earlier: `${learnerPrefix}earlier-`,
   lesson: `${learnerPrefix}lesson-`,
@@ -140,17 +143,20 @@ export const keptPrefixes = {
 export const isKeptId = (id: string): boolean =>
   Object.values(keptPrefixes).some((prefix) => id.startsWith(prefix));
 
-/** The languages of lessons beside English. Each has a folder of its name beside the lessons. */
+/** The languages into which lessons are translated. Each has a folder of the same name next to the lessons. */
 export const otherLanguages = ["hinglish"] as const;
 export type OtherLanguage = (typeof otherLanguages)[number];
 
-/** Whether a cell's code is folded: JupyterLab's own mark. It runs all the same. */
+/**
+ * Whether a cell's source is collapsed, either by JupyterLab's `source_hidden` or because the cell was retained. A
+ * collapsed cell still runs.
+ */
 export function isFolded({ id = "", metadata }: Cell): boolean {
   const { jupyter } = metadata;
   return isKeptId(id) || (isObject(jupyter) && jupyter["source_hidden"] === true);
 }
 
-/** The line that stands for a folded cell. */
+/** The label shown in place of a collapsed cell's source. */
 export function foldedTitle({ id = "" }: { readonly id?: string }): string {
   if (id.startsWith(keptPrefixes.earlier)) return "From an earlier version: your own cells need this";
   if (id.startsWith(keptPrefixes.lesson))

@@ -1,13 +1,20 @@
+/**
+ * The transport between the kernel and the cell process. Each message is JSON, preceded by its length in four bytes.
+ *
+ * It uses plain pipes rather than Node's IPC channel, because a cell must be able to write without returning to its
+ * event loop, and its output must survive a crash. A pipe holds only a few hundred messages, so a burst of output
+ * spills into a temporary file (the sender is `Outgoing`, in worker/kernel-link.ts). The switches are announced in
+ * band:
+ *
+ *     pipe:  1  2  3 (switch to file)                                  7  8
+ *     file:                            4  5  6 (switch to pipe)
+ *
+ * Invariant: messages are delivered once each, in the order of their serial numbers. While the file is being read,
+ * messages from the pipe are held back, and a message whose serial number is not new is dropped.
+ */
+
 import { closeSync, openSync, readSync, rmSync } from "node:fs";
 import type { Duplex } from "node:stream";
-
-/**
- * Messages between the kernel and the process that runs the cells: JSON, preceded by its length in four
- * bytes.
- *
- * They use separate pipes instead of Node's IPC channel, since a cell must be able to write without
- * returning to its event loop, and its output must survive a crash.
- */
 
 const headerBytes = 4;
 
@@ -20,7 +27,7 @@ export function encodeFrame(message: object): Buffer {
   return frame;
 }
 
-/** Returns a listener for the chunks of a pipe, which calls back with each message. */
+/** Returns a `data` listener for a pipe, which calls `onMessage` with each complete message. */
 export function readFrames(onMessage: (message: never) => void): OnChunk {
   return reassemble(
     (bytes) => headerBytes + (bytes.length < headerBytes ? 0 : bytes.readUInt32LE()),
@@ -31,9 +38,10 @@ export function readFrames(onMessage: (message: never) => void): OnChunk {
 type OnChunk = (chunk: Buffer) => void;
 
 /**
- * Cuts a stream into frames.
+ * Splits a byte stream into frames.
  *
- * @param lengthOf the length of the frame that begins these bytes, or how many it takes to know that.
+ * @param lengthOf the length of the frame at the start of these bytes or, if that is not known yet, the number of bytes
+ * needed to know it.
  */
 export function reassemble(lengthOf: (bytes: Buffer) => number, onFrame: (frame: Buffer) => void): OnChunk {
   const chunks: Buffer[] = [];
@@ -41,7 +49,7 @@ export function reassemble(lengthOf: (bytes: Buffer) => number, onFrame: (frame:
   return (chunk) => {
     chunks.push(chunk);
     missing -= chunk.length;
-    // Joins a large frame once, and not after every chunk.
+    // Concatenate a large frame once, when it is complete, rather than after every chunk.
     if (missing > 0) return;
     let rest = chunks.length === 1 ? chunks.pop()! : Buffer.concat(chunks.splice(0));
     for (let length = lengthOf(rest); length <= rest.length; length = lengthOf(rest)) {
@@ -53,40 +61,39 @@ export function reassemble(lengthOf: (bytes: Buffer) => number, onFrame: (frame:
   };
 }
 
-/** Says where the next messages of the cells come from (see worker/kernel-link.ts). */
+/** Announces that the following messages from the cell thread arrive by a different route. */
 export type TransportSwitch =
   | { readonly switchTo: "file"; readonly path: string }
   | { readonly switchTo: "pipe" };
 
 /**
- * A message of the cells. An interrupt can terminate the sender after a write but before it has noted the write, and it
- * then sends the message again; the receiver drops the copy by its serial number.
+ * A message from the cell thread with its serial number. An interrupt can terminate the sender after a write but before
+ * the write is recorded, in which case it sends the message again, and the receiver uses the number to deduplicate.
  */
 export type Numbered<Message> = readonly [serial: number, message: Message | TransportSwitch];
 
-/** The file descriptors, besides stdio, that connect the process of the cells with the kernel. */
+/** The file descriptors, besides stdio, that connect the cell process to the kernel. */
 export const pipes = {
-  /** From the kernel to the cells' thread. */
+  /** From the kernel to the cell thread. */
   toCells: 3,
-  /** From the cells' thread to the kernel; written synchronously. */
+  /** From the cell thread to the kernel, written synchronously. */
   fromCells: 4,
   /** Between the kernel and the guard, in both directions. */
   guard: 5,
 } as const;
 
-/** How often to look for more in the file, in milliseconds: at first, and when nothing comes. */
+/**
+ * The bounds of the interval at which the spill file is polled, in milliseconds. It backs off while nothing arrives.
+ */
 const pauses = { least: 2, most: 20 } as const;
 
-/**
- * Receives messages that come by a pipe and, in a burst of output, by a file (see worker/kernel-link.ts). Keeps their
- * order.
- */
+/** Receives the cell thread's messages, in order, from the pipe and from spill files. */
 export class Incoming<Message extends object> {
   readonly #pipe: Duplex;
   readonly #onMessage: (message: Message) => void;
   readonly #buffer = Buffer.allocUnsafe(256 * 1024);
   #file: { readonly descriptor: number; readonly reader: OnChunk } | undefined;
-  /** Messages from the pipe that come after those in the file. */
+  /** Messages from the pipe that are held back until the file has been read. */
   readonly #later: Numbered<Message>[] = [];
   #lastSerial = 0;
   #timer: NodeJS.Timeout | undefined;
@@ -102,7 +109,7 @@ export class Incoming<Message extends object> {
     else this.#receive(numbered);
   };
 
-  /** Call this when the process has ended: reads the rest. */
+  /** Reads any remaining messages. Call this when the process has exited. */
   finish(): void {
     this.#readFile();
     if (this.#file) this.#leaveFile();
@@ -119,9 +126,9 @@ export class Incoming<Message extends object> {
   #enterFile(path: string): void {
     const reader = readFrames((numbered: Numbered<Message>) => this.#receive(numbered));
     this.#file = { descriptor: openSync(path, "r"), reader };
-    // The cells still have it open.
+    // The sender keeps the file open, so it can be unlinked now.
     rmSync(path);
-    // So the cells wait if they are faster than this process.
+    // Pausing the pipe applies backpressure if the cells are faster than this process.
     this.#pipe.pause();
     this.#pollFile(pauses.least);
   }
@@ -134,10 +141,10 @@ export class Incoming<Message extends object> {
     }, pause);
   }
 
-  /** @returns whether there was something. */
+  /** @returns whether anything was read. */
   #readFile(): boolean {
     let hasFound = false;
-    // Its last message ends the reading, or begins another file.
+    // The file's last message switches back to the pipe, whose held-back messages may open another file.
     while (this.#file) {
       const { descriptor, reader } = this.#file;
       const length = readSync(descriptor, this.#buffer);

@@ -29,15 +29,15 @@ function memoryLimitMb(): number {
   return Math.min(4_096, Math.round(usableMemory() / 2 ** 20 / 2));
 }
 
-/** `jupyter run` and `jupyter console` add further arguments after the path, which are ignored. */
+/** Reads the connection file. `jupyter run` and `jupyter console` pass further arguments, which are ignored. */
 async function connectionFromArguments(): Promise<ConnectionInfo> {
   const [path] = process.argv.slice(2);
   if (path !== undefined) return readConnectionFile(path);
-  throw new ConnectionFileError("The kernel needs an argument, the path of a Jupyter connection file.");
+  throw new ConnectionFileError("The kernel needs the path of a Jupyter connection file as its argument.");
 }
 
 async function main(): Promise<number> {
-  // The process that started the kernel may have ended, which closes these streams.
+  // These streams close if the process that started the kernel exits.
   process.stdout.on("error", () => undefined);
   process.stderr.on("error", () => undefined);
   try {
@@ -56,7 +56,7 @@ async function serve(connection: ConnectionInfo): Promise<void> {
   Object.assign(process.env, environmentOfOwnNode());
   const { CellSupervisor } = await import("./host/cell-supervisor.ts");
   const cells = new CellSupervisor({ folder, memoryLimitMb: memoryLimitMb() });
-  // Loads the sockets and the compiler while the process of the cells starts.
+  // Load the server and the compiler while the cell process is starting.
   const { KernelServer } = await import("./host/server.ts");
   const kernel = new KernelServer(connection, cells, folder);
   process.on("SIGINT", () => kernel.executor.interrupt());
@@ -70,9 +70,8 @@ async function serve(connection: ConnectionInfo): Promise<void> {
 const checkIntervalMs = 1_000;
 
 /**
- * Calls back when the process that started the kernel has exited, since nothing would shut the kernel
- * down then. Only a parent that sets JPY_PARENT_PID is watched: a kernel started in a terminal may
- * outlive it.
+ * Calls `callback` when the process that started the kernel exits, since nothing else would shut the kernel down. The
+ * parent is only watched if it sets JPY_PARENT_PID, so that a kernel started from a terminal can outlive it.
  */
 function onParentExit(callback: () => void): void {
   const announced = Number(process.env["JPY_PARENT_PID"] ?? 0);
@@ -86,10 +85,7 @@ function onParentExit(callback: () => void): void {
   timer.unref();
 }
 
-/**
- * Windows does not update the parent id of an orphan. There, JPY_PARENT_PID is a handle, not a process
- * id.
- */
+/** Windows does not update an orphan's parent id, and its JPY_PARENT_PID is a handle rather than a process id. */
 function isParent(pid: number): boolean {
   return process.platform === "win32" ? isRunning(pid) : process.ppid === pid;
 }

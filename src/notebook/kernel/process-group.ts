@@ -1,8 +1,8 @@
 import type { ChildProcess } from "node:child_process";
 
 /**
- * Sends a signal to a detached child process and everything that it has started; on Windows, only to the
- * process itself. Does nothing if they have exited.
+ * Sends a signal to a detached child process and everything that it has started, or on Windows only to the process
+ * itself. Does nothing if they have already exited.
  */
 export function signalGroup(child: ChildProcess, signal: NodeJS.Signals): void {
   if (child.pid === undefined) return;
@@ -14,8 +14,8 @@ export function signalGroup(child: ChildProcess, signal: NodeJS.Signals): void {
   }
 }
 
-/** Ends this process and its child processes at once. */
+/** Kills this process and its children immediately. */
 export function endProcess(): void {
-  // Except on Windows, it leads its own process group: see host/cell-supervisor.ts.
+  // Except on Windows, this process leads its own process group (see host/cell-supervisor.ts).
   process.kill(process.platform === "win32" ? process.pid : -process.pid, "SIGKILL");
 }

@@ -1,2 +1,2 @@
-/** The part of this folder that needs no modules of Node, for pages. */
+/** The part of this folder that also runs in a browser. */
 export { version } from "./version.ts";

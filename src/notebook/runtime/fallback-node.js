@@ -1,5 +1,5 @@
 // @ts-check
-// Downloads the Node that replaces one that is too old. Plain JavaScript without dependencies, like node.js.
+// Downloads a newer Node when the running one is too old. Like node.js, this is plain JavaScript without dependencies.
 import { spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import * as fs from "node:fs";
@@ -60,7 +60,7 @@ export const nodePackages = {
   },
 };
 
-/** There is no Node to run on. The message is one sentence that tells the user what to do. */
+/** Thrown when no suitable Node is available. The message tells the user what to do. */
 export class NodeUnavailableError extends Error {
   /**
    * @param {string} problem
@@ -148,7 +148,7 @@ function download({ name, version, integrity }, staging) {
     staging,
     "--prefer-offline",
     "--loglevel=error",
-    // An npm that runs us as a script passes its own flags on in the environment.
+    // When npm runs us as a script, it passes its own flags down in the environment, so override them.
     "--dry-run=false",
     "--json=false",
     "--color=false",

@@ -38,7 +38,7 @@ export function suitableNode() {
  */
 export function runInstead(program, args, env = process.env, isTied = false) {
   return new Promise((resolve, reject) => {
-    // Registered first, since the child may be running before spawn returns.
+    // Register the handlers first, since the child may already be running when spawn returns.
     for (const signal of /** @type {const} */ (["SIGINT", "SIGTERM", "SIGHUP"])) {
       process.on(signal, () => {
         // Ctrl-C in a terminal reaches all processes of the foreground group. On Windows it always does, and
@@ -109,7 +109,8 @@ export function environmentOfOwnNode(env = process.env, own = process.execPath) 
   const index = folders.findIndex((folder) => isFile(join(folder, name)));
   const other = index < 0 ? undefined : realpathSync(join(folders[index] ?? "", name));
   if (other === realpathSync(own)) return {};
-  // Not at the front, since its folder may hold more programs than Node.
+  // Insert it just before the other Node rather than at the front, so that other programs in its folder shadow as
+  // little as possible.
   folders.splice(index < 0 ? folders.length : index, 0, dirname(own));
   return {
     PATH: folders.join(delimiter),

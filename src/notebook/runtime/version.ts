@@ -1,8 +1,11 @@
 /** The release, as package.json names it. */
 const release = "0.2.0";
 
-/** The commit that was built, and its time in UTC: `20261222.1203.a66399b5`. Missing without git, and in sources. */
+/**
+ * The UTC time and hash of the commit that was built, such as `20261222.1203.a66399b5`. Undefined when built without
+ * git or run from source.
+ */
 const commit = process.env["PAXOSLAB_COMMIT"];
 
-/** Names the program in the files that it writes. Of two versions, the later one sorts last. */
+/** The version that is recorded in the files we write. Later versions sort after earlier ones. */
 export const version: string = commit === undefined ? release : `${release}+${commit}`;

@@ -86,7 +86,7 @@ it("a request that makes no sense is answered with a sentence", async () => {
   const content = await ask("complete_request", { code: "x", cursor_pos: "end" });
   expect(content).toMatchObject({
     status: "error",
-    evalue: "complete_request: cursor_pos must be a number from 0.",
+    evalue: "complete_request: cursor_pos must be a non-negative number.",
   });
 });
 

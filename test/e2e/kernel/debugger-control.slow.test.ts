@@ -197,7 +197,7 @@ it("requests that make no sense are refused in a sentence", async () => {
   const debug = new DebugClient(kernel);
   expect(await debug.ask("dance")).toMatchObject({
     success: false,
-    message: 'The debugger does not know the request "dance".',
+    message: 'The debugger does not support the request "dance".',
   });
   expect(await debug.ask("setBreakpoints", { source: { path: "/x.ts" }, breakpoints: [] })).toMatchObject({
     success: false,
@@ -207,7 +207,7 @@ it("requests that make no sense are refused in a sentence", async () => {
   expect(await debug.ask("next")).toMatchObject({ success: false, message: "No cell is paused." });
   expect(await debug.ask("variables", { variablesReference: "x" })).toMatchObject({
     success: false,
-    message: 'variables: "variablesReference" must be an integer, and is "x".',
+    message: 'variables: "variablesReference" must be an integer, but is "x".',
   });
   expect(await debug.ask("scopes", { frameId: 7 })).toMatchObject({ success: false });
   expect((await kernel.request("control", "debug_request", {})).content["status"]).toBe("error");

@@ -94,6 +94,6 @@ it("conditions, hit counts and logpoints", async () => {
   const [wrong] = await debug.breakpoints(code, { line: 2, condition: "i ===" });
   expect(wrong).toMatchObject({
     verified: false,
-    message: expect.stringContaining("is not TypeScript") as string,
+    message: expect.stringContaining("is not valid TypeScript") as string,
   });
 });

@@ -48,7 +48,7 @@ it("values that are huge, or fail in showing themselves, harm nobody", async () 
   expect((await textOf(`${wide} wide(3)`)).length).toBeLessThan(100_000);
   expect((await textOf("'x'.repeat(10_000_000)")).length).toBeLessThan(20_000);
   expect(await textOf("({ a: 1, [Symbol.for('nodejs.util.inspect.custom')]() { throw 'no' } })")).toMatch(
-    /a: 1[^]*\(Showing it failed: no\)$/,
+    /a: 1[^]*\(Inspecting the value failed: no\)$/,
   );
   expect(await textOf("({ get [Symbol.toStringTag]() { throw 1 } })")).toContain("[Getter]");
 });
@@ -68,7 +68,7 @@ it("values show themselves, later if need be, and a failure in that is told, not
     const ran = await run(`({ kept: 7, ${method}: ${fails} })`);
     expect(ran.reply.status).toBe("ok");
     expect(ran.result).toContain("kept: 7");
-    expect(ran.stderr).toMatch(/^A value's own display method failed\.\n[^]*(oops|BigInt)/);
+    expect(ran.stderr).toMatch(/^The value's display method failed\.\n[^]*(oops|BigInt)/);
   }
 });
 
@@ -117,15 +117,15 @@ const pngBase64 =
 
 it.each([
   ['[{ type: "bar", y: [1] }]', "that needs jsdom (%npm install jsdom)."],
-  ['[{ type: "heatmap", z: [[1]] }]', "only a browser can draw traces of the type heatmap."],
+  ['[{ type: "heatmap", z: [[1]] }]', "only a browser can draw traces of type heatmap."],
   ['[{ type: "bar", y: Array(110_000).fill(1) }]', "it has more than 200 kB of data."],
   [
     '[{ type: "bar", y: [1] }]; for (let i = 0; i < 10; i++) display({ data })',
     "only the first 10 figures of a cell get one.",
   ],
-])("a Plotly figure of %s says why it has no picture", async (data, reason) => {
+])("a Plotly figure of %s says why it has no static image", async (data, reason) => {
   const html = String((await bundleOf(`const data = ${data}; ({ data })`))["text/html"]);
-  expect(/It has no picture: (.*?)<script>/.exec(html)?.[1]).toBe(reason);
+  expect(/It has no static image: (.*?)<script>/.exec(html)?.[1]).toBe(reason);
 });
 
 it("bytes of pictures are shown as pictures", async () => {

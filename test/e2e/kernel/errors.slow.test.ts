@@ -68,7 +68,7 @@ it.each([
   ["await Promise.reject(new TypeError('no'))", "TypeError: no"],
   [
     "throw { name: 1, message: 2, get stack() { throw 'its own' } }",
-    "Thrown: It cannot be shown, since its own code throws its own.",
+    "Thrown: The thrown value cannot be shown, because inspecting it throws its own.",
   ],
   ["const f = () => f(); f()", "RangeError: Maximum call stack size exceeded"],
 ])("whatever is thrown is shown: %s", async (code, error) => {

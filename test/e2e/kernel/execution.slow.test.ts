@@ -144,7 +144,7 @@ it("a request for history that makes no sense is told so", async () => {
   });
   expect(await ask("history_request", { hist_access_type: "tail", n: "many" })).toMatchObject({
     status: "error",
-    evalue: expect.stringContaining("n must be a whole number"),
+    evalue: expect.stringContaining("n must be an integer"),
   });
 });
 

@@ -28,12 +28,12 @@ const exploring: readonly Exploring[] = [
   {
     cell: 'const words = "to be or not to be".split(" ");\nwords.reduce((acc, w) => { acc[w] = (acc[w] || 0) + 1; return acc; }, {})',
     result: "{ to: 2, be: 2, or: 1, not: 1 }",
-    hint: "Line 2: `acc` begins as an empty object; write `{} as Record<string, number>` there.",
+    hint: "Line 2: `acc` starts as an empty object; initialise it with `{} as Record<string, number>`.",
   },
   {
     cell: "const tally = {};\nfor (const w of words) tally[w] = (tally[w] ?? 0) + 1;\ntally.to",
     result: "2",
-    hint: "Line 2: `tally` begins as an empty object; write `{} as Record<string, number>` there. (1 more: %types warn shows all)",
+    hint: "Line 2: `tally` starts as an empty object; initialise it with `{} as Record<string, number>`. (1 more: %types warn shows all)",
   },
   {
     cell: "Object.entries(tally).sort((a, b) => b[1] - a[1])[0]",
@@ -65,7 +65,7 @@ const exploring: readonly Exploring[] = [
   {
     cell: 'const config = {};\nconfig.url = "http://x"; config.n = 3;\nconfig',
     result: "{ url: 'http://x', n: 3 }",
-    hint: "Line 2: `config` begins as an empty object; write `{} as Record<string, any>` there.",
+    hint: "Line 2: `config` starts as an empty object; initialise it with `{} as Record<string, any>`.",
   },
   {
     cell: "const row = { a: 1, b: 2 };\nfor (const k in row) console.log(row[k]);",
@@ -154,7 +154,7 @@ it("an object of an older class, and an import that does not exist, get their tr
   await run("const rex = new Dog()");
   await run("class Dog { fetch() {} }");
   await run("rex.fetch()");
-  const hint = `Line 1: \`rex\` was made by the \`Dog\` of In [${reply.execution_count}], which has no \`fetch\`; make it again.\n`;
+  const hint = `Line 1: \`rex\` is an instance of the \`Dog\` from In [${reply.execution_count}], which has no \`fetch\`; create it again.\n`;
   await expect.poll(() => heard.map(({ content }) => content["text"])).toContain(hint);
   await write({ "shapes.ts": "export interface Shape {}\nfunction area() {}" });
   expect(
@@ -183,5 +183,5 @@ it("a checker that is killed changes nothing but the hints, and the notebook say
   const heard = session.listen();
   for (const pid of checkersOf(kernel.pid)) process.kill(pid, "SIGKILL");
   expect(await resultOf("kept.length")).toBeUndefined();
-  await expect.poll(() => printed(heard)).toContain("The type checker has ended: it was ended by SIGKILL.");
+  await expect.poll(() => printed(heard)).toContain("The type checker has stopped: it was terminated by SIGKILL.");
 });

@@ -206,7 +206,7 @@ describe("what a stopped cell cleans up", () => {
     const { error, stdout, stderr } = await session.interrupted(code);
     expect([error, stdout]).toEqual([message, "ready\na\n"]);
     expect(stderr).toMatch(
-      /^A cleanup of the stopped cell failed[^]*Error: stuck[^]*did not end, and was stopped too/,
+      /^A cleanup in the interrupted cell failed[^]*Error: stuck[^]*did not finish, so it was interrupted too/,
     );
   });
 
@@ -216,7 +216,7 @@ describe("what a stopped cell cleans up", () => {
     await session.kernel.interrupt();
     expect((await running).error).toBe(message);
     expect((await waiting).error).toMatchInlineSnapshot(
-      `"NotRun: The cell did not run: a cell before it was interrupted."`,
+      `"NotRun: The cell did not run: an earlier cell was interrupted."`,
     );
   });
 });

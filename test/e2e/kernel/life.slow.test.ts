@@ -60,7 +60,7 @@ it("a killed kernel is noticed, and can be restarted", async () => {
   const waiting = kernel.execute("await new Promise(() => {})");
   process.kill(kernel.pid ?? 0, "SIGKILL");
   expect(await kernel.whenDead).toMatchObject({ kind: "died", signal: "SIGKILL" });
-  await expect(waiting.reply).rejects.toThrow(`The kernel "paxoslab" died of SIGKILL`);
+  await expect(waiting.reply).rejects.toThrow(`The kernel "paxoslab" died from signal SIGKILL`);
   expect(kernel.isAlive).toBe(false);
   await kernel.restart();
   expect((await run("1")).result).toBe("1");
@@ -73,7 +73,7 @@ it("on Windows a kernel that only a signal stops is left alone, and the client i
   Object.defineProperty(process, "platform", { ...here, value: "win32" });
   try {
     await expect(kernel.interrupt()).rejects.toThrowErrorMatchingInlineSnapshot(
-      `[KernelInterruptError: On Windows the kernel "paxoslab" cannot be stopped without ending it: restart it, and its variables are lost.]`,
+      `[KernelInterruptError: The kernel "paxoslab" cannot be interrupted on Windows. Restart it instead, which clears its variables.]`,
     );
   } finally {
     Object.defineProperty(process, "platform", here);
@@ -86,7 +86,7 @@ it("a kernel that dies at once, never answers, or is no program: says why", asyn
     startKernel({ ...ownSpec(), argv }, { cwd: process.cwd(), startTimeout });
   const script = "console.error('no licence'); process.exit(4)";
   await expect(start([process.execPath, "-e", script])).rejects.toThrow(
-    /ended with exit code 4.*no licence/s,
+    /exited with code 4.*no licence/s,
   );
   await expect(start([process.execPath, "-e", "setInterval(() => {}, 1000)"], 500)).rejects.toThrow(
     /within 0.5 s/,
@@ -95,11 +95,11 @@ it("a kernel that dies at once, never answers, or is no program: says why", asyn
 });
 
 it.each([
-  ["no argument", undefined, "The kernel needs an argument, the path of a Jupyter connection file."],
+  ["no argument", undefined, "The kernel needs the path of a Jupyter connection file as its argument."],
   [
     "a file that is not there",
     "nowhere.json",
-    "Cannot use the connection file nowhere.json: it does not exist.",
+    "File not found: nowhere.json",
   ],
   ["a folder", tmpdir(), `Cannot use the connection file ${tmpdir()}: it is a folder.`],
 ])("told of %s, it says so in a sentence", (_, argument, sentence) => {
@@ -111,7 +111,7 @@ it.each([
 it("a connection file that it cannot use: one sentence and an exit code", async () => {
   const path = await newFile("{");
   expect(runKernel(path)).toMatchObject({
-    stderr: `Cannot use the connection file ${path}: it is not JSON.\n`,
+    stderr: `Cannot use the connection file ${path}: it is not valid JSON.\n`,
     status: 2,
   });
 });
@@ -124,7 +124,7 @@ it("a port that another program has: one sentence and an exit code", async () =>
   const { stderr, status } = runKernel(
     await newFile(JSON.stringify({ ...(await newConnection()), control_port: port })),
   );
-  expect(stderr).toBe(`Cannot listen for control at tcp://127.0.0.1:${port}: address already in use.\n`);
+  expect(stderr).toBe(`Cannot bind the control socket to tcp://127.0.0.1:${port}: address already in use.\n`);
   expect(status).toBe(1);
 });
 

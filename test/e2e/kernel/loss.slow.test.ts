@@ -22,7 +22,7 @@ describe("the end of the cells' process ends the cell and its variables, not the
           ],
           [
             "process.kill(process.pid); for (;;);",
-            "ProcessKilled: The process that runs the cells was ended by signal SIGTERM.",
+            "ProcessKilled: The process that runs the cells was terminated by signal SIGTERM.",
           ],
           [
             "process.kill(process.pid, 'SIGKILL'); for (;;);",
@@ -49,7 +49,7 @@ it.each([
   ["bytes at once", "new Uint8Array(3e9).fill(1)"],
 ])("too many %s end the cell and its variables, not the kernel", async (_, code) => {
   const { error, traceback } = await run(code);
-  expect(error).toBe("OutOfMemory: The cell took more memory than the limit of 200 MB.");
+  expect(error).toBe("OutOfMemory: The cell exceeded the memory limit of 200 MB.");
   expect(traceback).toContain(advice);
   expect(await resultOf("1 + 1")).toBe("2");
 });
@@ -98,7 +98,7 @@ it("says why a name is missing after a restart, and why no process can start", a
   expect((await run("fine")).error).toBe(`ReferenceError: In [1] defines \`fine\`, ${reason}`);
   expect((await run("early")).error).toBe(`ReferenceError: In [2] defines \`early\`, ${reason}`);
   await run("require('node:fs').rmdirSync(process.cwd()); process.exit()");
-  await expect.poll(async () => (await run("1")).error).toMatch(/cannot be started: .* is gone/);
+  await expect.poll(async () => (await run("1")).error).toMatch(/cannot be started: .* no longer exists/);
   await mkdir(folder);
   expect((await run("1")).result).toBe("1");
 });

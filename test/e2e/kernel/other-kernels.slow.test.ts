@@ -149,7 +149,7 @@ describe("a notebook for Deno", () => {
   it("is told what to use for the rest of Deno", async () => {
     const { error } = await run(`Deno.connect({ port: 80 })`);
     expect(error).toMatchInlineSnapshot(
-      `"Error: Deno.connect does not exist in this kernel. Use connect of "node:net" instead."`,
+      `"Error: Deno.connect is not supported by this kernel. Use connect from "node:net" instead."`,
     );
   });
 

@@ -129,7 +129,7 @@ it("what is missing is said in a sentence", async () => {
     /^ImportError: "npm:tvo" cannot be installed: http:\/\/127\.0\.0\.1:\d+ has no such package\. Check /,
   );
   expect(await errorOf(`import x from "${web.address}/gone.ts"`)).toMatch(
-    /^ImportError: http:.*\/gone\.ts cannot be fetched: 127\.0\.0\.1:\d+ answers 404\. Check the address\.$/,
+    /^ImportError: http:.*\/gone\.ts cannot be fetched: 127\.0\.0\.1:\d+ responded with status 404\. Check the URL\.$/,
   );
   expect(await errorOf(`await import("npm:" + "tvo")`)).toMatch(
     /^ImportError: "npm:tvo" cannot be installed/,

@@ -83,7 +83,7 @@ describe("what reads standard input asks the user", () => {
     `await new Promise((done) => process.stdin.once("data", done))`,
     `require("fs").readFileSync(0)`,
   ])("or fails at once where nobody can answer: %s", async (code) => {
-    expect(await errorOf(`{ ${code} }`)).toMatch(/^InputNotSupportedError: This frontend does not take/);
+    expect(await errorOf(`{ ${code} }`)).toMatch(/^InputNotSupportedError: This frontend does not support/);
   });
 
   it("but not for a line that no cell waits for", async () => {
@@ -103,7 +103,7 @@ it("who declines to answer gives null, or no", async () => {
 it("where nobody can answer, that is told", async () => {
   const { error } = await run("let kept = 1; prompt('Name?')");
   expect(error).toMatchInlineSnapshot(
-    `"InputNotSupportedError: This frontend does not take input: run the cell in one that does."`,
+    `"InputNotSupportedError: This frontend does not support input requests; run the cell in one that does."`,
   );
   expect(await resultOf("kept")).toBe("1");
 });

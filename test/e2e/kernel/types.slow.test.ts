@@ -98,7 +98,7 @@ it("without its checker the kernel goes on, says so once, and has it back soon",
     // Either it is back already, or this cell runs unchecked and says so.
     const { result, stderr } = await run("n * 1");
     expect(result).toBe("1");
-    expect(stderr).toMatch(/^(The type checker has ended: it was ended by SIGKILL\.\n)?$/);
+    expect(stderr).toMatch(/^(The type checker has stopped: it was terminated by SIGKILL\.\n)?$/);
     expect((await run("n.length")).error).toContain("Property 'length' does not exist");
   }
 });

@@ -71,7 +71,7 @@ it(
 
     // Not one of them was overlooked: once the log has room again, it tells how many it left out.
     const toldOf = (): number => {
-      const leftOut = [...log().matchAll(/(\d+) lines before this one were left out/g)].map(([, count]) =>
+      const leftOut = [...log().matchAll(/Earlier lines dropped by the rate limit: (\d+)/g)].map(([, count]) =>
         Number(count),
       );
       return leftOut.reduce((sum, count) => sum + count, (log().match(/Dropped a message/g) ?? []).length);

@@ -44,13 +44,13 @@ it("another seed, or another name in the text, fails and names the lesson, the c
   const otherSeed = await check({ seed: 3 });
   expect(otherSeed.code).toBe(1);
   expect(otherSeed.stderr).toBe(
-    `paxoslab: ${join(folder, "07-evening.ipynb")}, cell "after": The words "Dadar decides first" do not say "Andheri", the value of whoDecided(evening.trace)[0].
-paxoslab: ${join(folder, "07-evening.ipynb")}, cell "after": The words "after 96 ms" do not say 96.684, the value of decidedAt(evening.trace).
+    `paxoslab: ${join(folder, "07-evening.ipynb")}, cell "after": The words "Dadar decides first" do not match "Andheri", the value of whoDecided(evening.trace)[0].
+paxoslab: ${join(folder, "07-evening.ipynb")}, cell "after": The words "after 96 ms" do not match 96.684, the value of decidedAt(evening.trace).
 `,
   );
   const otherName = await check({ first: "Kurla" });
   expect(otherName.code).toBe(1);
   expect(otherName.stderr).toContain(
-    `cell "after": The words "Kurla decides first" do not say "Dadar", the value of whoDecided(evening.trace)[0].`,
+    `cell "after": The words "Kurla decides first" do not match "Dadar", the value of whoDecided(evening.trace)[0].`,
   );
 });

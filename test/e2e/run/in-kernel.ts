@@ -72,7 +72,7 @@ export function inKernel(kernel: string): void {
       const run = await paxoslab("run", join(notebooks, "dies.ipynb"), "--kernel", kernel);
       expect(run.code).toBe(6);
       expect(run.stderr).toContain(
-        "dies.ipynb: in cell 2 of 2 the kernel died of SIGKILL. The cell begins: ",
+        "dies.ipynb: in cell 2 of 2 the kernel died from signal SIGKILL. The cell begins: ",
       );
     });
   });

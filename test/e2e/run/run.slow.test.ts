@@ -19,7 +19,7 @@ describe("what cannot be run", () => {
     const missing = await paxoslab("run", join(folder, "a.ipynb"));
     expect(missing).toMatchObject({
       code: 3,
-      stderr: `paxoslab: ${join(folder, "a.ipynb")} does not exist.\n`,
+      stderr: `paxoslab: File not found: ${join(folder, "a.ipynb")}\n`,
     });
     expect(await paxoslab("run", folder)).toMatchObject({ code: 3 });
     await writeFile(join(folder, "file"), "");
@@ -40,7 +40,7 @@ describe("what cannot be run", () => {
   it("ends with 5 for a kernel that is not there, naming those that are", async () => {
     const run = await paxoslab("run", imports, "--kernel", "python9");
     expect(run.code).toBe(5);
-    expect(run.stderr).toMatch(/^paxoslab: There is no kernel named "python9"\. Known kernels: .*paxoslab/);
+    expect(run.stderr).toMatch(/^paxoslab: There is no kernel named "python9"\. Available kernels: .*paxoslab/);
   });
 
   it("ends with 6 for a kernel that does not start", async () => {
@@ -76,7 +76,7 @@ describe("several notebooks", () => {
     expect(run.code).toBe(3);
     expect(run.stdout).toContain("imports.ipynb  1 cell ran in");
     expect(run.stdout).toMatch(
-      /\n1 of 3 notebooks ran to the end\.\n  .*missing\.ipynb: .* does not exist\.\n  .*fails\.ipynb: cell 4 of 5 failed\n$/,
+      /\n1 of 3 notebooks ran to the end\.\n  .*missing\.ipynb: File not found: .*\n  .*fails\.ipynb: cell 4 of 5 failed\n$/,
     );
   });
 });

@@ -79,19 +79,19 @@ describe("JSON", () => {
   it("may be nested 500 levels deep, and no deeper", () => {
     expect(check("[".repeat(500) + "]".repeat(500))).not.toThrow();
     expect(check("[".repeat(501) + "]".repeat(501))).toThrow(
-      "a.json cannot be read: it is nested more than 500 levels deep, which is the limit.",
+      "a.json cannot be read: it exceeds the limit of 500 levels of nesting.",
     );
   });
 
   it("has a limited number of values", () => {
     expect(check('{"a": [1, 2]}', 4)).not.toThrow();
-    expect(check('{"a": [1, 2, 3]}', 4)).toThrow("it has more than 4 values");
+    expect(check('{"a": [1, 2, 3]}', 4)).toThrow("it exceeds the limit of 4 values");
   });
 
   it("may have any brackets inside its strings", () => {
     const brackets = "[".repeat(600);
     expect(check(JSON.stringify([`"${brackets}`, "\\", brackets]))).not.toThrow();
-    expect(check(`["\\\\", ${brackets}`)).toThrow("nested more than 500");
+    expect(check(`["\\\\", ${brackets}`)).toThrow("500 levels of nesting");
   });
 });
 
@@ -104,7 +104,7 @@ describe("the lines of a stream", () => {
   it("must end", async () => {
     const chunks = Array<Buffer>(fileLimits.line.bytes / megabyte + 1).fill(Buffer.alloc(megabyte));
     await expect(Array.fromAsync(linesOf(Readable.from(chunks), "The input"))).rejects.toThrow(
-      "The input cannot be read: it has a line of more than 64 MB, which is the limit.",
+      "The input cannot be read: one of its lines exceeds the limit of 64 MB.",
     );
   });
 });

@@ -13,7 +13,7 @@ it.each([
   ["title: Quorums: an evening", 'Line 1: put the text in quotes: title: "Quorums: an evening"'],
   ["steps:\n  - notes: @all", 'Line 2: put the text in quotes: notes: "@all"'],
   ["late: { perDay: 12,5% }", "Line 1: 12,5% has a comma; write 12.5%."],
-  ["{ student: Rao, Asha }", 'Line 1: a text with a comma needs quotes: "Rao, Asha"'],
+  ["{ student: Rao, Asha }", 'Line 1: a string that contains a comma needs quotes: "Rao, Asha"'],
 ])("says how to write %s", (text, sentence) => {
   expect(() => parseYaml(text)).toThrow(new RangeError(sentence));
 });
@@ -26,11 +26,11 @@ it("reads an alias that is used for every student of a large class", () => {
 const doublings = Array.from({ length: 30 }, (_, nth) => `a${nth + 1}: &a${nth + 1} [*a${nth}, *a${nth}]`);
 
 it.each([
-  ["aliases that multiply", `a0: &a0 x\n${doublings.join("\n")}`, "It has more than 1,000,000 values with"],
-  ["an alias inside its own anchor", "a: &a [*a]", "It is nested more than 100 levels deep"],
-  ["too many aliases", `[&a x, ${"*a, ".repeat(5_001)}]`, "It has more than 5,000 aliases"],
-  ["deep brackets", "[".repeat(100_000), "It is nested more than 100 levels deep"],
-  ["deep lists", `${"- ".repeat(100_000)}x`, "It is nested more than 100 levels deep"],
+  ["aliases that multiply", `a0: &a0 x\n${doublings.join("\n")}`, "It exceeds the limit of 1,000,000 values with"],
+  ["an alias inside its own anchor", "a: &a [*a]", "It exceeds the limit of 100 levels of nesting"],
+  ["too many aliases", `[&a x, ${"*a, ".repeat(5_001)}]`, "It exceeds the limit of 5,000 aliases"],
+  ["deep brackets", "[".repeat(100_000), "It exceeds the limit of 100 levels of nesting"],
+  ["deep lists", `${"- ".repeat(100_000)}x`, "It exceeds the limit of 100 levels of nesting"],
   ["a key that appears twice", "a: 1\nb:\n  a: 2\na: 3", "Map keys must be unique at line 4, column 1."],
   ["an alias before its anchor", "a: *b\nc: &b 1", 'Line 1: put the text in quotes: a: "*b"'],
 ])("rejects %s", (_, text, sentence) => {
@@ -40,5 +40,5 @@ it.each([
 it("stops at the first token beyond the limit", () => {
   const limits = { tokens: 5, values: 100, aliases: 0 };
   expect(parseYamlDocument("[1, 2]", {}, limits).toJS()).toEqual([1, 2]);
-  expect(() => parseYamlDocument("[1, 2, 3]", {}, limits)).toThrow("It has more than 5 tokens");
+  expect(() => parseYamlDocument("[1, 2, 3]", {}, limits)).toThrow("It exceeds the limit of 5 tokens");
 });

@@ -14,13 +14,13 @@ it("the deepest notebook that can be read can be written and read again", () => 
   const notebook = parseNotebook(withMetadata(nested(498)), "a.ipynb");
   expect(parseNotebook(serializeNotebook(notebook), "a.ipynb")).toEqual(notebook);
   expect(() => parseNotebook(withMetadata(nested(499)), "a.ipynb")).toThrow(
-    "a.ipynb cannot be read: it is nested more than 500 levels deep, which is the limit.",
+    "a.ipynb cannot be read: it exceeds the limit of 500 levels of nesting.",
   );
 });
 
 it("a compact notebook is rejected if its indentation would make it too large to read again", () => {
   const text = withMetadata(nested(490, `${"1,".repeat(600_000)}1`));
-  expect(() => parseNotebook(text, "a.ipynb")).toThrow("in Jupyter's layout, it would have more than 256 MB");
+  expect(() => parseNotebook(text, "a.ipynb")).toThrow("in Jupyter's layout, it would exceed the limit of 256 MB");
 });
 
 it.each([
@@ -45,5 +45,5 @@ it("a page links to a picture that is too large to embed, and warns of it", asyn
   expect(await inlineImages('<img src="large.png"><img src="small.png">', folder)).toBe(
     '<img src="large.png"><img src="data:image/png;base64,cG5n">',
   );
-  expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining("the limit for a picture is 64 MB"));
+  expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining("the limit for an image is 64 MB"));
 });

@@ -22,16 +22,16 @@ describe("a text that is no notebook is refused in a sentence that names the pla
     ['{\n "cells": [}', "a.ipynb is not valid JSON: value expected at line 2, column 12."],
     ['{\n "nbformat": 4\n "cells": []}', "a.ipynb is not valid JSON: comma expected at line 3, column 2."],
     ['{"a": NaN}', "a.ipynb is not valid JSON: invalid symbol at line 1, column 7."],
-    ["[]", 'a.ipynb is JSON but not a Jupyter notebook: it has no number "nbformat".'],
+    ["[]", 'a.ipynb is JSON but not a Jupyter notebook: it has no numeric "nbformat" field.'],
     [
       '{"nbformat": 3}',
       "a.ipynb is in notebook format 3, not 4; convert it with: jupyter nbconvert --to notebook a.ipynb.",
     ],
     [
       '{"nbformat": 5}',
-      "a.ipynb is in notebook format 5, which is newer than the 4 known here; save it as format 4 in Jupyter.",
+      "a.ipynb is in notebook format 5, but only format 4 is supported; save it as format 4 in Jupyter.",
     ],
-    ['{"nbformat": 4}', 'a.ipynb has no list "cells".'],
+    ['{"nbformat": 4}', 'a.ipynb has no "cells" list.'],
   ])("%s", (text, sentence) => {
     expect(whatIsWrong(text)).toBe(sentence);
   });
@@ -42,12 +42,12 @@ describe("a bad cell is named by its number", () => {
     [["text"], "it is not an object"],
     [{ ...code, source: 7 }, 'its "source" is not a string or a list of strings'],
     [{ ...code, cell_type: "heading" }, 'its "cell_type" is "heading", not "markdown", "code" or "raw"'],
-    [{ ...code, outputs: {} }, 'its "outputs" are not a list'],
+    [{ ...code, outputs: {} }, 'its "outputs" field is not a list'],
     [{ ...code, execution_count: "1" }, 'its "execution_count" is not a number or null'],
     [{ ...code, outputs: ["text"] }, "output 1 is not an object"],
   ])("%j", (cell, sentence) => {
     const good = { ...code, id: "b" };
-    expect(whatIsWrong(withCells(good, cell))).toBe(`a.ipynb has a bad cell 2: ${sentence}.`);
+    expect(whatIsWrong(withCells(good, cell))).toBe(`a.ipynb has an invalid cell 2: ${sentence}.`);
   });
 });
 
@@ -66,7 +66,7 @@ describe("what other programs leave out is filled in, as Jupyter does", () => {
     expect(read(text).cells).toEqual(cells);
     expect(repairs).toMatchInlineSnapshot(`
       [
-        "a.ipynb was repaired in reading: cell 2 had the id of another cell; cell 3 had no id; cell 4 had an id that Jupyter does not allow.",
+        "a.ipynb was repaired on loading: cell 2 had the id of another cell; cell 3 had no id; cell 4 had an id that Jupyter does not allow.",
       ]
     `);
   });
@@ -75,7 +75,7 @@ describe("what other programs leave out is filled in, as Jupyter does", () => {
     const { repairs } = read(withCells(...Array.from({ length: 20 }, () => withoutId)));
     expect(repairs).toMatchInlineSnapshot(`
       [
-        "a.ipynb was repaired in reading: cells 1, 2, 3 and 17 more had no id.",
+        "a.ipynb was repaired on loading: cells 1, 2, 3 and 17 more had no id.",
       ]
     `);
   });

@@ -131,8 +131,8 @@ describe("files", () => {
   });
 
   it.each([
-    ["missing.ipynb", /missing\.ipynb does not exist\.$/],
-    ["", /is a folder, and no notebook/],
+    ["missing.ipynb", /^File not found: .*missing\.ipynb$/],
+    ["", /is a folder with no notebooks/],
   ])("that cannot be read (%j) are named in a sentence", async (name, sentence) => {
     await expect(readNotebook(join(folder, name))).rejects.toThrow(sentence);
     await expect(readNotebook(join(folder, name))).rejects.toThrow(NotebookFileError);
@@ -153,7 +153,7 @@ describe("files", () => {
   it("in another encoding are refused, rather than garbled", async () => {
     const path = join(folder, "a.ipynb");
     await writeFile(path, Buffer.from(serializeNotebook(notebookOf(markdownCell("# Zürich"))), "latin1"));
-    await expect(readNotebook(path)).rejects.toThrow(/is not text in UTF-8.*save it as UTF-8\.$/);
+    await expect(readNotebook(path)).rejects.toThrow(/is not valid UTF-8.*save it as UTF-8\.$/);
   });
 
   it("past the stated size are refused before they are read", async () => {

@@ -136,12 +136,12 @@ describe("a connection file", () => {
     ["not json", "it is not JSON"],
     ["7", "it is not a JSON object"],
     ["[]", "it is not a JSON object"],
-    [changed({ key: undefined }), "it lacks key"],
-    [changed({ ip: undefined }), "it lacks ip"],
+    [changed({ key: undefined }), 'the "key" field is missing'],
+    [changed({ ip: undefined }), 'the "ip" field is missing'],
     [changed({ transport: "udp" }), 'transport must be "tcp" or "ipc", not "udp"'],
     [changed({ hb_port: 70_000 }), "hb_port must be a port number, not 70000"],
     [changed({ hb_port: "5" }), 'hb_port must be a port number, not "5"'],
-    [changed({ hb_port: undefined }), "hb_port must be a port number, and is missing"],
+    [changed({ hb_port: undefined }), "hb_port must be a port number, but is missing"],
     [changed({ signature_scheme: "hmac-md5" }), 'signature_scheme must be "hmac-sha256", not "hmac-md5"'],
   ])("is refused in a sentence that names it: %s", (text, why) => {
     expect(() => parseConnection(text, "c.json")).toThrow(`Cannot use the connection file c.json: ${why}.`);

@@ -35,7 +35,7 @@ const savedRun = (fields: object): string =>
 const crashes = Array.from({ length: 10_001 }, () => ({ kind: "crash", node: 0 }));
 
 it.each([
-  ["grade --from FILE", "nested more than 500 levels deep", "[".repeat(501)],
+  ["grade --from FILE", "500 levels of nesting", "[".repeat(501)],
   [
     "grade FOLDER --roster FILE",
     "it has 100,001 rows, and the limit is 100,000",

@@ -102,7 +102,7 @@ test.each([
   ["# nothing yet", "mine.yaml: it has no title."],
   [
     "title: Mine\nsteps:\n  - { minutes: 5, title: *Welcome* }",
-    "Line 3: a text that begins with * needs quotes.",
+    "Line 3: a string that begins with * needs quotes.",
   ],
 ])("what is missing in %j is said in a sentence", (text, sentence) => {
   expect(() => readPlan(text, "mine.yaml", course)).toThrow(sentence);

@@ -18,22 +18,25 @@ import {
 const maxDepth = 100;
 
 export interface YamlLimits {
-  /** Keys, values, punctuation, comments and line breaks. The library parses only a few hundred thousand of them a second. */
+  /**
+   * The maximum number of keys, values, punctuation marks, comments and line breaks. The library parses only a few
+   * hundred thousand per second.
+   */
   readonly tokens: number;
-  /** An alias counts as all the values that it repeats, because nine lines of aliases can repeat a billion. */
+  /** The maximum number of values with aliases expanded, since nine lines of aliases can expand to a billion values. */
   readonly values: number;
-  /** The library finds the anchor of each alias by a linear search. */
+  /** The maximum number of aliases. The library looks up the anchor of each one by linear search. */
   readonly aliases: number;
 }
 
-/** For files that people write by hand. */
+/** The limits for handwritten files. */
 const defaultLimits: YamlLimits = { tokens: 200_000, values: 1_000_000, aliases: 5_000 };
 
 /**
- * Parses YAML within limits on nesting, values and aliases, so that it is safe to convert without the library's own limit on
- * aliases. Syntax errors are left in `errors`.
+ * Parses YAML while enforcing limits on nesting, values and aliases, so that the result is safe to convert without the
+ * library's own alias limit. Syntax errors are left in the document's `errors`.
  *
- * @throws RangeError that names the limit, or a key that appears twice.
+ * @throws RangeError if a limit is exceeded or a key appears twice.
  */
 export function parseYamlDocument(
   text: string,
@@ -48,32 +51,35 @@ export function parseYamlDocument(
   return document;
 }
 
-const beyond = (what: string): RangeError => new RangeError(`It ${what}, which is the limit.`);
-const tooDeep = (): RangeError => beyond(`is nested more than ${maxDepth} levels deep`);
+const beyond = (what: string): RangeError => new RangeError(`It exceeds the limit of ${what}.`);
+const tooDeep = (): RangeError => beyond(`${maxDepth} levels of nesting`);
 
-/** Stops at the first token that is too deep or too many, before the slow and recursive part of the library sees it. */
+/**
+ * Enforces the depth and token limits on the token stream, before the slow, recursive part of the library sees the
+ * input.
+ */
 function checkTokens(text: string, max: number): void {
   const parser = new Parser();
   let count = 0;
   for (const token of new Lexer().lex(text)) {
     // The lexer's own markers are control characters.
     if (/\n|[^\s\p{Cc}]/u.test(token) && ++count > max)
-      throw beyond(
-        `has more than ${max.toLocaleString("en")} tokens (keys, values, punctuation marks and line breaks)`,
-      );
+      throw beyond(`${max.toLocaleString("en")} tokens (keys, values, punctuation marks and line breaks)`);
     Array.from(parser.next(token));
     // The stack also holds the document and the current scalar.
     if (parser.stack.length > maxDepth + 2) throw tooDeep();
   }
 }
 
-/** The extent of a node with its aliases expanded. */
+/** The size of a node with its aliases expanded. */
 interface Extent {
   readonly values: number;
   readonly depth: number;
 }
 
-/** The extent of an anchor while it is being measured: an alias inside it would nest forever. */
+/**
+ * The extent of an anchor while it is still being measured, because an alias inside its own anchor would nest forever.
+ */
 const endless: Extent = { values: 1, depth: Infinity };
 
 class Measurer {
@@ -91,8 +97,7 @@ class Measurer {
   measure(node: unknown): Extent {
     const { aliases: maxAliases, values: maxValues } = this.#limits;
     if (isAlias(node)) {
-      if (++this.#aliases > maxAliases)
-        throw beyond(`has more than ${maxAliases.toLocaleString("en")} aliases`);
+      if (++this.#aliases > maxAliases) throw beyond(`${maxAliases.toLocaleString("en")} aliases`);
       return this.#anchors.get(node.source) ?? { values: 1, depth: 0 };
     }
     const anchor = isNode(node) ? node.anchor : undefined;
@@ -108,7 +113,7 @@ class Measurer {
     }
     if (depth > maxDepth) throw tooDeep();
     if (values > maxValues)
-      throw beyond(`has more than ${maxValues.toLocaleString("en")} values with its aliases expanded`);
+      throw beyond(`${maxValues.toLocaleString("en")} values with its aliases expanded`);
     if (anchor !== undefined) this.#anchors.set(anchor, { values, depth });
     return { values, depth };
   }

@@ -1,10 +1,14 @@
 import { isScalar, visit, type Document, type ParseOptions, type SchemaOptions } from "yaml";
 import { parseYamlDocument } from "./document.ts";
 
-/** Parses YAML that a person wrote, or JSON. @throws RangeError that says what is wrong, and how to write it. */
+/**
+ * Parses handwritten YAML, or JSON.
+ *
+ * @throws RangeError with a message that says what is wrong and how to fix it.
+ */
 export function parseYaml(text: string, options: ParseOptions & SchemaOptions = {}): unknown {
-  // A no-break space comes from a web page or a word processor, and lines of back-ticks from a chat.
-  // Old programs of the Mac end a line with a carriage return alone.
+  // Tolerate pasted text: no-break spaces from web pages and word processors, Markdown code fences from chats, and the
+  // bare carriage returns of old Mac programs.
   const plain = text
     .replaceAll(/\r\n?/g, "\n")
     .replaceAll("\u00A0", " ")
@@ -28,27 +32,33 @@ export function parseYaml(text: string, options: ParseOptions & SchemaOptions = 
     if (line !== null) {
       const quoted = inQuotes(plain.split("\n")[line - 1]!);
       const how =
-        quoted === null ? "a text that begins with * needs quotes." : `put the text in quotes: ${quoted}`;
+        quoted === null ? "a string that begins with * needs quotes." : `put the text in quotes: ${quoted}`;
       throw new RangeError(`Line ${line}: ${how}`, { cause: error });
     }
     throw new RangeError(`It cannot be read: ${(error as Error).message}.`, { cause: error });
   }
 }
 
-/** What YAML says of a text with a colon, or one that begins with a character such as `@`. */
+/** The parser's error codes for an unquoted string that contains a colon or begins with a character such as `@`. */
 const needsQuotes: ReadonlySet<string> = new Set([
   "BLOCK_AS_IMPLICIT_KEY",
   "BAD_SCALAR_START",
   "UNEXPECTED_TOKEN",
 ]);
 
-/** `because: oral exam: explained it` with quotes around the text; null if the line has another form. */
+/**
+ * Rewrites a line such as `because: oral exam: explained it` with its value in quotes. Returns null unless the line is
+ * a `key: value` pair.
+ */
 function inQuotes(line: string): string | null {
   const [, key, value] = /^[\s-]*([\w-]+): +([^"'{[|>].*?)\s*$/.exec(line) ?? [];
   return key === undefined || value === undefined ? null : `${key}: ${JSON.stringify(value)}`;
 }
 
-/** YAML takes `*Welcome*` for the name of another part. Null if there is none that names nothing. */
+/**
+ * Finds the line of the first alias that has no anchor, or returns null. YAML reads emphasis such as `*Welcome*` as an
+ * alias.
+ */
 function lineOfBrokenAlias(document: Document, text: string): number | null {
   let line: number | null = null;
   const anchors = new Set<string | undefined>();
@@ -63,7 +73,10 @@ function lineOfBrokenAlias(document: Document, text: string): number | null {
   return line;
 }
 
-/** In braces, a comma begins another key: `{ points: 12,5 }` has the keys `points` and `5`. */
+/**
+ * Rejects unquoted commas in flow mappings, where a comma starts another key: `{ points: 12,5 }` has the keys `points`
+ * and `5`.
+ */
 function refuseCommas(document: Document, text: string): void {
   visit(document, {
     Map(_, { flow, items }) {
@@ -76,7 +89,7 @@ function refuseCommas(document: Document, text: string): void {
         throw new RangeError(
           /^[+-]?\d+,\d+%?$/.test(written)
             ? `Line ${line}: ${written} has a comma; write ${written.replace(",", ".")}.`
-            : `Line ${line}: a text with a comma needs quotes: ${JSON.stringify(written)}`,
+            : `Line ${line}: a string that contains a comma needs quotes: ${JSON.stringify(written)}`,
         );
       }
     },

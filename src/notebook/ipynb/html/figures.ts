@@ -9,14 +9,17 @@ import { framePolicy } from "./policy.ts";
 
 export const figureClass = "figure";
 
-/** A placeholder with the data of a figure, which {@link drawFigures} draws in the browser. */
+/** A placeholder that holds a figure's data until {@link drawFigures} draws it in the browser. */
 export function figureHtml(figure: unknown, description: unknown): string {
   const data = jsonForScript(withTitleObjects(figure));
   const words = typeof description === "string" ? escapeHtml(description) : "A figure.";
   return `<div class="${figureClass}" style="min-height: ${heightOf(figure)}px"><script type="application/json">${data}</script><noscript>${words}</noscript></div>`;
 }
 
-/** The height of a figure, or plotly's default of 450, so that the page does not jump when it is drawn. */
+/**
+ * The figure's height, or Plotly's default of 450. Reserving it keeps the layout from shifting when the figure is
+ * drawn.
+ */
 function heightOf(figure: unknown): number {
   const height = (figure as Figure | null)?.layout?.height;
   return typeof height === "number" && Number.isFinite(height) ? height : 450;
@@ -34,9 +37,10 @@ interface Figure {
 }
 
 /**
- * Runs in the page, where it is inserted as text, so it cannot use anything else in this file. A figure
- * without its own template, or with `followsPage` in its `meta`, gets the page's colours, also after these
- * change and in print.
+ * Draws every figure on the page. A figure that has no template, or has `followsPage` in its `meta`, takes the page's
+ * colours and is redrawn when the colour scheme changes or the page is printed.
+ *
+ * This function is serialised into the page, so it cannot refer to anything else in this file.
  */
 export function drawFigures(): void {
   const plotly = (
@@ -68,7 +72,7 @@ export function drawFigures(): void {
   };
   const drawAll = (isDark: boolean): void => {
     for (const { figure, place } of inPage) {
-      // Figures of the lab have a template only for pages without colours for them.
+      // The course's own figures carry a template only as a fallback for pages that provide no colours.
       const { template: own, ...rest } = figure.layout ?? {};
       const followsPage = own === undefined || rest.meta?.followsPage === true;
       const layout = { ...rest, template: followsPage ? template(isDark) : own };
@@ -101,7 +105,7 @@ export async function katexStyle(): Promise<string> {
   );
 }
 
-/** Matches a font in several formats, of which current browsers use the first. */
+/** Matches a font's list of sources in several formats. Current browsers use the first, WOFF2. */
 const fontSources = /src:\s*url\(([^)]+\.woff2)\)[^;}]*/g;
 
 /** The source of plotly.js with its licence, escaped for a script element. */
@@ -114,14 +118,14 @@ export async function plotlyScript(): Promise<string> {
 const style =
   ":root{color-scheme:light dark}body{margin:0;display:flow-root;font:16px/1.5 system-ui,sans-serif}";
 
-/** Sends the height of the frame to the page. */
+/** A script that posts the iframe's height to the parent page. */
 const reportHeight = `(() => {
   const report = () => parent.postMessage({ height: document.documentElement.offsetHeight }, "*");
   new ResizeObserver(report).observe(document.documentElement);
   addEventListener("load", report);
 })()`;
 
-/** Puts HTML with its own scripts or styles into a frame, since these would apply to the whole page. */
+/** Wraps HTML in a sandboxed iframe, so that its scripts and styles cannot affect the rest of the page. */
 export function framedHtml(html: string): string {
   const page =
     `<!doctype html><meta charset="utf-8"><meta http-equiv="Content-Security-Policy" content="${framePolicy}">` +
@@ -133,8 +137,10 @@ export function framedHtml(html: string): string {
 }
 
 /**
- * Runs in the page, where it is inserted as text, so it cannot use anything else in this file. It has to run before the
- * first frame, which may report its height while the page is still being read.
+ * Resizes each iframe to the height that it reports. It must run before the first iframe, which may report while the
+ * page is still being parsed.
+ *
+ * This function is serialised into the page, so it cannot refer to anything else in this file.
  */
 export function fitFrames(): void {
   addEventListener("message", ({ source, data }: MessageEvent<{ readonly height?: unknown } | null>) => {

@@ -6,10 +6,12 @@ import { pictureTypes } from "../types.ts";
 /** Matches a `src` that has no scheme and does not start with a slash. */
 const relativeImage = /<img\b[^>]*?\bsrc="((?![a-z][a-z+.-]*:|[/#])[^"]+)"/gi;
 
-/** The size of all embedded images of one page. An image counts each time that it is shown. */
+/** The maximum total size of the images embedded in one page. An image counts once for each use. */
 const maxEmbedded = 192 * 2 ** 20;
 
-/** Embeds images with relative paths in the page. Images that cannot be read, or exceed a limit, keep their path. */
+/**
+ * Embeds images that have relative paths as data URIs. An image that is unreadable or exceeds a limit keeps its path.
+ */
 export async function inlineImages(html: string, folder: string | undefined): Promise<string> {
   if (folder === undefined) return html;
   const uses = new Map<string, number>();
@@ -37,7 +39,7 @@ async function dataUri(folder: string, path: string): Promise<string | undefined
   const mime = pictureTypes[extname(path).toLowerCase()];
   if (mime === undefined) return undefined;
   try {
-    // A path that somebody typed may have a broken escape.
+    // `decodeURI` throws on a malformed escape in a hand-typed path.
     const bytes = await readBytes(resolve(folder, decodeURI(path)), fileLimits.picture);
     return `data:${mime};base64,${bytes.toString("base64")}`;
   } catch (error) {

@@ -1,4 +1,4 @@
-/** What frames with scripts may do: draw, and reach no network. */
+/** The Content-Security-Policy of iframes that run scripts: they may draw, but have no network access. */
 export const framePolicy = [
   "default-src 'none'",
   "script-src 'unsafe-inline' 'unsafe-eval' data: blob:",
@@ -9,8 +9,8 @@ export const framePolicy = [
 ].join("; ");
 
 /**
- * The Content-Security-Policy of a written page. Everything that it shows is in its file: it tells no server that somebody
- * reads it. Its frames take over what it forbids, and `frame-src` keeps them from going elsewhere. It comes before all that
- * it is for.
+ * The Content-Security-Policy of an exported page. The page is self-contained, so opening it contacts no server. Its
+ * iframes inherit the restrictions, and `frame-src` keeps them from navigating elsewhere. The tag must precede all the
+ * content that it protects.
  */
 export const policyOfPage = `<meta http-equiv="Content-Security-Policy" content="${framePolicy}; frame-src 'none'; base-uri 'none'; form-action 'none'">`;

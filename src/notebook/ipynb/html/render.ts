@@ -33,13 +33,13 @@ import { pageStyle } from "./style.ts";
 export interface RenderOptions {
   /** The page's title if the notebook has no heading. */
   readonly fallbackTitle?: string;
-  /** The folder for images with relative paths; without it, they are not embedded. */
+  /** The folder against which relative image paths are resolved. If omitted, such images are not embedded. */
   readonly folder?: string;
 }
 
 /**
- * Renders a notebook as one HTML page that works without a network. It contains KaTeX's fonts and plotly.js
- * only if it needs them. HTML with its own scripts or styles is put into a frame.
+ * Renders a notebook as a single HTML page that works offline. KaTeX's fonts and plotly.js are included only when
+ * needed, and HTML outputs with their own scripts or styles are isolated in iframes.
  */
 export async function renderHtml(notebook: Notebook, options: RenderOptions = {}): Promise<string> {
   const markdown = createMarkdown((html) => sanitize(html).html);
@@ -76,7 +76,7 @@ ${hasFigures ? `<script>(${drawFigures.toString()})()</script>` : ""}
 `;
 }
 
-/** The table of contents, except for short notebooks. */
+/** The table of contents, which is empty if there are fewer than two sections. */
 function contents(headings: readonly Heading[]): string {
   const listed = headings.filter(({ level }) => level === 2 || level === 3);
   if (listed.length < 2) return "";
@@ -89,7 +89,7 @@ ${items.join("\n")}
 <script>if (innerWidth < 1152) document.currentScript.previousElementSibling.open = false</script></nav>`;
 }
 
-/** @param headings receives the headings of a Markdown cell. */
+/** @param headings the headings of a Markdown cell are appended to this list. */
 function renderCell(cell: Cell, markdown: MarkdownRenderer, headings: Heading[]): string {
   switch (cell.cell_type) {
     case "markdown": {
@@ -116,7 +116,7 @@ ${outputs === "" ? "" : `<div class="outputs">${outputs}</div>`}
 </section>`;
 }
 
-/** An image pasted into a Markdown cell is referred to as `attachment:NAME` and stored in the cell. */
+/** Inlines the images pasted into a Markdown cell, which are stored in the cell and referenced as `attachment:NAME`. */
 function withAttachments(source: string, attachments: Readonly<Record<string, MimeBundle>>): string {
   let text = source;
   for (const [name, bundle] of Object.entries(attachments)) {
@@ -148,7 +148,10 @@ function tracebackOf({ ename, evalue, traceback }: Extract<Output, { output_type
 
 type Draw = (value: unknown, metadata: JsonObject, markdown: MarkdownRenderer, all: MimeBundle) => string;
 
-/** Richest first. A figure precedes HTML, which contains a second copy of the figure and its library. */
+/**
+ * The renderers by MIME type, richest first. Plotly comes before HTML because the HTML form of a figure repeats both
+ * its data and the library.
+ */
 const forms: readonly (readonly [mime: string, draw: Draw])[] = [
   [plotlyMime, (value, _, __, all) => figureHtml(value, all["text/plain"])],
   ["text/html", (value) => htmlOrFrame(String(value), "html")],
@@ -164,7 +167,7 @@ const forms: readonly (readonly [mime: string, draw: Draw])[] = [
 ];
 
 function renderBundle(data: MimeBundle, metadata: JsonObject, markdown: MarkdownRenderer): string {
-  // This page has the cartesian build of plotly.js; the HTML of other figures brings the full one.
+  // The page embeds only the cartesian build of plotly.js. Other figures use their HTML form, which has the full build.
   const skipped = tracesBeyondCartesian(data[plotlyMime]).length > 0 ? plotlyMime : null;
   const form = forms.find(([mime]) => mime !== skipped && data[mime] !== undefined);
   if (form) return form[1](data[form[0]], metadata, markdown, data);
@@ -174,10 +177,10 @@ function renderBundle(data: MimeBundle, metadata: JsonObject, markdown: Markdown
 }
 
 function placeholderFor(kind: string): string {
-  return `<p class="unshown">An output of kind ${escapeHtml(kind)} cannot be shown here.</p>`;
+  return `<p class="unshown">An output of type ${escapeHtml(kind)} cannot be shown here.</p>`;
 }
 
-/** Puts HTML into the page if sanitizing removes nothing, or else into a frame. */
+/** Inlines HTML if sanitizing does not change its appearance, and otherwise isolates it in an iframe. */
 function htmlOrFrame(source: string, kind: "html" | "picture"): string {
   const found = tableIn(source);
   if (found) return `<div class="html">${withControls(sanitize(found.table).html, found.data)}</div>`;
@@ -201,7 +204,7 @@ function pretty(value: unknown): string {
   return JSON.stringify(value, null, 2);
 }
 
-/** Terminal output as HTML, with classes such as `ansi-red-fg` and `ansi-bold`. */
+/** Converts terminal output to HTML, with classes such as `ansi-red-fg` and `ansi-bold`. */
 function terminalHtml(text: string): string {
   return Anser.ansiToHtml(escapeHtml(overwriteLines(text)), { use_classes: true });
 }

@@ -1,10 +1,10 @@
-// Apart from sanitize.ts, since the page in the browser applies the same rules.
+// The allowlists for HTML in notebooks, shared by the HTML export (sanitize.ts) and the lab's web UI.
 const words = (text: string): readonly string[] => text.trim().split(/\s+/);
 
 /** SVG elements other than scripts, styles, links and references. */
 const svgTags = words("svg g path rect circle ellipse line polyline polygon text tspan");
 
-/** Elements that only show something: none of them loads, sends, runs or styles anything outside itself. */
+/** The purely presentational elements: none of them loads, submits, runs or styles anything outside itself. */
 export const allowedTags: readonly string[] = [
   ...words(`a abbr b bdi bdo blockquote br caption center cite code col colgroup dd del details dfn div dl dt em
     figcaption figure font h1 h2 h3 h4 h5 h6 hr i img ins kbd li mark meter ol p pre progress q rp rt ruby s samp
@@ -46,7 +46,7 @@ export const allowedAttributes: readonly string[] = [
 
 const roles = new Set(["figure", "group", "img", "list", "listitem", "note", "presentation", "table"]);
 
-/** A sanitized attribute. `isLoss` means that the HTML looks different without what was removed. */
+/** The result of sanitizing an attribute. `isLoss` is true if the removal changes how the HTML looks. */
 export interface SanitizedAttribute {
   /** Null if the attribute is removed. */
   readonly value: string | null;
@@ -57,7 +57,7 @@ const lost: SanitizedAttribute = { value: null, isLoss: true };
 const dropped: SanitizedAttribute = { value: null, isLoss: false };
 const kept = (value: string): SanitizedAttribute => ({ value, isLoss: false });
 
-/** @param isOwnClass whether the surrounding page has styles for a class. */
+/** @param isOwnClass whether the host page styles this class, in which case the class is removed. */
 export function sanitizeAttribute(
   tag: string,
   attribute: string,
@@ -77,7 +77,7 @@ export function sanitizeAttribute(
       const names = words(value).filter((one) => isRendererClass(one, tag) || !isOwnClass(one));
       return names.join("") === "" ? dropped : kept(names.join(" "));
     }
-    // The page's own ids contain a colon.
+    // The host page's own ids contain a colon, so the ids allowed here cannot collide with them.
     case "id":
     case "name":
       return /^[\p{L}\p{M}\p{N}_.-]+$/u.test(value) ? kept(value) : dropped;
@@ -106,11 +106,11 @@ function isAllowed(tag: string, name: string): boolean {
 /** Attributes that have no effect without scripts and style sheets. */
 const isHarmless = (name: string): boolean => /^(?:data-|aria-|xmlns|xml:|version$|cell)/.test(name);
 
-/** Classes of highlighted code and block formulas, which the Markdown renderer writes. */
+/** Whether the Markdown renderer emits this class, for highlighted code or a display formula. */
 const isRendererClass = (name: string, tag: string): boolean =>
   /^(?:hljs(?:-[\w-]+)?|language-[\w-]+)$/.test(name) || (name === "math" && tag.toLowerCase() === "p");
 
-/** Whether an address has no scheme. Browsers ignore spaces and control characters in it. */
+/** Whether a URL has no scheme. Browsers ignore spaces and control characters in a URL, so we do too. */
 function isRelative(address: string): boolean {
   // oxlint-disable-next-line no-control-regex -- browsers leave them out.
   return !/^[a-z][a-z\d+.-]*:/i.test(address.replaceAll(/[\u0000-\u0020]/g, ""));
@@ -122,8 +122,8 @@ export function classesIn(css: string): ReadonlySet<string> {
 }
 
 /**
- * The properties that a style attribute in a notebook may set. None of them moves an element out of its
- * place, and no length may exceed a page.
+ * The CSS properties allowed in a style attribute. None of them can reposition an element, and {@link fitsPage} limits
+ * their lengths.
  */
 const properties = new Set(
   `align-items background background-color border border-bottom border-collapse border-color border-left border-radius
@@ -137,7 +137,7 @@ const properties = new Set(
   white-space width word-break`.split(/\s+/),
 );
 
-/** One value: a keyword, a quoted name, a colour, or a number with its unit. */
+/** Matches one CSS value: a keyword, a quoted name, a colour, or a number with its unit. */
 const word =
   /^(?:[a-z][a-z-]*|"[\w -]*"|'[\w -]*'|#[\da-f]{3,8}|(?:rgb|hsl)a?\([\d\s.,%/]*\)|[\d.]+(?:[a-z]+|%)?)$/i;
 
@@ -156,10 +156,10 @@ const pixelsIn: Readonly<Record<string, number>> = {
 /** The longest accepted style attribute, in characters. */
 const maxStyleLength = 2_000;
 const maxPixels = 1_000;
-/** Relative font sizes multiply in nested elements, so they may only make text smaller. */
+/** The largest font size. Relative sizes multiply in nested elements, so those may only make text smaller. */
 const maxFontPixels = 48;
 
-/** The allowed declarations, and whether all of them are allowed. */
+/** Keeps the allowed declarations. `isWhole` is true if none was removed. */
 function sanitizeStyle(text: string): { readonly style: string; readonly isWhole: boolean } {
   if (text.length > maxStyleLength) return { style: "", isWhole: false };
   const declarations = text

@@ -2,14 +2,14 @@ import sanitizeHtml from "sanitize-html";
 import { allowedTags, classesIn, sanitizeAttribute } from "./sanitize-rules.ts";
 import { pageStyle } from "./style.ts";
 
-/** Sanitized HTML, and whether it still looks as intended. */
+/** Sanitized HTML. `isWhole` is true if sanitizing did not change its appearance. */
 export interface Sanitized {
   readonly html: string;
   readonly isWhole: boolean;
 }
 
 const ownClasses = classesIn(pageStyle);
-/** KaTeX's styles can move elements. */
+/** KaTeX's classes are reserved too, because their styles can reposition elements. */
 const isOwnClass = (name: string): boolean => ownClasses.has(name) || name.startsWith("katex");
 
 const allowed = new Set(allowedTags);
@@ -17,7 +17,7 @@ const allowed = new Set(allowedTags);
 const voidTags = ["br", "hr", "img", "col", "wbr"];
 const endOfVoid = new RegExp(`(<(?:${voidTags.join("|")})\\b[^>]*) />`, "g");
 
-/** Sanitizes HTML without a browser, by the same rules as DOMPurify on the lab page. */
+/** Sanitizes HTML without a browser, using the same rules that the lab's web UI gives to DOMPurify. */
 export function sanitize(html: string): Sanitized {
   let isWhole = true;
   const sanitizeTag: sanitizeHtml.Transformer = (tagName, attributes) => {

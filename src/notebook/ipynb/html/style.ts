@@ -40,16 +40,16 @@ h1 { font-size: 2rem; margin-top: 0; } h2 { font-size: 1.45rem; } h3 { font-size
 :is(h1, h2, h3, h4, h5, h6) > a[href^="#"]:last-child { opacity: 0; text-decoration: none; font-weight: 400; }
 :is(h1, h2, h3, h4, h5, h6):hover > a[href^="#"]:last-child,
 :is(h1, h2, h3, h4, h5, h6) > a[href^="#"]:last-child:focus { opacity: .6; }
-/* Text and outputs of a notebook cannot cover other parts of the page. */
+/* A notebook's text and outputs must not overlap other parts of the page. */
 .prose, .html, .picture { contain: layout paint; overflow-clip-margin: 6px; }
-/* Also a word that is longer than a line can be read. */
+/* Wrap words that are longer than a line. */
 .prose, .html, nav { overflow-wrap: break-word; }
 section.prose { margin: 1em 0; } .prose > :first-child { margin-top: 0; } .prose > :last-child { margin-bottom: 0; }
 section.prose:has(> :is(h1, h2, h3, h4):first-child) { margin-top: 2em; }
 main > section.prose:first-child { margin-top: 0; }
 .prose img, .picture img, .picture svg { max-width: 100%; height: auto; }
 .prose table, .html table { border-collapse: collapse; display: block; overflow-x: auto; margin: 1em 0; font-size: .95rem; }
-/* The right edge of a table that is too wide fades until the reader has scrolled there: phones show no scroll bar. */
+/* Phones show no scroll bar, so the right edge of a wide table fades out until it is scrolled into view. */
 @media screen { .prose table, .html table { animation: more linear both; animation-timeline: scroll(self inline); } }
 @keyframes more { 0%, 96% { mask-image: linear-gradient(to left, transparent, #000 2.5rem); } 100% { mask-image: none; } }
 th, td { border-bottom: 1px solid var(--line); padding: .4em .9em; text-align: left; vertical-align: top; }

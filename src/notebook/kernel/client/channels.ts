@@ -23,7 +23,10 @@ export class Channels {
   readonly #key: string;
   readonly #sockets: Readonly<Record<Channel, Connector>>;
 
-  /** @param session also the routing identity, by which a kernel asks the sender of a request for input. */
+  /**
+   * @param session also serves as the routing identity, which the kernel uses to send an input_request to the right
+   * client.
+   */
   constructor(connection: ConnectionInfo, session: string, listener: MessageListener) {
     this.#key = connection.key;
     const open = (channel: Channel): Connector =>
@@ -41,7 +44,7 @@ export class Channels {
           }
         },
       );
-    // Input first: a kernel cannot ask a client that has not come yet.
+    // Connect stdin first, because the kernel cannot send an input_request to a client that has not connected yet.
     this.#sockets = {
       stdin: open("stdin"),
       iopub: open("iopub"),
@@ -61,10 +64,11 @@ export class Channels {
 
 const ip = "127.0.0.1";
 
-/** Free ports on the loopback interface, and a random key. */
+/** Creates connection settings with free ports on the loopback interface and a random signing key. */
 export async function newConnection(): Promise<ConnectionInfo> {
   const [shell, control, iopub, stdin, hb] = await freePorts(sockets.length);
-  if (!shell || !control || !iopub || !stdin || !hb) throw new Error("Fewer ports than asked for.");
+  if (!shell || !control || !iopub || !stdin || !hb)
+    throw new Error("Could not find enough free ports for the kernel.");
   return {
     transport: "tcp",
     ip,
@@ -87,22 +91,22 @@ export async function writeConnectionFile(connection: ConnectionInfo, kernelName
   return path;
 }
 
-/** Removes the file and its folder. */
+/** Removes a connection file and its temporary folder. */
 export async function removeConnectionFile(path: string): Promise<void> {
   // On Windows, a virus scanner may lock the file for a moment.
   await rm(dirname(path), { recursive: true, force: true, maxRetries: 5 });
   written.delete(dirname(path));
 }
 
-/** Folders of connection files that still exist. They are removed when this process exits, however suddenly. */
+/** The folders of the connection files that still exist, which are removed when this process exits. */
 const written = new Set<string>();
 process.on("exit", () => {
   for (const folder of written) rmSync(folder, { recursive: true, force: true });
 });
 
 /**
- * Holds all ports at the same time, so that they differ. Another program may still take one before the
- * kernel does.
+ * Binds all the ports at once, so that they are distinct, and then releases them. Another program may still take one
+ * before the kernel does.
  */
 async function freePorts(count: number): Promise<readonly number[]> {
   const servers = Array.from({ length: count }, () => createServer());

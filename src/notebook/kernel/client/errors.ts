@@ -1,4 +1,4 @@
-/** Why a kernel ended. */
+/** Why a kernel's process exited. */
 export type ExitReason =
   | { readonly kind: "shut-down" }
   | { readonly kind: "restarted" }
@@ -10,32 +10,32 @@ export type ExitReason =
       readonly lastOutput: string;
     };
 
-/** There is no kernel of this name. */
+/** Thrown when no kernelspec has the requested name. */
 export class KernelNotFoundError extends Error {
   override readonly name = "KernelNotFoundError";
   readonly known: readonly string[];
 
   constructor(asked: string, known: readonly string[], problems: readonly string[] = []) {
     const aside = problems.length > 0 ? ` (${problems.join("; ")})` : "";
-    super(`There is no kernel named "${asked}". Known kernels: ${known.join(", ")}.${aside}`);
+    super(`There is no kernel named "${asked}". Available kernels: ${known.join(", ")}.${aside}`);
     this.known = known;
   }
 }
 
-/** The kernel's process could not be started, ended at once, or did not answer. */
+/** Thrown when the kernel's process cannot be spawned, exits at once, or never replies. */
 export class KernelStartError extends Error {
   override readonly name = "KernelStartError";
   /** The last lines of the kernel's output. */
   readonly lastOutput: string;
 
   constructor(kernel: string, why: string, lastOutput: string, options?: ErrorOptions) {
-    const said = lastOutput === "" ? "It printed nothing." : `It printed last:\n${lastOutput}`;
+    const said = lastOutput === "" ? "It printed nothing." : `Its last output was:\n${lastOutput}`;
     super(`The kernel "${kernel}" did not start: ${why}. ${said}`, options);
     this.lastOutput = lastOutput;
   }
 }
 
-/** The kernel ended before it answered. */
+/** Thrown when the kernel exits before it replies. */
 export class KernelDiedError extends Error {
   override readonly name = "KernelDiedError";
   readonly reason: ExitReason;
@@ -46,18 +46,18 @@ export class KernelDiedError extends Error {
   }
 }
 
-/** The kernel is interrupted by a signal, which Windows does not have. */
+/** Thrown on Windows for a kernel whose interrupt mode is "signal", because Windows has no such signal. */
 export class KernelInterruptError extends Error {
   override readonly name = "KernelInterruptError";
 
   constructor(kernel: string) {
     super(
-      `On Windows the kernel "${kernel}" cannot be stopped without ending it: restart it, and its variables are lost.`,
+      `The kernel "${kernel}" cannot be interrupted on Windows. Restart it instead, which clears its variables.`,
     );
   }
 }
 
-/** The end of a sentence that starts with "the kernel". */
+/** Describes an exit, as the rest of a sentence that starts with "The kernel". */
 export function describeExit(reason: ExitReason): string {
   switch (reason.kind) {
     case "shut-down":
@@ -65,8 +65,8 @@ export function describeExit(reason: ExitReason): string {
     case "restarted":
       return "was restarted";
     case "died": {
-      const how = reason.signal === null ? `with exit code ${reason.code}` : `of ${reason.signal}`;
-      const said = reason.lastOutput === "" ? "" : `; it printed last:\n${reason.lastOutput}`;
+      const how = reason.signal === null ? `with exit code ${reason.code}` : `from signal ${reason.signal}`;
+      const said = reason.lastOutput === "" ? "" : `; its last output was:\n${reason.lastOutput}`;
       return `died ${how}${said}`;
     }
   }

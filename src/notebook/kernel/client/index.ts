@@ -1,4 +1,4 @@
-/** A Jupyter client: finds, starts and uses kernels of any language, and ends them with this process. */
+/** A Jupyter client that finds, starts and talks to kernels of any language. Its kernels never outlive this process. */
 export {
   describeExit,
   KernelDiedError,

@@ -19,13 +19,12 @@ export interface ExecuteOptions {
   /** Whether a failure aborts the requests queued after this one; true by default. */
   readonly stopOnError?: boolean;
   /**
-   * Answers questions to the user, with null to decline. Without it, the kernel is told that there is no
-   * input.
+   * Handles an input_request, and returns null to cancel it. If omitted, the request is sent with `allow_stdin: false`.
    */
   readonly onInput?: (prompt: string, isPassword: boolean) => InputAnswer | Promise<InputAnswer>;
 }
 
-/** The typed text, or null if the user declines to answer. */
+/** The text that the user typed, or null if they cancelled. */
 type InputAnswer = string | null;
 
 export type ExecuteReply = { readonly execution_count: number | null; readonly [extra: string]: unknown } & (
@@ -33,24 +32,31 @@ export type ExecuteReply = { readonly execution_count: number | null; readonly [
   | ({ readonly status: "error" } & CellError)
 );
 
-/** A cell that was sent to a kernel. Iterate over it, once, to receive its messages on iopub in order, except for the status. */
+/**
+ * An execute_request in progress. It can be iterated once, and yields its IOPub messages in order, except for status
+ * messages.
+ */
 export interface Execution extends AsyncIterable<Message> {
   /** The msg_id of the execute_request. */
   readonly id: string;
   /**
-   * Resolves when the reply and the idle status have arrived, so that the output is complete. If the kernel
-   * ends first, it rejects with KernelDiedError, and the iteration ends without an error.
+   * Resolves once both the execute_reply and the idle status have arrived, at which point the output is complete. If
+   * the kernel exits first, this rejects with KernelDiedError, while the iteration simply ends.
    */
   readonly reply: Promise<ExecuteReply>;
 }
 
-/** A request that waits for its answers. */
+/** A request that is waiting for its reply. */
 interface Pending {
   readonly onAnswer: MessageListener;
   readonly reject: (error: Error) => void;
 }
 
-/** @throws KernelStartError with the last output of the kernel if it does not answer in time. */
+/**
+ * Starts a kernel and waits until it is ready.
+ *
+ * @throws KernelStartError, with the kernel's last output, if it does not reply in time.
+ */
 export async function startKernel(spec: KernelSpec, options: StartOptions): Promise<Kernel> {
   const kernel = new Kernel(spec, options);
   await kernel.restart();
@@ -62,9 +68,12 @@ export class Kernel {
   readonly spec: KernelSpec;
   readonly #options: StartOptions;
   readonly #listeners = new Set<MessageListener>();
-  /** By the id of the request. */
+  /** Pending requests by msg_id. */
   readonly #pending = new Map<unknown, Pending>();
-  /** The ids of execute_requests that the kernel has not reacted to. They may still be on their way. */
+  /**
+   * The msg_ids of execute_requests to which the kernel has not reacted yet, and which may therefore still be in
+   * flight.
+   */
   readonly #unanswered = new Set<string>();
   #current: RunningKernel | undefined;
   /** Runs one start or shutdown at a time, so that two concurrent restarts do not leave two processes. */
@@ -86,7 +95,10 @@ export class Kernel {
     return this.#current?.pid;
   }
 
-  /** Resolves when the kernel has shut down or died, not when it restarts. A restart after a death sets a new promise. */
+  /**
+   * Resolves when the kernel shuts down or dies, but not when it restarts. Restarting a dead kernel creates a new
+   * promise.
+   */
   get whenDead(): Promise<ExitReason> {
     return this.#death.promise;
   }
@@ -97,7 +109,7 @@ export class Kernel {
     if (message.header.msg_type === "execute_request") this.#unanswered.add(message.header.msg_id);
   }
 
-  /** Calls the listener with every message of the kernel, also after restarts. Returns a function that removes it. */
+  /** Subscribes to every message from the kernel, across restarts. Returns a function that unsubscribes. */
   onMessage(listener: MessageListener): () => void {
     this.#listeners.add(listener);
     return () => {
@@ -161,23 +173,27 @@ export class Kernel {
     return (await this.request("shell", "kernel_info_request")).content;
   }
 
-  /** Stops the running cell as the specification says. @throws KernelInterruptError if a signal would end the kernel. */
+  /**
+   * Interrupts the running cell, using the kernelspec's interrupt mode.
+   *
+   * @throws KernelInterruptError if that would kill the kernel.
+   */
   async interrupt(): Promise<void> {
     if (this.spec.interruptMode === "message") {
-      // The interrupt may overtake a cell, which has another socket.
+      // The interrupt uses the control channel, so it may overtake an execute_request on the shell channel.
       await this.request("control", "interrupt_request", { sent_before: [...this.#unanswered] });
     } else if (process.platform === "win32") {
-      // There, every signal from Node ends the process.
+      // On Windows, any signal sent by Node kills the process.
       throw new KernelInterruptError(this.spec.name);
     } else this.#runningKernel().signal("SIGINT");
   }
 
-  /** Ends the process, if it runs, and starts another one. Pending requests reject. */
+  /** Stops the current process, if any, and starts a new one. Pending requests are rejected. */
   async restart(): Promise<void> {
     return this.#changes.run(async () => this.#startAnother());
   }
 
-  /** Ends the process by a shutdown_request, then SIGTERM, then SIGKILL. Removes the connection file. */
+  /** Stops the process with a shutdown_request, escalating to SIGTERM and SIGKILL, and removes the connection file. */
   async shutdown(): Promise<void> {
     return this.#changes.run(async () => this.#current?.end("shut-down"));
   }

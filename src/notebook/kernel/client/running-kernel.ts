@@ -16,15 +16,15 @@ import { KernelStartError, type ExitReason } from "./errors.ts";
 import { filledIn, type KernelSpec } from "./spec.ts";
 
 export interface StartOptions {
-  /** The kernel's working folder, against which notebooks resolve imports. */
+  /** The kernel's working directory, against which notebooks resolve imports. */
   readonly cwd: string;
-  /** Added to the environment of this process and of the kernel specification. */
+  /** Extra environment variables, which override those of this process and of the kernelspec. */
   readonly env?: Readonly<Record<string, string>>;
-  /** How long the kernel may take to answer, in milliseconds; 60 s by default. */
+  /** How long to wait for the kernel's first reply, in milliseconds. Default: 60 s. */
   readonly startTimeout?: number;
 }
 
-/** One process of a kernel, with its sockets. A restart creates another one. */
+/** One kernel process with its sockets. A restart creates a new instance. */
 export class RunningKernel {
   readonly session = randomUUID();
   readonly channels: Channels;
@@ -32,14 +32,14 @@ export class RunningKernel {
   readonly whenEnded: Promise<ExitReason>;
   readonly #child: ChildProcess;
   readonly #exited: Promise<unknown>;
-  /** The channels on which the kernel has sent something. */
+  /** The channels on which a message has arrived. */
   readonly #heard = new Set<Channel>();
   readonly #ready = Promise.withResolvers<void>();
   #output = "";
-  /** Set if this client is ending the process. */
+  /** Set when this client stops the process, to distinguish that from a crash. */
   #intent: "shut-down" | "restarted" | undefined;
 
-  /** @param listener gets the messages after the kernel is ready. */
+  /** @param listener receives the messages that arrive after the kernel is ready. */
   constructor(
     child: ChildProcess,
     connection: ConnectionInfo,
@@ -71,7 +71,7 @@ export class RunningKernel {
     return this.#child.pid;
   }
 
-  /** The last lines of its output. */
+  /** The last lines of the process's stdout and stderr. */
   get lastOutput(): string {
     return this.#output.trim().split("\n").slice(-20).join("\n");
   }
@@ -86,8 +86,8 @@ export class RunningKernel {
   }
 
   /**
-   * Repeats kernel_info_request until a message arrives on iopub, since messages published before the
-   * subscription are lost. The socket keeps the first request until the kernel has started.
+   * Repeats kernel_info_request until a message also arrives on IOPub, since anything published before the subscription
+   * takes effect is lost. The socket queues the first request until the kernel has started.
    */
   async waitUntilReady(timeoutMs: number): Promise<void> {
     const deadline = Date.now() + timeoutMs;
@@ -97,13 +97,13 @@ export class RunningKernel {
       await Promise.race([sleep(pollMs), this.#ready.promise, this.#exited]);
       if (this.#isReady) return;
       const { exitCode, signalCode } = this.#child;
-      if (!this.isRunning) throw new Error(`it ended with ${signalCode ?? `exit code ${exitCode}`}`);
+      if (!this.isRunning) throw new Error(`it exited with ${signalCode ?? `code ${exitCode}`}`);
       if (requestTooEarly.test(this.lastOutput)) throw new Error("it stopped reading its sockets");
-      if (Date.now() > deadline) throw new Error(`it did not answer within ${timeoutMs / 1_000} s`);
+      if (Date.now() > deadline) throw new Error(`it did not respond within ${timeoutMs / 1_000} s`);
     }
   }
 
-  /** Sends a shutdown_request, then SIGTERM, then SIGKILL, and resolves when the process has ended. */
+  /** Sends a shutdown_request, escalating to SIGTERM and SIGKILL, and resolves when the process has exited. */
   async end(intent: "shut-down" | "restarted"): Promise<void> {
     if (this.isRunning) {
       this.#intent ??= intent;
@@ -124,7 +124,7 @@ export class RunningKernel {
     runningKernels.add(this);
     try {
       await this.#exited.finally(() => runningKernels.delete(this));
-      // Ends the child processes that are left.
+      // Kill any child processes that the kernel left behind.
       this.signal("SIGKILL");
       await sleep(drainMs);
     } finally {
@@ -138,7 +138,7 @@ export class RunningKernel {
   }
 }
 
-/** No kernel outlives this process. */
+/** The kernels to kill when this process exits, so that none outlives it. */
 const runningKernels = new Set<RunningKernel>();
 process.on("exit", () => runningKernels.forEach((kernel) => kernel.signal("SIGKILL")));
 
@@ -182,8 +182,8 @@ export async function launch(
 const portTaken = /address already in use/i;
 
 /**
- * What a kernel with Node's zeromq prints when a request comes while it binds its sockets. tslab then stops reading, and
- * never answers. The client cannot see when all sockets are ready.
+ * What a kernel built on Node's zeromq prints if a request arrives while it is binding its sockets. tslab then stops
+ * reading and never replies. A client cannot tell when all sockets are bound, so it can only retry.
  */
 const requestTooEarly = /socket is blocked by a bind/i;
 
@@ -210,7 +210,7 @@ async function launchOnce(
   }
 }
 
-/** On Windows, Node cannot start batch files, which npm and pip often install. */
+/** Explains a failed start. On Windows, Node cannot spawn the batch files that npm and pip often install. */
 export function whyNotStarted(
   { message, syscall }: NodeJS.ErrnoException,
   platform: NodeJS.Platform = process.platform,
@@ -220,13 +220,15 @@ export function whyNotStarted(
     : message;
 }
 
-/** The process leads its own group, so that Ctrl-C does not reach it and its child processes can be ended with it. */
+/**
+ * Spawns the kernel in its own process group, so that Ctrl-C does not reach it and its children can be killed with it.
+ */
 function spawnKernel(spec: KernelSpec, options: StartOptions, connectionFile: string): ChildProcess {
   const fill = (word: string): string =>
     word.replaceAll("{connection_file}", connectionFile).replaceAll("{resource_dir}", spec.resourceDir ?? "");
-  // Looked up in process.env itself, which ignores case on Windows; a copy does not.
+  // Read process.env itself, which is case-insensitive on Windows, whereas a copy is not.
   const known = (name: string): string | undefined => options.env?.[name] ?? process.env[name];
-  // JPY_PARENT_PID lets the kernel end when this process has ended.
+  // JPY_PARENT_PID lets the kernel exit when this process is gone.
   const env = {
     ...process.env,
     ...filledIn(spec.env, known),

@@ -11,7 +11,7 @@ import { lastingNode } from "../../runtime/lasting-node.ts";
 import { typesVariable, type TypesMode } from "../service/types-mode.ts";
 import { KernelNotFoundError } from "./errors.ts";
 
-/** The contents of a `kernel.json`. */
+/** A kernelspec: the contents of a `kernel.json`. */
 export interface KernelSpec {
   readonly name: string;
   readonly displayName: string;
@@ -24,10 +24,9 @@ export interface KernelSpec {
 }
 
 /**
- * All available kernels: this package's, those installed in Jupyter, and tslab if it is an installed
- * package.
+ * Finds all available kernels: this package's own, those installed in Jupyter, and tslab if its package is installed.
  *
- * @param onProblem called with a sentence for each `kernel.json` that cannot be used.
+ * @param onProblem receives a message for each unusable `kernel.json`.
  */
 export async function findKernelSpecs(
   onProblem: (sentence: string) => void = () => undefined,
@@ -58,7 +57,7 @@ export async function findKernelSpec(name: string): Promise<KernelSpec> {
   return found;
 }
 
-/** This package's kernel, as TypeScript source or as built JavaScript. */
+/** The kernelspec of this package's kernel, which works both from the TypeScript source and from a build. */
 export function ownSpec(): KernelSpec {
   const main = fileURLToPath(new URL(`../main${extname(import.meta.url)}`, import.meta.url));
   return {
@@ -71,7 +70,7 @@ export function ownSpec(): KernelSpec {
   };
 }
 
-/** The package tslab, if it can be resolved from the working folder or from here. */
+/** A kernelspec for tslab, if its package can be resolved from the working directory or from this module. */
 function tslabSpec(): KernelSpec | undefined {
   for (const from of [resolve("package.json"), import.meta.url]) {
     let manifest: string;
@@ -99,8 +98,7 @@ function tslabSpec(): KernelSpec | undefined {
 }
 
 /**
- * Replaces `${NAME}` and `$NAME` by the value of a variable, and `$$` by a dollar sign. Unknown names stay
- * unchanged.
+ * Expands `${NAME}` and `$NAME` in a kernelspec's `env`, and `$$` to a dollar sign. Unknown names are left unchanged.
  */
 export function filledIn(
   variables: KernelSpec["env"],
@@ -130,7 +128,7 @@ async function readSpecsOf(
       try {
         return parseSpec(name.toLowerCase(), text, resourceDir);
       } catch (error) {
-        onProblem(`${path} is not a usable kernel specification: ${String(error)}`);
+        onProblem(`${path} is not a valid kernelspec: ${String(error)}`);
         return undefined;
       }
     }),
@@ -173,7 +171,7 @@ export function jupyterDataDirs(
   return [...new Set([...given, ...own.flat(), ...systemDataDirs(env, platform)])];
 }
 
-/** The folder of `jupyter kernelspec install --user`. An empty variable counts as not set. */
+/** The folder used by `jupyter kernelspec install --user`. An empty environment variable counts as unset. */
 export function userDataDir(env: Environment = process.env): string {
   if (env["JUPYTER_DATA_DIR"]) return env["JUPYTER_DATA_DIR"];
   if (process.platform === "darwin") return join(homedir(), "Library", "Jupyter");
@@ -183,7 +181,7 @@ export function userDataDir(env: Environment = process.env): string {
   return join(env["XDG_DATA_HOME"] || join(homedir(), ".local", "share"), "jupyter");
 }
 
-/** Where `pip install --user` puts kernels. On macOS, each version of Python has a folder. */
+/** Where `pip install --user` puts kernels. On macOS, each Python version has its own folder. */
 function pipDataDirs(env: Environment, platform: NodeJS.Platform): readonly string[] {
   const within = (base: string): string => join(base, "share", "jupyter");
   if (env["PYTHONUSERBASE"]) return [within(env["PYTHONUSERBASE"])];
@@ -195,17 +193,17 @@ function pipDataDirs(env: Environment, platform: NodeJS.Platform): readonly stri
 
 function systemDataDirs(env: Environment, platform: NodeJS.Platform): readonly string[] {
   if (platform !== "win32") return ["/usr/local/share/jupyter", "/usr/share/jupyter"];
-  // Every user of the machine can write there, so Jupyter reads it only on request.
+  // Any user of the machine can write to PROGRAMDATA, so Jupyter only reads it on request.
   const isTrusted = isOn(env["JUPYTER_USE_PROGRAMDATA"] ?? "no");
   return isTrusted && env["PROGRAMDATA"] ? [join(env["PROGRAMDATA"], "jupyter")] : [];
 }
 
-/** How Jupyter reads a variable that is set. */
+/** Parses a boolean environment variable as Jupyter does. */
 function isOn(value: string): boolean {
   return !/^(no?|false|off|0|0\.0)$/i.test(value);
 }
 
-/** The active Python environments, innermost first. */
+/** The prefixes of the active Python environments, innermost first. */
 function environmentsIn(env: Environment): readonly string[] {
   return [env["VIRTUAL_ENV"], env["CONDA_PREFIX"]].filter(
     (prefix) => prefix !== undefined && prefix !== "",
@@ -213,7 +211,8 @@ function environmentsIn(env: Environment): readonly string[] {
 }
 
 /**
- * Like jupyter_core 5: by the variable, or else if the user owns the environment and it is not conda's base.
+ * Whether the Python environment takes precedence over the user's folder. As in jupyter_core 5, JUPYTER_PREFER_ENV_PATH
+ * decides; by default it does if the user owns it and it is not conda's base environment.
  */
 function prefersEnvironment(env: Environment, [active]: readonly string[]): boolean {
   const asked = env["JUPYTER_PREFER_ENV_PATH"];
@@ -233,7 +232,7 @@ function isOwn(folder: string): boolean {
   }
 }
 
-/** The user's Jupyter folder, or one under `prefix`. */
+/** Where to install the kernelspec: in the user's Jupyter folder, or under `prefix`. */
 export type InstallTarget = { readonly kind: "user" } | { readonly kind: "prefix"; readonly prefix: string };
 
 export interface InstallOptions {
@@ -241,7 +240,7 @@ export interface InstallOptions {
   readonly types?: TypesMode;
 }
 
-/** Installs this package's kernel into Jupyter. Returns the folder of the specification. */
+/** Installs this package's kernel into Jupyter, and returns the kernelspec's folder. */
 export async function installKernelSpec(
   target: InstallTarget,
   { types }: InstallOptions = {},

@@ -14,11 +14,11 @@ import {
   type Scripts,
 } from "./scripts.ts";
 
-/** A location where V8 can pause, in the compiled script and in the source. */
+/** A location at which V8 can pause, in both the compiled script and the source. */
 interface BreakpointLocation {
   /**
-   * Directly after the previous location, since V8 takes the next one. The exact position of a cell's last
-   * expression differs between the cell and the same code in a function.
+   * A position just after the previous pausable location, from which V8 advances to this one. The exact position is not
+   * used, because that of a cell's last expression differs between the cell and the same code inside a function.
    */
   readonly generated: Position;
   readonly original: Position;
@@ -29,9 +29,9 @@ interface Breakpoint {
   readonly id: number;
   readonly requested: DebugProtocol.SourceBreakpoint;
   readonly condition?: string | undefined;
-  /** Why it cannot be set. */
+  /** Why the breakpoint is invalid, if it is. */
   readonly problem?: string;
-  /** Undefined while the source is unknown. */
+  /** Undefined until the source has been loaded. */
   location?: BreakpointLocation | undefined;
   hits: number;
 }
@@ -39,12 +39,12 @@ interface Breakpoint {
 let lastId = 0;
 let lastProbe = 0;
 
-/** The client's breakpoints, set in every run of a cell and every version of a file. */
+/** Manages the client's breakpoints, and sets them in every run of a cell and every version of a file. */
 export class Breakpoints {
   readonly #inspector: Inspector;
   readonly #scripts: Scripts;
   readonly #byPath = new Map<string, readonly Breakpoint[]>();
-  /** One breakpoint may have several of V8's ids, one for each run of its cell. */
+  /** By V8 breakpoint id. A breakpoint has one such id for each run of its cell. */
   readonly #byV8Id = new Map<string, Breakpoint>();
   #isAwaitingFiles = false;
 
@@ -73,7 +73,7 @@ export class Breakpoints {
     }));
   }
 
-  /** Call this before a cell runs, so that it can pause on its first line. */
+  /** Sets a cell's breakpoints. Call this before the cell runs, so that it can pause on its first line. */
   async beforeCell(path: string, url: string): Promise<void> {
     const breakpoints = this.#validIn(path);
     const unplaced = breakpoints.filter(({ location }) => !location);
@@ -81,12 +81,12 @@ export class Breakpoints {
     for (const breakpoint of breakpoints) await this.#setInCell(breakpoint, url);
   }
 
-  /** Places the breakpoints of a file after V8 has loaded it, and returns them. */
+  /** Resolves the breakpoints of a file once V8 has loaded it, and returns them. */
   async fileLoaded(path: string): Promise<readonly DebugProtocol.Breakpoint[]> {
     const breakpoints = this.#validIn(path);
     if (breakpoints.length > 0) await this.#locate(path, breakpoints);
     for (const breakpoint of breakpoints) {
-      // V8 has usually set it already; setting it again would be too late for the top level.
+      // V8 has normally set it on the right line already, and setting it again would be too late for top-level code.
       if (breakpoint.location?.generated.line === breakpoint.location?.original.line) continue;
       await this.#remove(breakpoint);
       await this.#setInFile(breakpoint, path);
@@ -94,7 +94,7 @@ export class Breakpoints {
     return breakpoints.map((breakpoint) => toDap(breakpoint, path));
   }
 
-  /** Call this when the thread has ended, and V8 with it. */
+  /** Discards V8's state after the cell thread has exited. */
   forgetThread(): void {
     this.#byV8Id.clear();
     this.#isAwaitingFiles = false;
@@ -106,7 +106,11 @@ export class Breakpoints {
     for (const path of this.#byPath.keys()) await this.#setAllIn(path);
   }
 
-  /** Counts a hit of these breakpoints. @returns the client's ids of them, if one of them should pause. */
+  /**
+   * Counts a hit on these V8 breakpoints.
+   *
+   * @returns their DAP ids if any of them should pause, and otherwise undefined.
+   */
   countHits(v8Ids: readonly string[]): readonly number[] | undefined {
     const hit = v8Ids.flatMap((id) => this.#byV8Id.get(id) ?? []);
     const wanted = hit.filter((each) => isHitWanted(each.requested.hitCondition, (each.hits += 1)));
@@ -126,7 +130,10 @@ export class Breakpoints {
     }
   }
 
-  /** Takes the first location at or after each line, since clients also set breakpoints on comments, types and empty lines. */
+  /**
+   * Moves each breakpoint to the first pausable location at or after it, since clients also set breakpoints on
+   * comments, types and blank lines.
+   */
   async #locate(path: string, breakpoints: readonly Breakpoint[]): Promise<void> {
     const [cell, file] = [this.#scripts.compiledCell(path), this.#scripts.file(path)];
     const found = cell
@@ -141,7 +148,9 @@ export class Breakpoints {
     }
   }
 
-  /** The cell may not have run yet: V8 is asked about the same code in a function that is never called. */
+  /**
+   * The cell may not have run yet, so this asks V8 about a probe: the same code inside a function that is never called.
+   */
   async #locationsInCell({ source, code, maps }: CompiledCell): Promise<readonly BreakpointLocation[]> {
     const url = `probe:${(lastProbe += 1)}`;
     const expression = `(async () => {${code}\n})\n//# sourceURL=${url}`;
@@ -175,7 +184,7 @@ export class Breakpoints {
   async #setInFile(breakpoint: Breakpoint, path: string): Promise<void> {
     if (!this.#isAwaitingFiles) {
       this.#isAwaitingFiles = true;
-      // Pauses V8 before it runs a compiled file, since only then are its breakpoint locations known.
+      // Pause before a compiled file runs, since its breakpoint locations are not known any earlier.
       const instrumentation = "beforeScriptWithSourceMapExecution";
       await this.#inspector.post("Debugger.setInstrumentationBreakpoint", { instrumentation });
     }
@@ -197,7 +206,7 @@ export class Breakpoints {
       });
       this.#byV8Id.set(breakpointId, breakpoint);
     } catch (error) {
-      // Two breakpoints may have the same location; the first one then stands for both.
+      // If two breakpoints resolve to the same location, the first one serves for both.
       if (!(error instanceof InspectorError) || !error.message.includes("already exists")) throw error;
     }
   }
@@ -236,8 +245,7 @@ function newBreakpoint(requested: DebugProtocol.SourceBreakpoint): Breakpoint {
 }
 
 function toDap({ id, requested, location, problem }: Breakpoint, path: string): DebugProtocol.Breakpoint {
-  const message =
-    problem ?? (location ? undefined : "No code has been loaded here in which the debugger can pause.");
+  const message = problem ?? (location ? undefined : "No executable code has been loaded at this line.");
   return {
     id,
     verified: location !== undefined,

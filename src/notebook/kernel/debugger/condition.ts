@@ -3,10 +3,10 @@ import { transformSync } from "oxc-transform";
 import { DebugRequestError } from "./dap.ts";
 
 /**
- * The expression that V8 evaluates to decide whether to pause; undefined to pause always. A logpoint prints
- * its message in the condition and never pauses.
+ * Compiles a breakpoint to the condition that V8 evaluates, or undefined if it always pauses. A logpoint prints its
+ * message from within the condition and never pauses.
  *
- * @throws DebugRequestError if it has a syntax error.
+ * @throws DebugRequestError on a syntax error.
  */
 export function conditionFor({ condition, logMessage }: DebugProtocol.SourceBreakpoint): string | undefined {
   const wanted = isGiven(condition) ? oneExpression(condition) : undefined;
@@ -37,13 +37,17 @@ const operators: Readonly<Record<string, (hits: number, count: number) => boolea
   "%": (hits, count) => hits % count === 0,
 };
 
-/** Whether the breakpoint pauses at this hit. `5` and `== 5` mean the fifth hit only, `% 5` every fifth. @throws DebugRequestError */
+/**
+ * Evaluates a hit condition: `5` and `== 5` pause on the fifth hit only, and `% 5` on every fifth.
+ *
+ * @throws DebugRequestError if the condition is malformed.
+ */
 export function isHitWanted(hitCondition: string | undefined, hits: number): boolean {
   if (!isGiven(hitCondition)) return true;
   const [, sign = "==", digits] = /^\s*(==|>=|>|<=|<|%)?\s*(\d+)\s*$/.exec(hitCondition) ?? [];
   if (digits !== undefined) return operators[sign]!(hits, Number(digits));
   throw new DebugRequestError(
-    `The hit condition "${hitCondition}" must be a number, alone or after ${Object.keys(operators).join(" ")}.`,
+    `The hit condition "${hitCondition}" must be a number, optionally preceded by one of ${Object.keys(operators).join(" ")}.`,
   );
 }
 
@@ -57,11 +61,13 @@ function isGiven(text: string | undefined): text is string {
  * @throws DebugRequestError
  */
 export function expressionToJavaScript(expression: string): string {
-  // `{ a: 1 }` is a value only in parentheses, while a statement is valid only without them.
+  // `{ a: 1 }` is only an object inside parentheses, whereas a statement is only valid without them.
   const tried = [`(${expression}\n);`, expression].map((source) =>
     transformSync("expression.ts", source, { lang: "ts", sourceType: "script", target: "esnext" }),
   );
   const fit = tried.find(({ errors }) => errors.length === 0);
   if (fit) return fit.code;
-  throw new DebugRequestError(`"${expression}" is not TypeScript: ${tried[1]?.errors[0]?.message ?? ""}`);
+  throw new DebugRequestError(
+    `"${expression}" is not valid TypeScript: ${tried[1]?.errors[0]?.message ?? ""}`,
+  );
 }

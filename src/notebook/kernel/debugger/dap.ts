@@ -1,10 +1,10 @@
 /**
- * The Debug Adapter Protocol inside Jupyter messages: a debug_request contains a request, a debug_reply its
- * response, a debug_event an event.
+ * The Debug Adapter Protocol (DAP), tunnelled through Jupyter messages: debug_request carries a DAP request,
+ * debug_reply its response, and debug_event an event.
  * https://jupyter-client.readthedocs.io/en/stable/messaging.html#debug-request
  */
 
-/** The request cannot be carried out; the message tells the user why. */
+/** Thrown when a DAP request fails. The message is shown to the user. */
 export class DebugRequestError extends Error {
   override readonly name = "DebugRequestError";
 }
@@ -12,7 +12,7 @@ export class DebugRequestError extends Error {
 /** The debugger shows one thread: the one that runs the cells. */
 export const threadId = 1;
 
-/** Reads the arguments of a request, which may have any type. */
+/** Validates and reads the untyped arguments of a DAP request. */
 export class Arguments {
   readonly #command: string;
   readonly #given: Readonly<Record<string, unknown>>;
@@ -23,7 +23,7 @@ export class Arguments {
       typeof given === "object" && given !== null ? (given as Readonly<Record<string, unknown>>) : {};
   }
 
-  /** @throws DebugRequestError if the argument is missing or has another type, like the other methods. */
+  /** @throws DebugRequestError if the argument is missing or has the wrong type, as do the other accessors. */
   text(name: string): string {
     return this.textIfGiven(name) ?? this.#fail(name, "a string");
   }
@@ -63,11 +63,11 @@ export class Arguments {
 
   #fail(name: string, kind: string): never {
     const got = JSON.stringify(this.#given[name])?.slice(0, 40) ?? "missing";
-    throw new DebugRequestError(`${this.#command}: "${name}" must be ${kind}, and is ${got}.`);
+    throw new DebugRequestError(`${this.#command}: "${name}" must be ${kind}, but is ${got}.`);
   }
 }
 
-/** A page of a list, as clients ask for it: a count of 0 means all that follow. */
+/** Returns one page of a list. As in DAP, a count of 0 means all the remaining items. */
 export function pageOf<T>(all: readonly T[], start = 0, count = 0): readonly T[] {
   return all.slice(start, count > 0 ? start + count : undefined);
 }

@@ -9,17 +9,20 @@ import { pathOfCell, Scripts } from "./scripts.ts";
 import { DebugSession } from "./session.ts";
 import { Variables } from "./variables.ts";
 
-/** Debugs cells and the files they import, for one client at a time. Without a client it only records which cells have run. */
+/**
+ * The debugger for cells and the files they import. It serves one client at a time, and while none is attached it only
+ * records which cells have run.
+ */
 export class Debugger {
   readonly scripts = new Scripts();
   readonly inspector: Inspector;
   readonly variables: Variables;
-  /** Stops the running cell. */
+  /** Interrupts the running cell. */
   readonly interrupt: () => void;
   /** Set while a client is attached. */
   attached: DebugSession | undefined;
   readonly #publish: Publish;
-  /** Cells wait for this promise, so that a new process knows all breakpoints first. */
+  /** Cells wait for this, so that all breakpoints are set in a restarted process before anything runs. */
   #whenReady: Promise<void> = Promise.resolve();
   #lastSeq = 0;
 
@@ -47,7 +50,7 @@ export class Debugger {
     const url = scriptName(cell);
     this.scripts.addRun(url, cell);
     const breakpoints = this.attached?.breakpoints;
-    // The cell must run even without its breakpoints.
+    // The cell must run even if its breakpoints cannot be set.
     return (
       breakpoints &&
       this.#whenReady.then(async () => breakpoints.beforeCell(pathOfCell(cell.source), url)).catch(log)
@@ -55,7 +58,7 @@ export class Debugger {
   }
 
   async attach(isJustMyCode: boolean): Promise<void> {
-    // An earlier client may have disconnected without a request.
+    // An earlier client may have gone away without sending a disconnect request.
     if (this.attached) this.#close();
     this.attached = new DebugSession(this, isJustMyCode);
     await this.attached.start();
@@ -72,7 +75,7 @@ export class Debugger {
     this.#publish("debug_event", { type: "event", seq: this.nextSeq(), event, body }, undefined);
   }
 
-  /** Numbers each message to the client. */
+  /** The DAP sequence number for the next message to the client. */
   nextSeq(): number {
     return (this.#lastSeq += 1);
   }

@@ -1,4 +1,4 @@
-// What the debugger says of a value, from the preview that V8 gives of it.
+// Formats values for the debugger's variables view, from the previews that V8 provides.
 import { inspect } from "node:util";
 import type { Protocol } from "devtools-protocol";
 
@@ -6,10 +6,10 @@ export type RemoteObject = Protocol.Runtime.RemoteObject;
 type ObjectPreview = Protocol.Runtime.ObjectPreview;
 type PropertyPreview = Protocol.Runtime.PropertyPreview;
 
-/** The longest text shown in a list of variables, in characters. */
+/** The maximum length of a string in the variables view. */
 const textLimit = 1_000;
 
-/** A value in one line: `Map(2) {'a' => 1, 'b' => 2}`, `Acceptor {promised: 3}`, `ƒ step(state, input)`. */
+/** Formats a value on one line: `Map(2) {'a' => 1, 'b' => 2}`, `Acceptor {promised: 3}`, `ƒ step(state, input)`. */
 export function describe(value: RemoteObject): string {
   if (value.type === "string") return quote(String(value.value));
   if (value.type === "function") return describeFunction(value.description ?? "");
@@ -89,14 +89,14 @@ function describeInner(preview: ObjectPreview): string {
   return describePreview(preview, description);
 }
 
-/** The signature only, since V8 returns the whole source. */
+/** Extracts the signature from a function's description, in which V8 returns the whole source. */
 function describeFunction(source: string): string {
   const className = /^class(?:\s+(?!extends\b)([\w$]+))?/.exec(source);
   if (className) return `class ${className[1] ?? "(anonymous)"}`;
   const head = /^(async\s+)?(?:function\s*)?(\*?)\s*([^\s(=]*)\s*(\([^)]*\))?/.exec(source);
   const [, async = "", star = "", name = "", parameters = ""] = head ?? [];
   const bare = parameters === "" ? `(${name})` : `${name}${parameters}`;
-  // Node replaces removed types by spaces.
+  // Node's type stripping leaves spaces where the types were.
   return `${async}ƒ${star} ${bare}`.replace(/\s+([,)])/g, "$1").replace(/\s+/g, " ");
 }
 

@@ -1,4 +1,4 @@
-// The call stack of a paused cell: its frames, their scopes, and whether an error will get through it.
+// The call stack of a paused cell: its frames, their scopes, and whether an exception will be caught.
 import type { DebugProtocol } from "@vscode/debugprotocol";
 import type { Protocol } from "devtools-protocol";
 import type { Node } from "oxc-parser";
@@ -18,7 +18,7 @@ export interface Frame {
   readonly name: string;
   readonly script: Script;
   readonly position: Position;
-  /** Undefined for a function that is waiting in an `await`, since V8 does not give access to its variables. */
+  /** Undefined for a function suspended at an `await`, whose variables V8 does not expose. */
   readonly call: Protocol.Debugger.CallFrame | undefined;
 }
 
@@ -50,13 +50,13 @@ export function stackFrame({ id, name, script, position, call }: Frame): DebugPr
   };
 }
 
-/** Joins the scopes of V8, which has one for every block, into locals, closure and module. */
+/** Merges V8's scopes, of which there is one per block, into Locals, Closure and Module. */
 export function scopesOf(
   { id, call }: Frame,
   exception: Protocol.Runtime.RemoteObject | undefined,
 ): readonly (readonly [name: string, variables: Container])[] {
   if (!call) return [];
-  // V8's object ids of scopes, innermost first in each group.
+  // The object ids of V8's scopes, innermost first within each group.
   const groups = { Locals: [] as string[], Closure: [] as string[], Module: [] as string[] };
   let isInFunction = true;
   for (const { type, object } of call.scopeChain) {
@@ -81,7 +81,7 @@ export function scopesOf(
   return [...scopes, ["Globals", { kind: "globals" }]];
 }
 
-/** The scripts of the user. */
+/** Gives access to the user's scripts. */
 interface Sources {
   readonly has: (scriptId: string) => boolean;
   /** The compiled source of a script. */
@@ -89,12 +89,11 @@ interface Sources {
 }
 
 /**
- * Whether an error will end the cell.
+ * Whether an exception will propagate out of the cell.
  *
- * V8 considers a rejection caught if something waits for the promise. After the first `await` of a cell the
- * kernel waits for it, so V8 considers all errors caught. This function therefore follows the calls through
- * every `await` and looks for a `try` statement. If a promise is used in another way than `await` or
- * `return`, V8's answer stands.
+ * V8 considers a rejection caught if anything awaits the promise. After a cell's first `await`, the kernel itself
+ * awaits the cell, so V8 reports every error as caught. This function therefore walks up the calls through each
+ * `await`, looking for a `try` statement. If a promise is neither awaited nor returned, V8's answer stands.
  */
 export async function isUncaught(paused: Paused, sources: Sources): Promise<boolean> {
   if ((paused.data as { readonly uncaught?: boolean } | undefined)?.uncaught === true) return true;
@@ -116,7 +115,7 @@ export async function isUncaught(paused: Paused, sources: Sources): Promise<bool
   return false;
 }
 
-/** The calls from the error to the cell, as long as they are in the user's code. */
+/** The call sites from the exception up to the cell, for as long as they are in the user's code. */
 function callsOf({ callFrames, asyncStackTrace }: Paused, sources: Sources): readonly Location[] {
   const calls: Location[] = callFrames.map(({ location }) => location);
   const first = calls.findIndex(({ scriptId }) => sources.has(scriptId));
@@ -128,7 +127,7 @@ function callsOf({ callFrames, asyncStackTrace }: Paused, sources: Sources): rea
   ];
 }
 
-/** The nodes around an offset, innermost first. */
+/** The syntax tree nodes that contain an offset, innermost first. */
 function nodesAt(source: string, offset: number): readonly Node[] {
   const path: Node[] = [];
   let node: Node | undefined = parse(source).program;
@@ -151,7 +150,7 @@ function isInTry(path: readonly Node[]): boolean {
   );
 }
 
-/** How the promise that a call returns is used. */
+/** How the caller uses the promise that a call returns. */
 function useOfCall(path: readonly Node[]): "awaited" | "returned" | "other" {
   const depth = path.findIndex(({ type }) => type === "CallExpression" || type === "NewExpression");
   const user = depth < 0 ? undefined : path[depth + 1];

@@ -1,9 +1,9 @@
 /**
- * These functions are passed to V8 as text and run in the thread of the cells, so each must be
+ * Functions that the debugger serialises and runs in the cell thread through V8's inspector. Each must therefore be
  * self-contained.
  */
 
-/** The elements from `start` on, as properties of an object. Holes stay holes. */
+/** Copies `count` elements from `start` into an object, by index. Holes in a sparse array are preserved. */
 export function elements(list: ArrayLike<unknown>, start: number, count: number): object {
   const found = { __proto__: null };
   for (let index = start; index < start + count; index++) {
@@ -24,7 +24,7 @@ export function extras(list: object): object {
   return found;
 }
 
-/** Keys and values of a Map in turn, or the values of a Set. */
+/** A range of a Map's entries as alternating keys and values, or a range of a Set's values. */
 export function entries(
   keyed: Map<unknown, unknown> | Set<unknown>,
   start: number,
@@ -32,7 +32,7 @@ export function entries(
 ): readonly unknown[] {
   const found: unknown[] = [];
   let index = 0;
-  // A subclass may have redefined its own methods.
+  // Use the built-in iterators, since a subclass may have overridden them.
   const all: Iterable<unknown> =
     keyed instanceof Map ? Map.prototype.entries.call(keyed) : Set.prototype.values.call(keyed);
   for (const entry of all) {
@@ -52,7 +52,7 @@ export function assign(target: object, name: string, value: unknown): unknown {
   return Reflect.get(target, name);
 }
 
-/** A value as a MIME bundle in JSON. Undefined if rendering is asynchronous while the thread is paused. */
+/** Renders a value as a MIME bundle in JSON. Returns undefined if rendering is asynchronous and `mayWait` is false. */
 export function rendered(global: object, value: unknown, mayWait: boolean): unknown {
   const render: unknown = Reflect.get(global, Symbol.for("paxoslab.render"));
   const rendering: unknown =
@@ -61,19 +61,19 @@ export function rendered(global: object, value: unknown, mayWait: boolean): unkn
   return mayWait ? rendering.then((settled) => JSON.stringify(settled)) : undefined;
 }
 
-/** Stores a value where a script can read it. */
+/** Stashes a value under a global symbol, where the script of copyToGlobals reads it. */
 export function storeValue(global: object, value: unknown): void {
   Reflect.set(global, Symbol.for("paxoslab.parked"), value);
 }
 
-/** An object with the values of these variables as its properties. */
+/** Reads variables through `[name, getter]` pairs, and returns an object with those that are initialised. */
 export function readAll(...readers: readonly { readonly 0: string; readonly 1: () => unknown }[]): object {
   const found = { __proto__: null };
   for (const { 0: name, 1: read } of readers) {
     try {
       Reflect.defineProperty(found, name, { value: read(), enumerable: true });
     } catch {
-      // The variable has no value yet, since its cell failed or was stopped.
+      // The variable is uninitialised, because its cell failed or was interrupted.
     }
   }
   return found;

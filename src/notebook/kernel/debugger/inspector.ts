@@ -7,24 +7,24 @@ type Events = ProtocolMapping.Events;
 type Params<Method extends keyof Commands> = Commands[Method]["paramsType"][0];
 type Result<Method extends keyof Commands> = Commands[Method]["returnType"];
 
-/** An event of V8. */
+/** A notification from V8's inspector. */
 export type InspectorEvent = {
   [Name in keyof Events]: { readonly method: Name; readonly params: Events[Name][0] };
 }[keyof Events];
 
-/** V8 rejected the command; the message comes from V8. */
+/** Thrown when V8 rejects a command, with V8's message. */
 export class InspectorError extends Error {
   override readonly name = "InspectorError";
 }
 
-/** Messages to the process of the cells. The inspector is not active before the first `open`. */
+/** Messages to the inspector in the cell process, which is inactive until the first `open`. */
 export type ToInspector =
   | { readonly kind: "open" }
   | { readonly kind: "post"; readonly id: number; readonly method: string; readonly params: object }
   /** Removes all breakpoints and resumes a paused cell. */
   | { readonly kind: "close" };
 
-/** Messages from the process of the cells. */
+/** Messages from the inspector in the cell process. */
 export type FromInspector =
   | { readonly kind: "answer"; readonly id: number; readonly result: unknown }
   | { readonly kind: "refusal"; readonly id: number; readonly message: string }
@@ -34,8 +34,8 @@ export type FromInspector =
 export const objectGroup = "debugger";
 
 /**
- * Connects the debugger with V8's inspector. It runs on the guard's thread, so that it answers while a cell
- * is paused or busy. The V8 session opens only on request, since it costs time.
+ * Connects the debugger to V8's inspector. It runs on the guard's thread, so that it can respond while a cell is paused
+ * or busy. The V8 session is only opened on request, because it slows cells down.
  */
 export class InspectorRelay {
   readonly #send: (message: FromInspector) => void;
@@ -64,7 +64,7 @@ export class InspectorRelay {
   }
 }
 
-/** The kernel's side of the {@link InspectorRelay}: matches answers to commands. */
+/** The kernel's side of the {@link InspectorRelay}, which matches responses to commands. */
 export class Inspector {
   isOpen = false;
   readonly #send: (message: ToInspector) => void;
@@ -89,12 +89,12 @@ export class Inspector {
   disconnect(): void {
     this.isOpen = false;
     for (const { reject } of this.#pending.values()) {
-      reject(new InspectorError("The thread that runs cells has ended."));
+      reject(new InspectorError("The thread that runs the cells has exited."));
     }
     this.#pending.clear();
   }
 
-  /** @throws InspectorError if V8 rejects the command, or the thread has ended. */
+  /** @throws InspectorError if V8 rejects the command or the cell thread has exited. */
   async post<Method extends keyof Commands>(
     method: Method,
     params?: Params<Method>,
@@ -106,7 +106,7 @@ export class Inspector {
     return answer.promise as Promise<Result<Method>>;
   }
 
-  /** Sends a command and ignores its result, also a failure. */
+  /** Sends a command and ignores its result, even if it fails. */
   notify<Method extends keyof Commands>(method: Method, params?: Params<Method>): void {
     this.#send({ kind: "post", id: 0, method, params: params ?? {} });
   }

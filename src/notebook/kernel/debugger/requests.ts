@@ -8,6 +8,7 @@ import { scopesOf, stackFrame } from "./frames.ts";
 import { InspectorError } from "./inspector.ts";
 import { cellPaths } from "./scripts.ts";
 import { variableHandlers, type Handler } from "./variable-requests.ts";
+import { notFoundMessage } from "../../../text/index.ts";
 
 const capabilities: DebugProtocol.Capabilities = {
   supportsConfigurationDoneRequest: true,
@@ -31,7 +32,7 @@ const capabilities: DebugProtocol.Capabilities = {
   ],
 };
 
-/** The requests of the Debug Adapter Protocol, and Jupyter's additional ones. */
+/** The handlers for DAP requests and for Jupyter's extensions to DAP. */
 const handlers: Readonly<Record<string, Handler>> = {
   initialize(given, { variables, inspector }) {
     variables.withTypes = given.textIfGiven("clientID") !== "jupyterlab";
@@ -41,7 +42,7 @@ const handlers: Readonly<Record<string, Handler>> = {
   attach: async (given, debug) => debug.attach(given.flag("justMyCode", true)),
   configurationDone: () => undefined,
   disconnect: (_, debug) => debug.detach(),
-  /** Ends the running cell, too, as an interrupt would. */
+  /** Detaches and also interrupts the running cell. */
   terminate(_, debug) {
     if (debug.attached?.stop) debug.inspector.notify("Debugger.resume", { terminateOnResume: true });
     debug.interrupt();
@@ -49,7 +50,7 @@ const handlers: Readonly<Record<string, Handler>> = {
     debug.publish("terminated");
   },
 
-  /** The state of the debugger; clients may request it at any time, also without a session. */
+  /** The debugger's state, which clients may request at any time, even without a session. */
   debugInfo: (_, { inspector, attached }) => ({
     isStarted: inspector.isOpen,
     ...cellPaths,
@@ -65,10 +66,10 @@ const handlers: Readonly<Record<string, Handler>> = {
     const path = given.object("source").text("path");
     const content =
       scripts.sourceOfCell(path) ?? (await readBytes(path, fileLimits.text).then(String, () => undefined));
-    if (content === undefined) throw new DebugRequestError(`There is no source "${path}".`);
+    if (content === undefined) throw new DebugRequestError(notFoundMessage("File", path));
     return { content, mimeType: "application/typescript" };
   },
-  /** The user's files that cells have loaded, without packages, since the kernel itself loads some. */
+  /** The user's files that cells have loaded. Packages are excluded, since the kernel itself loads some. */
   modules(given, { scripts }) {
     const files = scripts.files().filter(({ url }) => !url.includes("/node_modules/"));
     const shown = pageOf(files, given.integerIfGiven("startModule"), given.integerIfGiven("moduleCount"));
@@ -110,7 +111,7 @@ const handlers: Readonly<Record<string, Handler>> = {
     return { scopes };
   },
   exceptionInfo(_, { session: { stop } }) {
-    if (!stop?.exception) throw new DebugRequestError("No cell is paused at an error.");
+    if (!stop?.exception) throw new DebugRequestError("No cell is paused on an exception.");
     const { className: exceptionId = "Thrown", description: stackTrace = "" } = stop.exception;
     return { exceptionId, description: stop.description, breakMode: "always", details: { stackTrace } };
   },
@@ -126,7 +127,7 @@ const handlers: Readonly<Record<string, Handler>> = {
   ...variableHandlers,
 };
 
-/** Answers a request, also one that fails. */
+/** Handles a DAP request and returns its response, which has `success: false` if the request failed. */
 export async function answerDebugRequest(
   debug: Debugger,
   seq: number,
@@ -136,7 +137,7 @@ export async function answerDebugRequest(
   const response = { type: "response", request_seq: seq, command };
   try {
     if (!Object.hasOwn(handlers, command))
-      throw new DebugRequestError(`The debugger does not know the request "${command}".`);
+      throw new DebugRequestError(`The debugger does not support the request "${command}".`);
     if (command in variableHandlers) debug.inspector.open();
     const body = (await handlers[command]!(new Arguments(command, given), debug)) ?? {};
     return { ...response, seq: debug.nextSeq(), success: true, body };

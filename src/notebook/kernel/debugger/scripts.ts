@@ -20,13 +20,13 @@ export interface Script {
   readonly id: string;
   /** V8's name for the script. */
   readonly url: string;
-  /** Its name is also that of a frame at the script's top level. */
+  /** `name` also labels the stack frame of the script's top-level code. */
   readonly source: { readonly name: string; readonly path: string };
   readonly isCell: boolean;
   readonly map: SourceMapChain;
 }
 
-/** The kernel with the rest of its layer, and the libraries that are shipped with it. */
+/** The folders of the kernel's own code: the `notebook` layer and the bundled libraries. */
 const ownFolders = ["../../", "../../../libraries/"].map((folder) => new URL(folder, import.meta.url).href);
 
 /** Scripts that stepping skips: Node, the kernel, unnamed code and, with `isJustMyCode`, packages. */
@@ -35,9 +35,9 @@ export function skippedScripts(isJustMyCode: boolean): string[] {
   return ["^node:", "^$", ...own, ...(isJustMyCode ? ["/node_modules/"] : [])];
 }
 
-/** Knows which of V8's scripts belong to the user, and the code of cells by their paths. */
+/** Tracks which of V8's scripts belong to the user, and maps the debugger's paths of cells to their code. */
 export class Scripts {
-  /** Each run of a cell, by V8's name. Its path is computed on request. */
+  /** Each run of a cell, by script URL. The path is computed lazily. */
   readonly #runs = new Map<string, { readonly cell: Cell; path?: string }>();
   /** The code that a client has sent by `dumpCell`, by path. */
   readonly #dumped = new Map<
@@ -51,7 +51,7 @@ export class Scripts {
     this.#runs.set(url, { cell });
   }
 
-  /** Without an argument, it forgets the runs of all cells. */
+  /** Forgets the given runs, or all of them by default. */
   forgetRuns(urls: Iterable<string> = this.#runs.keys()): void {
     for (const url of urls) this.#runs.delete(url);
   }
@@ -63,7 +63,7 @@ export class Scripts {
     return path;
   }
 
-  /** Adds a script that V8 has parsed. Returns it if it belongs to the user. */
+  /** Registers a script that V8 has parsed, and returns it if it belongs to the user. */
   add({ scriptId: id, url, sourceMapURL }: Protocol.Debugger.ScriptParsedEvent): Script | undefined {
     this.#idByUrl.set(url, id);
     const cell = this.#runs.get(url)?.cell;
@@ -103,7 +103,7 @@ export class Scripts {
     return this.files().find(({ source }) => isSamePath(source.path, path));
   }
 
-  /** V8's names for all runs of a cell, the newest last. */
+  /** The script URLs of all runs of a cell, oldest first. */
   cellUrls(path: string): readonly string[] {
     return [...this.#runs].flatMap(([url, run]) =>
       (run.path ??= pathOfCell(run.cell.source)) === path ? url : [],
@@ -119,7 +119,7 @@ export class Scripts {
   }
 }
 
-/** A compiled file keeps its name, so a map to several sources was not made by this kernel. */
+/** Reads an inline source map. The kernel's maps always have a single source, so any other map is ignored. */
 function inlineMaps(url: string | undefined): readonly MapJson[] {
   const [, base64, data] = /^data:application\/json[^,]*?(;base64)?,(.*)$/s.exec(url ?? "") ?? [];
   if (data === undefined) return [];
@@ -152,7 +152,7 @@ export class SourceMapChain {
     return { line, column };
   }
 
-  /** The position in the source, or the last one before it, since compiled scripts end with generated code. */
+  /** Like {@link original}, but falls back to an earlier line, since compiled scripts end with generated code. */
   nearest(generated: Position): Position {
     for (let { line, column } = generated; line > 0; line -= 1, column = lineEnd) {
       const found = this.original({ line, column });
@@ -163,8 +163,8 @@ export class SourceMapChain {
 }
 
 /**
- * Debuggers identify sources by path, which cells do not have. In Jupyter, both sides therefore compute a
- * path from the code: `prefix + murmur2(code) + suffix`. No file is written there.
+ * DAP identifies sources by path, which cells do not have. In Jupyter, the frontend and the kernel therefore both
+ * derive a path from the code: `prefix + murmur2(code) + suffix`. No file is written there.
  */
 export const cellPaths = {
   hashMethod: "Murmur2",
@@ -189,8 +189,8 @@ function tryTranspile(source: string): CompiledCell | undefined {
 }
 
 /**
- * The places of the function declarations at the top level of a cell, which are compiled to assignments (see
- * language/transpile.ts). Breakpoints and steps must skip them and use the function's body.
+ * Returns a predicate for the positions of a cell's top-level function declarations. These compile to assignments (see
+ * language/transpile.ts), which breakpoints and steps must skip in favour of the function's body.
  */
 export function functionDeclarationsIn(cell: string): (place: Position) => boolean {
   const source = codeOf(cell);

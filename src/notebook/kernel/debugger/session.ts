@@ -12,7 +12,7 @@ import type { Variables } from "./variables.ts";
 type Paused = Protocol.Debugger.PausedEvent;
 type Step = "stepOver" | "stepInto" | "stepOut";
 
-/** What a client is told of a pause. */
+/** The body of DAP's `stopped` event, plus the exception if there is one. */
 interface StopReason {
   readonly reason: "breakpoint" | "step" | "pause" | "exception";
   readonly description: string;
@@ -20,13 +20,13 @@ interface StopReason {
   readonly hitBreakpointIds?: readonly number[];
 }
 
-/** A pause of the thread that runs the cells. */
+/** The state of the cell thread while it is paused. */
 interface Stop extends StopReason {
   readonly paused: Paused;
   readonly frames: readonly Frame[];
 }
 
-/** What a session uses of its debugger. */
+/** The parts of the debugger that a session uses. */
 interface Debuggee {
   readonly inspector: Inspector;
   readonly scripts: Scripts;
@@ -35,11 +35,11 @@ interface Debuggee {
   publish(event: string, body: object): void;
 }
 
-/** How often to request a pause from V8, in milliseconds, and at most how many times. */
+/** The interval between repeated pause requests to V8, in milliseconds, and their maximum number. */
 const pauseInterval = 50;
 const pauseAttempts = 20;
 
-/** How many `await`s the recorded call stack reaches back. */
+/** The maximum depth of V8's async stack traces. */
 const asyncDepth = 16;
 
 /** A client's debug session, from attach to disconnect. */
@@ -51,11 +51,11 @@ export class DebugSession {
   readonly #inspector: Inspector;
   readonly #isJustMyCode: boolean;
   #exceptionFilters: readonly string[] = [];
-  /** By the path of a cell. */
+  /** Caches {@link functionDeclarationsIn} by cell path. */
   readonly #declarations = new Map<string, (place: Position) => boolean>();
   #step: { readonly kind: Step; readonly from: StepPlace } | undefined;
   #isPauseRequested = false;
-  /** Increases whenever V8 pauses or resumes. */
+  /** Incremented whenever V8 pauses or resumes, to detect a stale pause. */
   #pauses = 0;
   /** Resolves when the breakpoints of the last loaded file are set. */
   #whenPlaced: Promise<void> = Promise.resolve();
@@ -68,7 +68,7 @@ export class DebugSession {
     this.breakpoints = new Breakpoints(debuggee.inspector, debuggee.scripts);
   }
 
-  /** Starts debugging; call it again for a new thread. */
+  /** Enables V8's debugger. Call this again when the cell process has been replaced. */
   async start(): Promise<void> {
     this.#inspector.open();
     await this.#inspector.post("Debugger.enable");
@@ -96,7 +96,11 @@ export class DebugSession {
     });
   }
 
-  /** Lets the paused cell go on, by one step or to its next breakpoint. @throws DebugRequestError */
+  /**
+   * Resumes the paused cell, for one step or until the next breakpoint.
+   *
+   * @throws DebugRequestError
+   */
   go(how: Step | "resume"): void {
     if (!this.stop) throw new DebugRequestError("No cell is paused.");
     const [top] = this.stop.frames;
@@ -112,7 +116,7 @@ export class DebugSession {
     this.#keepPausing().catch(log);
   }
 
-  /** V8 drops a request for a pause if the thread is in skipped code at that moment. */
+  /** Repeats the pause request, which V8 drops if the thread is in blackboxed code at that moment. */
   async #keepPausing(): Promise<void> {
     for (let asked = 1; asked < pauseAttempts; asked++) {
       await sleep(pauseInterval, undefined, { ref: false });
@@ -130,7 +134,7 @@ export class DebugSession {
     }
   }
 
-  /** Call this when the thread has ended. */
+  /** Resets the session after the cell thread has exited. */
   forgetThread(): void {
     this.#isPauseRequested = false;
     this.#step = undefined;
@@ -153,7 +157,7 @@ export class DebugSession {
     const pause = (this.#pauses += 1);
     const isException = paused.reason === "exception" || paused.reason === "promiseRejection";
     const stopsAtException = isException && (await this.#isWanted(paused));
-    // The guard may have resumed the thread meanwhile.
+    // The guard may have resumed the thread in the meantime.
     if (pause !== this.#pauses) return;
     const frames = framesOf(paused, this.#debuggee.scripts);
     const decision =
@@ -180,7 +184,7 @@ export class DebugSession {
     );
   }
 
-  /** Whether the client's filters ask for this exception. */
+  /** Whether this exception matches the client's exception filters. */
   async #isWanted(paused: Paused): Promise<boolean> {
     if (this.#exceptionFilters.includes("all")) return true;
     if (!this.#exceptionFilters.includes("uncaught")) return false;
@@ -191,11 +195,11 @@ export class DebugSession {
     });
   }
 
-  /** Decides whether to stop, since V8 also pauses at locations that do not exist in the source. */
+  /** Decides whether to stop or keep going, since V8 also pauses at locations that do not exist in the source. */
   #inCode(paused: Paused, top: Frame | undefined): StopReason | Step | "resume" {
     const step = this.#step;
     if (!top?.call || (!step && paused.hitBreakpoints?.length)) return "resume";
-    // The frame belongs to Node or the kernel, which called back the user's code.
+    // The innermost frame belongs to Node or the kernel, not to the user's code.
     if (top.call !== paused.callFrames[0]) return "stepOut";
     if (!step && this.#isPauseRequested) return { reason: "pause", description: "Paused" };
     if (!step) return { reason: "breakpoint", description: "Paused at a debugger statement" };
@@ -204,7 +208,7 @@ export class DebugSession {
     return { reason: "step", description: "Paused after a step" };
   }
 
-  /** A step does not end in generated code, or at a function declaration. */
+  /** A step must not end in generated code or at a function declaration. */
   #mayEndStep(
     { map, isCell, source: { path } }: Frame["script"],
     location: Protocol.Debugger.Location,
@@ -234,12 +238,12 @@ function atException(paused: Paused, isWanted: boolean): StopReason | "resume" {
   return { reason: "exception", description, exception };
 }
 
-/** Where a step begins or may end. Locations further to the right on the same line belong to the same step. */
+/** Where a step begins or may end. Locations further right on the same line belong to the same step. */
 interface StepPlace extends Position {
   /** The depth of the call stack. */
   readonly depth: number;
   readonly functionPlace: string;
-  /** The column in the compiled script, where one source location may have several. */
+  /** The column in the compiled script, where one source position may map to several columns. */
   readonly exactColumn: number;
 }
 
@@ -254,7 +258,7 @@ function placeOf({ callFrames }: Paused, { call, position }: Frame): StepPlace {
   };
 }
 
-/** After an `await`, the call stack is less deep than before. */
+/** Whether `now` is further along the same line of the same call. The stack may be shallower after an `await`. */
 function isFurtherInLine(start: StepPlace, now: StepPlace): boolean {
   const isSameCall = now.functionPlace === start.functionPlace && now.depth <= start.depth;
   if (!isSameCall || now.line !== start.line) return false;

@@ -1,4 +1,4 @@
-// The requests that read and change values. They need no session, unless they name a frame.
+// The DAP requests that read and set values. They only need a debug session if they refer to a stack frame.
 import { setTimeout as sleep } from "node:timers/promises";
 import { CellSyntaxError } from "../language/position.ts";
 import { transpile } from "../language/transpile.ts";
@@ -32,7 +32,7 @@ export const variableHandlers: Readonly<Record<string, Handler>> = {
   async evaluate(given, debug) {
     const context = given.textIfGiven("context");
     const [frameId, expression] = [given.integerIfGiven("frameId"), given.text("expression")];
-    // Hovering over an expression must not change anything.
+    // Hovering over an expression must have no side effects.
     const value = await evaluate(debug, frameId, expression, context === "hover");
     const result = context === "clipboard" && value.type === "string" ? String(value.value) : describe(value);
     return { result, type: typeOf(value), ...debug.variables.expandable(value, expression) };
@@ -44,12 +44,12 @@ export const variableHandlers: Readonly<Record<string, Handler>> = {
     return { variables: await variables.globals() };
   },
 
-  /** A variable in the form that a cell would show it. Empty if there is no such variable. */
+  /** Renders a variable as a cell would display it. The bundle is empty if the variable does not exist. */
   async richInspectVariables(given, debug) {
     const name = given.text("variableName");
     if (!isIdentifier(name)) return { data: {}, metadata: {} };
     try {
-      // JupyterLab repeats a request at each stop with the frame id of the first one.
+      // JupyterLab repeats this request at every stop, but with the frame id from the first stop.
       const [frames = [], asked] = [debug.attached?.stop?.frames, given.integerIfGiven("frameId")];
       const value = await evaluate(debug, (frames.find(({ id }) => id === asked) ?? frames[0])?.id, name);
       return (await render(debug, value)) ?? { data: { "text/plain": describe(value) }, metadata: {} };
@@ -62,11 +62,12 @@ export const variableHandlers: Readonly<Record<string, Handler>> = {
   /** Copies a variable of a frame to a global variable, for use in later cells. */
   async copyToGlobals(given, debug) {
     const destination = given.text("dstVariableName");
-    if (!isIdentifier(destination)) throw new DebugRequestError(`"${destination}" cannot name a variable.`);
+    if (!isIdentifier(destination))
+      throw new DebugRequestError(`"${destination}" is not a valid variable name.`);
     const value = await evaluateInFrame(debug, given.integer("srcFrameId"), given.text("srcVariableName"));
     await debug.variables.call(await globalObjectOf(debug), inThread.storeValue, value);
     const expression = `let ${destination} = globalThis[Symbol.for("paxoslab.parked")];`;
-    // V8 declares the variable at once, but answers only after the cell has resumed.
+    // V8 declares the variable at once, but only responds after the cell has resumed, so do not wait.
     debug.inspector.notify("Runtime.evaluate", { expression, replMode: true, silent: true });
   },
 };
@@ -91,7 +92,9 @@ async function globalObjectOf({ inspector }: Debugger): Promise<string> {
   return result.objectId ?? "";
 }
 
-/** The data and the metadata of a value's output. Undefined if rendering is asynchronous while the thread is paused. */
+/**
+ * Renders a value to `data` and `metadata`. Returns undefined if rendering is asynchronous and the thread is paused.
+ */
 async function render(debug: Debugger, value: RemoteObject): Promise<object | undefined> {
   const awaitPromise = !debug.attached?.stop;
   const call = callOf(await globalObjectOf(debug), inThread.rendered, [value, awaitPromise]);
@@ -104,16 +107,16 @@ async function render(debug: Debugger, value: RemoteObject): Promise<object | un
   return bundle && { data: bundle.data, metadata: bundle.metadata };
 }
 
-/** The time limit of an evaluation, in milliseconds; other requests wait for it. */
+/** The timeout of an evaluation, in milliseconds. Other requests are queued behind it. */
 const timeoutMs = 10_000;
 
 const quietly = { objectGroup, generatePreview: true, silent: true };
 
 /**
- * Evaluates code in the given frame if it is paused, or else in the scope of a new cell. While a cell is paused, only
- * expressions without `await` are possible.
+ * Evaluates code in the given frame if a cell is paused, and otherwise as if it were a new cell. While a cell is
+ * paused, only expressions without `await` can be evaluated.
  *
- * @throws DebugRequestError with the exception's text.
+ * @throws DebugRequestError with the exception's message.
  */
 async function evaluate(
   debug: Debugger,
@@ -133,7 +136,7 @@ async function evaluate(
     timeout: timeoutMs,
   });
   const answer = await Promise.race([evaluated, sleep(timeoutMs, undefined, { ref: false })]);
-  if (!answer) throw new DebugRequestError("The evaluation took too long.");
+  if (!answer) throw new DebugRequestError("The evaluation timed out.");
   return resultOf(answer);
 }
 
@@ -145,7 +148,9 @@ async function evaluateInFrame(
 ): Promise<RemoteObject> {
   const { call } = session.frame(frameId);
   if (!call)
-    throw new DebugRequestError("The variables of a function that is waiting in an await are not available.");
+    throw new DebugRequestError(
+      "The variables of a function that is suspended at an await are not available.",
+    );
   const options = {
     ...quietly,
     throwOnSideEffect,

@@ -18,7 +18,7 @@ interface Parent {
 export type Container =
   | {
       readonly kind: "scopes";
-      /** Innermost first; a variable hides those of the same name in outer scopes. */
+      /** Innermost first. A variable shadows those of the same name in outer scopes. */
       readonly objectIds: readonly string[];
       readonly frameId: number;
       readonly extra: readonly NamedValue[];
@@ -36,7 +36,7 @@ export interface NamedValue {
   readonly value: RemoteObject;
 }
 
-/** Names that are not variables of the user. */
+/** Matches the names of the kernel's own variables, which are hidden from the user. */
 const hidden = /^__(?:kernel__$|proto__$|cleanup[\d_])/;
 /** Internal properties that do not help the user. */
 const hiddenInternals = new Set([
@@ -48,14 +48,14 @@ const hiddenInternals = new Set([
 ]);
 const hiddenOfFunctions = new Set(["length", "name", "prototype", "arguments", "caller"]);
 
-/** The largest number of elements listed at once; longer lists are divided into ranges. */
+/** The maximum number of elements listed at once. Longer lists are split into ranges. */
 const rangeLimit = 100;
 
 /** Lists the children of scopes and values, as variables of the Debug Adapter Protocol. */
 export class Variables {
   /** False for JupyterLab, which shows the type instead of the value for all but Python's types. */
   withTypes = true;
-  /** By the number with which a client requests its children. They are valid until the thread resumes. */
+  /** By DAP `variablesReference`. References are valid until the thread resumes. */
   readonly containers = new Map<number, Container>();
   readonly #inspector: Inspector;
   #lastReference = 0;
@@ -109,10 +109,13 @@ export class Variables {
     }
   }
 
-  /** The top-level variables of all cells that have a value. V8 returns only their names, since they are no properties. */
+  /**
+   * The initialised top-level variables of all cells. They are not properties of any object, so V8 only gives their
+   * names.
+   */
   async globals(): Promise<readonly Variable[]> {
     const { names } = await this.#inspector.post("Runtime.globalLexicalScopeNames", {});
-    // The variables are read outside of `readAll`, whose own names could hide them.
+    // The getters are defined outside `readAll`, whose own local names could shadow the variables.
     const readers = names.map((name) => `[${JSON.stringify(name)}, () => ${name}]`);
     const expression = `(${String(inThread.readAll)})(${readers.join(", ")})`;
     const options = { expression, objectGroup, silent: true, disableBreaks: true };
@@ -120,7 +123,11 @@ export class Variables {
     return this.#inScopes(objectId === undefined ? [] : [objectId], []);
   }
 
-  /** Calls a function of in-thread.ts on a value. @throws DebugRequestError with the exception's text. */
+  /**
+   * Calls a function from in-thread.ts on a remote object.
+   *
+   * @throws DebugRequestError with the exception's message.
+   */
   async call(objectId: string, task: Task, ...parameters: readonly Parameter[]): Promise<RemoteObject> {
     const options = { ...callOf(objectId, task, parameters), generatePreview: true, objectGroup };
     return resultOf(await this.#inspector.post("Runtime.callFunctionOn", options));
@@ -181,7 +188,7 @@ export class Variables {
     });
   }
 
-  /** Only those of a user's class: the getters of built-in classes repeat what the value shows. */
+  /** The inherited getters of a user's class. Those of built-in classes would only repeat what the preview shows. */
   async #inheritedGetters({ objectId, type, subtype, className }: Parent["value"]) {
     if (type !== "object" || subtype !== undefined || className === "Object") return [];
     const options = { objectId, ownProperties: false, accessorPropertiesOnly: true };
@@ -240,7 +247,7 @@ export function isIdentifier(text: string): boolean {
 type Task = (target: never, ...parameters: never[]) => unknown;
 type Parameter = string | number | boolean | RemoteObject;
 
-/** What V8 needs to call a function of in-thread.ts on an object. */
+/** Builds the Runtime.callFunctionOn request that calls a function from in-thread.ts on a remote object. */
 export function callOf(
   objectId: string,
   task: Task,
@@ -257,7 +264,11 @@ function asArgument(parameter: Parameter): Protocol.Runtime.CallArgument {
   return unserializableValue === undefined ? { value: value as unknown } : { unserializableValue };
 }
 
-/** @throws DebugRequestError with the text of the exception, if there is one. */
+/**
+ * Unwraps the result of an evaluation.
+ *
+ * @throws DebugRequestError if the evaluation threw.
+ */
 export function resultOf({
   result,
   exceptionDetails: thrown,

@@ -17,8 +17,8 @@ import { Session } from "node:inspector";
 import { setTimeout as sleep } from "node:timers/promises";
 
 /**
- * The entry point of the guard, a second thread in the process that runs the cells. It interrupts cells,
- * limits their memory, and ends the process when a cell cannot be stopped or the kernel has ended.
+ * The entry point of the guard, a second thread in the cell process that stays responsive while a cell is busy. It
+ * interrupts cells, enforces the memory limit, and kills the process if a cell cannot be stopped or the kernel is gone.
  */
 
 const { runningCells: shared, mailbox } = workerData as GuardSetup;
@@ -43,19 +43,22 @@ function sendToKernel(message: FromGuard, onceSent?: () => void): void {
   kernel.write(encodeFrame(message), onceSent);
 }
 
-/** Terminates the JavaScript of the main thread within a few milliseconds, also a loop. Variables keep their values. */
+/**
+ * Terminates the JavaScript running on the main thread within a few milliseconds, even in a loop. Variables keep their
+ * values.
+ */
 function terminate(): void {
   session.post("Runtime.terminateExecution");
-  // A script that is paused in the debugger must resume before it can end. Otherwise this has no effect.
+  // A script that is paused in the debugger must resume before it can be terminated. Otherwise this has no effect.
   session.post("Debugger.resume");
 }
 
 function interruptChildren(): void {
-  // This process leads the group and ignores SIGINT itself.
+  // Signal the whole process group. This process is its leader, and ignores SIGINT.
   if (process.platform !== "win32") process.kill(-process.pid, "SIGINT");
 }
 
-/** Ends the process after the kernel has received the reason. */
+/** Reports the reason to the kernel, and then kills the process. */
 function endWithReason(reason: EndReason): void {
   sendToKernel({ kind: "process-end", reason }, endProcess);
 }
@@ -67,16 +70,18 @@ function onMessage(message: ToGuard): void {
   else void limitMemory(message.megabytes);
 }
 
-/** The time between two checks while a cell runs, in milliseconds; a loop can allocate some 2 MB in it. */
+/**
+ * The interval between memory checks while a cell runs, in milliseconds. A loop can allocate some 2 MB in that time.
+ */
 const checkIntervalMs = 20;
-/** The time between two checks while only timers may run, in milliseconds. */
+/** The interval between memory checks while no cell runs but timers may, in milliseconds. */
 const idleCheckIntervalMs = 500;
 
 const megabyte = 2 ** 20;
 
 /**
- * Ends the process when cells use too much memory, before V8 does: V8 aborts it at its heap limit without a reason, and
- * ignores memory outside its heap.
+ * Kills the process when cells exceed the memory limit. V8's own limit is no substitute, because it aborts the process
+ * without an explanation and ignores memory outside the heap.
  */
 async function limitMemory(limitMb: number): Promise<void> {
   const before = process.memoryUsage.rss();

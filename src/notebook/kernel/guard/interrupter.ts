@@ -1,3 +1,16 @@
+/**
+ * Interrupts cells from the guard's thread. JavaScript cannot be pre-empted, so an interrupt escalates:
+ *
+ * 1. Post a message to the cell thread. This is enough for a cell that is waiting at an `await`.
+ * 2. If the cell has not reported its outcome after 20 ms, the thread is busy (`while (true) {}`, say), so ask V8 to
+ *    terminate the running script. Repeat this every 200 ms.
+ * 3. From the second termination on, also send SIGINT to child processes, which the cell may be blocked on.
+ * 4. After 5 s the cell must be blocked in native code, so kill the process. Only this step loses variables.
+ *
+ * Invariant: V8 is only asked to terminate after a running cell has been marked in shared memory (see `RunningCells`),
+ * or after the thread has failed to answer a ping. An idle thread is therefore never terminated.
+ */
+
 import type { CellId } from "../worker/protocol.ts";
 import type { RunningCells } from "../worker/running-cells.ts";
 import type { FromGuardToCells } from "./protocol.ts";
@@ -5,9 +18,9 @@ import type { FromGuardToCells } from "./protocol.ts";
 export interface InterrupterOptions {
   readonly runningCells: RunningCells;
   readonly sendToCells: (message: FromGuardToCells) => void;
-  /** Makes V8 terminate what the cells' thread is running. */
+  /** Makes V8 terminate the script that the cell thread is running. */
   readonly terminate: () => void;
-  /** Interrupts child processes: a cell that waits for one continues when it ends. */
+  /** Interrupts child processes, which unblocks a cell that is waiting for one. */
   readonly interruptChildren: () => void;
   /** Called when a cell does not return from native code. */
   readonly onBlocked: () => void;
@@ -16,24 +29,18 @@ export interface InterrupterOptions {
 /** How long a cell may take to react to an interrupt before V8 terminates it, in milliseconds. */
 const giveUpGrace = 20;
 /**
- * How long the thread may take to answer a ping when no cell runs, in milliseconds. It may be waiting for a
- * processor.
+ * How long the thread may take to answer a ping when no cell is running, in milliseconds. This allows for scheduling
+ * delays.
  */
 const answerGrace = 100;
-/** The time between two terminations, in milliseconds. */
+/** The interval between terminations, in milliseconds. */
 const terminationPause = 200;
-/**
- * How long all terminations may take together, in milliseconds. Only a blocking call into native code takes
- * longer.
- */
+/** How long to keep trying terminations, in milliseconds. Only a blocking call into native code outlasts this. */
 const terminationGrace = 5_000;
 
 /**
- * Interrupts running cells in steps: a message, a termination by V8, a signal to child processes, and at
- * last the end of the process.
- *
- * All cells share one thread, so a termination hits the one that is busy and also drops pending
- * continuations of others. Cells in other shells may therefore be lost too.
+ * All cells share one thread, so a termination hits whichever cell is busy and also drops the pending continuations of
+ * the others. Cells in other subshells may therefore be lost too.
  */
 export class Interrupter {
   readonly #options: InterrupterOptions;
@@ -48,8 +55,8 @@ export class Interrupter {
   }
 
   /**
-   * @param cells empty if no cell runs; callbacks of earlier cells may still be busy.
-   * @param latest the id of the last cell before the interrupt.
+   * @param cells the running cells. It may be empty while a callback of an earlier cell keeps the thread busy.
+   * @param latest the id of the last cell that was sent before the interrupt.
    */
   interrupt(cells: readonly CellId[], latest: number): void {
     this.#latest = latest;
@@ -65,12 +72,12 @@ export class Interrupter {
     this.#isStopping = false;
   }
 
-  /** Stops all cells in the list, also those added meanwhile. */
+  /** Stops all the listed cells, including any that are added in the meantime. */
   async #stopAll(): Promise<void> {
     const deadline = performance.now() + terminationGrace;
     for (let terminations = 0; ;) {
       if (await this.#stopsWithin(terminations === 0 ? this.#grace : terminationPause)) return;
-      // Whatever the thread was busy with, it is over when a later cell runs, and that cell must go on.
+      // Once a later cell has started, the busy callback must have finished, and that cell must not be terminated.
       if (this.#cells.length === 0 && this.#options.runningCells.hasStartedAfter(this.#latest)) return;
       if (performance.now() > deadline) {
         this.#options.onBlocked();
@@ -88,7 +95,10 @@ export class Interrupter {
     return this.#cells.length === 0 ? answerGrace : giveUpGrace;
   }
 
-  /** Asks again each time, since a termination may have hit the code that was about to answer. */
+  /**
+   * Resends the ping and the interrupts on each attempt, since a termination may have hit the code that was about to
+   * answer.
+   */
   async #stopsWithin(ms: number): Promise<boolean> {
     const { runningCells, sendToCells } = this.#options;
     const asked = this.#cells;
@@ -106,7 +116,11 @@ export class Interrupter {
     return areOver;
   }
 
-  /** Marks what is about to be terminated. @returns false if there is nothing to terminate. */
+  /**
+   * Marks the code that is about to be terminated.
+   *
+   * @returns false if there is nothing to terminate.
+   */
   #markRunning(): boolean {
     const { runningCells, sendToCells } = this.#options;
     if (this.#cells.filter((cell) => runningCells.markForTermination(cell)).length > 0) return true;

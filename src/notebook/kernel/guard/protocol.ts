@@ -9,22 +9,22 @@ export type ToGuard =
   | { readonly kind: "interrupt"; readonly cells: readonly CellId[]; readonly latest: number }
   | { readonly kind: "limit-memory"; readonly megabytes: number }
   | { readonly kind: "inspect"; readonly message: ToInspector }
-  /** The user's answer to a question of a waiting cell. */
+  /** The user's reply to an input_request from a blocked cell. */
   | ({ readonly kind: "answer" } & NumberedAnswer);
 
 export type FromGuard =
-  /** The guard is about to end the process. */
+  /** The guard is about to kill the process. */
   | { readonly kind: "process-end"; readonly reason: EndReason }
   | { readonly kind: "inspected"; readonly message: FromInspector };
 
-/** "blocked": the thread did not return from native code. */
+/** "blocked" means that the cell thread did not return from native code. */
 export type EndReason = "out-of-memory" | "blocked";
 
-/** What the guard's thread receives at its start. */
+/** The `workerData` of the guard's thread. */
 export interface GuardSetup {
   /** The memory that `RunningCells` shares between both threads. */
   readonly runningCells: SharedArrayBuffer;
-  /** Where to post the answers to questions of cells. */
+  /** Where the guard posts the replies to input requests. */
   readonly mailbox: MailboxEntry;
 }
 
@@ -34,7 +34,7 @@ export type FromGuardToCells =
   | { readonly kind: "interrupt"; readonly cellId: number }
   /** Answer through the shared memory, to show that the thread is not busy. */
   | { readonly kind: "ping"; readonly serial: number }
-  /** Stop the cell whose callback was terminated. */
+  /** Stop the cell that owns the callback which was just terminated. */
   | { readonly kind: "stop-callback" };
 
 /** The guard's side of a mailbox. */
@@ -44,8 +44,8 @@ export interface MailboxEntry {
 }
 
 /**
- * Delivers an answer to a cell that blocks its event loop while it waits. The guard's thread receives the
- * answer, posts it here and wakes the cell.
+ * Delivers user input to a cell that waits for it synchronously, and so blocks its event loop. The guard receives the
+ * reply, posts it to the mailbox's port and wakes the cell thread through a shared counter.
  */
 export class Mailbox {
   readonly entry: MailboxEntry;
@@ -61,7 +61,9 @@ export class Mailbox {
     this.#counter = new Int32Array(counter);
   }
 
-  /** Sends a question with its number, and blocks the thread until the answer arrives. V8 can terminate this wait. */
+  /**
+   * Sends a request with a new id, and blocks the thread until the matching reply arrives. V8 can terminate the wait.
+   */
   ask(send: (id: number) => void): Answer {
     const id = (this.#questions += 1);
     send(id);
@@ -69,13 +71,13 @@ export class Mailbox {
       const seen = Atomics.load(this.#counter, 0);
       const received = receiveMessageOnPort(this.#port)?.message as NumberedAnswer | undefined;
       if (!received) Atomics.wait(this.#counter, 0, seen);
-      // Ignore answers to questions of interrupted cells.
+      // Ignore stale replies, which were meant for cells that have been interrupted.
       else if (received.id === id) return received.answer;
     }
   }
 }
 
-/** Posts an answer; called by the guard. */
+/** Posts a reply and wakes the cell thread. Called by the guard. */
 export function deliver({ port, counter }: MailboxEntry, answer: NumberedAnswer): void {
   port.postMessage(answer);
   const count = new Int32Array(counter);

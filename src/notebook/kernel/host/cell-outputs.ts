@@ -1,28 +1,28 @@
-// The browser's kernel uses this file, too, so it needs nothing of Node.
+// The in-browser kernel also uses this module, so it must not depend on Node.
 import type { Envelope, JsonObject } from "../messaging/message.ts";
 import type { BarState, FromWorker, ShownBars, StreamName } from "../worker/protocol.ts";
 import { escapeHtml } from "../../../text/index.ts";
 
-/** How long text waits for more text, in milliseconds; too short for a reader to notice. */
+/** How long stream output is buffered, in milliseconds. The delay is too short to notice. */
 const flushDelayMs = 10;
-/** Text of this length is sent at once, in characters. */
+/** The buffer is flushed as soon as it holds this many characters. */
 const maxTextLength = 64 * 1024;
 
 type PublishForCell = (cellId: number, type: string, content: JsonObject) => void;
 
-/** Turns what cells print and show into messages on iopub, in the same order. */
+/** Converts what cells print and display into IOPub messages, preserving their order. */
 export class CellOutputs {
   readonly #publish: PublishForCell;
   #waiting: { readonly cellId: number; readonly stream: StreamName; text: string } | undefined;
   #timer: ReturnType<typeof setTimeout> | undefined;
-  /** By display id; only those with a running bar. */
+  /** The groups of progress bars that have a running bar, by display id. */
   readonly #runningBars = new Map<string, ShownBars>();
 
   constructor(publish: PublishForCell) {
     this.#publish = publish;
   }
 
-  /** Other messages than outputs only flush, so that what they cause comes after the printed text. */
+  /** Any other message flushes the buffer first, so that its effects appear after the text printed before it. */
   onMessage(message: FromWorker): void {
     if (message.kind === "output") return this.print(message.cellId, message.stream, message.text);
     this.flush();
@@ -35,7 +35,7 @@ export class CellOutputs {
     else if (message.kind === "bars") this.#showBars(message);
   }
 
-  /** Joins text that is printed in quick succession, so that 100,000 lines are not 100,000 messages. */
+  /** Coalesces text that is printed in quick succession, so that 100,000 lines do not become 100,000 messages. */
   print(cellId: number, stream: StreamName, text: string): void {
     if (this.#waiting?.cellId !== cellId || this.#waiting.stream !== stream) this.flush();
     this.#waiting ??= { cellId, stream, text: "" };
@@ -44,7 +44,7 @@ export class CellOutputs {
     else this.#timer ??= setTimeout(() => this.flush(), flushDelayMs);
   }
 
-  /** Publishes the printed text that still waits for more. Call this before anything else is published. */
+  /** Publishes the buffered text. Call this before publishing anything else. */
   flush(): void {
     clearTimeout(this.#timer);
     this.#timer = undefined;
@@ -53,7 +53,7 @@ export class CellOutputs {
     if (waiting?.text) this.#publish(waiting.cellId, "stream", { name: waiting.stream, text: waiting.text });
   }
 
-  /** Marks all running bars as lost: the process that ran their loops has ended. */
+  /** Marks all running progress bars as lost, after the cell process has exited. */
   markLost(): void {
     for (const shown of this.#runningBars.values()) {
       const bars = shown.bars.map((bar): BarState =>
@@ -74,16 +74,17 @@ export class CellOutputs {
 
 interface CellRequest {
   readonly request: Envelope;
-  /** Nothing is published for such a cell. */
+  /** Nothing is published for a silent request. */
   readonly isSilent: boolean;
-  /** Whether code of the cell runs in the cell process, or may still run. */
+  /** Whether the cell's code is running in the cell process, or may still run there (in a timer, for example). */
   isAlive: boolean;
   isAnswered: boolean;
 }
 
 /**
- * Maps each cell to its request, since timers print long after their cell has ended. An entry is removed
- * when no code of the cell can run again, so that memory use does not grow with every cell.
+ * Maps each cell to its request, which is the parent of any output, even if a timer prints it long after the cell has
+ * finished. An entry is removed once none of the cell's code can run again, so that memory use does not grow with every
+ * cell.
  */
 export class CellRequests {
   readonly #requests = new Map<number, CellRequest>();
@@ -112,7 +113,7 @@ export class CellRequests {
     return cell?.isAlive === true && !cell.isAnswered ? cell.request : undefined;
   }
 
-  /** The cell that gets output of unknown origin. Its request is kept until another cell replaces it. */
+  /** The cell to which output of unknown origin is attributed. Its request is kept until another cell takes over. */
   get latest(): number {
     return this.#latest;
   }
@@ -129,7 +130,7 @@ export class CellRequests {
     if (cell) cell.isAlive = true;
   }
 
-  /** Call this when the cell is answered. Later output needs only the header of the request. */
+  /** Call this once the reply is sent. Later output only needs the request's header, so the rest is dropped. */
   end(id: number): void {
     const cell = this.#requests.get(id);
     if (!cell) return;
@@ -138,7 +139,7 @@ export class CellRequests {
     this.#forgetIfOver(id);
   }
 
-  /** No code of these cells can run again. Without an argument: all cells, since their process has ended. */
+  /** Records that no code of these cells can run again. The default is all cells, for when the process has exited. */
   release(ids: Iterable<number> = [...this.#requests.keys()]): void {
     for (const id of ids) {
       const cell = this.#requests.get(id);
@@ -153,7 +154,7 @@ export class CellRequests {
   }
 }
 
-/** Bars beyond this number are counted, not shown. */
+/** Further progress bars are only counted. */
 const maxBarsShown = 20;
 /** The length of a text bar, in characters. */
 const textBarLength = 20;
@@ -168,11 +169,11 @@ export function renderBars(bars: readonly BarState[]): Readonly<Record<string, s
   };
 }
 
-// Inline styles without colours survive pages that strip style sheets, and fit every theme.
+// Inline styles without colours survive frontends that strip style sheets, and suit every theme.
 const rowStyle =
   "display: flex; flex-wrap: wrap; align-items: center; gap: 0 0.75em; margin: 0.15em 0; font-variant-numeric: tabular-nums";
 
-/** Screen readers know a `progress` element, and it follows the page's colour scheme. */
+/** Uses a `progress` element, which screen readers understand and which follows the page's colour scheme. */
 function htmlOf(bar: BarState): string {
   const label = escapeHtml(bar.label);
   const name = label === "" ? "Progress" : label;
@@ -194,14 +195,14 @@ function textOf(bar: BarState): string {
   return [bar.label, drawn, statusOf(bar)].filter((part) => part !== "").join(" ");
 }
 
-/** Between 0 and 1; undefined while the total is unknown. */
+/** The completed fraction, from 0 to 1, or undefined while the total is unknown. */
 function shareOf({ count, total, phase }: BarState): number | undefined {
   if (total !== undefined && count <= total) return total === 0 ? 1 : count / total;
   if (phase === "running") return undefined;
   return phase === "done" ? 1 : 0;
 }
 
-/** Such as `42/100 · 3.1/s · 13 s, 18 s left`. */
+/** Formats a status such as `42/100 · 3.1/s · 13 s, 18 s left`. */
 function statusOf(bar: BarState): string {
   const { count, total, elapsedMs, phase } = bar;
   const counted = total === undefined ? grouped(count) : `${grouped(count)}/${grouped(total)}`;
@@ -226,7 +227,7 @@ function leftOf({ count, total, elapsedMs }: BarState): string {
   return `, ${clock((elapsedMs / count) * (total - count))} left`;
 }
 
-/** Items per second; slow ones per minute or per hour. */
+/** Formats a rate per second, or per minute or hour if it is slow. */
 function rateOf(perSecond: number): string {
   if (perSecond >= 1) return `${rounded(perSecond)}/s`;
   return perSecond * 60 >= 1 ? `${rounded(perSecond * 60)}/min` : `${rounded(perSecond * 3_600)}/h`;
@@ -240,7 +241,7 @@ function grouped(count: number): string {
   return count.toLocaleString("en");
 }
 
-/** `0.7 s`, `27 s`, `12:07`, `1:12:07`. */
+/** Formats a duration as `0.7 s`, `27 s`, `12:07` or `1:12:07`. */
 function clock(ms: number): string {
   if (ms < 9_950) return `${(ms / 1_000).toFixed(1)} s`;
   const seconds = Math.round(ms / 1_000);

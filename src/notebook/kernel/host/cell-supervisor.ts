@@ -27,31 +27,36 @@ export interface CellProcessOptions {
   readonly memoryLimitMb: number;
 }
 
-/** All that happens in the process of the cells, besides the outcomes of cells. */
+/** The events from the cell process, other than the outcomes of cells. */
 export type CellEvent =
   | Exclude<FromWorker | FromGuard, { readonly kind: "done" | "exit" | "process-end" }>
-  /** Output on stdout or stderr that did not come from the cells' own thread. */
+  /** Output that was written directly to file descriptor 1 or 2, by native code or a child process. */
   | { readonly kind: "native-output"; readonly stream: StreamName; readonly text: string }
-  /** The process has ended, with everything that cells had started. `error` is set if no running cell reports it. */
+  /**
+   * The process has exited, along with everything that cells had started. `error` is set if no running cell reports it.
+   */
   | { readonly kind: "lost"; readonly error?: CellError };
 
 interface Started {
   readonly child: ChildProcess;
-  /** Resolves when the process has ended, and all its output has been received. */
+  /** Resolves when the process has exited and all its output has been received. */
   readonly exited: Promise<void>;
 }
 
-/** Runs cells in a child process, with one thread for them and one for the guard. Replaces the process when it ends. */
+/**
+ * Runs cells in a child process, the *cell process*, and restarts it when it exits. That process has two threads: the
+ * cell thread and the guard.
+ */
 export class CellSupervisor {
   readonly #options: CellProcessOptions;
   readonly #listeners: ((event: CellEvent) => void)[] = [];
   #process: Started | undefined;
-  /** By cell id; at most one per shell. */
+  /** The running cells by id, at most one per shell. */
   readonly #running = new Map<number, CellId & { readonly settle: (outcome: Outcome) => void }>();
-  /** The id of the cell that came last. */
+  /** The id of the most recently submitted cell. */
   #latest = -1;
   #endReport: EndReport = {};
-  /** Whether the process has received a message. */
+  /** Whether any message has been sent to the current process. */
   #isUsed = false;
   #isStopped = false;
 
@@ -60,15 +65,16 @@ export class CellSupervisor {
     this.#process = this.#start();
   }
 
-  /** Listeners get each event in the order of these calls. */
+  /** Adds a listener. Listeners are called in the order in which they were added. */
   listen(listener: (event: CellEvent) => void): void {
     this.#listeners.push(listener);
   }
 
   /**
-   * Runs at most one cell per shell at a time. Resolves with the outcome, also after an interrupt or a crash.
+   * Runs a cell, and resolves with its outcome even after an interrupt or a crash. Each shell may run one cell at a
+   * time.
    *
-   * @param ready the cell counts as running at once, but starts when this resolves.
+   * @param ready the cell counts as running immediately, but only starts once this resolves.
    */
   async run(cell: Cell, ready?: Promise<void>): Promise<Outcome> {
     const { promise, resolve } = Promise.withResolvers<Outcome>();
@@ -79,25 +85,25 @@ export class CellSupervisor {
     return promise;
   }
 
-  /** Asks the guard to stop the running cells, of one shell or of all; {@link run} then resolves. */
+  /** Asks the guard to interrupt the running cell of one shell, or of all shells. {@link run} then resolves. */
   interrupt(shell?: number): void {
     const cells = [...this.#running.values()].filter((cell) => shell === undefined || cell.shell === shell);
     if (shell === undefined || cells.length > 0)
       this.sendToGuard({ kind: "interrupt", cells, latest: this.#latest });
   }
 
-  /** Sends to the thread that runs the cells, which reads it when its code returns to the event loop. */
+  /** Sends a message to the cell thread, which reads it when it returns to its event loop. */
   send(message: ToWorker): void {
     this.#isUsed = true;
     pipeOf((this.#process ??= this.#start()).child, "toCells").write(encodeFrame(message));
   }
 
-  /** Sends to the guard's thread, which can always answer. */
+  /** Sends a message to the guard, which responds even while a cell is busy. */
   sendToGuard(message: ToGuard): void {
     pipeOf((this.#process ??= this.#start()).child, "guard").write(encodeFrame(message));
   }
 
-  /** Ends the process and everything that cells started; resolves when it has exited. */
+  /** Kills the process and everything that cells started, and resolves when it has exited. */
   async stop(): Promise<void> {
     this.#isStopped = true;
     if (this.#process) signalGroup(this.#process.child, "SIGKILL");
@@ -111,11 +117,11 @@ export class CellSupervisor {
     const child = spawn(process.execPath, [...flags(memoryLimitMb), entry], {
       cwd: folder,
       stdio: [...stdio()],
-      // In a process group, so that Ctrl-C reaches only the kernel and child processes of cells can be ended.
+      // Use a separate process group, so that Ctrl-C reaches only the kernel and the cells' children can be killed too.
       detached: process.platform !== "win32",
       windowsHide: true,
     });
-    // The exit of the process reports the cause of a broken pipe.
+    // Ignore broken pipes: the cause is reported when the process exits.
     for (const pipe of child.stdio.slice(pipes.toCells)) pipe?.on("error", () => undefined);
     const onMessage = (message: FromWorker | FromGuard): void => this.#onMessage(message);
     const crashReport = readNativeOutput(child, (stream, text) =>
@@ -127,7 +133,9 @@ export class CellSupervisor {
     const exited = exitOf(child, incoming).then(
       (exit) => this.#onExit({ ...exit, crashReport: crashReport() }),
       (error: unknown) => {
-        const startError = existsSync(folder) ? String(error) : `${folder} is gone. Make this folder again.`;
+        const startError = existsSync(folder)
+          ? String(error)
+          : `its working directory, ${folder}, no longer exists. Create it again.`;
         this.#isUsed = false;
         this.#onExit({ code: null, signal: null, crashReport: "", startError });
       },
@@ -147,7 +155,7 @@ export class CellSupervisor {
     if (this.#isStopped) return;
     if (end.crashReport !== "") log(end.crashReport);
     const error = errorOfEnd(end, this.#endReport, this.#options.memoryLimitMb);
-    // A process that crashed before its first message is not restarted until it is needed: the next may crash too.
+    // If the process crashed before it was used, the next one may crash too, so only restart it on demand.
     this.#process = this.#isUsed ? this.#start() : undefined;
     this.#emit({ kind: "lost", ...(this.#running.size === 0 && { error }) });
     for (const id of this.#running.keys()) this.#settle(id, { kind: "error", error });
@@ -167,7 +175,7 @@ function pipeOf(child: ChildProcess, name: keyof typeof pipes): Duplex {
   return (child.stdio as readonly unknown[])[pipes[name]] as Duplex;
 }
 
-/** Waits for the end of the process and of its output. Rejects if it cannot be started. */
+/** Waits until the process has exited and its output is drained. Rejects if it could not be spawned. */
 async function exitOf(
   child: ChildProcess,
   incoming: Incoming<FromWorker>,
@@ -182,8 +190,7 @@ async function exitOf(
 
 /** Resolves when everything has been received that the process wrote before this call, on every pipe. */
 async function pipesDrained(): Promise<void> {
-  // The current turn of the event loop may have polled some pipes already; the next one polls all of
-  // them.
+  // The current turn of the event loop may already have polled some of the pipes, so wait for a full turn.
   await nextTurn();
   await nextTurn();
 }
@@ -191,8 +198,9 @@ async function pipesDrained(): Promise<void> {
 const entry = fileURLToPath(new URL(`../worker/entry${extname(import.meta.url)}`, import.meta.url));
 
 /**
- * On Windows, a pipe that is not "overlapped" cannot be read and written at the same time, as the guard
- * does (nodejs/node#43936). The cells write synchronously, which an overlapped pipe does not allow.
+ * The stdio configuration of the cell process. On Windows, only an "overlapped" pipe can be read and written at the
+ * same time, as the guard's is (nodejs/node#43936). The cell thread writes synchronously, which an overlapped pipe does
+ * not allow.
  */
 export function stdio(): readonly IOType[] {
   const ends: IOType[] = ["ignore", "pipe", "pipe"];
@@ -204,12 +212,12 @@ export function stdio(): readonly IOType[] {
 
 function flags(memoryLimitMb: number): readonly string[] {
   return [
-    // V8 drops the check for termination from some optimized loops around `new Array(1000)`, so that
-    // neither an interrupt nor the heap limit could stop them. Without loop unrolling the check stays.
+    // Loop unrolling makes V8 drop the termination check from some optimised loops around `new Array(1000)`, which
+    // neither an interrupt nor the heap limit could then stop.
     "--no-turboshaft-loop-unrolling",
-    // A terminated timer leaves an entry on Node's stack of async hooks, which would abort the process.
+    // A terminated timer leaves an entry on Node's async hooks stack, which would otherwise abort the process.
     "--no-force-async-hooks-checks",
-    // V8 aborts at its own limit, so it is higher than the one that the guard enforces.
+    // V8 aborts at its own heap limit, so set it above the limit that the guard enforces.
     `--max-old-space-size=${Math.round(memoryLimitMb * 1.5) + 512}`,
   ];
 }

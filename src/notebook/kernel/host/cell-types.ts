@@ -11,14 +11,14 @@ import { interrupted, type CellError, plainError, type StreamName } from "../wor
 import { log } from "./log.ts";
 
 interface ProvideOptions extends ShellCommandOptions {
-  /** Removes what the cell has shown. */
+  /** Clears the cell's output. */
   readonly clear: () => void;
 }
 
-/** How long a cell may fetch imports before it says so, in milliseconds. */
+/** How long imports may take to fetch before the user sees a notice, in milliseconds. */
 const noticeDelayMs = 1_000;
 
-/** What the type check says before a cell runs: an error that keeps it from running, or a text for stderr. */
+/** The result of the type check before a cell runs: an error that prevents it from running, or a warning for stderr. */
 interface Admission {
   readonly error?: CellError;
   readonly warning?: string;
@@ -26,50 +26,52 @@ interface Admission {
 
 /** A cell that is ready to run, subject to its type check. */
 export interface PreparedCell {
-  /** The cell with its magics blanked out and its commands replaced by calls; positions do not change. */
+  /** The source with magics blanked out and shell commands replaced by calls. Positions are unchanged. */
   readonly source: string;
   /** Whether to print how long the cell took. */
   readonly isTimed: boolean;
-  /** The project's settings for its code. */
+  /** The project's compiler options for this cell. */
   readonly language: LanguageOptions;
-  /** The answer to a question such as `%types`, for stdout; else empty. */
+  /** The stdout output of a query magic such as a bare `%types`, or the empty string. */
   readonly answer: string;
-  /** Resolves when the compiler has checked the cell. Call it at once if the cell is to run. */
+  /** Resolves with the result of the type check. Call it promptly if the cell is going to run. */
   readonly admission: () => Promise<Admission>;
   /**
-   * Set if the cell does not wait for its type check. Call it when the cell has ended; it resolves with a line
-   * for stderr, if there is something to say.
+   * Set in "hint" mode, where the cell does not wait for its type check. Call it after the cell has finished; it
+   * resolves with a line for stderr, or undefined if there is nothing to report.
    */
   readonly hint?: (hasFailed: boolean) => Promise<string | undefined>;
 }
 
-/** Checks the types of cells, and decides whether cells with type errors run. */
+/**
+ * Prepares cells to run: executes their magics, fetches their imports, and applies the `%types` mode to type errors.
+ */
 export class CellTypes {
   readonly service: LanguageService;
   #mode: TypesMode;
-  /** The last reported problem of the project's settings. */
+  /** The last problem with the project's settings that was reported, so that it is not repeated. */
   #reportedProblem: string | undefined;
 
-  /** @param tellUser called with a sentence when the type checker has ended by itself. */
+  /** @param tellUser receives a message for the user if the type checker exits unexpectedly. */
   constructor(folder: string, tellUser: (sentence: string) => void) {
     this.service = new LanguageService(folder, log, tellUser);
     this.#mode = initialTypesMode(process.env, log);
   }
 
   /**
-   * Starts the compiler, unless type checks are off.
+   * Starts the type checker, unless type checks are off.
    *
-   * @param isIdle whether the kernel has only been asked what it is. Cells that do not wait for the compiler do not
-   * need it then, and start quicker without it.
+   * @param isIdle true if the request was only a kernel_info_request. In "hint" mode the checker is then left for
+   * later, because cells do not wait for it and start faster without it.
    */
   warmUp(isIdle: boolean): void {
     if (this.#mode !== "off" && !(isIdle && this.#mode === "hint")) this.service.warmUp();
   }
 
   /**
-   * Reads the magics of a cell and starts its type check.
+   * Parses a cell's magics and starts its type check.
    *
-   * @param isSilent skips the check: a frontend sends such cells for its own use.
+   * @param isSilent skips the check, since frontends send silent requests for their own purposes.
    * @throws MagicError
    */
   prepare(cell: CellText, isSilent: boolean): PreparedCell {
@@ -106,7 +108,7 @@ export class CellTypes {
     return outage ?? hintOf(diagnostics, hasFailed);
   }
 
-  /** The type errors of a cell while it is being typed. Undefined if the compiler is not available. */
+  /** The type errors in a cell that is being edited, or undefined if the type checker is unavailable. */
   async errorsIn(source: string): Promise<readonly CellDiagnostic[] | undefined> {
     if (this.#mode === "off") return [];
     const { code, types } = readMagics(source, this.#isKnown);
@@ -117,7 +119,7 @@ export class CellTypes {
     return isHint ? errors?.map((error) => ({ ...error, message: adviceFor(error) })) : errors;
   }
 
-  /** A line about a setting that the kernel cannot follow; empty if there is none, or it has been reported. */
+  /** A warning about an unsupported project setting. It is empty if there is none, or if it was already reported. */
   #newProblem(): string {
     const problem = this.service.project.settings?.problem;
     const isNew = problem !== undefined && problem !== this.#reportedProblem;
@@ -126,7 +128,7 @@ export class CellTypes {
   }
 
   /**
-   * Runs the commands at the start of a cell, which may install packages, and fetches what it imports from the network.
+   * Runs the shell commands at the top of a cell, which may install packages, and then fetches its remote imports.
    *
    * @returns an error if the cell must not run.
    * @throws MagicError, RemoteError
@@ -142,7 +144,7 @@ export class CellTypes {
     let isShown = false;
     let timer: NodeJS.Timeout | undefined;
     const onStart = (specifiers: readonly string[]): void => {
-      // The notice is cleared afterwards, which would also remove what the commands have printed.
+      // Clearing the notice afterwards would also erase the output of the commands.
       if (commands.length > 0) return;
       clearTimeout(timer);
       timer = setTimeout(() => {
@@ -159,7 +161,7 @@ export class CellTypes {
     return undefined;
   }
 
-  /** Call this when the variables are lost. */
+  /** Forgets all declarations. Call this when the cell process has restarted. */
   clear(): void {
     this.service.clear();
   }
@@ -175,13 +177,13 @@ export class CellTypes {
 }
 
 export interface ShellCommandOptions {
-  /** Ends the command and its child processes. */
+  /** Kills the command and its child processes. */
   readonly signal: AbortSignal;
   /** Receives the output while the command runs. */
   readonly print: (stream: StreamName, text: string) => void;
 }
 
-/** How long a stopped command may clean up, in milliseconds. */
+/** How long a command has between SIGTERM and SIGKILL, in milliseconds. */
 const graceMs = 1_000;
 
 /** Runs a shell command in the kernel's folder. Resolves with an error if it fails. */
@@ -191,7 +193,7 @@ export async function runShellCommand(
 ): Promise<CellError | undefined> {
   if (signal.aborted) return interrupted;
   const isWindows = process.platform === "win32";
-  // A process group can be ended as a whole.
+  // `detached` creates a process group, which can be killed as a whole.
   const child = spawn(command, {
     shell: true,
     detached: !isWindows,

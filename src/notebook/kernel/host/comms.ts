@@ -4,7 +4,10 @@ import type { CellRequests } from "./cell-outputs.ts";
 import type { CellSupervisor } from "./cell-supervisor.ts";
 import { log } from "./log.ts";
 
-/** Passes the events of comms between pages and cells. Keeps track of open comms, and of the targets that cells have registered. */
+/**
+ * Relays comm messages between frontends and cells, and tracks the open comms and the targets that cells have
+ * registered.
+ */
 export class Comms {
   readonly #cells: CellSupervisor;
   readonly #requests: CellRequests;
@@ -24,13 +27,17 @@ export class Comms {
     });
   }
 
-  /** The open comms in the form of a comm_info_reply: those of one target, or all. */
+  /** The `comms` field of a comm_info_reply: the open comms of one target, or all of them. */
   info(target: unknown): JsonObject {
     const wanted = [...this.#open].filter(([, each]) => typeof target !== "string" || each === target);
     return Object.fromEntries(wanted.map(([id, each]) => [id, { target_name: each }]));
   }
 
-  /** A comm whose target is unknown is closed at once. @throws RequestError */
+  /**
+   * Handles a comm message from a frontend. A comm_open for an unknown target is answered with comm_close.
+   *
+   * @throws RequestError
+   */
   fromPage(request: Envelope): void {
     const { header, content, metadata, buffers } = request.message;
     const type = header.msg_type as CommEvent["type"];
@@ -43,7 +50,7 @@ export class Comms {
     const encoded = buffers.map((bytes) => Buffer.from(bytes).toString("base64"));
     const event = { ...kind, id, data: content["data"] ?? {}, metadata, buffers: encoded };
     this.#track(event);
-    // The handler runs as a cell of its own.
+    // The handler gets a cell id of its own, so that its output has this message as its parent.
     const cellId = this.#requests.add(request, false);
     this.#requests.begin(cellId);
     this.#requests.end(cellId);

@@ -24,25 +24,30 @@ export interface ExecutorOptions {
   readonly history: History;
   readonly stdin: Stdin;
   readonly publish: Publish;
-  /** The cell starts when the returned promise resolves. */
+  /** Called before each cell, which starts once the returned promise resolves. */
   readonly beforeCell: (cell: Cell) => Promise<void> | undefined;
 }
 
-/** The times for the cleanups of a stopped cell, in milliseconds. If one is cut off, those around it get the next. */
+/**
+ * The timeouts for an interrupted cell's cleanups, in milliseconds. When one cleanup times out, the enclosing ones get
+ * the next timeout.
+ */
 const cleanupLimitsMs = [3_000, 1_000, 1_000];
 
-/** Runs the cells of execute_requests. */
+/**
+ * Handles execute_requests: prepares and compiles each cell, runs it in the cell process, and publishes its outputs.
+ */
 export class Executor {
   readonly requests = new CellRequests();
   readonly #options: ExecutorOptions;
   readonly #outputs = new CellOutputs((...message) => this.#publish(...message));
   readonly #names = new MissingNames();
   #executionCount = 0;
-  /** How often the process of the cells has ended. */
+  /** How many times the cell process has been restarted. */
   #restarts = 0;
-  /** By request: asks for what the type checker has to say of a cell that has run. */
+  /** For each request whose cell has run, a function that fetches the type checker's hint. */
   readonly #hints = new WeakMap<Envelope, () => Promise<string | undefined>>();
-  /** By shell: cancels a cell that is not running yet. */
+  /** For each shell, the controller that cancels a cell which is still being prepared. */
   readonly #preparing = new Map<number, AbortController>();
 
   constructor(options: ExecutorOptions) {
@@ -75,8 +80,8 @@ export class Executor {
   }
 
   /**
-   * Runs the code of an execute_request in one shell; resolves with the content of the reply. All shells
-   * share one execution count, since tracebacks and the history identify a cell by it.
+   * Runs an execute_request in the given shell, and resolves with the content of the execute_reply. All shells share
+   * one execution count, since tracebacks and the history use it to identify a cell.
    */
   async execute(request: Envelope, shell: number): Promise<JsonObject> {
     const cellId = this.requests.add(request, isSilent(request));
@@ -124,8 +129,8 @@ export class Executor {
   }
 
   /**
-   * Checks the types of a cell that has ended, and publishes a line about them. Call this after the idle status:
-   * whether a client still listens then must not depend on how fast the checker is.
+   * Type-checks a cell that has finished, and publishes a one-line hint if needed. Call this after the idle status, so
+   * that whether a client sees the hint does not depend on how fast the checker is.
    */
   async hint(request: Envelope): Promise<void> {
     const text = await this.#hints.get(request)?.();
@@ -138,12 +143,12 @@ export class Executor {
     if (!isSilent(request)) this.#options.publish("error", { ...error }, request.message);
   }
 
-  /** Shows a sentence at the last cell. */
+  /** Prints a message to the stderr of the latest cell. */
   tell(sentence: string): void {
     this.#outputs.print(this.requests.latest, "stderr", `${sentence}\n`);
   }
 
-  /** Stops the cells of one shell, or of all. */
+  /** Interrupts the cell of one shell, or of all shells. */
   interrupt(shell?: number): void {
     for (const [each, cell] of this.#preparing) if (shell === undefined || shell === each) cell.abort();
     this.#options.cells.interrupt(shell);
@@ -178,7 +183,7 @@ export class Executor {
       const compiled = { ...script, code: withCleanups(code), ...(hint && { needs }) };
       const cell: Cell = { id, shell, label, source, isTimed, expressions, ...compiled };
       const admission = await Promise.race([prepared.admission(), whenAborted(stop.signal)]);
-      // The cell may have been stopped after it was admitted. From here until it runs there is no await.
+      // An interrupt may have arrived after the type check. There is no await between here and the start of the cell.
       if (!admission || stop.signal.aborted) return refused(interrupted);
       if (admission.error) return refused(admission.error);
       if (prepared.answer) this.#outputs.print(id, "stdout", prepared.answer);
@@ -199,7 +204,10 @@ export class Executor {
     }
   }
 
-  /** Runs the `finally` blocks of a stopped cell. They are a cell of their own, so that they can be stopped, too. */
+  /**
+   * Runs the pending `finally` blocks of an interrupted cell. They run as a separate cell, so that they can be
+   * interrupted too.
+   */
   async #cleanUp(request: Envelope, stopped: Cell): Promise<Outcome> {
     const { cells } = this.#options;
     const restarts = this.#restarts;
@@ -215,7 +223,7 @@ export class Executor {
       this.#outputs.print(
         stopped.id,
         "stderr",
-        "A `finally` or `using` of the cell did not end, and was stopped too.\n",
+        "A `finally` block or `using` cleanup in the cell did not finish, so it was interrupted too.\n",
       );
       if (!outcome.hasCleanups) break;
     }
@@ -240,7 +248,7 @@ function whenAborted(signal: AbortSignal): Promise<void> {
   );
 }
 
-/** Compiles the expressions whose values the client wants after the cell has run, by the client's names. */
+/** Compiles the request's `user_expressions`, which are evaluated after the cell has run. */
 function userExpressions(
   { message }: Envelope,
   newCellId: () => CellId,
@@ -251,7 +259,7 @@ function userExpressions(
     const [label, source] = [`user expression "${name}"`, String(asked)];
     try {
       const { code, maps, endsInExpression } = transpile(source);
-      if (!endsInExpression) throw new CellSyntaxError("An expression is expected.", source, 0);
+      if (!endsInExpression) throw new CellSyntaxError("Expected an expression.", source, 0);
       cells[name] = { ...newCellId(), label, source, code, maps, endsInExpression, expressions: {} };
     } catch (error) {
       failed[name] = { kind: "error", error: errorOf(error, label) };
@@ -260,7 +268,7 @@ function userExpressions(
   return { cells, failed };
 }
 
-/** The values of user expressions in the form of an execute_reply. */
+/** Converts the outcomes of user expressions to the `user_expressions` field of an execute_reply. */
 function replyOf(outcomes: Readonly<Record<string, Outcome>>): JsonObject {
   const replies = Object.entries(outcomes).map(([name, outcome]): [string, JsonObject] => {
     if (outcome.kind === "error") return [name, { status: "error", ...outcome.error }];

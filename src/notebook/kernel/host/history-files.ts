@@ -4,7 +4,7 @@ import { makeFolder } from "../../files/disk.ts";
 import { fileLimits } from "../../files/limits.ts";
 import { readBytes } from "../../files/read.ts";
 
-/** One line of a file: a cell's input, or its result. */
+/** One line of a history file: a cell's input or its result. `line` is the execution count, as in IPython. */
 export type HistoryRecord =
   | { readonly line: number; readonly input: string }
   | { readonly line: number; readonly output: string };
@@ -15,7 +15,7 @@ export interface SessionFile {
 }
 
 export interface Limits {
-  /** The size of all files together, in bytes. */
+  /** The maximum total size of all files, in bytes. */
   readonly size: number;
   readonly sessions: number;
 }
@@ -23,8 +23,8 @@ export interface Limits {
 const suffix = ".jsonl";
 
 /**
- * A folder with one JSON Lines file per kernel session, named by the session's number. Each file has one
- * writer, so any number of kernels may run at once. The oldest files are deleted at the limits.
+ * Stores the input history as one JSON Lines file per kernel session, named by session number. Each file has a single
+ * writer, so any number of kernels can run at once. The oldest files are deleted when a limit is exceeded.
  */
 export class SessionFiles {
   readonly #folder: string;
@@ -45,8 +45,8 @@ export class SessionFiles {
   }
 
   /**
-   * Creates a file with the next free number. Exclusive creation ensures that no two kernels get the
-   * same one.
+   * Creates the file for the next free session number. Exclusive creation ensures that no two kernels get the same
+   * number.
    */
   async claim(): Promise<SessionFile> {
     // Only the user may read what they typed.
@@ -95,7 +95,7 @@ function emptyIfMissing(error: unknown): [] {
   throw error;
 }
 
-/** Skips lines without a record: a killed kernel may have left half a line. */
+/** Parses a history file, skipping malformed lines, since a killed kernel may have left half a line. */
 function recordsIn(text: string): readonly HistoryRecord[] {
   return text.split("\n").flatMap((line) => {
     try {

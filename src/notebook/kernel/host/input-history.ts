@@ -6,33 +6,33 @@ import { SessionFiles, type HistoryEntry, type HistoryRecord, type SessionFile }
 import { log } from "./log.ts";
 
 export interface HistoryOptions {
-  /** The files of all sessions; without them, the history ends with this session. */
+  /** The persistent store. If undefined, the history lasts only for this session. */
   readonly files: SessionFiles | undefined;
   readonly log: (problem: string) => void;
 }
 
 export interface Range {
-  /** 0: this session. Negative: counted back from this session. */
+  /** 0 means the current session, and a negative number counts back from it. */
   readonly session: number;
   readonly start: number;
-  /** The first line after the range; without it, the range has no end. */
+  /** The exclusive end of the range, or undefined for no end. */
   readonly stop: number | undefined;
 }
 
 export interface Search {
-  /** `*` matches any text, `?` one character, `[ab]` one of these. */
+  /** A glob: `*` matches any string, `?` any character, and `[ab]` one of the listed characters. */
   readonly pattern: string;
-  /** The newest entries up to this number; all if undefined. */
+  /** The maximum number of entries, taken from the newest, or undefined for all. */
   readonly count: number | undefined;
-  /** Whether to return only the last of several equal inputs. */
+  /** Whether to deduplicate equal inputs, keeping the last. */
   readonly unique: boolean;
 }
 
-/** The number of cells of this session kept in memory; older ones are read from its file. */
+/** How many cells of this session are kept in memory. Older ones are read from its file. */
 const cellsInMemory = 1_000;
 /** The longest result that is stored, in characters. */
 const outputLimit = 10_000;
-/** Delay before records are written, in milliseconds, so that cells do not wait for the disk. */
+/** How long writes are batched, in milliseconds, so that cells never wait for the disk. */
 const writeDelayMs = 100;
 
 /** The cells executed by this kernel and by earlier ones. */
@@ -41,7 +41,7 @@ export class History {
   readonly #own = new Map<number, HistoryEntry>();
   #file: SessionFile | undefined;
   #isWritable: boolean;
-  /** The number of this session until its file exists. */
+  /** The session's provisional number, used until its file exists. */
   #provisional = 1;
   readonly #writes = new SerialQueue();
   #unwritten: HistoryRecord[] = [];
@@ -89,7 +89,7 @@ export class History {
     return entries.filter(({ line }) => line >= start && (stop === undefined || line < stop));
   }
 
-  /** Resolves when all records are written. */
+  /** Writes any pending records and closes the file. */
   async close(): Promise<void> {
     await this.#flush();
     await this.#file?.handle.close();
@@ -144,7 +144,7 @@ export class History {
     await this.#writes.run(async () => this.#append(records));
   }
 
-  /** An error here must not stop cells from running. */
+  /** Logs errors instead of throwing, because a failure of the history must not stop cells from running. */
   async #append(records: readonly HistoryRecord[]): Promise<void> {
     if (!this.#isWritable || records.length === 0) return;
     try {
@@ -152,7 +152,7 @@ export class History {
       await this.#file?.handle.appendFile(records.map((record) => `${JSON.stringify(record)}\n`).join(""));
     } catch (error) {
       this.#isWritable = false;
-      this.#options.log(`History is not kept beyond this session: ${(error as Error).message}.`);
+      this.#options.log(`The history cannot be saved beyond this session: ${(error as Error).message}.`);
     }
   }
 }
@@ -174,10 +174,14 @@ function folderOf(asked: string | undefined): string | undefined {
   return asked ? resolve(asked) : join(envPaths("paxoslab", { suffix: "" }).log, "history");
 }
 
-/** IPython's default number of entries. */
+/** The default `n` of a "tail" request, as in IPython. */
 const defaultTail = 10;
 
-/** Each entry is the protocol's tuple: session, line, and the input or a pair of input and output. @throws RequestError */
+/**
+ * Handles a history_request. Each entry is a tuple of session, line, and either the input or an input–output pair.
+ *
+ * @throws RequestError
+ */
 export async function answerHistoryRequest(history: History, content: JsonObject): Promise<JsonObject> {
   const entries = await find(history, content["hist_access_type"] ?? "tail", content);
   const tuples = entries.map(({ session, line, input, output = null }) => [
@@ -208,7 +212,7 @@ async function find(
     }
     default:
       throw new RequestError(
-        `history_request: hist_access_type must be "tail", "range" or "search", and is ${JSON.stringify(access)}.`,
+        `history_request: hist_access_type must be "tail", "range" or "search", but is ${JSON.stringify(access)}.`,
       );
   }
 }
@@ -218,17 +222,16 @@ function numberIn(content: JsonObject, name: string): number | undefined {
   if (value === undefined || value === null) return undefined;
   if (typeof value === "number" && Number.isInteger(value)) return value;
   throw new RequestError(
-    `history_request: ${name} must be a whole number, and is ${JSON.stringify(value).slice(0, 40)}.`,
+    `history_request: ${name} must be an integer, but is ${JSON.stringify(value).slice(0, 40)}.`,
   );
 }
 
-/** Any text, or the test of one character. */
+/** A glob token: `*`, or a predicate for one character. */
 type Token = "*" | ((character: string) => boolean);
 
 /**
- * Returns a function that matches a whole text against a pattern: `*` matches any text, `?` one
- * character, `[a-z]` one of a range and `[^a-z]` one outside it. The worst case takes time proportional
- * to pattern × text.
+ * Compiles a glob to a predicate on whole strings: `*` matches any string, `?` any character, `[a-z]` one in a range
+ * and `[^a-z]` one outside it. Matching takes O(pattern × text) time in the worst case.
  */
 export function matcherOf(pattern: string): (text: string) => boolean {
   const tokens = tokensOf(pattern);
@@ -256,7 +259,7 @@ function classOf(content: string): (character: string) => boolean {
   return (character) => isNegated !== ranges.some(({ from, to }) => from <= character && character <= to);
 }
 
-/** On a mismatch it goes back to the last `*` only, which can match everything that an earlier one could. */
+/** On a mismatch, backtracks only to the last `*`, which can match anything that an earlier one could. */
 function isMatch(tokens: readonly Token[], text: readonly string[]): boolean {
   let at = 0;
   let position = 0;

@@ -1,4 +1,4 @@
-/** The longest logged problem, in characters. */
+/** The maximum length of a log entry, in characters. */
 const maxLength = 4_000;
 
 /** Writes to the kernel's stderr, which a Jupyter server usually stores in its log. */
@@ -6,18 +6,18 @@ export function log(problem: unknown): void {
   const { isAdmitted, dropped } = limit.admit(performance.now());
   if (!isAdmitted) return;
   const text = problem instanceof Error ? (problem.stack ?? problem.message) : String(problem);
-  const aside = dropped > 0 ? `[kernel] ${dropped} lines before this one were left out.\n` : "";
+  const aside = dropped > 0 ? `[kernel] Earlier lines dropped by the rate limit: ${dropped}.\n` : "";
   process.stderr.write(`${aside}[kernel] ${text.slice(0, maxLength)}\n`);
 }
 
-/** How many lines may come at once. */
+/** The capacity of the token bucket: how many lines may be logged in a burst. */
 const burst = 50;
-/** The average rate allowed after that. */
+/** The refill rate of the token bucket, in lines per second. */
 const perSecond = 2;
 
 interface LineDecision {
   readonly isAdmitted: boolean;
-  /** How many lines were refused since the last admitted one. */
+  /** How many lines were dropped since the last one that was logged. */
   readonly dropped: number;
 }
 
@@ -27,7 +27,7 @@ export class LineLimit {
   #lastAsked = 0;
   #dropped = 0;
 
-  /** @param now in milliseconds, never less than in the call before. */
+  /** @param now a monotonic time in milliseconds. */
   admit(now: number): LineDecision {
     this.#tokens = Math.min(burst, this.#tokens + ((now - this.#lastAsked) / 1_000) * perSecond);
     this.#lastAsked = now;

@@ -3,21 +3,24 @@ import type { CellError, Outcome } from "../worker/protocol.ts";
 
 interface EarlierCell {
   readonly label: string;
-  /** Why its names may be missing, if it has failed. */
+  /** If the cell failed, the reason why its names may be undefined. */
   readonly failure: "was not run" | "did not get that far" | undefined;
-  /** How often the process of the cells had ended before it. */
+  /** How many times the cell process had restarted before this cell ran. */
   readonly restarts: number;
 }
 
-/** The largest number of cells that are kept. */
+/** The maximum number of cells to remember. */
 const keptCells = 1_000;
 
-/** Tells a cell why a name is not defined that an earlier cell declares. */
+/**
+ * Explains a ReferenceError for a name that an earlier cell declares: that cell failed, or the process has restarted
+ * since.
+ */
 export class MissingNames {
-  /** By source, the latest last. They are parsed only when a name is missing. */
+  /** The earlier cells by source, oldest first. They are only parsed when a name is missing. */
   readonly #cells = new Map<string, EarlierCell>();
 
-  /** Keeps a cell that has ended, and returns its outcome with the reason for a missing name. */
+  /** Records a finished cell, and returns its outcome with any ReferenceError explained. */
   explained({ source, label }: CellText, outcome: Outcome, restarts: number): Outcome {
     const explained =
       outcome.kind === "ok" ? outcome : { ...outcome, error: this.#explain(outcome.error, restarts) };

@@ -1,17 +1,17 @@
-// Why the process of the cells has ended, in words for the user.
+// Explains to the user why the cell process exited.
 import type { ChildProcess } from "node:child_process";
 import type { EndReason } from "../guard/protocol.ts";
 import { plainError, type CellError, type StreamName } from "../worker/protocol.ts";
 
-/** The first lines of a crash report of V8 or Node on stderr. The report goes to the log, not to the user. */
+/** Matches the start of a V8 or Node crash report on stderr. The report goes to the log rather than to the user. */
 const crashReportStart =
   /^(?:FATAL ERROR: |<--- Last few GCs|#\n# Fatal|-+ Native stack trace -+|Waiting for the debugger)/m;
 
 /**
- * Reads what does not pass through `process.stdout` on its way to the file descriptors 1 and 2: the output of native code,
- * and of child processes that inherit the descriptors.
+ * Captures output that bypasses `process.stdout` and goes straight to file descriptors 1 and 2, from native code or
+ * from child processes that inherit them.
  *
- * @returns a function that gives the crash report on stderr, or an empty string.
+ * @returns a function that returns the crash report from stderr, or the empty string.
  */
 export function readNativeOutput(
   child: ChildProcess,
@@ -28,7 +28,7 @@ export function readNativeOutput(
   return () => crashReport;
 }
 
-/** How the cell process ended, as its parent sees it. */
+/** How the cell process exited, as seen by its parent. */
 export interface End {
   readonly code: number | null;
   readonly signal: NodeJS.Signals | null;
@@ -38,7 +38,7 @@ export interface End {
   readonly startError?: string;
 }
 
-/** What the process reported before it ended. */
+/** What the process reported about its own exit beforehand. */
 export interface EndReport {
   /** Reported by the guard. */
   readonly reason?: EndReason;
@@ -49,18 +49,18 @@ export interface EndReport {
 /** Signals that a process raises when it crashes, mostly in native code. */
 const crashes = /^SIG(?:ABRT|BUS|FPE|ILL|SEGV|TRAP)$/;
 
-/** The error for the running cell, or for the next one, which says why all variables are lost. */
+/** Builds the error that tells the user why the process exited and all variables were lost. */
 export function errorOfEnd(end: End, announced: EndReport, memoryLimitMb: number): CellError {
   if (end.startError !== undefined) {
     return plainError("ProcessError", `The process that runs the cells cannot be started: ${end.startError}`);
   }
   if (announced.reason === "blocked")
-    return lost("Interrupted", "The cell was blocked in native code, so its process was ended.");
+    return lost("Interrupted", "The cell was blocked in native code, so its process was killed.");
   if (
     announced.reason === "out-of-memory" ||
     /heap out of memory|Array buffer allocation failed/i.test(end.crashReport)
   ) {
-    return lost("OutOfMemory", `The cell took more memory than the limit of ${memoryLimitMb} MB.`);
+    return lost("OutOfMemory", `The cell exceeded the memory limit of ${memoryLimitMb} MB.`);
   }
   if (announced.exitCode !== undefined) {
     return lost("ProcessExit", `The code called process.exit(${announced.exitCode}).`);
@@ -74,7 +74,7 @@ export function errorOfEnd(end: End, announced: EndReport, memoryLimitMb: number
   }
   return end.signal === null || crashes.test(end.signal)
     ? lost("NativeCrash", `The process that runs the cells crashed (${by}).`)
-    : lost("ProcessKilled", `The process that runs the cells was ended by ${by}.`);
+    : lost("ProcessKilled", `The process that runs the cells was terminated by ${by}.`);
 }
 
 function lost(ename: string, evalue: string): CellError {

@@ -29,7 +29,7 @@ interface KernelServices {
   stop(): void;
 }
 
-/** Answers one type of message. An exception becomes an error reply: a {@link RequestError} if the request is invalid. */
+/** Handles one message type. An exception becomes an error reply; throw {@link RequestError} for an invalid request. */
 export type Handler = (request: Envelope, kernel: KernelServices) => Answer;
 
 const kernelInfo: Handler = () => ({
@@ -47,7 +47,7 @@ const kernelInfo: Handler = () => ({
     nbconvert_exporter: "script",
   },
   banner: `TypeScript on Node.js ${process.versions.node}: top-level await, ES modules, cells run in a process of their own.`,
-  // For clients that do not know supported_features.
+  // For clients that predate supported_features.
   debugger: true,
   // Optional features of the protocol (JEP 92).
   supported_features: ["debugger", "kernel subshells"],
@@ -57,7 +57,7 @@ const kernelInfo: Handler = () => ({
   ],
 });
 
-/** For a restart, the client starts another kernel at the same address. */
+/** On a restart, it is the client that starts a new kernel on the same ports. */
 const shutdown: Handler = (request, kernel) => {
   const { restart } = request.message.content;
   const reply = { status: "ok", restart: restart === true };
@@ -68,10 +68,10 @@ const shutdown: Handler = (request, kernel) => {
 };
 
 /**
- * Stops the cells of all shells, or those of one subshell if the request names it, an extension of JEP
- * 91. It answers at once; each stopped cell sends its own reply.
+ * Interrupts all shells, or only the subshell named by `subshell_id` (our extension to JEP 91). The reply is sent at
+ * once, and each interrupted cell sends its own execute_reply.
  *
- * Another extension is `sent_before`: see {@link Shells.interrupt}.
+ * `sent_before` is another extension: see {@link Shells.interrupt}.
  */
 const interrupt: Handler = ({ message }, { shells }) => {
   const { subshell_id: id = null, sent_before: sentBefore } = message.content;
@@ -79,7 +79,7 @@ const interrupt: Handler = ({ message }, { shells }) => {
   return { status: "ok" };
 };
 
-/** The message holds a request of the Debug Adapter Protocol; the reply is its response. */
+/** A debug_request carries a Debug Adapter Protocol request, and the debug_reply carries its response. */
 const debug: Handler = async (request, kernel) => {
   const { seq, arguments: given } = request.message.content;
   if (typeof seq !== "number") throw new RequestError("debug_request: seq must be a number.");
@@ -90,10 +90,13 @@ const debug: Handler = async (request, kernel) => {
 function cursorIn(code: string, { message }: Envelope): number {
   const position = message.content["cursor_pos"] ?? Infinity;
   if (typeof position === "number" && position >= 0) return toCodeUnits(code, position);
-  throw new RequestError(`${message.header.msg_type}: cursor_pos must be a number from 0.`);
+  throw new RequestError(`${message.header.msg_type}: cursor_pos must be a non-negative number.`);
 }
 
-/** The completions at the cursor, with the types that JupyterLab shows beside them, and signatures for short lists. */
+/**
+ * Completes at the cursor. The metadata has the types that JupyterLab shows next to the matches, and signatures for
+ * short lists.
+ */
 const complete: Handler = async (request, { types }) => {
   const code = textField(request, "code");
   const { proposals, start, end } = await completionsAt(types.service, code, cursorIn(code, request));
@@ -108,8 +111,8 @@ const complete: Handler = async (request, { types }) => {
 };
 
 /**
- * Types and documentation of the name at the cursor, and of the surrounding call. With `problems: true`, which is not part of
- * Jupyter's protocol, the reply has the cell's type errors instead.
+ * Returns the type and documentation of the name at the cursor and of the enclosing call. With `problems: true`, our
+ * extension to the protocol, the reply lists the cell's type errors instead.
  */
 const inspect: Handler = async (request, { types }) => {
   const code = textField(request, "code");
@@ -125,13 +128,13 @@ const inspect: Handler = async (request, { types }) => {
 };
 
 interface Problem {
-  /** Code points, as everywhere in the protocol. */
+  /** Offsets in code points, as everywhere in Jupyter's protocol. */
   readonly start: number;
   readonly end: number;
   readonly message: string;
 }
 
-/** Null if nobody can tell. */
+/** Returns null if the type checker is unavailable. */
 async function problemsIn(code: string, types: CellTypes): Promise<readonly Problem[] | null> {
   try {
     const errors = await types.errorsIn(code);
@@ -154,7 +157,7 @@ const isComplete: Handler = (request) => {
   try {
     return { ...completenessOf(codeOf(code)) };
   } catch (error) {
-    // More lines would not correct it, and running it reports the error.
+    // More lines would not fix an invalid magic, and running the cell reports the error.
     if (error instanceof MagicError) return { status: "complete" };
     throw error;
   }
@@ -165,7 +168,7 @@ const comm: Handler = (request, { comms }) => {
   return undefined;
 };
 
-/** These are answered on arrival, even while cells run. */
+/** The requests that are handled on arrival, even while cells are running. */
 const handlers: Readonly<Record<"shell" | "control", Readonly<Record<string, Handler>>>> = {
   shell: {
     kernel_info_request: kernelInfo,

@@ -27,13 +27,16 @@ import { Responder, noSuchSubshell, Shells } from "./shells.ts";
 import { Stdin } from "./stdin.ts";
 import { Comms } from "./comms.ts";
 
-/** The compiler starts this long after the first answers, in milliseconds, so that it does not delay them. */
+/** How long after a reply the type checker is started, in milliseconds, so that it does not delay the first replies. */
 const warmUpDelayMs = 40;
 
-/** How long the first requests wait for a subscriber of iopub, in milliseconds. */
+/** How long the first shell requests wait for an IOPub subscriber, in milliseconds. */
 const subscriberWaitMs = 1_000;
 
-/** The kernel's side of the five sockets. Cells wait in shells.ts; requests.ts answers all other requests. */
+/**
+ * The kernel's side of Jupyter's five sockets. Execute requests are queued in shells.ts, and requests.ts handles the
+ * rest.
+ */
 export class KernelServer {
   readonly executor: Executor;
   readonly debugger: Debugger;
@@ -56,13 +59,13 @@ export class KernelServer {
   /** Requests with the same handler are answered in order. */
   readonly #queues = new Map<Handler | undefined, SerialQueue>();
   readonly #unpublished: { readonly message: Message; readonly topic: string }[] = [];
-  /** The requests on shell that wait for the first subscriber; null when they wait no more. */
+  /** Shell requests that are held until IOPub has a subscriber; null once they have been released. */
   #early: (readonly Buffer[])[] | null = [];
   readonly #stopped = Promise.withResolvers<void>();
 
   /**
-   * @param cells already started, so that its process boots while this one loads the compiler.
-   * @param folder imports in cells are resolved against it.
+   * @param cells already started, so that the cell process boots while this one loads the compiler.
+   * @param folder the folder against which imports in cells are resolved.
    */
   constructor(connection: ConnectionInfo, cells: CellSupervisor, folder: string) {
     this.#connection = connection;
@@ -80,7 +83,8 @@ export class KernelServer {
       publish: this.publish,
       beforeCell: (cell) => this.debugger.beforeCell(cell),
     });
-    // After the executor, which publishes the printed text before they publish what follows it.
+    // These must subscribe to the cells after the executor, so that it flushes printed text before they publish
+    // anything.
     this.comms = new Comms(cells, this.executor.requests, this.publish);
     this.debugger = new Debugger(cells, this.publish, () => this.executor.interrupt());
     this.#responder = new Responder(this.publish, (channel, { identities, message }, content) => {
@@ -92,7 +96,7 @@ export class KernelServer {
 
   /** Serves until the kernel is shut down. @throws BindError */
   async serve(): Promise<void> {
-    // First, so that what the first request causes can be published.
+    // Bind IOPub first, so that the effects of the first request can be published.
     await this.#bind("iopub");
     this.publish("status", { execution_state: "starting" }, undefined);
     await Promise.all((["shell", "control", "stdin", "hb"] as const).map(async (name) => this.#bind(name)));
@@ -104,7 +108,7 @@ export class KernelServer {
     await Promise.all(Object.values(this.#sockets).map(async (socket) => socket.close()));
   }
 
-  /** Ends the kernel. Requests that are being answered still get their reply. */
+  /** Shuts the kernel down. Requests that are being handled still get their reply. */
   stop(): void {
     setImmediate(() => this.#stopped.resolve());
   }
@@ -119,11 +123,11 @@ export class KernelServer {
     } catch (cause) {
       const { errno, message } = cause as NodeJS.ErrnoException;
       const why = errno === undefined ? message : getSystemErrorMessage(errno);
-      throw new BindError(`Cannot listen for ${name} at ${place}: ${why}.`, { cause });
+      throw new BindError(`Cannot bind the ${name} socket to ${place}: ${why}.`, { cause });
     }
   }
 
-  /** Invalid messages are logged and dropped, as are repeated ones. */
+  /** Decodes and dispatches a message. Invalid and replayed messages are logged and dropped. */
   #receive(channel: RequestChannel, frames: readonly Buffer[]): void {
     let request: Envelope;
     try {
@@ -154,7 +158,7 @@ export class KernelServer {
     queue.run(answer).catch(log);
   }
 
-  /** @returns false if no client with these identities is connected there. */
+  /** @returns false if no client with these routing identities is connected to the channel. */
   #send(channel: RequestChannel, identities: readonly Uint8Array[], message: Message): boolean {
     return this.#sockets[channel].send(encode(message, this.#connection.key, identities));
   }
@@ -167,7 +171,10 @@ export class KernelServer {
     this.#releaseEarly();
   }
 
-  /** A client's sockets connect in any order, and `jupyter run` does not wait for iopub: it would miss all output. */
+  /**
+   * Holds back early requests. A client's sockets connect in any order, and `jupyter run` does not wait for IOPub, so
+   * it would otherwise miss all output.
+   */
   #receiveOnShell(frames: readonly Buffer[]): void {
     if (this.#early === null) return this.#receive("shell", frames);
     if (this.#early.push(frames) === 1) setTimeout(() => this.#releaseEarly(), subscriberWaitMs).unref();
@@ -179,7 +186,7 @@ export class KernelServer {
     for (const frames of early) this.#receive("shell", frames);
   }
 
-  /** A cell runs already while the messages about its start are signed. */
+  /** Defers signing and sending, so that a cell is already running while the messages that announce it are signed. */
   #publishSoon(message: Message, topic: string): void {
     const last = this.#unpublished.at(-1)?.message;
     if (!last || canWait(last)) (canWait(message) ? setImmediate : nextTick)(() => this.#flush());
@@ -199,14 +206,14 @@ export class KernelServer {
           buffers: [],
         });
       };
-      // A client needs the other messages to know what has ended.
+      // Only outputs may be dropped for a slow client, which needs the other messages to know what has finished.
       const isOutput = /^(?:stream|(?:update_)?display_data|comm_msg)$/.test(message.header.msg_type);
       const missed = (): readonly Uint8Array[] =>
-        notice("Some output is left out: it came faster than this client read it.");
+        notice("Some output was dropped because it was produced faster than this client could read it.");
       try {
         this.#sockets.iopub.publish(framesOf(message), canWait(message), isOutput ? missed : undefined);
       } catch (error) {
-        // Such as an output that is too long for one text.
+        // For example, the output may exceed the maximum length of a string.
         this.#sockets.iopub.publish(notice(`An output cannot be sent: ${String(error)}`));
       }
     }
@@ -217,7 +224,7 @@ const refuseSubshell: Handler = ({ message }) => {
   throw noSuchSubshell(message.header["subshell_id"]);
 };
 
-/** What says only that a request has begun may come a moment later, with the first thing that it does. */
+/** Messages that only announce the start of a request can be delayed briefly and batched with its first output. */
 function canWait({ header, content }: Message): boolean {
   return header.msg_type === "execute_input" || content["execution_state"] === "busy";
 }

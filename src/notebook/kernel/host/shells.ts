@@ -13,8 +13,8 @@ import type { Executor } from "./executor.ts";
 import { log } from "./log.ts";
 
 /**
- * The main shell and its subshells (JEP 91), each with its own queue. Their cells share variables and
- * one thread: another shell's cell runs while one awaits, and a loop without an await blocks all shells.
+ * The main shell and its subshells (JEP 91), each with its own queue. All their cells share one set of variables and
+ * one thread, so another shell's cell can run while one awaits, but a loop without an `await` blocks every shell.
  */
 export class Shells {
   readonly main: CellQueue;
@@ -53,10 +53,10 @@ export class Shells {
   }
 
   /**
-   * Stops the running cells of one subshell, or of all shells if the id is null.
+   * Interrupts the running cell of one subshell, or of all shells if the id is null.
    *
-   * @param sentBefore the ids of execute_requests that the client sent before the interrupt. Each socket has
-   * its own order, so the interrupt may arrive first; such a cell is stopped when it arrives.
+   * @param sentBefore the msg_ids of execute_requests that the client sent before the interrupt. There is no ordering
+   * between sockets, so the interrupt may arrive first, in which case the cell is interrupted on arrival.
    * @throws RequestError
    */
   interrupt(id: unknown, sentBefore: readonly unknown[]): void {
@@ -68,7 +68,11 @@ export class Shells {
     this.#executor.interrupt(named?.shell);
   }
 
-  /** Stops the subshell's cells and resolves when it is deleted. @throws RequestError */
+  /**
+   * Interrupts the subshell's cells, and resolves once it is deleted.
+   *
+   * @throws RequestError
+   */
   async delete(id: unknown): Promise<void> {
     const queue = this.find(id);
     if (!queue) throw noSuchSubshell(id);
@@ -82,12 +86,12 @@ export function noSuchSubshell(id: unknown): RequestError {
 }
 
 /**
- * After this many milliseconds without a new cell, everything sent together with a failed cell has
+ * After this many milliseconds without a new request, we assume that everything sent together with a failed cell has
  * arrived.
  */
 const quietPeriodMs = 5;
 
-const earlierFailure = "a cell before it failed";
+const earlierFailure = "an earlier cell failed";
 const subshellDeleted = "its subshell was deleted";
 
 /** Runs the execute_requests of one shell in order. */
@@ -98,7 +102,7 @@ class CellQueue {
   #waiting: Envelope[] = [];
   /** The ids of requests that an interrupt may have overtaken. */
   #overtaken: ReadonlySet<unknown> = new Set();
-  /** Requests that arrived after their interrupt. */
+  /** The requests that arrived after the interrupt that was meant for them. */
   readonly #late = new WeakSet<Envelope>();
   #work: Promise<void> | undefined;
   #isClosed = false;
@@ -116,12 +120,12 @@ class CellQueue {
     this.#work ??= this.#drain();
   }
 
-  /** Stops those of these requests that have not arrived yet, as soon as they run. */
+  /** Arranges for any of these requests that have not arrived yet to be interrupted as soon as they start. */
   stopOnArrival(ids: readonly unknown[]): void {
     if (ids.length > 0) this.#overtaken = new Set(ids);
   }
 
-  /** Stops the running cell and refuses the waiting ones; resolves when all are answered. */
+  /** Interrupts the running cell and aborts the queued ones. Resolves when all of them have been replied to. */
   async close(): Promise<void> {
     this.#isClosed = true;
     const skipped = this.#waiting.splice(0);
@@ -136,7 +140,7 @@ class CellQueue {
     this.#work = undefined;
   }
 
-  /** A failed cell cancels the cells that were sent together with it. */
+  /** Runs one request. With `stop_on_error`, a failure aborts the requests that were sent together with it. */
   async #run(request: Envelope): Promise<void> {
     let skipped: readonly Envelope[] = [];
     let reason = earlierFailure;
@@ -147,7 +151,7 @@ class CellQueue {
       if (reply["status"] === "error" && request.message.content["stop_on_error"] !== false) {
         await this.#untilQuiet();
         skipped = this.#waiting.splice(0);
-        if (reply["ename"] === interrupted.ename) reason = "a cell before it was interrupted";
+        if (reply["ename"] === interrupted.ename) reason = "an earlier cell was interrupted";
       }
       return reply;
     });
@@ -156,14 +160,14 @@ class CellQueue {
   }
 
   /**
-   * Answers cells that did not run. JupyterLab clears a cell's busy mark when the execution count is
-   * null. The status "aborted" is deprecated since version 5.1 of the protocol.
+   * Replies to requests that did not run. A null execution count makes JupyterLab clear the cell's busy indicator. The
+   * status is "error", because "aborted" has been deprecated since version 5.1 of the protocol.
    */
   async #refuse(requests: readonly Envelope[], reason: string): Promise<void> {
     const error = plainError("NotRun", `The cell did not run: ${reason}.`);
     for (const request of requests) {
       await this.#responder.respond("shell", request, () => {
-        // After an error of its own, "run all" would repeat this below every later cell.
+        // After an ordinary failure, publishing this would repeat it under every later cell of a "Run All".
         if (reason !== earlierFailure) this.#executor.publishError(error, request);
         return { status: "error", execution_count: null, ...error };
       });
@@ -181,10 +185,10 @@ class CellQueue {
 /** The content of a reply, or undefined if there is no reply. */
 export type Answer = JsonObject | undefined | Promise<JsonObject | undefined>;
 
-/** The kernel receives no requests on stdin. */
+/** Sends a reply. The stdin channel is excluded, because the kernel receives no requests on it. */
 type Reply = (channel: "shell" | "control", request: Envelope, content: JsonObject) => void;
 
-/** Answers every request, also after an exception, with a busy status before and an idle status after it. */
+/** Replies to every request, even if its handler throws, and brackets the reply with busy and idle status messages. */
 export class Responder {
   readonly #publish: Publish;
   readonly #reply: Reply;
@@ -208,7 +212,8 @@ export class Responder {
     } finally {
       this.#served.delete(request.message);
       this.#publish("status", { execution_state: "idle" }, request.message);
-      // A client shows the last status that it has received, and a cell may still run.
+      // A client shows the last status that it received, so report busy again if another request is still being
+      // handled.
       const stillServed = [...this.#served].at(-1);
       if (stillServed) this.#publish("status", { execution_state: "busy" }, stillServed);
     }

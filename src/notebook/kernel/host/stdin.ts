@@ -3,10 +3,7 @@ import { type Envelope, newMessage, type Message } from "../messaging/message.ts
 import type { FromWorker, NumberedAnswer } from "../worker/protocol.ts";
 import { log } from "./log.ts";
 
-/**
- * How long to wait for the frontend to connect to stdin, and the time between two attempts, in
- * milliseconds.
- */
+/** How long to wait for the frontend to connect to stdin, and the interval between attempts, in milliseconds. */
 const connectTimeoutMs = 3_000;
 const retryIntervalMs = 20;
 
@@ -20,14 +17,14 @@ export interface StdinOptions {
 
 interface Asked {
   readonly id: number;
-  /** The request of the cell; only its sender is asked. */
+  /** The cell's execute_request. Only the client that sent it is asked for input. */
   readonly request: Envelope;
   readonly message: Message;
 }
 
 /**
- * Asks the user for input on behalf of a running cell. The cell blocks all others, so there is one
- * question at a time.
+ * Sends input_requests on behalf of a running cell. The waiting cell blocks all others, so at most one request is
+ * outstanding.
  */
 export class Stdin {
   readonly #options: StdinOptions;
@@ -45,7 +42,7 @@ export class Stdin {
     if (!request) {
       this.#refuse(id, "A cell can ask for input only while it is running.");
     } else if (request.message.content["allow_stdin"] !== true) {
-      this.#refuse(id, "This frontend does not take input: run the cell in one that does.");
+      this.#refuse(id, "This frontend does not support input requests; run the cell in one that does.");
     } else {
       const content = { prompt, password: isPassword };
       const message = newMessage("input_request", this.#options.session, content, request.message);
@@ -54,7 +51,7 @@ export class Stdin {
     }
   }
 
-  /** Handles an input_reply; it is dropped if no question is open. */
+  /** Handles an input_reply, which is dropped unless it answers the outstanding request. */
   onReply(reply: Envelope): void {
     const asked = this.#asked;
     if (!asked || !isAnswer(reply, asked)) return;
@@ -67,12 +64,14 @@ export class Stdin {
     });
   }
 
-  /** Drops the open question of a cell that has ended. */
+  /** Drops the outstanding input_request of a cell that has finished. */
   forget(request: Envelope): void {
     if (this.#asked?.request === request) this.#asked = undefined;
   }
 
-  /** A frontend connects to each channel separately, so its first cell may ask before stdin is connected. */
+  /**
+   * Retries, because a frontend connects each channel separately and its first cell may ask before stdin is connected.
+   */
   async #send(asked: Asked): Promise<void> {
     const givesUpAt = performance.now() + connectTimeoutMs;
     while (this.#asked === asked) {
@@ -92,8 +91,8 @@ export class Stdin {
 }
 
 /**
- * Whether the reply comes from the client that was asked. Many clients do not say which question they
- * answer.
+ * Whether the reply comes from the client that was asked. Many clients omit the parent header, so it is only checked if
+ * present.
  */
 function isAnswer({ identities, message }: Envelope, { request, message: question }: Asked): boolean {
   const from = Buffer.concat(identities);

@@ -1,16 +1,19 @@
 /**
- * The globals of every cell, with the types and documentation that the user sees. worker/entry.ts
- * defines their values. A file of its own, since the compiler reads it for every notebook.
+ * Declares the globals available in every cell, with the types and documentation that the user sees. Their values are
+ * defined in worker/entry.ts. The type checker reads this file for every notebook.
  */
 import type { Comms } from "../worker/comms.ts";
 import type { DisplayHandle, DisplayOptions } from "../worker/display/show.ts";
 import type { Template } from "../worker/display/templates.ts";
 import type { Progress } from "../worker/progress.ts";
 
-/** What notebooks for Deno's kernel use of Deno. Only cells and local files see it, since packages take it for a sign of Deno. */
+/**
+ * The subset of Deno's API that notebooks written for Deno's kernel use. It is visible only to cells and local files,
+ * because packages would take it as a sign that they run on Deno.
+ */
 export * as Deno from "../worker/compatibility/deno/index.ts";
 
-/** Displays a value while the cell runs, in the richest form that it has. */
+/** Displays a value while the cell runs, in the richest representation available. */
 export declare function display(value: unknown, options?: DisplayOptions): DisplayHandle;
 
 /**
@@ -26,8 +29,8 @@ interface PromptOptions {
 }
 
 /**
- * Asks the user for a line of text and waits; null if the user declines to answer. An empty answer returns
- * the default, if there is one; `password: true` hides the typed text.
+ * Asks the user for a line of text and waits for it. Returns null if the user cancels, and the default, if any, for an
+ * empty answer. `password: true` hides the typed text.
  */
 export declare function prompt(message?: string, defaultOrOptions?: string | PromptOptions): string | null;
 
@@ -40,14 +43,14 @@ export declare function confirm(message?: string): boolean;
 /** Clears the output of the cell; with `wait`, only when the next output arrives. */
 export declare function clearOutput(options?: { readonly wait?: boolean }): void;
 
-/** Connections to code in the page, such as a widget; either side may open one. */
+/** Jupyter comms: connections to frontend code such as a widget. Either side may open one. */
 export declare const comms: Comms;
 
-/** HTML to display. Inserted text is escaped; values made by `html` or `svg` are not. */
+/** HTML to display. Interpolated text is escaped, but values made by `html` or `svg` are not. */
 export declare const html: Template;
 
-/** Markdown to display, with formulas; inserted values are not escaped. */
+/** Markdown to display, with formulas. Interpolated values are not escaped. */
 export declare const md: Template;
 
-/** An SVG drawing to display; values are inserted as in `html`. */
+/** An SVG drawing to display. Values are interpolated as in `html`. */
 export declare const svg: Template;

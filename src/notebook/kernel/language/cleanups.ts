@@ -1,6 +1,14 @@
-// V8 cannot throw into running code; it can only terminate it, which skips `finally` and `using`. So code registers
-// a copy of each cleanup while it is pending, and the kernel runs these copies after a stop. Loops and awaits stay as
-// they are, and so does their speed.
+// Makes `finally` blocks and `using` cleanups run when a cell is interrupted.
+//
+// V8 cannot throw an exception into running code. It can only terminate it, which skips all cleanups. This module
+// therefore rewrites code to register a copy of each cleanup while it is pending, and the kernel runs the registered
+// copies after an interrupt. In outline, `try { work(); } finally { close(); }` becomes:
+//
+//     const pending = onStop(async () => { close(); });
+//     try { work(); } finally { pending[Symbol.dispose](); close(); }
+//
+// Invariant: a cleanup runs at most once. Reaching the original unregisters the copy, and throws if the cell has
+// already been interrupted. Loops and awaits are not rewritten, so they run at full speed.
 import MagicString from "magic-string";
 import type { Node, Span, TryStatement, VariableDeclaration } from "oxc-parser";
 import { kernelGlobal } from "../worker/protocol.ts";
@@ -8,14 +16,17 @@ import { namesIn } from "./declarations.ts";
 import { childrenOf } from "./walk.ts";
 import { parse } from "./parse.ts";
 
-/** Optional, since a function may be sent elsewhere as text, and a file may run without the kernel. */
+/**
+ * Uses optional chaining, because a function may be serialised and run elsewhere, and a file may run without the
+ * kernel.
+ */
 const register = `globalThis.${kernelGlobal}?.onStop?.`;
 
 export const mayHaveCleanups = /(?<![.\w])(?:finally\b|using\s+[\p{ID_Continue}$]+\s*[=:])/u;
 
 /**
- * Registers the `finally` blocks and the resources of `using` (see `CellScope.onStop`). Adds no line, and adds text
- * only where the compiler ends a line, so that source maps stay true.
+ * Rewrites code to register its `finally` blocks and `using` resources (see `CellScope.onStop`). It adds no lines, and
+ * only inserts text where the compiler ends a line, so that source maps stay valid.
  *
  * @param code compiled JavaScript, in which every statement has its semicolon.
  */
@@ -46,9 +57,9 @@ function registerFinally(script: MagicString, statement: TryStatement, comments:
 }
 
 /**
- * Makes a block fit for the body of a function on one line.
+ * Rewrites a block so that it is valid as a single-line function body.
  *
- * @param around the nodes between the block and this node.
+ * @param around the ancestors of `node` within the block.
  */
 function adaptToFunction(copy: MagicString, node: Node, around: readonly Node[]): void {
   const { type, start, end } = node;
@@ -62,7 +73,7 @@ function adaptToFunction(copy: MagicString, node: Node, around: readonly Node[])
   } else if ((type === "BreakStatement" || type === "ContinueStatement") && !around.some(isTargetOf(node))) {
     copy.overwrite(start, end, "return;");
   } else if (type === "YieldExpression" && !around.some((each) => each.type.startsWith("Function"))) {
-    // Nobody takes the value any more.
+    // The generator has no consumer any more, so evaluate the operand without yielding it.
     copy.overwrite(
       start,
       node.argument ? start + (node.delegate ? "yield*" : "yield").length : end,
@@ -87,7 +98,7 @@ function isTargetOf(
 function registerUsing(script: MagicString, { kind, declarations, end }: VariableDeclaration): void {
   if (kind !== "using" && kind !== "await using") return;
   for (const name of declarations.flatMap(({ id }) => namesIn(id))) {
-    // Declared after the resource, so that it is disposed of first.
+    // Declared after the resource, so that the copy is unregistered before the resource is disposed of.
     script.appendLeft(
       end,
       ` using __cleanup_${name} = ${register}(async () => { ${kind} __resource = ${name}; });`,

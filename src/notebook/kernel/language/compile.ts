@@ -7,10 +7,10 @@ import { CellSyntaxError } from "./position.ts";
 import { topLevelVariables, walk } from "./walk.ts";
 import { parse, parseWithRanges, programOf, type Lang } from "./parse.ts";
 
-/** JavaScript in the form of a module. */
+/** Compiled JavaScript. */
 export interface Compiled {
   readonly code: string;
-  /** Source maps from the code to the source, in the order of their use. */
+  /** The source maps that lead from the code back to the source, in the order in which to apply them. */
   readonly maps: readonly MapJson[];
 }
 
@@ -30,7 +30,7 @@ export function compile(source: string, options: CompileOptions): Compiled {
   const { code, map, errors } = transformSync("cell.ts", source, transformOptions(source, options));
   const [error] = errors;
   if (error) {
-    // oxc does not support all of the language, such as a namespace that exports a variable.
+    // oxc does not support the whole language (a namespace that exports a variable, for example), so try esbuild.
     const found = programOf(source, options.lang) ? compileWithEsbuild(source, options) : undefined;
     if (found) return found;
     throw new CellSyntaxError(error.message, source, error.labels[0]?.start ?? 0);
@@ -62,7 +62,7 @@ export function transformOptions(
   };
 }
 
-/** A comment such as `@jsx h` names a function in scope, which only the classic runtime uses. */
+/** A pragma such as `@jsx h` names a factory function in scope, which implies the classic JSX runtime. */
 function jsxPragma(source: string): { readonly runtime?: "classic" } {
   return /@jsx\s/.test(source) && !/@jsxRuntime\s/.test(source) ? { runtime: "classic" } : {};
 }
@@ -88,9 +88,9 @@ function lowerDecorators(code: string): Compiled | undefined {
 let renamings = 0;
 
 /**
- * esbuild stores the state of a decorated class in top-level variables such as `_init`. These get unique
- * names, so that the classes of two cells do not share them. Its functions, `__decorate…`, are the same for
- * all.
+ * esbuild stores the state of a decorated class in top-level variables such as `_init`. This gives them unique names,
+ * so that classes in different cells do not share them. Its helper functions (`__decorate…`) are stateless and keep
+ * their names.
  */
 function renameHelpers(code: string, original: string): Compiled {
   const script = new MagicString(code);
@@ -112,9 +112,7 @@ function hasDecorators(code: string): boolean {
 
 const require = createRequire(import.meta.url);
 
-/**
- * esbuild supports all of the language but starts slowly, so it is used only for what oxc does not support.
- */
+/** esbuild supports the whole language but starts slowly, so it is only loaded for what oxc does not support. */
 function loadEsbuild(): typeof esbuild {
   return require("esbuild") as typeof esbuild;
 }
@@ -147,7 +145,7 @@ export function compileWithEsbuild(
     });
     return { code, maps: [JSON.parse(map) as MapJson] };
   } catch {
-    // The caller already has the error message of oxc.
+    // The caller already has oxc's error message.
     return undefined;
   }
 }
@@ -160,7 +158,10 @@ export interface LanguageOptions {
   readonly hasLegacyDecorators: boolean;
   /** `emitDecoratorMetadata` */
   readonly emitsMetadata: boolean;
-  /** `useDefineForClassFields`; if false, fields are assigned, and those without a value do not exist. */
+  /**
+   * `useDefineForClassFields`. If false, fields are initialised by assignment, and those without an initialiser do not
+   * exist.
+   */
   readonly definesFields: boolean;
   readonly strictNullChecks: boolean;
 }
@@ -176,7 +177,7 @@ export interface JsxOptions {
   readonly pragmaFrag?: string;
 }
 
-/** For a folder without a configuration. */
+/** The options for a folder without a tsconfig.json. */
 export const defaultOptions: LanguageOptions = {
   hasLegacyDecorators: false,
   emitsMetadata: false,

@@ -17,7 +17,10 @@ import type {
 } from "oxc-parser";
 import { kernelGlobal } from "../worker/protocol.ts";
 
-/** Rewrites a top-level declaration so that a later cell can repeat it; leaves `let`, `var` and other statements unchanged. */
+/**
+ * Rewrites a top-level declaration as `let`, so that a later cell can redeclare it. Leaves `let`, `var` and other
+ * statements unchanged.
+ */
 export function declareWithLet(
   script: MagicString,
   node: Statement | Directive | ExportDefaultDeclarationKind,
@@ -47,10 +50,10 @@ function declareResources(script: MagicString, { kind, start, declarations }: Va
 }
 
 /**
- * Rewrites a `var`, which belongs to the whole cell even inside a block. Its name is declared at the start
- * of the script, so an assignment is left here, or nothing.
+ * Rewrites a `var` statement as plain assignments. A `var` is scoped to the whole cell even inside a block, so its
+ * names are declared at the start of the script instead.
  *
- * @param isLoopTarget whether it stands before `of` or `in`.
+ * @param isLoopTarget whether it is the left-hand side of `for…of` or `for…in`.
  */
 export function assignVars(script: MagicString, statement: VariableDeclaration, isLoopTarget: boolean): void {
   const { start, end, declarations } = statement;
@@ -65,8 +68,8 @@ export function assignVars(script: MagicString, statement: VariableDeclaration, 
 }
 
 /**
- * The function gets its name by assignment, without an inner binding: a recursive call uses the latest
- * declaration, also one of a later cell. It moves to the start, as hoisting requires.
+ * Rewrites `function f() {}` as `let f = function () {}` and hoists it to the start of the script. The function has no
+ * inner binding of its name, so a recursive call uses the latest declaration, even one from a later cell.
  */
 function declareFunction(script: MagicString, node: FunctionNode): void {
   if (!node.id) return parenthesize(script, node);
@@ -82,7 +85,7 @@ function declareClass(script: MagicString, node: Class): void {
   script.appendLeft(node.end, ";");
 }
 
-/** Without a name, as after `export default`, it is an expression. */
+/** An anonymous function or class, as after `export default`, has to become an expression. */
 function parenthesize(script: MagicString, node: FunctionNode | Class): void {
   script.appendRight(node.start, "(");
   script.appendLeft(node.end, ");");
@@ -124,7 +127,7 @@ export function topLevelNames({ body }: Program): TopLevelNames {
   return { constants: [...constants], variables: [...variables] };
 }
 
-/** The declaration behind `export` or `export default`; other statements stay. */
+/** Unwraps the declaration inside `export` or `export default`. Other statements are returned as they are. */
 export function withoutExport(statement: Statement | Directive): Statement {
   return (("declaration" in statement && statement.declaration) || statement) as Statement;
 }
@@ -172,7 +175,7 @@ export function declaredBy(node: Statement): Declared {
   }
 }
 
-/** The specifiers of a module's imports and of its exports from other modules. */
+/** The specifiers of a module's static imports and re-exports. */
 export function staticRequests({ staticImports, staticExports }: ParseResult["module"]): readonly string[] {
   const exported = staticExports.flatMap(({ entries }) =>
     entries.flatMap(({ moduleRequest }) => moduleRequest?.value ?? []),
@@ -180,7 +183,7 @@ export function staticRequests({ staticImports, staticExports }: ParseResult["mo
   return [...staticImports.map(({ moduleRequest }) => moduleRequest.value), ...exported];
 }
 
-/** The arguments of `import()` that are constant texts. */
+/** The specifiers of those `import()` calls whose argument is a string literal. */
 export function dynamicRequests(
   { dynamicImports }: ParseResult["module"],
   source: string,
@@ -196,7 +199,7 @@ export function exportNameOf(name: ModuleExportName): string {
   return name.type === "Literal" ? name.value : name.name;
 }
 
-/** The names that an import binds: that of the whole module, and for each other local name the exported one. */
+/** The bindings of an import declaration: its namespace import, if any, and pairs of local and imported names. */
 export function bindingsOf({ specifiers }: ImportDeclaration): {
   readonly namespace: string | undefined;
   readonly names: readonly (readonly [local: string, imported: string])[];
@@ -215,10 +218,10 @@ export function bindingsOf({ specifiers }: ImportDeclaration): {
 }
 
 /**
- * Rewrites an import for a script: `let { a: b } = await __kernel__.import("m");`.
+ * Rewrites an import declaration for use in a script: `let { a: b } = await __kernel__.import("m");`.
  *
- * @param used the local names that the cell uses as values. These must exist in the module; the others may be types, so the
- * kernel decides about them.
+ * @param used the local names that the cell uses as values, which the module must export. The others may be types, so
+ * the kernel checks them separately at run time.
  */
 export function importAsLet(statement: ImportDeclaration, used: ReadonlySet<string>): string {
   const { namespace, names, pattern } = bindingsOf(statement);
@@ -233,7 +236,7 @@ export function importAsLet(statement: ImportDeclaration, used: ReadonlySet<stri
     : `let ${namespace} = ${checked}, ${pattern} = ${namespace};`;
 }
 
-/** Imports the module of a statement; the result is its namespace. */
+/** An expression that imports the statement's module and evaluates to its namespace. */
 export function importCall(
   statement: ImportDeclaration | ExportAllDeclaration | ExportNamedDeclaration,
 ): string {

@@ -1,5 +1,5 @@
-// TypeScript has two kinds of decorators, which look the same where they are used: those of the standard, and the older
-// `experimentalDecorators`, which tslab turns on. Without a setting, their definitions tell which kind is meant.
+// TypeScript has two kinds of decorators, which look the same at the point of use: standard ones, and the legacy
+// `experimentalDecorators` that tslab enables. If the project does not say, we infer the kind from their definitions.
 import { globSync } from "node:fs";
 import { join, resolve } from "node:path";
 import type { Node } from "oxc-parser";
@@ -11,19 +11,19 @@ import { childrenOf } from "./walk.ts";
 import { signsOfJsx, parse, type Lang } from "./parse.ts";
 
 const signOfStandard = /DecoratorContext\b|\baddInitializer\b/;
-/** A second parameter that is the context of the standard. */
+/** Matches a second parameter that looks like the context object of a standard decorator. */
 const takesContext = /\(\s*\w+(?::[^,()]+)?,\s*(?:_?(?:context|ctx)\b|\{\s*(?:kind|name)\b)/;
-/** A type of the older kind, or a second parameter that is the name of a member. */
+/** Matches a legacy decorator type, or a second parameter that looks like a member name. */
 const signOfLegacy =
   /\b(?:Property|Method|Parameter|Class)Decorator\b|PropertyDescriptor\b|\(\s*\w+(?::[^,()]+)?,\s*(?:_?(?:key|\w+Key|prop\w*|\w*[nN]ame)\b|\w+\??: *(?:string|PropertyKey)\b)/;
 
-/** The options for the older decorators. They put accessors on the prototype, which defined fields would hide. */
+/** The options for legacy decorators. These put accessors on the prototype, which defined class fields would shadow. */
 export const legacyDecorators: Partial<LanguageOptions> = { hasLegacyDecorators: true, definesFields: false };
 
 /**
- * Whether code uses the older kind of decorators; undefined if it uses none.
+ * Whether the code uses legacy decorators, or undefined if it uses no decorators.
  *
- * @param sourceOf finds the earlier cell that declares a name.
+ * @param sourceOf returns the source of the earlier cell that declares a name.
  */
 export function usesLegacyDecorators(
   source: string,
@@ -75,7 +75,7 @@ function isLegacyText(text: string): boolean {
 function isLegacyModule(specifier: string, folder: string): boolean {
   const file = specifier.startsWith(".") ? findFile(resolve(folder, specifier)) : undefined;
   if (file !== undefined) return isLegacyText(readModule(file));
-  // Most packages have the older kind; those that know the standard name its types.
+  // Most packages use legacy decorators. Those that support the standard mention its types.
   const cwd = folderOfPackage(packageOf(specifier) ?? specifier, folder);
   if (cwd === undefined) return true;
   const types = globSync("**/*.d.{ts,mts,cts}", { cwd, exclude: ["**/node_modules"] });

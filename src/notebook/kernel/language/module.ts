@@ -1,4 +1,4 @@
-// Loaded by its path when a cell imports a local file.
+// Compiles the local files that cells import. Loaded lazily (see modules/load-late.ts).
 import MagicString from "magic-string";
 import {
   parseSync,
@@ -21,13 +21,13 @@ export { CellSyntaxError } from "./position.ts";
 
 export interface SourceFile extends Linking {
   readonly source: string;
-  /** The web address of a fetched file. */
+  /** The URL of the file, if it was fetched from the network. */
   readonly address?: string;
   readonly lang: Lang;
   readonly language: LanguageOptions;
-  /** Whether its name or its package makes it an ES module. */
+  /** Whether its extension or its package.json makes it an ES module. */
   readonly isModule: boolean;
-  /** Whether it must become CommonJS, if possible. */
+  /** Whether it is loaded by `require`, and so has to be compiled to CommonJS if possible. */
   readonly isRequired: boolean;
   readonly isType: IsType;
 }
@@ -37,10 +37,10 @@ export interface CompiledModule extends Compiled {
 }
 
 /**
- * Compiles a local file for Node. A file with `import` or `export` is an ES module, whatever its package
- * says, and may also use the names of CommonJS, as it may when TypeScript compiles it to CommonJS.
+ * Compiles a local file for Node. A file with `import` or `export` is an ES module regardless of its package.json, but
+ * it may also use CommonJS globals such as `require`, as it could if TypeScript compiled it to CommonJS.
  *
- * @returns undefined for a file that Node can run unchanged.
+ * @returns undefined if Node can run the file unchanged.
  * @throws CellSyntaxError
  */
 export function compileModule(file: SourceFile): CompiledModule | undefined {
@@ -48,7 +48,7 @@ export function compileModule(file: SourceFile): CompiledModule | undefined {
   const source =
     file.lang === "ts" || file.lang === "tsx" ? withoutTypeExports(text, file.lang, file.isType) : text;
   const compiled = withFetching(compiledOf(source, file), file.address);
-  // JavaScript in a package of ES modules.
+  // Plain JavaScript in a package of ES modules needs no changes.
   const isPlain = compiled.code === source && !/\bDeno\b/.test(source);
   if (isPlain && file.isModule && !file.isRequired) return undefined;
   const isAssigned = /^\s*export\s*=/m.test(source);
@@ -71,21 +71,21 @@ export function compileModule(file: SourceFile): CompiledModule | undefined {
 }
 
 /**
- * Whether this is certainly an ES module that needs nothing of {@link linkModule}. To parse it takes as long as to
- * compile it.
+ * A cheap, conservative test that the code is an ES module which does not need {@link linkModule}. It avoids parsing,
+ * which takes as long as compiling.
  */
 function isLinked(code: string): boolean {
   const at = /^export\b/m.exec(code)?.index;
   if (at === undefined || /\b(?:import|from)\b/.test(code)) return false;
   if (isAssigningExports(code) || usesNamesOfCommonJs(code)) return false;
-  // The first export could stand in a comment or a text of several lines.
+  // The first `export` could be inside a comment or a multi-line string.
   return !/`|\/\*|\\\r?\n/.test(code.slice(0, at).replaceAll(/\/\*[^]*?\*\//g, ""));
 }
 
 function compiledOf(source: string, { lang, language, address }: SourceFile): Compiled {
   const parsesAs = (sourceType: "module" | "commonjs"): boolean =>
     parseSync("module.js", source, { lang: "js", sourceType }).errors.length === 0;
-  // JavaScript stays as it is, unless it has JSX, or is the user's and has cleanups to register.
+  // Leave JavaScript as it is, unless it contains JSX, or is a local file with cleanups to register.
   const hasCleanups = address === undefined && mayHaveCleanups.test(source);
   if (lang === "js" && (parsesAs("module") ? !hasCleanups : parsesAs("commonjs")))
     return { code: source, maps: [] };
@@ -97,7 +97,7 @@ function compiledOf(source: string, { lang, language, address }: SourceFile): Co
   return { code: withCleanups(code), maps };
 }
 
-/** Lets `import()` fetch its module first, since Node's hooks cannot wait for the network. */
+/** Rewrites `import()` to fetch a remote module first, since Node's synchronous hooks cannot wait for the network. */
 function withFetching({ code, maps }: Compiled, address: string | undefined): Compiled {
   if (!(address === undefined ? /\bimport\s*\(\s*.(?:npm|jsr|https?):/ : /\bimport\s*\(/).test(code))
     return { code, maps };
@@ -117,10 +117,10 @@ function isAssigningExports(source: string): boolean {
   return /^\s*(?:module\.)?exports(?:\.[\w$]+|\[[^\]]*\])?\s*=(?!=)/m.test(source);
 }
 
-/** Whether a module exports only a type under a name. */
+/** Whether a module's export of this name is only a type. */
 type IsType = (specifier: string, name: string) => boolean;
 
-/** Removes re-exports of types, as TypeScript does, and keeps all other code in its position. */
+/** Blanks out re-exports of types, which TypeScript elides, without moving any other code. */
 function withoutTypeExports(source: string, lang: "ts" | "tsx", isType: IsType): string {
   if (!/\bexport\s*\{/.test(source)) return source;
   const { program } = parse(source, lang);
@@ -144,7 +144,7 @@ function withoutTypeExports(source: string, lang: "ts" | "tsx", isType: IsType):
   return result;
 }
 
-/** By local name: the module and the export that a named import stands for. */
+/** Maps the local name of each named import to its module and export. */
 function importsIn({
   body,
 }: Program): ReadonlyMap<string, { readonly specifier: string; readonly name: string }> {
@@ -169,19 +169,18 @@ interface Linking {
   /** Whether an imported module is CommonJS. */
   readonly isCommonJs: (specifier: string) => boolean;
   /**
-   * Whether the default import of CommonJS is always `module.exports`, as in Node, even if it was compiled
-   * from an ES module.
+   * Whether the default import of a CommonJS module is always `module.exports`, as in Node, even if that module was
+   * compiled from an ES module.
    */
   readonly isNodeStyle: boolean;
 }
 
 /**
- * Adds to an ES module what TypeScript allows and Node does not: all named exports of imported CommonJS
- * modules, and `require` and related names. The additions stand before the first line, so that line numbers
- * do not change.
+ * Gives an ES module the interop that TypeScript allows and Node does not: all named exports of imported CommonJS
+ * modules, and globals such as `require`. The additions are prepended to the first line, so that line numbers do not
+ * change.
  *
- * @param parsed the code, parsed with ranges. Most modules do not need the syntax tree, which takes longer
- * to read than the code.
+ * @param parsed the code, parsed with ranges. Its syntax tree is slow to read, and is only touched if needed.
  */
 function linkModule(code: string, parsed: ParseResult, linking: Linking): string {
   if (!usesNamesOfCommonJs(code) && !staticRequests(parsed.module).some(linking.isCommonJs)) return code;
@@ -240,7 +239,7 @@ function usesNamesOfCommonJs(code: string): boolean {
   return Object.keys(definitions).some((name) => new RegExp(`\\b${name}\\b`).test(code));
 }
 
-/** Declares the names of CommonJS and of other kernels that a module uses without declaring them. */
+/** Declares the CommonJS globals, and `Deno`, if the module uses them without declaring them. */
 function commonJsNames(code: string, program: Program): string[] {
   const needed = Object.entries(definitions).flatMap(([name, text]) =>
     code.includes(name) && unresolvedUses(program, name).length > 0 ? [text] : [],

@@ -5,10 +5,10 @@ import { positionAt } from "./position.ts";
 import { isNode } from "./walk.ts";
 
 /**
- * Finds what a cell uses outside of functions, whatever its conditions and loops do. After something that may
- * define globals, no name is certain.
+ * Finds the names and modules that a cell is certain to need: those used outside functions on every path through its
+ * conditions and loops. The analysis stops at any code that might define globals.
  *
- * @param program JavaScript.
+ * @param program the compiled JavaScript.
  * @param declared the names that the cell declares at its top level.
  */
 export function needsOf(source: string, { body }: Program, declared: Iterable<string>): Needs {
@@ -27,13 +27,13 @@ export function needsOf(source: string, { body }: Program, declared: Iterable<st
   };
 }
 
-/** A cell may write a file, or install a package, before it imports it. */
+/** Matches code that might write a file or install a package, which the cell could then import. */
 const mayMakeModules = /write|copy|rename|install|exec|spawn|shell/i;
 
-/** Names through which code can define others. */
+/** The names through which code can define new globals. */
 const definers = new Set(["globalThis", "global", "self", "eval", "Function"]);
 
-/** The parts of a node that are evaluated whenever the node is; for other types of nodes, all parts are. */
+/** For each node type, the children that are always evaluated with the node. For unlisted types, all of them are. */
 const certainParts: Readonly<Record<string, readonly string[]>> = {
   ArrowFunctionExpression: [],
   FunctionDeclaration: [],
@@ -62,9 +62,9 @@ const certainParts: Readonly<Record<string, readonly string[]>> = {
 /** Collects the names that code certainly reads or writes. */
 class CertainUse {
   readonly declared: Set<string>;
-  /** The first place of each name. */
+  /** The offset of each name's first use. */
   readonly places = new Map<string, number>();
-  /** Whether the rest of the cell may not be reached, or may find other globals. */
+  /** Set once the rest of the cell might not be reached, or might see new globals. */
   isOver = false;
 
   constructor(declared: Iterable<string>) {
@@ -90,7 +90,7 @@ class CertainUse {
         this.isOver ||= isBareRequire(node.expression);
         return;
       case "UnaryExpression":
-        // `typeof` never fails.
+        // `typeof x` does not throw even if `x` is undeclared.
         if (node.operator !== "typeof" || node.argument.type !== "Identifier") this.visit(node.argument);
         return;
       case "MemberExpression":
@@ -132,13 +132,15 @@ class CertainUse {
   }
 }
 
-/** In `a?.b(c)`, only `a` is certain. */
+/** In `a?.b(c)`, only `a` is certain to be evaluated. */
 function startOfChain(node: Node): Node {
   if (node.type === "MemberExpression") return startOfChain(node.object);
   return node.type === "CallExpression" ? startOfChain(node.callee) : node;
 }
 
-/** Like an import without names, it is there for what it changes. */
+/**
+ * Whether this is a `require` or `import()` whose result is unused, and which is therefore there for its side effects.
+ */
 function isBareRequire(node: Node): boolean {
   if (node.type === "AwaitExpression") return isBareRequire(node.argument);
   if (node.type === "ImportExpression") return true;

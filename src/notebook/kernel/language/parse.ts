@@ -7,7 +7,10 @@ export function parse(source: string, lang: Lang = "ts"): ParseResult {
   return parseSync(`cell.${lang}`, source, { lang, sourceType: "module" });
 }
 
-/** The analysis of scopes needs ranges, which take a third of the time to parse. Few cells need the analysis. */
+/**
+ * Scope analysis needs ranges, which account for a third of the parsing time, so only the few cells that need it use
+ * this.
+ */
 export function parseWithRanges(code: string): Program {
   return parseSync("cell.js", code, { lang: "js", sourceType: "module", range: true }).program;
 }
@@ -18,11 +21,14 @@ export function programOf(source: string, lang: Lang = "ts"): Program | undefine
   return errors.length > 0 ? undefined : program;
 }
 
-/** How to parse a cell, which may contain code as it is typed into a console. */
+/** How to parse a cell, which may contain REPL-style code that is not a valid module. */
 export interface CellReading {
   /** `<T>(x)` is a cast in "ts" and an element in "tsx". */
   readonly lang: "ts" | "tsx";
-  /** Missing characters, in order of position. Only the first line and the last statement get longer. */
+  /**
+   * The parentheses to insert around a trailing object literal, in order of position. Only the first line and the last
+   * statement get longer.
+   */
   readonly insertions: readonly Insertion[];
 }
 
@@ -33,12 +39,12 @@ export interface Insertion {
 
 /** Every JSX element contains one of these, and other code rarely does. */
 export const signsOfJsx = /<\/|\/>/;
-/** A brace where a statement may begin. */
+/** Matches an opening brace where a statement may begin. */
 const statementBrace = /(?:^|[;}\n]|\*\/)\s*\{/g;
 
 /**
- * As in Node's REPL, a cell that ends in `{ a: 1 }` ends in an object, not in a block with a label. It is a
- * block if it cannot be an expression, or if a semicolon follows.
+ * Decides how to parse a cell. As in Node's REPL, a trailing `{ a: 1 }` is an object literal rather than a block with a
+ * label. It remains a block if it cannot be an expression or if a semicolon follows.
  */
 export function readCell(source: string): CellReading {
   const lang = signsOfJsx.test(source) && !programOf(source, "ts") && programOf(source, "tsx") ? "tsx" : "ts";
@@ -89,12 +95,12 @@ type Completeness =
   | { readonly status: "invalid" };
 
 /**
- * Possible next lines. Some errors are reported far from the end although more text would correct them: the
- * parser reads `<T>(x: T) =>` as a cast if no body follows.
+ * Sample next lines with which to try completing the code. Some errors are reported far from the end even though more
+ * input would fix them: the parser reads `<T>(x: T) =>` as a cast if no body follows.
  */
 const continuations = ["0", "x", "= 0", "{}", "`"];
 
-/** Whether the code can run, needs more lines, or is invalid whatever follows. */
+/** Answers is_complete_request: whether the code can run, needs more lines, or is invalid whatever follows. */
 export function isComplete(source: string): Completeness {
   const text = source.trimEnd();
   const [error] = parse(text).errors;

@@ -23,7 +23,7 @@ export function positionAt(text: string, offset: number): Position {
   return { line: before.split("\n").length, column: offset - lineStart + 1 };
 }
 
-/** The offset of a character in a text. Both its line and its place in the line count from 0. */
+/** Converts a zero-based line and character to an offset in `text`. */
 export function offsetAt(text: string, line: number, character: number): number {
   const before = text.split("\n").slice(0, line);
   return before.reduce((sum, each) => sum + each.length + 1, 0) + character;

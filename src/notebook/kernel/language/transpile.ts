@@ -1,3 +1,16 @@
+/**
+ * Compiles a TypeScript cell to a script for V8's REPL mode, which supports top-level `await` and lets a later script
+ * redeclare a `let`. Types are stripped first (compile.ts), and the resulting module is then rewritten. In outline:
+ *
+ *     import { a } from "m";    →    let { a } = await __kernel__.import("m");
+ *     const b = 1;              →    let b = 1;
+ *     function f() {}           →    let f = function () {};    (hoisted)
+ *     b = 2;                    →    (__kernel__.assign.b, b = 2);    (throws, because b is a constant)
+ *
+ * Invariant: every top-level name is declared with `let`, so any later cell can redeclare it as anything. Constness is
+ * enforced at run time instead (see `Constants` in worker/current-cell.ts).
+ */
+
 import MagicString from "magic-string";
 import type { Directive, ExportDefaultDeclarationKind, Node, Program, Statement } from "oxc-parser";
 import { transformSync } from "oxc-transform";
@@ -50,7 +63,9 @@ export function transpile(source: string, language: LanguageOptions = defaultOpt
   };
 }
 
-/** The compiler puts calls behind a class with decorators, and their value is no result. */
+/**
+ * Whether the cell ends in a decorated class. The compiler appends calls to it, whose value is not the cell's result.
+ */
 function endsInClass(source: string, lang: Lang): boolean {
   if (!source.includes("@") || !source.includes("class")) return false;
   const last = parse(source, lang).program.body.at(-1);
@@ -58,7 +73,7 @@ function endsInClass(source: string, lang: Lang): boolean {
 }
 
 const noJsx =
-  'JSX is off here. Install react or preact, or choose one by "jsx" and "jsxImportSource" in tsconfig.json.';
+  'JSX is not enabled. Install react or preact, or set "jsx" and "jsxImportSource" in tsconfig.json.';
 
 function withInsertions(source: string, insertions: readonly Insertion[]): Compiled {
   if (insertions.length === 0) return { code: source, maps: [] };
@@ -68,9 +83,8 @@ function withInsertions(source: string, insertions: readonly Insertion[]): Compi
 }
 
 /**
- * The local names of the imports that a cell uses as values, not only as types.
- *
- * Compiles the cell with the option that removes all unused imports, and reads the remaining ones.
+ * The local names of the imports that a cell uses as values rather than only as types. They are found by compiling the
+ * cell with import elision and reading the imports that remain.
  *
  * @param source a cell without syntax errors.
  */
@@ -91,10 +105,7 @@ function importsUsedAsValues(
 }
 
 /**
- * Rewrites a JavaScript module as a strict script for V8's REPL mode. Imports become awaited calls, `export`
- * is removed, and top-level declarations become `let`, the only kind that any later cell can declare again.
- * Function declarations move to the start, as hoisting requires. Assignments to possible constants are
- * checked at runtime.
+ * Rewrites a JavaScript module as a strict-mode REPL script, as outlined at the top of this file.
  *
  * @param used the local names of the imports that the cell uses as values.
  */
@@ -114,9 +125,9 @@ function rewriteForRepl(source: string, used: ReadonlySet<string>): Transpiled {
   };
 }
 
-/** @param vars the names declared by `var`, also within blocks. */
+/** @param vars the names declared by `var`, including those inside blocks. */
 function prologue({ constants, variables }: TopLevelNames, vars: ReadonlySet<string>): string {
-  // A function may have the same name.
+  // A `var` may share its name with a function, which is declared already.
   const undeclared = [...vars].filter((name) => !variables.includes(name));
   const names = { constants, variables: [...variables, ...undeclared] };
   const lines = [`"use strict";`];
@@ -163,7 +174,7 @@ function isExpression({ body }: Program): boolean {
   return type !== "FunctionDeclaration" && type !== "ClassDeclaration";
 }
 
-/** Such as `export {}`, which remains after exports of types, or a semicolon. */
+/** Whether this is a lone semicolon, or an `export {}` such as remains after type exports are stripped. */
 function isWithoutEffect(statement: Statement | Directive): boolean {
   if (statement.type === "EmptyStatement") return true;
   return statement.type === "ExportNamedDeclaration" && !statement.declaration && !statement.source;
@@ -181,7 +192,7 @@ function rewriteExpressions(script: MagicString, program: Program): ReadonlySet<
   let suspects: readonly TopLevelWrite[] | undefined;
   const loopTargets = new Set<Node>();
   const functions = trackFunctions();
-  /** Inserts a check before `checked` that the names in `target` may be assigned to. */
+  /** Inserts a check before `checked` that throws if a name in `target` is a constant. */
   const guard = (target: Node, checked: Node): void => {
     if (target.type === "MemberExpression") return;
     suspects ??= possibleConstantWrites(parseWithRanges(script.original));
@@ -189,7 +200,7 @@ function rewriteExpressions(script: MagicString, program: Program): ReadonlySet<
     if (found.length === 0) return;
     const check = `(${found.map(({ name }) => `${kernelGlobal}.assign.${name}, `).join("")}`;
     const [{ name, start } = { name: "", start: -1 }] = found;
-    // Replaces the name itself if it comes first, so that errors point to it.
+    // If the name comes first, replace the name itself, so that the error's position points at it.
     if (start === checked.start) script.update(start, start + name.length, check + name);
     else script.appendRight(checked.start, check);
     script.appendLeft(checked.end, ")");
@@ -220,7 +231,7 @@ function rewriteExpressions(script: MagicString, program: Program): ReadonlySet<
   return vars;
 }
 
-/** Replaces the name, so that packages do not see it as a global, which they would take for a sign of Deno. */
+/** Rewrites references to `Deno`. It cannot be a real global, or packages would conclude that they run on Deno. */
 function provideDeno(script: MagicString, program: Program): void {
   const shorthands = new Set<number>();
   walk(program, {
@@ -230,7 +241,7 @@ function provideDeno(script: MagicString, program: Program): void {
   });
   for (const start of unresolvedUses(program, "Deno")) {
     const key = shorthands.has(start) ? "Deno: " : "";
-    // An earlier cell may have declared one of its own.
+    // An earlier cell may have declared its own `Deno`.
     script.update(
       start,
       start + "Deno".length,

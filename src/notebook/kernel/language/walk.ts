@@ -1,4 +1,4 @@
-// Questions to a syntax tree: its nodes, and the scopes of its names.
+// Syntax tree traversal and scope analysis.
 import { analyze, type Reference, type Scope, type Variable } from "eslint-scope";
 import { Visitor, type Node, type Program, type VisitorObject } from "oxc-parser";
 import { isConstantKind } from "./declarations.ts";
@@ -28,13 +28,13 @@ export function trackFunctions(): { readonly handlers: VisitorObject; readonly i
   };
 }
 
-/** By the node types that they handle. */
+/** The cached visitors, keyed by the node types that they handle. */
 const walks = new Map<string, { readonly visitor: Visitor; handlers: Handlers }>();
 
 /**
- * Calls a handler for each node of its type, like oxc's Visitor. A Visitor keeps its handlers forever, with
- * everything that they refer to. So there is one Visitor per set of node types, which calls the current
- * handlers.
+ * Calls a handler for each node of its type, like oxc's Visitor. A Visitor retains its handlers forever, along with
+ * everything they refer to. To avoid that leak, we keep one Visitor per set of node types and have it delegate to the
+ * current handlers.
  */
 export function walk(program: Program, visitor: VisitorObject): void {
   const handlers = visitor as Handlers;
@@ -59,7 +59,7 @@ function newWalk(like: Handlers): { readonly visitor: Visitor; handlers: Handler
   return created;
 }
 
-/** The nodes right below a node. */
+/** The direct children of a node. */
 export function childrenOf(node: object): readonly Node[] {
   return Object.values(node).flat().filter(isNode);
 }
@@ -68,13 +68,17 @@ export function isNode(part: unknown): part is Node {
   return typeof part === "object" && part !== null && "type" in part && typeof part.type === "string";
 }
 
-/** An assignment to a name that is declared at the top level of the cell, or not in the cell. */
+/** An assignment to a name that is either declared at the top level of the cell or not declared in it at all. */
 export interface TopLevelWrite {
   readonly name: string;
   readonly start: number;
 }
 
-/** Assignments that may change a constant of this cell or another one. @param program parsed with ranges. */
+/**
+ * Finds the assignments that may target a constant of this or another cell.
+ *
+ * @param program parsed with ranges.
+ */
 export function possibleConstantWrites(program: Program): readonly TopLevelWrite[] {
   const { top, all } = scopesOf(program);
   return all.flatMap(({ references }) => references.filter(mayHitConstant(top)).map(writeOf));
@@ -96,7 +100,11 @@ export function topLevelVariables(program: Program): readonly TopLevelVariable[]
   });
 }
 
-/** Where a program uses a name that it does not declare. @param program parsed with ranges. */
+/**
+ * The offsets at which a program uses `name` without declaring it.
+ *
+ * @param program parsed with ranges.
+ */
 export function unresolvedUses(program: Program, name: string): readonly number[] {
   const references = scopesOf(program).all.flatMap(({ references }) => references);
   return references.flatMap(({ resolved, identifier }) =>
@@ -110,7 +118,7 @@ function scopesOf(program: Program): { readonly top: Scope; readonly all: readon
     sourceType: "module",
   });
   const top = scopes.find(({ type }) => type === "module");
-  if (!top) throw new Error("A module without a scope.");
+  if (!top) throw new Error("Scope analysis found no module scope.");
   return { top, all: scopes };
 }
 

@@ -1,4 +1,4 @@
-import { fileLimits, LimitError } from "../../files/limits.ts";
+import { fileLimits, isNotFound, LimitError } from "../../files/limits.ts";
 import { readJsonText } from "../../files/read.ts";
 import type { JsonObject } from "./message.ts";
 
@@ -22,30 +22,30 @@ export type Socket = "shell" | "control" | "iopub" | "stdin" | "hb";
 
 export const sockets: readonly Socket[] = ["shell", "control", "iopub", "stdin", "hb"];
 
-/** The connection file cannot be used; the message says why. */
+/** Thrown when the connection file is missing or invalid. */
 export class ConnectionFileError extends Error {
   override readonly name = "ConnectionFileError";
 }
 
-/** The address of a socket in zeromq's format. */
+/** The ZeroMQ endpoint of a socket, such as `tcp://127.0.0.1:5555`. */
 export function address(connection: ConnectionInfo, socket: Socket): string {
   const separator = connection.transport === "tcp" ? ":" : "-";
   return `${connection.transport}://${connection.ip}${separator}${connection[`${socket}_port`]}`;
 }
 
 const unreadable: Readonly<Record<string, string>> = {
-  ENOENT: "it does not exist",
   EISDIR: "it is a folder",
-  EACCES: "this user may not read it",
+  EACCES: "permission denied",
 };
 
-/** @throws ConnectionFileError if the file is missing, broken or incomplete. */
+/** @throws ConnectionFileError if the file is missing, malformed or incomplete. */
 export async function readConnectionFile(path: string): Promise<ConnectionInfo> {
   let text: string;
   try {
     text = await readJsonText(path, fileLimits.connection);
   } catch (cause) {
-    if (cause instanceof LimitError) throw new ConnectionFileError(cause.message, { cause });
+    if (cause instanceof LimitError || isNotFound(cause))
+      throw new ConnectionFileError((cause as Error).message, { cause });
     const { code } = cause as NodeJS.ErrnoException;
     const why = (code !== undefined && unreadable[code]) || `reading it failed (${code ?? String(cause)})`;
     throw new ConnectionFileError(`Cannot use the connection file ${path}: ${why}.`, { cause });
@@ -53,7 +53,10 @@ export async function readConnectionFile(path: string): Promise<ConnectionInfo> 
   return parseConnection(text, path);
 }
 
-/** @param path for the message of a ConnectionFileError. @throws ConnectionFileError */
+/**
+ * @param path only used in error messages.
+ * @throws ConnectionFileError
+ */
 export function parseConnection(text: string, path: string): ConnectionInfo {
   const refuse = (why: string, cause?: unknown): never => {
     throw new ConnectionFileError(`Cannot use the connection file ${path}: ${why}.`, { cause });
@@ -62,7 +65,7 @@ export function parseConnection(text: string, path: string): ConnectionInfo {
   try {
     fields = JSON.parse(text) as JsonObject;
   } catch (cause) {
-    return refuse("it is not JSON", cause);
+    return refuse("it is not valid JSON", cause);
   }
   if (typeof fields !== "object" || fields === null || Array.isArray(fields))
     return refuse("it is not a JSON object");
@@ -70,8 +73,8 @@ export function parseConnection(text: string, path: string): ConnectionInfo {
   if (transport !== "tcp" && transport !== "ipc") {
     return refuse(`transport must be "tcp" or "ipc", not ${JSON.stringify(transport)}`);
   }
-  if (typeof ip !== "string" || ip === "") return refuse("it lacks ip");
-  if (typeof key !== "string") return refuse("it lacks key");
+  if (typeof ip !== "string" || ip === "") return refuse('the "ip" field is missing');
+  if (typeof key !== "string") return refuse('the "key" field is missing');
   if (scheme !== "hmac-sha256") {
     return refuse(`signature_scheme must be "hmac-sha256", not ${JSON.stringify(scheme)}`);
   }
@@ -79,7 +82,7 @@ export function parseConnection(text: string, path: string): ConnectionInfo {
     const value = fields[`${socket}_port`];
     const valid = typeof value === "number" && Number.isInteger(value) && value > 0 && value < 65_536;
     if (valid) return value;
-    const got = value === undefined ? "and is missing" : `not ${JSON.stringify(value)}`;
+    const got = value === undefined ? "but is missing" : `not ${JSON.stringify(value)}`;
     return refuse(`${socket}_port must be a port number, ${got}`);
   };
   return {
@@ -95,7 +98,7 @@ export function parseConnection(text: string, path: string): ConnectionInfo {
   };
 }
 
-/** A socket could not be opened; the message says which one and why. */
+/** Thrown when a socket cannot be bound. The message names the socket and the reason. */
 export class BindError extends Error {
   override readonly name = "BindError";
 }

@@ -4,7 +4,7 @@ import { userInfo } from "node:os";
 /** The implemented version of the Jupyter messaging protocol. */
 export const protocolVersion = "5.5";
 
-/** The sockets for messages; the heartbeat socket carries plain bytes. */
+/** The sockets that carry Jupyter messages. The fifth, the heartbeat, only echoes bytes. */
 export type Channel = "shell" | "control" | "iopub" | "stdin";
 
 /** The channels on which a client sends; only the kernel sends on iopub. */
@@ -74,12 +74,12 @@ export interface Envelope {
   readonly message: Message;
 }
 
-/** Invalid frames: unsigned, replayed, truncated, or not JSON. */
+/** Thrown for invalid frames: wrongly signed, replayed, truncated, or not JSON. */
 export class WireError extends Error {
   override readonly name = "WireError";
 }
 
-/** The frames of a message: identities, delimiter, signature, four JSON dictionaries, buffers. */
+/** Serialises a message to its wire frames: identities, delimiter, signature, four JSON dictionaries and buffers. */
 export function encode(message: Message, key: string, identities: readonly Uint8Array[] = []): Uint8Array[] {
   const dictionaries = [message.header, message.parent_header, message.metadata, message.content].map(
     (part) => Buffer.from(JSON.stringify(part)),
@@ -89,19 +89,19 @@ export function encode(message: Message, key: string, identities: readonly Uint8
 }
 
 /**
- * Decodes a message, after its signature over the raw bytes has been verified.
+ * Verifies the signature over the raw frames, and then decodes the message.
  *
- * @param seen rejects replayed messages. It has no effect without a key, since messages are unsigned then.
+ * @param seen used to reject replayed messages. It has no effect without a key, because messages are then unsigned.
  * @throws WireError
  */
 export function decode(frames: readonly Uint8Array[], key: string, seen?: DigestHistory): Envelope {
   const start = frames.findIndex((frame) => delimiter.equals(frame));
-  if (start < 0) throw new WireError("No delimiter <IDS|MSG> among the frames.");
+  if (start < 0) throw new WireError("The <IDS|MSG> delimiter is missing.");
   const [signature, ...rest] = frames.slice(start + 1);
   const [header, parentHeader, metadata, content, ...buffers] = rest;
   if (!signature || !header || !parentHeader || !metadata || !content) {
     throw new WireError(
-      `A message has a signature and four dictionaries; got ${frames.length - start - 1} frames.`,
+      `Expected a signature and four dictionaries, but got ${frames.length - start - 1} frames.`,
     );
   }
   if (!verify(signature, [header, parentHeader, metadata, content], key)) {
@@ -129,15 +129,15 @@ function parse(bytes: Uint8Array): JsonObject {
   try {
     value = JSON.parse(utf8.decode(bytes));
   } catch (cause) {
-    throw new WireError("A dictionary of the message is not JSON.", { cause });
+    throw new WireError("A frame of the message is not valid JSON.", { cause });
   }
   if (typeof value !== "object" || value === null || Array.isArray(value)) {
-    throw new WireError("A part of the message is not a dictionary.");
+    throw new WireError("A frame of the message is not a JSON object.");
   }
   return value as JsonObject;
 }
 
-/** Every reply contains the header of its request, so it must be possible to encode the header again. */
+/** Validates a header. Every reply embeds it as `parent_header`, so it must be possible to serialise it again. */
 function asHeader(value: JsonObject): Header {
   if (typeof value["msg_id"] !== "string" || typeof value["msg_type"] !== "string") {
     throw new WireError("The header lacks msg_id or msg_type.");
@@ -146,7 +146,10 @@ function asHeader(value: JsonObject): Header {
   return value as Header;
 }
 
-/** Far above any real header, and below the depth at which `JSON.stringify` overflows the stack of some Nodes. */
+/**
+ * Far deeper than any real header, yet below the depth at which `JSON.stringify` overflows the stack in some Node
+ * versions.
+ */
 const maxHeaderDepth = 500;
 
 function isDeeperThan(depth: number, value: unknown): boolean {
@@ -208,7 +211,7 @@ export type Publish = (
   attached?: Partial<Pick<Message, "metadata" | "buffers">>,
 ) => void;
 
-/** The request is invalid; the message says why. */
+/** Thrown for an invalid request, and reported to the client in an error reply. */
 export class RequestError extends Error {
   override readonly name = "RequestError";
 }
@@ -218,5 +221,5 @@ export function textField({ message }: Envelope, name: string): string {
   const value = message.content[name];
   if (typeof value === "string") return value;
   const got = value === undefined ? "is missing" : `is ${JSON.stringify(value).slice(0, 40)}`;
-  throw new RequestError(`${message.header.msg_type}: ${name} must be a string, and ${got}.`);
+  throw new RequestError(`${message.header.msg_type}: ${name} must be a string, but ${got}.`);
 }

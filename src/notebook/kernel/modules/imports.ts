@@ -15,18 +15,22 @@ import { LocalModules, Resolver } from "./resolve.ts";
 import type { Libraries } from "../worker/display/libraries.ts";
 import { loadLate } from "./load-late.ts";
 
-/** Replaces `import()` and `import.meta` in rewritten cells and modules. */
+/** The implementations of `import()` and `import.meta` that rewritten cells call. */
 export interface Imports {
   readonly import: (specifier: string, options?: ImportCallOptions) => Promise<unknown>;
-  /** @param unused the imports that the cell does not use as values, by their local names. */
+  /**
+   * Checks that a module has the imported names.
+   *
+   * @param unused maps the local name of each import that the cell does not use as a value to its exported name.
+   */
   readonly need: (...args: [...Parameters<typeof need>, unused?: Readonly<Record<string, string>>]) => object;
-  /** Draws charts with the packages that cells can import. */
+  /** Gives access to the chart libraries that the notebook's project has installed. */
   readonly libraries: () => Libraries;
   readonly meta: {
     readonly url: string;
     readonly dirname: string;
     readonly filename: string;
-    /** A notebook is a program, not a module of one. */
+    /** A notebook always counts as the main module. */
     readonly main: true;
     readonly resolve: (specifier: string) => string;
   };
@@ -37,12 +41,12 @@ const tslabUrl = new URL(`../worker/compatibility/tslab${extname(import.meta.url
 /**
  * Lets cells import modules as if they were a file in `folder`.
  *
- * @param missing gets a sentence for each imported name that has no value, and may be a type.
+ * @param missing receives an error message for each imported name that has no value and so might be a type.
  */
 export function installImports(folder: string, missing = new Map<string, string>()): Imports {
   const cellFile = join(folder, "cell.ts");
   const cellUrl = pathToFileURL(cellFile).href;
-  // Jupyter's server names the notebook.
+  // Jupyter Server passes the notebook's name in this variable.
   const notebook = join(folder, basename(process.env["JPY_SESSION_NAME"] ?? ""));
   const filename = notebook.endsWith(".ipynb") && existsSync(notebook) ? notebook : cellFile;
   const importMap = new ImportMap(folder);
@@ -62,13 +66,13 @@ export function installImports(folder: string, missing = new Map<string, string>
     specifier: string,
     options?: ImportCallOptions,
   ): Promise<object> => {
-    // The compiler adds .js to relative paths in import(), so use a full URL.
+    // Use a full URL, because our build would rewrite the extension of a relative path in `import()`.
     const isRelative = (isAddress(base) ? /^\.{0,2}\// : /^\.{1,2}(?:\/|$)/).test(specifier);
     const whole = isRelative ? new URL(specifier, base).href : specifier;
     const target = importMap.targetOf(whole) ?? whole;
     if (isRemote(target)) await remote().prepare([target]);
     const loading = load(whole);
-    // Modules are shared by all cells, so an interrupt must not stop one while it loads.
+    // Modules are shared by all cells, so an interrupt must not stop one halfway through loading.
     try {
       const namespace = await asNoCell(async () => import(whole, options) as Promise<object>);
       loading.succeed();
@@ -110,10 +114,10 @@ export function installImports(folder: string, missing = new Map<string, string>
 
 const needsDocument = /^(?:npm:)?(?:@observablehq\/plot|d3|d3-selection)(?:@[^/]*)?$/;
 
-/** Prepares an import: finds edited files first, and returns functions that record the result. */
+/** Starts an import by checking for edited files, and returns callbacks that record whether it succeeded. */
 type Load = (specifier: string) => { readonly succeed: () => void; readonly fail: () => void };
 
-/** Tells Node how to find and load what cells and their modules import. */
+/** Registers the module hooks that resolve and load whatever cells and their modules import. */
 function installHooks(
   cellUrl: string,
   importMap: ImportMap,
@@ -124,7 +128,7 @@ function installHooks(
   const resolver = new Resolver(configs);
   /** The URL for each specifier that cells have imported. */
   const entries = new Map<string, string>();
-  /** Set while only the format of an import is looked up. */
+  /** Set while an import is resolved only to find out its format. */
   let asking: { readonly parentUrl: string; answer?: ResolveFnOutput } | undefined;
   const isCommonJs = (specifier: string, parentUrl: string): boolean => {
     asking = { parentUrl };
@@ -145,7 +149,7 @@ function installHooks(
   });
   registerHooks({
     resolve(specifier, context, nextResolve) {
-      // The package of this name cannot show anything in this kernel, even if it is installed.
+      // The real tslab package cannot display anything in this kernel, so substitute our shim even if it is installed.
       if (specifier === "tslab") return { url: tslabUrl, shortCircuit: true };
       const isFromCell = context.parentURL === import.meta.url && asking === undefined;
       const parentURL = isFromCell ? cellUrl : (asking?.parentUrl ?? context.parentURL);
@@ -184,7 +188,7 @@ function installHooks(
   return { load, loader };
 }
 
-/** Defines the globals of CommonJS, which the types of Node declare everywhere. */
+/** Defines the CommonJS globals, since Node's type declarations say that they exist everywhere. */
 function installCommonJs(native: NodeJS.Require, folder: string, filename: string, load: Load): void {
   const require = (specifier: string): unknown => {
     const loading = load(specifier);
@@ -204,7 +208,7 @@ function installCommonJs(native: NodeJS.Require, folder: string, filename: strin
   });
 }
 
-/** Whether a module is CommonJS, judged by its location, its ending and its text. */
+/** Whether a module is CommonJS, judging by its location, extension and source. */
 function isCommonJsFile({ url, format }: ResolveFnOutput): boolean {
   if (!url.startsWith("file:") || format === "module") return false;
   if (url.includes("/node_modules/")) return format === "commonjs" || format === undefined || format === null;
@@ -212,7 +216,7 @@ function isCommonJsFile({ url, format }: ResolveFnOutput): boolean {
   return /\.c?[jt]sx?$/.test(url) && !/^\s*(?:import|export)\b(?!\s*=)/m.test(readModule(fileURLToPath(url)));
 }
 
-/** Compiled `experimentalDecorators` call these. */
+/** Defines the helpers that code compiled with `experimentalDecorators` calls. */
 function installDecoratorHelpers(): void {
   const value = { decorate, decorateParam, decorateMetadata };
   Object.defineProperty(globalThis, "babelHelpers", { value, configurable: true, writable: true });

@@ -1,10 +1,11 @@
-// Loaded by its path when a cell imports JSON.
+// Loaded lazily, when a cell imports JSON.
 import { parse, type ParseError } from "jsonc-parser";
 import { readModule } from "../../files/read-sync.ts";
 
 /**
- * Compiles JSON to an ES module that exports the value, and each of its properties by name. @throws
- * SyntaxError
+ * Compiles a JSON file to an ES module that exports the value as its default and each property by name.
+ *
+ * @throws SyntaxError
  */
 export function jsonModule(path: string): string {
   const text = readModule(path).replace(/^\uFEFF/, "");

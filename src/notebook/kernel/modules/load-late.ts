@@ -1,4 +1,5 @@
-// Apart from imports.ts: what is loaded from that file counts as imported by a cell.
+// Lazy loading, which keeps the kernel's startup fast. It cannot be done from imports.ts, because the module hooks
+// treat anything imported by that file as imported by a cell.
 import { createRequire } from "node:module";
 import { extname } from "node:path";
 import type * as module from "../language/module.ts";
@@ -11,14 +12,14 @@ import type * as deno from "../worker/compatibility/deno/index.ts";
 import type * as libraries from "../worker/display/libraries.ts";
 import type * as tests from "../worker/tests.ts";
 
-/** The files that most notebooks do not need, and that take longer to load than most cells take to run. */
+/** The modules that most notebooks do not need, and that take longer to load than most cells take to run. */
 interface LateModules {
   readonly "language/module": typeof module;
   readonly "modules/json-module": typeof json;
   readonly "modules/type-exports": typeof typeExports;
   readonly "project/read-config": typeof config;
   readonly "remote/read-import-map": typeof importMap;
-  /** Its type would be a cycle of imports. */
+  /** Untyped, because importing its type would create an import cycle. */
   readonly "remote/remote-imports": unknown;
   readonly "worker/compatibility/deno/index": typeof deno;
   readonly "worker/display/libraries": typeof libraries;

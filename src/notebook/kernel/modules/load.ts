@@ -15,7 +15,7 @@ export interface LoaderOptions {
   readonly configs: ProjectConfigs;
   /** Whether an imported module is CommonJS. */
   readonly isCommonJs: (specifier: string, parentUrl: string) => boolean;
-  /** Resolves an import to a file of the user, if it is one. */
+  /** Resolves an import to one of the user's files, or returns undefined. */
   readonly findFile: (specifier: string, parent: string) => string | undefined;
 }
 
@@ -30,7 +30,7 @@ const langs = {
   ".cjs": "js",
 } as const;
 
-/** Node can load JavaScript without these signs, so the compiler need not be loaded. */
+/** Node can load JavaScript that matches neither pattern as it is, which saves loading the compiler. */
 const needsCompiler = {
   module: /<\/|\/>|\b(?:Deno|finally|using)\b|\bimport\(.(?:npm|jsr|https?):/,
   script: /<\/|\/>|\b(?:import|export|await|finally|using)\b/,
@@ -43,7 +43,7 @@ const assets = /\.(?:css|s[ac]ss|less|svg|png|jpe?g|gif|webp|avif|ico|woff2?)$/;
 export class Loader {
   readonly #options: LoaderOptions;
   #types: TypeExports | undefined;
-  /** By folder: whether its files are ES modules by default. */
+  /** For each folder, whether its files are ES modules by default. */
   readonly #packages = new Map<string, boolean>();
 
   constructor(options: LoaderOptions) {
@@ -65,7 +65,7 @@ export class Loader {
     return this.#compile(url, path, isRequired);
   }
 
-  /** Compiles a module that was fetched from a web address. */
+  /** Compiles a module that was fetched from a URL. */
   loadFetched(url: string, file: FetchedModule | undefined): LoadFnOutput | undefined {
     if (!file) return undefined;
     if (file.lang === "json") return module(loadLate("modules/json-module").jsonModule(file.path));
@@ -74,7 +74,7 @@ export class Loader {
       source,
       address: url,
       lang: file.lang,
-      // Deno compiles JSX to the same calls.
+      // Deno also defaults to the classic JSX runtime.
       language: { ...languageOf(undefined, dirname(file.path)), jsx: { runtime: "classic" } },
       isModule: true,
       isRequired: false,
@@ -107,7 +107,7 @@ export class Loader {
       lang,
       language: isLegacy === true ? { ...language, ...legacyDecorators } : language,
       isModule,
-      // Node never reloads an ES module that was loaded by `require`.
+      // Node never reloads an ES module that was loaded by `require`, so an edited one is compiled to CommonJS.
       isRequired: isRequired && url.includes("?v="),
       isCommonJs: (specifier) => isCommonJs(specifier, url),
       isNodeStyle: isModule && /^node/i.test(target),
@@ -134,7 +134,7 @@ export class Loader {
     }
   }
 
-  /** Whether an import is a file of the user that has not even a type of this name. */
+  /** Whether the import refers to a user's file that exports neither a value nor a type with this name. */
   lacksExport(specifier: string, name: string, parent: string): boolean {
     const path = this.#options.findFile(specifier, parent);
     if (path === undefined || !isUsers(pathToFileURL(path).href)) return false;
@@ -167,11 +167,11 @@ function module(source: string): LoadFnOutput {
   return { format: "module", source, shortCircuit: true };
 }
 
-/** Debuggers read the source map from the code. If there are two maps, the code has none. */
+/** Appends an inline source map for debuggers. Code that went through two compilation steps gets none. */
 function withMap({ code, maps }: CompiledModule, url: string): string {
   const [map] = maps.length === 1 ? maps : [];
   if (!map) return code;
-  // The file has the source. A copy in the map would make each import slower.
+  // Omit `sourcesContent`, which would slow down every import; the source is on disk.
   const own = {
     version: map.version,
     sources: [url.replace(/\?v=\d+$/, "")],
@@ -182,7 +182,7 @@ function withMap({ code, maps }: CompiledModule, url: string): string {
   return `${code}\n//# sourceMappingURL=data:application/json;base64,${base64}`;
 }
 
-/** The layer that the kernel runs from, as sources or as built files. */
+/** The URL of the `notebook` layer, whether the kernel runs from source or from a build. */
 const kernelFolder = new URL("../../", import.meta.url).href;
 const manifest = findPackageJSON(import.meta.url);
 /** The folder for built files in a clone of the repository. */
@@ -198,15 +198,18 @@ export function isEditable(url: string): boolean {
   return url.startsWith("file:") && !url.includes("/node_modules/") && !url.startsWith(kernelFolder);
 }
 
-/** Caches, so that every import returns the same object; one for Node's rules and one for `esModuleInterop`. */
+/**
+ * Caches namespaces, so that every import returns the same object: one cache for Node's rules, one for
+ * `esModuleInterop`.
+ */
 const namespaces = { node: new WeakMap<object, object>(), interop: new WeakMap<object, object>() };
 
 /**
- * Gives a CommonJS module the namespace that TypeScript expects. Node exports only the names that it finds
- * in the source text; here all are exported.
+ * Gives a CommonJS module the namespace that TypeScript expects. Node only exports the names that it detects in the
+ * source text, whereas this exports all of them.
  *
- * @param isNodeStyle whether the default export is always `module.exports`, even if the module was compiled
- * from an ES module with its own default.
+ * @param isNodeStyle whether the default export is always `module.exports`, even if the module was compiled from an ES
+ * module with its own default export.
  */
 export function commonJs(namespace: object, isNodeStyle = false): object {
   const exports: unknown = Reflect.get(namespace, "module.exports");
@@ -218,7 +221,7 @@ export function commonJs(namespace: object, isNodeStyle = false): object {
 }
 
 function namespaceOf(exports: object, isNodeStyle: boolean): object {
-  // Copies descriptors, since a getter may load a large part of a library.
+  // Copy the descriptors rather than the values, since a getter may load a large part of a library.
   const own = Object.entries(Object.getOwnPropertyDescriptors(exports)).filter(
     ([, { enumerable }]) => enumerable,
   );

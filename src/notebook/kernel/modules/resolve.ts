@@ -9,8 +9,8 @@ import { isInstalled, missingPackage, ownPackage, packageOf } from "../project/p
 type NextResolve = (specifier: string, context?: Partial<ResolveHookContext>) => ResolveFnOutput;
 
 /**
- * Resolves imports of the user's files like the type checker: first by tsconfig.json and TypeScript's rules,
- * then by Node's.
+ * Resolves imports in the user's files as the type checker does: first by tsconfig.json and TypeScript's rules, then by
+ * Node's.
  */
 export class Resolver {
   readonly #configs: ProjectConfigs;
@@ -19,7 +19,7 @@ export class Resolver {
     this.#configs = configs;
   }
 
-  /** @param context its `parentURL` is a file of the user, or that of the cells. */
+  /** @param context its `parentURL` is one of the user's files, or the virtual file of the cells. */
   resolve(specifier: string, context: ResolveHookContext, nextResolve: NextResolve): ResolveFnOutput {
     const parent = fileURLToPath(context.parentURL ?? "");
     const file = this.findFile(specifier, parent);
@@ -27,7 +27,7 @@ export class Resolver {
     const { customConditions = [] } = this.#configs.for(dirname(parent))?.options ?? {};
     const conditions = [...context.conditions, ...customConditions];
     try {
-      // Node would cache the missing package.json, and not find the package after it is installed.
+      // Fail before Node tries, since it would cache the missing package.json and not find the package once installed.
       if (isMissing(specifier, parent)) throw missingModule(specifier, context);
       return nextResolve(specifier, { ...context, conditions });
     } catch (error) {
@@ -51,7 +51,7 @@ export class Resolver {
     return firstFound(places, (place) => findFile(place));
   }
 
-  /** If a package.json names JavaScript that has not been built, uses its source. */
+  /** If a package.json points to JavaScript that has not been built, finds the TypeScript source instead. */
   #substituteFor(error: unknown): string | undefined {
     const path = missingFileIn(error as Error & { readonly url?: unknown });
     if (path === undefined) return undefined;
@@ -68,8 +68,8 @@ export class Resolver {
   }
 
   /**
-   * Resolves the package that contains the kernel from here. For other packages, adds the install command to
-   * the error.
+   * Handles a package that was not found. The kernel's own package is resolved from this module instead, and for any
+   * other package the error gains the install command.
    */
   #explain(
     error: unknown,
@@ -105,13 +105,13 @@ function isMissing(specifier: string, parent: string): boolean {
   );
 }
 
-/** Has the same code as Node's own error, which programs check. */
+/** Creates an error with the same `code` as Node's own, since programs check it. */
 function missingModule(specifier: string, { conditions }: ResolveHookContext): Error {
   const code = conditions.includes("require") ? "MODULE_NOT_FOUND" : "ERR_MODULE_NOT_FOUND";
   return Object.assign(new Error(`Cannot find package '${specifier}'`), { code });
 }
 
-/** Node reports the file by its URL, or only in the message. */
+/** Extracts the missing file from Node's error, which has it either as a URL or only in the message. */
 function missingFileIn({ url, message }: Error & { readonly url?: unknown }): string | undefined {
   if (typeof url === "string" && url.startsWith("file:")) return fileURLToPath(url);
   const path = /^Cannot find \w+ '([^']+)'/.exec(message)?.[1] ?? "";
@@ -139,8 +139,8 @@ interface LocalModule {
 }
 
 /**
- * Loads edited local files again at the next import. Node loads each URL once, so an edited file and all its
- * direct and indirect importers get a URL with a new version. Files in node_modules are not tracked.
+ * Reloads edited local files at the next import. Node loads each URL only once, so an edited file and all its direct
+ * and indirect importers get a URL with a new version (`?v=2`). Files in node_modules are not tracked.
  */
 export class LocalModules {
   readonly #modules = new Map<string, LocalModule>();
@@ -179,8 +179,8 @@ export class LocalModules {
   }
 
   /**
-   * Records that an import failed. Modules that may be the cause get a new version, since Node would repeat
-   * the error forever.
+   * Records a failed import. The modules that may have caused it get a new version, since Node caches the error
+   * forever.
    */
   fail(url: string): void {
     for (const each of this.#withImports(url)) {

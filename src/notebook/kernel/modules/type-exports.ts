@@ -1,4 +1,4 @@
-// Loaded by its path when a module imports types.
+// Loaded lazily, when an import or re-export might refer to a type.
 import { statSync } from "node:fs";
 import type { Program } from "oxc-parser";
 import { readModule } from "../../files/read-sync.ts";
@@ -11,13 +11,13 @@ type Export = "value" | "type" | { readonly from: string; readonly name: string 
 interface Exports {
   readonly stamp: number;
   readonly named: ReadonlyMap<string, Export>;
-  /** The files of `export *`. */
+  /** The specifiers of its `export *` statements. */
   readonly all: readonly string[];
 }
 
 /**
- * Tells exported types from values in TypeScript files. TypeScript removes the re-export of a type such as
- * `export { Props } from "./props"`; a compiler for single files must read the other file to know.
+ * Distinguishes exported types from exported values in TypeScript files. TypeScript elides the re-export of a type,
+ * such as `export { Props } from "./props"`, and a single-file compiler has to read the other file to do the same.
  */
 export class TypeExports {
   readonly #resolve: (specifier: string, parent: string) => string | undefined;
@@ -39,7 +39,7 @@ export class TypeExports {
     if (seen.has(path)) return false;
     seen.add(path);
     const { named, all } = this.#exportsOf(path);
-    // Forms of export that are not read here.
+    // Be conservative about forms of export that are not analysed here.
     const unread =
       name === "default" ? /\bexport\s*(?:=|default\b)/ : /\bexport\s*(?:=|(?:declare|import)\b|type\s*\*)/;
     if (named.has(name) || unread.test(readModule(path))) return true;
@@ -82,7 +82,7 @@ function exportsIn({ body }: Program): Omit<Exports, "stamp"> {
     node: { readonly type: string; readonly id?: unknown },
   ): void => {
     const name = (node.id as { readonly name?: string } | null | undefined)?.name;
-    // If a type and a value have the same name, the value counts.
+    // If a type and a value share a name, the value wins.
     if (name !== undefined && names.get(name) !== "value") {
       names.set(name, /^TS(?:Interface|TypeAlias)Declaration$/.test(node.type) ? "type" : "value");
     }

@@ -9,7 +9,7 @@ const fileNames = ["tsconfig.json", "jsconfig.json"] as const;
 
 /** Caches configurations until one of their files changes. */
 export class ProjectConfigs {
-  /** By folder. */
+  /** The configuration of each folder that has been looked up. */
   readonly #found = new Map<string, ProjectConfig | undefined>();
   #stamps = new Map<string, string>();
 
@@ -22,7 +22,11 @@ export class ProjectConfigs {
     return config;
   }
 
-  /** Clears the cache if a file has changed. @returns whether one has. */
+  /**
+   * Clears the cache if a configuration file has changed.
+   *
+   * @returns whether it was cleared.
+   */
   refresh(): boolean {
     if ([...this.#stamps].every(([path, stamp]) => stampOf(path) === stamp)) return false;
     this.#found.clear();
@@ -30,7 +34,9 @@ export class ProjectConfigs {
     return true;
   }
 
-  /** A package in node_modules does not use the configuration of the project around it. */
+  /**
+   * Searches upwards, but stops at node_modules, because a package does not use the enclosing project's configuration.
+   */
   #find(folder: string): string | undefined {
     for (const name of fileNames) {
       const path = join(folder, name);
@@ -52,7 +58,7 @@ export class ProjectConfigs {
 export function languageOf(config: ProjectConfig | undefined, folder: string): LanguageOptions {
   const options = config?.options ?? {};
   const { target = "esnext", strict = true } = options;
-  // Class fields are part of JavaScript since ES2022.
+  // Class fields have been part of JavaScript since ES2022.
   const isOld = /^es(3|5|6|20(1\d|2[01]))$/i.test(target);
   return {
     // A getter, since packages may be installed while the kernel runs.

@@ -2,7 +2,7 @@ import { statSync } from "node:fs";
 import { extname, join, sep } from "node:path";
 import { manifestOf } from "./packages.ts";
 
-/** The source files that TypeScript tries for a JavaScript file name. */
+/** The source extensions that TypeScript tries for each JavaScript extension. */
 const sourcesOf: Readonly<Record<string, readonly string[]>> = {
   ".js": [".ts", ".tsx"],
   ".jsx": [".tsx", ".ts"],
@@ -10,17 +10,17 @@ const sourcesOf: Readonly<Record<string, readonly string[]>> = {
   ".cjs": [".cts"],
 };
 
-/** The endings that may be missing in a path, in order of priority. */
+/** The extensions that may be omitted from a path, in order of priority. */
 const endings = [
   [".ts", ".tsx"],
   [".js", ".jsx"],
 ] as const;
 
 /**
- * Resolves a path like TypeScript: with another ending, without one, or as the index of a folder.
+ * Resolves a path as TypeScript does: by substituting its extension, adding one, or finding the index file of a folder.
  *
- * @param prefersSource whether a source takes priority over the JavaScript compiled from it; false if a
- * JavaScript file imports it.
+ * @param prefersSource whether a source file takes priority over the JavaScript compiled from it. Pass false if the
+ * importer is a JavaScript file.
  */
 export function findFile(path: string, prefersSource = true): string | undefined {
   const extension = extname(path);
@@ -62,7 +62,7 @@ export function isFile(path: string): boolean {
   return statSync(path, { throwIfNoEntry: false })?.isFile() === true;
 }
 
-/** Modification time and size of a file, which change with an edit; empty if there is no such file. */
+/** A fingerprint of a file that changes with every edit: its modification time and size, or "" if it does not exist. */
 export function stampOf(path: string): string {
   const stats = statSync(path, { throwIfNoEntry: false });
   return stats?.isFile() === true ? `${stats.mtimeMs} ${stats.size}` : "";

@@ -18,17 +18,17 @@ export function findUpwards<T>(folder: string, find: (folder: string) => T | und
 const ifPackage = (folder: string): string | undefined =>
   existsSync(join(folder, "package.json")) ? folder : undefined;
 
-/** The installed package that files of a folder would import. */
+/** The folder of the installed package that files in `folder` would import. */
 export function folderOfPackage(name: string, folder: string): string | undefined {
   return findUpwards(folder, (each) => ifPackage(join(each, "node_modules", name)));
 }
 
-/** Whether files of a folder can import a package, which may be their own. */
+/** Whether files in `folder` can import a package, which may be the package that contains them. */
 export function isInstalled(name: string, folder: string): boolean {
   return folderOfPackage(name, folder) !== undefined || nearestManifest(folder)?.name === name;
 }
 
-/** The name of the package with separate types for a package. */
+/** The name of a package's DefinitelyTyped package, such as `@types/lodash`. */
 export function typesOf(name: string): string {
   return `@types/${name.replace(/^@/, "").replace("/", "__")}`;
 }
@@ -77,7 +77,8 @@ function managerOf(folder: string): (typeof managers)[number] {
 }
 
 export function missingPackage(name: string, folder: string): string {
-  // Where only the kernel is installed. The registry's package of this name would be somebody else's.
+  // This happens when only the kernel is installed. Do not suggest `npm install paxoslab`: that name on the registry is
+  // not ours.
   if (name === "paxoslab")
     return "Cannot find package 'paxoslab'; install paxoslab.tgz from a release of Paxos Lab in this project.";
   const command = installCommand(folder, name);
@@ -86,10 +87,10 @@ export function missingPackage(name: string, folder: string): string {
 
 export function missingTypes(name: string, folder: string): string {
   const command = installCommand(folder, typesOf(name));
-  return `The package '${name}' has no types, so its use is not checked. If types exist, this installs them: ${command} (in a cell: %${command})`;
+  return `The package '${name}' has no type declarations, so its use is not checked. If they exist, install them with: ${command} (in a cell: %${command})`;
 }
 
-/** What the kernel reads of a package.json. */
+/** The fields of a package.json that the kernel reads. */
 interface Manifest {
   readonly name?: string;
   readonly version?: string;

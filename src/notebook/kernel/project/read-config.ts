@@ -1,4 +1,4 @@
-// Loaded by its path when a folder has a tsconfig.json.
+// Loaded lazily, when a folder has a tsconfig.json.
 import { statSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import {
@@ -11,6 +11,7 @@ import {
 import { fileLimits, reasonOf } from "../../files/limits.ts";
 import { checkedSize } from "../../files/read-sync.ts";
 import { ownPackage, packageOf } from "./packages.ts";
+import { formatList, pluralise } from "../../../text/index.ts";
 
 /** Reads the tsconfig.json that applies to the files of a folder. */
 export function readConfig(path: string, folder: string): ProjectConfig {
@@ -22,7 +23,7 @@ export function readConfig(path: string, folder: string): ProjectConfig {
     return {
       path: chosen.path,
       options: chosen.config.compilerOptions ?? {},
-      // The kernel's own package is already loaded; its source would be a second copy.
+      // The kernel's own package is already loaded, and mapping it to its source would load a second copy.
       placesFor: (specifier) => (packageOf(specifier) === ownPackage ? [] : (match?.(specifier) ?? [])),
       ...problemOf(chosen),
     };
@@ -33,7 +34,8 @@ export function readConfig(path: string, folder: string): ProjectConfig {
 }
 
 /**
- * A solution file without own files: uses the referenced project that includes the file, or else the first.
+ * For a solution-style tsconfig.json, which has only `references`, picks the referenced project that includes the file,
+ * or else the first one.
  */
 function referencedFor(file: string, { path, config }: TsConfigResult): TsConfigResult | undefined {
   if (config.files?.length !== 0 || config.include || !config.references) return undefined;
@@ -46,7 +48,7 @@ function referencedFor(file: string, { path, config }: TsConfigResult): TsConfig
   return others.find((other) => createFilesMatcher(other)(file) !== undefined) ?? others[0];
 }
 
-/** TypeScript would resolve these imports, but Node would not. */
+/** The options with which TypeScript resolves imports that Node would not find. */
 const unsupported = ["rootDirs", "moduleSuffixes"] as const;
 
 function problemOf({
@@ -55,15 +57,17 @@ function problemOf({
 }: TsConfigResult): Pick<ProjectConfig, "problem"> {
   const names = unsupported.filter((name) => name in compilerOptions);
   if (names.length === 0) return {};
-  return { problem: `${path}: ${names.join(" and ")} is not supported when cells run.` };
+  return {
+    problem: `${path}: ${formatList(names)} ${pluralise(names.length, "is", "are")} not supported when cells run.`,
+  };
 }
 
 /** A project's tsconfig.json, with everything that it extends. */
 export interface ProjectConfig {
   readonly path: string;
   readonly options: Readonly<TsConfigJson.CompilerOptions>;
-  /** The paths that `paths` and `baseUrl` give for a specifier, or for one of their own patterns. */
+  /** The candidate paths that `paths` and `baseUrl` give for a specifier, or for one of the patterns in `paths`. */
   readonly placesFor: (specifier: string) => readonly string[];
-  /** A setting that the kernel does not support, as a sentence. */
+  /** A message for the user if the file is invalid or has an unsupported setting. */
   readonly problem?: string;
 }

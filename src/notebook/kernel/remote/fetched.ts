@@ -10,17 +10,17 @@ import { staticRequests } from "../language/declarations.ts";
 import { connectionProblem, RemoteError, withoutNetwork, isRemote } from "./specifier.ts";
 import { parse, type Lang } from "../language/parse.ts";
 
-/** A module that was fetched from a web address. */
+/** A module that was fetched from a URL. */
 export interface FetchedModule {
-  /** The address that it came from in the end; it identifies the module. */
+  /** The final URL after redirects, which identifies the module. */
   readonly url: string;
   readonly path: string;
   readonly lang: Lang | "json";
-  /** The modules that it imports, by address or as packages. */
+  /** Its remote imports, as URLs or `npm:` and `jsr:` specifiers. */
   readonly imports: readonly string[];
 }
 
-/** Modules from web addresses, each fetched once and kept. */
+/** An on-disk cache of modules imported by URL. Each is fetched only once. */
 export class FetchedModules {
   readonly #folder: string;
   readonly #fetch: typeof fetch;
@@ -40,9 +40,9 @@ export class FetchedModules {
   }
 
   /**
-   * Fetches modules, and what they import, unless they are here.
+   * Fetches modules and their transitive imports, except those that are already cached.
    *
-   * @returns the packages that they import.
+   * @returns the `npm:` and `jsr:` specifiers that they import.
    * @throws RemoteError
    */
   async fetch(urls: readonly string[], signal?: AbortSignal): Promise<readonly string[]> {
@@ -59,7 +59,9 @@ export class FetchedModules {
     const { answer, text } = await this.#download(url, signal);
     const lang = langOf(new URL(answer.url), answer.headers.get("content-type") ?? "");
     if (lang === undefined)
-      throw new RemoteError(`${url} is no module, but ${answer.headers.get("content-type")}.`);
+      throw new RemoteError(
+        `${url} is not a module: its content type is ${answer.headers.get("content-type")}.`,
+      );
     const module: FetchedModule = {
       url: answer.url,
       path: this.#pathOf(new URL(answer.url), lang),
@@ -74,21 +76,23 @@ export class FetchedModules {
     return module;
   }
 
-  /** Tries a second time if the server or the connection fails, as Deno does. */
+  /** Retries once after a server error or a failed connection, as Deno does. */
   async #download(
     url: string,
     signal: AbortSignal | undefined,
     isRetry = false,
   ): Promise<{ readonly answer: Response; readonly text: string }> {
-    // Some servers send other code to browsers.
+    // Identify as Node, because some servers send different code to browsers.
     const headers = { accept: "*/*", "user-agent": `Node/${process.versions.node}` };
     const { host } = new URL(url);
     try {
       const answer = await this.#fetch(url, { headers, ...(signal && { signal }) });
       if (answer.ok) return { answer, text: await textOf(url, answer) };
-      const advice = answer.status < 500 ? "Check the address" : "Try again later";
+      const advice = answer.status < 500 ? "Check the URL" : "Try again later";
       if (isRetry || answer.status < 500)
-        throw new RemoteError(`${url} cannot be fetched: ${host} answers ${answer.status}. ${advice}.`);
+        throw new RemoteError(
+          `${url} cannot be fetched: ${host} responded with status ${answer.status}. ${advice}.`,
+        );
     } catch (error) {
       if (error instanceof RemoteError) throw error;
       signal?.throwIfAborted();
@@ -104,12 +108,12 @@ export class FetchedModules {
     return join(this.#folder, "addresses", `${shortHash(url)}.json`);
   }
 
-  /** Lies as on the server, so that the compiler finds what a module imports. */
+  /** Mirrors the server's folder layout, so that the type checker can resolve a module's relative imports. */
   #pathOf({ host, pathname, search }: URL, lang: FetchedModule["lang"]): string {
     const parts = [host, ...pathname.split("/").slice(1)].map((part) =>
       part.replaceAll(/[<>:"|?*%\\]/g, "_"),
     );
-    // A server may have both `chart.js` and `chart.js/auto`, so no folder gets the name of a module.
+    // A server may have both `chart.js` and `chart.js/auto`, so a folder must not take the name of a module.
     const folders = parts.slice(0, -1).map((part) => (endings.has(extname(part)) ? `${part}~` : part));
     const path = join(this.#folder, ...folders, parts.at(-1) || "~");
     const ending = extname(path);
@@ -119,7 +123,12 @@ export class FetchedModules {
   }
 }
 
-/** The declared length may be missing or refer to compressed data, so the bytes are counted. @throws RemoteError */
+/**
+ * Reads a response body within the size limit. Content-Length may be missing or refer to compressed data, so the bytes
+ * are counted.
+ *
+ * @throws RemoteError
+ */
 async function textOf(url: string, { body }: Response): Promise<string> {
   const chunks: Uint8Array[] = [];
   let size = 0;
@@ -152,7 +161,7 @@ function importsIn(text: string, lang: Lang, url: string): readonly string[] {
   });
 }
 
-/** The folder for what cells import from the network. */
+/** The cache folder for remote imports. */
 export function storeFolder(): string {
   const asked = process.env["PAXOSLAB_KERNEL_IMPORTS"];
   return asked ? resolve(asked) : join(envPaths("paxoslab", { suffix: "" }).cache, "imports");

@@ -5,7 +5,7 @@ import type { Mapping } from "./read-import-map.ts";
 import { loadLate } from "../modules/load-late.ts";
 import { findUpwards } from "../project/packages.ts";
 
-/** The names for modules that the nearest deno.json gives. */
+/** The import map from the nearest deno.json. */
 export class ImportMap {
   readonly #folder: string;
   #path: string | undefined;
@@ -14,19 +14,19 @@ export class ImportMap {
   #files: readonly string[] = [];
   #mappings: readonly Mapping[] = [];
 
-  /** @param folder that of the notebook. */
+  /** @param folder the notebook's folder. */
   constructor(folder: string) {
     this.#folder = folder;
   }
 
-  /** What a name stands for: a package, an address, or the URL of a file. Undefined if the map lacks it. */
+  /** Resolves a bare specifier to a package, a URL or a file URL. Returns undefined if the map has no entry for it. */
   targetOf(specifier: string, importerUrl = ""): string | undefined {
     if (/^[./]|^\w+:/.test(specifier)) return undefined;
     this.#refresh();
     for (const { scope, name, target } of this.#mappings) {
       if (!importerUrl.startsWith(scope)) continue;
       if (specifier === name) return target;
-      // A package stands for its subpaths, too.
+      // An entry for a package also covers its subpaths.
       const isOpen = name.endsWith("/") || /^(?:npm|jsr):/.test(target);
       const prefix = name.replace(/\/?$/, "/");
       if (isOpen && specifier.startsWith(prefix)) {
@@ -36,14 +36,14 @@ export class ImportMap {
     return undefined;
   }
 
-  /** The web address of the map, if deno.json names one that is not on this machine yet. */
+  /** The URL of the import map, if deno.json refers to a remote one that has not been fetched yet. */
   get unfetched(): string | undefined {
     this.#refresh();
     return this.#unfetched;
   }
 
   #refresh(): void {
-    // Somebody may write the file while the kernel runs.
+    // The file may be created or edited while the kernel runs.
     const path = (this.#path ??= findUpwards(this.#folder, denoJsonIn));
     if (path === undefined) return;
     if (this.#files.length > 0 && this.#files.map(stampOf).join() === this.#stamp) return;
@@ -51,7 +51,7 @@ export class ImportMap {
     this.#unfetched = unfetched;
     this.#files = files;
     this.#stamp = files.map(stampOf).join();
-    // The narrowest scope counts, and in it the longest name.
+    // The narrowest scope wins, and within a scope the longest name.
     this.#mappings = mappings.toSorted(
       (a, b) => b.scope.length - a.scope.length || b.name.length - a.name.length,
     );

@@ -10,22 +10,23 @@ import { folderOfPackage, manifestOf, typesOf } from "../project/packages.ts";
 import { connectionProblem, RemoteError, withoutNetwork, type RemotePackage } from "./specifier.ts";
 import { shortHash, storeFolder } from "./fetched.ts";
 
-/** The largest number of prefixes, that is of versions of one package, for the notebooks of one folder. */
+/** The maximum number of prefixes per notebook folder, and hence of versions of one package. */
 const maxPrefixes = 20;
-/** Lists each `NAME@RANGE` for which npm has installed a version in its folder. */
+/** The file in each prefix that lists every `NAME@RANGE` which npm has installed there. */
 const rangesFile = "ranges.txt";
 const jsrRegistry = "--@jsr:registry=https://npm.jsr.io";
 
 /**
- * The packages that the notebooks of one folder import by `npm:` and `jsr:`. They are installed together, so that
- * react-dom finds the same react as the cells. A second version of a package gets a second folder, a *prefix* in npm's words.
+ * Installs the packages that the notebooks in one folder import with `npm:` and `jsr:`. They share an installation
+ * folder (a *prefix*, in npm's terms), so that react-dom finds the same react as the cells do. A second version of a
+ * package goes into a second prefix.
  */
 export class RemotePackages {
   readonly #folder: string;
   readonly #prefixes: readonly string[];
   readonly #npm: Npm;
 
-  /** @param folder that of the notebook. */
+  /** @param folder the notebook's folder. */
   constructor(folder: string, { run = npm, store = storeFolder() } = {}) {
     this.#folder = folder;
     const own = join(store, "packages", `${basename(folder)}-${shortHash(folder)}`);
@@ -33,7 +34,9 @@ export class RemotePackages {
     this.#npm = run;
   }
 
-  /** The folder from which Node finds the package: the notebook's, if its project has a fitting version. */
+  /**
+   * The folder from which to resolve the package. The notebook's own project is preferred if it has a matching version.
+   */
   find({ name, range }: RemotePackage): string | undefined {
     const own = folderOfPackage(name, this.#folder);
     const project = own?.slice(0, -join("/node_modules", name).length);
@@ -42,10 +45,14 @@ export class RemotePackages {
     );
   }
 
-  /** Installs those that are missing. @throws RemoteError */
+  /**
+   * Installs any of the packages that are missing.
+   *
+   * @throws RemoteError
+   */
   async install(packages: readonly RemotePackage[], signal?: AbortSignal): Promise<void> {
     const missing = packages.filter((each) => this.find(each) === undefined);
-    // Together is faster, but a failure would concern all.
+    // Installing them together is faster, but one bad package fails them all, so the rest are then tried one by one.
     const [first] = missing;
     if (first && missing.length > 1) {
       const { failure } = await this.#installInto(this.#freePrefix(missing), missing, signal);
@@ -61,11 +68,11 @@ export class RemotePackages {
       const { failure } = await this.#installInto(prefix, [wanted], signal);
       signal?.throwIfAborted();
       if (!failure) return;
-      // The prefix has another version of a package that this one needs.
+      // ERESOLVE means a version conflict with the packages in this prefix, so try the next one.
       if (failure.code !== "ERESOLVE") throw explained(wanted, failure);
     }
     throw new RemoteError(
-      `"${wanted.specifier}" does not fit the packages in ${this.#prefixes[0]}. Delete that folder.`,
+      `"${wanted.specifier}" conflicts with the packages in ${this.#prefixes[0]}. Delete that folder.`,
     );
   }
 
@@ -82,7 +89,7 @@ export class RemotePackages {
     const settings = isOfJsr && !(await this.#knowsJsr(prefix)) ? [jsrRegistry] : [];
     const names = packages.map(({ name, range }) => (range === "" ? name : `${name}@${range}`));
     const result = await this.#npm(["install", ...settings, ...names], prefix, signal);
-    // npm notes other ranges than it was given, and only npm reads all forms.
+    // Record the requested ranges, because npm saves different ones and only npm can evaluate every form of range.
     if (!result.failure) await appendFile(join(prefix, rangesFile), `${names.join("\n")}\n`);
     return result;
   }
@@ -99,7 +106,7 @@ export class RemotePackages {
     return /https?:/.test(output);
   }
 
-  /** Adds the separate types of packages that have none. Nothing depends on them, so a failure is no error. */
+  /** Installs `@types` packages for packages that have no declarations. They are optional, so failures are ignored. */
   async #installTypes(packages: readonly RemotePackage[], signal: AbortSignal | undefined): Promise<void> {
     for (const each of packages) {
       const prefix = this.find(each);
@@ -113,7 +120,9 @@ export class RemotePackages {
   }
 }
 
-/** Whether a prefix has a package in a wanted version. A tag such as `latest` is any version that is there. */
+/**
+ * Whether a prefix has the package in a matching version. A dist-tag such as `latest` matches any installed version.
+ */
 function fits(prefix: string, name: string, range: string): boolean {
   const version = manifestOf(join(prefix, "node_modules", name))?.version;
   if (version === undefined) return false;
@@ -139,7 +148,7 @@ function hasTypes(folder: string): boolean {
 function explained({ specifier, registry }: RemotePackage, failure: NpmFailure): RemoteError {
   const { code, summary } = failure;
   const server =
-    /https?:\/\/[\w.:-]+/.exec(summary)?.[0] ?? `the registry of ${registry === "jsr" ? "JSR" : "npm"}`;
+    /https?:\/\/[\w.:-]+/.exec(summary)?.[0] ?? `the ${registry === "jsr" ? "JSR" : "npm"} registry`;
   const problem = connectionProblem(`${code} ${summary}`);
   if (problem !== undefined) return withoutNetwork(specifier, server, problem);
   if (code === "E404" || code === "ETARGET") {
@@ -152,8 +161,8 @@ function explained({ specifier, registry }: RemotePackage, failure: NpmFailure):
 }
 
 /**
- * Whether a version is in a range such as `18`, `18.2`, `^18.2.1` or `~18.2`. Undefined for other forms, which only npm
- * reads.
+ * Whether a version satisfies a simple range such as `18`, `18.2`, `^18.2.1` or `~18.2`. Returns undefined for other
+ * forms of range, which are left to npm.
  */
 export function isInRange(version: string, range: string): boolean | undefined {
   const [, sign = "", ...wanted] = /^([~^=v]?)(\d+)(?:\.(\d+))?(?:\.(\d+))?$/.exec(range.trim()) ?? [];
@@ -166,7 +175,7 @@ export function isInRange(version: string, range: string): boolean | undefined {
   return differs >= fixedParts(sign, given) && has[differs]! > given[differs]!;
 }
 
-/** How many parts of the version must be the same. A caret fixes those up to the first that is not 0. */
+/** How many leading parts of the version must match exactly. A caret fixes those up to the first non-zero part. */
 function fixedParts(sign: string, given: readonly number[]): number {
   if (sign === "~") return Math.min(given.length, 2);
   if (sign !== "^") return given.length;
@@ -193,9 +202,9 @@ const settings = [
   "--no-audit",
   "--no-fund",
   "--no-update-notifier",
-  // What npm has in its own cache needs no network.
+  // Use npm's cache where possible, without contacting the registry.
   "--prefer-offline",
-  // Without a network, npm would go on trying for more than a minute.
+  // By default, npm keeps retrying for more than a minute when it is offline.
   "--fetch-retries=1",
   "--fetch-retry-mintimeout=1000",
 ];

@@ -1,4 +1,4 @@
-// Loaded by its path when a folder has a deno.json.
+// Loaded lazily, when a folder has a deno.json.
 import { existsSync } from "node:fs";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { parse } from "jsonc-parser";
@@ -6,7 +6,7 @@ import { readTextSync } from "../../files/read-sync.ts";
 import { FetchedModules } from "./fetched.ts";
 import { isAddress } from "./specifier.ts";
 
-/** A name for a module. It holds in the files whose URL begins with `scope`. */
+/** An import map entry, which applies to the files whose URL begins with `scope`. */
 export interface Mapping {
   readonly scope: string;
   readonly name: string;
@@ -22,7 +22,11 @@ interface ImportMapFile {
   readonly unfetched?: string;
 }
 
-/** The names of a deno.json or of its `importMap`. They may have comments. @param url where an `importMap` comes from. */
+/**
+ * Reads the import map of a deno.json, following its `importMap` field if need be. The files may contain comments.
+ *
+ * @param url the URL of the file, if it was reached through `importMap`.
+ */
 export function readImportMap(path: string, url?: string): ImportMapFile {
   const text = existsSync(path) ? readTextSync(path) : "";
   const { imports, scopes, importMap } = (parse(text, [], { allowTrailingComma: true }) ?? {}) as {

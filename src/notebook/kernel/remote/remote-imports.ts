@@ -14,11 +14,11 @@ import { RemoteError, isAddress, isRemote, readPackage, type RemotePackage } fro
 
 export interface PrepareOptions {
   readonly signal?: AbortSignal;
-  /** Called before something is fetched or installed, with its names. */
+  /** Called with the missing specifiers before they are fetched or installed. */
   readonly onStart?: (specifiers: readonly string[]) => void;
 }
 
-/** What the cells of a notebook import from the network: `npm:`, `jsr:` and web addresses. */
+/** Manages a notebook's remote imports: `npm:` and `jsr:` specifiers, and URLs. */
 export class RemoteImports {
   readonly packages: RemotePackages;
   readonly modules: FetchedModules;
@@ -33,7 +33,7 @@ export class RemoteImports {
     this.modules = modules;
   }
 
-  /** By import: the file that has its types. */
+  /** The declaration file for each specifier. */
   get types(): ReadonlyMap<string, TypeFile> {
     return this.#types;
   }
@@ -44,7 +44,11 @@ export class RemoteImports {
     return importSource === undefined ? undefined : { runtime: "automatic", importSource };
   }
 
-  /** Makes ready what a cell imports, also by way of local files. @throws RemoteError */
+  /**
+   * Fetches everything that a cell imports, directly or through local files.
+   *
+   * @throws RemoteError
+   */
   async prepareCell(source: string, options: PrepareOptions = {}): Promise<void> {
     if (!mayImport.test(source)) return;
     const { unfetched } = this.map;
@@ -57,14 +61,18 @@ export class RemoteImports {
       if (types) this.#types.set(name, types);
     }
     for (const each of possible) {
-      // If it comes to this `import()`, the cell reports the failure itself.
+      // The cell may never reach this `import()`, and if it does, it reports the failure itself.
       await this.prepare([each], options).catch((error: unknown) => {
         if (!(error instanceof RemoteError)) throw error;
       });
     }
   }
 
-  /** Makes imports ready; it is quick if they are. @throws RemoteError */
+  /**
+   * Fetches or installs these imports. This is fast if they are already cached.
+   *
+   * @throws RemoteError
+   */
   async prepare(specifiers: readonly string[], { signal, onStart }: PrepareOptions = {}): Promise<void> {
     const missing = specifiers.filter((each) => !this.#isReady(each));
     if (missing.length > 0) {
@@ -79,7 +87,11 @@ export class RemoteImports {
     }
   }
 
-  /** Resolves an import to what was fetched before. @param resolveFile resolves imports that begin in a file. */
+  /**
+   * Resolves an import to its cached copy.
+   *
+   * @param resolveFile resolves a specifier relative to a local file.
+   */
   resolve(specifier: string, context: ResolveHookContext, resolveFile: Resolve): ResolveFnOutput {
     const isRelative = /^\.{0,2}\//.test(specifier) && isAddress(context.parentURL);
     const whole = isRelative ? new URL(specifier, context.parentURL).href : specifier;
@@ -92,7 +104,7 @@ export class RemoteImports {
       ...context,
       parentURL: pathToFileURL(join(folder, "cell.mjs")).href,
     });
-    // A module of the web imports packages as cells do.
+    // A remote module resolves bare specifiers as the cells do.
     if (!isRemote(whole)) return resolveFile(whole, from(this.#folder));
     const wanted = readPackage(whole);
     const folder = wanted && this.packages.find(wanted);
@@ -127,7 +139,7 @@ export class RemoteImports {
 
   #isReady(specifier: string): boolean {
     if (!isAddress(specifier)) return this.packages.find(packageIn(specifier)) !== undefined;
-    // What a module imports was fetched with it, unless that was interrupted.
+    // A module's imports are fetched along with it, but that may have been interrupted.
     const seen = new Set([specifier]);
     for (const each of seen) {
       const module = this.modules.find(each);
@@ -151,37 +163,38 @@ export class RemoteImports {
 type Resolve = (specifier: string, context: ResolveHookContext) => ResolveFnOutput;
 
 function notFetched(specifier: string): RemoteError {
-  return new RemoteError(`"${specifier}" is not on this machine yet. Import it in a cell, which fetches it.`);
+  return new RemoteError(`"${specifier}" has not been downloaded yet. Import it in a cell to fetch it.`);
 }
 
-/** Found in every import and re-export. */
+/** Matches every import and re-export, as a cheap test before parsing. */
 const mayImport = /\b(?:import|from)\b/;
 
 function packageIn(specifier: string): RemotePackage {
   const found = readPackage(specifier);
   if (found) return found;
   throw new RemoteError(
-    `"${specifier}" names no package. The form is npm:NAME@VERSION or jsr:@SCOPE/NAME@VERSION.`,
+    `"${specifier}" is not a valid package specifier. Use npm:NAME@VERSION or jsr:@SCOPE/NAME@VERSION.`,
   );
 }
 
 interface Needs {
   readonly needed: ReadonlySet<string>;
-  /** By the names that a deno.json gives them. */
+  /** The targets of the specifiers that the import map rewrites. */
   readonly named: ReadonlyMap<string, string>;
-  /** The targets of `import()`. */
+  /** The specifiers of `import()` calls, which may never be reached. */
   readonly possible: ReadonlySet<string>;
 }
 
-/** A file with the types of an import. It has a text if it exists only for the compiler. */
+/** The declaration file for an import. `text` is set if the file is virtual and exists only for the type checker. */
 export interface TypeFile {
   readonly path: string;
   readonly text?: string;
 }
 
 /**
- * A file that exports what a package does. It lies beside the package, since the compiler follows `exports` and finds
- * separate types only for the name of a package, not for its path. Undefined if the module has no types.
+ * Creates a virtual declaration file that re-exports a package. It is placed next to the package, because the compiler
+ * only follows `exports` and finds `@types` for a package name, not for a path. Returns undefined if the module has no
+ * types.
  */
 export function typesOfPackage({ installed, name }: RemotePackage, folder: string): TypeFile | undefined {
   const subpath = installed.slice(name.length + 1);
@@ -191,14 +204,14 @@ export function typesOfPackage({ installed, name }: RemotePackage, folder: strin
   if (declaration === undefined) return undefined;
   const file = `.types-${installed.replaceAll(/[^\w.-]/g, "_")}.d.ts`;
   const module = JSON.stringify(installed);
-  // `export *` leaves out what `export =` exports.
+  // `export *` does not re-export an `export =` assignment.
   const text = /(?:^|;)\s*export\s*=/m.test(readModule(declaration))
     ? `import all = require(${module}); export = all;`
     : `export * from ${module}; export { default } from ${module};`;
   return { path: join(folder, file), text };
 }
 
-/** Where a package may have the declarations of a module. */
+/** The paths at which a package may keep the declarations of a subpath. */
 function candidatesIn(folder: string, subpath: string): readonly string[] {
   const manifest = manifestOf(folder);
   if (!manifest) return [];
@@ -212,7 +225,7 @@ function candidatesIn(folder: string, subpath: string): readonly string[] {
   });
 }
 
-/** What `exports` says of a module; it may speak of the main module alone. */
+/** The entry for a subpath in a package's `exports`, which may consist of just the main entry. */
 function targetIn(exports: unknown, subpath: string): unknown {
   const key = subpath === "" ? "." : `./${subpath}`;
   if (typeof exports === "object" && exports !== null && key in exports) return Reflect.get(exports, key);

@@ -1,28 +1,28 @@
-/** A package of npm, or one of JSR by its name in JSR's registry for npm. */
+/** An npm package, or a JSR package under its name in JSR's npm-compatible registry. */
 export interface RemotePackage {
   /** The import as written, such as `npm:lodash@4/fp`. */
   readonly specifier: string;
   readonly registry: "npm" | "jsr";
   readonly name: string;
-  /** The versions that are wanted, such as `^18.2`; empty if any will do. */
+  /** The requested version range, such as `^18.2`, or empty for any version. */
   readonly range: string;
-  /** What Node imports from the folder in which it is installed. */
+  /** The bare specifier by which Node imports it once it is installed, such as `lodash/fp`. */
   readonly installed: string;
 }
 
-/** Whether an import names its source, as in Deno: `npm:`, `jsr:` or a web address. */
+/** Whether this is a Deno-style remote specifier: `npm:`, `jsr:` or a URL. */
 export function isRemote(specifier: string): boolean {
   return /^(?:npm:|jsr:|https?:\/\/)/.test(specifier);
 }
 
-/** Whether it is a web address. */
+/** Whether this is an HTTP or HTTPS URL. */
 export function isAddress(specifier: string | undefined): boolean {
   return specifier !== undefined && /^https?:\/\//.test(specifier);
 }
 
 const packageForm = /^(npm|jsr):\/?((?:@[\w~-][\w.~-]*\/)?[\w~-][\w.~-]*)(?:@([^/]*))?(\/.*)?$/;
 
-/** Undefined for a web address, and for what is no name of a package. */
+/** Parses an `npm:` or `jsr:` specifier. Returns undefined for a URL or a malformed specifier. */
 export function readPackage(specifier: string): RemotePackage | undefined {
   const [, registry, named = "", range = "", path = ""] = packageForm.exec(specifier) ?? [];
   if (registry !== "npm" && registry !== "jsr") return undefined;
@@ -30,25 +30,25 @@ export function readPackage(specifier: string): RemotePackage | undefined {
   return { specifier, registry, name, range: decodeURIComponent(range), installed: name + path };
 }
 
-/** An import that cannot be fetched. The message says what, where and how to mend it. */
+/** Thrown when an import cannot be fetched. The message says what failed and how to fix it. */
 export class RemoteError extends Error {
   override readonly name = "ImportError";
-  // Like Node's own error, for programs that try a second module.
+  // The same code as Node's own error, for programs that fall back to another module.
   readonly code = "ERR_MODULE_NOT_FOUND";
 }
 
-/** Codes of errors that mean that a server cannot be reached. */
+/** Matches the error codes that mean a server is unreachable. */
 const unreachable =
   /\b(ENOTFOUND|EAI_AGAIN|ECONNREFUSED|ECONNRESET|ENETUNREACH|EHOSTUNREACH|ETIMEDOUT|ERR_SOCKET_TIMEOUT|UND_ERR_\w+|ENOTCACHED)\b/;
 
-/** The code, if the error means that there is no connection. */
+/** Extracts the error code if the message describes a connection failure. */
 export function connectionProblem(text: string): string | undefined {
   return unreachable.exec(text)?.[1];
 }
 
 export function withoutNetwork(specifier: string, server: string, code: string): RemoteError {
   return new RemoteError(
-    `"${specifier}" is not on this machine yet, and ${server} cannot be reached (${code}). ` +
-      "Connect to the network and run the cell again; after that, it works without a network.",
+    `"${specifier}" has not been downloaded yet, and ${server} cannot be reached (${code}). ` +
+      "Connect to the network and run the cell again; after that, it works offline.",
   );
 }

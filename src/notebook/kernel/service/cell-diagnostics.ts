@@ -18,22 +18,19 @@ const isNotChecked = /^\s*(?:(?:\/\/.*|\/\*[^]*?\*\/)\s*)*?\/\/\/?\s*@ts-nocheck
 
 const code = {
   cannotFindName: [2304, 2552],
-  /** The module has no exports, or lacks a name or a default. */
+  /** The module has no exports, or lacks a named or default export. */
   missingExport: [1192, 2305, 2306, 2613, 2614],
   assignmentToImport: 2632,
-  /**
-   * JSX elements of a package without types, and variables without a declared type. In later cells they have
-   * the type `any`.
-   */
+  /** JSX elements from an untyped package, and variables without a declared type, which are `any` in later cells. */
   unknownType: [7005, 7026, 7034],
   /**
-   * Parameters, fields, functions and `this` without a type. They are allowed in a notebook unless the
-   * project forbids them.
+   * Implicit `any` in parameters, fields, functions and `this`. A notebook allows these unless the project forbids
+   * them.
    */
   missingType: [2683, 7006, 7008, 7009, 7010, 7011, 7019, 7022, 7023, 7024, 7031, 7032, 7033],
 };
 
-/** TypeScript's code for the missing module with the functions that JSX calls. */
+/** TypeScript's error code for a missing JSX runtime module. */
 const missingJsxModule = 2875;
 
 const severityError = 1;
@@ -42,13 +39,13 @@ export interface DiagnosticContext {
   readonly placed: PlacedCell;
   readonly notebook: Notebook;
   readonly project: Project;
-  /** Packages without types that have been reported. */
+  /** The untyped packages that have already been reported. */
   readonly untyped: Set<string>;
 }
 
 /**
- * Converts the diagnostics of a cell's file to positions and names in the cell, and drops those that do not
- * apply.
+ * Converts the LSP diagnostics of a cell's virtual file to positions and names in the cell, and drops those that do not
+ * apply to notebooks.
  */
 export function cellDiagnosticsOf(
   diagnostics: readonly Diagnostic[],
@@ -88,6 +85,7 @@ export function cellDiagnosticsOf(
   });
 }
 
+/** Detects that a property is missing because the object is an instance of a class that has since been redeclared. */
 function olderClassOf(
   message: string,
   before: string,
@@ -97,7 +95,8 @@ function olderClassOf(
   const latest = placed.names.declared.has(name) ? placed : notebook.declarationOf(name);
   if (latest?.names.declared.get(name) !== "class" || !wordsOf(latest.cell.source).has(member))
     return undefined;
-  // The object's own cell knows which class it was made by. The nearest name in front may be a loop's variable.
+  // The cell that declared the object tells us which version of the class created it. Try each preceding name, since
+  // the nearest may be a loop variable.
   const owners = [...wordsOf(before)]
     .toReversed()
     .flatMap((word) => (word === name ? [] : (notebook.declarationOf(word) ?? [])));
@@ -107,35 +106,35 @@ function olderClassOf(
   return older && older !== latest ? { name, label: older.cell.label } : undefined;
 }
 
-/** Missing types that are allowed in a notebook. */
+/** Whether this is an implicit `any` that notebooks allow. */
 function isAccepted(number: number, { project: { settings } }: DiagnosticContext): boolean {
   if (code.unknownType.includes(number)) return true;
   const { strict, noImplicitAny = strict } = settings?.options ?? {};
   return noImplicitAny !== true && code.missingType.includes(number);
 }
 
-/** Undefined if the module is installed: it can run without types. */
+/** The message for an unresolved module, or undefined if the cell can run anyway because only the types are missing. */
 function aboutModule(
   diagnostic: Diagnostic,
   { placed, project: { folder, remote } }: DiagnosticContext,
 ): string | undefined {
   const specifier = specifierIn(diagnostic);
-  // The comment `@jsxImportSource` is not in the first line of the cell's file, where the compiler looks for it.
+  // The compiler looks for `@jsxImportSource` in the first line of a file, but in a cell's file that line is generated.
   if (diagnostic.code === missingJsxModule && /@jsx/.test(placed.cell.source)) return undefined;
-  // Running the cell reports it, if it cannot be fetched.
+  // If a remote import cannot be fetched, running the cell reports it.
   if (isRemote(remote.map.targetOf(specifier) ?? specifier)) return undefined;
   const name = packageOf(specifier);
   if (name === undefined) return textOf(diagnostic);
   return name === ownPackage || isInstalled(name, folder) ? undefined : missingPackage(name, folder);
 }
 
-/** The compiler only guesses the exports of CommonJS. A missing name is reported when the cell runs. */
+/** The compiler can only guess the exports of CommonJS, so a missing export is reported at run time instead. */
 function isAboutJavaScript(diagnostic: Diagnostic, { project: { folder } }: DiagnosticContext): boolean {
   const path = /(?:'"|File ')([^"']+)/.exec(textOf(diagnostic))?.[1] ?? "";
   return /^(?:\.|\/|[a-z]:)/i.test(path) && /\.c?jsx?$/.test(findFile(resolve(folder, path)) ?? "");
 }
 
-/** Reports each package once. */
+/** The warning for an untyped package, which is only given once per package. */
 function aboutTypes(
   diagnostic: Diagnostic,
   { project: { folder }, untyped }: DiagnosticContext,
@@ -147,8 +146,8 @@ function aboutTypes(
 }
 
 /**
- * Replaces paths of a cell's file by the cell's label, where the compiler distinguishes two names by their
- * files.
+ * Replaces the paths of virtual files with cell labels. The compiler prints such paths to distinguish two types with
+ * the same name.
  */
 export function withCellLabels(
   text: string,
@@ -168,7 +167,7 @@ export function withCellLabels(
 function messageOf(diagnostic: Diagnostic, text: string, { notebook }: DiagnosticContext): string {
   const message = textOf(diagnostic);
   if (diagnostic.code !== code.assignmentToImport) return message;
-  // Names of other cells are imports for the compiler, so the message is corrected.
+  // To the compiler, names from other cells are imports, so put the real kind of declaration into its message.
   const kind = notebook.kindOf(/^[\p{ID_Continue}$]+/u.exec(text)?.[0] ?? "");
   return kind === undefined || kind === "import"
     ? message
@@ -200,8 +199,8 @@ function positionIn({ start }: Range): Position {
 }
 
 /**
- * Tells code that runs after the cell from code that runs with it: the bodies of functions, except those
- * that are called at once. Names of types never count as deferred, since a missing type would not be
+ * Returns a predicate for offsets in deferred code, which may run after later cells have been defined: the bodies of
+ * functions that are not invoked immediately. Type names never count as deferred, since a missing type would not be
  * reported later.
  */
 export function deferredPlaces(source: string): (offset: number) => boolean {

@@ -8,16 +8,20 @@ import type { FileEvent } from "./local-files.ts";
 import type { Notebook, PlacedCell } from "./notebook.ts";
 import { globalsSlot, type Project, type VirtualFile } from "./project.ts";
 
-/** The hub grows in steps, since the server checks all files again after each change of it. */
+/**
+ * The hub (see `Project`) grows by this many slots at a time, since the server rechecks all files whenever it changes.
+ */
 const slotsAtOnce = 16;
-/** Go's GOGC: with the default of 100, garbage collection takes a third of the time of a check. */
+/**
+ * The server is written in Go. With the default GOGC of 100, garbage collection takes a third of the time of a check.
+ */
 const garbagePercent = 400;
-/** Above this limit, Go collects garbage without end, also while nobody asks. The largest lesson needs 0.8 GiB. */
+/** GOMEMLIMIT. Above it, Go collects garbage continuously, even when idle. The largest lesson needs 0.8 GiB. */
 const memoryLimit = "3GiB";
-/** Turns off everything that the server would do without a request. */
+/** Turns off the server's background work. */
 const preferences = {
   disableAutomaticTypeAcquisition: true,
-  // The server would index every available package again at each keystroke.
+  // Otherwise the server would reindex every available package at each keystroke.
   includeCompletionsForModuleExports: false,
   suggest: { autoImports: false },
 };
@@ -38,7 +42,7 @@ const capabilities = {
   },
 };
 
-/** The server has ended; the message says how. */
+/** Thrown when the language server has exited. The message says how. */
 export class LanguageServerGoneError extends Error {
   override readonly name = "LanguageServerGoneError";
 }
@@ -48,7 +52,7 @@ type CellFile = Pick<PlacedCell, "text" | "lang">;
 /** The server recognises JSX by the language id, not by the file name. */
 const languageIds = { ts: "typescript", tsx: "typescriptreact" } as const;
 
-/** A running language server with the notebook's files. */
+/** A running TypeScript language server, with the notebook's virtual files open in it. */
 export class CheckerSession {
   /** Resolves with the reason when the process has ended. */
   readonly whenExited: Promise<string>;
@@ -74,7 +78,7 @@ export class CheckerSession {
     this.whenExited = once(child, "exit").then(() => {
       const { exitCode, signalCode } = child;
       const reason =
-        signalCode === null ? `it exited with code ${exitCode}` : `it was ended by ${signalCode}`;
+        signalCode === null ? `it exited with code ${exitCode}` : `it was terminated by ${signalCode}`;
       this.#server.close(new LanguageServerGoneError(reason));
       return reason;
     });
@@ -82,7 +86,7 @@ export class CheckerSession {
 
   /** @throws the error that prevented the process from starting. */
   static async start(project: Project, notebook: Notebook): Promise<CheckerSession> {
-    // In a process group, so that Ctrl-C does not reach it. It ends when its stdin is closed.
+    // Use a separate process group, so that Ctrl-C does not reach the server. It exits when its stdin is closed.
     const child = spawn(findCompiler(), ["--lsp", "--stdio"], {
       cwd: project.folder,
       env: { GOGC: String(garbagePercent), GOMEMLIMIT: memoryLimit, ...process.env },
@@ -109,7 +113,7 @@ export class CheckerSession {
     for (const [slot, cell] of notebook.cells) this.write(slot, cell);
   }
 
-  /** Writes a cell into its slot. */
+  /** Writes a cell to the virtual file of its slot. */
   write(slot: number, { text, lang }: CellFile): VirtualFile {
     this.#growTo(slot);
     const file = this.#project.slot(slot);
@@ -123,8 +127,10 @@ export class CheckerSession {
   }
 
   /**
-   * Opens one slot for a later cell, if fewer than `wanted` are free. The server then checks all files,
-   * which takes some milliseconds. @returns whether it has opened one.
+   * Opens one slot for a future cell if fewer than `wanted` spare ones are open. Opening a file makes the server
+   * recheck all files, which takes a few milliseconds.
+   *
+   * @returns whether a slot was opened.
    */
   openSpare(notebook: Notebook, wanted: number): boolean {
     for (let slot = globalsSlot + 1, spare = 0; spare < wanted; slot += 1) {
@@ -157,11 +163,11 @@ export class CheckerSession {
       initializationOptions,
     });
     this.#server.notify("initialized", {});
-    // The server reads the name of the configuration at the first request, which must precede the first
-    // file. Otherwise it loads the project of a tsconfig.json of the user.
+    // The server reads the configuration's file name at the first request, which must therefore precede the first
+    // opened file. Otherwise it would load the project of the user's own tsconfig.json.
     await this.request("workspace/symbol", { query: this.#project.config.name });
     this.#set(this.#project.config.uri, this.#project.configText, "json");
-    // Opened before the hub, since each file opened after it makes the server build its program again.
+    // Open the slots before the hub, since each file opened after it makes the server rebuild its program.
     const needed = Math.max(1, ...notebook.cells.keys());
     for (let slot = globalsSlot + 1; slot <= slotsFor(needed); slot += 1) {
       const { text, lang } = notebook.cells.get(slot) ?? this.#emptyCell();
@@ -199,7 +205,7 @@ export class CheckerSession {
   }
 }
 
-/** The size of the hub that includes this slot. */
+/** The number of slots that the hub needs in order to include this one. */
 function slotsFor(slot: number): number {
   return Math.ceil(slot / slotsAtOnce) * slotsAtOnce;
 }

@@ -1,23 +1,23 @@
 import { LanguageServerGoneError, type CheckerSession } from "./checker-session.ts";
 
-/** The compiler is not available; the message is a sentence for the user. */
+/** Thrown when the type checker is unavailable. The message is meant for the user. */
 export class CheckerUnavailableError extends Error {
   override readonly name = "CheckerUnavailableError";
 }
 
-/** The time limit for one request, in milliseconds; only a hanging compiler reaches it. */
+/** The timeout of one request, in milliseconds. Only a hung server reaches it. */
 const requestTimeoutMs = 20_000;
-/** After this number of failures in a row, the compiler is not started again. */
+/** After this many consecutive failures, the server is not restarted. */
 const maxFailures = 3;
 
-/** Starts the compiler when it is first needed, and again after it has ended. */
+/** Starts the language server on first use, and restarts it if it exits. */
 export class CheckerSupervisor {
   readonly #start: () => Promise<CheckerSession>;
   readonly #log: (problem: unknown) => void;
   #session: Promise<CheckerSession> | undefined;
-  /** Set while the compiler runs. */
+  /** Set while the server is running. */
   #running: CheckerSession | undefined;
-  /** The checkers that were ended because they did not answer; whoever asked is told so. */
+  /** The sessions that were killed after a timeout, which their callers report as such rather than as a crash. */
   readonly #timedOut = new WeakSet<CheckerSession>();
   #failures = 0;
   #isStopped = false;
@@ -27,7 +27,11 @@ export class CheckerSupervisor {
     this.#log = log;
   }
 
-  /** Calls `task` synchronously if the compiler runs. @throws CheckerUnavailableError */
+  /**
+   * Runs `task` with a session, synchronously if the server is already running.
+   *
+   * @throws CheckerUnavailableError
+   */
   async use<T>(task: (session: CheckerSession) => T | Promise<T>): Promise<T> {
     const session = this.#running ?? (await this.#started());
     const timer = setTimeout(() => {
@@ -41,16 +45,16 @@ export class CheckerSupervisor {
     } catch (error) {
       if (this.#timedOut.has(session))
         throw new CheckerUnavailableError(
-          `The type checker did not answer within ${requestTimeoutMs / 1_000} s.`,
+          `The type checker did not respond within ${requestTimeoutMs / 1_000} s.`,
         );
       if (!(error instanceof LanguageServerGoneError)) throw error;
-      throw new CheckerUnavailableError(`The type checker has ended: ${error.message}.`, { cause: error });
+      throw new CheckerUnavailableError(`The type checker has stopped: ${error.message}.`, { cause: error });
     } finally {
       clearTimeout(timer);
     }
   }
 
-  /** Ends the compiler until it is used again. */
+  /** Stops the server until it is next used. */
   sleep(): void {
     const session = this.#running;
     this.#running = undefined;
@@ -68,7 +72,7 @@ export class CheckerSupervisor {
 
   async #started(): Promise<CheckerSession> {
     if (this.#isStopped || this.#failures >= maxFailures) {
-      throw new CheckerUnavailableError("There is no type checker; cells run unchecked.");
+      throw new CheckerUnavailableError("The type checker is unavailable, so cells run unchecked.");
     }
     this.#session ??= this.#begin();
     try {
@@ -99,8 +103,8 @@ export class CheckerSupervisor {
     this.#running = undefined;
     if (this.#isStopped) return;
     this.#failures += 1;
-    if (!this.#timedOut.has(session)) this.#log(`The type checker has ended: ${reason}.`);
-    // Restarts at once, so that the next cell does not have to wait.
+    if (!this.#timedOut.has(session)) this.#log(`The type checker has stopped: ${reason}.`);
+    // Restart at once, so that the next cell does not have to wait.
     if (this.#failures < maxFailures) this.#started().catch(this.#log);
   }
 }

@@ -8,8 +8,8 @@ import type { ProjectConfig } from "../project/read-config.ts";
 import type { TypeFile } from "../remote/remote-imports.ts";
 
 /**
- * The path of TypeScript's native compiler, which is also a language server. Its npm package is a script
- * that starts one binary per platform; starting the binary directly saves a process and 200 ms.
+ * The path of TypeScript's native compiler, which is also the language server. The npm package is only a script that
+ * launches a platform-specific binary, so starting the binary directly saves a process and 200 ms.
  *
  * @throws Error that says how to install it.
  */
@@ -26,8 +26,8 @@ export function findCompiler(): string {
 }
 
 /**
- * The build joins the declarations of TypeScript and Node in this folder (see join-declarations.ts). Without
- * it, the compiler reads the original files, which takes longer.
+ * The folder in which the build concatenates the declaration files of TypeScript and Node (see join-declarations.ts).
+ * If it is missing, the compiler reads the original files, which is slower.
  */
 export const joinedDeclarations = join(
   dirname(findPackageJSON(import.meta.url) ?? ""),
@@ -41,12 +41,12 @@ export const joinedDeclarations = join(
 export const moduleList = join(joinedDeclarations, "modules.json");
 
 /**
- * Compiler options for the joined files. With Node's modules in `paths`, the compiler does not search all
- * parent folders for packages of the same names after each change of an import.
+ * The compiler options that select the concatenated declarations. Listing Node's modules in `paths` stops the compiler
+ * from searching every parent folder for packages of those names whenever an import changes.
  */
 function joinedOptions(): { readonly typeRoots: readonly string[]; readonly paths: Paths } {
   if (!existsSync(moduleList)) return { typeRoots: [], paths: {} };
-  // The compiler would read one file under two names twice.
+  // Resolve links, or the compiler would read the same file twice under different names.
   const folder = realpathSync(joinedDeclarations);
   const language = [join(folder, "typescript", "index.d.ts")];
   const node = [join(folder, "node", "index.d.ts")];
@@ -64,8 +64,8 @@ function joinedOptions(): { readonly typeRoots: readonly string[]; readonly path
 type Paths = Readonly<Record<string, readonly string[]>>;
 
 /**
- * Options that cells take from the project. Checks for unused names are not among them, since later cells
- * may use a name.
+ * The options that cells inherit from the project. The checks for unused names are excluded, since a later cell may use
+ * a name.
  */
 const adopted = [
   "strict",
@@ -101,8 +101,7 @@ export function compilerOptions(
     useDefineForClassFields: language.definesFields,
     ...jsx(language),
     target: "esnext",
-    // Node's version determines the language features; a project may add libraries such as those of a
-    // browser.
+    // Node's version determines the language features, but a project may add other libraries, such as `dom`.
     lib: ["esnext", ...(options.lib ?? []).filter((name) => !/^es\d|^es(next)?$|^esnext\./i.test(name))],
     types: ["node", ...(options.types ?? []).filter((name) => name !== "node")],
     typeRoots: [
@@ -114,7 +113,7 @@ export function compilerOptions(
     module: "preserve",
     moduleResolution: "bundler",
     customConditions: ["node", ...conditions(), ...(options.customConditions ?? [])],
-    // Uses one joined file instead of the separate files that declare the language.
+    // Use the concatenated file instead of TypeScript's separate lib files.
     libReplacement: true,
     paths: {
       ...pathsOf(config),
@@ -151,8 +150,8 @@ function jsx({ jsx }: LanguageOptions): object {
 }
 
 /**
- * Absolute paths, since this compiler does not support `baseUrl` and resolves relative ones against its own
- * file.
+ * Converts the project's `paths` to absolute paths, since this compiler does not support `baseUrl` and would resolve
+ * relative ones against our virtual tsconfig.
  */
 function pathsOf(config: ProjectConfig | undefined): Readonly<Record<string, readonly string[]>> {
   if (!config) return {};
@@ -162,7 +161,7 @@ function pathsOf(config: ProjectConfig | undefined): Readonly<Record<string, rea
   return Object.fromEntries(places.filter(([, some]) => some.length > 0));
 }
 
-/** The conditions of `node --conditions=development`, which the processes of the cells inherit. */
+/** The export conditions from flags such as `node --conditions=development`, which the cell process inherits. */
 function conditions(): readonly string[] {
   const options = [...process.execArgv, ...(process.env["NODE_OPTIONS"] ?? "").split(/\s+/)];
   return options.flatMap((option, index) => {

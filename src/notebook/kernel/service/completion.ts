@@ -7,11 +7,12 @@ import type { LanguageService } from "./service.ts";
 import { typesModes } from "./types-mode.ts";
 
 /**
- * The largest number of proposals with signatures, since the compiler computes all proposals again for each.
+ * Signatures are only resolved for this many completions or fewer, since the compiler recomputes the whole list for
+ * each.
  */
 const signaturesAtMost = 6;
 
-/** The completions at `cursor`, a position in code units; the most likely first. */
+/** The completions at `cursor`, an offset in UTF-16 code units, most likely first. */
 export async function complete(
   service: LanguageService,
   source: string,
@@ -33,14 +34,14 @@ export async function complete(
       fitting.map(async (item) => draft.request<CompletionItem>("completionItem/resolve", item)),
     );
   });
-  // In a string, the compiler knows only modules and the texts that a type allows.
+  // Inside a string, the compiler only completes module names and string literal types, so fall back to file paths.
   const path = found?.length ? undefined : completePath(source, cursor, service.project.folder);
   return path ?? completionOf(found ?? [], source, wordStart, cursor);
 }
 
 /**
- * The code without the word behind a dot, which does not change the proposals there. So the compiler gets the same text
- * at each letter of the word, and answers from what it knows already.
+ * Removes the partly typed member name after a dot, which does not affect the completions there. The compiler then sees
+ * the same text at every keystroke and can answer from its cache.
  */
 function withoutMember(
   source: string,
@@ -74,7 +75,7 @@ function fittingItems(
     .map(({ item }) => item);
 }
 
-/** Some proposals replace the dot too, by `?.` or a bracket. */
+/** Some completions also replace the dot, with `?.` or a bracket. */
 function withoutDot(text: string): string {
   return text.replace(/^\??\./, "");
 }
@@ -86,8 +87,8 @@ function completionOf(
   cursor: number,
 ): Completion {
   const startOfItem = (item: CompletionItem): number => startOf(item, source) ?? wordStart;
-  // Jupyter replaces the same range for all proposals. Those that also replace the dot are left out unless
-  // there are no others.
+  // Jupyter replaces the same range for all matches, so those that also replace the dot are omitted unless there are no
+  // others.
   const start = items.length === 0 ? wordStart : Math.max(...items.map(startOfItem));
   const proposals = items
     .filter((item) => startOfItem(item) === start)
@@ -111,14 +112,14 @@ function wordBefore(source: string, cursor: number): string {
   return /#?[\p{ID_Continue}$]*$/u.exec(source.slice(0, cursor))?.[0] ?? "";
 }
 
-/** Names of other cells are imports for the compiler; this removes the signs of it. */
+/** To the compiler, names from other cells are import aliases. This removes the traces of that from a signature. */
 export function withoutAlias(text: string): string {
   return text
     .replaceAll("(alias) ", "")
     .replaceAll(/\n(import|export) [\p{ID_Continue}$]+ = __cell\d+\.\S+/gu, "");
 }
 
-/** The protocol's kinds, which start at 1. */
+/** The names of LSP's `CompletionItemKind` values, which start at 1. */
 const kinds = [
   "text",
   "text",
@@ -148,26 +149,26 @@ const kinds = [
   "type-parameter",
 ];
 
-/** A completion. */
+/** One completion item. */
 export interface Proposal {
   readonly text: string;
   /** The kind, which determines the icon: function, class, property, … */
   readonly type: string;
-  /** The declaration; absent if there are many proposals. */
+  /** The declaration, which is omitted if there are many items. */
   readonly signature?: string;
 }
 
 export interface Completion {
   readonly proposals: readonly Proposal[];
-  /** The range that they replace, in code units. */
+  /** The range that the items replace, in UTF-16 code units. */
   readonly start: number;
   readonly end: number;
 }
 
 const managers = ["npm", "pnpm", "yarn", "bun"];
-/** What may follow a `%` at the start of a line. */
+/** The magics, which start a line with `%`. */
 const magics = ["%types", "%%time", ...managers.map((name) => `%${name}`)];
-/** What may follow the first word of such a line. */
+/** The arguments to suggest for each magic. */
 const continuations: Readonly<Record<string, readonly string[]>> = {
   "%types": typesModes,
   ...Object.fromEntries(managers.map((name) => [`%${name}`, [name === "npm" ? "install" : "add"]])),
@@ -200,7 +201,7 @@ function lineBefore(source: string, cursor: number): string {
   return source.slice(source.lastIndexOf("\n", cursor - 1) + 1, cursor);
 }
 
-/** The beginning of the string in which a line ends; undefined outside of strings. */
+/** If the line ends inside a string literal, returns the string's contents so far. */
 function openString(line: string): string | undefined {
   let start: number | undefined;
   for (let index = 0; index < line.length; index += 1) {
@@ -216,7 +217,7 @@ function namesIn(folder: string, withHidden: boolean): readonly string[] {
   try {
     return readdirSync(folder).filter((name) => withHidden || !name.startsWith("."));
   } catch {
-    // The folder does not exist, or may not be read.
+    // The folder does not exist or is not readable.
     return [];
   }
 }

@@ -2,10 +2,11 @@ import type { Diagnostic } from "vscode-languageserver-types";
 import { codeFrame } from "../language/position.ts";
 import type { Position, CellError } from "../worker/protocol.ts";
 import type { CellText } from "./notebook.ts";
+import { formatCount } from "../../../text/index.ts";
 
 /** TypeScript's code for a package without types. */
 const packageWithoutTypes = 7016;
-/** The codes for an import, a side-effect import, and the import for JSX. */
+/** The codes for an unresolved import, side-effect import and JSX runtime import. */
 const cannotFindModule = [2307, 2882, 2875];
 
 /** @param code TypeScript's error code */
@@ -13,17 +14,17 @@ function isMissingModule(code: number): boolean {
   return cannotFindModule.includes(code);
 }
 
-/** Whether a module cannot be found. */
+/** Whether the diagnostic reports a module that cannot be found. */
 export function isAboutModule({ code }: Diagnostic): boolean {
   return isMissingModule(Number(code));
 }
 
-/** Whether a module has no types. */
+/** Whether the diagnostic reports a module without type declarations. */
 export function isAboutTypes({ code }: Diagnostic): boolean {
   return Number(code) === packageWithoutTypes;
 }
 
-/** The module that the message quotes. */
+/** The module specifier that the diagnostic's message quotes. */
 export function specifierIn(diagnostic: Diagnostic): string {
   return /'([^']+)'/.exec(textOf(diagnostic))?.[1] ?? "";
 }
@@ -32,20 +33,23 @@ export function textOf({ message }: Diagnostic): string {
   return typeof message === "string" ? message : message.value;
 }
 
-/** An error or a warning of the compiler about a cell. */
+/** A compiler error or warning about a cell. */
 export interface CellDiagnostic {
   /** TypeScript's error code, as in TS2322. */
   readonly code: number;
   readonly message: string;
   readonly position: Position;
-  /** The code that the message is about. */
+  /** The source text that the diagnostic points at. */
   readonly subject: string;
-  /** The code in front of it and after it. */
+  /** The cell's source before and after the subject. */
   readonly before: string;
   readonly after: string;
   /** Related locations with their messages. */
   readonly related: readonly string[];
-  /** For a missing member: the object comes from a class that a later cell has declared again, with this member. */
+  /**
+   * Set if a member is missing because the object is an instance of an older class, which a later cell has redeclared
+   * with that member.
+   */
   readonly olderClass?: { readonly name: string; readonly label: string } | undefined;
   /** Whether the cell may run nevertheless. */
   readonly isWarning: boolean;
@@ -54,7 +58,7 @@ export interface CellDiagnostic {
 /** The error output of a cell that did not run because of type errors. */
 export function errorOf(diagnostics: readonly CellDiagnostic[], cell: CellText): CellError {
   const errors = diagnostics.filter(({ isWarning }) => !isWarning);
-  const count = errors.length === 1 ? "1 type error" : `${errors.length} type errors`;
+  const count = formatCount(errors.length, "type error");
   const more = errors.length === 1 ? "" : ` (and ${errors.length - 1} more)`;
   return {
     ename: "TypeScriptError",
@@ -63,12 +67,12 @@ export function errorOf(diagnostics: readonly CellDiagnostic[], cell: CellText):
       ...errors.map((diagnostic) => paragraph(diagnostic, cell)),
       errors.every(({ code }) => isMissingModule(code))
         ? "The cell was not run."
-        : `${count}: the cell was not run. (With %types warn in its first line it would be.)`,
+        : `${count}: the cell was not run. (To run it anyway, put %types warn on its first line.)`,
     ],
   };
 }
 
-/** The text on stderr for a cell that runs in spite of these. */
+/** Formats diagnostics for the stderr of a cell that runs despite them. */
 export function warningsOf(diagnostics: readonly CellDiagnostic[], cell: CellText): string {
   return diagnostics
     .map((diagnostic) =>
@@ -89,10 +93,10 @@ function headline({ code, message, position }: CellDiagnostic, { label }: CellTe
 }
 
 /**
- * One line about the types of a cell that has run, in words for people who write little TypeScript. The most
- * probable mistake comes first.
+ * Summarises the type errors of a cell that has already run, in one line and in terms that a TypeScript beginner can
+ * follow. It reports the error that is most likely to be a real mistake.
  *
- * @param hasFailed drops what the error itself says.
+ * @param hasFailed whether the cell threw, in which case diagnostics that would repeat its error are omitted.
  */
 export function hintOf(diagnostics: readonly CellDiagnostic[], hasFailed: boolean): string | undefined {
   const found = diagnostics.filter(({ code }) => code !== newGlobal && !(hasFailed && endsCells(code)));
@@ -107,12 +111,12 @@ export function hintOf(diagnostics: readonly CellDiagnostic[], hasFailed: boolea
   return `Line ${first.position.line}: ${adviceFor(first)}${more}\n`;
 }
 
-/** Names, modules and exports that do not exist: the kernel finds them, too, when the cell runs. */
+/** Whether this is a missing name, module or export, which the kernel also reports at run time. */
 function endsCells(code: number): boolean {
   return isMissingModule(code) || missingName.includes(code) || missingExport.includes(code);
 }
 
-/** `globalThis.name = …` */
+/** The code for `globalThis.name = …`. */
 const newGlobal = 7017;
 const missingName = [2304, 2552, 2580, 2581, 2582, 2583, 2584, 2591, 2592, 2593];
 const missingExport = [1192, 2305, 2613, 2614, 2724];
@@ -123,7 +127,7 @@ const unknown = [2571, 18046];
 const unknownKey = 7053;
 const missingProperty = [2339, 2551];
 
-/** Code that is mostly right, although TypeScript cannot know it. */
+/** Errors that are reported for code which is usually correct, although TypeScript cannot prove it. */
 const mostlyRight = [...possiblyNothing, ...notNumbers, ...unknown, unknownKey];
 
 function rankOf({ code, isWarning, message }: CellDiagnostic): number {
@@ -131,13 +135,15 @@ function rankOf({ code, isWarning, message }: CellDiagnostic): number {
   return mostlyRight.includes(code) || message.includes("type '{}'") ? 2 : 1;
 }
 
-/** Both sides of a subtraction, or all uses of an empty object, are one thing to learn. */
+/**
+ * A key for deduplicating hints: both operands of a subtraction, or all uses of an empty object, need the same advice.
+ */
 function kindOf({ code, subject }: CellDiagnostic): string {
   const group = [possiblyNothing, notNumbers, unknown, missingProperty].find((codes) => codes.includes(code));
   return group || code === unknownKey ? String(group?.[0] ?? code) : `${code} ${subject}`;
 }
 
-/** What TypeScript says of a place in the code, in one line of plain words. */
+/** Rephrases a diagnostic as one line of plain advice. */
 export function adviceFor(diagnostic: CellDiagnostic): string {
   const { code, message, subject, after, isWarning } = diagnostic;
   const [sentence = ""] = message.split("\n");
@@ -174,7 +180,7 @@ export function adviceFor(diagnostic: CellDiagnostic): string {
   }
 }
 
-/** The code that TypeScript quotes in a sentence; it may contain quotation marks itself. */
+/** Extracts the code that TypeScript quotes in a message, which may itself contain quotation marks. */
 function quotedIn(sentence: string): readonly string[] {
   return Array.from(sentence.matchAll(/(?<!\w)'(.+?)'(?=[\s.,?]|$)/g), ([, text = ""]) => text);
 }
@@ -184,7 +190,7 @@ const missingAwait = "This is a promise; write `await` in front of it.";
 function aboutValue(given: string, wanted: string, value?: string): string {
   if (given.startsWith("Promise<") && !wanted.startsWith("Promise<")) return missingAwait;
   if (wanted === "never")
-    return "TypeScript takes a list that begins empty as one that stays so; write `[] as any[]` there.";
+    return "TypeScript assumes that an array which starts empty stays empty; initialise it with `[] as any[]`.";
   const but = value === undefined ? "not" : `and \`${value}\` is of type`;
   return `TypeScript expects a value of type ${shortened(wanted)} here, ${but} ${shortened(given)}.`;
 }
@@ -197,11 +203,11 @@ function aboutKey({ message, subject, after }: CellDiagnostic): string {
   return `TypeScript does not know whether \`${name}\` has this key; it accepts \`${way}\`.`;
 }
 
-/** The values are numbers where the code counts or adds up. */
+/** Suggests a Record type, with numeric values if the code appears to count or sum. */
 function emptyObject(name: string, after: string): string {
   const [line = ""] = after.split(/[\n;]/);
   const value = /[-+*/]=|\+\+|--|[-+] *\d|(?:\?\?|\|\|) *\d/.test(line) ? "number" : "any";
-  return `\`${name}\` begins as an empty object; write \`{} as Record<string, ${value}>\` there.`;
+  return `\`${name}\` starts as an empty object; initialise it with \`{} as Record<string, ${value}>\`.`;
 }
 
 function aboutProperty({ message, subject, before, olderClass }: CellDiagnostic): string {
@@ -209,7 +215,7 @@ function aboutProperty({ message, subject, before, olderClass }: CellDiagnostic)
   const [, name] = /([\p{ID_Continue}$.]+?)\??\.$/u.exec(before) ?? [];
   if (olderClass) {
     const object = name === undefined ? "This object" : `\`${name}\``;
-    return `${object} was made by the \`${olderClass.name}\` of ${olderClass.label}, which has no \`${subject}\`; make it again.`;
+    return `${object} is an instance of the \`${olderClass.name}\` from ${olderClass.label}, which has no \`${subject}\`; create it again.`;
   }
   if (meant !== undefined) return `There is no \`${subject}\` here. Did you mean \`${meant}\`?`;
   if (owner.startsWith("Promise<")) return missingAwait;

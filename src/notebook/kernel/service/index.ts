@@ -1,4 +1,4 @@
-/** The type service: diagnostics, completion and inspection. */
+/** The language service: diagnostics, completion and inspection. */
 export { typesModes, initialTypesMode } from "./types-mode.ts";
 export { compilerOptions, findCompiler, joinedDeclarations } from "./compiler.ts";
 export { LocalFiles } from "./local-files.ts";

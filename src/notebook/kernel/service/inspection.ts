@@ -20,11 +20,11 @@ export interface Inspection {
   readonly parts: InspectionParts;
 }
 
-/** The parts of the text as Markdown, since a page may show only one of them. */
+/** The sections of an inspection as Markdown, for frontends that show only one of them. */
 export interface InspectionParts {
-  /** The surrounding call: its signature and the current parameter. */
+  /** The signature of the enclosing call, with the current parameter. */
   readonly call?: string;
-  /** The name at the position. */
+  /** The type and documentation of the name at the cursor. */
   readonly symbol?: string;
 }
 
@@ -33,10 +33,10 @@ export interface InspectionOptions {
   readonly withSource: boolean;
 }
 
-/** The largest number of lines shown of a declaration. */
+/** The maximum number of lines shown of a declaration. */
 const shownLines = 20;
 
-/** Explains the name at `cursor`, a position in code units, and the surrounding call. */
+/** Describes the name at `cursor`, an offset in UTF-16 code units, and the enclosing call. */
 export async function inspect(
   service: LanguageService,
   source: string,
@@ -60,7 +60,7 @@ export async function inspect(
   return { markdown, plain: plainText(markdown), parts: named };
 }
 
-/** The cursor may be directly after the word. */
+/** Also tries the previous character, since the cursor may be just after the word. */
 async function hoverAt(draft: Draft, source: string, cursor: number): Promise<string | undefined> {
   const isBehindWord = cursor > 0 && !/^[\p{ID_Continue}$]/u.test(source.slice(cursor));
   const offsets = isBehindWord ? [cursor, cursor - 1] : [cursor];
@@ -104,7 +104,7 @@ async function declarationAt(
   const path = fileURLToPath(location.uri);
   const slot = service.project.slotOf(path);
   if (slot === undefined) {
-    // Compares only the name, since the compiler writes drive letters in lower case and Node in upper case.
+    // Compare only the file name, since the compiler writes drive letters in lower case and Node in upper case.
     if (path.includes(service.project.draft.name)) return undefined;
     const text = withUnixLineEnds(readModule(path));
     return quoted(`${path}:${start.line + 1}`, text, start.line);

@@ -4,10 +4,10 @@ import { basename, dirname, join, relative } from "node:path";
 import { findCompiler, joinedDeclarations, moduleList } from "./compiler.ts";
 
 /**
- * Part of the build: joins the declarations of TypeScript and Node, about 150 files, into two.
+ * A build step that concatenates the roughly 150 declaration files of TypeScript and Node into two.
  *
- * After every change of a cell, the compiler merges the global declarations of all files again. Within one
- * file it merges them only once, which reduces the time of a check by a third.
+ * After every change to a cell, the compiler merges the global declarations of all files again, whereas those within
+ * one file are merged only once. Concatenating them makes a check a third faster.
  */
 const nodeTypes = dirname(createRequire(import.meta.url).resolve("@types/node/package.json"));
 const library = dirname(findCompiler());
@@ -32,13 +32,13 @@ await writeFile(moduleList, JSON.stringify([...modules]));
 interface Joining {
   readonly entry: string;
   readonly licenses: readonly string[];
-  /** Receives the joined file, `index.d.ts`, and those that must stay separate. */
+  /** The output folder, for the concatenated `index.d.ts` and for the files that must stay separate. */
   readonly folder: string;
-  /** The file of a reference, if it is to be joined. */
+  /** Resolves a triple-slash reference to a file, if that file is to be included. */
   readonly find: (kind: string, name: string, from: string) => string | undefined;
 }
 
-/** Joins a file and everything it refers to, in the compiler's order. Returns the text. */
+/** Concatenates a file and everything that it references, in the compiler's order, and returns the result. */
 async function joinFiles({ entry, licenses, folder, find }: Joining): Promise<string> {
   const references = new Set<string>();
   const texts = new Map<string, string>();
@@ -47,7 +47,7 @@ async function joinFiles({ entry, licenses, folder, find }: Joining): Promise<st
     const text = await readFile(path, "utf8");
     texts.set(path, "");
     if (isModule(text)) {
-      // Its declarations are not global, and could clash with others.
+      // A module's declarations are not global and could clash with others, so it stays a separate file.
       const name = relative(dirname(entry), path).replaceAll("\\", "/");
       references.add(`/// <reference path="${name}" />`);
       await cp(path, join(folder, name));

@@ -9,7 +9,7 @@ export class JsonRpcError extends Error {
 export interface JsonRpcOptions {
   readonly input: Readable;
   readonly output: Writable;
-  /** Called once if the input is not valid JSON-RPC; the rest of it cannot be read. */
+  /** Called once if the input is not valid JSON-RPC, after which nothing more is read. */
   readonly onBroken: (error: unknown) => void;
 }
 
@@ -19,17 +19,17 @@ type Incoming =
   | { readonly method: string };
 
 /**
- * JSON-RPC 2.0 in the framing of the Language Server Protocol.
+ * JSON-RPC 2.0 with the framing of the Language Server Protocol.
  *
- * Every cell waits for an answer here, so a request is written at once, in one piece with the notifications
- * before it. (Microsoft's vscode-jsonrpc waits for several turns of the event loop per message, in both
- * directions: half a millisecond per cell.)
+ * Cells wait on these requests, so each is written immediately, in a single write with any notifications before it.
+ * Microsoft's vscode-jsonrpc instead waits several event loop turns per message in each direction, which costs half a
+ * millisecond per cell.
  */
 export class JsonRpcConnection {
   readonly #output: Writable;
   readonly #pending = new Map<number, PromiseWithResolvers<unknown>>();
   #lastId = 0;
-  /** Notifications that wait for the next request or turn of the event loop. */
+  /** Buffered notifications, written with the next request or in the next turn of the event loop. */
   #unwritten = "";
   #end: Error | undefined;
 
@@ -92,7 +92,7 @@ export class JsonRpcConnection {
       if (error) answer?.reject(new JsonRpcError(error.message));
       else answer?.resolve(result);
     } else if ("id" in message) {
-      // The server may send requests to its client, which need an answer.
+      // Requests from the server need a response, even though we implement none of them.
       this.#send({ id: message.id, result: null });
       this.#flush();
     }
@@ -106,6 +106,6 @@ function lengthOfMessage(bytes: Buffer): number {
   const end = bytes.indexOf(headerEnd);
   if (end < 0) return bytes.length + 1;
   const length = /^content-length: *(\d+)\r?$/im.exec(bytes.toString("latin1", 0, end))?.[1];
-  if (length === undefined) throw new Error("A message without a length.");
+  if (length === undefined) throw new Error("A JSON-RPC message has no Content-Length header.");
   return end + headerEnd.length + Number(length);
 }

@@ -26,8 +26,8 @@ interface LocalFile {
 }
 
 /**
- * The local files that cells import, directly or indirectly. The kernel checks them for changes at every
- * import, so the language server must know of them too.
+ * Tracks the local files that cells import, directly or indirectly. The kernel reloads edited files at every import, so
+ * the language server must be told about those edits too.
  */
 export class LocalFiles {
   readonly #cellPath: string;
@@ -119,15 +119,15 @@ function specifiersIn(source: string): readonly string[] {
   );
   if (!/\b(?:import|from)\b/.test(source)) return required;
   const parsed = parse(source);
-  // JSX is a syntax error in a file without JSX support.
+  // Retry as TSX, since JSX is a syntax error in plain TypeScript.
   const { module } = parsed.errors.length === 0 ? parsed : parse(source, "tsx");
   return [...staticRequests(module), ...dynamicRequests(module, source), ...required];
 }
 
-/** Finds packages that were installed while the compiler runs, since it does not watch their folders. */
+/** Detects packages that were installed after the language server started, since it does not watch their folders. */
 export class NewPackages {
   readonly #folder: string;
-  /** The installation times of the packages that the compiler knows. */
+  /** The installation time of each package that the server has been told about. */
   readonly #known = new Map<string, number>();
   readonly #start = Date.now();
 
@@ -135,7 +135,7 @@ export class NewPackages {
     this.#folder = folder;
   }
 
-  /** The packages that the compiler could not find although they are installed. */
+  /** Returns file events for the packages that the server reported as missing although they are now installed. */
   changesFor(diagnostics: readonly Diagnostic[]): readonly FileEvent[] {
     const missed = diagnostics.flatMap((diagnostic) => {
       if (!isAboutModule(diagnostic) && !isAboutTypes(diagnostic)) return [];
@@ -150,7 +150,7 @@ export class NewPackages {
   }
 
   #isNew(folder: string): boolean {
-    // Unpacking an archive does not set this time. A link may be newer than its target.
+    // Use ctime, which unpacking an archive cannot backdate. A symbolic link may be newer than its target.
     const time = Math.max(lstatSync(folder).ctimeMs, statSync(join(folder, "package.json")).ctimeMs);
     const isNew = time > (this.#known.get(folder) ?? this.#start);
     this.#known.set(folder, time);

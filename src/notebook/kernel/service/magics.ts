@@ -9,25 +9,27 @@ export interface Command {
   readonly mayFail: boolean;
 }
 
-/** A cell with its instructions to the kernel: `%types`, `%%time`, `%npm` and `!command`. */
+/** A cell with its magics parsed: the IPython-style directives `%types`, `%%time`, `%npm` and `!command`. */
 export interface Magics {
   /** Commands at the start of the cell, which run before the rest is compiled. */
   readonly commands: readonly Command[];
-  /** The `%types` line, if there is one. Without a mode, it asks for the current one. */
+  /** The `%types` line, if there is one. Without a mode, it queries the current mode. */
   readonly types: { readonly mode: TypesMode | undefined } | undefined;
   readonly isTimed: boolean;
-  /** The cell with spaces instead of those lines, so that positions do not change. */
+  /** The source with the magic lines blanked out, so that positions do not change. */
   readonly code: string;
-  /** Like `code`, with calls for the commands further down. */
+  /** Like `code`, but with shell commands in the middle of the cell replaced by calls. */
   readonly runnable: string;
 }
 
 /**
- * @param isKnown whether a name is defined: `!done` is a command only if `done` is not.
+ * Parses the magics of a cell.
+ *
+ * @param isKnown whether a name is defined. `!done` is a shell command only if `done` is undefined.
  * @throws MagicError
  */
 export function readMagics(source: string, isKnown: (name: string) => boolean = () => false): Magics {
-  // In a template or a comment, such a line is text.
+  // If the cell parses as it is, such a line must be inside a template literal or a comment.
   const managers =
     source.search(managerLine) < 0 || programOf(source) ? [] : [...source.matchAll(managerLine)];
   const unmanaged = managers.length > 0 ? source.replaceAll(managerLine, blank) : source;
@@ -41,7 +43,7 @@ export function readMagics(source: string, isKnown: (name: string) => boolean = 
   const unknown = /^\s*(%.*)/.exec(rest)?.[1];
   if (unknown !== undefined) {
     throw new MagicError(
-      `This kernel knows %types, %%time, %npm and !command, not "${unknown.slice(0, 40)}".`,
+      `Unknown magic "${unknown.slice(0, 40)}". This kernel supports %types, %%time, %npm and !command.`,
     );
   }
   const lines = rest.split("\n");
@@ -62,14 +64,18 @@ export function readMagics(source: string, isKnown: (name: string) => boolean = 
   };
 }
 
-/** The cell without those lines. @throws MagicError */
+/**
+ * The source with its magics blanked out.
+ *
+ * @throws MagicError
+ */
 export function codeOf(source: string): string {
   return readMagics(source).code;
 }
 
 /**
- * Finds the lines that are commands. Further down than the first line of code, such a line may be part of an
- * expression or a string, so it counts only if the cell has syntax errors otherwise.
+ * Finds the lines that are shell commands. Below the first line of code, a line starting with `!` may be part of an
+ * expression or a string, so it only counts as a command if the cell would otherwise have syntax errors.
  */
 function commandsIn(
   lines: readonly string[],
@@ -84,7 +90,7 @@ function commandsIn(
   return { first, later: new Set(later.length > 0 && programOf(rest) ? [] : later) };
 }
 
-/** Whether a line is a `!` and a program, given by a path or by a name that is not defined in the code. */
+/** Whether a line is `!` followed by a path, or by a name that the notebook does not define. */
 function isLikeCommand(line: string, isKnown: (name: string) => boolean): boolean {
   const program = /^!\s*([\w./~"'$-].*)/.exec(line)?.[1];
   if (program === undefined) return false;
@@ -115,5 +121,5 @@ function modeIn(asked: string): TypesMode | undefined {
   throw new MagicError(`%types takes one of ${typesModes.join(", ")}, not "${asked}".`);
 }
 
-/** Such as `%npm install lodash`, which runs before the rest of the cell. */
+/** Matches a package manager magic such as `%npm install lodash`, which runs before the rest of the cell. */
 const managerLine = /^%(?:npm|pnpm|yarn|bun)\b.*$/gm;

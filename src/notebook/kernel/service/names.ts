@@ -8,7 +8,7 @@ export interface CellNames {
   readonly declared: ReadonlyMap<string, NameKind>;
   /** Names in the cell's own `export` statements. */
   readonly exported: ReadonlySet<string>;
-  /** Whether it extends types of others by `declare global` or `declare module`. */
+  /** Whether it augments other types with `declare global` or `declare module`. */
   readonly isAugmenting: boolean;
 }
 
@@ -18,7 +18,7 @@ export function namesOf(source: string, lang: "ts" | "tsx" = "ts"): CellNames {
   const names = { declared: new Map<string, NameKind>(), exported: new Set<string>(), isAugmenting: false };
   const declare = (name: string, kind: NameKind): void => {
     const before = names.declared.get(name);
-    // A name that is both a value and a type cannot be declared as a variable.
+    // A name that is both a value and a type must be aliased rather than redeclared as a variable.
     const isBoth = before !== undefined && before !== kind && (before === "type" || kind === "type");
     names.declared.set(name, isBoth ? "constant" : (before ?? kind));
   };
@@ -37,12 +37,12 @@ export function namesOf(source: string, lang: "ts" | "tsx" = "ts"): CellNames {
   return names;
 }
 
-/** All identifiers in a text, also those in strings and comments. */
+/** All identifier-like words in the source, including those in strings and comments. */
 export function wordsOf(source: string): ReadonlySet<string> {
   return new Set(source.match(/[\p{ID_Start}$_][\p{ID_Continue}$\u200C\u200D]*/gu));
 }
 
-/** A `var` in a block belongs to the cell unless a function surrounds it. */
+/** A `var` inside a block is scoped to the cell, unless it is inside a function. */
 function forEachHoistedVar(program: Program, onName: (name: string) => void): void {
   const functions = trackFunctions();
   walk(program, {
@@ -58,8 +58,8 @@ function forEachHoistedVar(program: Program, onName: (name: string) => void): vo
 const values: readonly (NameKind | undefined)[] = ["variable", "constant", "function", "class"];
 
 /**
- * Whether a cell only shows a variable or calculates with numbers. Such a cell has no type errors, so the
- * compiler is not needed.
+ * Whether a cell only evaluates a variable or does arithmetic on number literals. Such a cell cannot have type errors,
+ * so the check can be skipped.
  */
 export function isPlain(source: string, kindOf: (name: string) => NameKind | undefined): boolean {
   if (!/^[\p{ID_Continue}$\s.()+*/%-]+;?\s*$/u.test(source)) return false;
@@ -71,7 +71,7 @@ export function isPlain(source: string, kindOf: (name: string) => NameKind | und
   return expression.type === "Identifier" ? values.includes(kindOf(expression.name)) : isSum(expression);
 }
 
-/** Number literals, and calculations with them. */
+/** Whether the expression is arithmetic on number literals. */
 function isSum(node: Expression): boolean {
   switch (node.type) {
     case "Literal":

@@ -1,3 +1,17 @@
+/**
+ * Models a notebook's shared scope for the type checker. Each cell becomes a module in a numbered *slot* (see
+ * `Project`), with a generated first line that brings in the names it uses from earlier cells, and a last line that
+ * exports its own. After `const a = 1` in slot 1, the cell `const b = a + 1` becomes:
+ *
+ *     import { __cell1 } from "./hub.ts"; import a = __cell1.a;
+ *     const b = a + 1
+ *     ;export { b };
+ *
+ * Invariant: a slot stays occupied as long as it holds the latest declaration of a name, augments other types, or is
+ * used by another occupied slot. A cell's types therefore keep their meaning when a name is redeclared later, while the
+ * number of files does not grow when a cell is simply rerun.
+ */
+
 import type { LanguageOptions } from "../language/compile.ts";
 import { readCell, withoutHashbang, type CellReading } from "../language/parse.ts";
 import { namesOf, wordsOf, type CellNames, isPlain } from "./names.ts";
@@ -10,17 +24,17 @@ interface Binding {
   readonly kind: NameKind;
 }
 
-/** A cell in its slot, before it is part of the notebook. */
+/** A cell that has been assigned a slot and a file, whether or not it has been added to the notebook yet. */
 export interface PlacedCell {
   readonly slot: number;
-  /** The cell as a file, with one line before the source. */
+  /** The contents of the cell's virtual file, which has one generated line before the source. */
   readonly text: string;
   readonly lang: CellReading["lang"];
   readonly cell: CellText;
   readonly names: CellNames;
   /** The slots whose names it uses. */
   readonly uses: ReadonlySet<number>;
-  /** The revision of the notebook for which the text was made. */
+  /** The revision of the notebook against which `text` was generated. */
   readonly revision: number;
 }
 
@@ -28,14 +42,14 @@ export interface CellText {
   readonly source: string;
   /** The cell's name in messages, such as `In [3]`. */
   readonly label: string;
-  /** Identifies the cell in its notebook, also after an edit, if the client sends it. */
+  /** The cell's id in the notebook, which is stable across edits, if the client sends it. */
   readonly id?: string;
 }
 
 /** The number of lines before the cell's source in its file. */
 export const linesInFront = 1;
 
-/** The names that cells have declared, and the text of their files. */
+/** Tracks the names that cells have declared, and generates their virtual files. */
 export class Notebook {
   readonly #project: Project;
   readonly #globals: ReadonlyMap<string, Binding>;
@@ -50,7 +64,7 @@ export class Notebook {
     this.#bindings = new Map(this.#globals);
   }
 
-  /** Assigns a slot to a cell. The slot stays free until the cell is kept. */
+  /** Assigns a slot to a cell and generates its file. The slot remains free until {@link keep} is called. */
   place(cell: CellText): PlacedCell {
     const { lang, insertions } = readCell(cell.source);
     const { front, source } = completed(cell.source, insertions);
@@ -69,14 +83,14 @@ export class Notebook {
 
   /** Whether a cell certainly has no type errors and does not affect other cells. */
   isPlain({ source }: CellText): boolean {
-    // The cell may replace one that has extended types of others.
+    // The cell may be replacing one that augmented other types.
     const isAugmented = [...this.#slots.values()].some(({ names }) => names.isAugmenting);
     return !isAugmented && isPlain(source, (name) => this.kindOf(name));
   }
 
   /**
-   * Adds a cell to the notebook, so that later cells see its names. Returns its slot, which has changed if
-   * other cells were added since.
+   * Adds a cell to the notebook, so that later cells see its names. If other cells were added since it was placed, it
+   * is placed again, and the result reflects that.
    */
   keep(proposed: PlacedCell): PlacedCell {
     const placed = proposed.revision === this.#revision ? proposed : this.place(proposed.cell);
@@ -100,7 +114,7 @@ export class Notebook {
     return { text: `${this.#declarations(visible, uses)}\n${withoutHashbang(source)}`, lang };
   }
 
-  /** Call this when the variables are lost. */
+  /** Forgets all cells. Call this when the cell process has restarted. */
   clear(): void {
     this.#revision += 1;
     this.#latestName = undefined;
@@ -117,7 +131,7 @@ export class Notebook {
     return this.#slots.get(this.#bindings.get(name)?.slot ?? globalsSlot);
   }
 
-  /** The nearest cell that declares a name, among this cell and those whose names it uses, directly or not. */
+  /** The declaration of `name` as seen from a cell: the nearest one in that cell or in its transitive dependencies. */
   declarationFor(name: string, from: PlacedCell): PlacedCell | undefined {
     const reached = new Set([from]);
     for (const placed of reached) {
@@ -142,9 +156,9 @@ export class Notebook {
   }
 
   /**
-   * The first line of a cell's file. Variables are declared with their type, since any cell may have
-   * assigned a value to them; all other names are aliases, which keep types and documentation. The empty
-   * statement at the end prevents completions that would continue the last import.
+   * Generates the first line of a cell's file. Variables are redeclared with their type, since any cell may have
+   * assigned to them, while all other names are aliases, which preserve types and documentation. The trailing empty
+   * statement prevents completions that would continue the last import.
    */
   #declarations(used: readonly (readonly [string, Binding])[], uses: ReadonlySet<number>): string {
     const declarations = used.map(([name, { slot, kind }]) =>
@@ -161,7 +175,7 @@ export class Notebook {
     return slot;
   }
 
-  /** Frees the slots whose names have all been declared again, unless a cell in use refers to them. */
+  /** Frees the slots whose names have all been redeclared, unless a live cell still refers to them (mark and sweep). */
   #dropUnused(): void {
     const used = new Set<number>();
     const mark = (slot: number): void => {
@@ -177,8 +191,8 @@ export class Notebook {
 }
 
 /**
- * Inserts missing parentheses without moving other code; an insertion at the start goes into the line
- * before.
+ * Inserts the parentheses around a trailing object literal without moving other code. An insertion at offset 0 goes on
+ * the generated line before it.
  */
 function completed(
   source: string,
@@ -209,7 +223,7 @@ export function declaredNames(source: string): ReadonlySet<string> {
   return new Set(names.length > 0 ? names : roughlyDeclared(source));
 }
 
-/** Names that incomplete code seems to declare; the parser reads only complete code. */
+/** Guesses the names that incomplete code declares, since the parser only handles complete code. */
 function roughlyDeclared(source: string): readonly string[] {
   const declarations = source.matchAll(
     /\b(?:const|let|var|function\*?|class|enum|interface|type|namespace)\s+([\p{ID_Start}$_][\p{ID_Continue}$]*)/gu,

@@ -12,32 +12,34 @@ import { namesOf } from "./names.ts";
 import { signsOfJsx } from "../language/parse.ts";
 
 /**
- * The notebook as a TypeScript project: files that exist only in the language server, in the folder of the
- * notebook, so that imports are resolved as for the cells themselves.
+ * Presents the notebook to the language server as a TypeScript project of virtual files. They are located in the
+ * notebook's folder, so that imports resolve as they do for the cells themselves.
  *
- * Each cell that has run has a file, its *slot*. Modules have separate scopes, so a later cell can declare a
- * name again while earlier cells keep their meaning of it. Another file, the *hub*, exports all slots under
- * names (see {@link slotName}). It rarely changes, and each slot, also an empty one, imports only the hub.
- * So a new cell does not change the import graph, and the server needs only a millisecond or two for a
- * check.
+ * Each cell that has run occupies a file called a *slot*. Modules have separate scopes, so a later cell can redeclare a
+ * name while earlier cells keep the old meaning. One more file, the *hub*, re-exports every slot as a namespace (see
+ * {@link slotName}). The hub rarely changes, and every slot imports it even when empty. A new cell therefore leaves the
+ * import graph unchanged, and the server needs only a millisecond or two to check it.
  */
 export class Project {
   readonly folder: string;
-  /** What its cells import from the network. */
+  /** The notebook's remote imports. */
   readonly remote: RemoteImports;
   readonly hub: VirtualFile;
-  /** For code that is being typed. */
+  /** The file for code that is still being edited. */
   readonly draft: VirtualFile;
   readonly config: VirtualFile;
   configText = "";
   /** The tsconfig.json that applies to the notebook's folder, if there is one. */
   settings: ProjectConfig | undefined;
   language = defaultOptions;
-  /** Random, since two kernels may serve notebooks of the same folder, and no real file may have this name. */
+  /**
+   * The common prefix of the file names. It is random, so that it clashes with neither a real file nor another kernel
+   * in the same folder.
+   */
   readonly #stem = `.cells-${randomBytes(6).toString("hex")}`;
   readonly #slots: VirtualFile[] = [];
   readonly #configs = new ProjectConfigs();
-  /** The kind of the decorators that were used last; a setting of the project comes first. */
+  /** Whether the most recently used decorators were legacy ones. A setting in the project takes precedence. */
   #hasLegacyDecorators = false;
   #knownTypes = 0;
 
@@ -51,9 +53,10 @@ export class Project {
   }
 
   /**
-   * Call this before each cell: reads the settings again if they have changed, and returns the options for that cell.
+   * Returns the compiler options for a cell, rereading the project's settings if they have changed. Call this before
+   * each cell.
    *
-   * @param sourceOf finds the earlier cell that declares a name.
+   * @param sourceOf returns the source of the earlier cell that declares a name.
    */
   refreshFor(source: string, sourceOf?: (name: string) => string | undefined): LanguageOptions {
     // The JSX options depend on the installed packages, too.
@@ -77,8 +80,8 @@ export class Project {
   }
 
   /**
-   * The import of the given slots, with which each slot and the draft begin. It is present even without
-   * slots, since the server builds its program again whenever the imports of a file change.
+   * The import statement with which every slot and the draft begin. It is present even if no slots are used, since the
+   * server rebuilds its program whenever a file's imports change.
    */
   hubImport(slots: Iterable<number>): string {
     return `import { ${[...slots].map(slotName).join(", ")} } from "./${this.hub.name}";`;
@@ -110,14 +113,14 @@ export class Project {
         experimentalDecorators: this.#hasLegacyDecorators,
         ...compilerOptions(folder, this.settings, this.language, remote.types),
       },
-      // With its own file in the list, the server does not search for other projects.
+      // Listing the config file itself keeps the server from searching for other projects.
       files: [this.config, this.hub, this.draft].map(({ name }) => `./${name}`),
     });
   }
 }
 
 export interface VirtualFile {
-  /** Without its folder. */
+  /** The file name without its folder. */
   readonly name: string;
   readonly uri: string;
 }
@@ -128,7 +131,7 @@ export const globalsSlot = 0;
 /** The name under which the hub exports a slot. */
 export const slotName = (slot: number): string => `__cell${slot}`;
 
-/** Like `JSON.parse`, these return `any` instead of `unknown`. */
+/** Makes these `json()` methods return `any` instead of `unknown`, as `JSON.parse` does. */
 const looserTypes = [
   "declare global { interface Response { json(): Promise<any>; } interface Request { json(): Promise<any>; } }",
   'declare module "undici-types" { interface Response { json(): Promise<any>; } interface Request { json(): Promise<any>; } }',

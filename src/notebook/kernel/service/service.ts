@@ -14,9 +14,9 @@ import { globalNames, Project } from "./project.ts";
 
 /** The result of a type check. */
 interface CheckResult {
-  /** None if the compiler is not available. */
+  /** Empty if the type checker is unavailable. */
   readonly diagnostics: readonly CellDiagnostic[];
-  /** A line that says why the compiler is not available, the first time that it is not. */
+  /** A message that says why the type checker is unavailable. It is only set the first time. */
   readonly outage?: string;
 }
 
@@ -27,22 +27,22 @@ export interface CheckedCell extends CheckResult {
 
 /** Requests about code that is being typed. */
 export interface Draft {
-  /** Resolves with null if there is no answer. */
+  /** Resolves with null if the server has no result. */
   requestAt<Answer>(method: `textDocument/${string}`, offset: number): Promise<Answer | null>;
   request<Answer>(method: string, params: object): Promise<Answer>;
 }
 
-/** The number of slots that are open for later cells. */
+/** How many empty slots (see `Project`) are kept open for future cells. */
 const spareSlots = 16;
-/** Work that no cell waits for begins this much later, in milliseconds: the cell and its client get the processor first. */
+/** Background work is delayed by this many milliseconds, so that the cell and its client get the CPU first. */
 const yieldMs = 3;
 
 /** The idle time before another slot is opened, in milliseconds. */
 const idleDelayMs = 25;
-/** The idle time before the compiler ends, in milliseconds. It holds hundreds of megabytes. */
+/** The idle time after which the language server is stopped, in milliseconds. It holds hundreds of megabytes. */
 const sleepDelayMs = 45_000;
 
-/** The type checker of a notebook. It handles one request at a time, and does not wait for cells to end. */
+/** The type checker of a notebook. It handles one request at a time, independently of running cells. */
 export class LanguageService {
   readonly project: Project;
   readonly notebook: Notebook;
@@ -53,17 +53,17 @@ export class LanguageService {
   #isWarm = false;
   #idle: NodeJS.Timeout | undefined;
   #isOutageReported = false;
-  /** Cells that have run, or run, and are not part of the notebook yet. */
+  /** Cells that have run or are running, but have not been added to the notebook yet. */
   readonly #pendingCells = new Set<CellText>();
   readonly #untyped = new Set<string>();
-  /** The last draft that the compiler got before anybody asked. */
+  /** The last draft for which completions were prefetched. */
   #prefetched: string | undefined;
   /** A request refers to the server's current files, which must not change until it is answered. */
   readonly #queue = new SerialQueue();
 
   /**
-   * @param log called with problems of the compiler itself.
-   * @param tellUser called with a sentence when the compiler has ended by itself.
+   * @param log receives problems with the language server itself.
+   * @param tellUser receives a message for the user if the server exits unexpectedly.
    */
   constructor(
     folder: string,
@@ -84,14 +84,14 @@ export class LanguageService {
     this.#log = log;
   }
 
-  /** Starts the compiler, if it has not been started, so that it is ready for the first cell. */
+  /** Starts the language server, if necessary, so that it is ready for the first cell. */
   warmUp(): void {
     if (this.#isWarm) return;
     this.#isWarm = true;
     this.#enqueue(async () => this.#sessions.use(() => undefined)).catch(this.#log);
   }
 
-  /** Checks a cell against all kept cells. */
+  /** Checks a cell against all the cells that have been added to the notebook. */
   async check(cell: CellText): Promise<CheckedCell> {
     if (this.#pendingCells.size === 0 && this.notebook.isPlain(cell))
       return { diagnostics: [], keep: () => undefined };
@@ -101,9 +101,9 @@ export class LanguageService {
     });
   }
 
-  /** The errors of a cell that is being typed. Undefined if the compiler is not available. */
+  /** The diagnostics of a cell that is being edited, or undefined if the type checker is unavailable. */
   async checkDraft(source: string): Promise<readonly CellDiagnostic[] | undefined> {
-    // The cell itself will report the packages without types.
+    // Pass a copy of the untyped packages, so that they are still reported when the cell runs.
     return this.#askIfAvailable(async (session) =>
       this.#diagnostics(session, this.notebook.place({ source, label: "this cell" }), new Set(this.#untyped)),
     );
@@ -141,18 +141,18 @@ export class LanguageService {
     return this.notebook.kindOf(name) !== undefined || this.sourceOf(name) !== undefined;
   }
 
-  /** The latest cell that has declared this name. */
+  /** The source of the latest cell that declares this name. */
   sourceOf(name: string): string | undefined {
     const pending = [...this.#pendingCells].findLast(({ source }) => namesOf(source).declared.has(name));
     return (pending ?? this.notebook.declarationOf(name)?.cell)?.source;
   }
 
-  /** Runs a task with requests about code that is being typed. Undefined if the compiler is not available. */
+  /** Runs LSP requests against code that is being edited. Returns undefined if the type checker is unavailable. */
   async withDraft<T>(source: string, task: (draft: Draft) => Promise<T>): Promise<T | undefined> {
     return this.#askIfAvailable(async (session) => task(this.#draft(session, source)));
   }
 
-  /** Call this when the variables are lost. */
+  /** Forgets all cells. Call this when the cell process has restarted. */
   clear(): void {
     this.#pendingCells.clear();
     this.notebook.clear();
@@ -190,7 +190,7 @@ export class LanguageService {
       return { diagnostics };
     } catch (error) {
       if (!(error instanceof CheckerUnavailableError)) this.#log(error);
-      // The supervisor tells the user of a compiler that has ended.
+      // The supervisor has already told the user if the server exited.
       const isTold = error instanceof Error && error.cause instanceof LanguageServerGoneError;
       if (isTold || this.#isOutageReported) return { diagnostics: [] };
       this.#isOutageReported = true;
@@ -224,8 +224,8 @@ export class LanguageService {
   }
 
   /**
-   * Prepares for later cells while there are no requests: opens slots, one at a time, and then prefetches completions.
-   * Then the compiler may sleep.
+   * Uses idle time to prepare for future cells: opens spare slots one at a time, then prefetches completions, and
+   * finally schedules the server's shutdown.
    */
   #prepareWhenIdle(): void {
     this.#whenIdleFor(idleDelayMs, async () => this.#prepare());
@@ -251,8 +251,10 @@ export class LanguageService {
   }
 
   /**
-   * Asks for the members of the name that was declared last, which a user often types next. The compiler then answers in
-   * a third of the time. @returns whether it has asked.
+   * Requests the members of the most recently declared name, which users often type next. The real request then takes a
+   * third of the time.
+   *
+   * @returns whether a request was made.
    */
   async #prefetchMembers(session: CheckerSession): Promise<boolean> {
     const { latestName } = this.notebook;
@@ -265,7 +267,7 @@ export class LanguageService {
     return true;
   }
 
-  /** Runs a task in order, and restarts the idle time after it. */
+  /** Queues a task, and restarts the idle timer when it has finished. */
   async #enqueue<T>(task: () => Promise<T>): Promise<T> {
     clearTimeout(this.#idle);
     try {

@@ -1,20 +1,20 @@
-// Apart from magics.ts, since `paxoslab --help` loads it, and no parser.
+// `paxoslab --help` loads this module, so it must not import the parser.
 /**
- * What happens to cells with type errors: they run, and one line of advice follows; they do not run; they run
- * with a warning; or they are not checked.
+ * What happens to a cell with type errors. "hint": it runs, and one line of advice follows. "error": it does not run.
+ * "warn": it runs after the errors are printed. "off": it is not checked.
  */
 export type TypesMode = (typeof typesModes)[number];
 
 export const typesModes = ["hint", "error", "warn", "off"] as const;
 
-/** This environment variable sets the mode for all notebooks, for example in a kernel specification. */
+/** This environment variable sets the mode for all notebooks, for example in a kernelspec. */
 export const typesVariable = "PAXOSLAB_KERNEL_TYPES";
 
 export function isTypesMode(text: string | undefined): text is TypesMode {
   return typesModes.some((mode) => mode === text);
 }
 
-/** The initial mode. `onProblem` is called with a sentence if the variable is invalid. */
+/** Reads the initial mode from the environment. `onProblem` receives a message if the value is invalid. */
 export function initialTypesMode(
   env: Readonly<Record<string, string | undefined>>,
   onProblem: (sentence: string) => void,

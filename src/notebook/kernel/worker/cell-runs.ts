@@ -1,3 +1,15 @@
+/**
+ * Runs cells on the cell thread, and reports their outcomes to the kernel.
+ *
+ * Cells from different subshells interleave at each `await`. A cell ends either by itself or through an interrupt (see
+ * guard/interrupter.ts). A cell that is awaiting is simply reported as interrupted, and whatever it started is
+ * cancelled (see stopping.ts). A busy cell is terminated by V8, and that termination can arrive late, when the thread
+ * is already running the kernel's own code.
+ *
+ * Invariant: the kernel sees one outcome per cell. The first outcome removes the cell from `#running`, so a later one
+ * is ignored, and a termination that is still pending is absorbed before the outcome is sent.
+ */
+
 import { Session, type Runtime } from "node:inspector";
 import { promiseHooks } from "node:v8";
 import type { FromGuardToCells } from "../guard/protocol.ts";
@@ -13,7 +25,6 @@ import { RunningCells } from "./running-cells.ts";
 import { describeError, scriptName, scripts } from "./stack.ts";
 import { AsyncTerminator, cleanUp, installTimers } from "./stopping.ts";
 
-/** Runs cells, which may interleave at each await, and reports exactly one outcome for each. */
 export class CellRuns {
   readonly runningCells = new RunningCells();
   readonly lifetimes = new CellLifetimes((cellIds) => {
@@ -26,9 +37,9 @@ export class CellRuns {
   readonly #bars: ProgressBars;
   /** Cells whose outcome is not reported yet, at most one per shell. */
   readonly #running = new Map<number, CellScope>();
-  /** By shell: what its stopped cell has left to clean up. */
+  /** For each shell, the cleanups that its interrupted cell left pending. */
   readonly #cleanups = new Map<number, Cleanup[]>();
-  /** The cell whose timer or other callback is running; the cell itself may have ended. */
+  /** The cell whose timer or other callback is running. The cell itself may have finished. */
   #callbackScope: CellScope | undefined;
 
   constructor(displays: Displays, bars: ProgressBars) {
@@ -64,7 +75,7 @@ export class CellRuns {
       const scope = this.#callbackScope;
       this.#callbackScope = undefined;
       const cleanups = this.#stop(scope);
-      // No cell runs, so nothing waits for them.
+      // No cell is running, so nothing waits for the cleanups.
       asCell(this.newScope(scope), () => void cleanUp(cleanups));
     }
   }
@@ -73,14 +84,18 @@ export class CellRuns {
     return this.#running.has(cellId);
   }
 
-  /** Ends a cell that waits for something that cannot happen. @returns false if the cell does not run. */
+  /**
+   * Fails a cell that is waiting for something that can never happen.
+   *
+   * @returns false if the cell is not running.
+   */
   fail(cellId: number, error: unknown): boolean {
     if (!this.isRunning(cellId)) return false;
     this.#answer(cellId, failed(error));
     return true;
   }
 
-  /** Stops everything that the cell has started, or at least its output. */
+  /** Cancels everything that the cell has started, or at least silences its output. */
   #stop(scope: CellScope): Cleanup[] {
     this.#bars.interruptCell(scope.id);
     this.#terminator.watch();
@@ -97,7 +112,7 @@ export class CellRuns {
     if (stopwatch) process.stdout.write(stopwatch());
     if (evaluation.kind === "thrown") this.#bars.failCell(cell.id);
     if (evaluation.kind === "terminated") {
-      // The termination has arrived already.
+      // The termination has already arrived, so there is none left to absorb.
       this.runningCells.end(scope);
       return { kind: "error", error: interrupted };
     }
@@ -114,8 +129,8 @@ export class CellRuns {
   }
 
   /**
-   * Disposes of the cell's resources like `using` does: an error in the cell and one while disposing become
-   * one SuppressedError.
+   * Evaluates a cell and disposes of its resources as `using` would: an error in the cell and an error during disposal
+   * are combined into a SuppressedError.
    */
   async #evaluate(cell: Cell, scope: CellScope): Promise<Evaluation> {
     const evaluation = await this.#repl.evaluate(cell);
@@ -130,8 +145,8 @@ export class CellRuns {
   }
 
   /**
-   * An interrupted cell may still finish later; that outcome is ignored. If a late termination interrupts
-   * this method, the guard asks again.
+   * Reports a cell's outcome, unless one was already reported. If a late termination hits this method, the guard
+   * repeats its interrupt.
    */
   #answer(cellId: number, outcome: Outcome): void {
     const scope = this.#running.get(cellId);
@@ -156,9 +171,9 @@ function failed(error: unknown): Outcome {
   return { kind: "error", error: describeError(error) };
 }
 
-/** The value is then shown as text. */
+/** Reports a failure of a value's display method, after which the value is shown as plain text. */
 export const reportRenderError = (error: unknown): void =>
-  reportError("A value's own display method failed.", error);
+  reportError("The value's display method failed.", error);
 
 type Evaluation =
   | { readonly kind: "value"; readonly value: unknown }
@@ -167,12 +182,12 @@ type Evaluation =
   | { readonly kind: "terminated" };
 
 /**
- * Runs scripts in V8's REPL mode, with top-level await and declarations that later scripts may repeat. It
- * uses this thread's own session, since V8 cannot terminate a script that a remote session evaluates.
+ * Runs scripts in V8's REPL mode, which allows top-level await and redeclarations. It uses an inspector session on this
+ * thread, since V8 cannot terminate a script that a remote session evaluates.
  */
 class ReplSession {
   readonly session = new Session();
-  /** Converts the inspector's object handles to values: a function in the same thread receives them here. */
+  /** Used to convert inspector handles to values: the inspector passes the object to a function that stores it here. */
   #received: unknown;
   readonly #receiver: string;
   /**
@@ -189,7 +204,7 @@ class ReplSession {
   }
 
   async evaluate(cell: Cell): Promise<Evaluation> {
-    // The call registers the script's lifetime: see `CellLifetimes`.
+    // The tagged template tracks the script's lifetime (see `CellLifetimes`).
     const directive = `"use strict";`;
     const tracked = `${directive} ${kernelGlobal}.trackScript\`${cell.id}\`;${cell.code.slice(directive.length)}`;
     const expression = `${tracked}\n//# sourceURL=${scriptName(cell)}`;
@@ -202,7 +217,7 @@ class ReplSession {
       replMode: true,
       awaitPromise: true,
     };
-    // The script's own promise is the first that it creates.
+    // The first promise that the script creates is its own result promise.
     const stopWatching = promiseHooks.onInit((created) => {
       this.#promises.set(cell, created);
       stopWatching();
@@ -215,14 +230,14 @@ class ReplSession {
     stopWatching();
     const evaluation = await promise;
     this.#promises.delete(cell);
-    // The cell's answer need not wait for this.
+    // The cell's reply does not need to wait for this.
     asNoCell(() => setImmediate(() => this.session.post("Runtime.releaseObjectGroup", { objectGroup })));
     return evaluation;
   }
 
   /**
-   * Gives a pending termination a harmless script to stop. The script ends after 50 ms, since the
-   * termination may have hit a timer of the cell before.
+   * Gives a pending termination a harmless script to hit. The script ends by itself after 50 ms, in case the
+   * termination has already hit one of the cell's timers.
    */
   absorbTermination(): void {
     const expression = "for (const start = Date.now(); Date.now() - start < 50; );";
@@ -259,7 +274,7 @@ class ReplSession {
       },
     );
     Reflect.deleteProperty(globalThis, slot);
-    if (handle === undefined) throw new Error("The inspector gave no handle.");
+    if (handle === undefined) throw new Error("The inspector returned no object id.");
     return handle;
   }
 }

@@ -7,15 +7,14 @@ import threads, { type WorkerOptions } from "node:worker_threads";
 import { currentScope } from "./current-cell.ts";
 
 /**
- * Runs a shell command inside a cell and prints its output there. As in IPython, a failed command prints a
- * message and does not end the cell. It stays in the process group of this process, so that both end
- * together.
+ * Runs a shell command from the middle of a cell, and prints its output there. As in IPython, a failed command prints a
+ * message but does not fail the cell. The command stays in this process's group, so that it is killed along with it.
  */
 export async function shell(command: string): Promise<void> {
   const child = spawn(command, { shell: true, stdio: ["ignore", "pipe", "pipe"], windowsHide: true });
   child.stdout.on("data", (text: Buffer) => process.stdout.write(text));
   child.stderr.on("data", (text: Buffer) => process.stderr.write(text));
-  // The command may have started other processes. All are in the group of this one, which ignores SIGINT.
+  // Signal the whole group, since the command may have started other processes. This process ignores SIGINT.
   const interrupt = (): boolean =>
     process.platform === "win32" ? child.kill() : process.kill(-process.pid, "SIGINT");
   currentScope()?.signal.addEventListener("abort", interrupt, { once: true });
@@ -23,7 +22,7 @@ export async function shell(command: string): Promise<void> {
   if (code !== 0) process.stderr.write(`"${command}" failed with ${signal ?? `exit code ${code}`}.\n`);
 }
 
-/** Lets `new Worker()` and `fork()` start every TypeScript file that a cell can import. */
+/** Lets `new Worker()` and `fork()` run any TypeScript file that a cell can import. */
 export function installTypeScriptEntries(): void {
   const preload = `--import=${new URL(`../script${extname(import.meta.url)}`, import.meta.url).href}`;
   const withRules = <Options extends ForkOptions | WorkerOptions>(

@@ -6,12 +6,12 @@ import type { CommEvent } from "./protocol.ts";
 /** ipywidgets and anywidget create a widget for each comm with this target. */
 const widgetTarget = "jupyter.widget";
 
-/** The version of the widget protocol, without which a page ignores the comm. */
+/** The version of the widget protocol, without which frontends ignore the comm. */
 const widgetMetadata = { version: "2.1.0" } as const;
 
 /**
- * Completes the data that opens a widget: adds an empty `buffer_paths`, and the model and view names of
- * anywidget if the state has a module in `_esm`.
+ * Fills in the data of a widget's comm_open: an empty `buffer_paths`, and anywidget's model and view names if the state
+ * has an `_esm` module.
  */
 export function widgetData(data: unknown): unknown {
   if (!isUpdate(data)) return data;
@@ -47,12 +47,16 @@ interface Attribute {
 }
 
 /**
- * The current state of one widget. A reloaded page requests it, and shows no widget until all have answered.
+ * The current state of one widget. A frontend requests it after a reload, and shows no widgets until all have replied.
  */
 export class WidgetState {
   readonly #attributes = new Map<string, Attribute>();
 
-  /** Applies a message of either side. @returns whether it changes state. */
+  /**
+   * Applies a message from either side.
+   *
+   * @returns whether it was a state update.
+   */
   apply(data: unknown, buffers: Buffers): boolean {
     if (!isUpdate(data)) return false;
     const parts = (data.buffer_paths ?? []).map((path, index) => ({ path, buffer: buffers[index] }));
@@ -100,26 +104,26 @@ export interface CommMessage {
 
 export type CommHandler = (data: unknown, message: CommMessage) => void;
 
-/** A connection to code in the page. Data must be JSON; send binary data as buffers. */
+/** A Jupyter comm: a connection to frontend code. Data must be JSON, so send binary data as buffers. */
 export interface Comm {
   readonly id: string;
   readonly target: string;
   send(data: unknown, extras?: CommExtras): void;
-  /** Sets the handler, and replaces an earlier one. */
+  /** Sets the message handler, replacing any earlier one. */
   onMessage(handler: CommHandler): void;
-  /** Sets the function that runs when the page closes the comm. */
+  /** Sets the handler that runs when the frontend closes the comm. */
   onClose(handler: CommHandler): void;
   close(data?: unknown, extras?: CommExtras): void;
 }
 
-/** Connects code in cells with code in the page, such as a widget. */
+/** Connects code in cells to frontend code, such as a widget. */
 export interface Comms {
-  /** Sets the handler for comms that the page opens for this target, and replaces an earlier one. */
+  /** Sets the handler for comms that the frontend opens with this target, replacing any earlier one. */
   register(target: string, handler: (comm: Comm, data: unknown, message: CommMessage) => void): void;
   /**
-   * Opens a comm to code that the page has registered for this target; without any, the page closes it. A
-   * comm for "jupyter.widget" is a widget: as a cell's last expression it is displayed, and a reloaded page
-   * restores its state.
+   * Opens a comm to the frontend code registered for this target. If there is none, the frontend closes the comm. A
+   * comm with the target "jupyter.widget" is a widget: it is displayed when it is a cell's last expression, and its
+   * state is restored after a page reload.
    */
   open(target: string, data?: unknown, extras?: CommExtras): Comm;
 }
@@ -130,7 +134,7 @@ interface OpenComm {
   onClose: CommHandler;
 }
 
-/** The cells' side of all comms. */
+/** The cell process's side of all comms. */
 export class CommRegistry implements Comms {
   readonly #targets = new Map<string, Parameters<Comms["register"]>[1]>();
   readonly #open = new Map<string, OpenComm>();
@@ -150,7 +154,7 @@ export class CommRegistry implements Comms {
     return this.#add(id, target, widget);
   }
 
-  /** Handles an event from the page. */
+  /** Handles a comm message from a frontend. */
   onEvent(event: CommEvent): void {
     const open = this.#open.get(event.id);
     const message = messageOf(event);
@@ -177,7 +181,7 @@ export class CommRegistry implements Comms {
     }
   }
 
-  /** Sends a change from one page to all others that show the widget. */
+  /** Echoes an update from one frontend to all others that show the widget, or answers a request for its state. */
   #updateWidget(id: string, widget: WidgetState, data: unknown, { buffers }: CommMessage): void {
     const send = (sent: object, extras: CommExtras): void =>
       sendComm({ type: "comm_msg", id, data: sent, ...attached(extras) });
@@ -220,7 +224,7 @@ function messageOf({ metadata = {}, buffers = [] }: CommEvent): CommMessage {
   return { metadata, buffers: buffers.map((text) => Buffer.from(text, "base64")) };
 }
 
-/** Any binary data type of JavaScript. */
+/** Any of JavaScript's binary data types. */
 type Binary = ArrayBuffer | ArrayBufferView;
 
 function asBytes(binary: Binary): Uint8Array {

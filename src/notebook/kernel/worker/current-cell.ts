@@ -3,13 +3,16 @@ import type { CellId } from "./protocol.ts";
 import { Resources } from "./resources.ts";
 
 /**
- * The names that cells have declared with `const` or `import`. V8 sees them as variables, so that a later
- * cell can declare them again; this class rejects assignments to them.
+ * Enforces constness for the names that cells declare with `const` or `import`. They are compiled to `let`, so that a
+ * later cell can redeclare them, and V8 would therefore allow assignments to them.
  */
 export class Constants {
-  /** Has a getter that throws for each constant. */
+  /** Has one throwing getter per constant. */
   readonly #guards = Object.create(null) as object;
-  /** Code reads `assign.x` before it assigns to `x`. V8 compiles that away, since the guards are a prototype. */
+  /**
+   * Rewritten code reads `assign.x` before it assigns to `x`. V8 optimises the read away, because the getters are on
+   * the prototype.
+   */
   readonly assign = Object.create(this.#guards) as object;
 
   /** Called at the start of each cell with its declarations. */
@@ -30,8 +33,8 @@ const guard: PropertyDescriptor = {
 };
 
 /**
- * A cell with everything that it has started, such as timers and promise callbacks. These keep running when
- * the cell ends normally; an interrupt stops them too.
+ * A cell together with everything that it has started, such as timers and promise callbacks. These keep running if the
+ * cell ends normally, but an interrupt stops them too.
  */
 export class CellScope implements CellId {
   readonly id: number;
@@ -39,7 +42,10 @@ export class CellScope implements CellId {
   /** Disposed of when the cell ends. */
   readonly resources = new Resources();
   readonly #stopped = new AbortController();
-  /** The resources, and behind them the other cleanups in the order in which the code has entered them. */
+  /**
+   * The head of a circular list. It disposes of the resources, and is followed by the pending cleanups in order of
+   * registration.
+   */
   readonly #cleanups = new PendingCleanup(this, async () => this.resources.dispose());
   #isStopped = false;
 
@@ -58,14 +64,19 @@ export class CellScope implements CellId {
   }
 
   /**
-   * Registers the copy of a `finally` block or a `using` (see language/cleanups.ts). The code disposes of the result
-   * when it reaches the original. After a stop that throws, so that no cleanup runs twice.
+   * Registers the copy of a `finally` block or `using` cleanup (see language/cleanups.ts). The code unregisters it by
+   * disposing of the result when it reaches the original. Doing so after an interrupt throws, so that no cleanup runs
+   * twice.
    */
   onStop(cleanup: Cleanup): Disposable | undefined {
     return this.#isStopped ? undefined : new PendingCleanup(this, cleanup).insertBefore(this.#cleanups);
   }
 
-  /** @returns the cleanups that the code has not reached, the innermost last. */
+  /**
+   * Marks the cell as stopped.
+   *
+   * @returns the cleanups that the code has not reached, innermost last.
+   */
   stop(): Cleanup[] {
     if (this.#isStopped) return [];
     const head = this.#cleanups;
@@ -77,7 +88,10 @@ export class CellScope implements CellId {
   }
 }
 
-/** A link in a ring. Every `try … finally` adds and removes one, and a Set would take ten times as long. */
+/**
+ * A node in a circular doubly linked list. Every `try … finally` adds and removes one, and a Set would be ten times
+ * slower.
+ */
 class PendingCleanup implements Disposable {
   readonly cleanup: Cleanup;
   readonly #scope: CellScope;
@@ -97,7 +111,7 @@ class PendingCleanup implements Disposable {
   }
 
   [Symbol.dispose](): void {
-    if (this.#scope.isStopped) throw new Error("The cell that began this was interrupted.");
+    if (this.#scope.isStopped) throw new Error("The cell that started this code was interrupted.");
     this.#previous.next = this.next;
     this.next.#previous = this.#previous;
   }
@@ -114,7 +128,7 @@ export function asCell<T>(scope: CellScope, task: () => T): T {
   return storage.run(scope, task);
 }
 
-/** Runs `task` outside of every cell, so that no interrupt stops what it starts. */
+/** Runs `task` outside any cell, so that no interrupt stops what it starts. */
 export function asNoCell<T>(task: () => T): T {
   return storage.exit(task);
 }
@@ -129,7 +143,7 @@ export function currentCell(): number {
   return (currentScope() ?? latest).id;
 }
 
-/** @throws Error outside of cells. */
+/** @throws Error if called outside a cell. */
 export function resourcesOfCell(): Resources {
   const scope = currentScope();
   if (!scope) throw new Error("No cell is running.");
@@ -137,15 +151,15 @@ export function resourcesOfCell(): Resources {
 }
 
 /**
- * Reports when no code of a cell can run again: none of its functions is reachable, and nothing that it
- * started is pending. Its source maps and its request can then be released.
+ * Uses the garbage collector to detect when none of a cell's code can run again, because none of its functions is
+ * reachable and nothing that it started is pending. The cell's source maps and request can then be released.
  */
 export class CellLifetimes {
   /** The number of tracked objects that are still reachable, by cell id. */
   readonly #counts = new Map<number, number>();
   readonly #registry = new FinalizationRegistry<number>((cellId) => this.#release(cellId));
   readonly #onFinalized: (cellIds: readonly number[]) => void;
-  /** Reported together in the next turn of the event loop. */
+  /** The finalised cells, which are reported as one batch in the next turn of the event loop. */
   #finalized: number[] = [];
 
   constructor(onFinalized: (cellIds: readonly number[]) => void) {
@@ -159,8 +173,8 @@ export class CellLifetimes {
   }
 
   /**
-   * Called as a template tag at the start of each cell's script: V8 keeps the template's strings as long as
-   * the script, and the script as long as any of its functions.
+   * Called as a template tag at the start of each cell's script. V8 keeps the template's strings alive as long as the
+   * script, and the script as long as any of its functions.
    */
   readonly trackScript = (text: TemplateStringsArray): void => this.track(text, Number(text[0]));
 

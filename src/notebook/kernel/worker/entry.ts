@@ -1,4 +1,4 @@
-// The entry point of the process that runs the cells. User code can break only this process, which the kernel replaces.
+// The entry point of the cell process. User code can only break this process, which the kernel then replaces.
 
 import { extname } from "node:path";
 import { Worker } from "node:worker_threads";
@@ -23,11 +23,11 @@ import { confirm, InputNotSupportedError, installStandardInput, mailbox, prompt 
 
 const extension = extname(import.meta.url);
 
-// First, so that every later error and every printed line takes this way.
+// These come first, so that they apply to every later error and printed line.
 installStackTraces();
 captureOutput();
 
-// What cells show and ask.
+// The services behind display, progress and comms.
 const emit = (bundle: MimeBundle, isUpdate: boolean): void =>
   sendFromCell({ kind: "display", bundle, isUpdate });
 const clearOutput = ({ wait = false } = {}): void => sendFromCell({ kind: "clear", wait });
@@ -38,7 +38,7 @@ const runs = new CellRuns(displays, bars);
 // The debugger renders values in the same way as cells.
 Object.defineProperty(globalThis, Symbol.for("paxoslab.render"), { value: render });
 
-// The globals of cells, with the types that the user sees. They are properties, so a cell may declare the same names.
+// The globals of cells. They are properties of the global object, so a cell may declare the same names.
 const globals: Omit<typeof declared, "Deno"> = {
   ...templates,
   prompt,
@@ -53,7 +53,7 @@ for (const [name, value] of Object.entries(globals)) {
   Object.defineProperty(globalThis, name, { value, configurable: true, writable: true });
 }
 
-// What rewritten cells call (see language/transpile.ts), and what the stand-ins for other kernels need.
+// The functions that rewritten cells call (see language/transpile.ts), and those that the Deno and tslab shims need.
 let deno: object | undefined;
 const constants = new Constants();
 const parts: KernelParts = { display: displays.display, clearOutput, sendComm, templates, describeError };
@@ -70,25 +70,27 @@ const kernel = {
   onStop: (cleanup: () => Promise<void>) => currentScope()?.onStop(cleanup),
   shell,
   trackScript: runs.lifetimes.trackScript,
-  /** A copy of the module, since code may assign to it: `Deno.exitCode = 1`. */
+  /** A mutable copy of the module's namespace, since code may assign to it, as in `Deno.exitCode = 1`. */
   get Deno(): object {
     return (deno ??= { ...loadLate("worker/compatibility/deno/index") });
   },
 };
 Object.defineProperty(globalThis, kernelGlobal, { value: Object.freeze(kernel) });
 
-/** Shows an uncaught error of a timer or a promise; the thread continues. */
+/** Reports an uncaught error from a timer or a promise, and lets the thread continue. */
 function reportUncaught(error: unknown): void {
-  // Code that reads standard input would wait forever.
+  // Fail the cell, which would otherwise wait for standard input forever.
   if (error instanceof InputNotSupportedError && runs.fail(currentCell(), error)) return;
   sendFromCell({ kind: "output", stream: "stderr", text: describeUncaught(error) });
 }
 
 let guard: Worker | undefined;
-/** The guard starts after this delay, in milliseconds: two threads that start together are slower than one. */
+/**
+ * The guard's start is delayed by this many milliseconds, because two threads that start together slow each other down.
+ */
 const guardDelayMs = 100;
 
-/** Starts what only cells need. Until then, the kernel's messages to the guard wait in the pipe. */
+/** Starts what is only needed once cells run. Until then, the kernel's messages to the guard wait in the pipe. */
 function prepareForCells(): void {
   if (guard) return;
   const workerData: GuardSetup = { runningCells: runs.runningCells.buffer, mailbox: mailbox.entry };
@@ -111,7 +113,7 @@ process.on("SIGINT", () => undefined);
 setTimeout(prepareForCells, guardDelayMs);
 receiveFromKernel((message) => {
   if (message.kind === "comm") {
-    // Runs as a callback of its own cell, so that errors are shown and an interrupt stops it.
+    // Run the handler as a callback of its own cell, so that its errors are shown and an interrupt stops it.
     const scope = runs.newScope({ id: message.cellId, shell: 0 });
     asCell(scope, () => setImmediate(() => comms.onEvent(message.event)));
     return;

@@ -10,27 +10,30 @@ import { currentCell, currentScope } from "./current-cell.ts";
 import type { FromWorker, StreamName, ToWorker } from "./protocol.ts";
 import { describeError } from "./stack.ts";
 
-/** A burst begins with this many messages, each within this time after the one before, in milliseconds. */
+/** Output counts as a burst after this many messages, each within `gapMs` milliseconds of the previous one. */
 const burst = { messages: 200, gapMs: 1 } as const;
-/** The largest size of a file, in bytes. Then the cells wait until the kernel has read it. */
+/** The maximum size of a spill file, in bytes. After that, the cell thread waits until the kernel has read it. */
 const fileLimit = 8 * 2 ** 20;
 
 interface Sending {
   readonly bytes: Uint8Array;
-  /** Where the next message goes, if not to the same place. */
+  /** The file descriptor to switch to after this message, if any. */
   readonly next?: number;
 }
 
 const nothing: Sending = { bytes: new Uint8Array() };
 
 /**
- * Sends messages at once, so that they survive a crash of this process. A pipe holds only a few hundred of them, and
- * then this thread would wait for the kernel; so a burst of output goes through a file.
+ * Sends messages synchronously, so that they survive a crash of this process. A pipe holds only a few hundred messages
+ * before this thread would block on the kernel, so a burst of output spills into a file (see ipc.ts).
  */
 export class Outgoing {
   readonly #pipe: number;
   #target: number;
-  /** What a termination or a signal has interrupted; the next call finishes it. Replaced as a whole, never in parts. */
+  /**
+   * The unwritten rest of a message, which the next call finishes if a termination or signal interrupted the write.
+   * Always replaced as a whole, so that it is never seen half updated.
+   */
   #sending = nothing;
   #serial = 0;
   #size = 0;
@@ -42,7 +45,7 @@ export class Outgoing {
     this.#target = pipe;
   }
 
-  /** @param isOutput whether it is one of many. */
+  /** @param isOutput whether this is stream output, the only kind of message that may go through a spill file. */
   send(message: object, isOutput: boolean): void {
     this.#finish();
     const isInFile = this.#target !== this.#pipe;
@@ -97,10 +100,7 @@ export class Outgoing {
 
 const outgoing = new Outgoing(pipes.fromCells);
 
-/**
- * Sends a message to the kernel and returns when it is out of this process. So nothing is lost if the process crashes
- * afterwards.
- */
+/** Sends a message to the kernel, and returns once it has left this process, so that a later crash cannot lose it. */
 export function sendToKernel(message: FromWorker): void {
   outgoing.send(message, message.kind === "output");
 }
@@ -112,13 +112,13 @@ export function sendFromCell(message: WithoutCell<FromWorker>): void {
   if (currentScope()?.isStopped !== true) sendToKernel({ cellId: currentCell(), ...message } as FromWorker);
 }
 
-/** Shows an error that does not end its cell. */
+/** Prints an error that does not fail its cell. */
 export function reportError(sentence: string, error: unknown): void {
   const text = `${sentence}\n${describeError(error).traceback.join("\n")}\n`;
   sendFromCell({ kind: "output", stream: "stderr", text });
 }
 
-/** Receives messages from the kernel, and ends the process when the kernel has gone. */
+/** Receives messages from the kernel, and kills this process when the kernel is gone. */
 export function receiveFromKernel(onMessage: (message: ToWorker) => void): void {
   const socket = new Socket({ fd: pipes.toCells, readable: true, writable: false });
   socket.on("data", readFrames(onMessage));
@@ -126,12 +126,12 @@ export function receiveFromKernel(onMessage: (message: ToWorker) => void): void 
   socket.on("close", endProcess);
 }
 
-/** Passes everything written to stdout and stderr to the kernel, at once and in order. */
+/** Forwards everything written to stdout and stderr to the kernel, synchronously and in order. */
 export function captureOutput(): void {
   redirect(process.stdout, "stdout");
   redirect(process.stderr, "stderr");
-  // While there is an inspector, Node's own console also keeps each message for it, with a stack trace.
-  // To look for errors and colours at each message takes longer than the message.
+  // Replace Node's console, which retains every message with a stack trace while an inspector is connected. Its checks
+  // for errors and colour support also cost more than writing the message.
   const colorMode = process.env["FORCE_COLOR"] === undefined ? false : "auto";
   const { stdout, stderr } = process;
   Object.assign(console, new Console({ stdout, stderr, colorMode, ignoreErrors: false }));

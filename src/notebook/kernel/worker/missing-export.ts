@@ -1,6 +1,10 @@
-// Apart from modules/imports.ts, since the browser's kernel uses it too.
+// Reports imports that a module does not export. The in-browser kernel also uses this module.
 
-/** @returns the namespace. @throws SyntaxError like Node if it lacks one of the names. */
+/**
+ * Checks that a module exports these names, and returns its namespace.
+ *
+ * @throws SyntaxError if one is missing, as Node does.
+ */
 export function need(namespace: object, specifier: string, names: readonly string[]): object {
   const missing = names.find((name) => !(name in namespace));
   if (missing === undefined) return namespace;
@@ -13,7 +17,10 @@ export function missingExport(namespace: object, specifier: string, name: string
   return `The module "${specifier}" does not provide an export named "${name}".${advice}`;
 }
 
-/** The most similar name, if it differs by a typing mistake. (The protocols have `nearest`, but this layer imports nothing of theirs.) */
+/**
+ * The closest name, if it is within the edit distance of a typo. (`protocols` has `nearest`, but this layer cannot
+ * import it.)
+ */
 export function similarTo(name: string, names: readonly string[]): string | undefined {
   const atMost = name.length < 3 ? 0 : name.length < 6 ? 1 : 2;
   const near = names
@@ -23,7 +30,7 @@ export function similarTo(name: string, names: readonly string[]): string | unde
   return near.toSorted((a, b) => a.distance - b.distance)[0]?.each;
 }
 
-/** How many letters are missing, added, wrong, or swapped with their neighbour (the distance of Damerau and Levenshtein). */
+/** The Damerau–Levenshtein distance: the number of insertions, deletions, substitutions and adjacent transpositions. */
 function editDistance(a: string, b: string): number {
   let before: readonly number[] = [];
   let row: readonly number[] = Array.from({ length: b.length + 1 }, (_, index) => index);

@@ -77,7 +77,7 @@ function sizeOf(items: unknown): number | undefined {
   return items instanceof Set || items instanceof Map ? items.size : undefined;
 }
 
-/** The shortest time between two updates of the shown bars, in milliseconds. */
+/** The minimum interval between updates of the displayed bars, in milliseconds. */
 const updateIntervalMs = 100;
 
 interface Bar {
@@ -89,13 +89,13 @@ interface Line {
   readonly label: string;
   readonly total: number | undefined;
   readonly start: number;
-  /** When it ended, or when its state was last read. */
+  /** When the bar ended, or when its state was last read. */
   now: number;
   count: number;
   phase: BarPhase;
 }
 
-/** The bars of one cell that run at the same time; one output shows them, one line each. */
+/** The concurrent bars of one cell, which are shown in a single output, one per line. */
 interface Group {
   readonly id: string;
   readonly cellId: number;
@@ -106,7 +106,7 @@ interface Group {
 
 export class ProgressBars {
   readonly #show: (shown: ShownBars) => void;
-  /** By cell id; only those with a running bar. */
+  /** The groups that have a running bar, by cell id. */
   readonly #groups = new Map<number, Group>();
   /** Bars of loops that were left by `break` or by an exception in this turn of the event loop. */
   readonly #justStopped = new Map<Line, Group>();
@@ -129,7 +129,7 @@ export class ProgressBars {
     };
   }
 
-  /** A loop that V8 has terminated, or that waits forever, cannot end its own bar. */
+  /** Ends a cell's bars, since a loop that V8 has terminated, or that waits forever, cannot end its own. */
   interruptCell(cellId: number): void {
     const group = this.#groups.get(cellId);
     for (const line of group?.lines ?? []) {
@@ -137,7 +137,9 @@ export class ProgressBars {
     }
   }
 
-  /** If a cell fails in the same turn in which a loop was left, its exception left the loop. */
+  /**
+   * If a cell fails in the same event loop turn in which a loop was left, we assume that the exception ended the loop.
+   */
   failCell(cellId: number): void {
     for (const [line, group] of this.#justStopped) {
       if (group.cellId !== cellId) continue;
@@ -146,7 +148,10 @@ export class ProgressBars {
     }
   }
 
-  /** Replaces a finished bar if there is one, so that an inner loop needs one line and not hundreds. */
+  /**
+   * Adds a bar to the cell's group. It replaces a finished bar if there is one, so that an inner loop takes one line
+   * rather than hundreds.
+   */
   #join(line: Line): Group {
     const cellId = currentCell();
     const group = this.#groups.get(cellId) ?? newGroup(cellId);
@@ -201,7 +206,7 @@ function stateOf(line: Line): BarState {
   return { label, count, elapsedMs: line.now - start, phase, ...(total === undefined ? {} : { total }) };
 }
 
-/** For `%%time`. Returns a function that tells the time since this call, in IPython's format. */
+/** Implements `%%time`. Returns a function that formats the time elapsed since this call, as IPython does. */
 export function startStopwatch(): () => string {
   const [start, cpu] = [performance.now(), process.cpuUsage()];
   return () => {

@@ -1,7 +1,7 @@
 /** The messages between the kernel and the thread that runs the cells. */
 
 export interface CellId {
-  /** Unique in a kernel; grows within a shell. */
+  /** Unique within a kernel, and increasing within a shell. */
   readonly id: number;
   /** The shell's number, less than `shellCount`; 0 is the main shell. */
   readonly shell: number;
@@ -18,15 +18,15 @@ export interface Cell extends CellId {
   readonly endsInExpression: boolean;
   /** Whether to print how long the cell took. */
   readonly isTimed?: boolean;
-  /** Instead of code, it runs the cleanups that the stopped cell of its shell has left. */
+  /** Set to run, instead of `code`, the pending cleanups of the shell's interrupted cell. */
   readonly isCleanup?: true;
-  /** If something of this is missing, the cell does not run. */
+  /** The cell does not run if any of these is missing. */
   readonly needs?: Needs;
   /** Expressions to evaluate after the cell has succeeded, by name. */
   readonly expressions: Readonly<Record<string, Cell>>;
 }
 
-/** What must be there before a cell runs, since the cell would certainly fail without it. Positions are in the compiled code. */
+/** The names and modules without which a cell would certainly fail. Positions refer to the compiled code. */
 export interface Needs {
   /** Names that the cell uses without declaring them. */
   readonly names: readonly (Position & { readonly name: string })[];
@@ -35,7 +35,7 @@ export interface Needs {
 
 interface NeededModule extends Position {
   readonly specifier: string;
-  /** Whether only other imports stand before it. Then its own failure comes before anything has run. */
+  /** Whether only other imports precede it, in which case the import fails by itself before any code has run. */
   readonly isFirst: boolean;
 }
 
@@ -47,7 +47,7 @@ export interface Position {
 
 export type ToWorker =
   | { readonly kind: "run"; readonly cell: Cell }
-  /** An event of a comm from the page. Its handler runs as a cell of its own. */
+  /** A comm message from a frontend. Its handler runs under a cell id of its own. */
   | { readonly kind: "comm"; readonly cellId: number; readonly event: CommEvent };
 
 export type StreamName = "stdout" | "stderr";
@@ -63,7 +63,7 @@ export type FromWorker =
   /** Clears the cell's output; with `wait`, only when the next output arrives. */
   | { readonly kind: "clear"; readonly cellId: number; readonly wait: boolean }
   | ({ readonly kind: "bars" } & ShownBars)
-  /** Asks the user; the cell waits until the guard delivers the answer with this id. */
+  /** Requests input from the user. The cell blocks until the guard delivers the reply with this id. */
   | {
       readonly kind: "question";
       readonly cellId: number;
@@ -71,17 +71,17 @@ export type FromWorker =
       readonly prompt: string;
       readonly isPassword: boolean;
     }
-  /** Registers a target for which the page may open comms. */
+  /** Registers a target for which frontends may open comms. */
   | { readonly kind: "comm-target"; readonly target: string }
   | { readonly kind: "comm"; readonly cellId: number; readonly event: CommEvent }
   | { readonly kind: "done"; readonly cellId: number; readonly outcome: Outcome }
-  /** No code of these cells can run again, so that nothing will refer to them. */
+  /** No code of these cells can run again, so no later message will refer to them. */
   | { readonly kind: "finalized"; readonly cellIds: readonly number[] }
   /** The code has called process.exit(). */
   | { readonly kind: "exit"; readonly code: number };
 
 export type Outcome =
-  /** Without `value` if the cell has no result. */
+  /** `value` is absent if the cell has no result. */
   | {
       readonly kind: "ok";
       readonly value?: MimeBundle;
@@ -90,9 +90,9 @@ export type Outcome =
   | {
       readonly kind: "error";
       readonly error: CellError;
-      /** Nothing of the cell has run. */
+      /** Set if the cell was rejected before any of it ran. */
       readonly isRefused?: true;
-      /** The cell was stopped before some `finally` or `using` of it had run. */
+      /** Set if the cell was interrupted with a `finally` block or `using` cleanup still pending. */
       readonly hasCleanups?: true;
     };
 
@@ -132,7 +132,7 @@ export type BarPhase =
   | "stopped"
   | "failed"
   | "interrupted"
-  /** The process ended, so the final count is unknown. */
+  /** The process exited, so the final count is unknown. */
   | "lost";
 
 /** The state of all progress bars that are shown together, sent after each change. */
@@ -146,8 +146,8 @@ export interface ShownBars {
 }
 
 /**
- * An event of a comm, a named connection between code in cells and code in the page. Either side may open
- * one.
+ * A message of a Jupyter comm, which is a named connection between a cell's code and frontend code. Either side may
+ * open one.
  */
 export type CommEvent = (
   | { readonly type: "comm_open"; readonly id: string; readonly target: string; readonly data: unknown }
@@ -159,16 +159,16 @@ export type CommEvent = (
   readonly buffers?: readonly string[];
 };
 
-/** The answer to a question to the user. */
+/** The reply to an input request. */
 export type Answer =
   | { readonly kind: "text"; readonly text: string }
   /** The user declined to answer. */
   | { readonly kind: "cancelled" }
-  /** The question could not be asked. */
+  /** The frontend could not be asked. */
   | { readonly kind: "refused"; readonly reason: string };
 
 export interface NumberedAnswer {
-  /** The id of the question. */
+  /** The id of the input request. */
   readonly id: number;
   readonly answer: Answer;
 }
@@ -187,7 +187,7 @@ export interface MapJson {
   readonly mappings: string;
 }
 
-/** The error of a cell that is all in one sentence. */
+/** Creates a cell error without a stack trace, optionally followed by lines of advice. */
 export function plainError(ename: string, evalue: string, ...advice: readonly string[]): CellError {
   return { ename, evalue, traceback: [`${ename}: ${evalue}`, ...advice] };
 }

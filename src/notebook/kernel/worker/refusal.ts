@@ -1,3 +1,7 @@
+/**
+ * Pre-flight checks that reject a cell before any of it runs if it would certainly fail on a missing name or module.
+ */
+
 import { existsSync } from "node:fs";
 import type { Session } from "node:inspector";
 import { isBuiltin } from "node:module";
@@ -10,23 +14,25 @@ import { similarTo } from "./missing-export.ts";
 import { scripts } from "./stack.ts";
 
 /**
- * Globals of browsers. Libraries such as jsdom-global define them when they are called, which may happen in the
- * cell itself.
+ * Browser globals are exempt from the check, since libraries such as jsdom-global may define them while the cell runs.
  */
 const browserGlobals =
   /^(?:window|document|self|location|history|screen|indexedDB|[A-Z][a-z]*Observer|Element|Node|Image|(?:CSS|DOM|HTML|SVG|XML)\w*|\w+AnimationFrame)$/;
 
-/** Globals of Deno, with what to use in their place. */
+/** Deno globals that this kernel lacks, with advice on what to use instead. */
 const substitutes = new Map([
   ["Worker", 'Import it from "node:worker_threads".'],
-  ["localStorage", 'Keep values in a file, or in DatabaseSync of "node:sqlite".'],
+  ["localStorage", 'Keep values in a file, or use DatabaseSync from "node:sqlite".'],
   ["sessionStorage", "Keep values in a Map."],
 ]);
 
-/** By name: why an import of an earlier cell has no value. That cell did not use it, so it could have been a type. */
+/**
+ * The error message for each name that an earlier cell imported but the module does not export. It was not reported
+ * then, because that cell did not use the name and it could have been a type.
+ */
 export const missingImports = new Map<string, string>();
 
-/** The error of a cell that would certainly fail, so that none of it needs to run. */
+/** Returns an error outcome if the cell would certainly fail, and otherwise undefined. */
 export function refusalOf(cell: Cell, session: Session): Outcome | undefined {
   if (!cell.needs) return undefined;
   const { names, modules } = cell.needs;
@@ -34,7 +40,7 @@ export function refusalOf(cell: Cell, session: Session): Outcome | undefined {
   return refusalForModule(cell, later) ?? refusalForName(cell, names, session);
 }
 
-/** The error of a cell that has failed because a module is missing: it says where the cell imports it. */
+/** If a cell failed because of a missing module, returns an error that points at the import. */
 export function missingModuleIn(cell: Cell, error: unknown): Outcome | undefined {
   const { code } = Object(error) as { readonly code?: unknown };
   return code === "ERR_MODULE_NOT_FOUND" ? refusalForModule(cell, cell.needs?.modules ?? []) : undefined;
@@ -55,7 +61,7 @@ function refusalForName(cell: Cell, names: Needs["names"], session: Session): Ou
   return refused(cell, need, "ReferenceError", `${need.name} is not defined${advice}`);
 }
 
-/** The first of these names that no script has given a value. They must not be properties of the global object. */
+/** The first of these names that no script has initialised. They must not be properties of the global object. */
 function firstUndefined(session: Session, names: Needs["names"]): Needs["names"][number] | undefined {
   const tries = names.map(({ name }, index) => `try { ${name} } catch { return ${index} }`);
   const expression = `(() => { ${tries.join(" ")} return -1 })()`;
@@ -79,7 +85,7 @@ function refusalForModule(cell: Cell, modules: Needs["modules"]): Outcome | unde
   return undefined;
 }
 
-/** Why a cell cannot import this; undefined if it seems to be there. */
+/** Why a specifier cannot be imported, or undefined if it appears to resolve. */
 function problemOf(specifier: string): string | undefined {
   const { meta } = Reflect.get(globalThis, kernelGlobal) as Pick<Imports, "meta">;
   try {
@@ -95,7 +101,7 @@ function problemOf(specifier: string): string | undefined {
 
 function refused(cell: Cell, need: Position, ename: string, evalue: string): Outcome {
   const { label, source, maps } = cell;
-  // The first map leads to the compiled code, in which the need was found.
+  // Skip the first source map, because the position refers to the compiled code from before the REPL rewrite.
   const position = scripts.positionIn({ label, source, maps: maps.slice(1) }, need);
   const place = `${label}:${position.line}:${position.column}`;
   const traceback = [

@@ -1,7 +1,7 @@
 /**
- * The resources that a cell or a block declares with `using` and `await using`, disposed of in reverse order.
+ * The resources that a cell or block declares with `using` and `await using`, disposed of in reverse order.
  *
- * This does the work of `AsyncDisposableStack`, which Safari lacks: the cells of a static site run in the browser.
+ * This replaces `AsyncDisposableStack`, because the cells of a static site run in the browser and Safari lacks it.
  */
 export class Resources {
   readonly #disposers: (() => unknown)[] = [];
@@ -31,7 +31,7 @@ export class Resources {
     return resource;
   }
 
-  /** Records an error for disposal to throw at its end. A later error wraps an earlier one in a SuppressedError. */
+  /** Records an error to throw when disposal ends. A later error wraps an earlier one in a SuppressedError. */
   fail(error: unknown): void {
     this.#failure = { error: this.#failure ? new SuppressedError(error, this.#failure.error) : error };
   }

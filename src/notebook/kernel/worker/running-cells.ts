@@ -1,15 +1,15 @@
 import type { CellId } from "./protocol.ts";
 
-/** The largest number of shells, including the main one. Each runs one cell at a time. */
+/** The maximum number of shells, including the main one. Each runs one cell at a time. */
 export const shellCount = 32;
 
 /**
- * Which cells are running, in memory shared by the cells' thread and its guard, so that only their code is
- * terminated.
+ * Records which cells are running, in memory shared between the cell thread and the guard, so that only the cells' own
+ * code is terminated.
  *
- * A termination that arrives while the thread runs the kernel's own code would leave that work unfinished.
- * So the guard marks a cell before it terminates it. When a marked cell ends, the thread first lets the
- * termination happen and then continues.
+ * A termination that arrived while the thread was running the kernel's code would leave that work half done. The guard
+ * therefore marks a cell atomically before terminating it, and when a marked cell ends, the cell thread absorbs the
+ * termination before it continues.
  */
 export class RunningCells {
   readonly buffer: SharedArrayBuffer;
@@ -55,7 +55,7 @@ export class RunningCells {
     return Math.abs(before) === id + 1;
   }
 
-  /** In the guard: whether a cell runs, or starts within this time. */
+  /** In the guard: whether a cell is running, or starts within `ms`. */
   async isRunningWithin(ms: number): Promise<boolean> {
     const before = Atomics.load(this.#words, latestStart);
     if (this.#isRunning) return true;
@@ -68,7 +68,7 @@ export class RunningCells {
     return Atomics.load(this.#words, latestStart) > cellId + 1;
   }
 
-  /** In the guard: whether the outcome of the cell has been reported, or is within this time. */
+  /** In the guard: waits up to `ms` for the cell's outcome to be reported, and returns whether it was. */
   async isReportedWithin({ id, shell }: CellId, ms: number): Promise<boolean> {
     return this.#reachesWithin(reported(shell), id + 1, ms);
   }
@@ -78,7 +78,7 @@ export class RunningCells {
     return Atomics.load(this.#words, answeredPing) >= serial;
   }
 
-  /** In the guard: whether the ping was answered, or is within this time. */
+  /** In the guard: waits up to `ms` for the ping to be answered, and returns whether it was. */
   async isAnsweredWithin(serial: number, ms: number): Promise<boolean> {
     return this.#reachesWithin(answeredPing, serial, ms);
   }
@@ -87,7 +87,7 @@ export class RunningCells {
     return this.#words.subarray(running(0), running(shellCount)).some((word) => word !== 0);
   }
 
-  /** For words that only grow. */
+  /** Waits up to `ms` for a monotonically increasing word to reach `value`. */
   async #reachesWithin(word: number, value: number, ms: number): Promise<boolean> {
     const deadline = performance.now() + ms;
     for (;;) {
@@ -99,17 +99,20 @@ export class RunningCells {
   }
 }
 
-/** The word of the cell that started last: n for cell n - 1. */
+/** The index of the word that holds the id of the most recently started cell, plus one. */
 const latestStart = 0;
-/** The word with the serial number of the last answered ping. */
+/** The index of the word that holds the serial number of the last answered ping. */
 const answeredPing = 1;
 
-/** A shell's first word. 0: no cell. n: cell n - 1. -n: cell n - 1, which is marked for termination. */
+/**
+ * The index of a shell's state word: 0 if idle, `id + 1` while a cell runs, and `-(id + 1)` once it is marked for
+ * termination.
+ */
 function running(shell: number): number {
   return 2 + shell;
 }
 
-/** A shell's second word. n: the last reported cell is n - 1. Cell ids only grow. */
+/** The index of the word that holds the id of the shell's last reported cell, plus one. It only increases. */
 function reported(shell: number): number {
   return 2 + shellCount + shell;
 }

@@ -21,7 +21,7 @@ class KnownScripts {
   /** Parsed only when an error needs them. */
   readonly #parsed = new WeakMap<MapJson, SourceMap>();
 
-  /** @param name V8's name for the script: the URL of a module or of a cell, or the path of CommonJS. */
+  /** @param name V8's name for the script: the URL of an ES module or a cell, or the path of a CommonJS module. */
   remember(name: string, script: KnownScript): void {
     this.#scripts.set(name, script);
   }
@@ -34,12 +34,12 @@ class KnownScripts {
     return this.#scripts.get(name);
   }
 
-  /** The newest one, since silent executions can repeat a label. */
+  /** The newest script with this label, since silent executions can repeat a label. */
   newestOf(label: string): KnownScript | undefined {
     return [...this.#scripts.values()].findLast((script) => script.label === label);
   }
 
-  /** Whether some code seems to define a global with this name when it is called. */
+  /** Whether any known script looks as if it might define a global with this name. */
   mayDefine(name: string): boolean {
     return [...this.#scripts.values()].some(
       ({ source }) => /\b(?:globalThis|global|eval|vm)\b/.test(source) && source.includes(name),
@@ -64,9 +64,7 @@ class KnownScripts {
   }
 }
 
-/**
- * How far to look behind a position for the next mapped one: the length of the code that rewriting inserts.
- */
+/** How many columns to search past a position for the next mapping, which covers the code that rewriting inserts. */
 const lookAhead = 100;
 
 /** The source position of the first mapping at or after a position in its line. */
@@ -106,7 +104,7 @@ function headline(error: Error): string {
   }
 }
 
-// A variable, so that the page's bundler does not take this for the address of an asset.
+// Go through a variable, so that the browser bundler does not mistake the URL below for an asset reference.
 const here = import.meta.url;
 const kernelFolder = new URL("../../", here).href;
 
@@ -117,7 +115,7 @@ function isKernelFrame(frame: string): boolean {
   );
 }
 
-/** A cell, the URL of an ES module or the path of a CommonJS module, with line and column. */
+/** Matches a location in a stack frame: a cell, an ES module URL or a CommonJS path, followed by line and column. */
 const place = /(cell:\d+|file:[^\s()]+?|(?<=\(|at (?:async )?)(?:\/|[A-Za-z]:\\)[^()]*?):(\d+):(\d+)/;
 
 /** `cell:7:3:12` becomes `In [4]:2:9`; the URL of a local file becomes its relative path. */
@@ -146,13 +144,16 @@ export function describeUncaught(thrown: unknown): string {
   return [...traceback.slice(0, -1), `Uncaught ${traceback.at(-1) ?? ""}\n`].join("\n");
 }
 
-/** The error message of a cell: the source lines around the failure, then the error with its stack. */
+/** Converts a thrown value to a cell error, whose traceback has a code frame followed by the error and its stack. */
 export function describeError(thrown: unknown): CellError {
   try {
     return isErrorLike(thrown) ? describe(thrown) : plainError("Thrown", inspect(thrown));
   } catch (error) {
-    // A getter of the value throws, or its custom inspect method.
-    return plainError("Thrown", `It cannot be shown, since its own code throws ${String(error)}.`);
+    // One of the value's getters, or its custom inspect method, has thrown.
+    return plainError(
+      "Thrown",
+      `The thrown value cannot be shown, because inspecting it throws ${String(error)}.`,
+    );
   }
 }
 
@@ -160,7 +161,7 @@ function describe(error: Error): CellError {
   const { message } = error;
   const ename = nameOf(error);
   const text = withoutBrackets(inspect(error, { depth: 4 }), [`${error.name}: ${message}`, error.name]);
-  // Read after `inspect`, which in Safari and Firefox gives the stack the format of V8.
+  // Read the stack after calling `inspect`, which in Safari and Firefox converts it to V8's format.
   const frame = frameOf(String(error.stack));
   return { ename, evalue: message, traceback: frame === undefined ? [text] : [frame, text] };
 }

@@ -8,7 +8,7 @@ import type * as globals from "../language/cell-globals.ts";
 import { currentCell } from "./current-cell.ts";
 import { sendToKernel } from "./kernel-link.ts";
 
-/** The guard puts the user's answers here. */
+/** The guard delivers the user's input here. */
 export const mailbox = new Mailbox();
 
 /** The frontend does not support input, or the cell is not running. */
@@ -16,7 +16,11 @@ export class InputNotSupportedError extends Error {
   override readonly name = "InputNotSupportedError";
 }
 
-/** Asks the user and blocks until there is an answer; null if the user declines. @throws InputNotSupportedError */
+/**
+ * Asks the user for input and blocks until it arrives. Returns null if the user cancels.
+ *
+ * @throws InputNotSupportedError
+ */
 function askUser(prompt: string, isPassword = false): string | null {
   const answer = mailbox.ask((id) =>
     sendToKernel({ kind: "question", cellId: currentCell(), id, prompt, isPassword }),
@@ -43,7 +47,7 @@ export function installStandardInput(isCellRunning: () => boolean): void {
     configurable: true,
     enumerable: true,
     get: () => {
-      // A stream is destroyed when a loop over it ends, so the next reader gets another one.
+      // Iterating over a stream destroys it, so the next reader gets a new one.
       if (stdin.destroyed || stdin.readableEnded) stdin = new StdinStream(isCellRunning);
       return stdin;
     },
@@ -64,7 +68,7 @@ function installReadline(isCellRunning: () => boolean): void {
     queueMicrotask(() => (rest.at(-1) as Callback)(text));
   };
   Object.defineProperty(askThen, promisify.custom, { value: askLater });
-  // Loaded here, since importing them above would delay the start of the kernel.
+  // Load these on demand, since a static import would slow down the kernel's startup.
   const [byCallback, byPromise] = (["node:readline", "node:readline/promises"] as const).map((name) =>
     process.getBuiltinModule(name),
   );
@@ -89,7 +93,7 @@ function installReadline(isCellRunning: () => boolean): void {
   }
 }
 
-/** Scripts read file descriptor 0 as a whole, or in chunks. */
+/** Patches the `fs` functions with which scripts read file descriptor 0, whole or in chunks. */
 function installFiles(): void {
   const { readFileSync, readSync } = fs;
   const isStdin = (file: unknown): boolean => file === 0 || file === "/dev/stdin";
@@ -129,7 +133,7 @@ class StdinStream extends Readable {
   readonly #isCellRunning: () => boolean;
   readonly #isWanted: () => boolean;
 
-  /** @param isWanted whether code waits for a line; by default, whether the stream has listeners. */
+  /** @param isWanted whether any code is waiting for a line. By default, whether the stream has listeners. */
   constructor(isCellRunning: () => boolean, isWanted?: () => boolean) {
     super({ highWaterMark: 0 });
     this.#isCellRunning = isCellRunning;
@@ -142,7 +146,7 @@ class StdinStream extends Readable {
 
   #askIfWanted(): void {
     if (this.destroyed) return;
-    // A later cell gets another stream.
+    // A later cell gets a new stream.
     if (!this.#isCellRunning()) this.destroy();
     else if (!this.#isWanted()) this._read();
     else {
@@ -158,8 +162,8 @@ class StdinStream extends Readable {
 let wasEmpty = false;
 
 /**
- * Waits for the next line of standard input; undefined at its end. It ends when the user declines to answer, or
- * after two empty lines, since many frontends have no way to decline.
+ * Waits for the next line of standard input, and returns undefined at the end of input. The input ends when the user
+ * cancels, or after two empty lines, since many frontends have no way to cancel.
  */
 function nextLine(): string | undefined {
   const text = askUser("");

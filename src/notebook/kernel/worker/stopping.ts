@@ -1,4 +1,4 @@
-// Ends what a stopped cell has left behind: its timers, its asynchronous functions and its cleanups.
+// Deals with what an interrupted cell leaves behind: its timers, its async functions and its pending cleanups.
 import { Session } from "node:inspector";
 import { syncBuiltinESMExports } from "node:module";
 import timers from "node:timers";
@@ -14,15 +14,15 @@ type Callback = (...args: readonly unknown[]) => unknown;
 type Scheduler = (callback: Callback, ...args: readonly unknown[]) => unknown;
 
 export interface TimerOptions {
-  /** Whether a termination of the cell is pending; its code must then not start anything else. */
+  /** Whether a termination of the cell is pending, in which case its callbacks must not run. */
   readonly isStopping: (scope: CellScope) => boolean;
   /** Called with the cell before each callback, and with undefined after it unless it was terminated. */
   readonly onCallback: (scope: CellScope | undefined) => void;
 }
 
 /**
- * Makes the callbacks that a cell schedules part of that cell, so that they do nothing after the cell was
- * stopped. A promise of node:timers/promises then never settles.
+ * Wraps the timer functions so that callbacks belong to the cell that scheduled them, and are skipped once that cell
+ * has been interrupted. Its promises from node:timers/promises then never settle.
  */
 export function installTimers({ isStopping, onCallback }: TimerOptions): void {
   /** @param isDead whether callbacks of the cell must be skipped. */
@@ -30,7 +30,7 @@ export function installTimers({ isStopping, onCallback }: TimerOptions): void {
     (schedule: Scheduler, isDead: (scope: CellScope) => boolean): Scheduler =>
     (callback, ...args) => {
       const scope = currentScope();
-      // Node reports a callback that is not a function.
+      // Leave it to Node to reject a callback that is not a function.
       if (!scope || typeof callback !== "function") return schedule(callback, ...args);
       const ofCell = function (this: unknown, ...given: readonly unknown[]): void {
         if (isDead(scope)) {
@@ -53,8 +53,8 @@ export function installTimers({ isStopping, onCallback }: TimerOptions): void {
     Reflect.set(timers, name, wrapped);
     Reflect.set(globalThis, name, wrapped);
   }
-  // Libraries share work between cells in ticks and microtasks, so these run unless a termination is
-  // pending.
+  // Libraries use ticks and microtasks for work that is shared between cells, so these are only skipped while a
+  // termination is pending.
   Reflect.set(process, "nextTick", wrap(Reflect.get(process, "nextTick") as Scheduler, isStopping));
   Reflect.set(globalThis, "queueMicrotask", wrap(queueMicrotask, isStopping));
   installPromises();
@@ -88,16 +88,16 @@ async function unlessStopped<T>(timer: Promise<T>): Promise<T> {
   }
 }
 
-/** Stops watching after this time without a promise from a stopped cell, in milliseconds. */
+/** The promise hook is removed after this many milliseconds without a promise from an interrupted cell. */
 const idleTimeoutMs = 10_000;
 
 /** How many stack frames to search for code of a cell. */
 const maxFrames = 50;
 
 /**
- * Ends the asynchronous functions of stopped cells: V8 terminates each one when it next creates a promise,
- * as every `await` does. Only code of cells and local modules is terminated, since libraries may share
- * resources, such as connections, between cells.
+ * Stops the async functions of interrupted cells, by having V8 terminate each one when it next creates a promise, as
+ * every `await` does. Only code in cells and local modules is terminated, since libraries may share resources such as
+ * connections between cells.
  */
 export class AsyncTerminator {
   readonly #session = new Session();
@@ -108,7 +108,7 @@ export class AsyncTerminator {
     this.#session.connect();
   }
 
-  /** Starts watching; stops when no stopped cell creates promises any more. */
+  /** Installs the promise hook, which removes itself once interrupted cells stop creating promises. */
   watch(): void {
     const stopWatching = (this.#stopWatching ??= promiseHooks.onInit(() => this.#onPromise()) as () => void);
     clearTimeout(this.#timer);
@@ -124,12 +124,12 @@ export class AsyncTerminator {
     this.#timer?.refresh();
     if (!getCallSites(maxFrames).some(({ scriptName }) => isUserScript(scriptName))) return;
     this.#session.post("Runtime.terminateExecution");
-    // V8 checks for terminations in each iteration of a loop.
+    // Spin until the termination takes effect. V8 checks for it in every iteration of a loop.
     for (;;);
   }
 }
 
-/** Scripts of cells have no name here; local modules have a file URL. */
+/** The scripts of cells have an empty name in call sites, and local modules have a file URL. */
 function isUserScript(scriptName: string): boolean {
   return scriptName === "" || (scriptName.startsWith("file:") && !isLibrary(scriptName));
 }
@@ -141,19 +141,20 @@ function isLibrary(scriptName: string): boolean {
 /** The whole layer, because the kernel also uses `notebook/files`. */
 const kernelFolder = new URL("../../", import.meta.url).href;
 
-/** Runs and removes the cleanups, the last one first. If one is stopped, the others stay in the list. */
+/** Runs and removes the cleanups, last first. If one is interrupted, the rest stay in the list. */
 export async function cleanUp(cleanups: Cleanup[]): Promise<Outcome> {
-  // A termination must not hit the code that has read the kernel's message.
+  // Yield first, so that a termination cannot hit the code that is still handling the kernel's message.
   await nextTurn();
   while (cleanups.length > 0 && currentScope()?.isStopped !== true) {
-    // A cleanup may wake stopped code, whose termination drops all pending microtasks. So this looks at its state.
+    // A cleanup may wake up interrupted code, whose termination drops all pending microtasks, including our own
+    // continuation. We therefore inspect the promise's state before awaiting it.
     const running = cleanups.pop()?.();
-    running?.catch((error: unknown) => reportError("A cleanup of the stopped cell failed.", error));
+    running?.catch((error: unknown) => reportError("A cleanup in the interrupted cell failed.", error));
     await nextTurn();
     if (inspect(running, { depth: 0 }).includes("<pending>")) await Promise.allSettled([running]);
   }
   return { kind: "ok", expressions: {} };
 }
 
-/** Needs no microtask until its time has come, unlike the function of node:timers/promises here. */
+/** Unlike our wrapper of node:timers/promises, this queues no microtask until the timer fires. */
 const nextTurn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));

@@ -1,4 +1,4 @@
-// Loaded by its path when a cell imports node:test.
+// Loaded lazily, when a cell imports node:test.
 import test, { type TestContext } from "node:test";
 import { types } from "node:util";
 import { kernel } from "./compatibility/kernel.ts";
@@ -10,8 +10,8 @@ type Runner = (...args: readonly unknown[]) => unknown;
 const runners = ["test", "it", "describe", "suite", "only", "skip", "todo"];
 
 /**
- * The module node:test with functions that print at once why a test fails. Node itself prints that when the process
- * ends, but the process of the cells does not end.
+ * A wrapper of node:test that prints each failure immediately. Node only prints the details when the process exits,
+ * which the cell process never does.
  */
 export const nodeTest: typeof test = reportingRunner(test as unknown as Runner) as unknown as typeof test;
 

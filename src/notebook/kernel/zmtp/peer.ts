@@ -3,23 +3,26 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { reassemble } from "../ipc.ts";
 
 /*
- * The frames of ZMTP 3.0, the protocol between two ZeroMQ sockets: https://rfc.zeromq.org/spec/23/
+ * ZMTP 3.0, the wire protocol between two ZeroMQ sockets: https://rfc.zeromq.org/spec/23/
  *
- * A frame has a byte of flags, its size in one byte or in eight, and a body. Frames with the flag `more` belong to the
- * same message as the next one.
+ * A frame consists of a flags byte, its size in one or eight bytes, and a body. The `more` flag means that the next
+ * frame belongs to the same message.
  */
 
 const flags = { more: 1, long: 2, command: 4 } as const;
 
 const greetingBytes = 64;
 
-/** What both sides send first. It chooses the mechanism NULL: a Jupyter kernel knows its clients by their signatures. */
+/**
+ * The greeting that both peers send first. It selects the NULL security mechanism, since Jupyter authenticates messages
+ * by their signatures.
+ */
 export const greeting: Buffer = Buffer.concat(
   [Buffer.from([0xff, 0, 0, 0, 0, 0, 0, 0, 0, 0x7f, 3, 0]), Buffer.from("NULL")],
   greetingBytes,
 );
 
-/** Whether these bytes, the first ones of a connection, may begin a greeting that fits ours. */
+/** Whether the first bytes of a connection are a prefix of a compatible greeting. */
 export function isGreeting(bytes: Buffer): boolean {
   return (
     bytes[0] === 0xff &&
@@ -29,7 +32,7 @@ export function isGreeting(bytes: Buffer): boolean {
   );
 }
 
-/** The pieces of a message, to be sent one after the other. */
+/** Encodes a multipart message as buffers to be written in order. */
 export function encodeMessage(frames: readonly Uint8Array[]): readonly Uint8Array[] {
   return frames.flatMap((body, index) => [
     headerOf(body, index === frames.length - 1 ? 0 : flags.more),
@@ -37,7 +40,7 @@ export function encodeMessage(frames: readonly Uint8Array[]): readonly Uint8Arra
   ]);
 }
 
-/** A command such as READY. */
+/** Encodes a command frame, such as READY. */
 function encodeCommand(name: string, data: Uint8Array): Buffer {
   const body = Buffer.concat([Buffer.from([name.length]), Buffer.from(name), data]);
   return Buffer.concat([headerOf(body, flags.command), body]);
@@ -82,7 +85,7 @@ export function readFrames(maxBytes: number, onFrame: (frame: Frame) => void): (
 
 export type SocketType = "ROUTER" | "XPUB" | "DEALER" | "SUB";
 
-/** Which sockets may talk to each other. */
+/** The socket types that each type may be connected to. */
 const partners: Readonly<Record<SocketType, readonly string[]>> = {
   ROUTER: ["REQ", "DEALER", "ROUTER"],
   XPUB: ["SUB", "XSUB"],
@@ -90,13 +93,15 @@ const partners: Readonly<Record<SocketType, readonly string[]>> = {
   SUB: ["PUB", "XPUB"],
 };
 
-/** How long a connection may take for its greeting, in milliseconds. */
+/** The timeout of the handshake, in milliseconds. */
 const handshakeTimeoutMs = 30_000;
-/** The longest string in V8, in bytes. A peer that sends more is disconnected. */
+/**
+ * The maximum size of a message, which is about that of V8's longest string. A peer that sends more is disconnected.
+ */
 const maxMessageBytes = 2 ** 29;
-/** How long messages that can wait are held back for others, in milliseconds. */
+/** How long a message that can wait is held back for batching, in milliseconds. */
 const holdMs = 5;
-/** How long a closed connection may take to send its last messages, in milliseconds. */
+/** How long a closing connection may take to send its last messages, in milliseconds (ZeroMQ's linger period). */
 const lingerMs = 500;
 
 export interface PeerListener {
@@ -105,7 +110,7 @@ export interface PeerListener {
   onClose(peer: Peer): void;
 }
 
-/** One connection between two sockets. */
+/** One ZMTP connection, which performs the handshake and frames messages. */
 export class Peer {
   readonly #socket: Socket;
   readonly #type: SocketType;
@@ -122,7 +127,7 @@ export class Peer {
   #isFlushing = false;
   #timer: NodeJS.Timeout | undefined;
 
-  /** @param ownId the name by which a router at the other end knows this one. */
+  /** @param ownId the routing identity to announce to a ROUTER at the other end. */
   constructor(socket: Socket, type: SocketType, listener: PeerListener, ownId = "") {
     this.#ownId = ownId;
     this.#socket = socket;
@@ -139,20 +144,20 @@ export class Peer {
     socket.write(greeting);
   }
 
-  /** The bytes that wait because the client has not read what came before. */
+  /** The number of bytes queued because the remote peer has not read earlier ones yet. */
   get unreadBytes(): number {
     return this.#socket.writableLength;
   }
 
-  /** The name that the client has given itself; may be empty. */
+  /** The routing identity that the remote peer announced, which may be empty. */
   get routingId(): Buffer {
     return this.#routingId;
   }
 
   /**
-   * Sends what belongs together in one piece, since each piece wakes the process at the other end.
+   * Batches messages into a single write, since every write wakes the process at the other end.
    *
-   * @param canWait whether these messages may wait a moment for others.
+   * @param canWait whether these messages may be delayed briefly so that others can join them.
    */
   send(pieces: readonly Uint8Array[], canWait = false): void {
     for (const piece of pieces) this.#unsent.push(piece);
@@ -162,11 +167,11 @@ export class Peer {
       return;
     }
     this.#isFlushing = true;
-    // Runs after all settled promises, and before the next turn of the event loop.
+    // Flush after pending promise callbacks, but before the next turn of the event loop.
     process.nextTick(() => this.#flush());
   }
 
-  /** Resolves when the last messages are sent, or cannot be sent soon. */
+  /** Resolves when the last messages have been sent, or the linger period has expired. */
   async close(): Promise<void> {
     this.#flush();
     const sent = new Promise<void>((resolve) => {
@@ -229,7 +234,7 @@ export class Peer {
     const data = body.subarray(start);
     const name = body.toString("latin1", 1, start);
     if (name === "READY") this.#onReady(propertiesOf(data));
-    // The first two bytes say how long the client waits.
+    // The first two bytes of a PING are its time to live, and the rest is the context to echo.
     else if (name === "PING") this.send([encodeCommand("PONG", data.subarray(2))]);
     else if (name === "ERROR") this.#socket.destroy();
   }
@@ -246,14 +251,18 @@ export class Peer {
   }
 }
 
-/** A name with its length in one byte, and a value with its length in four. */
+/** Encodes a metadata property: a name with a one-byte length, and a value with a four-byte length. */
 function property(name: string, value: string): Buffer {
   const size = Buffer.alloc(4);
   size.writeUInt32BE(Buffer.byteLength(value));
   return Buffer.concat([Buffer.from([name.length]), Buffer.from(name), size, Buffer.from(value)]);
 }
 
-/** @throws RangeError if they are cut off. */
+/**
+ * Parses the metadata of a READY command.
+ *
+ * @throws RangeError if it is truncated.
+ */
 function propertiesOf(data: Buffer): ReadonlyMap<string, Buffer> {
   const found = new Map<string, Buffer>();
   for (let at = 0; at < data.length;) {

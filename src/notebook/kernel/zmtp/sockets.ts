@@ -4,7 +4,7 @@ import { randomBytes } from "node:crypto";
 import { once } from "node:events";
 import { encodeMessage, Peer, type PeerListener, type SocketType } from "./peer.ts";
 
-/** Accepts the clients of one socket. */
+/** The base class of sockets that bind to an endpoint and accept connections. */
 abstract class Acceptor implements PeerListener {
   readonly #server: Server;
   readonly #peers = new Set<Peer>();
@@ -21,10 +21,10 @@ abstract class Acceptor implements PeerListener {
   abstract onMessage(peer: Peer, frames: readonly Buffer[]): void;
   abstract onClose(peer: Peer): void;
 
-  /** @throws the system's error if the address cannot be used. */
+  /** @throws the system's error if the endpoint cannot be bound. */
   async bind(address: string): Promise<void> {
     const place = placeOf(address);
-    // Left over by a kernel that was killed.
+    // Remove a stale Unix socket left by a kernel that was killed.
     if ("path" in place && lstatSync(place.path, { throwIfNoEntry: false })?.isSocket()) rmSync(place.path);
     this.#server.listen(place);
     await once(this.#server, "listening");
@@ -37,7 +37,7 @@ abstract class Acceptor implements PeerListener {
   }
 }
 
-/** @param address in ZeroMQ's form: `tcp://127.0.0.1:5555`, or `ipc://` and a path. */
+/** Parses a ZeroMQ endpoint: `tcp://127.0.0.1:5555`, or `ipc://` followed by a path. */
 function placeOf(address: string): { path: string } | { port: number; host?: string } {
   const [, transport, place = ""] = /^(\w+):\/\/(.*)$/.exec(address) ?? [];
   if (transport === "ipc") return { path: place };
@@ -46,23 +46,23 @@ function placeOf(address: string): { path: string } | { port: number; host?: str
   return { port: Number(place.slice(colon + 1)), ...(host !== "*" && { host }) };
 }
 
-/** Talks with many clients, and tells them apart by the first frame of each message. */
+/** A ZeroMQ ROUTER socket, on which the first frame of each message is the peer's routing identity. */
 export class Router extends Acceptor {
   readonly #onMessage: (frames: readonly Buffer[]) => void;
   readonly #peers = new Map<string, Peer>();
   readonly #ids = new Map<Peer, Buffer>();
 
-  /** @param onMessage called with the frames of a message; the first one names its sender. */
+  /** @param onMessage receives the frames of each message, starting with the sender's identity. */
   constructor(onMessage: (frames: readonly Buffer[]) => void) {
     super("ROUTER");
     this.#onMessage = onMessage;
   }
 
   onReady(peer: Peer): void {
-    // ZeroMQ's own names begin with zero, too.
+    // As in ZeroMQ, generated identities begin with a zero byte.
     const id = peer.routingId.length > 0 ? peer.routingId : Buffer.concat([zero, randomBytes(8)]);
     this.#ids.set(peer, id);
-    // A client that has lost its connection comes back under the same name.
+    // A client that reconnects with the same identity replaces its old connection.
     this.#peers.set(id.toString("latin1"), peer);
   }
 
@@ -76,7 +76,11 @@ export class Router extends Acceptor {
     if (this.#peers.get(id) === peer) this.#peers.delete(id);
   }
 
-  /** @returns false if the client that the first frame names is not connected. */
+  /**
+   * Sends a message to the peer whose identity is the first frame.
+   *
+   * @returns false if that peer is not connected.
+   */
   send([id, ...frames]: readonly Uint8Array[]): boolean {
     const peer = id && this.#peers.get(Buffer.from(id).toString("latin1"));
     peer?.send(encodeMessage(frames));
@@ -86,10 +90,10 @@ export class Router extends Acceptor {
 
 const zero = Buffer.from([0]);
 
-/** The most that is kept for a client that does not read, in bytes. */
+/** The high-water mark: how many bytes are queued for a subscriber before its messages are dropped. */
 const unreadLimit = 128 * 2 ** 20;
 
-/** Sends each message to the clients that have subscribed to the beginning of its first frame. */
+/** A ZeroMQ XPUB socket, which sends each message to the peers that subscribed to a prefix of its first frame. */
 export class Publisher extends Acceptor {
   readonly #onSubscribe: (topic: Buffer) => void;
   readonly #subscribers = new Map<Peer, Buffer[]>();
@@ -122,8 +126,9 @@ export class Publisher extends Acceptor {
   }
 
   /**
-   * @param canWait whether the message may wait a moment for others.
-   * @param notice if given, a client that is far behind misses the message, and gets this one for the first that it misses.
+   * @param canWait whether the message may be delayed briefly for batching.
+   * @param notice makes the message droppable. A subscriber above the high-water mark gets the notice once instead of
+   * the messages that it misses.
    */
   publish(frames: readonly Uint8Array[], canWait = false, notice?: () => readonly Uint8Array[]): void {
     const [topic = zero] = frames;
@@ -141,16 +146,16 @@ export class Publisher extends Acceptor {
   }
 }
 
-/** The first byte of what a subscriber sends; the topic follows. */
+/** The first byte of a subscription message, which is followed by the topic. */
 const subscribes = 1;
 const unsubscribes = 0;
 
-/** The time between two attempts to connect, in milliseconds. */
+/** The interval between connection attempts, in milliseconds. */
 const reconnectMs = 20;
 
 /**
- * A client's socket: a dealer, or a subscriber to all topics. As in ZeroMQ, the other end may come later, and may go and
- * come back. Messages wait for it meanwhile.
+ * A client's socket: a DEALER, or a SUB that subscribes to all topics. As in ZeroMQ, it reconnects automatically and
+ * queues messages while the other end is unavailable.
  */
 export class Connector {
   #socket: Socket | undefined;
@@ -176,7 +181,7 @@ export class Connector {
       const socket = connect(placeOf(address));
       this.#socket = socket;
       socket.on("connect", () => new Peer(socket, role.type, listener, "id" in role ? role.id : ""));
-      // Nobody listens yet, or any more: `close` follows.
+      // The `close` event follows any error, and schedules the next attempt.
       socket.on("error", () => undefined);
       socket.on("close", () => {
         if (this.#socket === socket) this.#timer = setTimeout(attempt, reconnectMs);
@@ -190,7 +195,7 @@ export class Connector {
     else this.#waiting.push(frames);
   }
 
-  /** Drops what is not sent. */
+  /** Closes the socket, dropping any unsent messages. */
   close(): void {
     clearTimeout(this.#timer);
     this.#socket?.destroy();

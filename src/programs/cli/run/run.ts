@@ -74,7 +74,7 @@ async function runJob(job: Job, context: RunContext): Promise<NotebookResult> {
     if (code === undefined) throw error;
     const { message } = error as Error;
     process.stderr.write(`paxoslab: ${message}\n`);
-    return { exitCode: code, summary: message.replace(/\. It printed last:[^]*/, ".") };
+    return { exitCode: code, summary: message.replace(/\. Its last output was:[^]*/, ".") };
   }
 }
 

@@ -55,6 +55,6 @@ it("is true for a whole sentence, or not at all", () => {
 
 it("is not in words that do not stand before the comment", () => {
   expect(disagreement("", 3)).toMatchInlineSnapshot(
-    `"are missing: the comment must follow them in the same line"`,
+    `"are missing: the comment must follow them on the same line"`,
   );
 });

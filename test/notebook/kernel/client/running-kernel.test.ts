@@ -11,7 +11,7 @@ it("on Windows a command that may be a batch file is told of as such", () => {
     `"spawn tslab ENOENT; argv in its kernel.json must begin with a program, such as node.exe, and not with a batch file"`,
   );
   expect(whyNotStarted(refused, "darwin")).toBe("spawn tslab ENOENT");
-  expect(whyNotStarted(new Error("it ended with exit code 4"), "win32")).toBe("it ended with exit code 4");
+  expect(whyNotStarted(new Error("it exited with code 4"), "win32")).toBe("it exited with code 4");
 });
 
 it("a kernel that stops reading because a request came too early is started once more", async () => {

@@ -100,7 +100,7 @@ it("a folder that cannot be written is told of once, and history goes on in memo
   history.begin(2, "b");
   expect(await inputs(history.tail(5))).toEqual(["1/1 a", "1/2 b"]);
   expect(problems).toHaveLength(1);
-  expect(problems[0]).toMatch(/^History is not kept beyond this session: E[A-Z]+: /);
+  expect(problems[0]).toMatch(/^The history cannot be saved beyond this session: E[A-Z]+: /);
 });
 
 it.each([

@@ -206,7 +206,7 @@ describe("JSX", () => {
 
   it("says how to switch it on", () => {
     expect(() => transpile("const x = <b>1</b>")).toThrowErrorMatchingInlineSnapshot(
-      `[SyntaxError: JSX is off here. Install react or preact, or choose one by "jsx" and "jsxImportSource" in tsconfig.json.]`,
+      `[SyntaxError: JSX is not enabled. Install react or preact, or set "jsx" and "jsxImportSource" in tsconfig.json.]`,
     );
   });
 });

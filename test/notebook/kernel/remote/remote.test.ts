@@ -126,8 +126,8 @@ describe("without a network", () => {
     });
     const packages = new RemotePackages(folder, { run, store: join(folder, "empty") });
     await expect(packages.install([packageIn("npm:left@1")])).rejects.toThrow(
-      `"npm:left@1" is not on this machine yet, and https://registry.example cannot be reached (ENOTFOUND). ` +
-        "Connect to the network and run the cell again; after that, it works without a network.",
+      `"npm:left@1" has not been downloaded yet, and https://registry.example cannot be reached (ENOTFOUND). ` +
+        "Connect to the network and run the cell again; after that, it works offline.",
     );
   });
 
@@ -162,7 +162,7 @@ describe("without a network", () => {
     await expect(modules.fetch([url])).resolves.toEqual([]);
     expect(modules.find(url)?.lang).toBe("ts");
     await expect(modules.fetch(["https://modules.example/b.ts"])).rejects.toThrowErrorMatchingInlineSnapshot(
-      `[ImportError: "https://modules.example/b.ts" is not on this machine yet, and modules.example cannot be reached (EAI_AGAIN). Connect to the network and run the cell again; after that, it works without a network.]`,
+      `[ImportError: "https://modules.example/b.ts" has not been downloaded yet, and modules.example cannot be reached (EAI_AGAIN). Connect to the network and run the cell again; after that, it works offline.]`,
     );
   });
 });

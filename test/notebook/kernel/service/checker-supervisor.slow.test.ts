@@ -23,7 +23,7 @@ it("a compiler that cannot be started is asked for three times, and each time it
     );
   }
   await expect(use()).rejects.toThrow(
-    new CheckerUnavailableError("There is no type checker; cells run unchecked."),
+    new CheckerUnavailableError("The type checker is unavailable, so cells run unchecked."),
   );
   expect(starts).toBe(3);
 });
@@ -42,10 +42,10 @@ it("one that ends while it is asked is an outage, and the next question finds an
     return session.request("workspace/symbol", { query: "" });
   });
   await expect(ended).rejects.toThrow(
-    new CheckerUnavailableError("The type checker has ended: it was ended by SIGKILL."),
+    new CheckerUnavailableError("The type checker has stopped: it was terminated by SIGKILL."),
   );
   expect(await keeper.use((session) => session !== first)).toBe(true);
-  expect(problems).toEqual(["The type checker has ended: it was ended by SIGKILL."]);
+  expect(problems).toEqual(["The type checker has stopped: it was terminated by SIGKILL."]);
   keeper.stop();
 });
 
@@ -62,7 +62,7 @@ it("one that sleeps has ended, and the next question starts another", async () =
   );
   const first = await keeper.use((session) => session);
   keeper.sleep();
-  expect(await first.whenExited).toBe("it was ended by SIGKILL");
+  expect(await first.whenExited).toBe("it was terminated by SIGKILL");
   expect(starts).toBe(1);
   expect(await keeper.use((session) => session !== first)).toBe(true);
   expect([starts, problems]).toEqual([2, []]);

@@ -82,6 +82,6 @@ describe("the end", () => {
   it("comes with input that is something else", async () => {
     input.write("Hello!\r\n\r\n");
     await new Promise(setImmediate);
-    expect(problems).toEqual([new Error("A message without a length.")]);
+    expect(problems).toEqual([new Error("A JSON-RPC message has no Content-Length header.")]);
   });
 });

@@ -45,7 +45,7 @@ it("%%time and %types stand at the top, in any order; what follows stays where i
 
 it("says which there are to whoever wants another", () => {
   expect(() => readMagics("%matplotlib inline")).toThrow(
-    new MagicError(`This kernel knows %types, %%time, %npm and !command, not "%matplotlib inline".`),
+    new MagicError(`Unknown magic "%matplotlib inline". This kernel supports %types, %%time, %npm and !command.`),
   );
 });
 

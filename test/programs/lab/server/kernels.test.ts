@@ -101,7 +101,7 @@ test("where a stop would end the kernel, the page gets a sentence and the kernel
   };
   await expect(new SharedKernel("paxoslab", kernel as Kernel).interrupt()).rejects.toMatchObject({
     statusCode: 501,
-    message: expect.stringContaining("restart it, and its variables are lost"),
+    message: expect.stringContaining("Restart it instead, which clears its variables"),
   });
 });
 

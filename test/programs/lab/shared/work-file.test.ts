@@ -116,7 +116,7 @@ it("names the texts that cannot be used, and takes the others", () => {
     [
       "../se�cret.ipynb is no file of a learner's work.",
       "02.ipynb is empty, so it is not a notebook.",
-      "03.ipynb is JSON but not a Jupyter notebook: it has no number "nbformat".",
+      "03.ipynb is JSON but not a Jupyter notebook: it has no numeric "nbformat" field.",
       "progress.json is no record of progress.",
     ]
   `);
@@ -136,7 +136,7 @@ const notebookWith = (fields: string): string => `{"nbformat": 4, "cells": [], $
 const cell = '{"cell_type": "raw", "source": "", "metadata": {}}';
 
 it.each([
-  ["lessons/a.ipynb", notebookWith(`"a": ${"[".repeat(5_000)}${"]".repeat(5_000)}`), "nested more than 500"],
+  ["lessons/a.ipynb", notebookWith(`"a": ${"[".repeat(5_000)}${"]".repeat(5_000)}`), "500 levels of nesting"],
   ["lessons/b.ipynb", notebookWith(`"cells": [${Array(10_001).fill(cell).join()}]`), "it has 10,001 cells"],
   ["exercises/quorum/quorum.ts", " ".repeat(2 ** 24 + 1), "the limit for a text file is 16 MB"],
   ["progress.json", progress(1, null).replace(/"hints":\d+/, '"hints":1e9'), "no record of progress"],

@@ -5,8 +5,8 @@ import type * as templates from "../display/templates.ts";
 import { type CommEvent, kernelGlobal } from "../protocol.ts";
 
 /**
- * What the stand-ins for other kernels need of this one. They are loaded later than the kernel, and would get modules
- * of their own by importing these parts.
+ * The parts of the kernel that the Deno and tslab shims use. The shims are loaded later, and would get separate module
+ * instances if they imported these parts directly.
  */
 export interface KernelParts {
   readonly display: Displays["display"];
@@ -16,12 +16,15 @@ export interface KernelParts {
   readonly describeError: typeof describeError;
 }
 
-/** A cell may declare a `display` of its own, so the stand-ins do not use the global one. */
+/** Reads the kernel's internal global, because a cell may have shadowed globals such as `display`. */
 export function kernel(): KernelParts {
   return Reflect.get(globalThis, kernelGlobal) as KernelParts;
 }
 
-/** Lets Node use the method by which a value prints itself in Deno. Only for cells that name it: it affects all objects. */
+/**
+ * Makes Node's `inspect` honour `Deno.customInspect`. This affects all objects, so it is only installed once a cell
+ * mentions the symbol.
+ */
 export function installCustomInspect(): void {
   // oxlint-disable-next-line no-extend-native -- Node looks for its own symbol only.
   Object.defineProperty(Object.prototype, inspect.custom, {

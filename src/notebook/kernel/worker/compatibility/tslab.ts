@@ -1,8 +1,8 @@
-// The module "tslab" of cells: the display functions of the kernel of that name, which show here what they show there.
+// A shim for the "tslab" module, so that notebooks written for the tslab kernel display the same outputs here.
 import { randomUUID } from "node:crypto";
 import { kernel } from "./kernel.ts";
 
-/** Shows text and bytes of a given type. */
+/** Displays text or bytes with a given MIME type. */
 export interface Display {
   javascript(source: string): void;
   html(source: string): void;
@@ -14,16 +14,16 @@ export interface Display {
   gif(bytes: Uint8Array): void;
   pdf(bytes: Uint8Array): void;
   text(text: string): void;
-  /** Shows data of any MIME type. */
+  /** Displays data of any MIME type. */
   raw(mimeType: string, data: string | Uint8Array): void;
 }
 
-/** Each call shows something more. */
+/** Each call adds a new output. */
 export const display: Display = displayOf((mimeType, data) => {
   kernel().display({ [mimeType]: data }, { raw: true });
 });
 
-/** Each call replaces what the one before has shown. */
+/** Creates a display on which each call replaces the previous output. */
 export function newDisplay(): Display {
   const id = randomUUID();
   let isShown = false;
@@ -33,13 +33,13 @@ export function newDisplay(): Display {
   });
 }
 
-/** `tslab` is the version whose functions this module has. */
+/** `tslab` is the version whose API this module implements. */
 export const versions = { tslab: "1.0.22", typescript: "7", node: process.version } as const;
 
 function displayOf(raw: Display["raw"]): Display {
   return {
     raw,
-    // Pages run this type, and not text/javascript.
+    // Frontends run application/javascript, but not text/javascript.
     javascript: (source) => raw("application/javascript", source),
     html: (source) => raw("text/html", source),
     markdown: (source) => raw("text/markdown", source),

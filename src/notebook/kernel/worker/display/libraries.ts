@@ -1,6 +1,6 @@
 /**
- * Draws with the libraries that the notebook's project has installed, for pages that lack them. The kernel loads this
- * file with the first chart.
+ * Renders charts and JSX in the kernel with the libraries that the notebook's project has installed, so that they also
+ * show in frontends that lack those libraries. Loaded lazily, with the first chart.
  */
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { licenceComment } from "../../../files/licences.ts";
 import { folderOfPackage, installCommand } from "../../project/packages.ts";
-import { escapeHtml } from "../../../../text/index.ts";
+import { escapeHtml, formatList } from "../../../../text/index.ts";
 import { imageHtml, jsonForScript, svgForms } from "./markup.ts";
 import { drawPlotly, tracesBeyondCartesian, type Plotly, type PlotlyFigure } from "./plotly.ts";
 import type { Representations } from "./properties.ts";
@@ -37,12 +37,12 @@ interface Modules {
 
 type PlotlyWindow = typeof globalThis & { readonly Plotly: Plotly };
 
-/** The picture of a figure, or why it has none. */
+/** A static image of a figure, or the reason why there is none. */
 type Still = { readonly svg: string } | { readonly reason: string };
 
 type Plotter = (this: unknown, options?: object) => unknown;
 
-/** Packages with all of plotly.js, and their files. */
+/** The packages that contain the full build of plotly.js, with the path of its bundle. */
 const fullPlotly = [
   ["plotly.js-dist-min", "plotly.min.js"],
   ["plotly.js", "dist/plotly.min.js"],
@@ -52,34 +52,34 @@ const fullPlotly = [
 /** The traces that Plotly draws without a canvas, which jsdom lacks. */
 const drawnAsSvg = /^(?:bar|box|histogram|pie|scatter|scatterternary|violin)$/;
 
-/** A picture of a Plotly figure takes a fifth of a second: animations and large figures do without. */
+/** A static image of a Plotly figure takes a fifth of a second, so animations and large figures get none. */
 const pictureLimits = { perCell: 10, characters: 200_000 } as const;
 
 export class Libraries {
   readonly #folder: string;
   readonly #import: (specifier: string) => Promise<unknown>;
-  /** Each build of plotly.js by its file, compressed. */
+  /** The gzipped, base64-encoded builds of plotly.js, by file. */
   readonly #packed = new Map<string, string>();
   #plotlyFigures = { cell: -1, count: 0 };
   #plotlyWindow: PlotlyWindow | undefined;
   #document: Document | undefined;
 
-  /** @param importModule imports as a cell does. */
+  /** @param importModule imports a module as a cell would. */
   constructor(folder: string, importModule: (specifier: string) => Promise<unknown>) {
     this.#folder = folder;
     this.#import = importModule;
   }
 
-  /** A picture of a specification, or else a text that says why there is none. */
+  /** Renders a Vega or Vega-Lite specification to SVG, or else returns a message that says why it cannot. */
   async vega(specification: unknown, isLite: boolean): Promise<Representations> {
     const missing = (isLite ? ["vega", "vega-lite"] : ["vega"]).filter((name) => !this.#has(name));
     if (missing.length > 0)
-      return { "text/plain": this.#advice("To show this chart in every page", missing) };
+      return { "text/plain": this.#advice("To show this chart in any frontend", missing) };
     const failure = (why = ""): Representations => ({ "text/plain": `Vega cannot draw this chart: ${why}` });
     try {
       const vega = await this.#load("vega");
       const spec = isLite ? (await this.#load("vega-lite")).compile(specification).spec : specification;
-      // Vega only logs what goes wrong, and draws an empty chart.
+      // Vega does not throw on errors: it logs them and draws an empty chart.
       const problems: string[] = [];
       const logger = vega.logger(vega.Warn, undefined, (_, level, parts) => {
         const text = parts.join(" ");
@@ -93,12 +93,12 @@ export class Libraries {
     }
   }
 
-  /** HTML that draws a figure without a network, and a picture for pages that run no scripts. */
+  /** Returns HTML that draws a figure offline, with a static image for frontends that do not run scripts. */
   async plotly(figure: PlotlyFigure, cell: number): Promise<Representations> {
     const beyond = tracesBeyondCartesian(figure);
     const file = beyond.length === 0 ? (this.#cartesianPlotly() ?? this.#fullPlotly()) : this.#fullPlotly();
     if (file === undefined) {
-      const purpose = `To show ${beyond.join(" and ") || "this chart"} in every page`;
+      const purpose = `To show ${formatList(beyond) || "this chart"} in any frontend`;
       return { "text/plain": this.#advice(purpose, ["plotly.js-dist-min"]) };
     }
     const count = this.#plotlyFigures.cell === cell ? this.#plotlyFigures.count + 1 : 1;
@@ -108,8 +108,10 @@ export class Libraries {
     const fallback =
       "svg" in still
         ? imageHtml(still.svg)
-        : escapeHtml(`A chart for pages that run scripts. It has no picture: ${still.reason}`);
-    // The outputs of a cell come and go together, so one of them carries the library for all.
+        : escapeHtml(
+            `This chart needs a frontend that runs scripts. It has no static image: ${still.reason}`,
+          );
+    // A cell's outputs are always cleared together, so only the first figure needs to embed the library.
     const library = count === 1 || beyond.length > 0 ? this.#pack(file) : "";
     const call = `(${drawPlotly.toString()})(${json}, "${library}", ${beyond.length > 0})`;
     return {
@@ -118,7 +120,7 @@ export class Libraries {
     };
   }
 
-  /** The HTML of an element of react or preact. */
+  /** Renders a React or Preact element to HTML. */
   async jsx(element: object, library: "react" | "preact"): Promise<Representations> {
     const renderer = library === "react" ? "react-dom" : "preact-render-to-string";
     if (!this.#has(renderer)) return { "text/plain": this.#advice("To show this element", [renderer]) };
@@ -134,8 +136,8 @@ export class Libraries {
   }
 
   /**
-   * Observable Plot or D3 with a document to draw in. They look for a global one, which would make other libraries
-   * take the kernel for a browser.
+   * Binds Observable Plot or D3 to a DOM document. They normally use the global `document`, but defining that would
+   * make other libraries mistake the kernel for a browser.
    */
   withDocument(module: object): object {
     const { Mark, plot, legend, create, creator, select } = module as Readonly<
@@ -168,11 +170,15 @@ export class Libraries {
     throw new Error(this.#advice(`To give ${library} a document to draw in`, ["jsdom"]));
   }
 
-  /** The reasons that jsdom would not mend come first. @param count the figure's number in its cell. */
+  /**
+   * Checks for jsdom last, so that we only suggest installing it if that would help.
+   *
+   * @param count the figure's number within its cell.
+   */
   async #plotlyPicture(file: string, json: string, figure: PlotlyFigure, count: number): Promise<Still> {
     const { perCell, characters } = pictureLimits;
     const other = figure.data?.find(({ type = "scatter" }) => !drawnAsSvg.test(type));
-    if (other) return { reason: `only a browser can draw traces of the type ${other.type}.` };
+    if (other) return { reason: `only a browser can draw traces of type ${other.type}.` };
     if (json.length > characters) return { reason: `it has more than ${characters / 1_000} kB of data.` };
     if (count > perCell) return { reason: `only the first ${perCell} figures of a cell get one.` };
     if (!this.#has("jsdom"))
@@ -200,7 +206,7 @@ export class Libraries {
     }
     const window = this.#plotlyWindow;
     const { width = 700, height = 450 } = layout;
-    // Plotly knows only the arrays and objects of its own window.
+    // Plotly only recognises arrays and objects created in its own window.
     return window.Plotly.toImage(window.JSON.parse(json), {
       format: "svg",
       imageDataOnly: true,
@@ -245,7 +251,7 @@ export class Libraries {
   }
 }
 
-/** jsdom lays nothing out, and Plotly asks how large its texts are. */
+/** Estimates the size of a text element, which Plotly needs to measure but jsdom does not lay out. */
 function estimatedBox(this: SVGElement): DOMRect {
   const text = this.matches("text") ? this : this.querySelector("text");
   const size = Number.parseFloat(text?.style.fontSize ?? "") || 12;

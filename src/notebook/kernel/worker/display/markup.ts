@@ -14,28 +14,28 @@ export function beginsAsSvg(text: string): boolean {
 
 const isSvg = (text: string): boolean => beginsAsSvg(text) && /(?:<\/svg>|^[^>]*\/>)\s*$/i.test(text);
 
-/** SVG text, or an object with it in a property `svg`, as Mermaid returns it. */
+/** Recognises an SVG string, or an object with one in its `svg` property, as Mermaid returns. */
 export function drawingOf(value: unknown): Representations | undefined {
   const text = isInspectable(value) ? propertyValue(value, "svg") : value;
   return typeof text === "string" && isSvg(text) ? svgForms(standalone(text)) : undefined;
 }
 
 /**
- * nbconvert 6.5 empties SVG, but prefers Markdown to it. HTML would do, too, but JupyterLab prefers that to its own
- * live charts of Vega.
+ * Adds a Markdown form of an SVG, because nbconvert 6.5 strips SVG outputs but prefers Markdown to them. HTML would
+ * work too, but JupyterLab would then prefer it to its own interactive Vega charts.
  */
 export function svgForms(svg: string): Readonly<Record<string, string>> {
   return { "image/svg+xml": svg, "text/markdown": imageHtml(svg) };
 }
 
-/** An element of jsdom, linkedom or another DOM, recognised by `outerHTML`, or a selection of D3 with one. */
+/** Recognises a DOM element from jsdom, linkedom or similar by its `outerHTML`, or a D3 selection that holds one. */
 export function elementOf(value: unknown): Representations | undefined {
   if (!isInspectable(value)) return undefined;
   const node = hasProperty(value, "_groups") ? methodOf(value, "node") : undefined;
   if (node) return elementOf(Reflect.apply(node, value, []));
   const html: unknown = hasProperty(value, "outerHTML") ? Reflect.get(value, "outerHTML") : undefined;
   if (typeof html !== "string" || !/^\s*<[a-z!]/i.test(html)) return undefined;
-  // As text, the markup says more than the library's internal properties.
+  // For the plain text form, the markup is more informative than the library's internal properties.
   const isElement = Object.getPrototypeOf(value) !== Object.prototype;
   return {
     "text/html": /^\s*<(?:svg|figure)\b/i.test(html) ? withImages(html) : html,
@@ -44,7 +44,7 @@ export function elementOf(value: unknown): Representations | undefined {
   };
 }
 
-/** Code hosts, and Jupyter in notebooks that it does not trust, remove `<svg>` from HTML. They keep `<img>`. */
+/** Converts `<svg>` elements to `<img>`, because code hosts, and Jupyter in untrusted notebooks, strip the former. */
 function withImages(html: string): string {
   let [result, end, depth] = ["", 0, 0];
   for (const { 0: tag, index } of html.matchAll(/<svg\b(?:"[^"]*"|[^">])*>|<\/svg>/gi)) {
@@ -57,13 +57,15 @@ function withImages(html: string): string {
   return result + html.slice(end);
 }
 
-/** An image does not know the colours of the page, so its black lines get white paper. */
+/** An image cannot inherit the page's colours, so it gets a white background to keep black lines visible. */
 export function imageHtml(svg: string): string {
   const address = `data:image/svg+xml;base64,${Buffer.from(svg).toString("base64")}`;
   return `<img alt="A drawing" style="background-color: white; max-width: 100%; vertical-align: middle" src="${address}">`;
 }
 
-/** HTML allows `&nbsp;`, and `<` and `&` in attributes. An image with them stays empty. */
+/**
+ * Escapes what HTML allows but XML does not: `&nbsp;`, and `<` and `&` in attributes. Otherwise the image stays blank.
+ */
 function asXml(svg: string): string {
   return svg
     .replaceAll("&nbsp;", "&#160;")
@@ -71,7 +73,7 @@ function asXml(svg: string): string {
     .replaceAll(/<([\w:-]+(?:\s+[\w:-]+="[^"]*")+)/g, (_, tag: string) => `<${tag.replaceAll("<", "&lt;")}`);
 }
 
-/** JSON in which no `<` can end the script element around it. */
+/** Serialises JSON with `<` escaped, so that it cannot close the enclosing script element. */
 export const jsonForScript = (value: unknown): string => JSON.stringify(value).replaceAll("<", "\\u003c");
 
 function shortened(html: string): string {
@@ -85,7 +87,7 @@ export function linkOf(value: unknown): Representations | undefined {
   return { "text/html": `<a href="${address}">${address}</a>` };
 }
 
-/** Pages show SVG as an image, which needs the namespace declarations that HTML does not. */
+/** Adds the namespace declarations that SVG needs as a standalone image, but not inside HTML. */
 function standalone(svg: string): string {
   const root = /<svg(?=[\s/>])[^>]*/i.exec(svg)?.[0] ?? "";
   const missing = [

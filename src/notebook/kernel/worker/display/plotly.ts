@@ -1,4 +1,4 @@
-/** What the kernel, the lab's page and exported pages know about figures of Plotly. */
+/** Plotly support shared by the kernel, the lab's web UI and exported pages. */
 
 export const plotlyMime = "application/vnd.plotly.v1+json";
 
@@ -10,7 +10,7 @@ export interface PlotlyFigure {
 
 const words = (text: string): ReadonlySet<string> => new Set(text.split(/\s+/));
 
-/** The traces of plotly.js's cartesian build, which comes with `paxoslab`. */
+/** The trace types in the cartesian build of plotly.js, which ships with `paxoslab`. */
 const cartesian = words(`bar box contour heatmap histogram histogram2d histogram2dcontour image pie scatter
   scatterternary violin`);
 
@@ -20,7 +20,7 @@ export const traceTypes =
   ohlc parcats parcoords sankey scatter3d scattercarpet scattergeo scattergl scattermap scattermapbox scatterpolar
   scatterpolargl scattersmith splom streamtube sunburst surface table treemap volume waterfall`);
 
-/** The types of a figure's traces that only the full build can draw. The cartesian one would show empty axes. */
+/** The trace types in a figure that need the full build. The cartesian build would show empty axes for them. */
 export function tracesBeyondCartesian(figure: unknown): readonly string[] {
   const data = (figure as PlotlyFigure | null)?.data;
   const types = Array.isArray(data) ? data.map((trace: { type?: unknown } | null) => trace?.type) : [];
@@ -41,23 +41,24 @@ export function withTitleObjects<Json>(part: Json): Json {
   return Object.fromEntries(entries) as Json;
 }
 
-/** The part of plotly.js that draws. */
+/** The part of the plotly.js API that we use. */
 export interface Plotly {
   newPlot(place: Element, figure: unknown): Promise<unknown>;
   toImage(figure: unknown, options: object): Promise<string>;
 }
 
 /**
- * Runs in the page, where it is inserted as text, so it cannot use anything else in this file.
+ * Draws a figure in its output area. This function is serialised into the page, so it cannot refer to anything else in
+ * this file.
  *
- * @param packed plotly.js as gzip in base64; empty if an output above has it.
+ * @param packed plotly.js, gzipped and in base64, or empty if an earlier output embeds it.
  */
 export function drawPlotly(
   figure: PlotlyFigure & { readonly config?: object },
   packed: string,
   isFull: boolean,
 ): void {
-  // Notebook 6 runs a script away from its place, but one at a time and in order.
+  // Notebook 6 runs scripts outside their output area, but one at a time and in order.
   const place =
     document.currentScript?.closest(".paxoslab-chart") ??
     document.querySelector(".paxoslab-chart:has(script):not([data-live])");
@@ -77,10 +78,10 @@ export function drawPlotly(
   if (packed !== "") builds[name] ??= unpack();
   const draw = async (triesLeft: number): Promise<unknown> => {
     const plotly = await builds[name];
-    // JupyterLab may come to the outputs in another order.
+    // JupyterLab may render the outputs out of order, so wait for the one that has the library.
     if (!plotly) return triesLeft > 0 && setTimeout(() => void draw(triesLeft - 1), 200);
     place.replaceChildren();
-    // A responsive figure takes the size of its place.
+    // A responsive figure takes the size of its container.
     const { width, height = 450 } = figure.layout ?? {};
     place.setAttribute("style", `height: ${height}px; width: ${width ? `${width}px` : "100%"}`);
     return plotly.newPlot(place, { ...figure, config: { responsive: true, ...figure.config } });

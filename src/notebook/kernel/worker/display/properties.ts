@@ -1,6 +1,6 @@
 import { types } from "node:util";
 
-/** The value of an own or inherited property. Runs no code of the object: undefined for a getter. */
+/** Reads an own or inherited property without running any of the object's code. Returns undefined for a getter. */
 export function propertyValue(value: object, name: PropertyKey): unknown {
   return propertyOf(value, name)?.value;
 }
@@ -11,12 +11,12 @@ export function methodOf(value: object, name: PropertyKey): Function | undefined
   return typeof method === "function" ? method : undefined;
 }
 
-/** Whether there is such a property, also one with a getter. */
+/** Whether the property exists, as a value or a getter. */
 export function hasProperty(value: object, name: PropertyKey): boolean {
   return propertyOf(value, name) !== undefined;
 }
 
-/** Whether reading property descriptors runs no code of the value; a proxy could run a trap. */
+/** Whether this is an object whose property descriptors can be read without side effects, which rules out proxies. */
 export function isInspectable(value: unknown): value is object {
   return typeof value === "object" && value !== null && !types.isProxy(value);
 }
@@ -32,7 +32,7 @@ function propertyOf(value: object, name: PropertyKey): PropertyDescriptor | unde
 /** The representations of a value, by MIME type. */
 export type Representations = Readonly<Record<string, unknown>>;
 
-/** The method by which a value shows itself: see show.ts. */
+/** The symbol of the method with which a value provides its own MIME bundle (see show.ts). */
 export const displayMethod = Symbol.for("Jupyter.display");
 
 export function isDictionary(value: unknown): value is Representations {

@@ -16,7 +16,10 @@ export interface Rendering {
   readonly failure?: { readonly error: unknown };
 }
 
-/** Every known representation of the value. Returns a promise only if the value does. Never throws. */
+/**
+ * Renders a value in every known representation. Returns a promise only if some representation is asynchronous. Never
+ * throws.
+ */
 export function render(value: unknown): Rendering | Promise<Rendering> {
   try {
     const method = displayMethodOf(value);
@@ -33,14 +36,13 @@ export function render(value: unknown): Rendering | Promise<Rendering> {
 }
 
 /**
- * Like {@link render}, but shows what a promise resolves to if it settles soon and has more than a text
- * form.
+ * Like {@link render}, but shows the value of a promise if it resolves quickly to something with a rich representation.
  */
 export function renderSettled(value: unknown): Rendering | Promise<Rendering> {
   return types.isPromise(value) ? renderPromise(value) : render(value);
 }
 
-/** Like {@link renderSettled}, but a table has no limit of rows. */
+/** Like {@link renderSettled}, but without a row limit for tables. */
 export function renderAllRows(value: unknown): Rendering | Promise<Rendering> {
   const table = tableOf(value, { allRows: true });
   return table ? withText(value, table) : renderSettled(value);
@@ -63,9 +65,7 @@ function stateOf(promise: Promise<unknown>): string {
   return /^[^{]*\{\s*<(pending|rejected)>/.exec(text)?.[1] ?? "fulfilled";
 }
 
-/**
- * Some proxies return a function for every property, such as clients for remote calls; `in` excludes those.
- */
+/** Some proxies, such as RPC clients, return a function for every property. Testing with `in` rules those out. */
 function displayMethodOf(value: unknown): Function | undefined {
   if (!isDictionary(value) && typeof value !== "function") return undefined;
   if (types.isProxy(value) && !isIn(displayMethod, value)) return undefined;
@@ -107,7 +107,7 @@ function renderKnown(value: unknown): Rendering | Promise<Rendering> {
   return types.isPromise(forms) ? forms.then((found) => withText(value, found)) : withText(value, forms);
 }
 
-/** Always adds text, for pages that cannot show the other types. */
+/** Always adds text/plain, for frontends that cannot show the other types. */
 function withText(value: unknown, forms: Representations | undefined): Rendering {
   if (!forms) return { bundle: textOnly(value) };
   const plain = "text/plain" in forms ? {} : { "text/plain": describe(value) };
@@ -118,7 +118,7 @@ function textOnly(value: unknown): MimeBundle {
   return { data: { "text/plain": describe(value) }, metadata: {}, transient: {} };
 }
 
-/** Converts all parts to JSON. Throws if JSON cannot represent them, such as cycles. */
+/** Converts all parts to JSON. Throws on values that JSON cannot represent, such as cycles. */
 export function bundle(parts: Representations): MimeBundle {
   const { data, metadata = {}, transient = {} } = parts;
   return JSON.parse(JSON.stringify({ data, metadata, transient }, bytesAsBase64)) as MimeBundle;

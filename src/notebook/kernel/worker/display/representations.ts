@@ -19,8 +19,8 @@ function libraries(): Libraries | undefined {
 }
 
 /**
- * A Vega or Vega-Lite specification, recognised by its `$schema`, or a chart that makes one, as those of vega-lite-api
- * do. Each major version has its own MIME type.
+ * Recognises a Vega or Vega-Lite specification by its `$schema`, or a chart with a `toSpec` method, as in
+ * vega-lite-api. Each major version has its own MIME type.
  */
 function vegaOf(value: unknown): Found {
   const toSpec = isInspectable(value) ? methodOf(value, "toSpec") : undefined;
@@ -33,18 +33,18 @@ function vegaOf(value: unknown): Found {
     [`application/vnd.${library.replace("-", "")}.v${version}+json`]: asJson(specification),
     "text/plain": describe(specification),
   };
-  // Vega writes into the data that it is given.
+  // Pass a copy, because Vega mutates its data.
   const drawn = libraries()?.vega(asJson(specification), library === "vega-lite");
   return drawn?.then((more) => ({ ...forms, ...more })) ?? forms;
 }
 
-/** An element of react or preact. */
+/** Recognises a React or Preact element. */
 function jsxOf(value: unknown): Found {
   if (!isInspectable(value) || !hasProperty(value, "props")) return undefined;
   const mark = propertyValue(value, "$$typeof");
   if (typeof mark === "symbol" && /^react\..*element$/.test(mark.description ?? ""))
     return libraries()?.jsx(value, "react");
-  // Preact marks its elements like this, so that no JSON can pass for one.
+  // Preact sets `constructor` to undefined, so that JSON cannot pass for an element.
   const isPreact =
     Object.hasOwn(value, "constructor") && !methodOf(value, "constructor") && hasProperty(value, "__v");
   return isPreact ? libraries()?.jsx(value, "preact") : undefined;
@@ -56,12 +56,12 @@ const traceData =
     " ",
   );
 
-/** A figure in the form of `Plotly.newPlot`: `{ data: [{ type: "bar", y: [1, 2] }], layout }`. */
+/** Recognises a figure in the form of `Plotly.newPlot`: `{ data: [{ type: "bar", y: [1, 2] }], layout }`. */
 function plotlyOf(value: unknown): Found {
   if (!isInspectable(value)) return undefined;
   const [data, layout] = [propertyValue(value, "data"), propertyValue(value, "layout")];
   if (!Array.isArray(data) || data.length === 0 || !data.every(isTrace)) return undefined;
-  // Other objects have a `data` property too.
+  // Many other objects have a `data` property, so also require a layout or a trace type.
   if (!isInspectable(layout) && !data.some((trace: object) => hasProperty(trace, "type"))) return undefined;
   const [config, frames] = [propertyValue(value, "config"), propertyValue(value, "frames")];
   const parts = { data, layout: isInspectable(layout) ? layout : {}, config, frames };
@@ -83,7 +83,7 @@ function isTrace(value: unknown): boolean {
   );
 }
 
-/** JSON has neither typed arrays nor big integers. */
+/** Converts a value to plain JSON, turning typed arrays into arrays and bigints into numbers. */
 function asJson(value: unknown): unknown {
   const text = JSON.stringify(value, (_, part: unknown) => {
     if (typeof part === "bigint") return Number(part);
@@ -105,8 +105,8 @@ const recognizers: readonly ((value: unknown) => Found)[] = [
 ];
 
 /**
- * Representations of values that are recognised by their properties, whatever library they come from. If a
- * value only resembles a known kind and throws, it is shown as text.
+ * Finds rich representations by duck typing, so that it does not matter which library a value comes from. A value that
+ * merely resembles a known type and makes its recogniser throw is shown as text.
  */
 export function representationsOf(value: unknown): Found {
   for (const recognise of recognizers) {
@@ -122,8 +122,8 @@ export function representationsOf(value: unknown): Found {
 }
 
 /**
- * The canvases of `canvas`, `@napi-rs/canvas` and `skia-canvas`, and images of `sharp`. They return bytes or
- * a data URL, or a promise of these.
+ * Recognises canvases from `canvas`, `@napi-rs/canvas` and `skia-canvas`, and `sharp` images. They export bytes or a
+ * data URL, possibly asynchronously.
  */
 function canvasOf(value: unknown): Found {
   if (!isInspectable(value) || ArrayBuffer.isView(value)) return undefined;
@@ -140,7 +140,7 @@ function pictureIn(drawn: unknown): Found {
   return pictureOf(base64 === undefined ? drawn : Buffer.from(base64, "base64"));
 }
 
-/** Larger images are not sent, since a notebook stores its outputs. In bytes. */
+/** The maximum size of an image in bytes, because a notebook stores its outputs. */
 const sizeLimit = 8 * 2 ** 20;
 
 /** Pixels in the form of `ImageData`: red, green, blue and alpha, one byte each, row by row. */
@@ -152,7 +152,7 @@ interface Pixels {
 
 const pngSignature = Buffer.from([0x89, 0x50, 0x4e, 0x47, 0x0d, 0x0a, 0x1a, 0x0a]);
 
-/** The first bytes of each file format; undefined matches any byte. */
+/** The magic numbers of the image formats. Undefined matches any byte. */
 const beginnings: readonly { readonly mime: string; readonly bytes: readonly (number | undefined)[] }[] = [
   { mime: "image/png", bytes: [...pngSignature] },
   { mime: "image/jpeg", bytes: [0xff, 0xd8, 0xff] },
@@ -163,7 +163,7 @@ const beginnings: readonly { readonly mime: string; readonly bytes: readonly (nu
   },
 ];
 
-/** The MIME bundle of an image: the bytes of an image file, a blob of them, or pixels. */
+/** Recognises an image: the bytes of an image file, a Blob of them, or raw pixels. */
 function pictureOf(value: unknown): Picture | Promise<Picture | undefined> | undefined {
   if (types.isProxy(value)) return undefined;
   if (value instanceof Blob) return value.size <= sizeLimit ? pictureInBlob(value) : undefined;

@@ -1,16 +1,16 @@
 /**
- * How values and libraries show more than text.
+ * Rich output. There are two ways to produce it.
  *
- * A value shows itself: it has a method `[Symbol.for("Jupyter.display")]()` that returns, or resolves to, a
- * MIME bundle such as `{ "text/html": "<b>4</b>", "text/plain": "4" }` (Deno's convention), or
- * `{ data: bundle, metadata }`. Bytes become base64. An empty bundle shows nothing.
+ * A value can have a method `[Symbol.for("Jupyter.display")]()` that returns, or resolves to, either a MIME bundle such
+ * as `{ "text/html": "<b>4</b>", "text/plain": "4" }` (Deno's convention) or `{ data: bundle, metadata }`. Bytes are
+ * encoded as base64, and an empty bundle displays nothing.
  *
- * A library shows something in the middle of a cell: it calls the global function found under
- * `Symbol.for("paxoslab.publish")`, which is there if and only if the code runs in this kernel:
+ * A library can also publish output while a cell runs, by calling the global function stored under
+ * `Symbol.for("paxoslab.publish")`, which exists only in this kernel:
  *
  *     type Publish = (
  *       bundle: { data: MimeBundle; metadata?: object; transient?: { display_id?: string } },
- *       options?: { update?: boolean },   // replace what was shown under transient.display_id
+ *       options?: { update?: boolean },   // replace the output with this transient.display_id
  *     ) => void;
  *
  *     const publish = globalThis[Symbol.for("paxoslab.publish")];
@@ -28,9 +28,9 @@ export interface DisplayOptions {
   readonly raw?: boolean;
   /** An id for the output, by which it can be updated. */
   readonly id?: string;
-  /** Replaces the output with this `id`, also one of another cell. */
+  /** Replaces the output with this `id`, even if it belongs to another cell. */
   readonly update?: boolean;
-  /** Stores all rows of a table in the notebook, also beyond 500,000 values or 5 MB. */
+  /** Stores all rows of a table in the notebook, even beyond 500,000 values or 5 MB. */
   readonly allRows?: boolean;
 }
 
@@ -47,16 +47,13 @@ interface DisplaySink {
   readonly fail: (error: unknown) => void;
 }
 
-/**
- * Displays values while a cell runs, in the order of the calls, also if some of them are rendered
- * asynchronously.
- */
+/** Implements `display`. Outputs appear in the order of the calls, even if some are rendered asynchronously. */
 export class Displays {
   readonly #sink: DisplaySink;
-  /** By cell: a promise of its last display that is not shown yet. */
+  /** For each cell, a promise that resolves when its last pending display has been emitted. */
   readonly #pending = new Map<number, Promise<void>>();
 
-  /** Also defines the global function for libraries. */
+  /** Also defines the global `publish` function for libraries. */
   constructor(sink: DisplaySink) {
     this.#sink = sink;
     const publish = (shown: unknown, options: { readonly update?: boolean } = {}): void => {

@@ -1,21 +1,21 @@
-/** Sorts, searches and pages the kernel's tables. The lab's page and exported pages import this file, too. */
+/** Adds sorting, searching and pagination to the kernel's tables. The lab's web UI and exported pages use it too. */
 import { jsonForScript } from "./markup.ts";
 
-/** The texts of a table's cells, without the numbers of the rows. */
+/** The text of a table's cells, without the row numbers. */
 export interface TableData {
   readonly rows: readonly (readonly string[])[];
   readonly isNumeric: readonly boolean[];
-  /** The number of all rows, of which `rows` may be the first. */
+  /** The total number of rows, of which `rows` may hold only the first. */
   readonly count: number;
-  /** Whether the other rows are left out to keep the notebook small. */
+  /** Whether the remaining rows were omitted to keep the notebook small. */
   readonly isAtLimit?: boolean;
 }
 
 const [before, between] = ['<div class="paxoslab-table">', '<script type="application/json">'];
 
-/** @param table the HTML of the first page, which is all that pages without scripts show. */
+/** @param table the HTML of the table's first page, which is all that a frontend without scripts shows. */
 export function withControls(table: string, data: TableData): string {
-  // Notebook 6 runs a script away from its place.
+  // Notebook 6 runs scripts outside their output area, so search for the tables that have no controls yet.
   const script = `for (const place of (document.currentScript?.getRootNode() ?? document).querySelectorAll(".paxoslab-table:has(script):not([data-live])")) {
     place.dataset.live = "";
     (${addTableControls.toString()})(place, JSON.parse(place.querySelector("script").textContent), ${addSorting.toString()});
@@ -23,7 +23,10 @@ export function withControls(table: string, data: TableData): string {
   return `${before}${table}${between}${jsonForScript(data)}</script><script>${script.replaceAll(/\n\s+/g, "\n")}</script></div>`;
 }
 
-/** Takes the result of {@link withControls} apart, for pages that run no script of a notebook. Null for other HTML. */
+/**
+ * Parses the result of {@link withControls}, for frontends that do not run a notebook's scripts. Returns null for other
+ * HTML.
+ */
 export function tableIn(html: string): { readonly table: string; readonly data: TableData } | null {
   const start = html.startsWith(before) ? html.indexOf(between) : -1;
   if (start === -1) return null;
@@ -35,12 +38,12 @@ export function tableIn(html: string): { readonly table: string; readonly data: 
       data.rows.every(Array.isArray) && Array.isArray(data.isNumeric) && Number.isInteger(data.count);
     return isTable ? { table: html.slice(before.length, start), data } : null;
   } catch {
-    // Somebody else's HTML, which is shown as such.
+    // The HTML only resembled one of our tables.
     return null;
   }
 }
 
-/** Runs in the page, where it may be inserted as text, so it can use only its arguments. */
+/** This function may be serialised into the page, so it can only use its arguments. */
 export function addTableControls(place: Element, data: TableData, sorting = addSorting): void {
   const { rows, count } = data;
   const table = place.querySelector("table");
@@ -76,10 +79,10 @@ export function addTableControls(place: Element, data: TableData, sorting = addS
     [back.disabled, forth.disabled] = [first === 0, first + pageSize >= found.length];
     for (const button of [back, forth]) button.style.opacity = button.disabled ? "0.4" : "1";
     const [low, high, all] = [first + 1, first + page.length, found.length].map(format);
-    const advice = data.isAtLimit ? "; display(table, { allRows: true }) has all" : "";
+    const advice = data.isAtLimit ? "; display(table, { allRows: true }) includes them all" : "";
     const cut =
       count > rows.length ? `, among the first ${format(rows.length)} of ${format(count)} rows${advice}` : "";
-    status.textContent = (page.length === 0 ? "No row has this" : `${low}–${high} of ${all}`) + cut;
+    status.textContent = (page.length === 0 ? "No matching rows" : `${low}–${high} of ${all}`) + cut;
   };
   const filter = (): void => {
     const words = search.value.toLowerCase().split(/\s+/).filter(Boolean);
@@ -92,9 +95,9 @@ export function addTableControls(place: Element, data: TableData, sorting = addS
     order = sorted;
     filter();
   });
-  // The eye is quicker than a search in so few rows.
+  // So few rows need no search box.
   if (rows.length <= 10) return;
-  // Keys in the field are no commands of the notebook.
+  // Keep the notebook from treating keys typed in the search box as shortcuts.
   search.setAttribute("data-lm-suppress-shortcuts", "true");
   search.addEventListener("keydown", (event) => event.stopPropagation());
   search.addEventListener("input", filter);
@@ -108,7 +111,9 @@ export function addTableControls(place: Element, data: TableData, sorting = addS
   show(0);
 }
 
-/** A click on a column's head sorts up, then down, then as before. Inserted as text, too. */
+/**
+ * Clicking a column header cycles through ascending, descending and the original order. Also serialised into the page.
+ */
 function addSorting(
   table: Element,
   { rows, isNumeric }: TableData,

@@ -1,5 +1,5 @@
 import { types } from "node:util";
-import { escapeHtml } from "../../../../text/index.ts";
+import { escapeHtml, pluralise } from "../../../../text/index.ts";
 import {
   hasProperty,
   isInspectable,
@@ -12,17 +12,17 @@ import {
 import { withControls } from "./table-controls.ts";
 import { describeBriefly } from "./text.ts";
 
-/** The rows of one page. Without scripts, the table then ends in "… n more rows". */
+/** The number of rows per page. Without scripts, the table ends in "… n more rows" after the first page. */
 const pageSize = 50;
-/** The rows behind the first page are stored in the notebook, so they have limits: about 5 MB in all. */
+/** Rows beyond the first page are stored in the notebook too, so they are limited to about 5 MB in total. */
 const usualLimits = { cells: 500_000, characters: 5_000_000 };
 const noLimits = { cells: Infinity, characters: Infinity };
 type Limits = typeof usualLimits;
-/** Only this many items are checked to be records. */
+/** How many items of an array are checked to decide whether it holds records. */
 const checkLimit = 1_000;
 /** The longest text of a table cell, in characters. */
 const textLimit = 200;
-/** A list with more columns, or with a smaller share of filled cells, is not shown as a table. */
+/** An array with more columns, or with a smaller fraction of filled cells, is not shown as a table. */
 const columnLimit = 30;
 const minFilled = 0.5;
 
@@ -31,7 +31,7 @@ type Row = Readonly<Record<string, unknown>>;
 /** The first rows of a table. */
 interface Table {
   readonly rows: readonly Row[];
-  /** The number of all rows. */
+  /** The total number of rows. */
   readonly count: number;
 }
 
@@ -40,7 +40,10 @@ interface Column {
   readonly isNumeric: boolean;
 }
 
-/** An array of records; a table of Apache Arrow or Arquero, whose own text form would be its inner fields. */
+/**
+ * Renders an array of records, or an Apache Arrow or Arquero table, as a table. The latter two also get a text form,
+ * since `inspect` would only show their internals.
+ */
 export function tableOf(value: unknown, { allRows = false } = {}): Representations | undefined {
   const limits = allRows ? noLimits : usualLimits;
   const records = ofRecords(value, limits);
@@ -107,7 +110,7 @@ function htmlOf({ rows, count }: Table, limits: Limits): string {
   }
   const table = firstPage(rows.slice(0, pageSize), count, columns);
   const isNumeric = columns.map((column) => column.isNumeric);
-  // An array may also end early because an item is no record.
+  // The rows may also end early because an item is not a record, which does not count as reaching the limit.
   const isAtLimit = texts.length < rows.length || rows.length >= rowLimit(columns.length, limits);
   return rows.length < 2 ? table : withControls(table, { rows: texts, isNumeric, count, isAtLimit });
 }
@@ -143,7 +146,7 @@ function isRecord(value: unknown): value is Row {
   return Object.keys(value).length > 0;
 }
 
-/** In order of first appearance. */
+/** The columns of these rows, in order of first appearance. */
 function columnsOf(rows: readonly Row[]): readonly Column[] {
   const names = new Set<string>();
   for (const row of rows) for (const name of Object.keys(row)) names.add(name);
@@ -164,7 +167,7 @@ function filledShare(rows: readonly Row[], columns: readonly Column[]): number {
   return filled / (rows.length * columns.length);
 }
 
-// Inline styles without colours survive pages that strip style sheets, and fit every theme.
+// Inline styles without colours survive frontends that strip style sheets, and suit every theme.
 function rowHead(index: number): string {
   return `<th scope="row" style="text-align: right; font-weight: normal; opacity: 0.6">${index}</th>`;
 }
@@ -198,10 +201,10 @@ function footOf(omitted: number, width: number): readonly string[] {
 }
 
 function moreRows(omitted: number): string {
-  return `… ${omitted.toLocaleString("en")} more ${omitted === 1 ? "row" : "rows"}`;
+  return `… ${omitted.toLocaleString("en")} more ${pluralise(omitted, "row")}`;
 }
 
-/** The largest number of rows, and the longest text of a cell. */
+/** The maximum number of rows and characters per cell in the plain text form. */
 const plainLimits = { rows: 20, text: 40 } as const;
 
 /** A table as text, for terminals and exported notebooks. */

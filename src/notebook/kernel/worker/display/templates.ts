@@ -25,16 +25,16 @@ class Displayable {
 export type Template = (strings: TemplateStringsArray, ...values: readonly unknown[]) => Displayable;
 
 /**
- * HTML written in a cell. Inserted text is escaped; values made by `html` or `svg`, and arrays of them, are
- * not. A template that holds only one string uses it as HTML.
+ * A template tag for HTML. Interpolated text is escaped, but values made by `html` or `svg`, and arrays of them, are
+ * not. If the template consists of a single interpolated string, that string is used as HTML.
  */
 export const html: Template = (strings, ...values) => new Displayable("text/html", markup(strings, values));
 
-/** An SVG drawing; values are inserted as in `html`. */
+/** A template tag for SVG. Values are interpolated as in `html`. */
 export const svg: Template = (strings, ...values) =>
   new Displayable("image/svg+xml", markup(strings, values));
 
-/** Markdown. Backslashes are kept for formulas, and inserted values are not escaped. */
+/** A template tag for Markdown. Backslashes are preserved for formulas, and interpolated values are not escaped. */
 export const md: Template = (strings, ...values) =>
   new Displayable("text/markdown", joined(strings.raw, values.map(String)));
 

@@ -1,7 +1,7 @@
 import { inspect, types, type InspectOptions } from "node:util";
 import { isInspectable, ownPropertyValue } from "./properties.ts";
 
-/** Limits for `inspect` that suit a page. */
+/** The `inspect` limits for a cell's output. */
 const page: InspectOptions = { maxArrayLength: 100, maxStringLength: 10_000, breakLength: 100 };
 const line: InspectOptions = {
   depth: 1,
@@ -10,14 +10,14 @@ const line: InspectOptions = {
   breakLength: Number.POSITIVE_INFINITY,
 };
 
-/** Small values are shown in full depth, larger ones less deeply. */
+/** The depths to try, so that small values are shown in full and larger ones less deeply. */
 const depths = [8, 6, 4, 3, 2, 1] as const;
-/** The largest number of values in one text; at about ten characters each, this is a few screens. */
+/** The maximum number of values in one output. At about ten characters each, this fills a few screens. */
 const valueBudget = 2_000;
-/** The largest number of properties shown of a very large object. */
+/** The maximum number of properties shown for a very large object. */
 const propertyLimit = 200;
 
-/** Text for any value, with a depth that fits its size. Never throws. */
+/** Formats any value as text, to a depth that suits its size. Never throws. */
 export function describe(value: unknown): string {
   const depth = depths.find((each) => costOf(value, each, valueBudget) < valueBudget) ?? 0;
   const { shown, omitted } = depth === 0 ? withFewerProperties(value) : { shown: value, omitted: 0 };
@@ -25,18 +25,18 @@ export function describe(value: unknown): string {
   return omitted === 0 ? text : `${text}\n… ${omitted.toLocaleString("en")} more properties`;
 }
 
-/** Text for any value on one line, for a table cell. */
+/** Formats any value on one line, for a table cell. */
 export function describeBriefly(value: unknown): string {
   const depth = costOf(value, 1, propertyLimit) < propertyLimit ? 1 : -1;
   return safely(value, { ...line, depth });
 }
 
-/** A value's custom inspect method may throw. */
+/** Calls `inspect`, allowing for a custom inspect method that throws. */
 function safely(value: unknown, options: InspectOptions): string {
   try {
     return inspect(value, options);
   } catch (error) {
-    const problem = `(Showing it failed: ${messageOf(error)})`;
+    const problem = `(Inspecting the value failed: ${messageOf(error)})`;
     try {
       return `${inspect(value, { ...options, customInspect: false })}\n${problem}`;
     } catch {
@@ -54,8 +54,8 @@ function messageOf(error: unknown): string {
 }
 
 /**
- * Estimates how many values `inspect` would visit down to this depth; stops counting at `limit`. Runs no
- * code of the value: neither getters nor proxy traps.
+ * Estimates how many values `inspect` would visit down to this depth, and stops counting at `limit`. Triggers neither
+ * getters nor proxy traps.
  */
 function costOf(value: unknown, depth: number, limit: number): number {
   if (typeof value === "string") return 1 + Math.min(value.length, 10_000) / 20;
@@ -100,7 +100,7 @@ function hasInternals(value: object): boolean {
 }
 
 /**
- * `inspect` has no limit for properties, so this copies the first ones into an object with the same
+ * `inspect` cannot limit the number of properties, so this copies the first ones into an object with the same
  * prototype.
  */
 function withFewerProperties(value: unknown): { readonly shown: unknown; readonly omitted: number } {

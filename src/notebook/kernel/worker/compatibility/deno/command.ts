@@ -34,7 +34,7 @@ export interface CommandOutput extends CommandStatus {
   readonly stderr: Uint8Array;
 }
 
-/** A program to run. */
+/** `Deno.Command`: a subprocess to run. */
 export class Command {
   readonly #program: string;
   readonly #options: CommandOptions;
@@ -44,7 +44,7 @@ export class Command {
     this.#options = options;
   }
 
-  /** Runs it to its end, and collects what it prints. */
+  /** Runs the program to completion and collects its output. */
   async output(): Promise<CommandOutput> {
     return this.#start("piped").output();
   }
@@ -56,7 +56,7 @@ export class Command {
     return { ...statusOf(status, signal), stdout: bytesOf(stdout), stderr: bytesOf(stderr) };
   }
 
-  /** Starts it. What it prints goes to the cell unless it is piped. */
+  /** Starts the program. Its output goes to the cell unless it is piped. */
   spawn(): ChildProcess {
     return this.#start("inherit");
   }
@@ -66,7 +66,7 @@ export class Command {
     const settings = { ...this.#settings(output), ...(signal && { signal }) };
     const child = start(this.#program, args, settings);
     if (child.pid !== undefined) return new ChildProcess(child);
-    // Node reports the cause only later; a second attempt fails in the same way, and reports it at once.
+    // Node reports the cause asynchronously, but a synchronous second attempt fails the same way and reports it now.
     child.on("error", () => undefined);
     throw withDenoName(
       spawnSync(this.#program, args, settings).error ?? new Error(`${this.#program} cannot be started.`),
@@ -115,7 +115,7 @@ export class ChildProcess {
     this.status = once(process, "close").then(([code, signal]) =>
       statusOf(code as number | null, signal as NodeJS.Signals | null),
     );
-    // Whoever asks for it gets the error.
+    // Avoid an unhandled rejection. Callers that await `status` still get the error.
     this.status.catch(() => undefined);
   }
 

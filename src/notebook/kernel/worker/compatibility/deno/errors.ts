@@ -1,6 +1,6 @@
 // `Deno.errors`: Node's errors are recognised by their codes, so that `error instanceof Deno.errors.NotFound` works.
 
-/** @param codes those of Node; none if Node has no such error. */
+/** @param codes the equivalent Node error codes, if there are any. */
 function errorClass(
   name: string,
   ...codes: readonly string[]

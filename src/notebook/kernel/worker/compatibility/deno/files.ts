@@ -1,4 +1,4 @@
-// Deno's functions for whole files and for folders.
+// Deno's file system API for whole files and folders, implemented with `node:fs`.
 import { randomUUID } from "node:crypto";
 import * as fs from "node:fs";
 import { tmpdir } from "node:os";
@@ -8,9 +8,9 @@ import { denoErrors, asAsync } from "./wrappers.ts";
 type Path = string | URL;
 
 export interface WriteFileOptions {
-  /** Adds to the end of the file. */
+  /** Appends to the file instead of overwriting it. */
   readonly append?: boolean;
-  /** Whether to make the file if there is none; true by default. */
+  /** Whether to create the file if it does not exist. Default: true. */
   readonly create?: boolean;
   /** Fails if the file exists. */
   readonly createNew?: boolean;
@@ -52,7 +52,7 @@ function writeDataSync(path: Path, data: string | Uint8Array, options: WriteFile
 function flagsOf({ append = false, create = true, createNew = false, mode = 0o666 }: WriteFileOptions) {
   const { O_WRONLY, O_APPEND, O_TRUNC, O_CREAT, O_EXCL } = fs.constants;
   const making = createNew ? O_CREAT | O_EXCL : create ? O_CREAT : 0;
-  // Node takes numbers, too, though its types do not say so.
+  // Node also accepts numeric flags, although its types do not say so.
   return { flag: (O_WRONLY | (append ? O_APPEND : O_TRUNC) | making) as unknown as string, mode };
 }
 
@@ -83,7 +83,7 @@ export const chownSync = denoErrors((path: Path, uid: number | null, gid: number
   fs.chownSync(path, uid ?? -1, gid ?? -1),
 );
 export const chown = asAsync(chownSync);
-/** Sets the times of a file; numbers are seconds. */
+/** Sets a file's access and modification times. Numbers are in seconds. */
 export const utimeSync = denoErrors(fs.utimesSync);
 export const utime = asAsync(utimeSync);
 
@@ -136,7 +136,7 @@ export async function* readDir(path: Path): AsyncGenerator<DirEntry, void> {
 }
 
 export interface MkdirOptions {
-  /** Also makes the folders above it, and does not fail if it exists. */
+  /** Also creates missing parent folders, and does not fail if the folder exists. */
   readonly recursive?: boolean;
   readonly mode?: number;
 }
@@ -147,7 +147,7 @@ export const mkdirSync = denoErrors(
 export const mkdir = asAsync(mkdirSync);
 
 export interface MakeTempOptions {
-  /** The folder in which it is made; by default the system's folder for temporary files. */
+  /** The parent folder. Default: the system's temporary folder. */
   readonly dir?: string;
   readonly prefix?: string;
   readonly suffix?: string;
@@ -173,7 +173,7 @@ export const readLink = asAsync(readLinkSync);
 export const linkSync = denoErrors(fs.linkSync);
 export const link = asAsync(linkSync);
 
-/** Windows needs to know what the link leads to. */
+/** Windows needs to know the type of the link's target. */
 export interface SymlinkOptions {
   readonly type: "file" | "dir" | "junction";
 }

@@ -1,4 +1,4 @@
-// The global `Deno` of cells: what notebooks for Deno's kernel use of it, with Node's functions behind it.
+// The `Deno` global of cells: the subset of Deno's API that notebooks use, implemented on top of Node.
 import * as errors from "./errors.ts";
 import * as jupyter from "./jupyter.ts";
 
@@ -104,28 +104,28 @@ export { type NetAddress, type ServeOptions, type HttpServer, serve } from "./se
 export { type TestContext, type TestBody, type TestOptions, type TestDefinition, test } from "./test.ts";
 export { errors, jupyter };
 
-/** @returns a function that says what to use in its place. */
+/** Creates a stand-in for an unsupported function, which throws an error that names an alternative. */
 function absent(name: string, substitute: string): (...args: readonly unknown[]) => never {
   return function () {
-    throw new Error(`Deno.${name} does not exist in this kernel. Use ${substitute} instead.`);
+    throw new Error(`Deno.${name} is not supported by this kernel. Use ${substitute} instead.`);
   };
 }
 
-export const listen = absent("listen", 'createServer of "node:net"');
-export const connect = absent("connect", 'connect of "node:net"');
-export const listenTls = absent("listenTls", 'createServer of "node:tls"');
-export const connectTls = absent("connectTls", 'connect of "node:tls"');
-export const listenDatagram = absent("listenDatagram", 'createSocket of "node:dgram"');
-export const resolveDns = absent("resolveDns", 'resolve of "node:dns/promises"');
+export const listen = absent("listen", 'createServer from "node:net"');
+export const connect = absent("connect", 'connect from "node:net"');
+export const listenTls = absent("listenTls", 'createServer from "node:tls"');
+export const connectTls = absent("connectTls", 'connect from "node:tls"');
+export const listenDatagram = absent("listenDatagram", 'createSocket from "node:dgram"');
+export const resolveDns = absent("resolveDns", 'resolve from "node:dns/promises"');
 export const upgradeWebSocket = absent("upgradeWebSocket", 'the package "ws"');
 export const createHttpClient = absent("createHttpClient", 'the package "undici"');
-export const watchFs = absent("watchFs", 'watch of "node:fs/promises"');
-export const openKv = absent("openKv", 'DatabaseSync of "node:sqlite"');
+export const watchFs = absent("watchFs", 'watch from "node:fs/promises"');
+export const openKv = absent("openKv", 'DatabaseSync from "node:sqlite"');
 export const dlopen = absent("dlopen", 'the package "koffi"');
 export const cron = absent("cron", "setInterval");
-export const bench = absent("bench", "%%time in the first line of a cell");
-export const networkInterfaces = absent("networkInterfaces", 'networkInterfaces of "node:os"');
+export const bench = absent("bench", "%%time on the first line of a cell");
+export const networkInterfaces = absent("networkInterfaces", 'networkInterfaces from "node:os"');
 export const addSignalListener = absent("addSignalListener", "process.on");
 export const removeSignalListener = absent("removeSignalListener", "process.off");
-export const refTimer = absent("refTimer", "the timer's method ref()");
-export const unrefTimer = absent("unrefTimer", "the timer's method unref()");
+export const refTimer = absent("refTimer", "the timer's ref() method");
+export const unrefTimer = absent("unrefTimer", "the timer's unref() method");

@@ -6,7 +6,10 @@ import type { Template } from "../../display/templates.ts";
 import type { MimeBundle as Rendered } from "../../protocol.ts";
 import { kernel } from "../kernel.ts";
 
-/** As in Deno, and unlike the global templates: values are inserted as they are, and backslashes are escapes. */
+/**
+ * Adapts a template to Deno's behaviour: unlike in the global templates, values are not escaped and backslashes are
+ * escape sequences.
+ */
 function verbatim(template: Template): Template {
   return (strings, ...values) => {
     const texts = strings.map((text: string | undefined, index) => text ?? strings.raw[index] ?? "");
@@ -18,7 +21,7 @@ export const html = verbatim(kernel().templates.html);
 export const md = verbatim(kernel().templates.md);
 export const svg = verbatim(kernel().templates.svg);
 
-/** The name of the method by which a value shows itself. */
+/** The symbol of the method with which a value provides its own MIME bundle. */
 export const $display: typeof displayMethod = displayMethod;
 
 /** One value in several representations, by MIME type. */
@@ -36,7 +39,7 @@ export interface Displayable {
   readonly [displayMethod]: () => MediaBundle;
 }
 
-/** Shows a value in the middle of a cell, like the global `display`. */
+/** Displays a value while the cell runs, like the global `display`. */
 export async function display(
   value: unknown,
   { raw = false, update = false, display_id: id }: DisplayOptions = {},
@@ -44,12 +47,12 @@ export async function display(
   return kernel().display(value, { raw, update, ...(id !== undefined && { id }) });
 }
 
-/** The bundle that a value would be shown as. */
+/** Returns the MIME bundle with which a value would be displayed. */
 export async function format(value: unknown): Promise<MediaBundle> {
   return (await render(value)).bundle?.data ?? {};
 }
 
-/** A picture: the path of its file, or its bytes. */
+/** Displays an image, given its path or its bytes. */
 export function image(source: string | URL | Uint8Array): Displayable {
   const bytes = source instanceof Uint8Array ? source : readFileSync(source);
   const { data } = (render(bytes) as { readonly bundle: Rendered }).bundle;
@@ -61,7 +64,7 @@ export interface BroadcastExtras {
   readonly buffers?: readonly Uint8Array[];
 }
 
-/** Sends a message of Jupyter's protocol to all pages: an output, or an event of a comm. */
+/** Publishes an output or a comm message on IOPub. */
 export async function broadcast(
   type: string,
   content: Readonly<Record<string, unknown>>,
@@ -78,7 +81,7 @@ export async function broadcast(
   }
   if (type !== "comm_open" && type !== "comm_msg" && type !== "comm_close") {
     throw new Error(
-      `Deno.jupyter.broadcast sends outputs, clear_output and the messages of comms here, not ${type}.`,
+      `Deno.jupyter.broadcast supports only outputs, clear_output and comm messages in this kernel, not ${type}.`,
     );
   }
   kernel().sendComm({

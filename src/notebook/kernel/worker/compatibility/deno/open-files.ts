@@ -3,14 +3,14 @@ import { infoOf, type FileInfo } from "./files.ts";
 import { denoErrors, asAsync } from "./wrappers.ts";
 
 export interface OpenOptions {
-  /** True by default, unless the file is to be written. */
+  /** Default: true, unless the file is opened for writing. */
   readonly read?: boolean;
   readonly write?: boolean;
   /** Writes at the end of the file. */
   readonly append?: boolean;
-  /** Makes the file empty. */
+  /** Truncates the file to length 0. */
   readonly truncate?: boolean;
-  /** Makes the file if there is none. */
+  /** Creates the file if it does not exist. */
   readonly create?: boolean;
   /** Fails if the file exists. */
   readonly createNew?: boolean;
@@ -19,7 +19,7 @@ export interface OpenOptions {
 
 export const SeekMode = { Start: 0, Current: 1, End: 2 } as const;
 
-/** An open file, which is read and written from its current position on. */
+/** `Deno.FsFile`: an open file with a current position for reads and writes. */
 export class FsFile implements Disposable {
   readonly #descriptor: number;
   readonly #isAppending: boolean;
@@ -31,7 +31,7 @@ export class FsFile implements Disposable {
     this.#isAppending = isAppending;
   }
 
-  /** Fills the bytes from the file. Returns their number, or null at its end. */
+  /** Reads into `bytes`. Returns the number of bytes read, or null at the end of the file. */
   readSync(bytes: Uint8Array): number | null {
     const count = fs.readSync(this.#descriptor, bytes, 0, bytes.length, this.#position);
     this.#position += count;
@@ -42,7 +42,7 @@ export class FsFile implements Disposable {
     return this.readSync(bytes);
   }
 
-  /** Returns the number of bytes that are written. */
+  /** Returns the number of bytes written. */
   writeSync(bytes: Uint8Array): number {
     const at = this.#isAppending ? null : this.#position;
     const count = fs.writeSync(this.#descriptor, bytes, 0, bytes.length, at);
@@ -54,7 +54,7 @@ export class FsFile implements Disposable {
     return this.writeSync(bytes);
   }
 
-  /** Moves to another position, which is returned. */
+  /** Moves the current position, and returns the new one. */
   seekSync(offset: number | bigint, whence: number = SeekMode.Start): number {
     const starts = [0, this.#position, whence === SeekMode.End ? this.statSync().size : 0];
     this.#position = (starts[whence] ?? 0) + Number(offset);
@@ -81,7 +81,7 @@ export class FsFile implements Disposable {
     this.truncateSync(length);
   }
 
-  /** The rest of the file. Closes the file at its end. */
+  /** A stream of the rest of the file, which closes the file when it ends. */
   get readable(): ReadableStream<Uint8Array<ArrayBuffer>> {
     return new ReadableStream({
       pull: (controller) => {
@@ -97,7 +97,7 @@ export class FsFile implements Disposable {
     });
   }
 
-  /** Closes the file when it is closed. */
+  /** A stream that writes to the file. Closing the stream closes the file. */
   get writable(): WritableStream<Uint8Array> {
     return new WritableStream({
       write: (bytes) => {
@@ -136,7 +136,7 @@ export const openSync = denoErrors((path: string | URL, options: OpenOptions = {
 });
 export const open = asAsync(openSync);
 
-/** Opens an empty file to read and write. */
+/** Creates or truncates a file, and opens it for reading and writing. */
 export const createSync = (path: string | URL): FsFile =>
   openSync(path, { read: true, write: true, truncate: true, create: true });
 export const create = asAsync(createSync);

@@ -21,9 +21,9 @@ type Handler = (
 ) => Response | Promise<Response>;
 
 export interface ServeOptions {
-  /** 8000 by default; 0 chooses a free one. */
+  /** Default: 8000. Pass 0 to pick a free port. */
   readonly port?: number;
-  /** This machine alone by default; "0.0.0.0" opens the server to the network. */
+  /** Default: the loopback interface. "0.0.0.0" exposes the server to the network. */
   readonly hostname?: string;
   /** A Unix socket, instead of a port. */
   readonly path?: string;
@@ -34,7 +34,7 @@ export interface ServeOptions {
   readonly signal?: AbortSignal;
   /** Called instead of printing the address. */
   readonly onListen?: (address: NetAddress) => void;
-  /** Answers for a handler that has failed. */
+  /** Provides the response when the handler throws. */
   readonly onError?: (error: unknown) => Response | Promise<Response>;
 }
 
@@ -42,13 +42,13 @@ export interface HttpServer extends AsyncDisposable {
   readonly addr: NetAddress;
   /** Resolves when the server has stopped. */
   readonly finished: Promise<void>;
-  /** Answers the requests that have begun, and stops. */
+  /** Finishes the requests in progress, and then stops the server. */
   readonly shutdown: () => Promise<void>;
   readonly ref: () => void;
   readonly unref: () => void;
 }
 
-/** Answers HTTP requests until the server is shut down; later cells can reach it by `fetch`. */
+/** `Deno.serve`: serves HTTP requests until it is shut down. Later cells can reach it with `fetch`. */
 export function serve(handler: Handler): HttpServer;
 export function serve(options: ServeOptions & { readonly handler: Handler }): HttpServer;
 export function serve(options: ServeOptions, handler: Handler): HttpServer;
@@ -58,7 +58,7 @@ export function serve(
 ): HttpServer {
   const options = typeof first === "function" ? { handler: first } : first;
   const handler = second ?? options.handler;
-  if (!handler) throw new TypeError("Deno.serve needs a function that answers requests.");
+  if (!handler) throw new TypeError("Deno.serve needs a request handler.");
   const { port = 8000, hostname = "127.0.0.1", path, cert, key, signal, onError = failed } = options;
   const onRequest = (incoming: IncomingMessage, outgoing: ServerResponse): void => {
     const remoteAddr = addressOf(incoming.socket.remoteAddress, incoming.socket.remotePort);
@@ -69,11 +69,11 @@ export function serve(
       .catch(onError)
       .catch(failed)
       .then(async (response) => send(response, outgoing))
-      // The client has gone.
+      // The client has disconnected.
       .catch(() => outgoing.destroy());
   };
   const scheme = cert === undefined && key === undefined ? "http" : "https";
-  // Loaded when they are needed.
+  // Load these modules on demand.
   const server: Server =
     scheme === "http"
       ? process.getBuiltinModule("node:http").createServer(onRequest)
@@ -107,14 +107,15 @@ export function serve(
   };
 }
 
-/** Listens at once, as Deno does, so that the port is known and a failure is an exception. */
+/** Binds synchronously, as Deno does, so that the port is known on return and a failure throws. */
 function listen(server: Server, place: string | Pick<NetAddress, "hostname" | "port">): void {
   if (typeof place === "string") server.listen(place);
   else {
     const host = place.hostname === "localhost" ? "127.0.0.1" : place.hostname.replace(/^\[(.*)\]$/, "$1");
-    // A name must be looked up, which takes time.
+    // A host name needs a DNS lookup, which is asynchronous.
     if (isIP(host) === 0) return void server.listen(place.port, host);
-    // `listen` looks up an address, too. Node keeps this second half of it for packages that call it.
+    // `listen` does an asynchronous lookup even for an IP address. `_listen2` is its synchronous second half, which
+    // Node keeps because packages call it.
     (server as Server & { _listen2(host: string, port: number, family: number): void })._listen2(
       host,
       place.port,
@@ -122,12 +123,12 @@ function listen(server: Server, place: string | Pick<NetAddress, "hostname" | "p
     );
   }
   if (server.listening) return;
-  // Node reports the cause only later, so these questions find it.
+  // Node only reports the cause asynchronously, so work it out here.
   server.on("error", () => undefined);
   if (typeof place === "string") {
     throw existsSync(place)
       ? new AddrInUse(`${place} is in use.`)
-      : new NotFound(`Cannot make the socket ${place}.`);
+      : new NotFound(`Cannot create the socket ${place}.`);
   }
   const { hostname, port } = place;
   const own = Object.values(networkInterfaces()).flatMap((each = []) => each.map(({ address }) => address));
@@ -135,13 +136,13 @@ function listen(server: Server, place: string | Pick<NetAddress, "hostname" | "p
     !/^(?:127\.|0\.0\.0\.0$|\[?::\]?$|localhost$)/.test(hostname) &&
     !own.includes(hostname.replaceAll(/[[\]]/g, ""))
   ) {
-    throw new AddrNotAvailable(`${hostname} is no address of this machine.`);
+    throw new AddrNotAvailable(`${hostname} is not an address of this machine.`);
   }
   if (port < 1024 && process.platform === "linux" && process.getuid?.() !== 0) {
     throw new PermissionDenied(`Only root may use port ${port}. Choose one above 1023.`);
   }
   throw new AddrInUse(
-    `Port ${port} is in use. Call shutdown() of the server that has it, or choose another port.`,
+    `Port ${port} is in use. Call shutdown() on the server that is using it, or choose another port.`,
   );
 }
 

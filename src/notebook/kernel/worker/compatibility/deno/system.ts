@@ -22,16 +22,16 @@ export const env = {
 export const args: string[] = [];
 export const pid: number = process.pid;
 export const ppid: number = process.ppid;
-/** The process of the cells does not end with them. */
+/** Has no effect, because the cell process does not exit when a cell ends. */
 export const exitCode: number = 0;
 export const noColor: boolean = process.env["NO_COLOR"] !== undefined;
-/** The module that a program begins with; cells have none. */
+/** Empty, because a notebook has no entry module. */
 export const mainModule: string = "";
 
 export const cwd: () => string = () => process.cwd();
 export const chdir = denoErrors((folder: string): void => process.chdir(folder));
 export const umask = (mask?: number): number => process.umask(mask as number);
-/** A page has no such size; this is the usual one of a terminal. */
+/** A notebook has no console, so this returns the conventional size of a terminal. */
 export const consoleSize = (): { columns: number; rows: number } => ({ columns: 80, rows: 24 });
 export const execPath = (): string => process.execPath;
 export const exit = (code?: number): never => process.exit(code);
@@ -63,7 +63,7 @@ export const build = {
   standalone: false,
 } as const;
 
-/** There is no Deno here, so this has no version of it. */
+/** Has no `deno` field, because this is not Deno. */
 export const version = { v8: process.versions.v8, typescript: "7" } as const;
 
 export interface InspectOptions {
@@ -118,7 +118,7 @@ export const stdin = {
 const grantedSync: (descriptor?: object) => { readonly state: "granted" } = () => ({ state: "granted" });
 const granted = asAsync(grantedSync);
 
-/** A notebook may do whatever its user may do, and cannot give that up. */
+/** A notebook has all the permissions of its user, and cannot revoke them. */
 export const permissions = {
   query: granted,
   request: granted,

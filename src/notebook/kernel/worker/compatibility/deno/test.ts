@@ -4,7 +4,7 @@ import { nodeTest } from "../../tests.ts";
 
 export interface TestContext {
   readonly name: string;
-  /** Runs a part of the test. Resolves with whether it passed. */
+  /** Runs a subtest, and resolves with whether it passed. */
   step(name: string, body: TestBody): Promise<boolean>;
   step(definition: TestDefinition): Promise<boolean>;
   step(body: TestBody): Promise<boolean>;
@@ -14,7 +14,7 @@ export type TestBody = (context: TestContext) => void | Promise<void>;
 
 export interface TestOptions {
   readonly name?: string;
-  /** Whether to skip it. */
+  /** Whether to skip the test. */
   readonly ignore?: boolean;
   readonly only?: boolean;
 }
@@ -33,15 +33,15 @@ const hooks = {
   afterAll: [] as Hook[],
 };
 const define = (...parts: readonly Part[]): void => void run(definitionOf(parts));
-/** The number of tests that have not ended. Those that are defined together share `beforeAll` and `afterAll`. */
+/** The number of unfinished tests. Tests that are defined together share `beforeAll` and `afterAll`. */
 let pending = 0;
 
-/** Runs a test, and prints its outcome. */
+/** `Deno.test`: runs a test and prints its outcome. */
 export const test = Object.assign(define, {
   ignore: (...parts: readonly Part[]): void => define(...parts, { ignore: true }),
-  /** Tests run as they are defined, so this excludes no other one. */
+  /** Tests run as soon as they are defined, so `only` cannot exclude the others. */
   only: define,
-  /** One test for each case. An array is spread into arguments; the name may have `%s`, `%#` and `$key`. */
+  /** Defines one test per case. An array is spread into arguments, and the name may contain `%s`, `%#` and `$key`. */
   each:
     <const Case>(cases: readonly Case[]) =>
     (name: string, ...rest: [...options: TestOptions[], body: CaseBody<Case>]): void => {
@@ -104,7 +104,7 @@ function contextOf(context: NodeContext): TestContext {
   };
 }
 
-/** A test is given by its name, its options and its function, or by some of these in one object. */
+/** Normalises the overloads of `Deno.test`, which takes a name, options and a function, separately or in one object. */
 function definitionOf(parts: readonly Part[]): TestDefinition {
   const merged = Object.assign(
     {},

@@ -1,6 +1,6 @@
 import * as errors from "./errors.ts";
 
-/** Gives an error of Node the name that it has in Deno, such as `NotFound`. */
+/** Renames a Node error to its Deno equivalent, such as `NotFound`. */
 export function withDenoName<Thrown>(error: Thrown): Thrown {
   const [name] = Object.entries(errors).find(([, errorClass]) => error instanceof errorClass) ?? [];
   return name === undefined
@@ -8,7 +8,7 @@ export function withDenoName<Thrown>(error: Thrown): Thrown {
     : Object.defineProperty(error, "name", { value: name, configurable: true, writable: true });
 }
 
-/** A function of Node whose errors have Deno's names. */
+/** Wraps a Node function so that its errors have Deno's names. */
 export function denoErrors<Args extends unknown[], Result>(
   task: (...args: Args) => Result,
 ): (...args: Args) => Result {
@@ -25,7 +25,7 @@ export function denoErrors<Args extends unknown[], Result>(
   };
 }
 
-/** The asynchronous form of a function that is too quick to need another thread. */
+/** Gives an asynchronous signature to a function that is too fast to need the thread pool. */
 export function asAsync<Args extends unknown[], Result>(
   task: (...args: Args) => Result,
 ): (...args: Args) => Promise<Result> {

@@ -127,7 +127,7 @@ export class CellProcess {
 
   #tellRenderError(error: unknown): void {
     const problem = describeError(error).traceback.join("\n");
-    this.#print("stderr", `A value's own display method failed.\n${problem}\n`);
+    this.#print("stderr", `The value's display method failed.\n${problem}\n`);
   }
 
   #installConsole(): void {

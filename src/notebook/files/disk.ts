@@ -28,12 +28,12 @@ const retryDelaysMs = [10, 20, 40, 80, 160, 300, 400] as const;
 
 /** Retries `work` for about a second while another program has locked the file. */
 export async function retryWhileLocked<T>(work: () => Promise<T>): Promise<T> {
-  for (const pause of retryDelaysMs) {
+  for (const delayMs of retryDelaysMs) {
     try {
       return await work();
     } catch (error) {
       if (!lockedCodes.has((error as NodeJS.ErrnoException).code)) throw error;
-      await sleep(pause);
+      await sleep(delayMs);
     }
   }
   return work();
@@ -70,9 +70,9 @@ function isFolder(path: string): boolean {
  * editors and compilers may write it in lower case.
  */
 export function isSamePath(a: string, b: string): boolean {
-  return withoutCaseOfDrive(a) === withoutCaseOfDrive(b);
+  return normaliseDriveLetter(a) === normaliseDriveLetter(b);
 }
 
-function withoutCaseOfDrive(path: string): string {
+function normaliseDriveLetter(path: string): string {
   return path.replace(/^[A-Z]:(?=[\\/])/, (drive) => drive.toLowerCase());
 }

@@ -12,8 +12,8 @@ export function setImportRules(): void {
   areInstalled = true;
   registerHooks({
     load: (url, context, next) => {
-      const isUsers = /(?<!\.[cm])\.ts(?:\?.*)?$/.test(url) && !url.includes("/node_modules/");
-      return next(url, isUsers ? { ...context, format: "module-typescript" } : context);
+      const isUserFile = /(?<!\.[cm])\.ts(?:\?.*)?$/.test(url) && !url.includes("/node_modules/");
+      return next(url, isUserFile ? { ...context, format: "module-typescript" } : context);
     },
     resolve: (specifier, context, next) =>
       /^paxoslab(?:\/|$)/.test(specifier)

@@ -15,7 +15,7 @@ interface Manifest {
  */
 export function licenceNotices(files: Iterable<string>): string {
   const folders = new Set([...files].flatMap((file) => packageFolder.exec(file)?.[0] ?? []));
-  return [...new Set([...folders].map(noticeOf))].sort().join(`\n\n${"-".repeat(72)}\n\n`);
+  return [...new Set([...folders].map(readNotice))].sort().join(`\n\n${"-".repeat(72)}\n\n`);
 }
 
 /** The same notices as a JavaScript or CSS comment that is safe to embed in an HTML element. */
@@ -27,7 +27,7 @@ export function licenceComment(files: Iterable<string>): string {
 const packageFolder = /^(?:.*[\\/])?node_modules[\\/](?:@[^\\/]+[\\/])?[^\\/]+/;
 const licenceFile = /^(?:(?:un)?licen[cs]e|copying|notice|third-?party-?notice)/i;
 
-function noticeOf(folder: string): string {
+function readNotice(folder: string): string {
   const read = (file: string): string =>
     readFileSync(join(folder, file), "utf8").replaceAll("\r\n", "\n").trim();
   const { name, version, license, author } = JSON.parse(read("package.json")) as Manifest;

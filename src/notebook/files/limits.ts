@@ -21,12 +21,12 @@ export interface FileLimit {
 const megabyte = 2 ** 20;
 
 /** The maximum length of a string in V8, which is 24 bytes short of 512 MB. */
-const longestString = 512 * megabyte - 24;
+const maxStringLength = 512 * megabyte - 24;
 
 export const fileLimits = {
   text: { kind: "a text file", bytes: 16 * megabyte },
   source: { kind: "source code", bytes: 16 * megabyte, allowsPipes: true },
-  module: { kind: "a module", bytes: longestString },
+  module: { kind: "a module", bytes: maxStringLength },
   fetchedModule: { kind: "a module imported by URL", bytes: 64 * megabyte },
   connection: { kind: "a connection file", bytes: megabyte, allowsPipes: true },
   certificate: { kind: "a certificate or key", bytes: megabyte, allowsPipes: true },
@@ -37,7 +37,7 @@ export const fileLimits = {
     advice: "clear its outputs, or keep its data in separate files",
   },
   picture: { kind: "an image", bytes: 64 * megabyte },
-  workFile: { kind: "a work file", bytes: longestString, allowsPipes: true },
+  workFile: { kind: "a work file", bytes: maxStringLength, allowsPipes: true },
   workFileInPage: {
     kind: "a work file in the browser",
     bytes: 256 * megabyte,
@@ -49,20 +49,25 @@ export const fileLimits = {
   gradescopeList: { kind: "Gradescope's list of submissions", bytes: 32 * megabyte },
   searched: { kind: "a file that is searched for names", bytes: 32 * megabyte },
   attachment: { kind: "an exercise file", bytes: 64 * megabyte },
-  report: { kind: "a grading report", bytes: longestString, allowsPipes: true, values: 50_000_000 },
+  report: { kind: "a grading report", bytes: maxStringLength, allowsPipes: true, values: 50_000_000 },
   evening: { kind: "a saved game", bytes: 16 * megabyte, values: 2_000_000 },
   savedRun: { kind: "a saved run", bytes: 64 * megabyte, allowsPipes: true },
   // Node cannot read or write 2 GB or more in a single call.
   savedSearch: { kind: "a saved search", bytes: 2_047 * megabyte, allowsPipes: true },
   history: {
     kind: "a history",
-    bytes: longestString,
+    bytes: maxStringLength,
     allowsPipes: true,
     advice: "check only part of it, such as a single key",
   },
-  sweep: { kind: "the result of an experiment", bytes: longestString, allowsPipes: true, values: 50_000_000 },
+  sweep: {
+    kind: "the result of an experiment",
+    bytes: maxStringLength,
+    allowsPipes: true,
+    values: 50_000_000,
+  },
   line: { kind: "a line of standard input", bytes: 64 * megabyte },
-  cache: { kind: "a cache file", bytes: longestString },
+  cache: { kind: "a cache file", bytes: maxStringLength },
 } as const satisfies Readonly<Record<string, FileLimit>>;
 
 /** Recursive code, such as `JSON.stringify`, overflows the stack at a few thousand levels. */
@@ -122,13 +127,13 @@ export function requireSize(path: string, size: number, limit: FileLimit): void 
 }
 
 /**
- * @param things what is counted, as a plural noun such as "cells".
+ * @param noun what is counted, as a plural noun such as "cells".
  * @throws LimitError if `count` exceeds `max`.
  */
-export function requireCount(path: string, count: number, max: number, things: string): void {
+export function requireCount(path: string, count: number, max: number, noun: string): void {
   if (count <= max) return;
   const [found, limit] = [count, max].map((number) => number.toLocaleString("en"));
-  throw new LimitError(path, `it has ${found} ${things}, and the limit is ${limit}`);
+  throw new LimitError(path, `it has ${found} ${noun}, and the limit is ${limit}`);
 }
 
 const [quote, backslash, comma, openList, closeList, openObject, closeObject] = Array.from(
@@ -144,9 +149,9 @@ const [quote, backslash, comma, openList, closeList, openObject, closeObject] = 
  */
 export function requireJsonLimits(path: string, text: string, { values = maxJsonValues }: FileLimit): void {
   let [depth, count] = [0, 1];
-  for (let at = 0; at < text.length; at++) {
-    const code = text.charCodeAt(at);
-    if (code === quote) at = endOfString(text, at);
+  for (let index = 0; index < text.length; index++) {
+    const code = text.charCodeAt(index);
+    if (code === quote) index = endOfString(text, index);
     else if (code === closeList || code === closeObject) depth = Math.max(0, depth - 1);
     else if (code === comma || code === openList || code === openObject) {
       if (code !== comma && ++depth > maxJsonDepth) throw tooDeep(path);

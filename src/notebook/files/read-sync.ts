@@ -10,7 +10,7 @@ import { decodeText, withUnixLineEnds } from "./text.ts";
 /** @throws LimitError, or the file system's error. */
 export function readBytesSync(path: string, limit: FileLimit): Buffer {
   try {
-    checkedSize(path, statSync(path), { ...limit, allowsPipes: false });
+    checkFileSize(path, statSync(path), { ...limit, allowsPipes: false });
     return readFileSync(path);
   } catch (error) {
     throw withNotFoundMessage(path, error);
@@ -38,11 +38,11 @@ export const readModule = (path: string): string => readBytesSync(path, fileLimi
  * error.
  * @throws LimitError
  */
-export function checkedSize(path: string, found: Stats, limit: FileLimit): number {
-  if (found.isFile()) {
-    requireSize(path, found.size, limit);
-    return found.size;
+export function checkFileSize(path: string, stats: Stats, limit: FileLimit): number {
+  if (stats.isFile()) {
+    requireSize(path, stats.size, limit);
+    return stats.size;
   }
-  if (found.isDirectory() || limit.allowsPipes === true) return 0;
+  if (stats.isDirectory() || limit.allowsPipes === true) return 0;
   throw new LimitError(path, "it is a pipe or a device, not a regular file");
 }

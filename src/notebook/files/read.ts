@@ -2,7 +2,7 @@
 import { open, stat, type FileHandle } from "node:fs/promises";
 import { retryWhileLocked } from "./disk.ts";
 import { fileLimits, requireJsonLimits, tooLarge, type FileLimit } from "./limits.ts";
-import { checkedSize, withNotFoundMessage } from "./read-sync.ts";
+import { checkFileSize, withNotFoundMessage } from "./read-sync.ts";
 import { decodeText, withUnixLineEnds } from "./text.ts";
 
 /**
@@ -41,7 +41,7 @@ export async function readBytes(
   const stats = await retryWhileLocked(() => stat(path)).catch((error: unknown) => {
     throw withNotFoundMessage(path, error);
   });
-  const size = checkedSize(path, stats, limit);
+  const size = checkFileSize(path, stats, limit);
   await using file = await retryWhileLocked(() => open(path));
   // The extra byte lets us detect the end of the file. A pipe has no size and a file may grow, so we also count the
   // bytes as we read them.
@@ -52,15 +52,15 @@ export async function readBytes(
     length = await fill(file, buffer.subarray(0, startBytes));
     checkStart(buffer.subarray(0, length));
   }
-  const full: Buffer[] = [];
+  const chunks: Buffer[] = [];
   for (let total = 0; ; total += length, length = 0) {
     length += await fill(file, buffer.subarray(length));
     if (total + length > limit.bytes) throw tooLarge(path, limit);
     if (length < buffer.length) {
       const last = buffer.subarray(0, length);
-      return full.length === 0 ? last : Buffer.concat([...full, last]);
+      return chunks.length === 0 ? last : Buffer.concat([...chunks, last]);
     }
-    full.push(buffer);
+    chunks.push(buffer);
     buffer = Buffer.allocUnsafe(chunkBytes);
   }
 }

@@ -1,23 +1,23 @@
 /** Runs tasks one at a time, in order. If the queue is idle, a task starts synchronously. */
 export class SerialQueue {
   /** Resolves when the last queued task has settled; undefined while the queue is idle. */
-  #end: Promise<void> | undefined;
+  #tail: Promise<void> | undefined;
 
   get isIdle(): boolean {
-    return this.#end === undefined;
+    return this.#tail === undefined;
   }
 
   async run<T>(task: () => Promise<T>): Promise<T> {
-    const turn = this.#end ? this.#end.then(task) : task();
-    const end: Promise<void> = turn.then(
-      () => this.#finish(end),
-      () => this.#finish(end),
+    const result = this.#tail ? this.#tail.then(task) : task();
+    const tail: Promise<void> = result.then(
+      () => this.#finish(tail),
+      () => this.#finish(tail),
     );
-    this.#end = end;
-    return turn;
+    this.#tail = tail;
+    return result;
   }
 
-  #finish(end: Promise<void>): void {
-    if (this.#end === end) this.#end = undefined;
+  #finish(tail: Promise<void>): void {
+    if (this.#tail === tail) this.#tail = undefined;
   }
 }

@@ -17,7 +17,7 @@ export function csvOf(rows: readonly Cells[], columns: readonly string[]): strin
 /** Formats rows as CSV without adding a header row. */
 export const csvTable = (rows: readonly (readonly Cell[])[]): string =>
   `${Papa.unparse(
-    rows.map((row) => row.map(asText)),
+    rows.map((row) => row.map(escapeFormulas)),
     { newline: "\n" },
   )}\n`;
 
@@ -28,5 +28,5 @@ export const csvTable = (rows: readonly (readonly Cell[])[]): string =>
 const formulas = /(?<=(?:^|[;\t\r\n])\s*)(?=[=+\-@＝＋－＠])/gu;
 
 /** A leading apostrophe makes a spreadsheet treat a formula as plain text. */
-const asText = (cell: Cell): Cell =>
+const escapeFormulas = (cell: Cell): Cell =>
   typeof cell === "string" ? cell.replaceAll(formulas, "'").replace(/^(?=[\t\r])/, "'") : cell;

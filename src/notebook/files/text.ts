@@ -8,8 +8,8 @@ export interface Decoded {
 
 /** Decodes a text file in any encoding that common editors and spreadsheets write, and strips the byte order mark. */
 export function decodeText(bytes: Uint8Array): Decoded {
-  const wide = byteOrderMarkOf(bytes) ?? unmarkedUtf16(bytes);
-  if (wide !== null) return { text: new TextDecoder(wide).decode(bytes), encoding: wide };
+  const utf16 = detectByteOrderMark(bytes) ?? detectUnmarkedUtf16(bytes);
+  if (utf16 !== null) return { text: new TextDecoder(utf16).decode(bytes), encoding: utf16 };
   try {
     return { text: new TextDecoder("utf-8", { fatal: true }).decode(bytes), encoding: "utf-8" };
   } catch {
@@ -26,7 +26,7 @@ export function decodingNote({ encoding, isDamaged }: Decoded, file: string): st
     : `${file} is saved in UTF-16.`;
 }
 
-function byteOrderMarkOf([first, second]: Uint8Array): "utf-16le" | "utf-16be" | null {
+function detectByteOrderMark([first, second]: Uint8Array): "utf-16le" | "utf-16be" | null {
   if (first === 0xff && second === 0xfe) return "utf-16le";
   return first === 0xfe && second === 0xff ? "utf-16be" : null;
 }
@@ -41,11 +41,11 @@ const controls = /[^\P{Cc}\t\n\v\f\r]/u;
  * Detects UTF-16 without a byte order mark. One byte of each Latin letter, space and line break is zero in UTF-16, so
  * text in any script contains zeros, whereas text in the other encodings contains none.
  */
-function unmarkedUtf16(bytes: Uint8Array): "utf-16le" | "utf-16be" | null {
+function detectUnmarkedUtf16(bytes: Uint8Array): "utf-16le" | "utf-16be" | null {
   const sample = bytes.subarray(0, Math.min(sampleBytes, bytes.length - (bytes.length % 2)));
   if (!sample.includes(0)) return null;
   const zerosAt = (parity: number): number =>
-    sample.reduce((count, byte, place) => count + Number(byte === 0 && place % 2 === parity), 0);
+    sample.reduce((count, byte, index) => count + Number(byte === 0 && index % 2 === parity), 0);
   // A few zeros in a long file indicate corruption rather than UTF-16.
   if (Math.max(zerosAt(0), zerosAt(1)) * 50 < sample.length) return null;
   const encoding = zerosAt(1) > zerosAt(0) ? "utf-16le" : "utf-16be";
@@ -57,10 +57,10 @@ function unmarkedUtf16(bytes: Uint8Array): "utf-16le" | "utf-16be" | null {
 /** Decodes bytes that are not valid UTF-8: as corrupt UTF-8 if they are mostly valid, and otherwise as Windows-1252. */
 function decodeInvalidUtf8(bytes: Uint8Array): Decoded {
   const text = new TextDecoder("utf-8").decode(bytes);
-  const broken = text.match(/\uFFFD/g)?.length ?? 0;
-  const whole = text.match(/[^\p{ASCII}\uFFFD]/gu)?.length ?? 0;
-  const isMarked = bytes[0] === 0xef && bytes[1] === 0xbb && bytes[2] === 0xbf;
-  if (isMarked || broken <= whole) return { text, encoding: "utf-8", isDamaged: true };
+  const invalid = text.match(/\uFFFD/g)?.length ?? 0;
+  const valid = text.match(/[^\p{ASCII}\uFFFD]/gu)?.length ?? 0;
+  const hasByteOrderMark = bytes[0] === 0xef && bytes[1] === 0xbb && bytes[2] === 0xbf;
+  if (hasByteOrderMark || invalid <= valid) return { text, encoding: "utf-8", isDamaged: true };
   return { text: new TextDecoder("windows-1252").decode(bytes), encoding: "windows-1252" };
 }
 

@@ -1,12 +1,12 @@
 /**
  * Checks that the numbers and names in a lesson's prose match what its code computes. The prose is annotated with fact
- * comments (see {@link factsIn}), whose expressions are evaluated in the kernel that runs the lesson.
+ * comments (see {@link extractFacts}), whose expressions are evaluated in the kernel that runs the lesson.
  */
 
 import type { Kernel } from "../kernel/client/index.ts";
 import { namesOf } from "../kernel/service/names.ts";
 import { isObject, type Notebook } from "./types.ts";
-import { type Fact, factsIn, plainText } from "./lesson.ts";
+import { type Fact, extractFacts, plainText } from "./lesson.ts";
 
 /**
  * Compares the prose of a fact with the value of its expression. A number must be the last one in the prose, and must
@@ -14,11 +14,11 @@ import { type Fact, factsIn, plainText } from "./lesson.ts";
  *
  * @returns the mismatch, as the end of a sentence that begins with "The words …", or null if they agree.
  */
-export function disagreement(words: string, value: unknown): string | null {
+export function describeMismatch(words: string, value: unknown): string | null {
   if (value === true) return null;
   if (words === "") return "are missing: the comment must follow them on the same line";
   const values: readonly unknown[] = Array.isArray(value) ? value : [value];
-  const isOf = (type: string): boolean => values.length > 0 && values.every((one) => typeof one === type);
+  const isOf = (type: string): boolean => values.length > 0 && values.every((item) => typeof item === type);
   const agree = isOf("number")
     ? numbersAgree(words, values as readonly number[])
     : isOf("string") && namesAgree(words, values as readonly string[]);
@@ -26,8 +26,8 @@ export function disagreement(words: string, value: unknown): string | null {
 }
 
 function numbersAgree(words: string, values: readonly number[]): boolean {
-  const written = numbersIn(words).slice(-values.length);
-  return written.length === values.length && written.every((one, nth) => roundsTo(values[nth]!, one));
+  const written = parseNumbers(words).slice(-values.length);
+  return written.length === values.length && written.every((item, index) => roundsTo(values[index]!, item));
 }
 
 /** A number in prose, written in digits or spelled out. */
@@ -39,7 +39,7 @@ export interface WrittenNumber {
   readonly index: number;
 }
 
-export function numbersIn(words: string): readonly WrittenNumber[] {
+export function parseNumbers(words: string): readonly WrittenNumber[] {
   return [...words.matchAll(written)].map(({ 0: text, index }) => {
     const spelled = spelledOut[text.toLowerCase()];
     if (spelled !== undefined) return { number: spelled, unit: 0, index };
@@ -52,10 +52,10 @@ export function numbersIn(words: string): readonly WrittenNumber[] {
 export const roundsTo = (value: number, { number, unit }: WrittenNumber): boolean =>
   Math.abs(number - value) <= unit / 2 + 1e-9;
 
-const small = "zero one two three four five six seven eight nine ten eleven twelve".split(" ");
+const smallNumbers = "zero one two three four five six seven eight nine ten eleven twelve".split(" ");
 /** The numbers that may be spelled out. */
 const spelledOut: Readonly<Record<string, number>> = {
-  ...Object.fromEntries(small.map((word, number) => [word, number])),
+  ...Object.fromEntries(smallNumbers.map((word, number) => [word, number])),
   twenty: 20,
   forty: 40,
   sixty: 60,
@@ -77,26 +77,26 @@ function namesAgree(words: string, names: readonly string[]): boolean {
     if (start < 0) return false;
     const after = words.slice(start + plainText(name).length, end);
     const isLast = end === words.length;
-    if ((isLast ? oneMoreAfter : /\p{Lu}/u).test(after)) return false;
+    if ((isLast ? anotherNameAfter : /\p{Lu}/u).test(after)) return false;
     end = start;
   }
-  return !oneMoreBefore.test(words.slice(0, end));
+  return !anotherNameBefore.test(words.slice(0, end));
 }
 
 /** These match a neighbouring name in a list, so that `Kurla, Bandra and Dadar` does not pass for Kurla alone. */
-const oneMoreAfter = /^(?:, and|, or|,| and| or) \p{Lu}/u;
-const oneMoreBefore = /\p{Lu}[\p{L}\p{N}-]*(?:, and|, or|,| and| or) $/u;
+const anotherNameAfter = /^(?:, and|, or|,| and| or) \p{Lu}/u;
+const anotherNameBefore = /\p{Lu}[\p{L}\p{N}-]*(?:, and|, or|,| and| or) $/u;
 
 /** The index of the last occurrence of `name` as a whole word, ignoring case, or -1. */
 function lastIndexOfWord(name: string, words: string): number {
   const [text, wanted] = [words.toLowerCase(), name.toLowerCase()];
   if (wanted === "") return -1;
-  const isLetter = (sign: string | undefined): boolean => /^[\p{L}\p{N}]$/u.test(sign ?? "");
-  let place = text.lastIndexOf(wanted);
-  while (place >= 0 && (isLetter(text[place - 1]) || isLetter(text[place + wanted.length]))) {
-    place = place === 0 ? -1 : text.lastIndexOf(wanted, place - 1);
+  const isLetter = (character: string | undefined): boolean => /^[\p{L}\p{N}]$/u.test(character ?? "");
+  let index = text.lastIndexOf(wanted);
+  while (index >= 0 && (isLetter(text[index - 1]) || isLetter(text[index + wanted.length]))) {
+    index = index === 0 ? -1 : text.lastIndexOf(wanted, index - 1);
   }
-  return place;
+  return index;
 }
 
 /** A fact whose prose does not match the value that the lesson computed. */
@@ -112,46 +112,46 @@ export class FactCheck {
   readonly untrue: FalseFact[] = [];
   readonly #notebook: Notebook;
   readonly #declarations: readonly ReadonlySet<string>[];
-  #waiting: readonly Fact[];
+  #pending: readonly Fact[];
 
   constructor(notebook: Notebook) {
     this.#notebook = notebook;
     this.#declarations = notebook.cells.map(({ cell_type: type, source }) =>
       type === "code" ? namesDeclaredIn(source) : new Set(),
     );
-    this.#waiting = factsIn(notebook);
+    this.#pending = extractFacts(notebook);
   }
 
   /** Checks the facts that depend on the current value of a variable which the next cell is about to redeclare. */
   async beforeCell(kernel: Kernel, cell: number): Promise<void> {
-    await this.#ask(kernel, (fact) =>
+    await this.#check(kernel, (fact) =>
       [...this.#declarations[cell]!].some(
-        (name) => mentions(fact, name) && this.#cellMeant(fact, name) < cell,
+        (name) => mentions(fact, name) && this.#declaringCell(fact, name) < cell,
       ),
     );
   }
 
   async afterLastCell(kernel: Kernel): Promise<void> {
-    await this.#ask(kernel, () => true);
+    await this.#check(kernel, () => true);
   }
 
   /**
    * The cell whose declaration of `name` a fact refers to: the nearest one above the fact, or else the first one below.
    */
-  #cellMeant({ cell }: Fact, name: string): number {
+  #declaringCell({ cell }: Fact, name: string): number {
     const declare = (names: ReadonlySet<string>): boolean => names.has(name);
     const above = this.#declarations.slice(0, cell).findLastIndex(declare);
     return above < 0 ? this.#declarations.findIndex(declare) : above;
   }
 
-  async #ask(kernel: Kernel, isDue: (fact: Fact) => boolean): Promise<void> {
-    const due = this.#waiting.filter(isDue);
+  async #check(kernel: Kernel, isDue: (fact: Fact) => boolean): Promise<void> {
+    const due = this.#pending.filter(isDue);
     if (due.length === 0) return;
-    this.#waiting = this.#waiting.filter((fact) => !due.includes(fact));
+    this.#pending = this.#pending.filter((fact) => !due.includes(fact));
     const declared = new Set(this.#declarations.flatMap((names) => [...names]));
     // Facts with the same expression are evaluated only once.
     const keyOf = (fact: Fact): number => due.findIndex(({ expression }) => expression === fact.expression);
-    const expressions = due.map((fact) => [keyOf(fact), jsonExpressionOf(fact, declared)] as const);
+    const expressions = due.map((fact) => [keyOf(fact), toJsonExpression(fact, declared)] as const);
     const reply = await kernel.request("shell", "execute_request", {
       code: "",
       silent: true,
@@ -162,7 +162,7 @@ export class FactCheck {
     });
     const answers = reply.content["user_expressions"];
     for (const fact of due) {
-      const problem = problemOf(fact, isObject(answers) ? answers[keyOf(fact)] : undefined);
+      const problem = checkFact(fact, isObject(answers) ? answers[keyOf(fact)] : undefined);
       if (problem === null) continue;
       const cell = this.#notebook.cells[fact.cell]!.id ?? `${fact.cell + 1}`;
       this.untrue.push({ cell, sentence: problem });
@@ -191,25 +191,26 @@ const mentions = ({ expression }: Fact, name: string): boolean =>
   new RegExp(`(?<![\\w$.])${name.replaceAll("$", String.raw`\$`)}(?![\\w$])`).test(expression);
 
 /** Wraps a fact's expression so that the kernel returns its value as JSON. */
-function jsonExpressionOf(fact: Fact, declared: ReadonlySet<string>): string {
-  const [, own = "", expression = ""] = /^((?:\s*import\s[^;]*;)*)([^]*)$/.exec(fact.expression) ?? [];
+function toJsonExpression(fact: Fact, declared: ReadonlySet<string>): string {
+  const [, ownImports = "", expression = ""] = /^((?:\s*import\s[^;]*;)*)([^]*)$/.exec(fact.expression) ?? [];
   const needed = Object.entries(helpers).filter(
-    ([name]) => !declared.has(name) && !own.includes(name) && mentions(fact, name),
+    ([name]) => !declared.has(name) && !ownImports.includes(name) && mentions(fact, name),
   );
   const imports = needed.map(([name, from]) => `import { ${name} } from "${from}";`);
-  return `${imports.join(" ")}${own}
+  return `${imports.join(" ")}${ownImports}
 ((value) => ({ [Symbol.for("Jupyter.display")]: () => ({ "application/json": [value] }) }))(
 ${expression}
 )`;
 }
 
-function problemOf({ words, expression }: Fact, answer: unknown): string | null {
+function checkFact({ words, expression }: Fact, answer: unknown): string | null {
   const { status, ename, evalue, data } = isObject(answer) ? answer : {};
-  const said = words === "" ? "The words" : `The words "${words}"`;
+  const subject = words === "" ? "The words" : `The words "${words}"`;
   if (status === "error")
-    return `${said} cannot be checked: ${expression} throws ${String(ename)}: ${String(evalue)}.`;
+    return `${subject} cannot be checked: ${expression} throws ${String(ename)}: ${String(evalue)}.`;
   const json = isObject(data) ? data["application/json"] : undefined;
-  if (!Array.isArray(json)) return `${said} cannot be checked: this kernel does not evaluate ${expression}.`;
-  const problem = disagreement(words, json[0]);
-  return problem === null ? null : `${said} ${problem}, the value of ${expression}.`;
+  if (!Array.isArray(json))
+    return `${subject} cannot be checked: this kernel does not evaluate ${expression}.`;
+  const problem = describeMismatch(words, json[0]);
+  return problem === null ? null : `${subject} ${problem}, the value of ${expression}.`;
 }

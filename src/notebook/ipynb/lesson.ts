@@ -16,7 +16,7 @@ export interface Fact {
  * Extracts the fact comments from a lesson's Markdown, such as `Kurla decides after 513 ms<!-- fact:
  * decidedAt(run.trace) -->.` `fact: @time = …` names an expression, and `fact: @time` reuses it anywhere in the lesson.
  */
-export function factsIn({ cells }: Notebook): readonly Fact[] {
+export function extractFacts({ cells }: Notebook): readonly Fact[] {
   const found = cells.flatMap(({ cell_type: type, source }, cell) => {
     if (type !== "markdown") return [];
     return [...source.matchAll(comment)].map(({ index, groups }) => ({
@@ -48,12 +48,12 @@ const lastComments = /(?:<!--(?:(?!-->)[^])*-->\**)+$/;
 
 function textBeforeComment(text: string): string {
   const line = text.slice(text.lastIndexOf("\n") + 1);
-  const begins = line.trimStart().startsWith("|") ? /-->|(?<!\\)\|/ : beginsPart;
+  const begins = line.trimStart().startsWith("|") ? /-->|(?<!\\)\|/ : proseBoundary;
   return text.split(begins).at(-1)!;
 }
 
 /** Matches where the prose of a fact begins: an earlier comment, a blank line, a list marker or a heading marker. */
-const beginsPart = /-->|\n[ \t]*\n|^[ \t>]*(?:[-*+]|\d+[.)]|#+)[ \t]/m;
+const proseBoundary = /-->|\n[ \t]*\n|^[ \t>]*(?:[-*+]|\d+[.)]|#+)[ \t]/m;
 
 /** Strips link targets, HTML tags and Markdown markup. */
 export const plainText = (markdown: string): string =>
@@ -71,13 +71,13 @@ export function asTaught(lesson: Notebook): Notebook {
   const { paxoslab, ...metadata } = lesson.metadata;
   const { resultsAfterRun = false, ...settings } = isObject(paxoslab) ? paxoslab : {};
   const own = Object.keys(settings).length > 0 ? { paxoslab: settings } : {};
-  const cells = lesson.cells.map((cell) => cellAsTaught(cell, resultsAfterRun === true));
+  const cells = lesson.cells.map((cell) => prepareCell(cell, resultsAfterRun === true));
   return { ...lesson, metadata: { ...metadata, ...own }, cells };
 }
 
-function cellAsTaught(cell: Cell, comesAfterRun: boolean): Cell {
+function prepareCell(cell: Cell, hidesOutputs: boolean): Cell {
   if (cell.cell_type === "code")
-    return comesAfterRun ? { ...cell, execution_count: null, outputs: cell.outputs.flatMap(openGame) } : cell;
+    return hidesOutputs ? { ...cell, execution_count: null, outputs: cell.outputs.flatMap(keepGame) } : cell;
   return cell.cell_type === "markdown" ? { ...cell, source: withoutFacts(cell.source) } : cell;
 }
 
@@ -91,7 +91,7 @@ export const gameType = "application/vnd.paxoslab.game";
  * Keeps a game's data, from which the lab renders the player. In Jupyter, the cell must be run to load the player's
  * script.
  */
-function openGame(output: Output): readonly Output[] {
+function keepGame(output: Output): readonly Output[] {
   const game = "data" in output ? output.data[gameType] : undefined;
   if (typeof game !== "string") return [];
   const html = `<div class="paxoslab-player"><script type="application/json">${game}</script><p>Run this cell to play.</p></div>`;

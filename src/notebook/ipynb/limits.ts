@@ -30,7 +30,7 @@ export function requireWritable(path: string, notebook: unknown, cells: number):
       const inner = Object.values(value);
       // The closing bracket is indented too.
       if (inner.length > 0) bytes += depth;
-      for (const one of inner) add(one, depth + 1);
+      for (const child of inner) add(child, depth + 1);
     }
     addLine(depth);
   };

@@ -41,13 +41,13 @@ export interface MarkdownRenderer {
  */
 export function createMarkdown(sanitize: (html: string) => string = (html) => html): MarkdownRenderer {
   let headings: Heading[] = [];
-  let known: readonly string[] = [];
+  let knownSlugs: readonly string[] = [];
   const newSlug = slugger();
   const formulas = new Formulas();
   const markdown = new MarkdownIt({ html: true, linkify: true, typographer: false, highlight: highlightCode })
     .use(tex as never, { render: (source: string, isBlock: boolean) => formulas.add(source, isBlock) })
     .use(anchor as never, {
-      slugify: (title: string) => known[headings.length] ?? newSlug(title),
+      slugify: (title: string) => knownSlugs[headings.length] ?? newSlug(title),
       getTokensText: headingText,
       permalink: anchor.permalink.linkInsideHeader({ class: "anchor", symbol: "#", placement: "after" }),
       callback: ({ tag }: { readonly tag: string }, { slug, title }: Pick<Heading, "slug" | "title">) =>
@@ -56,8 +56,8 @@ export function createMarkdown(sanitize: (html: string) => string = (html) => ht
   return {
     render: (text, slugs = []) => {
       headings = [];
-      known = slugs;
-      const html = formulas.putInto(sanitize(markdown.render(text)));
+      knownSlugs = slugs;
+      const html = formulas.restore(sanitize(markdown.render(text)));
       return { html, headings };
     },
   };
@@ -66,7 +66,7 @@ export function createMarkdown(sanitize: (html: string) => string = (html) => ht
 /** Extracts the headings from Markdown without rendering it. */
 export function titlesIn(text: string): readonly Omit<Heading, "slug">[] {
   if (!mayHaveHeadings.test(text)) return [];
-  const tokens = plain.parse(text, {});
+  const tokens = headingParser.parse(text, {});
   return tokens.flatMap(({ type, tag }, index) =>
     type === "heading_open"
       ? [{ level: Number(tag.slice(1)), title: headingText(tokens[index + 1]?.children ?? []) }]
@@ -74,7 +74,7 @@ export function titlesIn(text: string): readonly Omit<Heading, "slug">[] {
   );
 }
 
-const plain = new MarkdownIt({ html: true }).use(tex as never, { render: () => "" });
+const headingParser = new MarkdownIt({ html: true }).use(tex as never, { render: () => "" });
 
 /** A line that starts with `#`, or one that underlines a heading. */
 const mayHaveHeadings = /^[^\w\n]*(?:\d+[.)][^\w\n]*)?#|^[^\w\n]*[=-][ \t]*$/m;
@@ -101,21 +101,21 @@ export function slugger(): (title: string) => string {
  * cannot forge one.
  */
 class Formulas {
-  readonly #mark = `formula-${crypto.getRandomValues(new Uint32Array(4)).join("x")}-`;
-  #waiting: string[] = [];
+  readonly #placeholderPrefix = `formula-${crypto.getRandomValues(new Uint32Array(4)).join("x")}-`;
+  #rendered: string[] = [];
 
   /** @returns a placeholder that {@link putInto} replaces. */
   add(source: string, isBlock: boolean): string {
-    const place = `${this.#mark}${this.#waiting.push(renderTex(source, isBlock)) - 1};`;
-    return isBlock ? `<p class="math">${place}</p>\n` : place;
+    const placeholder = `${this.#placeholderPrefix}${this.#rendered.push(renderTex(source, isBlock)) - 1};`;
+    return isBlock ? `<p class="math">${placeholder}</p>\n` : placeholder;
   }
 
-  putInto(html: string): string {
-    const formulas = this.#waiting;
-    this.#waiting = [];
+  restore(html: string): string {
+    const formulas = this.#rendered;
+    this.#rendered = [];
     if (formulas.length === 0) return html;
     return html.replaceAll(
-      new RegExp(`${this.#mark}(\\d+);`, "g"),
+      new RegExp(`${this.#placeholderPrefix}(\\d+);`, "g"),
       (_, index) => formulas[Number(index)] ?? "",
     );
   }

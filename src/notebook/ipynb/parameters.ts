@@ -29,8 +29,8 @@ export function withParameters(notebook: Notebook, parameters: readonly Paramete
   const position = cells.findIndex(
     (cell) => cell.cell_type === "code" && tagsOf(cell).includes("parameters"),
   );
-  const declared = declarationsIn(cells[position]?.source ?? "");
-  const lines = parameters.map((parameter) => declarationOf(parameter, declared.get(parameter.name)));
+  const declared = findDeclarations(cells[position]?.source ?? "");
+  const lines = parameters.map((parameter) => formatDeclaration(parameter, declared.get(parameter.name)));
   const injected = newCell(["// Parameters", ...lines].join("\n"), notebook);
   const warnings =
     position < 0
@@ -57,8 +57,8 @@ function newCell(source: string, { nbformat_minor: minor, cells }: Notebook): Ce
   return hasIds ? { ...cell, id: randomUUID().slice(0, 8) } : cell;
 }
 
-function declarationOf({ name, text }: Parameter, declared: Declared | undefined): string {
-  const value = literalOf(text, declared?.type);
+function formatDeclaration({ name, text }: Parameter, declared: Declared | undefined): string {
+  const value = formatLiteral(text, declared?.type);
   const type = declared?.type === undefined ? "" : `: ${declared.type}`;
   return `${declared?.kind ?? "let"} ${name}${type} = ${value};`;
 }
@@ -66,13 +66,13 @@ function declarationOf({ name, text }: Parameter, declared: Declared | undefined
 /**
  * Formats a value as a TypeScript literal. A parameter of type string stays a string, even if it looks like a number.
  */
-function literalOf(text: string, type: string | undefined): string {
+function formatLiteral(text: string, type: string | undefined): string {
   if (type === "bigint" && /^-?\d+$/.test(text)) return `${text}n`;
-  const value = parsed(text);
+  const value = parseJsonOrString(text);
   return JSON.stringify(type === "string" && typeof value !== "string" ? text : value);
 }
 
-function parsed(text: string): unknown {
+function parseJsonOrString(text: string): unknown {
   try {
     return JSON.parse(text) as unknown;
   } catch {
@@ -88,7 +88,7 @@ interface Declared {
 }
 
 /** The variables that a cell declares, by name. */
-function declarationsIn(source: string): ReadonlyMap<string, Declared> {
+function findDeclarations(source: string): ReadonlyMap<string, Declared> {
   const found = parse(source)
     .program.body.map(withoutExport)
     .flatMap((statement) => {
@@ -96,7 +96,7 @@ function declarationsIn(source: string): ReadonlyMap<string, Declared> {
       return statement.declarations.flatMap(({ id, init }) => {
         if (id.type !== "Identifier") return [];
         const written = id.typeAnnotation?.typeAnnotation;
-        const type = written ? source.slice(written.start, written.end) : typeOf(init);
+        const type = written ? source.slice(written.start, written.end) : widenedType(init);
         return [[id.name, { kind: statement.kind, type }] as const];
       });
     });
@@ -104,9 +104,9 @@ function declarationsIn(source: string): ReadonlyMap<string, Declared> {
 }
 
 /** The widened type of a literal (`number` for 5), since the parameter may be given a different value. */
-function typeOf(value: Expression | null): string | undefined {
+function widenedType(value: Expression | null): string | undefined {
   if (value?.type === "TemplateLiteral") return "string";
-  if (value?.type === "UnaryExpression" && value.operator === "-") return typeOf(value.argument);
+  if (value?.type === "UnaryExpression" && value.operator === "-") return widenedType(value.argument);
   if (value?.type !== "Literal" || value.value === null || typeof value.value === "object") return undefined;
   return typeof value.value;
 }

@@ -6,7 +6,7 @@ import { joinBundle, joinLines } from "./serialize.ts";
 import { isId, withIds, isObject, type Cell, type JsonObject, type Notebook, type Output } from "./types.ts";
 
 /** Receives a message that lists the missing parts which the parser filled in. */
-export type OnRepair = (sentence: string) => void;
+export type OnRepair = (message: string) => void;
 
 /**
  * Parses an `.ipynb` file. Like Jupyter, it fills in missing ids, metadata, outputs and execution counts.
@@ -15,8 +15,8 @@ export type OnRepair = (sentence: string) => void;
  * @throws NotebookFormatError that names the file, the position and the problem.
  */
 export function parseNotebook(text: string, path: string, onRepair?: OnRepair): Notebook {
-  const fail = (why: string): never => {
-    throw new NotebookFormatError(path, why);
+  const fail = (reason: string): never => {
+    throw new NotebookFormatError(path, reason);
   };
   const repairs: Repairs = new Map();
   failBeyondLimits(() => requireJsonLimits(path, text, fileLimits.notebook), fail);
@@ -32,8 +32,8 @@ export function parseNotebook(text: string, path: string, onRepair?: OnRepair): 
   const parsed = cells.map((cell, index) =>
     parseCell(
       cell,
-      (why) => fail(`has an invalid cell ${index + 1}: ${why}`),
-      (what) => addRepair(repairs, what, index + 1),
+      (reason) => fail(`has an invalid cell ${index + 1}: ${reason}`),
+      (defect) => addRepair(repairs, defect, index + 1),
     ),
   );
   const notebook: Notebook = {
@@ -44,7 +44,7 @@ export function parseNotebook(text: string, path: string, onRepair?: OnRepair): 
     cells: minor >= 5 ? withRepairedIds(parsed, repairs) : parsed,
   };
   const repaired = [...repairs]
-    .map(([what, numbers]) => `${cellNumbers([...numbers])} had ${what}`)
+    .map(([defect, numbers]) => `${formatCellNumbers([...numbers])} had ${defect}`)
     .join("; ");
   if (repaired !== "") onRepair?.(`${path} was repaired on loading: ${repaired}.`);
   return notebook;
@@ -68,7 +68,7 @@ function requireVersion4(version: number, path: string, fail: Fail): void {
   }
 }
 
-function parseCell(cell: unknown, fail: Fail, note: Note): Cell {
+function parseCell(cell: unknown, fail: Fail, note: NoteRepair): Cell {
   if (!isObject(cell)) return fail("it is not an object");
   const { cell_type: type } = cell;
   const metadata = isObject(cell["metadata"]) ? cell["metadata"] : {};
@@ -79,15 +79,15 @@ function parseCell(cell: unknown, fail: Fail, note: Note): Cell {
   switch (type) {
     case "markdown":
     case "raw":
-      return { ...common, cell_type: type, ...attachmentsOf(cell, fail) };
+      return { ...common, cell_type: type, ...parseAttachments(cell, fail) };
     case "code":
-      return { ...common, cell_type: type, ...resultsOf(cell, fail, note) };
+      return { ...common, cell_type: type, ...parseResults(cell, fail, note) };
     default:
       return fail(`its "cell_type" is ${JSON.stringify(type)}, not "markdown", "code" or "raw"`);
   }
 }
 
-function attachmentsOf(
+function parseAttachments(
   cell: JsonObject,
   fail: Fail,
 ): JsonObject & { attachments?: Record<string, JsonObject> } {
@@ -101,7 +101,7 @@ function attachmentsOf(
   return { attachments: Object.fromEntries(joined) };
 }
 
-function resultsOf(cell: JsonObject, fail: Fail, note: Note) {
+function parseResults(cell: JsonObject, fail: Fail, note: NoteRepair) {
   const { execution_count: count = null, outputs = [] } = cell;
   if (count !== null && typeof count !== "number") {
     return fail('its "execution_count" is not a number or null');
@@ -111,7 +111,7 @@ function resultsOf(cell: JsonObject, fail: Fail, note: Note) {
   return {
     execution_count: count,
     outputs: outputs.map((output, index) =>
-      parseOutput(output, (why) => fail(`output ${index + 1} ${why}`), note),
+      parseOutput(output, (reason) => fail(`output ${index + 1} ${reason}`), note),
     ),
   };
 }
@@ -119,29 +119,29 @@ function resultsOf(cell: JsonObject, fail: Fail, note: Note) {
 function withRepairedIds(cells: readonly Cell[], repairs: Repairs): readonly Cell[] {
   const identified = withIds(cells);
   for (const [index, { id }] of cells.entries()) {
-    if (identified[index]?.id !== id) addRepair(repairs, whatIsWrongWith(id), index + 1);
+    if (identified[index]?.id !== id) addRepair(repairs, describeIdDefect(id), index + 1);
   }
   return identified;
 }
 
-function whatIsWrongWith(id: unknown): string {
+function describeIdDefect(id: unknown): string {
   if (id === undefined) return "no id";
   return isId(id) ? "the id of another cell" : "an id that Jupyter does not allow";
 }
 
 /** Parses JSON and reports the position of an error, which V8 does not always give. */
 function parseJson(text: string, fail: Fail): unknown {
-  const withoutMark = text.startsWith("\uFEFF") ? text.slice(1) : text;
-  if (withoutMark.trim() === "") return fail("is empty, so it is not a notebook");
+  const withoutBom = text.startsWith("\uFEFF") ? text.slice(1) : text;
+  if (withoutBom.trim() === "") return fail("is empty, so it is not a notebook");
   try {
-    return JSON.parse(withoutMark);
+    return JSON.parse(withoutBom);
   } catch (error) {
     // Throwing at the first error skips the rest of a large file.
     const onError = (code: ParseErrorCode, offset: number): never => {
-      const { line, column } = positionAt(withoutMark, offset);
+      const { line, column } = positionAt(withoutBom, offset);
       return fail(`is not valid JSON: ${describeJsonError(code)} at line ${line}, column ${column}`);
     };
-    visit(withoutMark, { onError }, { disallowComments: true });
+    visit(withoutBom, { onError }, { disallowComments: true });
     return fail(`is not valid JSON: ${(error as Error).message}`);
   }
 }
@@ -153,25 +153,31 @@ function describeJsonError(code: ParseErrorCode): string {
 }
 
 /** Parses an output, filling in missing fields so that the notebook can still be opened. */
-function parseOutput(output: unknown, fail: Fail, note: Note): Output {
+function parseOutput(output: unknown, fail: Fail, note: NoteRepair): Output {
   if (!isObject(output)) return fail("is not an object");
   const type = output["output_type"];
   switch (type) {
     case "stream": {
       const name = typeof output["name"] === "string" ? output["name"] : "stdout";
-      return { ...output, output_type: type, name, text: textOf(output["text"], note) };
+      return { ...output, output_type: type, name, text: parseText(output["text"], note) };
     }
     case "display_data":
-      return { ...output, output_type: type, ...dataAndMetadataOf(output, note) };
+      return { ...output, output_type: type, ...parseDataAndMetadata(output, note) };
     case "execute_result": {
       const count = output["execution_count"];
       const execution_count = typeof count === "number" ? count : null;
-      return { ...output, output_type: type, execution_count, ...dataAndMetadataOf(output, note) };
+      return { ...output, output_type: type, execution_count, ...parseDataAndMetadata(output, note) };
     }
     case "error": {
-      const ename = textOf(output["ename"], note);
-      const evalue = textOf(output["evalue"], note);
-      return { ...output, output_type: type, ename, evalue, traceback: linesOf(output["traceback"], note) };
+      const ename = parseText(output["ename"], note);
+      const evalue = parseText(output["evalue"], note);
+      return {
+        ...output,
+        output_type: type,
+        ename,
+        evalue,
+        traceback: parseTraceback(output["traceback"], note),
+      };
     }
     default:
       note(`an output of the unknown type ${JSON.stringify(type)}, which is kept but not shown`);
@@ -179,22 +185,22 @@ function parseOutput(output: unknown, fail: Fail, note: Note): Output {
   }
 }
 
-function textOf(value: unknown, note: Note): string {
+function parseText(value: unknown, note: NoteRepair): string {
   const text = joinLines(value);
   if (text === undefined) note("an output without its text");
   return text ?? "";
 }
 
-function linesOf(value: unknown, note: Note): readonly string[] {
+function parseTraceback(value: unknown, note: NoteRepair): readonly string[] {
   if (typeof value === "string") return value.split("\n");
   if (Array.isArray(value)) return value.map(String);
   note("an error without its traceback");
   return [];
 }
 
-function dataAndMetadataOf(
+function parseDataAndMetadata(
   output: JsonObject,
-  note: Note,
+  note: NoteRepair,
 ): { readonly data: JsonObject; readonly metadata: JsonObject } {
   const { data, metadata } = output;
   if (!isObject(data)) note("an output without its data");
@@ -202,17 +208,17 @@ function dataAndMetadataOf(
 }
 
 /** Records a defect that was repaired in the current cell. */
-type Note = (what: string) => void;
+type NoteRepair = (defect: string) => void;
 
 /** For each kind of defect, the 1-based numbers of the cells that had it. */
 type Repairs = Map<string, Set<number>>;
 
-function addRepair(repairs: Repairs, what: string, cell: number): void {
-  repairs.set(what, (repairs.get(what) ?? new Set<number>()).add(cell));
+function addRepair(repairs: Repairs, defect: string, cell: number): void {
+  repairs.set(defect, (repairs.get(defect) ?? new Set<number>()).add(cell));
 }
 
 /** Formats cell numbers as `cell 2` or `cells 3, 4, 5 and 17 more`. */
-function cellNumbers(cells: readonly number[]): string {
+function formatCellNumbers(cells: readonly number[]): string {
   if (cells.length === 1) return `cell ${cells[0]}`;
   const shown = cells.slice(0, 3).join(", ");
   return cells.length <= 3 ? `cells ${shown}` : `cells ${shown} and ${cells.length - 3} more`;
@@ -234,11 +240,11 @@ export class NotebookFormatError extends Error {
   override readonly name = "NotebookFormatError";
   readonly path: string;
 
-  constructor(path: string, why: string) {
-    super(`${path} ${why}.`);
+  constructor(path: string, reason: string) {
+    super(`${path} ${reason}.`);
     this.path = path;
   }
 }
 
-/** Throws an error whose message is the file name followed by `why`. */
-type Fail = (why: string) => never;
+/** Throws an error whose message is the file name followed by `reason`. */
+type Fail = (reason: string) => never;

@@ -20,30 +20,31 @@ export interface Question {
  * @returns null if the source does not have this form.
  */
 export function readQuestion(source: string, right: number): Question | null {
-  const { asked, explanation } = parts.exec(source)?.groups ?? {};
-  if (asked === undefined || explanation === undefined) return null;
-  const tokens = markdown.parse(asked, {});
+  const { asked: prompt, explanation } = parts.exec(source)?.groups ?? {};
+  if (prompt === undefined || explanation === undefined) return null;
+  const tokens = markdown.parse(prompt, {});
   const start = tokens.findIndex(({ type }) => type === "bullet_list_open");
   const [text, list] = [tokens.slice(0, start), tokens.slice(start + 1, -1)];
-  if (start < 1 || !isMadeOf(text, paragraph)) return null;
-  if (tokens.at(-1)?.type !== "bullet_list_close" || !isMadeOf(list, item)) return null;
-  const choices = textsOf(list);
-  const isUsual = choices.length >= 2 && choices.length <= 5 && new Set(choices).size === choices.length;
-  if (!isUsual || choices[right] === undefined) return null;
+  if (start < 1 || !consistsOf(text, paragraph)) return null;
+  if (tokens.at(-1)?.type !== "bullet_list_close" || !consistsOf(list, item)) return null;
+  const choices = inlineTexts(list);
+  const hasValidChoices =
+    choices.length >= 2 && choices.length <= 5 && new Set(choices).size === choices.length;
+  if (!hasValidChoices || choices[right] === undefined) return null;
   const question = {
-    text: asked.split("\n").slice(0, tokens[start]?.map?.[0]).join("\n").trim(),
+    text: prompt.split("\n").slice(0, tokens[start]?.map?.[0]).join("\n").trim(),
     choices,
     right,
   };
   const [why = "", whyNot = ""] = explanation.split(reasonsHeading);
-  const reasons: (string | null)[] = textsOf(markdown.parse(whyNot, {}));
+  const reasons: (string | null)[] = inlineTexts(markdown.parse(whyNot, {}));
   if (reasons.length !== choices.length - 1) return { ...question, explanation };
   return { ...question, explanation: why.trim(), reasons: reasons.toSpliced(right, 0, null) };
 }
 
 const reasonsHeading = /^Why not the others:\s*$/m;
 
-const textsOf = (tokens: readonly { readonly type: string; readonly content: string }[]): string[] =>
+const inlineTexts = (tokens: readonly { readonly type: string; readonly content: string }[]): string[] =>
   tokens.filter(({ type }) => type === "inline").map(({ content }) => content);
 
 /** The question and its choices, without the explanation. */
@@ -58,6 +59,6 @@ const paragraph = ["paragraph_open", "inline", "paragraph_close"];
 const item = ["list_item_open", ...paragraph, "list_item_close"];
 
 /** Whether the token types consist entirely of repetitions of the sequence `types`. */
-const isMadeOf = (tokens: readonly { readonly type: string }[], types: readonly string[]): boolean =>
+const consistsOf = (tokens: readonly { readonly type: string }[], types: readonly string[]): boolean =>
   tokens.length % types.length === 0 &&
-  tokens.every(({ type }, place) => type === types[place % types.length]);
+  tokens.every(({ type }, index) => type === types[index % types.length]);

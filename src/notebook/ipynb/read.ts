@@ -10,7 +10,7 @@ import { isNotFound } from "../files/limits.ts";
 /** @throws NotebookFileError, NotebookFormatError */
 export async function readNotebook(path: string, onRepair?: OnRepair): Promise<Notebook> {
   const bytes = await readBytes(path, fileLimits.notebook).catch((error: NodeJS.ErrnoException) => {
-    const message = isNotFound(error) ? error.message : `${path} ${whyUnreadable(error)}.`;
+    const message = isNotFound(error) ? error.message : `${path} ${describeUnreadable(error)}.`;
     throw new NotebookFileError(path, message, { cause: error });
   });
   return parseNotebook(decode(bytes, path), path, onRepair);
@@ -26,7 +26,7 @@ function decode(bytes: Buffer, path: string): string {
   }
 }
 
-function whyUnreadable(error: NodeJS.ErrnoException): string {
+function describeUnreadable(error: NodeJS.ErrnoException): string {
   switch (error.code ?? "") {
     case "EISDIR":
       return "is a folder with no notebooks (*.ipynb) directly inside it";
@@ -87,8 +87,8 @@ export async function readTranslationFile(file: string): Promise<Translation> {
   const [, ...parts] = text.split(marker);
   const count = parts.length / 3;
   return new Map(
-    Array.from({ length: count }, (_, nth) => {
-      const [id = "", of = "", text = ""] = parts.slice(3 * nth, 3 * nth + 3);
+    Array.from({ length: count }, (_, index) => {
+      const [id = "", of = "", text = ""] = parts.slice(3 * index, 3 * index + 3);
       return [id, { of, text: text.trim() }];
     }),
   );

@@ -148,18 +148,18 @@ async function runCell(
     if (message.header.msg_type === "stream" && name === "stderr") stderr += String(text);
     options.onMessage(message);
   });
-  const early = await reasonToStop(done, options);
-  if (early) {
+  const stopReason = await reasonToStop(done, options);
+  if (stopReason) {
     // A kernel that ignores the interrupt is killed when it is shut down.
     const interrupted = kernel.interrupt().then(async () => done);
     await Promise.race([interrupted.catch(() => undefined), sleep(graceMs, undefined, { ref: false })]);
-    return { end: early, executionCount: null };
+    return { end: stopReason, executionCount: null };
   }
   const result = await done;
   if (result instanceof KernelDiedError)
     return { end: { kind: "died", how: describeExit(result.reason) }, executionCount: null };
   const isOk = result.status === "ok";
-  const end: CellEnd = isOk ? { kind: "ok" } : { kind: "failed", traceback: tracebackOf(result, stderr) };
+  const end: CellEnd = isOk ? { kind: "ok" } : { kind: "failed", traceback: formatTraceback(result, stderr) };
   return { end, executionCount: result.execution_count };
 }
 
@@ -204,7 +204,7 @@ async function executeWithRetries(
   }
 }
 
-function tracebackOf({ traceback }: ExecuteReply, stderr: string): string {
+function formatTraceback({ traceback }: ExecuteReply, stderr: string): string {
   if (Array.isArray(traceback) && traceback.length > 0) return traceback.join("\n");
   return stderr.trimEnd() || "The kernel reported a failure and gave no reason.";
 }
@@ -224,7 +224,7 @@ export class OutputCollector {
     const { content } = message;
     const type = message.header.msg_type;
     const id = isObject(content["transient"]) ? content["transient"]["display_id"] : undefined;
-    const output = outputOf(type, content);
+    const output = toOutput(type, content);
     if (output) this.#add(cell, { output, displayId: id });
     else if (type === "clear_output" && content["wait"] === true) this.#clearing.add(cell);
     else if (type === "clear_output") this.#byCell.set(cell, []);
@@ -255,7 +255,7 @@ interface Entry {
  * Converts an IOPub message to an output. Returns undefined for messages that a file does not store, such as
  * execute_input and comm messages.
  */
-function outputOf(type: string, content: JsonObject): Output | undefined {
+function toOutput(type: string, content: JsonObject): Output | undefined {
   const { name, text, execution_count: count, ename, evalue, traceback } = content;
   switch (type) {
     case "stream":

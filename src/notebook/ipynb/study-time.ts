@@ -9,7 +9,7 @@ export interface StudiedCell {
 /** The speed of a careful reader on material with unfamiliar terms. */
 const wordsPerMinute = 200;
 /** The maximum number of characters counted per cell. A longer cell holds data, and would take seconds to count. */
-const longestRead = 100_000;
+const maxCountedLength = 100_000;
 /** The time to read a code cell, run it and look at its output. */
 const minutesPerCode = 1;
 /** The time to write the code of an exercise cell. */
@@ -20,10 +20,10 @@ export function studyMinutes(cells: readonly StudiedCell[]): number {
   const minutes = cells.map(({ kind, source, isExercise = false }) => {
     if (kind === "code") return isExercise ? minutesPerExercise : minutesPerCode;
     // Skip the explanations of wrong choices, since a learner reads at most one of them.
-    const read = source.slice(0, longestRead).replace(/^Why not the others:[^]*/m, "");
+    const read = source.slice(0, maxCountedLength).replace(/^Why not the others:[^]*/m, "");
     return (read.match(word)?.length ?? 0) / wordsPerMinute;
   });
-  return minutes.reduce((sum, one) => sum + one, 0);
+  return minutes.reduce((sum, cellMinutes) => sum + cellMinutes, 0);
 }
 
 /** Rounds an estimate for display, to at least one minute. */

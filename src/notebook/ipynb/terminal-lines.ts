@@ -4,7 +4,7 @@ const parts = /\u001b\[([\d;]*)([A-Za-z])|[\r\b]|[^\r\b]\p{M}*/gu;
 
 /** A character on the screen, with its active colour codes. */
 interface ScreenCell {
-  readonly letter: string;
+  readonly character: string;
   readonly colours: string;
 }
 
@@ -29,13 +29,13 @@ export function overwriteLines(text: string): string {
 
 /** One line of the screen, with a cursor. */
 class Line {
-  readonly #before: string;
-  #places: ScreenCell[] = [];
+  readonly #initialColours: string;
+  #cells: ScreenCell[] = [];
   #cursor = 0;
   colours: string;
 
   constructor(colours: string) {
-    this.#before = colours;
+    this.#initialColours = colours;
     this.colours = colours;
   }
 
@@ -47,30 +47,30 @@ class Line {
     else if (command === undefined) this.#write(part);
   }
 
-  #write(letter: string): void {
-    this.#places[this.#cursor] = { letter, colours: this.colours };
+  #write(character: string): void {
+    this.#cells[this.#cursor] = { character, colours: this.colours };
     this.#cursor += 1;
   }
 
   /** `K` erases from the cursor on, `1K` up to the cursor, `2K` the whole line. */
   #erase(numbers: string): void {
     const blanks = (length: number): ScreenCell[] =>
-      Array.from({ length }, () => ({ letter: " ", colours: "" }));
-    if (numbers === "1") this.#places.splice(0, this.#cursor + 1, ...blanks(this.#cursor + 1));
-    else if (numbers === "2") this.#places = blanks(this.#cursor);
-    else this.#places.length = Math.min(this.#places.length, this.#cursor);
+      Array.from({ length }, () => ({ character: " ", colours: "" }));
+    if (numbers === "1") this.#cells.splice(0, this.#cursor + 1, ...blanks(this.#cursor + 1));
+    else if (numbers === "2") this.#cells = blanks(this.#cursor);
+    else this.#cells.length = Math.min(this.#cells.length, this.#cursor);
   }
 
   toString(): string {
     let text = "";
-    let inForce = this.#before;
+    let activeColours = this.#initialColours;
     const change = (colours: string): void => {
-      if (colours !== inForce) text += (inForce === "" ? "" : "\u001b[0m") + colours;
-      inForce = colours;
+      if (colours !== activeColours) text += (activeColours === "" ? "" : "\u001b[0m") + colours;
+      activeColours = colours;
     };
-    for (const { letter, colours } of this.#places) {
+    for (const { character, colours } of this.#cells) {
       change(colours);
-      text += letter;
+      text += character;
     }
     change(this.colours);
     return text;

@@ -114,13 +114,13 @@ export function withIds(cells: readonly Cell[]): readonly (Cell & { readonly id:
   });
   return cells.map((cell, index) => {
     if (isKept[index]) return cell as Cell & { readonly id: string };
-    const id = unused(`cell-${index + 1}`, taken);
+    const id = unusedId(`cell-${index + 1}`, taken);
     taken.add(id);
     return { ...cell, id };
   });
 }
 
-function unused(base: string, taken: ReadonlySet<string>): string {
+function unusedId(base: string, taken: ReadonlySet<string>): string {
   let id = base;
   for (let copy = 2; taken.has(id); copy += 1) id = `${base}-${copy}`;
   return id;

@@ -78,14 +78,14 @@ export const pipes = {
   toCells: 3,
   /** From the cell thread to the kernel, written synchronously. */
   fromCells: 4,
-  /** Between the kernel and the guard, in both directions. */
-  guard: 5,
+  /** Between the kernel and the watchdog, in both directions. */
+  watchdog: 5,
 } as const;
 
 /**
  * The bounds of the interval at which the spill file is polled, in milliseconds. It backs off while nothing arrives.
  */
-const pauses = { least: 2, most: 20 } as const;
+const pollIntervalMs = { min: 2, max: 20 } as const;
 
 /** Receives the cell thread's messages, in order, from the pipe and from spill files. */
 export class Incoming<Message extends object> {
@@ -94,7 +94,7 @@ export class Incoming<Message extends object> {
   readonly #buffer = Buffer.allocUnsafe(256 * 1024);
   #file: { readonly descriptor: number; readonly reader: OnChunk } | undefined;
   /** Messages from the pipe that are held back until the file has been read. */
-  readonly #later: Numbered<Message>[] = [];
+  readonly #heldBack: Numbered<Message>[] = [];
   #lastSerial = 0;
   #timer: NodeJS.Timeout | undefined;
 
@@ -105,7 +105,7 @@ export class Incoming<Message extends object> {
   }
 
   readonly #fromPipe = (numbered: Numbered<Message>): void => {
-    if (this.#file) this.#later.push(numbered);
+    if (this.#file) this.#heldBack.push(numbered);
     else this.#receive(numbered);
   };
 
@@ -130,29 +130,30 @@ export class Incoming<Message extends object> {
     rmSync(path);
     // Pausing the pipe applies backpressure if the cells are faster than this process.
     this.#pipe.pause();
-    this.#pollFile(pauses.least);
+    this.#pollFile(pollIntervalMs.min);
   }
 
-  #pollFile(pause: number): void {
+  #pollFile(intervalMs: number): void {
     clearTimeout(this.#timer);
     this.#timer = setTimeout(() => {
-      const hasFound = this.#readFile();
-      if (this.#file) this.#pollFile(hasFound ? pauses.least : Math.min(pauses.most, pause * 2));
-    }, pause);
+      const hasRead = this.#readFile();
+      if (this.#file)
+        this.#pollFile(hasRead ? pollIntervalMs.min : Math.min(pollIntervalMs.max, intervalMs * 2));
+    }, intervalMs);
   }
 
   /** @returns whether anything was read. */
   #readFile(): boolean {
-    let hasFound = false;
+    let hasRead = false;
     // The file's last message switches back to the pipe, whose held-back messages may open another file.
     while (this.#file) {
       const { descriptor, reader } = this.#file;
       const length = readSync(descriptor, this.#buffer);
       if (length === 0) break;
-      hasFound = true;
+      hasRead = true;
       reader(Buffer.from(this.#buffer.subarray(0, length)));
     }
-    return hasFound;
+    return hasRead;
   }
 
   #leaveFile(): void {
@@ -160,6 +161,6 @@ export class Incoming<Message extends object> {
     if (this.#file) closeSync(this.#file.descriptor);
     this.#file = undefined;
     this.#pipe.resume();
-    for (const numbered of this.#later.splice(0)) this.#fromPipe(numbered);
+    for (const numbered of this.#heldBack.splice(0)) this.#fromPipe(numbered);
   }
 }

@@ -19,8 +19,8 @@ const exitCodes = { ok: 0, cannotListen: 1, usage: 2 } as const;
 const memoryVariable = "PAXOSLAB_KERNEL_MEMORY_MB";
 
 function memoryLimitMb(): number {
-  const asked = Number(process.env[memoryVariable]);
-  if (Number.isInteger(asked) && asked > 0) return asked;
+  const configured = Number(process.env[memoryVariable]);
+  if (Number.isInteger(configured) && configured > 0) return configured;
   if (process.env[memoryVariable] !== undefined) {
     log(
       `${memoryVariable} must be a whole number of megabytes, not "${process.env[memoryVariable]}"; ignored.`,
@@ -74,11 +74,11 @@ const checkIntervalMs = 1_000;
  * parent is only watched if it sets JPY_PARENT_PID, so that a kernel started from a terminal can outlive it.
  */
 function onParentExit(callback: () => void): void {
-  const announced = Number(process.env["JPY_PARENT_PID"] ?? 0);
-  if (!Number.isInteger(announced) || announced <= 1) return;
+  const parentPid = Number(process.env["JPY_PARENT_PID"] ?? 0);
+  if (!Number.isInteger(parentPid) || parentPid <= 1) return;
   const parentAtStart = process.ppid;
   const timer = setInterval(() => {
-    if (isParent(parentAtStart) && (process.platform === "win32" || isRunning(announced))) return;
+    if (isParent(parentAtStart) && (process.platform === "win32" || isRunning(parentPid))) return;
     clearInterval(timer);
     callback();
   }, checkIntervalMs);

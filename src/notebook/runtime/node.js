@@ -36,18 +36,18 @@ export function suitableNode() {
  * @returns {Promise<number>} its exit code; for a signal, 128 plus its number, as in a shell.
  * @throws if the program cannot be started.
  */
-export function runInstead(program, args, env = process.env, isTied = false) {
+export function runInstead(program, args, env = process.env, isLinkedToParent = false) {
   return new Promise((resolve, reject) => {
     // Register the handlers first, since the child may already be running when spawn returns.
     for (const signal of /** @type {const} */ (["SIGINT", "SIGTERM", "SIGHUP"])) {
       process.on(signal, () => {
         // Ctrl-C in a terminal reaches all processes of the foreground group. On Windows it always does, and
         // sending it again would end the child before it has cleaned up.
-        const hasReachedIt = process.stdin.isTTY || process.platform === "win32";
-        if (signal !== "SIGINT" || !hasReachedIt) child.kill(signal);
+        const childHasSignal = process.stdin.isTTY || process.platform === "win32";
+        if (signal !== "SIGINT" || !childHasSignal) child.kill(signal);
       });
     }
-    const child = spawn(program, args, { stdio: isTied ? [0, 1, 2, "ipc"] : "inherit", env });
+    const child = spawn(program, args, { stdio: isLinkedToParent ? [0, 1, 2, "ipc"] : "inherit", env });
     child.on("error", reject);
     child.on("exit", (code, signal) => {
       resolve(code ?? 128 + (signal === null ? 0 : constants.signals[signal]));

@@ -1,7 +1,7 @@
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { factsIn } from "../../../src/notebook/ipynb/lesson.ts";
+import { extractFacts } from "../../../src/notebook/ipynb/lesson.ts";
 import { asTaught, readNotebook, type Cell } from "../../../src/notebook/ipynb/index.ts";
 import { titlesIn } from "../../../src/notebook/ipynb/markdown.ts";
 import { readQuestion } from "../../../src/notebook/ipynb/question.ts";
@@ -47,7 +47,7 @@ describe.each(names)("%s", (name) => {
   });
 
   test("has no fact comments, which no test would check: its claims belong in test/notebook/lessons", async () => {
-    expect(factsIn(await readNotebook(join(folder, name)))).toEqual([]);
+    expect(extractFacts(await readNotebook(join(folder, name)))).toEqual([]);
   });
 });
 

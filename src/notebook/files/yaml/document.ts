@@ -51,8 +51,8 @@ export function parseYamlDocument(
   return document;
 }
 
-const beyond = (what: string): RangeError => new RangeError(`It exceeds the limit of ${what}.`);
-const tooDeep = (): RangeError => beyond(`${maxDepth} levels of nesting`);
+const limitExceeded = (limit: string): RangeError => new RangeError(`It exceeds the limit of ${limit}.`);
+const tooDeep = (): RangeError => limitExceeded(`${maxDepth} levels of nesting`);
 
 /**
  * Enforces the depth and token limits on the token stream, before the slow, recursive part of the library sees the
@@ -64,7 +64,9 @@ function checkTokens(text: string, max: number): void {
   for (const token of new Lexer().lex(text)) {
     // The lexer's own markers are control characters.
     if (/\n|[^\s\p{Cc}]/u.test(token) && ++count > max)
-      throw beyond(`${max.toLocaleString("en")} tokens (keys, values, punctuation marks and line breaks)`);
+      throw limitExceeded(
+        `${max.toLocaleString("en")} tokens (keys, values, punctuation marks and line breaks)`,
+      );
     Array.from(parser.next(token));
     // The stack also holds the document and the current scalar.
     if (parser.stack.length > maxDepth + 2) throw tooDeep();
@@ -97,7 +99,7 @@ class Measurer {
   measure(node: unknown): Extent {
     const { aliases: maxAliases, values: maxValues } = this.#limits;
     if (isAlias(node)) {
-      if (++this.#aliases > maxAliases) throw beyond(`${maxAliases.toLocaleString("en")} aliases`);
+      if (++this.#aliases > maxAliases) throw limitExceeded(`${maxAliases.toLocaleString("en")} aliases`);
       return this.#anchors.get(node.source) ?? { values: 1, depth: 0 };
     }
     const anchor = isNode(node) ? node.anchor : undefined;
@@ -113,7 +115,7 @@ class Measurer {
     }
     if (depth > maxDepth) throw tooDeep();
     if (values > maxValues)
-      throw beyond(`${maxValues.toLocaleString("en")} values with its aliases expanded`);
+      throw limitExceeded(`${maxValues.toLocaleString("en")} values with its aliases expanded`);
     if (anchor !== undefined) this.#anchors.set(anchor, { values, depth });
     return { values, depth };
   }

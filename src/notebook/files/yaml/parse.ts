@@ -17,23 +17,23 @@ export function parseYaml(text: string, options: ParseOptions & SchemaOptions = 
   const [error] = document.errors;
   if (error !== undefined) {
     const line = error.linePos?.[0].line ?? 0;
-    const quoted = needsQuotes.has(error.code) ? inQuotes(plain.split("\n")[line - 1] ?? "") : null;
+    const quoted = needsQuotes.has(error.code) ? quoteValue(plain.split("\n")[line - 1] ?? "") : null;
     throw new RangeError(
       quoted === null
         ? error.message.split("\n")[0]!.replace(/:$/, ".")
         : `Line ${line}: put the text in quotes: ${quoted}`,
     );
   }
-  refuseCommas(document, plain);
+  rejectUnquotedCommas(document, plain);
   try {
     return document.toJS({ maxAliasCount: -1 });
   } catch (error) {
     const line = lineOfBrokenAlias(document, plain);
     if (line !== null) {
-      const quoted = inQuotes(plain.split("\n")[line - 1]!);
-      const how =
+      const quoted = quoteValue(plain.split("\n")[line - 1]!);
+      const advice =
         quoted === null ? "a string that begins with * needs quotes." : `put the text in quotes: ${quoted}`;
-      throw new RangeError(`Line ${line}: ${how}`, { cause: error });
+      throw new RangeError(`Line ${line}: ${advice}`, { cause: error });
     }
     throw new RangeError(`It cannot be read: ${(error as Error).message}.`, { cause: error });
   }
@@ -50,7 +50,7 @@ const needsQuotes: ReadonlySet<string> = new Set([
  * Rewrites a line such as `because: oral exam: explained it` with its value in quotes. Returns null unless the line is
  * a `key: value` pair.
  */
-function inQuotes(line: string): string | null {
+function quoteValue(line: string): string | null {
   const [, key, value] = /^[\s-]*([\w-]+): +([^"'{[|>].*?)\s*$/.exec(line) ?? [];
   return key === undefined || value === undefined ? null : `${key}: ${JSON.stringify(value)}`;
 }
@@ -77,12 +77,12 @@ function lineOfBrokenAlias(document: Document, text: string): number | null {
  * Rejects unquoted commas in flow mappings, where a comma starts another key: `{ points: 12,5 }` has the keys `points`
  * and `5`.
  */
-function refuseCommas(document: Document, text: string): void {
+function rejectUnquotedCommas(document: Document, text: string): void {
   visit(document, {
     Map(_, { flow, items }) {
       if (flow !== true) return;
-      for (const [nth, { key, value }] of items.entries()) {
-        const before = items[nth - 1]?.value;
+      for (const [index, { key, value }] of items.entries()) {
+        const before = items[index - 1]?.value;
         if (value !== null || !isScalar(key) || !isScalar(before)) continue;
         const written = text.slice(before.range![0], key.range![1]);
         const line = text.slice(0, key.range![0]).split("\n").length;

@@ -12,15 +12,15 @@ export const figureClass = "figure";
 /** A placeholder that holds a figure's data until {@link drawFigures} draws it in the browser. */
 export function figureHtml(figure: unknown, description: unknown): string {
   const data = jsonForScript(withTitleObjects(figure));
-  const words = typeof description === "string" ? escapeHtml(description) : "A figure.";
-  return `<div class="${figureClass}" style="min-height: ${heightOf(figure)}px"><script type="application/json">${data}</script><noscript>${words}</noscript></div>`;
+  const altText = typeof description === "string" ? escapeHtml(description) : "A figure.";
+  return `<div class="${figureClass}" style="min-height: ${figureHeight(figure)}px"><script type="application/json">${data}</script><noscript>${altText}</noscript></div>`;
 }
 
 /**
  * The figure's height, or Plotly's default of 450. Reserving it keeps the layout from shifting when the figure is
  * drawn.
  */
-function heightOf(figure: unknown): number {
+function figureHeight(figure: unknown): number {
   const height = (figure as Figure | null)?.layout?.height;
   return typeof height === "number" && Number.isFinite(height) ? height : 450;
 }
@@ -44,11 +44,13 @@ interface Figure {
  */
 export function drawFigures(): void {
   const plotly = (
-    globalThis as unknown as { readonly Plotly: { react(place: Element, figure: object): Promise<unknown> } }
+    globalThis as unknown as {
+      readonly Plotly: { react(element: Element, figure: object): Promise<unknown> };
+    }
   ).Plotly;
-  const inPage = [...document.querySelectorAll(".figure")].map((place) => ({
-    figure: JSON.parse(place.querySelector("script")!.textContent) as Figure,
-    place,
+  const figures = [...document.querySelectorAll(".figure")].map((element) => ({
+    figure: JSON.parse(element.querySelector("script")!.textContent) as Figure,
+    place: element,
   }));
   const dark = matchMedia("(prefers-color-scheme: dark)");
 
@@ -71,14 +73,14 @@ export function drawFigures(): void {
     return { layout };
   };
   const drawAll = (isDark: boolean): void => {
-    for (const { figure, place } of inPage) {
+    for (const { figure, place: element } of figures) {
       // The course's own figures carry a template only as a fallback for pages that provide no colours.
-      const { template: own, ...rest } = figure.layout ?? {};
-      const followsPage = own === undefined || rest.meta?.followsPage === true;
-      const layout = { ...rest, template: followsPage ? template(isDark) : own };
+      const { template: ownTemplate, ...rest } = figure.layout ?? {};
+      const followsPage = ownTemplate === undefined || rest.meta?.followsPage === true;
+      const layout = { ...rest, template: followsPage ? template(isDark) : ownTemplate };
       const config = { responsive: true, displaylogo: false, ...figure.config };
       const { data = [], frames } = figure;
-      void plotly.react(place, { data, layout, config, ...(frames ? { frames } : {}) });
+      void plotly.react(element, { data, layout, config, ...(frames ? { frames } : {}) });
     }
   };
 

@@ -65,7 +65,7 @@ ${hasFigures ? `<script>${await plotlyScript()}</script>` : ""}
 </head>
 <body>
 <div class="page">
-${contents(headings)}
+${renderContents(headings)}
 <main>
 ${body}
 </main>
@@ -77,7 +77,7 @@ ${hasFigures ? `<script>(${drawFigures.toString()})()</script>` : ""}
 }
 
 /** The table of contents, which is empty if there are fewer than two sections. */
-function contents(headings: readonly Heading[]): string {
+function renderContents(headings: readonly Heading[]): string {
   const listed = headings.filter(({ level }) => level === 2 || level === 3);
   if (listed.length < 2) return "";
   const items = listed.map(
@@ -100,11 +100,11 @@ function renderCell(cell: Cell, markdown: MarkdownRenderer, headings: Heading[])
     case "raw":
       return `<pre class="raw">${escapeHtml(cell.source)}</pre>`;
     case "code":
-      return codeCell(cell, markdown);
+      return renderCodeCell(cell, markdown);
   }
 }
 
-function codeCell(cell: CodeCell, markdown: MarkdownRenderer): string {
+function renderCodeCell(cell: CodeCell, markdown: MarkdownRenderer): string {
   if (cell.source.trim() === "" && cell.outputs.length === 0) return "";
   const count = cell.execution_count ?? " ";
   const outputs = cell.outputs.map((output) => renderOutput(output, markdown)).join("\n");
@@ -133,7 +133,7 @@ function renderOutput(output: Output, markdown: MarkdownRenderer): string {
     case "stream":
       return `<pre class="stream ${output.name === "stderr" ? "stderr" : "stdout"}">${terminalHtml(output.text)}</pre>`;
     case "error":
-      return `<pre class="error" role="alert">${terminalHtml(tracebackOf(output))}</pre>`;
+      return `<pre class="error" role="alert">${terminalHtml(formatTraceback(output))}</pre>`;
     case "display_data":
     case "execute_result":
       return renderBundle(output.data, output.metadata, markdown);
@@ -142,26 +142,26 @@ function renderOutput(output: Output, markdown: MarkdownRenderer): string {
   }
 }
 
-function tracebackOf({ ename, evalue, traceback }: Extract<Output, { output_type: "error" }>): string {
+function formatTraceback({ ename, evalue, traceback }: Extract<Output, { output_type: "error" }>): string {
   return traceback.length > 0 ? traceback.join("\n") : `${ename}: ${evalue}`;
 }
 
-type Draw = (value: unknown, metadata: JsonObject, markdown: MarkdownRenderer, all: MimeBundle) => string;
+type Renderer = (value: unknown, metadata: JsonObject, markdown: MarkdownRenderer, all: MimeBundle) => string;
 
 /**
  * The renderers by MIME type, richest first. Plotly comes before HTML because the HTML form of a figure repeats both
  * its data and the library.
  */
-const forms: readonly (readonly [mime: string, draw: Draw])[] = [
+const renderers: readonly (readonly [mime: string, draw: Renderer])[] = [
   [plotlyMime, (value, _, __, all) => figureHtml(value, all["text/plain"])],
   ["text/html", (value) => htmlOrFrame(String(value), "html")],
   ["image/svg+xml", (value) => htmlOrFrame(String(value).replace(/^[^]*?(?=<svg)/, ""), "picture")],
-  ...["image/png", "image/jpeg", "image/gif", "image/webp"].map((mime): readonly [string, Draw] => [
+  ...["image/png", "image/jpeg", "image/gif", "image/webp"].map((mime): readonly [string, Renderer] => [
     mime,
-    (value, metadata) => picture(mime, value, metadata[mime]),
+    (value, metadata) => renderImage(mime, value, metadata[mime]),
   ]),
-  ["text/markdown", prose],
-  ["text/latex", prose],
+  ["text/markdown", renderProse],
+  ["text/latex", renderProse],
   ["application/json", (value) => `<pre class="result">${highlightCode(pretty(value), "json")}</pre>`],
   ["text/plain", (value) => `<pre class="result">${terminalHtml(String(value))}</pre>`],
 ];
@@ -169,11 +169,11 @@ const forms: readonly (readonly [mime: string, draw: Draw])[] = [
 function renderBundle(data: MimeBundle, metadata: JsonObject, markdown: MarkdownRenderer): string {
   // The page embeds only the cartesian build of plotly.js. Other figures use their HTML form, which has the full build.
   const skipped = tracesBeyondCartesian(data[plotlyMime]).length > 0 ? plotlyMime : null;
-  const form = forms.find(([mime]) => mime !== skipped && data[mime] !== undefined);
+  const form = renderers.find(([mime]) => mime !== skipped && data[mime] !== undefined);
   if (form) return form[1](data[form[0]], metadata, markdown, data);
-  const kinds = Object.keys(data);
-  if (kinds.length === 0) return "";
-  return placeholderFor(kinds.join(", "));
+  const mimeTypes = Object.keys(data);
+  if (mimeTypes.length === 0) return "";
+  return placeholderFor(mimeTypes.join(", "));
 }
 
 function placeholderFor(kind: string): string {
@@ -188,11 +188,11 @@ function htmlOrFrame(source: string, kind: "html" | "picture"): string {
   return `<div class="${kind}">${isWhole ? html : framedHtml(source)}</div>`;
 }
 
-function prose(value: unknown, _metadata: JsonObject, markdown: MarkdownRenderer): string {
+function renderProse(value: unknown, _metadata: JsonObject, markdown: MarkdownRenderer): string {
   return `<div class="prose">${markdown.render(String(value)).html}</div>`;
 }
 
-function picture(mime: string, base64: unknown, size: unknown): string {
+function renderImage(mime: string, base64: unknown, size: unknown): string {
   const { width, height } = isObject(size) ? size : {};
   const attribute = (name: string, value: unknown): string =>
     typeof value === "number" ? ` ${name}="${value}"` : "";

@@ -12,9 +12,9 @@ export const allowedTags: readonly string[] = [
   ...svgTags,
 ];
 
-const everywhere = words("align aria-hidden aria-label class dir id lang role style tabindex title");
+const globalAttributes = words("align aria-hidden aria-label class dir id lang role style tabindex title");
 
-const ofTag: Readonly<Record<string, readonly string[]>> = {
+const attributesByTag: Readonly<Record<string, readonly string[]>> = {
   a: words("href name"),
   img: words("alt height src width"),
   table: words("border width"),
@@ -32,7 +32,7 @@ const ofTag: Readonly<Record<string, readonly string[]>> = {
   font: words("color"),
 };
 
-const ofSvg = new Set(
+const svgAttributes = new Set(
   words(`cx cy d dominant-baseline dx dy fill fill-opacity fill-rule font-family font-size font-style font-variant
     font-weight height opacity pathLength points preserveAspectRatio r rx ry stroke stroke-dasharray
     stroke-dashoffset stroke-linecap stroke-linejoin stroke-miterlimit stroke-opacity stroke-width text-anchor
@@ -41,7 +41,7 @@ const ofSvg = new Set(
 
 /** Every attribute that is allowed on some element, in lower case. */
 export const allowedAttributes: readonly string[] = [
-  ...new Set([...everywhere, ...Object.values(ofTag).flat(), ...ofSvg]),
+  ...new Set([...globalAttributes, ...Object.values(attributesByTag).flat(), ...svgAttributes]),
 ];
 
 const roles = new Set(["figure", "group", "img", "list", "listitem", "note", "presentation", "table"]);
@@ -57,12 +57,12 @@ const lost: SanitizedAttribute = { value: null, isLoss: true };
 const dropped: SanitizedAttribute = { value: null, isLoss: false };
 const kept = (value: string): SanitizedAttribute => ({ value, isLoss: false });
 
-/** @param isOwnClass whether the host page styles this class, in which case the class is removed. */
+/** @param isReservedClass whether the host page styles this class, in which case the class is removed. */
 export function sanitizeAttribute(
   tag: string,
   attribute: string,
   value: string,
-  isOwnClass: (name: string) => boolean,
+  isReservedClass: (name: string) => boolean,
 ): SanitizedAttribute {
   const name = attribute.toLowerCase();
   if (!isAllowed(tag.toLowerCase(), name)) return { value: null, isLoss: !isHarmless(name) };
@@ -74,7 +74,7 @@ export function sanitizeAttribute(
       return { value: style === "" ? null : style, isLoss: !isWhole };
     }
     case "class": {
-      const names = words(value).filter((one) => isRendererClass(one, tag) || !isOwnClass(one));
+      const names = words(value).filter((item) => isRendererClass(item, tag) || !isReservedClass(item));
       return names.join("") === "" ? dropped : kept(names.join(" "));
     }
     // The host page's own ids contain a colon, so the ids allowed here cannot collide with them.
@@ -99,8 +99,8 @@ export function sanitizeAttribute(
 }
 
 function isAllowed(tag: string, name: string): boolean {
-  if (svgTags.includes(tag) && ofSvg.has(name)) return true;
-  return everywhere.includes(name) || (ofTag[tag] ?? []).includes(name);
+  if (svgTags.includes(tag) && svgAttributes.has(name)) return true;
+  return globalAttributes.includes(name) || (attributesByTag[tag] ?? []).includes(name);
 }
 
 /** Attributes that have no effect without scripts and style sheets. */
@@ -111,9 +111,9 @@ const isRendererClass = (name: string, tag: string): boolean =>
   /^(?:hljs(?:-[\w-]+)?|language-[\w-]+)$/.test(name) || (name === "math" && tag.toLowerCase() === "p");
 
 /** Whether a URL has no scheme. Browsers ignore spaces and control characters in a URL, so we do too. */
-function isRelative(address: string): boolean {
+function isRelative(url: string): boolean {
   // oxlint-disable-next-line no-control-regex -- browsers leave them out.
-  return !/^[a-z][a-z\d+.-]*:/i.test(address.replaceAll(/[\u0000-\u0020]/g, ""));
+  return !/^[a-z][a-z\d+.-]*:/i.test(url.replaceAll(/[\u0000-\u0020]/g, ""));
 }
 
 /** The classes that a style sheet refers to. */
@@ -142,7 +142,7 @@ const word =
   /^(?:[a-z][a-z-]*|"[\w -]*"|'[\w -]*'|#[\da-f]{3,8}|(?:rgb|hsl)a?\([\d\s.,%/]*\)|[\d.]+(?:[a-z]+|%)?)$/i;
 
 /** Pixels per unit. Units that depend on the page, such as vw, are not allowed. */
-const pixelsIn: Readonly<Record<string, number>> = {
+const pixelsPerUnit: Readonly<Record<string, number>> = {
   px: 1,
   pt: 4 / 3,
   em: 16,
@@ -175,7 +175,7 @@ function isAllowedDeclaration(declaration: string): boolean {
   const colon = declaration.indexOf(":");
   const property = declaration.slice(0, colon).trim().toLowerCase();
   const words = declaration.slice(colon + 1).match(/"[^"]*"|'[^']*'|\w+\([^()]*\)|[^\s,]+/g) ?? [];
-  return properties.has(property) && words.every((one) => word.test(one) && fitsPage(one, property));
+  return properties.has(property) && words.every((item) => word.test(item) && fitsPage(item, property));
 }
 
 function fitsPage(word: string, property: string): boolean {
@@ -183,7 +183,7 @@ function fitsPage(word: string, property: string): boolean {
   if (number === undefined) return true;
   // Percentages multiply in nested elements, too.
   if (unit === "%") return Number(number) <= 100;
-  const pixels = Number(number) * (pixelsIn[unit.toLowerCase()] ?? Infinity);
+  const pixels = Number(number) * (pixelsPerUnit[unit.toLowerCase()] ?? Infinity);
   if (property !== "font-size") return pixels <= maxPixels;
   return ["em", "ex", "ch"].includes(unit) ? Number(number) <= 1 : pixels <= maxFontPixels;
 }

@@ -8,9 +8,9 @@ export interface Sanitized {
   readonly isWhole: boolean;
 }
 
-const ownClasses = classesIn(pageStyle);
+const pageClasses = classesIn(pageStyle);
 /** KaTeX's classes are reserved too, because their styles can reposition elements. */
-const isOwnClass = (name: string): boolean => ownClasses.has(name) || name.startsWith("katex");
+const isReservedClass = (name: string): boolean => pageClasses.has(name) || name.startsWith("katex");
 
 const allowed = new Set(allowedTags);
 
@@ -24,7 +24,7 @@ export function sanitize(html: string): Sanitized {
     if (!allowed.has(tagName)) isWhole = false;
     const attribs: Record<string, string> = {};
     for (const [name, value] of Object.entries(attributes)) {
-      const { value: kept, isLoss } = sanitizeAttribute(tagName, name, value, isOwnClass);
+      const { value: kept, isLoss } = sanitizeAttribute(tagName, name, value, isReservedClass);
       if (isLoss) isWhole = false;
       if (kept !== null) attribs[name] = kept;
     }

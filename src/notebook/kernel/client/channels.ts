@@ -85,7 +85,7 @@ export async function newConnection(): Promise<ConnectionInfo> {
 /** Writes a connection file that only this user can read, and returns its path. */
 export async function writeConnectionFile(connection: ConnectionInfo, kernelName: string): Promise<string> {
   const folder = await mkdtemp(join(tmpdir(), "jupyter-kernel-"));
-  written.add(folder);
+  connectionFolders.add(folder);
   const path = join(folder, "connection.json");
   await writeFile(path, JSON.stringify({ ...connection, kernel_name: kernelName }, null, 2), { mode: 0o600 });
   return path;
@@ -95,13 +95,13 @@ export async function writeConnectionFile(connection: ConnectionInfo, kernelName
 export async function removeConnectionFile(path: string): Promise<void> {
   // On Windows, a virus scanner may lock the file for a moment.
   await rm(dirname(path), { recursive: true, force: true, maxRetries: 5 });
-  written.delete(dirname(path));
+  connectionFolders.delete(dirname(path));
 }
 
 /** The folders of the connection files that still exist, which are removed when this process exits. */
-const written = new Set<string>();
+const connectionFolders = new Set<string>();
 process.on("exit", () => {
-  for (const folder of written) rmSync(folder, { recursive: true, force: true });
+  for (const folder of connectionFolders) rmSync(folder, { recursive: true, force: true });
 });
 
 /**

@@ -15,9 +15,9 @@ export class KernelNotFoundError extends Error {
   override readonly name = "KernelNotFoundError";
   readonly known: readonly string[];
 
-  constructor(asked: string, known: readonly string[], problems: readonly string[] = []) {
-    const aside = problems.length > 0 ? ` (${problems.join("; ")})` : "";
-    super(`There is no kernel named "${asked}". Available kernels: ${known.join(", ")}.${aside}`);
+  constructor(requested: string, known: readonly string[], problems: readonly string[] = []) {
+    const details = problems.length > 0 ? ` (${problems.join("; ")})` : "";
+    super(`There is no kernel named "${requested}". Available kernels: ${known.join(", ")}.${details}`);
     this.known = known;
   }
 }
@@ -28,9 +28,9 @@ export class KernelStartError extends Error {
   /** The last lines of the kernel's output. */
   readonly lastOutput: string;
 
-  constructor(kernel: string, why: string, lastOutput: string, options?: ErrorOptions) {
-    const said = lastOutput === "" ? "It printed nothing." : `Its last output was:\n${lastOutput}`;
-    super(`The kernel "${kernel}" did not start: ${why}. ${said}`, options);
+  constructor(kernel: string, reason: string, lastOutput: string, options?: ErrorOptions) {
+    const output = lastOutput === "" ? "It printed nothing." : `Its last output was:\n${lastOutput}`;
+    super(`The kernel "${kernel}" did not start: ${reason}. ${output}`, options);
     this.lastOutput = lastOutput;
   }
 }
@@ -65,9 +65,9 @@ export function describeExit(reason: ExitReason): string {
     case "restarted":
       return "was restarted";
     case "died": {
-      const how = reason.signal === null ? `with exit code ${reason.code}` : `from signal ${reason.signal}`;
-      const said = reason.lastOutput === "" ? "" : `; its last output was:\n${reason.lastOutput}`;
-      return `died ${how}${said}`;
+      const cause = reason.signal === null ? `with exit code ${reason.code}` : `from signal ${reason.signal}`;
+      const output = reason.lastOutput === "" ? "" : `; its last output was:\n${reason.lastOutput}`;
+      return `died ${cause}${output}`;
     }
   }
 }

@@ -21,11 +21,11 @@ export interface ExecuteOptions {
   /**
    * Handles an input_request, and returns null to cancel it. If omitted, the request is sent with `allow_stdin: false`.
    */
-  readonly onInput?: (prompt: string, isPassword: boolean) => InputAnswer | Promise<InputAnswer>;
+  readonly onInput?: (prompt: string, isPassword: boolean) => InputValue | Promise<InputValue>;
 }
 
 /** The text that the user typed, or null if they cancelled. */
-type InputAnswer = string | null;
+type InputValue = string | null;
 
 export type ExecuteReply = { readonly execution_count: number | null; readonly [extra: string]: unknown } & (
   | { readonly status: "ok" | "aborted" }
@@ -48,7 +48,7 @@ export interface Execution extends AsyncIterable<Message> {
 
 /** A request that is waiting for its reply. */
 interface Pending {
-  readonly onAnswer: MessageListener;
+  readonly onReply: MessageListener;
   readonly reject: (error: Error) => void;
 }
 
@@ -74,10 +74,10 @@ export class Kernel {
    * The msg_ids of execute_requests to which the kernel has not reacted yet, and which may therefore still be in
    * flight.
    */
-  readonly #unanswered = new Set<string>();
+  readonly #inFlight = new Set<string>();
   #current: RunningKernel | undefined;
   /** Runs one start or shutdown at a time, so that two concurrent restarts do not leave two processes. */
-  readonly #changes = new SerialQueue();
+  readonly #lifecycle = new SerialQueue();
   #lastReason: ExitReason = { kind: "shut-down" };
   #death = Promise.withResolvers<ExitReason>();
 
@@ -106,7 +106,7 @@ export class Kernel {
   /** @throws KernelDiedError */
   send(channel: RequestChannel, message: Message): void {
     this.#runningKernel().channels.send(channel, message);
-    if (message.header.msg_type === "execute_request") this.#unanswered.add(message.header.msg_id);
+    if (message.header.msg_type === "execute_request") this.#inFlight.add(message.header.msg_id);
   }
 
   /** Subscribes to every message from the kernel, across restarts. Returns a function that unsubscribes. */
@@ -121,12 +121,12 @@ export class Kernel {
   async request(channel: "shell" | "control", type: string, content: JsonObject = {}): Promise<Message> {
     const request = newMessage(type, this.#runningKernel().session, content);
     const { promise, resolve, reject } = Promise.withResolvers<Message>();
-    const onAnswer: MessageListener = (from, message) => {
+    const onReply: MessageListener = (from, message) => {
       if (from !== channel) return;
       this.#pending.delete(request.header.msg_id);
       resolve(message);
     };
-    this.#pending.set(request.header.msg_id, { onAnswer, reject });
+    this.#pending.set(request.header.msg_id, { onReply, reject });
     this.send(channel, request);
     return promise;
   }
@@ -146,9 +146,9 @@ export class Kernel {
     const { promise, resolve, reject } = Promise.withResolvers<ExecuteReply>();
     let reply: ExecuteReply | undefined;
     let isIdle = false;
-    const onAnswer: MessageListener = (channel, message) => {
+    const onReply: MessageListener = (channel, message) => {
       const { header, content } = message;
-      if (channel === "stdin" && onInput) this.#answer(message, onInput).catch(reject);
+      if (channel === "stdin" && onInput) this.#replyToInput(message, onInput).catch(reject);
       else if (channel === "shell" && header.msg_type === "execute_reply")
         reply = { execution_count: null, ...content } as ExecuteReply;
       else if (header.msg_type === "status") isIdle ||= content["execution_state"] === "idle";
@@ -163,7 +163,7 @@ export class Kernel {
     };
     // This also prevents an unhandled rejection when only the output is read.
     promise.then(end, end);
-    this.#pending.set(id, { onAnswer, reject });
+    this.#pending.set(id, { onReply, reject });
     this.send("shell", request);
     return { id, reply: promise, [Symbol.asyncIterator]: () => outputs[Symbol.asyncIterator]() };
   }
@@ -181,7 +181,7 @@ export class Kernel {
   async interrupt(): Promise<void> {
     if (this.spec.interruptMode === "message") {
       // The interrupt uses the control channel, so it may overtake an execute_request on the shell channel.
-      await this.request("control", "interrupt_request", { sent_before: [...this.#unanswered] });
+      await this.request("control", "interrupt_request", { sent_before: [...this.#inFlight] });
     } else if (process.platform === "win32") {
       // On Windows, any signal sent by Node kills the process.
       throw new KernelInterruptError(this.spec.name);
@@ -190,15 +190,15 @@ export class Kernel {
 
   /** Stops the current process, if any, and starts a new one. Pending requests are rejected. */
   async restart(): Promise<void> {
-    return this.#changes.run(async () => this.#startAnother());
+    return this.#lifecycle.run(async () => this.#relaunch());
   }
 
   /** Stops the process with a shutdown_request, escalating to SIGTERM and SIGKILL, and removes the connection file. */
   async shutdown(): Promise<void> {
-    return this.#changes.run(async () => this.#current?.end("shut-down"));
+    return this.#lifecycle.run(async () => this.#current?.end("shut-down"));
   }
 
-  async #startAnother(): Promise<void> {
+  async #relaunch(): Promise<void> {
     const wasDead = !this.isAlive;
     await this.#current?.end("restarted");
     if (wasDead) this.#death = Promise.withResolvers();
@@ -210,14 +210,14 @@ export class Kernel {
   }
 
   #onMessage(channel: Channel, message: Message): void {
-    this.#unanswered.delete(message.parent_header.msg_id ?? "");
+    this.#inFlight.delete(message.parent_header.msg_id ?? "");
     for (const listener of this.#listeners) listener(channel, message);
-    this.#pending.get(message.parent_header.msg_id)?.onAnswer(channel, message);
+    this.#pending.get(message.parent_header.msg_id)?.onReply(channel, message);
   }
 
   #onEnd(reason: ExitReason): void {
     this.#lastReason = reason;
-    this.#unanswered.clear();
+    this.#inFlight.clear();
     const error = new KernelDiedError(this.spec.name, reason);
     for (const { reject } of this.#pending.values()) reject(error);
     this.#pending.clear();
@@ -231,11 +231,11 @@ export class Kernel {
     return this.#current;
   }
 
-  async #answer(question: Message, onInput: NonNullable<ExecuteOptions["onInput"]>): Promise<void> {
-    const { prompt, password } = question.content;
+  async #replyToInput(inputRequest: Message, onInput: NonNullable<ExecuteOptions["onInput"]>): Promise<void> {
+    const { prompt, password } = inputRequest.content;
     const value = await onInput(typeof prompt === "string" ? prompt : "", password === true);
     const { session } = this.#runningKernel();
     const content = value === null ? { status: "abort", value: "" } : { status: "ok", value };
-    this.send("stdin", newMessage("input_reply", session, content, question));
+    this.send("stdin", newMessage("input_reply", session, content, inputRequest));
   }
 }

@@ -13,7 +13,7 @@ import {
   writeConnectionFile,
 } from "./channels.ts";
 import { KernelStartError, type ExitReason } from "./errors.ts";
-import { filledIn, type KernelSpec } from "./spec.ts";
+import { expandVariables, type KernelSpec } from "./spec.ts";
 
 export interface StartOptions {
   /** The kernel's working directory, against which notebooks resolve imports. */
@@ -33,7 +33,7 @@ export class RunningKernel {
   readonly #child: ChildProcess;
   readonly #exited: Promise<unknown>;
   /** The channels on which a message has arrived. */
-  readonly #heard = new Set<Channel>();
+  readonly #activeChannels = new Set<Channel>();
   readonly #ready = Promise.withResolvers<void>();
   #output = "";
   /** Set when this client stops the process, to distinguish that from a crash. */
@@ -55,10 +55,10 @@ export class RunningKernel {
     }
     this.channels = new Channels(connection, this.session, (channel, message) => {
       if (this.#isReady) listener(channel, message);
-      this.#heard.add(channel);
+      this.#activeChannels.add(channel);
       if (this.#isReady) this.#ready.resolve();
     });
-    this.whenEnded = this.#waitForEnd(connectionFile);
+    this.whenEnded = this.#waitForExit(connectionFile);
     this.whenEnded.catch(() => undefined);
   }
 
@@ -77,7 +77,7 @@ export class RunningKernel {
   }
 
   get #isReady(): boolean {
-    return this.#heard.has("shell") && this.#heard.has("iopub");
+    return this.#activeChannels.has("shell") && this.#activeChannels.has("iopub");
   }
 
   /** Sends a signal to the process and its child processes. */
@@ -92,7 +92,7 @@ export class RunningKernel {
   async waitUntilReady(timeoutMs: number): Promise<void> {
     const deadline = Date.now() + timeoutMs;
     for (let polls = 0; !this.#isReady; polls += 1) {
-      if (this.#heard.has("shell") || polls % pollsPerRequest === 0)
+      if (this.#activeChannels.has("shell") || polls % pollsPerRequest === 0)
         this.channels.send("shell", newMessage("kernel_info_request", this.session, {}));
       await Promise.race([sleep(pollMs), this.#ready.promise, this.#exited]);
       if (this.#isReady) return;
@@ -120,7 +120,7 @@ export class RunningKernel {
     await this.whenEnded;
   }
 
-  async #waitForEnd(connectionFile: string): Promise<ExitReason> {
+  async #waitForExit(connectionFile: string): Promise<ExitReason> {
     runningKernels.add(this);
     try {
       await this.#exited.finally(() => runningKernels.delete(this));
@@ -170,10 +170,10 @@ export async function launch(
     try {
       return await launchOnce(spec, options, listener);
     } catch (error) {
-      const isWorthAnother =
+      const isRetryable =
         error instanceof KernelStartError &&
         [portTaken, requestTooEarly].some((output) => output.test(error.lastOutput));
-      if (!isWorthAnother || attempt === 3) throw error;
+      if (!isRetryable || attempt === 3) throw error;
     }
   }
 }
@@ -206,12 +206,12 @@ async function launchOnce(
   } catch (cause) {
     kernel.signal("SIGKILL");
     await kernel.whenEnded.catch(() => undefined);
-    throw new KernelStartError(spec.name, whyNotStarted(cause as Error), kernel.lastOutput, { cause });
+    throw new KernelStartError(spec.name, describeStartFailure(cause as Error), kernel.lastOutput, { cause });
   }
 }
 
 /** Explains a failed start. On Windows, Node cannot spawn the batch files that npm and pip often install. */
-export function whyNotStarted(
+export function describeStartFailure(
   { message, syscall }: NodeJS.ErrnoException,
   platform: NodeJS.Platform = process.platform,
 ): string {
@@ -227,11 +227,11 @@ function spawnKernel(spec: KernelSpec, options: StartOptions, connectionFile: st
   const fill = (word: string): string =>
     word.replaceAll("{connection_file}", connectionFile).replaceAll("{resource_dir}", spec.resourceDir ?? "");
   // Read process.env itself, which is case-insensitive on Windows, whereas a copy is not.
-  const known = (name: string): string | undefined => options.env?.[name] ?? process.env[name];
+  const lookUp = (name: string): string | undefined => options.env?.[name] ?? process.env[name];
   // JPY_PARENT_PID lets the kernel exit when this process is gone.
   const env = {
     ...process.env,
-    ...filledIn(spec.env, known),
+    ...expandVariables(spec.env, lookUp),
     ...options.env,
     JPY_PARENT_PID: String(process.pid),
   };

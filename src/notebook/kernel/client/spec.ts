@@ -7,7 +7,7 @@ import { fileURLToPath } from "node:url";
 import { makeFolder } from "../../files/disk.ts";
 import { LimitError } from "../../files/limits.ts";
 import { readJsonText } from "../../files/read.ts";
-import { lastingNode } from "../../runtime/lasting-node.ts";
+import { stableNodePath } from "../../runtime/stable-node.ts";
 import { typesVariable, type TypesMode } from "../service/types-mode.ts";
 import { KernelNotFoundError } from "./errors.ts";
 
@@ -29,11 +29,11 @@ export interface KernelSpec {
  * @param onProblem receives a message for each unusable `kernel.json`.
  */
 export async function findKernelSpecs(
-  onProblem: (sentence: string) => void = () => undefined,
+  onProblem: (message: string) => void = () => undefined,
 ): Promise<readonly KernelSpec[]> {
   const specs = new Map<string, KernelSpec>([["paxoslab", ownSpec()]]);
   for (const dataDir of jupyterDataDirs()) {
-    for (const spec of await readSpecsOf(join(dataDir, "kernels"), onProblem)) {
+    for (const spec of await readKernelSpecs(join(dataDir, "kernels"), onProblem)) {
       if (!specs.has(spec.name)) specs.set(spec.name, spec);
     }
   }
@@ -45,7 +45,7 @@ export async function findKernelSpecs(
 /** @throws KernelNotFoundError with the names of all available kernels. */
 export async function findKernelSpec(name: string): Promise<KernelSpec> {
   const problems: string[] = [];
-  const specs = await findKernelSpecs((sentence) => problems.push(sentence));
+  const specs = await findKernelSpecs((message) => problems.push(message));
   const found = specs.find((spec) => spec.name === name.toLowerCase());
   if (!found) {
     throw new KernelNotFoundError(
@@ -100,7 +100,7 @@ function tslabSpec(): KernelSpec | undefined {
 /**
  * Expands `${NAME}` and `$NAME` in a kernelspec's `env`, and `$$` to a dollar sign. Unknown names are left unchanged.
  */
-export function filledIn(
+export function expandVariables(
   variables: KernelSpec["env"],
   valueOf: (name: string) => string | undefined,
 ): Readonly<Record<string, string>> {
@@ -112,9 +112,9 @@ export function filledIn(
   return Object.fromEntries(Object.entries(variables).map(([name, text]) => [name, fill(text)]));
 }
 
-async function readSpecsOf(
+async function readKernelSpecs(
   kernelsDir: string,
-  onProblem: (sentence: string) => void,
+  onProblem: (message: string) => void,
 ): Promise<readonly KernelSpec[]> {
   const names = await readdir(kernelsDir).catch(() => []);
   const specs = await Promise.all(
@@ -163,12 +163,14 @@ export function jupyterDataDirs(
   env: Environment = process.env,
   platform = process.platform,
 ): readonly string[] {
-  const prefixes = environmentsIn(env);
-  const ofEnvironment = prefixes.map((prefix) => join(prefix, "share", "jupyter"));
-  const ofUser = [userDataDir(env), ...pipDataDirs(env, platform)];
-  const own = prefersEnvironment(env, prefixes) ? [ofEnvironment, ofUser] : [ofUser, ofEnvironment];
+  const prefixes = environmentPrefixes(env);
+  const environmentDirs = prefixes.map((prefix) => join(prefix, "share", "jupyter"));
+  const userDirs = [userDataDir(env), ...pipDataDirs(env, platform)];
+  const ordered = prefersEnvironment(env, prefixes)
+    ? [environmentDirs, userDirs]
+    : [userDirs, environmentDirs];
   const given = (env["JUPYTER_PATH"] ?? "").split(delimiter).filter((path) => path !== "");
-  return [...new Set([...given, ...own.flat(), ...systemDataDirs(env, platform)])];
+  return [...new Set([...given, ...ordered.flat(), ...systemDataDirs(env, platform)])];
 }
 
 /** The folder used by `jupyter kernelspec install --user`. An empty environment variable counts as unset. */
@@ -194,17 +196,17 @@ function pipDataDirs(env: Environment, platform: NodeJS.Platform): readonly stri
 function systemDataDirs(env: Environment, platform: NodeJS.Platform): readonly string[] {
   if (platform !== "win32") return ["/usr/local/share/jupyter", "/usr/share/jupyter"];
   // Any user of the machine can write to PROGRAMDATA, so Jupyter only reads it on request.
-  const isTrusted = isOn(env["JUPYTER_USE_PROGRAMDATA"] ?? "no");
+  const isTrusted = isTruthy(env["JUPYTER_USE_PROGRAMDATA"] ?? "no");
   return isTrusted && env["PROGRAMDATA"] ? [join(env["PROGRAMDATA"], "jupyter")] : [];
 }
 
 /** Parses a boolean environment variable as Jupyter does. */
-function isOn(value: string): boolean {
+function isTruthy(value: string): boolean {
   return !/^(no?|false|off|0|0\.0)$/i.test(value);
 }
 
 /** The prefixes of the active Python environments, innermost first. */
-function environmentsIn(env: Environment): readonly string[] {
+function environmentPrefixes(env: Environment): readonly string[] {
   return [env["VIRTUAL_ENV"], env["CONDA_PREFIX"]].filter(
     (prefix) => prefix !== undefined && prefix !== "",
   ) as string[];
@@ -215,14 +217,14 @@ function environmentsIn(env: Environment): readonly string[] {
  * decides; by default it does if the user owns it and it is not conda's base environment.
  */
 function prefersEnvironment(env: Environment, [active]: readonly string[]): boolean {
-  const asked = env["JUPYTER_PREFER_ENV_PATH"];
-  if (asked !== undefined) return isOn(asked);
+  const setting = env["JUPYTER_PREFER_ENV_PATH"];
+  if (setting !== undefined) return isTruthy(setting);
   if (active === undefined) return false;
   const isBase = active === env["CONDA_PREFIX"] && (env["CONDA_DEFAULT_ENV"] ?? "base") === "base";
-  return !isBase && isOwn(active);
+  return !isBase && isOwnedByUser(active);
 }
 
-function isOwn(folder: string): boolean {
+function isOwnedByUser(folder: string): boolean {
   try {
     if (process.geteuid) return statSync(folder).uid === process.geteuid();
     accessSync(folder, constants.W_OK);
@@ -249,7 +251,7 @@ export async function installKernelSpec(
   const { argv, displayName, language, interruptMode, env } = ownSpec();
   makeFolder(folder);
   const kernelJson = {
-    argv: [lastingNode(folder), ...argv.slice(1)],
+    argv: [stableNodePath(folder), ...argv.slice(1)],
     display_name: displayName,
     language,
     interrupt_mode: interruptMode,

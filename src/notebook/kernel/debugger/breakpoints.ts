@@ -2,13 +2,13 @@ import { pathToFileURL } from "node:url";
 import type { DebugProtocol } from "@vscode/debugprotocol";
 import type { Position } from "../worker/protocol.ts";
 import { escapeRegExp } from "../../../text/index.ts";
-import { conditionFor, isHitWanted } from "./condition.ts";
+import { compileCondition, matchesHitCondition } from "./condition.ts";
 import { DebugRequestError } from "./dap.ts";
 import { type Inspector, InspectorError } from "./inspector.ts";
 import {
   cellPaths,
   functionDeclarationsIn,
-  positionOf,
+  toPosition,
   SourceMapChain,
   type CompiledCell,
   type Scripts,
@@ -56,10 +56,10 @@ export class Breakpoints {
   /** Replaces all breakpoints of a source. */
   async replace(
     path: string,
-    asked: readonly DebugProtocol.SourceBreakpoint[],
+    requests: readonly DebugProtocol.SourceBreakpoint[],
   ): Promise<readonly DebugProtocol.Breakpoint[]> {
-    for (const breakpoint of this.#validIn(path)) await this.#remove(breakpoint);
-    const breakpoints = asked.map(newBreakpoint);
+    for (const breakpoint of this.#validBreakpoints(path)) await this.#remove(breakpoint);
+    const breakpoints = requests.map(newBreakpoint);
     if (breakpoints.length === 0) this.#byPath.delete(path);
     else this.#byPath.set(path, breakpoints);
     await this.#setAllIn(path);
@@ -75,15 +75,15 @@ export class Breakpoints {
 
   /** Sets a cell's breakpoints. Call this before the cell runs, so that it can pause on its first line. */
   async beforeCell(path: string, url: string): Promise<void> {
-    const breakpoints = this.#validIn(path);
-    const unplaced = breakpoints.filter(({ location }) => !location);
-    if (unplaced.length > 0) await this.#locate(path, unplaced);
+    const breakpoints = this.#validBreakpoints(path);
+    const unresolved = breakpoints.filter(({ location }) => !location);
+    if (unresolved.length > 0) await this.#locate(path, unresolved);
     for (const breakpoint of breakpoints) await this.#setInCell(breakpoint, url);
   }
 
   /** Resolves the breakpoints of a file once V8 has loaded it, and returns them. */
   async fileLoaded(path: string): Promise<readonly DebugProtocol.Breakpoint[]> {
-    const breakpoints = this.#validIn(path);
+    const breakpoints = this.#validBreakpoints(path);
     if (breakpoints.length > 0) await this.#locate(path, breakpoints);
     for (const breakpoint of breakpoints) {
       // V8 has normally set it on the right line already, and setting it again would be too late for top-level code.
@@ -113,16 +113,18 @@ export class Breakpoints {
    */
   countHits(v8Ids: readonly string[]): readonly number[] | undefined {
     const hit = v8Ids.flatMap((id) => this.#byV8Id.get(id) ?? []);
-    const wanted = hit.filter((each) => isHitWanted(each.requested.hitCondition, (each.hits += 1)));
+    const wanted = hit.filter((candidate) =>
+      matchesHitCondition(candidate.requested.hitCondition, (candidate.hits += 1)),
+    );
     return wanted.length > 0 ? hit.map(({ id }) => id) : undefined;
   }
 
-  #validIn(path: string): readonly Breakpoint[] {
+  #validBreakpoints(path: string): readonly Breakpoint[] {
     return this.#byPath.get(path)?.filter(({ problem }) => problem === undefined) ?? [];
   }
 
   async #setAllIn(path: string): Promise<void> {
-    const breakpoints = this.#validIn(path);
+    const breakpoints = this.#validBreakpoints(path);
     await this.#locate(path, breakpoints);
     for (const breakpoint of breakpoints) {
       if (!path.startsWith(cellPaths.tmpFilePrefix)) await this.#setInFile(breakpoint, path);
@@ -167,7 +169,7 @@ export class Breakpoints {
   async #locationsIn(scriptId: string, map: SourceMapChain): Promise<readonly BreakpointLocation[]> {
     const start = { scriptId, lineNumber: 0, columnNumber: 0 };
     const { locations } = await this.#inspector.post("Debugger.getPossibleBreakpoints", { start });
-    const all = locations.map(positionOf).toSorted(compare);
+    const all = locations.map(toPosition).toSorted(compare);
     return all.flatMap((exact, index) => {
       const original = map.original(exact);
       const before = all[index - 1];
@@ -188,8 +190,8 @@ export class Breakpoints {
       const instrumentation = "beforeScriptWithSourceMapExecution";
       await this.#inspector.post("Debugger.setInstrumentationBreakpoint", { instrumentation });
     }
-    const place = breakpoint.location?.generated ?? { line: breakpoint.requested.line, column: 1 };
-    await this.#setByUrl(breakpoint, { urlRegex: urlsOf(pathToFileURL(path).href) }, place);
+    const position = breakpoint.location?.generated ?? { line: breakpoint.requested.line, column: 1 };
+    await this.#setByUrl(breakpoint, { urlRegex: versionedUrlPattern(pathToFileURL(path).href) }, position);
   }
 
   async #setByUrl(
@@ -212,8 +214,8 @@ export class Breakpoints {
   }
 
   async #remove(breakpoint: Breakpoint): Promise<void> {
-    for (const [breakpointId, each] of this.#byV8Id) {
-      if (each !== breakpoint) continue;
+    for (const [breakpointId, candidate] of this.#byV8Id) {
+      if (candidate !== breakpoint) continue;
       this.#byV8Id.delete(breakpointId);
       await this.#inspector.post("Debugger.removeBreakpoint", { breakpointId });
     }
@@ -223,7 +225,7 @@ export class Breakpoints {
 const compare = (a: Position, b: Position): number => a.line - b.line || a.column - b.column;
 
 /** A regular expression for the URLs of all versions of a file. */
-export function urlsOf(url: string): string {
+export function versionedUrlPattern(url: string): string {
   // VS Code writes drive letters in lower case, Node in upper case.
   const onAnyDrive = escapeRegExp(url).replace(
     /^file:\/\/\/([a-z]):/i,
@@ -236,8 +238,8 @@ function newBreakpoint(requested: DebugProtocol.SourceBreakpoint): Breakpoint {
   const breakpoint = { id: (lastId += 1), requested, hits: 0 };
   try {
     // Throws if the hit condition is invalid.
-    isHitWanted(requested.hitCondition, 0);
-    return { ...breakpoint, condition: conditionFor(requested) };
+    matchesHitCondition(requested.hitCondition, 0);
+    return { ...breakpoint, condition: compileCondition(requested) };
   } catch (error) {
     if (!(error instanceof DebugRequestError)) throw error;
     return { ...breakpoint, problem: error.message };

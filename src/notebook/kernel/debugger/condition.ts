@@ -8,23 +8,26 @@ import { DebugRequestError } from "./dap.ts";
  *
  * @throws DebugRequestError on a syntax error.
  */
-export function conditionFor({ condition, logMessage }: DebugProtocol.SourceBreakpoint): string | undefined {
-  const wanted = isGiven(condition) ? oneExpression(condition) : undefined;
-  if (!isGiven(logMessage)) return wanted;
-  return `(${wanted ?? "true"}) && (console.log(${logArguments(logMessage)}), false)`;
+export function compileCondition({
+  condition,
+  logMessage,
+}: DebugProtocol.SourceBreakpoint): string | undefined {
+  const compiled = isNonBlank(condition) ? compileExpression(condition) : undefined;
+  if (!isNonBlank(logMessage)) return compiled;
+  return `(${compiled ?? "true"}) && (console.log(${logArguments(logMessage)}), false)`;
 }
 
 /** `votes: {votes.size}` becomes the arguments `"votes: %s", (votes.size)`. */
 function logArguments(message: string): string {
   const expressions: string[] = [];
   const format = message.replace(/%/g, "%%").replace(/\{([^{}]+)\}/g, (_whole, expression: string) => {
-    expressions.push(oneExpression(expression.replace(/%%/g, "%")));
+    expressions.push(compileExpression(expression.replace(/%%/g, "%")));
     return "%s";
   });
   return [JSON.stringify(format), ...expressions].join(", ");
 }
 
-function oneExpression(source: string): string {
+function compileExpression(source: string): string {
   return `(${expressionToJavaScript(`(${source}\n)`).trim().replace(/;$/, "")})`;
 }
 
@@ -42,8 +45,8 @@ const operators: Readonly<Record<string, (hits: number, count: number) => boolea
  *
  * @throws DebugRequestError if the condition is malformed.
  */
-export function isHitWanted(hitCondition: string | undefined, hits: number): boolean {
-  if (!isGiven(hitCondition)) return true;
+export function matchesHitCondition(hitCondition: string | undefined, hits: number): boolean {
+  if (!isNonBlank(hitCondition)) return true;
   const [, sign = "==", digits] = /^\s*(==|>=|>|<=|<|%)?\s*(\d+)\s*$/.exec(hitCondition) ?? [];
   if (digits !== undefined) return operators[sign]!(hits, Number(digits));
   throw new DebugRequestError(
@@ -51,7 +54,7 @@ export function isHitWanted(hitCondition: string | undefined, hits: number): boo
   );
 }
 
-function isGiven(text: string | undefined): text is string {
+function isNonBlank(text: string | undefined): text is string {
   return text !== undefined && text.trim() !== "";
 }
 
@@ -62,12 +65,12 @@ function isGiven(text: string | undefined): text is string {
  */
 export function expressionToJavaScript(expression: string): string {
   // `{ a: 1 }` is only an object inside parentheses, whereas a statement is only valid without them.
-  const tried = [`(${expression}\n);`, expression].map((source) =>
+  const attempts = [`(${expression}\n);`, expression].map((source) =>
     transformSync("expression.ts", source, { lang: "ts", sourceType: "script", target: "esnext" }),
   );
-  const fit = tried.find(({ errors }) => errors.length === 0);
-  if (fit) return fit.code;
+  const valid = attempts.find(({ errors }) => errors.length === 0);
+  if (valid) return valid.code;
   throw new DebugRequestError(
-    `"${expression}" is not valid TypeScript: ${tried[1]?.errors[0]?.message ?? ""}`,
+    `"${expression}" is not valid TypeScript: ${attempts[1]?.errors[0]?.message ?? ""}`,
   );
 }

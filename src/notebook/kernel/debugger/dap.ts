@@ -15,45 +15,45 @@ export const threadId = 1;
 /** Validates and reads the untyped arguments of a DAP request. */
 export class Arguments {
   readonly #command: string;
-  readonly #given: Readonly<Record<string, unknown>>;
+  readonly #values: Readonly<Record<string, unknown>>;
 
-  constructor(command: string, given: unknown) {
+  constructor(command: string, values: unknown) {
     this.#command = command;
-    this.#given =
-      typeof given === "object" && given !== null ? (given as Readonly<Record<string, unknown>>) : {};
+    this.#values =
+      typeof values === "object" && values !== null ? (values as Readonly<Record<string, unknown>>) : {};
   }
 
   /** @throws DebugRequestError if the argument is missing or has the wrong type, as do the other accessors. */
   text(name: string): string {
-    return this.textIfGiven(name) ?? this.#fail(name, "a string");
+    return this.optionalText(name) ?? this.#fail(name, "a string");
   }
 
-  textIfGiven(name: string): string | undefined {
-    const value = this.#given[name];
+  optionalText(name: string): string | undefined {
+    const value = this.#values[name];
     return value === undefined || typeof value === "string" ? value : this.#fail(name, "a string");
   }
 
   integer(name: string): number {
-    return this.integerIfGiven(name) ?? this.#fail(name, "an integer");
+    return this.optionalInteger(name) ?? this.#fail(name, "an integer");
   }
 
-  integerIfGiven(name: string): number | undefined {
-    const value = this.#given[name];
+  optionalInteger(name: string): number | undefined {
+    const value = this.#values[name];
     if (value === undefined || value === null) return undefined;
     return Number.isInteger(value) ? Number(value) : this.#fail(name, "an integer");
   }
 
-  flag(name: string, otherwise: boolean): boolean {
-    const value = this.#given[name];
-    return typeof value === "boolean" ? value : otherwise;
+  flag(name: string, fallback: boolean): boolean {
+    const value = this.#values[name];
+    return typeof value === "boolean" ? value : fallback;
   }
 
   object(name: string): Arguments {
-    return new Arguments(this.#command, this.#given[name]);
+    return new Arguments(this.#command, this.#values[name]);
   }
 
   list(name: string): readonly unknown[] {
-    const value = this.#given[name] ?? [];
+    const value = this.#values[name] ?? [];
     return Array.isArray(value) ? value : this.#fail(name, "a list");
   }
 
@@ -62,12 +62,12 @@ export class Arguments {
   }
 
   #fail(name: string, kind: string): never {
-    const got = JSON.stringify(this.#given[name])?.slice(0, 40) ?? "missing";
-    throw new DebugRequestError(`${this.#command}: "${name}" must be ${kind}, but is ${got}.`);
+    const actual = JSON.stringify(this.#values[name])?.slice(0, 40) ?? "missing";
+    throw new DebugRequestError(`${this.#command}: "${name}" must be ${kind}, but is ${actual}.`);
   }
 }
 
 /** Returns one page of a list. As in DAP, a count of 0 means all the remaining items. */
-export function pageOf<T>(all: readonly T[], start = 0, count = 0): readonly T[] {
+export function paginate<T>(all: readonly T[], start = 0, count = 0): readonly T[] {
   return all.slice(start, count > 0 ? start + count : undefined);
 }

@@ -29,7 +29,7 @@ export class Debugger {
   constructor(cells: CellSupervisor, publish: Publish, interrupt: () => void) {
     this.interrupt = interrupt;
     this.#publish = publish;
-    this.inspector = new Inspector((message) => cells.sendToGuard({ kind: "inspect", message }));
+    this.inspector = new Inspector((message) => cells.sendToWatchdog({ kind: "inspect", message }));
     this.variables = new Variables(this.inspector);
     cells.listen((event) => {
       if (event.kind === "inspected") this.#onMessage(event.message);
@@ -82,7 +82,7 @@ export class Debugger {
 
   #onMessage(message: FromInspector): void {
     if (message.kind === "event") this.attached?.onEvent(message.event);
-    else this.inspector.onAnswer(message);
+    else this.inspector.onResponse(message);
   }
 
   #onProcessReplaced(): void {

@@ -24,7 +24,7 @@ export function typeOf({ type, subtype, className }: RemoteObject): string {
 
 /** The number of elements or entries, which V8 reports only in a description such as `Array(3)`. */
 export function sizeOf({ subtype, description = "" }: RemoteObject): number {
-  if (!isList(subtype) && !isKeyed(subtype)) return 0;
+  if (!isList(subtype) && !isMapOrSet(subtype)) return 0;
   return Number(/\((\d+)\)$/.exec(description)?.[1] ?? 0);
 }
 
@@ -32,7 +32,7 @@ export function isList(subtype: string | undefined): boolean {
   return subtype === "array" || subtype === "typedarray";
 }
 
-export function isKeyed(subtype: string | undefined): boolean {
+export function isMapOrSet(subtype: string | undefined): boolean {
   return subtype === "map" || subtype === "set";
 }
 
@@ -52,7 +52,7 @@ function describePreview(preview: ObjectPreview, description: string): string {
     const name = /^Array\(\d+\)$/.test(description) && !overflow ? "" : `${description} `;
     return `${name}[${[...elements, ...more].join(", ")}]`;
   }
-  if (isKeyed(subtype)) {
+  if (isMapOrSet(subtype)) {
     const shown = entries.map(({ key, value }) =>
       key ? `${describeInner(key)} => ${describeInner(value)}` : describeInner(value),
     );
@@ -66,9 +66,10 @@ function describePreview(preview: ObjectPreview, description: string): string {
 
 /** The state of a promise, with its result. */
 function describePromise(properties: readonly PropertyPreview[]): string {
-  const of = (name: string): PropertyPreview | undefined => properties.find((each) => each.name === name);
-  const state = of("[[PromiseState]]")?.value ?? "pending";
-  const result = of("[[PromiseResult]]");
+  const findProperty = (name: string): PropertyPreview | undefined =>
+    properties.find((property) => property.name === name);
+  const state = findProperty("[[PromiseState]]")?.value ?? "pending";
+  const result = findProperty("[[PromiseResult]]");
   if (state === "pending" || !result) return state;
   return state === "fulfilled" ? describeProperty(result) : `${state}: ${describeProperty(result)}`;
 }

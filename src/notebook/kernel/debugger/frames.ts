@@ -6,7 +6,7 @@ import { offsetAt } from "../language/position.ts";
 import type { Position } from "../worker/protocol.ts";
 import { childrenOf } from "../language/walk.ts";
 import { parse } from "../language/parse.ts";
-import { positionOf, type Script, type Scripts } from "./scripts.ts";
+import { toPosition, type Script, type Scripts } from "./scripts.ts";
 import type { Container, NamedValue } from "./variables.ts";
 
 type Paused = Protocol.Debugger.PausedEvent;
@@ -24,12 +24,12 @@ export interface Frame {
 
 let lastFrameId = 0;
 
-export function framesOf(paused: Paused, scripts: Scripts): readonly Frame[] {
+export function userFrames(paused: Paused, scripts: Scripts): readonly Frame[] {
   const frames: Frame[] = [];
   const add = (name: string, location: Location, call?: Frame["call"]): void => {
     const script = scripts.byId(location.scriptId);
     if (!script) return;
-    const position = script.map.nearest(positionOf(location));
+    const position = script.map.nearest(toPosition(location));
     frames.push({ id: (lastFrameId += 1), name: name || script.source.name, script, position, call });
   };
   for (const call of paused.callFrames) add(call.functionName, call.location, call);
@@ -40,13 +40,13 @@ export function framesOf(paused: Paused, scripts: Scripts): readonly Frame[] {
 }
 
 export function stackFrame({ id, name, script, position, call }: Frame): DebugProtocol.StackFrame {
-  const isForeign = script.source.path.includes("node_modules");
+  const isLibrary = script.source.path.includes("node_modules");
   return {
     id,
     name: call ? name : `${name} (awaiting)`,
-    source: { ...script.source, ...(isForeign && { presentationHint: "deemphasize" }) },
+    source: { ...script.source, ...(isLibrary && { presentationHint: "deemphasize" }) },
     ...position,
-    ...((!call || isForeign) && { presentationHint: "subtle" }),
+    ...((!call || isLibrary) && { presentationHint: "subtle" }),
   };
 }
 
@@ -98,25 +98,25 @@ interface Sources {
 export async function isUncaught(paused: Paused, sources: Sources): Promise<boolean> {
   if ((paused.data as { readonly uncaught?: boolean } | undefined)?.uncaught === true) return true;
   if (paused.reason !== "promiseRejection") return false;
-  let travels: "error" | "promise" = "error";
-  for (const call of callsOf(paused, sources)) {
+  let propagatesAs: "error" | "promise" = "error";
+  for (const call of callSites(paused, sources)) {
     const source = await sources.text(call.scriptId);
     const path = nodesAt(source, offsetAt(source, call.lineNumber, call.columnNumber ?? 0));
-    if (travels === "promise") {
+    if (propagatesAs === "promise") {
       const use = useOfCall(path);
       if (use === "other") return false;
       if (use === "returned") continue;
     }
     if (isInTry(path)) return false;
-    const owner = path.find(isFunction);
-    if (!owner) return true;
-    travels = "async" in owner && owner.async ? "promise" : "error";
+    const enclosingFunction = path.find(isFunction);
+    if (!enclosingFunction) return true;
+    propagatesAs = "async" in enclosingFunction && enclosingFunction.async ? "promise" : "error";
   }
   return false;
 }
 
 /** The call sites from the exception up to the cell, for as long as they are in the user's code. */
-function callsOf({ callFrames, asyncStackTrace }: Paused, sources: Sources): readonly Location[] {
+function callSites({ callFrames, asyncStackTrace }: Paused, sources: Sources): readonly Location[] {
   const calls: Location[] = callFrames.map(({ location }) => location);
   const first = calls.findIndex(({ scriptId }) => sources.has(scriptId));
   const end = calls.findIndex(({ scriptId }, depth) => depth > first && !sources.has(scriptId));
@@ -144,16 +144,19 @@ function isFunction({ type }: Node): boolean {
 
 /** Whether a `try` block in the same function contains the node. */
 function isInTry(path: readonly Node[]): boolean {
-  const own = path.slice(0, path.findIndex(isFunction) + 1 || undefined);
-  return own.some(
-    (node, depth) => node.type === "TryStatement" && node.handler !== null && own[depth - 1] === node.block,
+  const inFunction = path.slice(0, path.findIndex(isFunction) + 1 || undefined);
+  return inFunction.some(
+    (node, depth) =>
+      node.type === "TryStatement" && node.handler !== null && inFunction[depth - 1] === node.block,
   );
 }
 
 /** How the caller uses the promise that a call returns. */
 function useOfCall(path: readonly Node[]): "awaited" | "returned" | "other" {
   const depth = path.findIndex(({ type }) => type === "CallExpression" || type === "NewExpression");
-  const user = depth < 0 ? undefined : path[depth + 1];
-  if (user?.type === "AwaitExpression") return "awaited";
-  return user?.type === "ReturnStatement" || user?.type === "ArrowFunctionExpression" ? "returned" : "other";
+  const parent = depth < 0 ? undefined : path[depth + 1];
+  if (parent?.type === "AwaitExpression") return "awaited";
+  return parent?.type === "ReturnStatement" || parent?.type === "ArrowFunctionExpression"
+    ? "returned"
+    : "other";
 }

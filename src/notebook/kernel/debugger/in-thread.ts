@@ -26,7 +26,7 @@ export function extras(list: object): object {
 
 /** A range of a Map's entries as alternating keys and values, or a range of a Set's values. */
 export function entries(
-  keyed: Map<unknown, unknown> | Set<unknown>,
+  collection: Map<unknown, unknown> | Set<unknown>,
   start: number,
   count: number,
 ): readonly unknown[] {
@@ -34,10 +34,12 @@ export function entries(
   let index = 0;
   // Use the built-in iterators, since a subclass may have overridden them.
   const all: Iterable<unknown> =
-    keyed instanceof Map ? Map.prototype.entries.call(keyed) : Set.prototype.values.call(keyed);
+    collection instanceof Map
+      ? Map.prototype.entries.call(collection)
+      : Set.prototype.values.call(collection);
   for (const entry of all) {
     if (index >= start + count) break;
-    if (index >= start) found.push(...(keyed instanceof Map ? (entry as readonly unknown[]) : [entry]));
+    if (index >= start) found.push(...(collection instanceof Map ? (entry as readonly unknown[]) : [entry]));
     index += 1;
   }
   return found;
@@ -53,7 +55,7 @@ export function assign(target: object, name: string, value: unknown): unknown {
 }
 
 /** Renders a value as a MIME bundle in JSON. Returns undefined if rendering is asynchronous and `mayWait` is false. */
-export function rendered(global: object, value: unknown, mayWait: boolean): unknown {
+export function renderValue(global: object, value: unknown, mayWait: boolean): unknown {
   const render: unknown = Reflect.get(global, Symbol.for("paxoslab.render"));
   const rendering: unknown =
     typeof render === "function" ? Reflect.apply(render, undefined, [value]) : undefined;

@@ -34,7 +34,7 @@ export type FromInspector =
 export const objectGroup = "debugger";
 
 /**
- * Connects the debugger to V8's inspector. It runs on the guard's thread, so that it can respond while a cell is paused
+ * Connects the debugger to V8's inspector. It runs on the watchdog's thread, so that it can respond while a cell is paused
  * or busy. The V8 session is only opened on request, because it slows cells down.
  */
 export class InspectorRelay {
@@ -100,10 +100,10 @@ export class Inspector {
     params?: Params<Method>,
   ): Promise<Result<Method>> {
     const id = (this.#lastId += 1);
-    const answer = Promise.withResolvers<unknown>();
-    this.#pending.set(id, answer);
+    const response = Promise.withResolvers<unknown>();
+    this.#pending.set(id, response);
     this.#send({ kind: "post", id, method, params: params ?? {} });
-    return answer.promise as Promise<Result<Method>>;
+    return response.promise as Promise<Result<Method>>;
   }
 
   /** Sends a command and ignores its result, even if it fails. */
@@ -111,7 +111,7 @@ export class Inspector {
     this.#send({ kind: "post", id: 0, method, params: params ?? {} });
   }
 
-  onAnswer(message: Exclude<FromInspector, { readonly kind: "event" }>): void {
+  onResponse(message: Exclude<FromInspector, { readonly kind: "event" }>): void {
     const pending = this.#pending.get(message.id);
     this.#pending.delete(message.id);
     if (message.kind === "answer") pending?.resolve(message.result);

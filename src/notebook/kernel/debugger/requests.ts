@@ -2,7 +2,7 @@ import { fileLimits } from "../../files/limits.ts";
 import { readBytes } from "../../files/read.ts";
 import type { DebugProtocol } from "@vscode/debugprotocol";
 import type { JsonObject } from "../messaging/message.ts";
-import { Arguments, DebugRequestError, pageOf, threadId } from "./dap.ts";
+import { Arguments, DebugRequestError, paginate, threadId } from "./dap.ts";
 import type { Debugger } from "./debugger.ts";
 import { scopesOf, stackFrame } from "./frames.ts";
 import { InspectorError } from "./inspector.ts";
@@ -34,12 +34,12 @@ const capabilities: DebugProtocol.Capabilities = {
 
 /** The handlers for DAP requests and for Jupyter's extensions to DAP. */
 const handlers: Readonly<Record<string, Handler>> = {
-  initialize(given, { variables, inspector }) {
-    variables.withTypes = given.textIfGiven("clientID") !== "jupyterlab";
+  initialize(args, { variables, inspector }) {
+    variables.withTypes = args.optionalText("clientID") !== "jupyterlab";
     inspector.open();
     return capabilities;
   },
-  attach: async (given, debug) => debug.attach(given.flag("justMyCode", true)),
+  attach: async (args, debug) => debug.attach(args.flag("justMyCode", true)),
   configurationDone: () => undefined,
   disconnect: (_, debug) => debug.detach(),
   /** Detaches and also interrupts the running cell. */
@@ -60,48 +60,48 @@ const handlers: Readonly<Record<string, Handler>> = {
     exceptionPaths: [],
     copyToGlobals: true,
   }),
-  dumpCell: (given, { scripts }) => ({ sourcePath: scripts.dump(given.text("code")) }),
+  dumpCell: (args, { scripts }) => ({ sourcePath: scripts.dump(args.text("code")) }),
   /** The text of a cell or a file. */
-  async source(given, { scripts }) {
-    const path = given.object("source").text("path");
+  async source(args, { scripts }) {
+    const path = args.object("source").text("path");
     const content =
       scripts.sourceOfCell(path) ?? (await readBytes(path, fileLimits.text).then(String, () => undefined));
     if (content === undefined) throw new DebugRequestError(notFoundMessage("File", path));
     return { content, mimeType: "application/typescript" };
   },
   /** The user's files that cells have loaded. Packages are excluded, since the kernel itself loads some. */
-  modules(given, { scripts }) {
+  modules(args, { scripts }) {
     const files = scripts.files().filter(({ url }) => !url.includes("/node_modules/"));
-    const shown = pageOf(files, given.integerIfGiven("startModule"), given.integerIfGiven("moduleCount"));
+    const shown = paginate(files, args.optionalInteger("startModule"), args.optionalInteger("moduleCount"));
     return { modules: shown.map(({ id, source }) => ({ id, ...source })), totalModules: files.length };
   },
 
-  async setBreakpoints(given, { session }) {
-    const path = given.object("source").text("path");
-    const asked = given.objects("breakpoints").map((each) => ({
-      column: each.integerIfGiven("column") ?? 1,
-      condition: each.textIfGiven("condition") ?? "",
-      hitCondition: each.textIfGiven("hitCondition") ?? "",
-      logMessage: each.textIfGiven("logMessage") ?? "",
-      line: each.integer("line"),
+  async setBreakpoints(args, { session }) {
+    const path = args.object("source").text("path");
+    const requested = args.objects("breakpoints").map((breakpoint) => ({
+      column: breakpoint.optionalInteger("column") ?? 1,
+      condition: breakpoint.optionalText("condition") ?? "",
+      hitCondition: breakpoint.optionalText("hitCondition") ?? "",
+      logMessage: breakpoint.optionalText("logMessage") ?? "",
+      line: breakpoint.integer("line"),
     }));
-    return { breakpoints: await session.breakpoints.replace(path, asked) };
+    return { breakpoints: await session.breakpoints.replace(path, requested) };
   },
-  async setExceptionBreakpoints(given, { session }) {
-    const filters = given.list("filters").filter((filter) => filter === "all" || filter === "uncaught");
+  async setExceptionBreakpoints(args, { session }) {
+    const filters = args.list("filters").filter((filter) => filter === "all" || filter === "uncaught");
     await session.setExceptionFilters(filters);
     return { breakpoints: filters.map(() => ({ verified: true })) };
   },
 
   threads: () => ({ threads: [{ id: threadId, name: "Cells" }] }),
   /** Empty if no cell is paused. */
-  stackTrace(given, { session }) {
+  stackTrace(args, { session }) {
     const frames = session.stop?.frames ?? [];
-    const shown = pageOf(frames, given.integerIfGiven("startFrame"), given.integerIfGiven("levels"));
+    const shown = paginate(frames, args.optionalInteger("startFrame"), args.optionalInteger("levels"));
     return { stackFrames: shown.map(stackFrame), totalFrames: frames.length };
   },
-  scopes(given, { session, variables }) {
-    const frame = session.frame(given.integer("frameId"));
+  scopes(args, { session, variables }) {
+    const frame = session.frame(args.integer("frameId"));
     const exception = frame === session.stop?.frames[0] ? session.stop.exception : undefined;
     const scopes = scopesOf(frame, exception).map(([name, container]) => ({
       name,
@@ -117,12 +117,12 @@ const handlers: Readonly<Record<string, Handler>> = {
   },
 
   continue(_, { session }) {
-    session.go("resume");
+    session.resume("resume");
     return { allThreadsContinued: true };
   },
-  next: (_, { session }) => session.go("stepOver"),
-  stepIn: (_, { session }) => session.go("stepInto"),
-  stepOut: (_, { session }) => session.go("stepOut"),
+  next: (_, { session }) => session.resume("stepOver"),
+  stepIn: (_, { session }) => session.resume("stepInto"),
+  stepOut: (_, { session }) => session.resume("stepOut"),
   pause: async (_, { session }) => session.pause(),
   ...variableHandlers,
 };
@@ -132,14 +132,14 @@ export async function answerDebugRequest(
   debug: Debugger,
   seq: number,
   command: string,
-  given: unknown,
+  args: unknown,
 ): Promise<JsonObject> {
   const response = { type: "response", request_seq: seq, command };
   try {
     if (!Object.hasOwn(handlers, command))
       throw new DebugRequestError(`The debugger does not support the request "${command}".`);
     if (command in variableHandlers) debug.inspector.open();
-    const body = (await handlers[command]!(new Arguments(command, given), debug)) ?? {};
+    const body = (await handlers[command]!(new Arguments(command, args), debug)) ?? {};
     return { ...response, seq: debug.nextSeq(), success: true, body };
   } catch (error) {
     if (!(error instanceof DebugRequestError || error instanceof InspectorError)) throw error;

@@ -67,8 +67,8 @@ export class Scripts {
   add({ scriptId: id, url, sourceMapURL }: Protocol.Debugger.ScriptParsedEvent): Script | undefined {
     this.#idByUrl.set(url, id);
     const cell = this.#runs.get(url)?.cell;
-    const isUsersFile = url.startsWith("file:") && !ownFolders.some((folder) => url.startsWith(folder));
-    if (!cell && !isUsersFile) return undefined;
+    const isUserFile = url.startsWith("file:") && !ownFolders.some((folder) => url.startsWith(folder));
+    if (!cell && !isUserFile) return undefined;
     const path = cell ? pathOfCell(cell.source) : fileURLToPath(url);
     const source = { name: cell?.label ?? basename(path), path };
     const map = new SourceMapChain(cell?.maps ?? inlineMaps(sourceMapURL));
@@ -192,16 +192,17 @@ function tryTranspile(source: string): CompiledCell | undefined {
  * Returns a predicate for the positions of a cell's top-level function declarations. These compile to assignments (see
  * language/transpile.ts), which breakpoints and steps must skip in favour of the function's body.
  */
-export function functionDeclarationsIn(cell: string): (place: Position) => boolean {
+export function functionDeclarationsIn(cell: string): (position: Position) => boolean {
   const source = codeOf(cell);
-  const places = parse(source).program.body.flatMap((statement) => {
+  const positions = parse(source).program.body.flatMap((statement) => {
     const declaration = withoutExport(statement);
     return declaration.type === "FunctionDeclaration" ? positionAt(source, declaration.start) : [];
   });
-  return (place) => places.some(({ line, column }) => line === place.line && column === place.column);
+  return (position) =>
+    positions.some(({ line, column }) => line === position.line && column === position.column);
 }
 
 /** V8 counts lines and columns from 0. */
-export function positionOf({ lineNumber, columnNumber = 0 }: Protocol.Debugger.Location): Position {
+export function toPosition({ lineNumber, columnNumber = 0 }: Protocol.Debugger.Location): Position {
   return { line: lineNumber + 1, column: columnNumber + 1 };
 }

@@ -4,9 +4,9 @@ import { log } from "../host/log.ts";
 import type { Position } from "../worker/protocol.ts";
 import { Breakpoints } from "./breakpoints.ts";
 import { DebugRequestError, threadId } from "./dap.ts";
-import { framesOf, isUncaught, type Frame } from "./frames.ts";
+import { userFrames, isUncaught, type Frame } from "./frames.ts";
 import { type Inspector, type InspectorEvent, objectGroup } from "./inspector.ts";
-import { functionDeclarationsIn, positionOf, skippedScripts, type Scripts } from "./scripts.ts";
+import { functionDeclarationsIn, toPosition, skippedScripts, type Scripts } from "./scripts.ts";
 import type { Variables } from "./variables.ts";
 
 type Paused = Protocol.Debugger.PausedEvent;
@@ -52,13 +52,13 @@ export class DebugSession {
   readonly #isJustMyCode: boolean;
   #exceptionFilters: readonly string[] = [];
   /** Caches {@link functionDeclarationsIn} by cell path. */
-  readonly #declarations = new Map<string, (place: Position) => boolean>();
-  #step: { readonly kind: Step; readonly from: StepPlace } | undefined;
+  readonly #declarations = new Map<string, (position: Position) => boolean>();
+  #step: { readonly kind: Step; readonly from: StepLocation } | undefined;
   #isPauseRequested = false;
   /** Incremented whenever V8 pauses or resumes, to detect a stale pause. */
   #pauses = 0;
   /** Resolves when the breakpoints of the last loaded file are set. */
-  #whenPlaced: Promise<void> = Promise.resolve();
+  #whenBreakpointsSet: Promise<void> = Promise.resolve();
 
   /** @param isJustMyCode whether stepping skips packages. */
   constructor(debuggee: Debuggee, isJustMyCode: boolean) {
@@ -82,7 +82,7 @@ export class DebugSession {
 
   /** @throws DebugRequestError */
   frame(id: number): Frame {
-    const frame = this.stop?.frames.find((each) => each.id === id);
+    const frame = this.stop?.frames.find((candidate) => candidate.id === id);
     if (frame) return frame;
     throw new DebugRequestError("This frame is no longer valid, since the cell has resumed.");
   }
@@ -101,12 +101,12 @@ export class DebugSession {
    *
    * @throws DebugRequestError
    */
-  go(how: Step | "resume"): void {
+  resume(action: Step | "resume"): void {
     if (!this.stop) throw new DebugRequestError("No cell is paused.");
     const [top] = this.stop.frames;
-    if (how !== "resume") this.#step = top && { kind: how, from: placeOf(this.stop.paused, top) };
+    if (action !== "resume") this.#step = top && { kind: action, from: stepLocation(this.stop.paused, top) };
     // The process may end before it answers.
-    this.#inspector.notify(`Debugger.${how}`);
+    this.#inspector.notify(`Debugger.${action}`);
   }
 
   /** Pauses the running code, or else the next code that runs. Resolves before the pause. */
@@ -118,7 +118,7 @@ export class DebugSession {
 
   /** Repeats the pause request, which V8 drops if the thread is in blackboxed code at that moment. */
   async #keepPausing(): Promise<void> {
-    for (let asked = 1; asked < pauseAttempts; asked++) {
+    for (let attempt = 1; attempt < pauseAttempts; attempt++) {
       await sleep(pauseInterval, undefined, { ref: false });
       if (!this.#isPauseRequested) return;
       this.#inspector.notify("Debugger.pause");
@@ -130,7 +130,8 @@ export class DebugSession {
     else if (method === "Debugger.resumed") this.#onResumed();
     else if (method === "Debugger.scriptParsed") {
       const script = this.#debuggee.scripts.add(params);
-      if (script?.isCell === false) this.#whenPlaced = this.#onFileLoaded(script.source.path).catch(log);
+      if (script?.isCell === false)
+        this.#whenBreakpointsSet = this.#onFileLoaded(script.source.path).catch(log);
     }
   }
 
@@ -151,20 +152,20 @@ export class DebugSession {
   async #onPaused(paused: Paused): Promise<void> {
     if (paused.reason === "instrumentation") {
       // A compiled file is about to run; its breakpoints must be set first.
-      await this.#whenPlaced;
+      await this.#whenBreakpointsSet;
       return this.#inspector.notify("Debugger.resume");
     }
     const pause = (this.#pauses += 1);
     const isException = paused.reason === "exception" || paused.reason === "promiseRejection";
-    const stopsAtException = isException && (await this.#isWanted(paused));
-    // The guard may have resumed the thread in the meantime.
+    const stopsAtException = isException && (await this.#matchesFilters(paused));
+    // The watchdog may have resumed the thread in the meantime.
     if (pause !== this.#pauses) return;
-    const frames = framesOf(paused, this.#debuggee.scripts);
+    const frames = userFrames(paused, this.#debuggee.scripts);
     const decision =
       this.#atBreakpoint(paused) ??
       (isException
         ? atException(paused, stopsAtException && frames.length > 0)
-        : this.#inCode(paused, frames[0]));
+        : this.#decideInCode(paused, frames[0]));
     if (typeof decision === "string") {
       if (decision === "resume") this.#step = undefined;
       return this.#inspector.notify(`Debugger.${decision}`);
@@ -172,9 +173,9 @@ export class DebugSession {
     this.#step = undefined;
     this.#isPauseRequested = false;
     this.stop = { ...decision, paused, frames };
-    const { exception, ...told } = decision;
-    const text = exception && told.description;
-    this.#debuggee.publish("stopped", { ...told, text, threadId, allThreadsStopped: true });
+    const { exception, ...body } = decision;
+    const text = exception && body.description;
+    this.#debuggee.publish("stopped", { ...body, text, threadId, allThreadsStopped: true });
   }
 
   #atBreakpoint({ hitBreakpoints = [] }: Paused): StopReason | undefined {
@@ -185,7 +186,7 @@ export class DebugSession {
   }
 
   /** Whether this exception matches the client's exception filters. */
-  async #isWanted(paused: Paused): Promise<boolean> {
+  async #matchesFilters(paused: Paused): Promise<boolean> {
     if (this.#exceptionFilters.includes("all")) return true;
     if (!this.#exceptionFilters.includes("uncaught")) return false;
     return isUncaught(paused, {
@@ -196,14 +197,14 @@ export class DebugSession {
   }
 
   /** Decides whether to stop or keep going, since V8 also pauses at locations that do not exist in the source. */
-  #inCode(paused: Paused, top: Frame | undefined): StopReason | Step | "resume" {
+  #decideInCode(paused: Paused, top: Frame | undefined): StopReason | Step | "resume" {
     const step = this.#step;
     if (!top?.call || (!step && paused.hitBreakpoints?.length)) return "resume";
     // The innermost frame belongs to Node or the kernel, not to the user's code.
     if (top.call !== paused.callFrames[0]) return "stepOut";
     if (!step && this.#isPauseRequested) return { reason: "pause", description: "Paused" };
     if (!step) return { reason: "breakpoint", description: "Paused at a debugger statement" };
-    const isFurther = step.kind !== "stepOut" && isFurtherInLine(step.from, placeOf(paused, top));
+    const isFurther = step.kind !== "stepOut" && isFurtherInLine(step.from, stepLocation(paused, top));
     if (isFurther || !this.#mayEndStep(top.script, top.call.location)) return step.kind;
     return { reason: "step", description: "Paused after a step" };
   }
@@ -213,12 +214,12 @@ export class DebugSession {
     { map, isCell, source: { path } }: Frame["script"],
     location: Protocol.Debugger.Location,
   ): boolean {
-    const place = map.original(positionOf(location));
-    if (!place || !isCell) return place !== undefined;
+    const position = map.original(toPosition(location));
+    if (!position || !isCell) return position !== undefined;
     const isDeclaration =
       this.#declarations.get(path) ?? functionDeclarationsIn(this.#debuggee.scripts.sourceOfCell(path) ?? "");
     this.#declarations.set(path, isDeclaration);
-    return !isDeclaration(place);
+    return !isDeclaration(position);
   }
 
   #onResumed(): void {
@@ -239,28 +240,28 @@ function atException(paused: Paused, isWanted: boolean): StopReason | "resume" {
 }
 
 /** Where a step begins or may end. Locations further right on the same line belong to the same step. */
-interface StepPlace extends Position {
+interface StepLocation extends Position {
   /** The depth of the call stack. */
   readonly depth: number;
-  readonly functionPlace: string;
+  readonly functionId: string;
   /** The column in the compiled script, where one source position may map to several columns. */
   readonly exactColumn: number;
 }
 
-function placeOf({ callFrames }: Paused, { call, position }: Frame): StepPlace {
+function stepLocation({ callFrames }: Paused, { call, position }: Frame): StepLocation {
   const { scriptId, lineNumber, columnNumber } = call?.functionLocation ?? {};
-  const functionPlace = `${scriptId}:${lineNumber}:${columnNumber}`;
+  const functionId = `${scriptId}:${lineNumber}:${columnNumber}`;
   return {
     ...position,
     depth: callFrames.length,
-    functionPlace,
+    functionId,
     exactColumn: call?.location.columnNumber ?? 0,
   };
 }
 
 /** Whether `now` is further along the same line of the same call. The stack may be shallower after an `await`. */
-function isFurtherInLine(start: StepPlace, now: StepPlace): boolean {
-  const isSameCall = now.functionPlace === start.functionPlace && now.depth <= start.depth;
+function isFurtherInLine(start: StepLocation, now: StepLocation): boolean {
+  const isSameCall = now.functionId === start.functionId && now.depth <= start.depth;
   if (!isSameCall || now.line !== start.line) return false;
   return now.column > start.column || (now.column === start.column && now.exactColumn > start.exactColumn);
 }

@@ -5,33 +5,33 @@ import { transpile } from "../language/transpile.ts";
 import { expressionToJavaScript } from "./condition.ts";
 import { DebugRequestError, type Arguments } from "./dap.ts";
 import type { Debugger } from "./debugger.ts";
-import { describe, isKeyed, typeOf, type RemoteObject } from "./describe.ts";
+import { describe, isMapOrSet, typeOf, type RemoteObject } from "./describe.ts";
 import * as inThread from "./in-thread.ts";
 import { objectGroup } from "./inspector.ts";
-import { callOf, isIdentifier, resultOf } from "./variables.ts";
+import { buildCall, isIdentifier, unwrapResult } from "./variables.ts";
 import type { Rendering } from "../worker/display/render.ts";
 
 /** Handles one type of request, and returns the body of the response if it has one. @throws DebugRequestError */
-export type Handler = (given: Arguments, debug: Debugger) => object | void | Promise<object | void>;
+export type Handler = (args: Arguments, debug: Debugger) => object | void | Promise<object | void>;
 
 export const variableHandlers: Readonly<Record<string, Handler>> = {
-  variables: async (given, { variables }) => ({
+  variables: async (args, { variables }) => ({
     variables: await variables.list(
-      given.integer("variablesReference"),
-      given.textIfGiven("filter"),
-      given.integerIfGiven("start"),
-      given.integerIfGiven("count"),
+      args.integer("variablesReference"),
+      args.optionalText("filter"),
+      args.optionalInteger("start"),
+      args.optionalInteger("count"),
     ),
   }),
 
-  async setVariable(given, debug) {
-    const value = await change(debug, given);
+  async setVariable(args, debug) {
+    const value = await setVariable(debug, args);
     return { value: describe(value), type: typeOf(value), ...debug.variables.expandable(value) };
   },
 
-  async evaluate(given, debug) {
-    const context = given.textIfGiven("context");
-    const [frameId, expression] = [given.integerIfGiven("frameId"), given.text("expression")];
+  async evaluate(args, debug) {
+    const context = args.optionalText("context");
+    const [frameId, expression] = [args.optionalInteger("frameId"), args.text("expression")];
     // Hovering over an expression must have no side effects.
     const value = await evaluate(debug, frameId, expression, context === "hover");
     const result = context === "clipboard" && value.type === "string" ? String(value.value) : describe(value);
@@ -45,13 +45,17 @@ export const variableHandlers: Readonly<Record<string, Handler>> = {
   },
 
   /** Renders a variable as a cell would display it. The bundle is empty if the variable does not exist. */
-  async richInspectVariables(given, debug) {
-    const name = given.text("variableName");
+  async richInspectVariables(args, debug) {
+    const name = args.text("variableName");
     if (!isIdentifier(name)) return { data: {}, metadata: {} };
     try {
       // JupyterLab repeats this request at every stop, but with the frame id from the first stop.
-      const [frames = [], asked] = [debug.attached?.stop?.frames, given.integerIfGiven("frameId")];
-      const value = await evaluate(debug, (frames.find(({ id }) => id === asked) ?? frames[0])?.id, name);
+      const [frames = [], requestedId] = [debug.attached?.stop?.frames, args.optionalInteger("frameId")];
+      const value = await evaluate(
+        debug,
+        (frames.find(({ id }) => id === requestedId) ?? frames[0])?.id,
+        name,
+      );
       return (await render(debug, value)) ?? { data: { "text/plain": describe(value) }, metadata: {} };
     } catch (error) {
       if (error instanceof DebugRequestError) return { data: {}, metadata: {} };
@@ -60,21 +64,21 @@ export const variableHandlers: Readonly<Record<string, Handler>> = {
   },
 
   /** Copies a variable of a frame to a global variable, for use in later cells. */
-  async copyToGlobals(given, debug) {
-    const destination = given.text("dstVariableName");
+  async copyToGlobals(args, debug) {
+    const destination = args.text("dstVariableName");
     if (!isIdentifier(destination))
       throw new DebugRequestError(`"${destination}" is not a valid variable name.`);
-    const value = await evaluateInFrame(debug, given.integer("srcFrameId"), given.text("srcVariableName"));
-    await debug.variables.call(await globalObjectOf(debug), inThread.storeValue, value);
+    const value = await evaluateInFrame(debug, args.integer("srcFrameId"), args.text("srcVariableName"));
+    await debug.variables.call(await globalObjectId(debug), inThread.storeValue, value);
     const expression = `let ${destination} = globalThis[Symbol.for("paxoslab.parked")];`;
     // V8 declares the variable at once, but only responds after the cell has resumed, so do not wait.
     debug.inspector.notify("Runtime.evaluate", { expression, replMode: true, silent: true });
   },
 };
 
-async function change(debug: Debugger, given: Arguments): Promise<RemoteObject> {
-  const [name, expression] = [given.text("name"), given.text("value")];
-  const container = debug.variables.containers.get(given.integer("variablesReference"));
+async function setVariable(debug: Debugger, args: Arguments): Promise<RemoteObject> {
+  const [name, expression] = [args.text("name"), args.text("value")];
+  const container = debug.variables.containers.get(args.integer("variablesReference"));
   const topFrameId = debug.attached?.stop?.frames[0]?.id;
   const assignment = `${name} = (${expression})`;
   if (container?.kind === "scopes" && isIdentifier(name))
@@ -83,11 +87,11 @@ async function change(debug: Debugger, given: Arguments): Promise<RemoteObject> 
   if (container?.kind !== "object" && container?.kind !== "range")
     throw new DebugRequestError(`"${name}" cannot be changed.`);
   const { subtype, objectId } = container.value;
-  if (isKeyed(subtype)) throw new DebugRequestError("The entries of a Map or Set cannot be changed here.");
+  if (isMapOrSet(subtype)) throw new DebugRequestError("The entries of a Map or Set cannot be changed here.");
   return debug.variables.call(objectId, inThread.assign, name, await evaluate(debug, topFrameId, expression));
 }
 
-async function globalObjectOf({ inspector }: Debugger): Promise<string> {
+async function globalObjectId({ inspector }: Debugger): Promise<string> {
   const { result } = await inspector.post("Runtime.evaluate", { expression: "globalThis", objectGroup });
   return result.objectId ?? "";
 }
@@ -97,7 +101,7 @@ async function globalObjectOf({ inspector }: Debugger): Promise<string> {
  */
 async function render(debug: Debugger, value: RemoteObject): Promise<object | undefined> {
   const awaitPromise = !debug.attached?.stop;
-  const call = callOf(await globalObjectOf(debug), inThread.rendered, [value, awaitPromise]);
+  const call = buildCall(await globalObjectId(debug), inThread.renderValue, [value, awaitPromise]);
   const { result, exceptionDetails } = await debug.inspector.post("Runtime.callFunctionOn", {
     ...call,
     awaitPromise,
@@ -110,7 +114,7 @@ async function render(debug: Debugger, value: RemoteObject): Promise<object | un
 /** The timeout of an evaluation, in milliseconds. Other requests are queued behind it. */
 const timeoutMs = 10_000;
 
-const quietly = { objectGroup, generatePreview: true, silent: true };
+const evaluateOptions = { objectGroup, generatePreview: true, silent: true };
 
 /**
  * Evaluates code in the given frame if a cell is paused, and otherwise as if it were a new cell. While a cell is
@@ -129,15 +133,15 @@ async function evaluate(
   const evaluated = debug.inspector.post("Runtime.evaluate", {
     ...(isPaused
       ? { expression: expressionToJavaScript(code) }
-      : { expression: asCell(code), replMode: true, awaitPromise: true }),
-    ...quietly,
+      : { expression: compileAsCell(code), replMode: true, awaitPromise: true }),
+    ...evaluateOptions,
     // A breakpoint in a called function would block this request and all later ones.
     disableBreaks: true,
     timeout: timeoutMs,
   });
-  const answer = await Promise.race([evaluated, sleep(timeoutMs, undefined, { ref: false })]);
-  if (!answer) throw new DebugRequestError("The evaluation timed out.");
-  return resultOf(answer);
+  const response = await Promise.race([evaluated, sleep(timeoutMs, undefined, { ref: false })]);
+  if (!response) throw new DebugRequestError("The evaluation timed out.");
+  return unwrapResult(response);
 }
 
 async function evaluateInFrame(
@@ -152,15 +156,15 @@ async function evaluateInFrame(
       "The variables of a function that is suspended at an await are not available.",
     );
   const options = {
-    ...quietly,
+    ...evaluateOptions,
     throwOnSideEffect,
     callFrameId: call.callFrameId,
     expression: expressionToJavaScript(code),
   };
-  return resultOf(await inspector.post("Debugger.evaluateOnCallFrame", options));
+  return unwrapResult(await inspector.post("Debugger.evaluateOnCallFrame", options));
 }
 
-function asCell(code: string): string {
+function compileAsCell(code: string): string {
   try {
     return transpile(code).code;
   } catch (error) {

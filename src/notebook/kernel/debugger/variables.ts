@@ -1,7 +1,7 @@
 import type { DebugProtocol } from "@vscode/debugprotocol";
 import type { Protocol } from "devtools-protocol";
-import { DebugRequestError, pageOf } from "./dap.ts";
-import { describe, isKeyed, isList, sizeOf, typeOf, type RemoteObject } from "./describe.ts";
+import { DebugRequestError, paginate } from "./dap.ts";
+import { describe, isMapOrSet, isList, sizeOf, typeOf, type RemoteObject } from "./describe.ts";
 import * as inThread from "./in-thread.ts";
 import { type Inspector, objectGroup } from "./inspector.ts";
 
@@ -46,7 +46,7 @@ const hiddenInternals = new Set([
   "[[Entries]]",
   "[[ArrayBufferData]]",
 ]);
-const hiddenOfFunctions = new Set(["length", "name", "prototype", "arguments", "caller"]);
+const hiddenFunctionProperties = new Set(["length", "name", "prototype", "arguments", "caller"]);
 
 /** The maximum number of elements listed at once. Longer lists are split into ranges. */
 const rangeLimit = 100;
@@ -92,15 +92,15 @@ export class Variables {
       case undefined:
         throw new DebugRequestError("These values are no longer valid, since the cell has resumed.");
       case "scopes":
-        return pageOf(await this.#inScopes(container.objectIds, container.extra), start, count);
+        return paginate(await this.#inScopes(container.objectIds, container.extra), start, count);
       case "globals":
-        return pageOf(await this.globals(), start, count);
+        return paginate(await this.globals(), start, count);
       case "object": {
         const size = sizeOf(container.value);
         if (filter === "indexed") return this.#indexed(container, start, count || size - start);
         const named = await this.#named(container);
         const indexed = size > 0 && filter !== "named" ? await this.#indexed(container, 0, size) : [];
-        return pageOf([...indexed, ...named], start, count);
+        return paginate([...indexed, ...named], start, count);
       }
       case "range":
         return this.#indexed(container, container.start, container.count);
@@ -129,8 +129,8 @@ export class Variables {
    * @throws DebugRequestError with the exception's message.
    */
   async call(objectId: string, task: Task, ...parameters: readonly Parameter[]): Promise<RemoteObject> {
-    const options = { ...callOf(objectId, task, parameters), generatePreview: true, objectGroup };
-    return resultOf(await this.#inspector.post("Runtime.callFunctionOn", options));
+    const options = { ...buildCall(objectId, task, parameters), generatePreview: true, objectGroup };
+    return unwrapResult(await this.#inspector.post("Runtime.callFunctionOn", options));
   }
 
   #variable(name: string, value: RemoteObject, expression?: string): Variable {
@@ -175,7 +175,7 @@ export class Variables {
     } = await this.#properties(listed.objectId);
     const properties: readonly Protocol.Runtime.PrivatePropertyDescriptor[] = [
       ...internalProperties.filter(({ name }) => !hiddenInternals.has(name)),
-      ...result.filter(({ name }) => !(parent.type === "function" && hiddenOfFunctions.has(name))),
+      ...result.filter(({ name }) => !(parent.type === "function" && hiddenFunctionProperties.has(name))),
       ...privateProperties,
       ...(await this.#inheritedGetters(parent)),
     ];
@@ -202,12 +202,12 @@ export class Variables {
     const { objectId, subtype } = parent.value;
     const part = await this.call(
       objectId,
-      isKeyed(subtype) ? inThread.entries : inThread.elements,
+      isMapOrSet(subtype) ? inThread.entries : inThread.elements,
       start,
       count,
     );
     const { result } = await this.#properties(part.objectId);
-    if (!isKeyed(subtype)) {
+    if (!isMapOrSet(subtype)) {
       return result.flatMap(({ name, value }) =>
         value ? this.#variable(name, value, propertyExpression(parent.expression, name)) : [],
       );
@@ -223,8 +223,8 @@ export class Variables {
   #ranges(parent: Parent, first: number, total: number): readonly Variable[] {
     let width = rangeLimit;
     while (total / width > rangeLimit) width *= rangeLimit;
-    return Array.from({ length: Math.ceil(total / width) }, (_, nth) => {
-      const [start, count] = [first + nth * width, Math.min(width, total - nth * width)];
+    return Array.from({ length: Math.ceil(total / width) }, (_, rangeIndex) => {
+      const [start, count] = [first + rangeIndex * width, Math.min(width, total - rangeIndex * width)];
       const variablesReference = this.referenceTo({ ...parent, kind: "range", start, count });
       return { name: `[${start} … ${start + count - 1}]`, value: "", variablesReference };
     });
@@ -248,7 +248,7 @@ type Task = (target: never, ...parameters: never[]) => unknown;
 type Parameter = string | number | boolean | RemoteObject;
 
 /** Builds the Runtime.callFunctionOn request that calls a function from in-thread.ts on a remote object. */
-export function callOf(
+export function buildCall(
   objectId: string,
   task: Task,
   parameters: readonly Parameter[],
@@ -269,7 +269,7 @@ function asArgument(parameter: Parameter): Protocol.Runtime.CallArgument {
  *
  * @throws DebugRequestError if the evaluation threw.
  */
-export function resultOf({
+export function unwrapResult({
   result,
   exceptionDetails: thrown,
 }: Protocol.Runtime.EvaluateResponse): RemoteObject {

@@ -13,7 +13,7 @@ type PublishForCell = (cellId: number, type: string, content: JsonObject) => voi
 /** Converts what cells print and display into IOPub messages, preserving their order. */
 export class CellOutputs {
   readonly #publish: PublishForCell;
-  #waiting: { readonly cellId: number; readonly stream: StreamName; text: string } | undefined;
+  #buffer: { readonly cellId: number; readonly stream: StreamName; text: string } | undefined;
   #timer: ReturnType<typeof setTimeout> | undefined;
   /** The groups of progress bars that have a running bar, by display id. */
   readonly #runningBars = new Map<string, ShownBars>();
@@ -37,10 +37,10 @@ export class CellOutputs {
 
   /** Coalesces text that is printed in quick succession, so that 100,000 lines do not become 100,000 messages. */
   print(cellId: number, stream: StreamName, text: string): void {
-    if (this.#waiting?.cellId !== cellId || this.#waiting.stream !== stream) this.flush();
-    this.#waiting ??= { cellId, stream, text: "" };
-    this.#waiting.text += text;
-    if (this.#waiting.text.length >= maxTextLength) this.flush();
+    if (this.#buffer?.cellId !== cellId || this.#buffer.stream !== stream) this.flush();
+    this.#buffer ??= { cellId, stream, text: "" };
+    this.#buffer.text += text;
+    if (this.#buffer.text.length >= maxTextLength) this.flush();
     else this.#timer ??= setTimeout(() => this.flush(), flushDelayMs);
   }
 
@@ -48,9 +48,9 @@ export class CellOutputs {
   flush(): void {
     clearTimeout(this.#timer);
     this.#timer = undefined;
-    const waiting = this.#waiting;
-    this.#waiting = undefined;
-    if (waiting?.text) this.#publish(waiting.cellId, "stream", { name: waiting.stream, text: waiting.text });
+    const buffer = this.#buffer;
+    this.#buffer = undefined;
+    if (buffer?.text) this.#publish(buffer.cellId, "stream", { name: buffer.stream, text: buffer.text });
   }
 
   /** Marks all running progress bars as lost, after the cell process has exited. */
@@ -121,7 +121,7 @@ export class CellRequests {
   set latest(id: number) {
     const before = this.#latest;
     this.#latest = id;
-    this.#forgetIfOver(before);
+    this.#forgetIfFinished(before);
   }
 
   /** Call this when the cell is sent to the cell process. */
@@ -136,7 +136,7 @@ export class CellRequests {
     if (!cell) return;
     const message = { ...cell.request.message, metadata: {}, content: {}, buffers: [] };
     this.#requests.set(id, { ...cell, request: { identities: [], message }, isAnswered: true });
-    this.#forgetIfOver(id);
+    this.#forgetIfFinished(id);
   }
 
   /** Records that no code of these cells can run again. The default is all cells, for when the process has exited. */
@@ -144,11 +144,11 @@ export class CellRequests {
     for (const id of ids) {
       const cell = this.#requests.get(id);
       if (cell) cell.isAlive = false;
-      this.#forgetIfOver(id);
+      this.#forgetIfFinished(id);
     }
   }
 
-  #forgetIfOver(id: number): void {
+  #forgetIfFinished(id: number): void {
     const { isAlive, isAnswered } = this.#requests.get(id) ?? {};
     if (isAnswered === true && isAlive === false && id !== this.#latest) this.#requests.delete(id);
   }
@@ -164,8 +164,8 @@ export function renderBars(bars: readonly BarState[]): Readonly<Record<string, s
   const shown = bars.slice(0, maxBarsShown);
   const rest = bars.length > maxBarsShown ? `… and ${bars.length - maxBarsShown} more` : "";
   return {
-    "text/html": [...shown.map(htmlOf), ...(rest ? [`<div>${rest}</div>`] : [])].join("\n"),
-    "text/plain": [...shown.map(textOf), ...(rest ? [rest] : [])].join("\n"),
+    "text/html": [...shown.map(barToHtml), ...(rest ? [`<div>${rest}</div>`] : [])].join("\n"),
+    "text/plain": [...shown.map(barToText), ...(rest ? [rest] : [])].join("\n"),
   };
 }
 
@@ -174,80 +174,83 @@ const rowStyle =
   "display: flex; flex-wrap: wrap; align-items: center; gap: 0 0.75em; margin: 0.15em 0; font-variant-numeric: tabular-nums";
 
 /** Uses a `progress` element, which screen readers understand and which follows the page's colour scheme. */
-function htmlOf(bar: BarState): string {
+function barToHtml(bar: BarState): string {
   const label = escapeHtml(bar.label);
   const name = label === "" ? "Progress" : label;
-  const value = shareOf(bar);
+  const value = fractionDone(bar);
   const position = value === undefined ? "" : ` value="${value.toFixed(4)}"`;
   return [
     `<div style="${rowStyle}">`,
     ...(label === "" ? [] : [`<span>${label}</span>`]),
     `<progress aria-label="${name}" max="1"${position} style="flex: 0 1 16em; min-width: 6em"></progress>`,
-    `<span>${escapeHtml(statusOf(bar))}</span>`,
+    `<span>${escapeHtml(formatStatus(bar))}</span>`,
     `</div>`,
   ].join("");
 }
 
-function textOf(bar: BarState): string {
-  const share = shareOf(bar);
-  const filled = Math.floor((share ?? 0) * textBarLength);
-  const drawn = share === undefined ? "" : `${"█".repeat(filled)}${"░".repeat(textBarLength - filled)}`;
-  return [bar.label, drawn, statusOf(bar)].filter((part) => part !== "").join(" ");
+function barToText(bar: BarState): string {
+  const fraction = fractionDone(bar);
+  const filled = Math.floor((fraction ?? 0) * textBarLength);
+  const drawn = fraction === undefined ? "" : `${"█".repeat(filled)}${"░".repeat(textBarLength - filled)}`;
+  return [bar.label, drawn, formatStatus(bar)].filter((part) => part !== "").join(" ");
 }
 
 /** The completed fraction, from 0 to 1, or undefined while the total is unknown. */
-function shareOf({ count, total, phase }: BarState): number | undefined {
+function fractionDone({ count, total, phase }: BarState): number | undefined {
   if (total !== undefined && count <= total) return total === 0 ? 1 : count / total;
   if (phase === "running") return undefined;
   return phase === "done" ? 1 : 0;
 }
 
 /** Formats a status such as `42/100 · 3.1/s · 13 s, 18 s left`. */
-function statusOf(bar: BarState): string {
+function formatStatus(bar: BarState): string {
   const { count, total, elapsedMs, phase } = bar;
-  const counted = total === undefined ? grouped(count) : `${grouped(count)}/${grouped(total)}`;
-  const rate = elapsedMs > 0 && count > 0 ? [rateOf(count / (elapsedMs / 1_000))] : [];
-  const time = clock(elapsedMs);
+  const tally =
+    total === undefined ? formatInteger(count) : `${formatInteger(count)}/${formatInteger(total)}`;
+  const rate = elapsedMs > 0 && count > 0 ? [formatRate(count / (elapsedMs / 1_000))] : [];
+  const time = formatDuration(elapsedMs);
   switch (phase) {
     case "running":
-      return [counted, ...rate, `${time}${leftOf(bar)}`].join(" · ");
+      return [tally, ...rate, `${time}${formatRemaining(bar)}`].join(" · ");
     case "done":
-      return [`${counted} done`, ...rate, time].join(" · ");
+      return [`${tally} done`, ...rate, time].join(" · ");
     case "lost":
-      return `lost at ${counted} or later, when the process ended`;
+      return `lost at ${tally} or later, when the process ended`;
     case "stopped":
     case "failed":
     case "interrupted":
-      return [`${phase} at ${counted}`, ...rate, time].join(" · ");
+      return [`${phase} at ${tally}`, ...rate, time].join(" · ");
   }
 }
 
-function leftOf({ count, total, elapsedMs }: BarState): string {
+function formatRemaining({ count, total, elapsedMs }: BarState): string {
   if (total === undefined || count === 0 || count > total) return "";
-  return `, ${clock((elapsedMs / count) * (total - count))} left`;
+  return `, ${formatDuration((elapsedMs / count) * (total - count))} left`;
 }
 
 /** Formats a rate per second, or per minute or hour if it is slow. */
-function rateOf(perSecond: number): string {
-  if (perSecond >= 1) return `${rounded(perSecond)}/s`;
-  return perSecond * 60 >= 1 ? `${rounded(perSecond * 60)}/min` : `${rounded(perSecond * 3_600)}/h`;
+function formatRate(perSecond: number): string {
+  if (perSecond >= 1) return `${formatRounded(perSecond)}/s`;
+  return perSecond * 60 >= 1
+    ? `${formatRounded(perSecond * 60)}/min`
+    : `${formatRounded(perSecond * 3_600)}/h`;
 }
 
-function rounded(value: number): string {
-  return value >= 100 ? grouped(Math.round(value)) : value.toPrecision(2);
+function formatRounded(value: number): string {
+  return value >= 100 ? formatInteger(Math.round(value)) : value.toPrecision(2);
 }
 
-function grouped(count: number): string {
+function formatInteger(count: number): string {
   return count.toLocaleString("en");
 }
 
 /** Formats a duration as `0.7 s`, `27 s`, `12:07` or `1:12:07`. */
-function clock(ms: number): string {
+function formatDuration(ms: number): string {
   if (ms < 9_950) return `${(ms / 1_000).toFixed(1)} s`;
   const seconds = Math.round(ms / 1_000);
   if (seconds < 60) return `${seconds} s`;
-  const two = (value: number): string => String(value).padStart(2, "0");
+  const twoDigits = (value: number): string => String(value).padStart(2, "0");
   const minutes = Math.floor(seconds / 60);
-  if (minutes < 60) return `${minutes}:${two(seconds % 60)}`;
-  return `${Math.floor(minutes / 60)}:${two(minutes % 60)}:${two(seconds % 60)}`;
+  if (minutes < 60) return `${minutes}:${twoDigits(seconds % 60)}`;
+  return `${Math.floor(minutes / 60)}:${twoDigits(minutes % 60)}:${twoDigits(seconds % 60)}`;
 }

@@ -5,7 +5,7 @@ import { extname } from "node:path";
 import type { Duplex } from "node:stream";
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
-import type { FromGuard, ToGuard } from "../guard/protocol.ts";
+import type { FromWatchdog, ToWatchdog } from "../watchdog/protocol.ts";
 import { encodeFrame, readFrames, pipes, Incoming } from "../ipc.ts";
 import { signalGroup } from "../process-group.ts";
 import type {
@@ -18,7 +18,7 @@ import type {
   ToWorker,
 } from "../worker/protocol.ts";
 import { log } from "./log.ts";
-import { errorOfEnd, readNativeOutput, type End, type EndReport } from "./process-end.ts";
+import { explainExit, readNativeOutput, type ProcessExit, type ExitReport } from "./process-exit.ts";
 
 export interface CellProcessOptions {
   /** Imports in cells are resolved against this folder. */
@@ -29,7 +29,7 @@ export interface CellProcessOptions {
 
 /** The events from the cell process, other than the outcomes of cells. */
 export type CellEvent =
-  | Exclude<FromWorker | FromGuard, { readonly kind: "done" | "exit" | "process-end" }>
+  | Exclude<FromWorker | FromWatchdog, { readonly kind: "done" | "exit" | "process-end" }>
   /** Output that was written directly to file descriptor 1 or 2, by native code or a child process. */
   | { readonly kind: "native-output"; readonly stream: StreamName; readonly text: string }
   /**
@@ -37,7 +37,7 @@ export type CellEvent =
    */
   | { readonly kind: "lost"; readonly error?: CellError };
 
-interface Started {
+interface CellProcess {
   readonly child: ChildProcess;
   /** Resolves when the process has exited and all its output has been received. */
   readonly exited: Promise<void>;
@@ -45,17 +45,17 @@ interface Started {
 
 /**
  * Runs cells in a child process, the *cell process*, and restarts it when it exits. That process has two threads: the
- * cell thread and the guard.
+ * cell thread and the watchdog.
  */
 export class CellSupervisor {
   readonly #options: CellProcessOptions;
   readonly #listeners: ((event: CellEvent) => void)[] = [];
-  #process: Started | undefined;
+  #process: CellProcess | undefined;
   /** The running cells by id, at most one per shell. */
   readonly #running = new Map<number, CellId & { readonly settle: (outcome: Outcome) => void }>();
   /** The id of the most recently submitted cell. */
   #latest = -1;
-  #endReport: EndReport = {};
+  #endReport: ExitReport = {};
   /** Whether any message has been sent to the current process. */
   #isUsed = false;
   #isStopped = false;
@@ -85,11 +85,11 @@ export class CellSupervisor {
     return promise;
   }
 
-  /** Asks the guard to interrupt the running cell of one shell, or of all shells. {@link run} then resolves. */
+  /** Asks the watchdog to interrupt the running cell of one shell, or of all shells. {@link run} then resolves. */
   interrupt(shell?: number): void {
     const cells = [...this.#running.values()].filter((cell) => shell === undefined || cell.shell === shell);
     if (shell === undefined || cells.length > 0)
-      this.sendToGuard({ kind: "interrupt", cells, latest: this.#latest });
+      this.sendToWatchdog({ kind: "interrupt", cells, latest: this.#latest });
   }
 
   /** Sends a message to the cell thread, which reads it when it returns to its event loop. */
@@ -98,9 +98,9 @@ export class CellSupervisor {
     pipeOf((this.#process ??= this.#start()).child, "toCells").write(encodeFrame(message));
   }
 
-  /** Sends a message to the guard, which responds even while a cell is busy. */
-  sendToGuard(message: ToGuard): void {
-    pipeOf((this.#process ??= this.#start()).child, "guard").write(encodeFrame(message));
+  /** Sends a message to the watchdog, which responds even while a cell is busy. */
+  sendToWatchdog(message: ToWatchdog): void {
+    pipeOf((this.#process ??= this.#start()).child, "watchdog").write(encodeFrame(message));
   }
 
   /** Kills the process and everything that cells started, and resolves when it has exited. */
@@ -110,7 +110,7 @@ export class CellSupervisor {
     await this.#process?.exited;
   }
 
-  #start(): Started {
+  #start(): CellProcess {
     const { folder, memoryLimitMb } = this.#options;
     this.#endReport = {};
     this.#isUsed = false;
@@ -123,14 +123,14 @@ export class CellSupervisor {
     });
     // Ignore broken pipes: the cause is reported when the process exits.
     for (const pipe of child.stdio.slice(pipes.toCells)) pipe?.on("error", () => undefined);
-    const onMessage = (message: FromWorker | FromGuard): void => this.#onMessage(message);
+    const onMessage = (message: FromWorker | FromWatchdog): void => this.#onMessage(message);
     const crashReport = readNativeOutput(child, (stream, text) =>
       this.#emit({ kind: "native-output", stream, text }),
     );
     const incoming = new Incoming<FromWorker>(pipeOf(child, "fromCells"), onMessage);
-    const limit: ToGuard = { kind: "limit-memory", megabytes: memoryLimitMb };
-    pipeOf(child, "guard").on("data", readFrames(onMessage)).write(encodeFrame(limit));
-    const exited = exitOf(child, incoming).then(
+    const limit: ToWatchdog = { kind: "limit-memory", megabytes: memoryLimitMb };
+    pipeOf(child, "watchdog").on("data", readFrames(onMessage)).write(encodeFrame(limit));
+    const exited = waitForExit(child, incoming).then(
       (exit) => this.#onExit({ ...exit, crashReport: crashReport() }),
       (error: unknown) => {
         const startError = existsSync(folder)
@@ -143,7 +143,7 @@ export class CellSupervisor {
     return { child, exited };
   }
 
-  #onMessage(message: FromWorker | FromGuard): void {
+  #onMessage(message: FromWorker | FromWatchdog): void {
     if (message.kind === "done")
       void pipesDrained().then(() => this.#settle(message.cellId, message.outcome));
     else if (message.kind === "exit") this.#endReport = { ...this.#endReport, exitCode: message.code };
@@ -151,10 +151,10 @@ export class CellSupervisor {
     else this.#emit(message);
   }
 
-  #onExit(end: End): void {
+  #onExit(end: ProcessExit): void {
     if (this.#isStopped) return;
     if (end.crashReport !== "") log(end.crashReport);
-    const error = errorOfEnd(end, this.#endReport, this.#options.memoryLimitMb);
+    const error = explainExit(end, this.#endReport, this.#options.memoryLimitMb);
     // If the process crashed before it was used, the next one may crash too, so only restart it on demand.
     this.#process = this.#isUsed ? this.#start() : undefined;
     this.#emit({ kind: "lost", ...(this.#running.size === 0 && { error }) });
@@ -176,10 +176,10 @@ function pipeOf(child: ChildProcess, name: keyof typeof pipes): Duplex {
 }
 
 /** Waits until the process has exited and its output is drained. Rejects if it could not be spawned. */
-async function exitOf(
+async function waitForExit(
   child: ChildProcess,
   incoming: Incoming<FromWorker>,
-): Promise<Pick<End, "code" | "signal">> {
+): Promise<Pick<ProcessExit, "code" | "signal">> {
   const exited = once(child, "exit").finally(() => incoming.finish());
   await Promise.all([exited, once(pipeOf(child, "fromCells"), "close")]);
   incoming.finish();
@@ -199,15 +199,15 @@ const entry = fileURLToPath(new URL(`../worker/entry${extname(import.meta.url)}`
 
 /**
  * The stdio configuration of the cell process. On Windows, only an "overlapped" pipe can be read and written at the
- * same time, as the guard's is (nodejs/node#43936). The cell thread writes synchronously, which an overlapped pipe does
+ * same time, as the watchdog's is (nodejs/node#43936). The cell thread writes synchronously, which an overlapped pipe does
  * not allow.
  */
 export function stdio(): readonly IOType[] {
-  const ends: IOType[] = ["ignore", "pipe", "pipe"];
-  ends[pipes.toCells] = "pipe";
-  ends[pipes.fromCells] = "pipe";
-  ends[pipes.guard] = "overlapped";
-  return ends;
+  const modes: IOType[] = ["ignore", "pipe", "pipe"];
+  modes[pipes.toCells] = "pipe";
+  modes[pipes.fromCells] = "pipe";
+  modes[pipes.watchdog] = "overlapped";
+  return modes;
 }
 
 function flags(memoryLimitMb: number): readonly string[] {
@@ -217,7 +217,7 @@ function flags(memoryLimitMb: number): readonly string[] {
     "--no-turboshaft-loop-unrolling",
     // A terminated timer leaves an entry on Node's async hooks stack, which would otherwise abort the process.
     "--no-force-async-hooks-checks",
-    // V8 aborts at its own heap limit, so set it above the limit that the guard enforces.
+    // V8 aborts at its own heap limit, so set it above the limit that the watchdog enforces.
     `--max-old-space-size=${Math.round(memoryLimitMb * 1.5) + 512}`,
   ];
 }

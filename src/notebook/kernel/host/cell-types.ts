@@ -2,7 +2,13 @@ import { spawn, type ChildProcess } from "node:child_process";
 import { once } from "node:events";
 import type { LanguageOptions } from "../language/compile.ts";
 import { signalGroup } from "../process-group.ts";
-import { errorOf, warningsOf, type CellDiagnostic, hintOf, adviceFor } from "../service/diagnostics.ts";
+import {
+  toTypeError,
+  formatWarnings,
+  type CellDiagnostic,
+  formatHint,
+  adviceFor,
+} from "../service/diagnostics.ts";
 import { readMagics } from "../service/magics.ts";
 import type { CellText } from "../service/notebook.ts";
 import { LanguageService, type CheckedCell } from "../service/service.ts";
@@ -10,7 +16,7 @@ import { initialTypesMode, type TypesMode } from "../service/types-mode.ts";
 import { interrupted, type CellError, plainError, type StreamName } from "../worker/protocol.ts";
 import { log } from "./log.ts";
 
-interface ProvideOptions extends ShellCommandOptions {
+interface ProvisionOptions extends ShellCommandOptions {
   /** Clears the cell's output. */
   readonly clear: () => void;
 }
@@ -19,7 +25,7 @@ interface ProvideOptions extends ShellCommandOptions {
 const noticeDelayMs = 1_000;
 
 /** The result of the type check before a cell runs: an error that prevents it from running, or a warning for stderr. */
-interface Admission {
+interface TypeCheckVerdict {
   readonly error?: CellError;
   readonly warning?: string;
 }
@@ -35,7 +41,7 @@ export interface PreparedCell {
   /** The stdout output of a query magic such as a bare `%types`, or the empty string. */
   readonly answer: string;
   /** Resolves with the result of the type check. Call it promptly if the cell is going to run. */
-  readonly admission: () => Promise<Admission>;
+  readonly admission: () => Promise<TypeCheckVerdict>;
   /**
    * Set in "hint" mode, where the cell does not wait for its type check. Call it after the cell has finished; it
    * resolves with a line for stderr, or undefined if there is nothing to report.
@@ -52,9 +58,9 @@ export class CellTypes {
   /** The last problem with the project's settings that was reported, so that it is not repeated. */
   #reportedProblem: string | undefined;
 
-  /** @param tellUser receives a message for the user if the type checker exits unexpectedly. */
-  constructor(folder: string, tellUser: (sentence: string) => void) {
-    this.service = new LanguageService(folder, log, tellUser);
+  /** @param notifyUser receives a message for the user if the type checker exits unexpectedly. */
+  constructor(folder: string, notifyUser: (message: string) => void) {
+    this.service = new LanguageService(folder, log, notifyUser);
     this.#mode = initialTypesMode(process.env, log);
   }
 
@@ -83,7 +89,7 @@ export class CellTypes {
     const answer = types && !types.mode ? `%types ${this.#mode}\n` : "";
     const prepared = { source: runnable, language, isTimed, answer };
     if (isSilent || this.#mode === "off") {
-      const admission = async (): Promise<Admission> => {
+      const admission = async (): Promise<TypeCheckVerdict> => {
         this.service.keepUnchecked(checked);
         return {};
       };
@@ -105,7 +111,7 @@ export class CellTypes {
 
   async #hint(cell: CellText, hasFailed: boolean): Promise<string | undefined> {
     const { diagnostics, outage } = await this.service.checkAfterwards(cell);
-    return outage ?? hintOf(diagnostics, hasFailed);
+    return outage ?? formatHint(diagnostics, hasFailed);
   }
 
   /** The type errors in a cell that is being edited, or undefined if the type checker is unavailable. */
@@ -133,7 +139,7 @@ export class CellTypes {
    * @returns an error if the cell must not run.
    * @throws MagicError, RemoteError
    */
-  async provide(source: string, options: ProvideOptions): Promise<CellError | undefined> {
+  async provision(source: string, options: ProvisionOptions): Promise<CellError | undefined> {
     const { signal, print, clear } = options;
     const { commands, code } = readMagics(source, this.#isKnown);
     for (const { command, mayFail } of commands) {
@@ -168,11 +174,11 @@ export class CellTypes {
 
   readonly #isKnown = (name: string): boolean => this.service.isDeclared(name);
 
-  #admit({ diagnostics, outage, keep }: CheckedCell, cell: CellText, warning: string): Admission {
+  #admit({ diagnostics, outage, keep }: CheckedCell, cell: CellText, warning: string): TypeCheckVerdict {
     if (this.#mode === "error" && diagnostics.some(({ isWarning }) => !isWarning))
-      return { error: errorOf(diagnostics, cell) };
+      return { error: toTypeError(diagnostics, cell) };
     keep();
-    return { warning: warning + (outage ?? warningsOf(diagnostics, cell)) };
+    return { warning: warning + (outage ?? formatWarnings(diagnostics, cell)) };
   }
 }
 
@@ -203,8 +209,8 @@ export async function runShellCommand(
   child.stdout.setEncoding("utf8").on("data", (text: string) => print("stdout", text));
   child.stderr.setEncoding("utf8").on("data", (text: string) => print("stderr", text));
   const stop = (): void => {
-    end(child, "SIGTERM");
-    setTimeout(() => end(child, "SIGKILL"), graceMs).unref();
+    killTree(child, "SIGTERM");
+    setTimeout(() => killTree(child, "SIGKILL"), graceMs).unref();
   };
   signal.addEventListener("abort", stop, { once: true });
   try {
@@ -218,7 +224,7 @@ export async function runShellCommand(
   }
 }
 
-function end(child: ChildProcess, signal: NodeJS.Signals): void {
+function killTree(child: ChildProcess, signal: NodeJS.Signals): void {
   if (child.pid === undefined || child.exitCode !== null) return;
   if (process.platform !== "win32") signalGroup(child, signal);
   else spawn("taskkill", ["/pid", String(child.pid), "/t", "/f"], { stdio: "ignore", windowsHide: true });

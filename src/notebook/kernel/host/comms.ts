@@ -29,8 +29,10 @@ export class Comms {
 
   /** The `comms` field of a comm_info_reply: the open comms of one target, or all of them. */
   info(target: unknown): JsonObject {
-    const wanted = [...this.#open].filter(([, each]) => typeof target !== "string" || each === target);
-    return Object.fromEntries(wanted.map(([id, each]) => [id, { target_name: each }]));
+    const matching = [...this.#open].filter(
+      ([, commTarget]) => typeof target !== "string" || commTarget === target,
+    );
+    return Object.fromEntries(matching.map(([id, commTarget]) => [id, { target_name: commTarget }]));
   }
 
   /**
@@ -38,7 +40,7 @@ export class Comms {
    *
    * @throws RequestError
    */
-  fromPage(request: Envelope): void {
+  fromFrontend(request: Envelope): void {
     const { header, content, metadata, buffers } = request.message;
     const type = header.msg_type as CommEvent["type"];
     const id = textField(request, "comm_id");

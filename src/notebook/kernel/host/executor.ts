@@ -20,7 +20,7 @@ import type { Stdin } from "./stdin.ts";
 
 export interface ExecutorOptions {
   readonly cells: Pick<CellSupervisor, "run" | "listen" | "interrupt" | "stop">;
-  readonly types: Pick<CellTypes, "provide" | "prepare" | "clear">;
+  readonly types: Pick<CellTypes, "provision" | "prepare" | "clear">;
   readonly history: History;
   readonly stdin: Stdin;
   readonly publish: Publish;
@@ -32,7 +32,7 @@ export interface ExecutorOptions {
  * The timeouts for an interrupted cell's cleanups, in milliseconds. When one cleanup times out, the enclosing ones get
  * the next timeout.
  */
-const cleanupLimitsMs = [3_000, 1_000, 1_000];
+const cleanupTimeoutsMs = [3_000, 1_000, 1_000];
 
 /**
  * Handles execute_requests: prepares and compiles each cell, runs it in the cell process, and publishes its outputs.
@@ -68,7 +68,7 @@ export class Executor {
     this.#outputs.flush();
     this.requests.release();
     this.#outputs.markLost();
-    if (error) this.tell(error.traceback.join("\n"));
+    if (error) this.notify(error.traceback.join("\n"));
     this.#restarts += 1;
     this.#options.types.clear();
   }
@@ -88,7 +88,7 @@ export class Executor {
     try {
       return await this.#execute(request, { id: cellId, shell });
     } catch (error) {
-      const failure = errorOf(error, "");
+      const failure = toCellError(error, "");
       this.publishError(failure, request);
       return { status: "error", execution_count: this.#executionCount, ...failure };
     } finally {
@@ -111,8 +111,8 @@ export class Executor {
     const id = request.message.metadata["cellId"];
     const text = { source: code, label, ...(typeof id === "string" && { id }) };
     const restarts = this.#restarts;
-    const ended = await this.#run(request, { id: cellId, shell }, text, expressions.cells);
-    const outcome = isStored ? this.#names.explained(text, ended, restarts) : ended;
+    const rawOutcome = await this.#run(request, { id: cellId, shell }, text, expressions.cells);
+    const outcome = isStored ? this.#names.record(text, rawOutcome, restarts) : rawOutcome;
     this.#options.stdin.forget(request);
     this.#outputs.flush();
     if (outcome.kind === "error") {
@@ -124,7 +124,7 @@ export class Executor {
       if (isStored) this.#options.history.end(count, String(data["text/plain"]));
       this.#publish(cellId, "execute_result", { execution_count: count, data, metadata });
     }
-    const values = replyOf({ ...outcome.expressions, ...expressions.failed });
+    const values = toUserExpressionsReply({ ...outcome.expressions, ...expressions.failed });
     return { status: "ok", execution_count: count, payload: [], user_expressions: values };
   }
 
@@ -144,13 +144,14 @@ export class Executor {
   }
 
   /** Prints a message to the stderr of the latest cell. */
-  tell(sentence: string): void {
-    this.#outputs.print(this.requests.latest, "stderr", `${sentence}\n`);
+  notify(notice: string): void {
+    this.#outputs.print(this.requests.latest, "stderr", `${notice}\n`);
   }
 
   /** Interrupts the cell of one shell, or of all shells. */
   interrupt(shell?: number): void {
-    for (const [each, cell] of this.#preparing) if (shell === undefined || shell === each) cell.abort();
+    for (const [shellNumber, cell] of this.#preparing)
+      if (shell === undefined || shell === shellNumber) cell.abort();
     this.#options.cells.interrupt(shell);
   }
 
@@ -171,12 +172,12 @@ export class Executor {
     const stop = new AbortController();
     this.#preparing.set(shell, stop);
     try {
-      const error = await types.provide(source, {
+      const error = await types.provision(source, {
         signal: stop.signal,
         print: (stream, printed) => this.#outputs.print(id, stream, printed),
         clear: () => this.#outputs.onMessage({ kind: "clear", cellId: id, wait: false }),
       });
-      if (error) return refused(error);
+      if (error) return notRun(error);
       const prepared = types.prepare(text, isSilent(request));
       const { needs, code, ...script } = transpile(prepared.source, prepared.language);
       const { isTimed, hint } = prepared;
@@ -184,8 +185,8 @@ export class Executor {
       const cell: Cell = { id, shell, label, source, isTimed, expressions, ...compiled };
       const admission = await Promise.race([prepared.admission(), whenAborted(stop.signal)]);
       // An interrupt may have arrived after the type check. There is no await between here and the start of the cell.
-      if (!admission || stop.signal.aborted) return refused(interrupted);
-      if (admission.error) return refused(admission.error);
+      if (!admission || stop.signal.aborted) return notRun(interrupted);
+      if (admission.error) return notRun(admission.error);
       if (prepared.answer) this.#outputs.print(id, "stdout", prepared.answer);
       if (admission.warning) this.#outputs.print(id, "stderr", admission.warning);
       this.requests.begin(id);
@@ -194,11 +195,11 @@ export class Executor {
       let outcome = await cells.run(cell, beforeCell(cell));
       if (outcome.kind === "error" && outcome.hasCleanups) outcome = await this.#cleanUp(request, cell);
       const hasFailed = outcome.kind === "error";
-      const hasNames = restarts === this.#restarts && !(outcome.kind === "error" && outcome.isRefused);
-      if (hasNames) this.#hints.set(request, async () => hint?.(hasFailed));
+      const definesNames = restarts === this.#restarts && !(outcome.kind === "error" && outcome.isRefused);
+      if (definesNames) this.#hints.set(request, async () => hint?.(hasFailed));
       return outcome;
     } catch (error) {
-      return refused(stop.signal.aborted ? interrupted : errorOf(error, label));
+      return notRun(stop.signal.aborted ? interrupted : toCellError(error, label));
     } finally {
       this.#preparing.delete(shell);
     }
@@ -211,10 +212,10 @@ export class Executor {
   async #cleanUp(request: Envelope, stopped: Cell): Promise<Outcome> {
     const { cells } = this.#options;
     const restarts = this.#restarts;
-    for (const limitMs of cleanupLimitsMs) {
+    for (const timeoutMs of cleanupTimeoutsMs) {
       const id = this.requests.add(request, isSilent(request));
       this.requests.begin(id);
-      const timer = setTimeout(() => cells.interrupt(stopped.shell), limitMs);
+      const timer = setTimeout(() => cells.interrupt(stopped.shell), timeoutMs);
       const outcome = await cells.run({ ...stopped, id, isCleanup: true });
       clearTimeout(timer);
       this.requests.end(id);
@@ -233,11 +234,11 @@ export class Executor {
 
 const isSilent = ({ message }: Envelope): boolean => message.content["silent"] === true;
 
-function refused(error: CellError): Outcome {
+function notRun(error: CellError): Outcome {
   return { kind: "error", error, isRefused: true };
 }
 
-function errorOf(error: unknown, label: string): CellError {
+function toCellError(error: unknown, label: string): CellError {
   if (error instanceof CellSyntaxError) return syntaxError(error, label);
   return error instanceof Error ? plainError(error.name, error.message) : plainError("Error", String(error));
 }
@@ -255,21 +256,21 @@ function userExpressions(
 ): { readonly cells: Cell["expressions"]; readonly failed: Readonly<Record<string, Outcome>> } {
   const cells: Record<string, Cell> = {};
   const failed: Record<string, Outcome> = {};
-  for (const [name, asked] of Object.entries(message.content["user_expressions"] ?? {})) {
-    const [label, source] = [`user expression "${name}"`, String(asked)];
+  for (const [name, expression] of Object.entries(message.content["user_expressions"] ?? {})) {
+    const [label, source] = [`user expression "${name}"`, String(expression)];
     try {
       const { code, maps, endsInExpression } = transpile(source);
       if (!endsInExpression) throw new CellSyntaxError("Expected an expression.", source, 0);
       cells[name] = { ...newCellId(), label, source, code, maps, endsInExpression, expressions: {} };
     } catch (error) {
-      failed[name] = { kind: "error", error: errorOf(error, label) };
+      failed[name] = { kind: "error", error: toCellError(error, label) };
     }
   }
   return { cells, failed };
 }
 
 /** Converts the outcomes of user expressions to the `user_expressions` field of an execute_reply. */
-function replyOf(outcomes: Readonly<Record<string, Outcome>>): JsonObject {
+function toUserExpressionsReply(outcomes: Readonly<Record<string, Outcome>>): JsonObject {
   const replies = Object.entries(outcomes).map(([name, outcome]): [string, JsonObject] => {
     if (outcome.kind === "error") return [name, { status: "error", ...outcome.error }];
     const { data = { "text/plain": "undefined" }, metadata = {} } = outcome.value ?? {};

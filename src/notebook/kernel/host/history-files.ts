@@ -66,7 +66,7 @@ export class SessionFiles {
   async read(session: number): Promise<readonly HistoryEntry[]> {
     const text = await readBytes(this.#path(session), fileLimits.cache).catch(emptyIfMissing);
     const entries = new Map<number, HistoryEntry>();
-    for (const record of recordsIn(String(text))) {
+    for (const record of parseRecords(String(text))) {
       const before = entries.get(record.line);
       if ("input" in record) entries.set(record.line, { session, ...record });
       else if (before) entries.set(record.line, { ...before, output: record.output });
@@ -96,7 +96,7 @@ function emptyIfMissing(error: unknown): [] {
 }
 
 /** Parses a history file, skipping malformed lines, since a killed kernel may have left half a line. */
-function recordsIn(text: string): readonly HistoryRecord[] {
+function parseRecords(text: string): readonly HistoryRecord[] {
   return text.split("\n").flatMap((line) => {
     try {
       const record = JSON.parse(line) as Readonly<Record<string, unknown>>;

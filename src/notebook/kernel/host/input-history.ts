@@ -38,7 +38,7 @@ const writeDelayMs = 100;
 /** The cells executed by this kernel and by earlier ones. */
 export class History {
   readonly #options: HistoryOptions;
-  readonly #own = new Map<number, HistoryEntry>();
+  readonly #current = new Map<number, HistoryEntry>();
   #file: SessionFile | undefined;
   #isWritable: boolean;
   /** The session's provisional number, used until its file exists. */
@@ -53,17 +53,17 @@ export class History {
   }
 
   begin(line: number, input: string): void {
-    this.#own.set(line, { session: 0, line, input });
-    const [oldest] = this.#own.keys();
-    if (this.#own.size > cellsInMemory && oldest !== undefined) this.#own.delete(oldest);
+    this.#current.set(line, { session: 0, line, input });
+    const [oldest] = this.#current.keys();
+    if (this.#current.size > cellsInMemory && oldest !== undefined) this.#current.delete(oldest);
     this.#write({ line, input });
   }
 
   end(line: number, result: string): void {
-    const entry = this.#own.get(line);
+    const entry = this.#current.get(line);
     if (!entry) return;
     const output = result.slice(0, outputLimit);
-    this.#own.set(line, { ...entry, output });
+    this.#current.set(line, { ...entry, output });
     this.#write({ line, output });
   }
 
@@ -73,7 +73,7 @@ export class History {
   }
 
   async search({ pattern, count, unique }: Search): Promise<readonly HistoryEntry[]> {
-    const matches = matcherOf(pattern);
+    const matches = compileGlob(pattern);
     const seen = new Set<string>();
     return this.#newest(count, ({ input }) => {
       if (!matches(input) || (unique && seen.has(input))) return false;
@@ -99,27 +99,28 @@ export class History {
 
   async #newest(
     count: number | undefined,
-    isWanted: (entry: HistoryEntry) => boolean,
+    predicate: (entry: HistoryEntry) => boolean,
   ): Promise<readonly HistoryEntry[]> {
     const current = await this.#session();
     const others = (await this.#options.files?.numbers().catch(() => [])) ?? [];
-    const sessions = [...others.filter((each) => each !== current), current].sort((a, b) => b - a);
+    const sessions = [...others.filter((number) => number !== current), current].sort((a, b) => b - a);
     const found: HistoryEntry[] = [];
     for (const session of sessions) {
       for (const entry of (await this.#entriesOf(session, current)).toReversed()) {
         if (found.length >= (count ?? Number.POSITIVE_INFINITY)) return found.reverse();
-        if (isWanted(entry)) found.push(entry);
+        if (predicate(entry)) found.push(entry);
       }
     }
     return found.reverse();
   }
 
   async #entriesOf(session: number, current: number): Promise<readonly HistoryEntry[]> {
-    const own = session === current ? [...this.#own.values()].map((entry) => ({ ...entry, session })) : [];
-    const [{ line: first } = { line: 1 }] = own;
-    if (session === current && (first === 1 || !this.#file)) return own;
+    const inMemory =
+      session === current ? [...this.#current.values()].map((entry) => ({ ...entry, session })) : [];
+    const [{ line: first } = { line: 1 }] = inMemory;
+    if (session === current && (first === 1 || !this.#file)) return inMemory;
     const written = (await this.#options.files?.read(session).catch(() => [])) ?? [];
-    return [...written.filter(({ line }) => own.length === 0 || line < first), ...own];
+    return [...written.filter(({ line }) => inMemory.length === 0 || line < first), ...inMemory];
   }
 
   async #session(): Promise<number> {
@@ -164,14 +165,14 @@ const limits = { size: 4 * 2 ** 20, sessions: 500 } as const;
 
 /** Opens the history of the current user. */
 export function openHistory(env: NodeJS.ProcessEnv = process.env): History {
-  const folder = folderOf(env[folderVariable]);
+  const folder = historyFolder(env[folderVariable]);
   return new History({ files: folder === undefined ? undefined : new SessionFiles(folder, limits), log });
 }
 
-function folderOf(asked: string | undefined): string | undefined {
-  if (asked === "off") return undefined;
+function historyFolder(setting: string | undefined): string | undefined {
+  if (setting === "off") return undefined;
   // On Linux this is $XDG_STATE_HOME, which the XDG specification names for logs and histories.
-  return asked ? resolve(asked) : join(envPaths("paxoslab", { suffix: "" }).log, "history");
+  return setting ? resolve(setting) : join(envPaths("paxoslab", { suffix: "" }).log, "history");
 }
 
 /** The default `n` of a "tail" request, as in IPython. */
@@ -199,16 +200,20 @@ async function find(
 ): Promise<readonly HistoryEntry[]> {
   switch (access) {
     case "tail":
-      return history.tail(numberIn(content, "n") ?? defaultTail);
+      return history.tail(optionalInteger(content, "n") ?? defaultTail);
     case "range":
       return history.range({
-        session: numberIn(content, "session") ?? 0,
-        start: numberIn(content, "start") ?? 1,
-        stop: numberIn(content, "stop"),
+        session: optionalInteger(content, "session") ?? 0,
+        start: optionalInteger(content, "start") ?? 1,
+        stop: optionalInteger(content, "stop"),
       });
     case "search": {
       const pattern = typeof content["pattern"] === "string" ? content["pattern"] : "*";
-      return history.search({ pattern, count: numberIn(content, "n"), unique: content["unique"] === true });
+      return history.search({
+        pattern,
+        count: optionalInteger(content, "n"),
+        unique: content["unique"] === true,
+      });
     }
     default:
       throw new RequestError(
@@ -217,7 +222,7 @@ async function find(
   }
 }
 
-function numberIn(content: JsonObject, name: string): number | undefined {
+function optionalInteger(content: JsonObject, name: string): number | undefined {
   const value = content[name];
   if (value === undefined || value === null) return undefined;
   if (typeof value === "number" && Number.isInteger(value)) return value;
@@ -233,23 +238,23 @@ type Token = "*" | ((character: string) => boolean);
  * Compiles a glob to a predicate on whole strings: `*` matches any string, `?` any character, `[a-z]` one in a range
  * and `[^a-z]` one outside it. Matching takes O(pattern × text) time in the worst case.
  */
-export function matcherOf(pattern: string): (text: string) => boolean {
-  const tokens = tokensOf(pattern);
+export function compileGlob(pattern: string): (text: string) => boolean {
+  const tokens = tokenise(pattern);
   return (text) => isMatch(tokens, Array.from(text));
 }
 
-function tokensOf(pattern: string): readonly Token[] {
+function tokenise(pattern: string): readonly Token[] {
   const pieces = pattern.match(/\[\^?\]?[^\]]*\]|[^]/gu) ?? [];
   return pieces.map((piece): Token => {
     if (piece === "*") return piece;
     if (piece === "?") return () => true;
     return piece.length > 2 && piece.startsWith("[")
-      ? classOf(piece.slice(1, -1))
+      ? parseCharacterClass(piece.slice(1, -1))
       : (character) => character === piece;
   });
 }
 
-function classOf(content: string): (character: string) => boolean {
+function parseCharacterClass(content: string): (character: string) => boolean {
   const isNegated = content.startsWith("^");
   const parts = content.slice(isNegated ? 1 : 0).match(/[^]-[^]|[^]/gu) ?? [];
   const ranges = parts.map((part) => {
@@ -261,23 +266,23 @@ function classOf(content: string): (character: string) => boolean {
 
 /** On a mismatch, backtracks only to the last `*`, which can match anything that an earlier one could. */
 function isMatch(tokens: readonly Token[], text: readonly string[]): boolean {
-  let at = 0;
+  let tokenIndex = 0;
   let position = 0;
   let lastStar: { readonly at: number; position: number } | undefined;
   while (position < text.length) {
-    const token = tokens[at];
+    const token = tokens[tokenIndex];
     if (token === "*") {
-      at += 1;
-      lastStar = { at, position };
+      tokenIndex += 1;
+      lastStar = { at: tokenIndex, position };
     } else if (token?.(text[position] ?? "")) {
-      at += 1;
+      tokenIndex += 1;
       position += 1;
     } else if (lastStar) {
       lastStar.position += 1;
-      ({ at, position } = lastStar);
+      ({ at: tokenIndex, position } = lastStar);
     } else {
       return false;
     }
   }
-  return tokens.slice(at).every((token) => token === "*");
+  return tokens.slice(tokenIndex).every((token) => token === "*");
 }

@@ -6,8 +6,8 @@ export function log(problem: unknown): void {
   const { isAdmitted, dropped } = limit.admit(performance.now());
   if (!isAdmitted) return;
   const text = problem instanceof Error ? (problem.stack ?? problem.message) : String(problem);
-  const aside = dropped > 0 ? `[kernel] Earlier lines dropped by the rate limit: ${dropped}.\n` : "";
-  process.stderr.write(`${aside}[kernel] ${text.slice(0, maxLength)}\n`);
+  const droppedNote = dropped > 0 ? `[kernel] Earlier lines dropped by the rate limit: ${dropped}.\n` : "";
+  process.stderr.write(`${droppedNote}[kernel] ${text.slice(0, maxLength)}\n`);
 }
 
 /** The capacity of the token bucket: how many lines may be logged in a burst. */
@@ -24,13 +24,13 @@ interface LineDecision {
 /** A token bucket that limits how fast a log grows. */
 export class LineLimit {
   #tokens = burst;
-  #lastAsked = 0;
+  #lastRefill = 0;
   #dropped = 0;
 
   /** @param now a monotonic time in milliseconds. */
   admit(now: number): LineDecision {
-    this.#tokens = Math.min(burst, this.#tokens + ((now - this.#lastAsked) / 1_000) * perSecond);
-    this.#lastAsked = now;
+    this.#tokens = Math.min(burst, this.#tokens + ((now - this.#lastRefill) / 1_000) * perSecond);
+    this.#lastRefill = now;
     if (this.#tokens < 1) {
       this.#dropped += 1;
       return { isAdmitted: false, dropped: this.#dropped };

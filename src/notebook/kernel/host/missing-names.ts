@@ -10,7 +10,7 @@ interface EarlierCell {
 }
 
 /** The maximum number of cells to remember. */
-const keptCells = 1_000;
+const maxCells = 1_000;
 
 /**
  * Explains a ReferenceError for a name that an earlier cell declares: that cell failed, or the process has restarted
@@ -21,14 +21,14 @@ export class MissingNames {
   readonly #cells = new Map<string, EarlierCell>();
 
   /** Records a finished cell, and returns its outcome with any ReferenceError explained. */
-  explained({ source, label }: CellText, outcome: Outcome, restarts: number): Outcome {
+  record({ source, label }: CellText, outcome: Outcome, restarts: number): Outcome {
     const explained =
       outcome.kind === "ok" ? outcome : { ...outcome, error: this.#explain(outcome.error, restarts) };
     const failure =
       outcome.kind === "ok" ? undefined : outcome.isRefused ? "was not run" : "did not get that far";
     this.#cells.delete(source);
     this.#cells.set(source, { label, failure, restarts });
-    if (this.#cells.size > keptCells) this.#cells.delete(this.#cells.keys().next().value ?? "");
+    if (this.#cells.size > maxCells) this.#cells.delete(this.#cells.keys().next().value ?? "");
     return explained;
   }
 
@@ -41,7 +41,11 @@ export class MissingNames {
     const isLost = cell !== undefined && cell.restarts < restarts && cell.failure !== "was not run";
     const reason = isLost ? "the kernel has restarted since. Run that cell again" : cell?.failure;
     if (!cell || reason === undefined) return error;
-    const told = `${cell.label} defines \`${name}\`, but ${reason}.`;
-    return { ename, evalue: told, traceback: traceback.map((text) => text.replace(evalue, () => told)) };
+    const explanation = `${cell.label} defines \`${name}\`, but ${reason}.`;
+    return {
+      ename,
+      evalue: explanation,
+      traceback: traceback.map((text) => text.replace(evalue, () => explanation)),
+    };
   }
 }

@@ -16,7 +16,7 @@ import { answerDebugRequest } from "../debugger/requests.ts";
 import type { CellTypes } from "./cell-types.ts";
 import type { Comms } from "./comms.ts";
 import { answerHistoryRequest, type History } from "./input-history.ts";
-import type { Answer, Shells } from "./shells.ts";
+import type { ReplyContent, Shells } from "./shells.ts";
 
 /** The parts of the server that a handler may use. */
 interface KernelServices {
@@ -30,7 +30,7 @@ interface KernelServices {
 }
 
 /** Handles one message type. An exception becomes an error reply; throw {@link RequestError} for an invalid request. */
-export type Handler = (request: Envelope, kernel: KernelServices) => Answer;
+export type Handler = (request: Envelope, kernel: KernelServices) => ReplyContent;
 
 const kernelInfo: Handler = () => ({
   status: "ok",
@@ -81,13 +81,13 @@ const interrupt: Handler = ({ message }, { shells }) => {
 
 /** A debug_request carries a Debug Adapter Protocol request, and the debug_reply carries its response. */
 const debug: Handler = async (request, kernel) => {
-  const { seq, arguments: given } = request.message.content;
+  const { seq, arguments: args } = request.message.content;
   if (typeof seq !== "number") throw new RequestError("debug_request: seq must be a number.");
-  return answerDebugRequest(kernel.debugger, seq, textField(request, "command"), given);
+  return answerDebugRequest(kernel.debugger, seq, textField(request, "command"), args);
 };
 
 /** The position of the cursor in `code`, converted from code points to code units. @throws RequestError */
-function cursorIn(code: string, { message }: Envelope): number {
+function cursorOffset(code: string, { message }: Envelope): number {
   const position = message.content["cursor_pos"] ?? Infinity;
   if (typeof position === "number" && position >= 0) return toCodeUnits(code, position);
   throw new RequestError(`${message.header.msg_type}: cursor_pos must be a non-negative number.`);
@@ -99,14 +99,14 @@ function cursorIn(code: string, { message }: Envelope): number {
  */
 const complete: Handler = async (request, { types }) => {
   const code = textField(request, "code");
-  const { proposals, start, end } = await completionsAt(types.service, code, cursorIn(code, request));
-  const place = { start: toCodePoints(code, start), end: toCodePoints(code, end) };
+  const { proposals, start, end } = await completionsAt(types.service, code, cursorOffset(code, request));
+  const range = { start: toCodePoints(code, start), end: toCodePoints(code, end) };
   return {
     status: "ok",
     matches: proposals.map(({ text }) => text),
-    cursor_start: place.start,
-    cursor_end: place.end,
-    metadata: { _jupyter_types_experimental: proposals.map((proposal) => ({ ...proposal, ...place })) },
+    cursor_start: range.start,
+    cursor_end: range.end,
+    metadata: { _jupyter_types_experimental: proposals.map((proposal) => ({ ...proposal, ...range })) },
   };
 };
 
@@ -117,11 +117,11 @@ const complete: Handler = async (request, { types }) => {
 const inspect: Handler = async (request, { types }) => {
   const code = textField(request, "code");
   if (request.message.content["problems"] === true) {
-    const problems = await problemsIn(code, types);
+    const problems = await findTypeErrors(code, types);
     return { status: "ok", found: false, data: {}, metadata: { paxoslab: { problems } } };
   }
   const withSource = request.message.content["detail_level"] === 1;
-  const found = await inspectAt(types.service, code, cursorIn(code, request), { withSource });
+  const found = await inspectAt(types.service, code, cursorOffset(code, request), { withSource });
   if (!found) return { status: "ok", found: false, data: {}, metadata: {} };
   const data = { "text/plain": found.plain, "text/markdown": found.markdown };
   return { status: "ok", found: true, data, metadata: { paxoslab: found.parts } };
@@ -135,7 +135,7 @@ interface Problem {
 }
 
 /** Returns null if the type checker is unavailable. */
-async function problemsIn(code: string, types: CellTypes): Promise<readonly Problem[] | null> {
+async function findTypeErrors(code: string, types: CellTypes): Promise<readonly Problem[] | null> {
   try {
     const errors = await types.errorsIn(code);
     return (
@@ -164,7 +164,7 @@ const isComplete: Handler = (request) => {
 };
 
 const comm: Handler = (request, { comms }) => {
-  comms.fromPage(request);
+  comms.fromFrontend(request);
   return undefined;
 };
 
@@ -200,6 +200,6 @@ const handlers: Readonly<Record<"shell" | "control", Readonly<Record<string, Han
   },
 };
 
-export function handlerOf(channel: "shell" | "control", type: string): Handler | undefined {
+export function findHandler(channel: "shell" | "control", type: string): Handler | undefined {
   return Object.hasOwn(handlers[channel], type) ? handlers[channel][type] : undefined;
 }

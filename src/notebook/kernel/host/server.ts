@@ -22,7 +22,7 @@ import { CellTypes } from "./cell-types.ts";
 import { Executor } from "./executor.ts";
 import { openHistory } from "./input-history.ts";
 import { log } from "./log.ts";
-import { handlerOf, type Handler } from "./requests.ts";
+import { findHandler, type Handler } from "./requests.ts";
 import { Responder, noSuchSubshell, Shells } from "./shells.ts";
 import { Stdin } from "./stdin.ts";
 import { Comms } from "./comms.ts";
@@ -60,7 +60,7 @@ export class KernelServer {
   readonly #queues = new Map<Handler | undefined, SerialQueue>();
   readonly #unpublished: { readonly message: Message; readonly topic: string }[] = [];
   /** Shell requests that are held until IOPub has a subscriber; null once they have been released. */
-  #early: (readonly Buffer[])[] | null = [];
+  #heldRequests: (readonly Buffer[])[] | null = [];
   readonly #stopped = Promise.withResolvers<void>();
 
   /**
@@ -69,11 +69,11 @@ export class KernelServer {
    */
   constructor(connection: ConnectionInfo, cells: CellSupervisor, folder: string) {
     this.#connection = connection;
-    this.types = new CellTypes(folder, (sentence) => this.executor.tell(sentence));
+    this.types = new CellTypes(folder, (warning) => this.executor.notify(warning));
     this.#stdin = new Stdin({
       session: this.#session,
       send: (identities, message) => this.#send("stdin", identities, message),
-      answer: (answer) => cells.sendToGuard({ kind: "answer", ...answer }),
+      answer: (answer) => cells.sendToWatchdog({ kind: "answer", ...answer }),
     });
     this.executor = new Executor({
       cells,
@@ -117,13 +117,13 @@ export class KernelServer {
     this.#publishSoon({ ...newMessage(type, this.#session, content, parent), ...attached }, type);
 
   async #bind(name: Socket): Promise<void> {
-    const place = address(this.#connection, name);
+    const endpoint = address(this.#connection, name);
     try {
-      await this.#sockets[name].bind(place);
+      await this.#sockets[name].bind(endpoint);
     } catch (cause) {
       const { errno, message } = cause as NodeJS.ErrnoException;
-      const why = errno === undefined ? message : getSystemErrorMessage(errno);
-      throw new BindError(`Cannot bind the ${name} socket to ${place}: ${why}.`, { cause });
+      const reason = errno === undefined ? message : getSystemErrorMessage(errno);
+      throw new BindError(`Cannot bind the ${name} socket to ${endpoint}: ${reason}.`, { cause });
     }
   }
 
@@ -139,15 +139,15 @@ export class KernelServer {
     if (channel === "stdin" && type === "input_reply") return this.#stdin.onReply(request);
     if (channel === "shell") {
       const shell = id === null ? this.shells.main : this.shells.find(id);
-      if (!shell) return this.#answer(channel, request, refuseSubshell);
+      if (!shell) return this.#dispatch(channel, request, rejectUnknownSubshell);
       if (type === "execute_request") return shell.add(request);
     }
-    const handler = channel === "stdin" ? undefined : handlerOf(channel, type);
+    const handler = channel === "stdin" ? undefined : findHandler(channel, type);
     if (!handler) log(`Ignored a message of unknown type ${type} on ${channel}.`);
-    if (channel !== "stdin") this.#answer(channel, request, handler);
+    if (channel !== "stdin") this.#dispatch(channel, request, handler);
   }
 
-  #answer(channel: "shell" | "control", request: Envelope, handler: Handler | undefined): void {
+  #dispatch(channel: "shell" | "control", request: Envelope, handler: Handler | undefined): void {
     const queue = this.#queues.get(handler) ?? new SerialQueue();
     this.#queues.set(handler, queue);
     const answer = async (): Promise<void> => {
@@ -168,7 +168,7 @@ export class KernelServer {
     if (!isUtf8(topic)) return log("Ignored the topic of a subscriber, which is not UTF-8.");
     const subscription = topic.toString();
     this.#publishSoon(newMessage("iopub_welcome", this.#session, { subscription }), subscription);
-    this.#releaseEarly();
+    this.#releaseHeldRequests();
   }
 
   /**
@@ -176,14 +176,15 @@ export class KernelServer {
    * it would otherwise miss all output.
    */
   #receiveOnShell(frames: readonly Buffer[]): void {
-    if (this.#early === null) return this.#receive("shell", frames);
-    if (this.#early.push(frames) === 1) setTimeout(() => this.#releaseEarly(), subscriberWaitMs).unref();
+    if (this.#heldRequests === null) return this.#receive("shell", frames);
+    if (this.#heldRequests.push(frames) === 1)
+      setTimeout(() => this.#releaseHeldRequests(), subscriberWaitMs).unref();
   }
 
-  #releaseEarly(): void {
-    const early = this.#early ?? [];
-    this.#early = null;
-    for (const frames of early) this.#receive("shell", frames);
+  #releaseHeldRequests(): void {
+    const held = this.#heldRequests ?? [];
+    this.#heldRequests = null;
+    for (const frames of held) this.#receive("shell", frames);
   }
 
   /** Defers signing and sending, so that a cell is already running while the messages that announce it are signed. */
@@ -195,11 +196,11 @@ export class KernelServer {
 
   #flush(): void {
     for (const { message, topic } of this.#unpublished.splice(0)) {
-      const framesOf = (each: Message): readonly Uint8Array[] =>
-        encode(each, this.#connection.key, [Buffer.from(topic)]);
+      const toFrames = (outgoing: Message): readonly Uint8Array[] =>
+        encode(outgoing, this.#connection.key, [Buffer.from(topic)]);
       const notice = (text: string): readonly Uint8Array[] => {
         const header = { ...message.header, msg_type: "stream" };
-        return framesOf({
+        return toFrames({
           ...message,
           header,
           content: { name: "stderr", text: `\n${text}\n` },
@@ -211,7 +212,7 @@ export class KernelServer {
       const missed = (): readonly Uint8Array[] =>
         notice("Some output was dropped because it was produced faster than this client could read it.");
       try {
-        this.#sockets.iopub.publish(framesOf(message), canWait(message), isOutput ? missed : undefined);
+        this.#sockets.iopub.publish(toFrames(message), canWait(message), isOutput ? missed : undefined);
       } catch (error) {
         // For example, the output may exceed the maximum length of a string.
         this.#sockets.iopub.publish(notice(`An output cannot be sent: ${String(error)}`));
@@ -220,7 +221,7 @@ export class KernelServer {
   }
 }
 
-const refuseSubshell: Handler = ({ message }) => {
+const rejectUnknownSubshell: Handler = ({ message }) => {
   throw noSuchSubshell(message.header["subshell_id"]);
 };
 

@@ -99,7 +99,7 @@ class CellQueue {
   readonly shell: number;
   readonly #executor: Executor;
   readonly #responder: Responder;
-  #waiting: Envelope[] = [];
+  #queue: Envelope[] = [];
   /** The ids of requests that an interrupt may have overtaken. */
   #overtaken: ReadonlySet<unknown> = new Set();
   /** The requests that arrived after the interrupt that was meant for them. */
@@ -114,9 +114,9 @@ class CellQueue {
   }
 
   add(request: Envelope): void {
-    if (this.#isClosed) return void this.#refuse([request], subshellDeleted);
+    if (this.#isClosed) return void this.#abort([request], subshellDeleted);
     if (this.#overtaken.has(request.message.header.msg_id)) this.#late.add(request);
-    this.#waiting.push(request);
+    this.#queue.push(request);
     this.#work ??= this.#drain();
   }
 
@@ -128,15 +128,14 @@ class CellQueue {
   /** Interrupts the running cell and aborts the queued ones. Resolves when all of them have been replied to. */
   async close(): Promise<void> {
     this.#isClosed = true;
-    const skipped = this.#waiting.splice(0);
+    const skipped = this.#queue.splice(0);
     this.#executor.interrupt(this.shell);
     await this.#work;
-    await this.#refuse(skipped, subshellDeleted);
+    await this.#abort(skipped, subshellDeleted);
   }
 
   async #drain(): Promise<void> {
-    for (let next = this.#waiting.shift(); next; next = this.#waiting.shift())
-      await this.#run(next).catch(log);
+    for (let next = this.#queue.shift(); next; next = this.#queue.shift()) await this.#run(next).catch(log);
     this.#work = undefined;
   }
 
@@ -150,20 +149,20 @@ class CellQueue {
       const reply = await executed;
       if (reply["status"] === "error" && request.message.content["stop_on_error"] !== false) {
         await this.#untilQuiet();
-        skipped = this.#waiting.splice(0);
+        skipped = this.#queue.splice(0);
         if (reply["ename"] === interrupted.ename) reason = "an earlier cell was interrupted";
       }
       return reply;
     });
     this.#executor.hint(request).catch(log);
-    await this.#refuse(skipped, reason);
+    await this.#abort(skipped, reason);
   }
 
   /**
    * Replies to requests that did not run. A null execution count makes JupyterLab clear the cell's busy indicator. The
    * status is "error", because "aborted" has been deprecated since version 5.1 of the protocol.
    */
-  async #refuse(requests: readonly Envelope[], reason: string): Promise<void> {
+  async #abort(requests: readonly Envelope[], reason: string): Promise<void> {
     const error = plainError("NotRun", `The cell did not run: ${reason}.`);
     for (const request of requests) {
       await this.#responder.respond("shell", request, () => {
@@ -175,15 +174,15 @@ class CellQueue {
   }
 
   async #untilQuiet(): Promise<void> {
-    for (let before = -1; before !== this.#waiting.length;) {
-      before = this.#waiting.length;
+    for (let before = -1; before !== this.#queue.length;) {
+      before = this.#queue.length;
       await sleep(quietPeriodMs);
     }
   }
 }
 
 /** The content of a reply, or undefined if there is no reply. */
-export type Answer = JsonObject | undefined | Promise<JsonObject | undefined>;
+export type ReplyContent = JsonObject | undefined | Promise<JsonObject | undefined>;
 
 /** Sends a reply. The stdin channel is excluded, because the kernel receives no requests on it. */
 type Reply = (channel: "shell" | "control", request: Envelope, content: JsonObject) => void;
@@ -192,15 +191,15 @@ type Reply = (channel: "shell" | "control", request: Envelope, content: JsonObje
 export class Responder {
   readonly #publish: Publish;
   readonly #reply: Reply;
-  readonly #served = new Set<Message>();
+  readonly #inProgress = new Set<Message>();
 
   constructor(publish: Publish, reply: Reply) {
     this.#publish = publish;
     this.#reply = reply;
   }
 
-  async respond(channel: "shell" | "control", request: Envelope, answer: () => Answer): Promise<void> {
-    this.#served.add(request.message);
+  async respond(channel: "shell" | "control", request: Envelope, answer: () => ReplyContent): Promise<void> {
+    this.#inProgress.add(request.message);
     this.#publish("status", { execution_state: "busy" }, request.message);
     try {
       const content = await answer();
@@ -210,12 +209,12 @@ export class Responder {
       const { name, message } = error instanceof Error ? error : new Error(String(error));
       this.#reply(channel, request, { status: "error", ...plainError(name, message) });
     } finally {
-      this.#served.delete(request.message);
+      this.#inProgress.delete(request.message);
       this.#publish("status", { execution_state: "idle" }, request.message);
       // A client shows the last status that it received, so report busy again if another request is still being
       // handled.
-      const stillServed = [...this.#served].at(-1);
-      if (stillServed) this.#publish("status", { execution_state: "busy" }, stillServed);
+      const stillRunning = [...this.#inProgress].at(-1);
+      if (stillRunning) this.#publish("status", { execution_state: "busy" }, stillRunning);
     }
   }
 }

@@ -15,7 +15,7 @@ export interface StdinOptions {
   readonly answer: (answer: NumberedAnswer) => void;
 }
 
-interface Asked {
+interface PendingInput {
   readonly id: number;
   /** The cell's execute_request. Only the client that sent it is asked for input. */
   readonly request: Envelope;
@@ -28,7 +28,7 @@ interface Asked {
  */
 export class Stdin {
   readonly #options: StdinOptions;
-  #asked: Asked | undefined;
+  #pending: PendingInput | undefined;
 
   constructor(options: StdinOptions) {
     this.#options = options;
@@ -46,39 +46,39 @@ export class Stdin {
     } else {
       const content = { prompt, password: isPassword };
       const message = newMessage("input_request", this.#options.session, content, request.message);
-      this.#asked = { id, request, message };
-      this.#send(this.#asked).catch(log);
+      this.#pending = { id, request, message };
+      this.#send(this.#pending).catch(log);
     }
   }
 
   /** Handles an input_reply, which is dropped unless it answers the outstanding request. */
   onReply(reply: Envelope): void {
-    const asked = this.#asked;
-    if (!asked || !isAnswer(reply, asked)) return;
-    this.#asked = undefined;
+    const pending = this.#pending;
+    if (!pending || !isReplyTo(reply, pending)) return;
+    this.#pending = undefined;
     const { status = "ok", value } = reply.message.content;
     const isText = status === "ok" && typeof value === "string";
     this.#options.answer({
-      id: asked.id,
+      id: pending.id,
       answer: isText ? { kind: "text", text: value } : { kind: "cancelled" },
     });
   }
 
   /** Drops the outstanding input_request of a cell that has finished. */
   forget(request: Envelope): void {
-    if (this.#asked?.request === request) this.#asked = undefined;
+    if (this.#pending?.request === request) this.#pending = undefined;
   }
 
   /**
    * Retries, because a frontend connects each channel separately and its first cell may ask before stdin is connected.
    */
-  async #send(asked: Asked): Promise<void> {
-    const givesUpAt = performance.now() + connectTimeoutMs;
-    while (this.#asked === asked) {
-      if (this.#options.send(asked.request.identities, asked.message)) return;
-      if (performance.now() > givesUpAt) {
-        this.#asked = undefined;
-        this.#refuse(asked.id, "This frontend accepts input, but is not connected to the stdin channel.");
+  async #send(pending: PendingInput): Promise<void> {
+    const deadline = performance.now() + connectTimeoutMs;
+    while (this.#pending === pending) {
+      if (this.#options.send(pending.request.identities, pending.message)) return;
+      if (performance.now() > deadline) {
+        this.#pending = undefined;
+        this.#refuse(pending.id, "This frontend accepts input, but is not connected to the stdin channel.");
         return;
       }
       await sleep(retryIntervalMs);
@@ -94,7 +94,7 @@ export class Stdin {
  * Whether the reply comes from the client that was asked. Many clients omit the parent header, so it is only checked if
  * present.
  */
-function isAnswer({ identities, message }: Envelope, { request, message: question }: Asked): boolean {
+function isReplyTo({ identities, message }: Envelope, { request, message: question }: PendingInput): boolean {
   const from = Buffer.concat(identities);
   if (!from.equals(Buffer.concat(request.identities))) return false;
   const { msg_id: parent } = message.parent_header;

@@ -49,7 +49,7 @@ function registerFinally(script: MagicString, statement: TryStatement, comments:
   if (!finalizer || finalizer.body.length === 0) return;
   const copy = new MagicString(script.original);
   adaptToFunction(copy, finalizer, []);
-  for (const each of comments) copy.remove(each.start, each.end);
+  for (const item of comments) copy.remove(item.start, item.end);
   const body = copy.slice(finalizer.start, finalizer.end).replaceAll("\n", " ");
   script.prependRight(start, `{ const __cleanup${start} = ${register}(async () => ${body}); `);
   script.appendLeft(finalizer.start + 1, ` __cleanup${start}?.[Symbol.dispose]();`);
@@ -59,9 +59,9 @@ function registerFinally(script: MagicString, statement: TryStatement, comments:
 /**
  * Rewrites a block so that it is valid as a single-line function body.
  *
- * @param around the ancestors of `node` within the block.
+ * @param ancestors the ancestors of `node` within the block.
  */
-function adaptToFunction(copy: MagicString, node: Node, around: readonly Node[]): void {
+function adaptToFunction(copy: MagicString, node: Node, ancestors: readonly Node[]): void {
   const { type, start, end } = node;
   const text = (): string => copy.original.slice(start, end);
   if (type === "TemplateElement" && end > start) {
@@ -70,9 +70,12 @@ function adaptToFunction(copy: MagicString, node: Node, around: readonly Node[])
       end,
       text().replaceAll(/\\[^]|\n/g, (found) => oneLine[found] ?? found),
     );
-  } else if ((type === "BreakStatement" || type === "ContinueStatement") && !around.some(isTargetOf(node))) {
+  } else if (
+    (type === "BreakStatement" || type === "ContinueStatement") &&
+    !ancestors.some(isTargetOf(node))
+  ) {
     copy.overwrite(start, end, "return;");
-  } else if (type === "YieldExpression" && !around.some((each) => each.type.startsWith("Function"))) {
+  } else if (type === "YieldExpression" && !ancestors.some((item) => item.type.startsWith("Function"))) {
     // The generator has no consumer any more, so evaluate the operand without yielding it.
     copy.overwrite(
       start,
@@ -80,7 +83,7 @@ function adaptToFunction(copy: MagicString, node: Node, around: readonly Node[])
       node.argument ? "" : "void 0",
     );
   }
-  for (const child of childrenOf(node)) adaptToFunction(copy, child, [...around, node]);
+  for (const child of childrenOf(node)) adaptToFunction(copy, child, [...ancestors, node]);
 }
 
 const oneLine: Readonly<Record<string, string>> = { "\n": "\\n", "\\\n": "" };

@@ -94,19 +94,19 @@ let renamings = 0;
  */
 function renameHelpers(code: string, original: string): Compiled {
   const script = new MagicString(code);
-  const own = new Set(topLevelVariables(parseWithRanges(original)).map(({ name }) => name));
+  const userNames = new Set(topLevelVariables(parseWithRanges(original)).map(({ name }) => name));
   renamings += 1;
-  for (const { name, places } of topLevelVariables(parseWithRanges(code))) {
-    if (own.has(name) || name.startsWith("__")) continue;
-    for (const { start, end } of places) script.overwrite(start, end, `${name}$${renamings}`);
+  for (const { name, occurrences } of topLevelVariables(parseWithRanges(code))) {
+    if (userNames.has(name) || name.startsWith("__")) continue;
+    for (const { start, end } of occurrences) script.overwrite(start, end, `${name}$${renamings}`);
   }
   return { code: script.toString(), maps: [script.generateMap({ hires: "boundary" })] };
 }
 
 function hasDecorators(code: string): boolean {
   let found = false;
-  const note = (): void => void (found = true);
-  walk(parse(code, "js").program, { Decorator: note, AccessorProperty: note });
+  const markFound = (): void => void (found = true);
+  walk(parse(code, "js").program, { Decorator: markFound, AccessorProperty: markFound });
   return found;
 }
 

@@ -176,7 +176,7 @@ export function declaredBy(node: Statement): Declared {
 }
 
 /** The specifiers of a module's static imports and re-exports. */
-export function staticRequests({ staticImports, staticExports }: ParseResult["module"]): readonly string[] {
+export function staticSpecifiers({ staticImports, staticExports }: ParseResult["module"]): readonly string[] {
   const exported = staticExports.flatMap(({ entries }) =>
     entries.flatMap(({ moduleRequest }) => moduleRequest?.value ?? []),
   );
@@ -206,10 +206,10 @@ export function bindingsOf({ specifiers }: ImportDeclaration): {
   /** The names as a destructuring pattern. */
   readonly pattern: string;
 } {
-  const names = specifiers.flatMap((each) => {
-    if (each.type === "ImportNamespaceSpecifier") return [];
+  const names = specifiers.flatMap((item) => {
+    if (item.type === "ImportNamespaceSpecifier") return [];
     return [
-      [each.local.name, each.type === "ImportSpecifier" ? exportNameOf(each.imported) : "default"] as const,
+      [item.local.name, item.type === "ImportSpecifier" ? exportNameOf(item.imported) : "default"] as const,
     ];
   });
   const namespace = specifiers.find(({ type }) => type === "ImportNamespaceSpecifier")?.local.name;
@@ -230,7 +230,7 @@ export function importAsLet(statement: ImportDeclaration, used: ReadonlySet<stri
   const needed = names.filter(([local]) => used.has(local)).map(([, imported]) => imported);
   const unused = names.filter(([local]) => !used.has(local));
   const args = [statement.source.value, needed, ...(unused.length > 0 ? [Object.fromEntries(unused)] : [])];
-  const checked = `${kernelGlobal}.need(${call}, ${args.map((each) => JSON.stringify(each)).join(", ")})`;
+  const checked = `${kernelGlobal}.need(${call}, ${args.map((item) => JSON.stringify(item)).join(", ")})`;
   return namespace === undefined
     ? `let ${pattern} = ${checked};`
     : `let ${namespace} = ${checked}, ${pattern} = ${namespace};`;

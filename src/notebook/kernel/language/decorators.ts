@@ -5,16 +5,16 @@ import { join, resolve } from "node:path";
 import type { Node } from "oxc-parser";
 import { readModule } from "../../files/read-sync.ts";
 import { findFile } from "../project/find-file.ts";
-import { folderOfPackage, packageOf } from "../project/packages.ts";
+import { folderOfPackage, packageName } from "../project/packages.ts";
 import type { LanguageOptions } from "./compile.ts";
 import { childrenOf } from "./walk.ts";
-import { signsOfJsx, parse, type Lang } from "./parse.ts";
+import { jsxPattern, parse, type Lang } from "./parse.ts";
 
-const signOfStandard = /DecoratorContext\b|\baddInitializer\b/;
+const standardPattern = /DecoratorContext\b|\baddInitializer\b/;
 /** Matches a second parameter that looks like the context object of a standard decorator. */
 const takesContext = /\(\s*\w+(?::[^,()]+)?,\s*(?:_?(?:context|ctx)\b|\{\s*(?:kind|name)\b)/;
 /** Matches a legacy decorator type, or a second parameter that looks like a member name. */
-const signOfLegacy =
+const legacyPattern =
   /\b(?:Property|Method|Parameter|Class)Decorator\b|PropertyDescriptor\b|\(\s*\w+(?::[^,()]+)?,\s*(?:_?(?:key|\w+Key|prop\w*|\w*[nN]ame)\b|\w+\??: *(?:string|PropertyKey)\b)/;
 
 /** The options for legacy decorators. These put accessors on the prototype, which defined class fields would shadow. */
@@ -31,9 +31,9 @@ export function usesLegacyDecorators(
   sourceOf: (name: string) => string | undefined = () => undefined,
 ): boolean | undefined {
   if (!/(?:^|[\s({,;])@[\p{ID_Start}$_]/u.test(source)) return undefined;
-  const uses = [...decoratorsIn(parse(source, langOf(source)).program, false)];
+  const uses = [...decoratorsIn(parse(source, detectLang(source)).program, false)];
   if (uses.length === 0) return undefined;
-  if (uses.some(({ isOfParameter }) => isOfParameter)) return true;
+  if (uses.some(({ isOnParameter }) => isOnParameter)) return true;
   const names = new Set(uses.map(({ start }) => /[\p{ID_Continue}$]+/u.exec(source.slice(start))?.[0] ?? ""));
   return [...names].some((name) => {
     const definition = [source, sourceOf(name) ?? ""].map((text) => isLegacyIn(text, name, folder));
@@ -41,20 +41,20 @@ export function usesLegacyDecorators(
   });
 }
 
-const langOf = (source: string): Lang => (signsOfJsx.test(source) ? "tsx" : "ts");
+const detectLang = (source: string): Lang => (jsxPattern.test(source) ? "tsx" : "ts");
 
 function* decoratorsIn(
   node: Node,
-  isOfParameter: boolean,
-): Iterable<{ readonly start: number; readonly isOfParameter: boolean }> {
-  if (node.type === "Decorator") yield { start: node.start, isOfParameter };
+  isOnParameter: boolean,
+): Iterable<{ readonly start: number; readonly isOnParameter: boolean }> {
+  if (node.type === "Decorator") yield { start: node.start, isOnParameter };
   const isParameter = /^(?:Identifier|TSParameterProperty|\w+Pattern)$/.test(node.type);
   for (const child of childrenOf(node)) yield* decoratorsIn(child, isParameter);
 }
 
 /** Undefined if the code neither declares nor imports the decorator. */
 function isLegacyIn(source: string, name: string, folder: string): boolean | undefined {
-  const { program, module } = parse(source, langOf(source));
+  const { program, module } = parse(source, detectLang(source));
   const imported = module.staticImports.find(({ entries }) =>
     entries.some(({ localName }) => localName.value === name),
   );
@@ -69,15 +69,15 @@ function isLegacyIn(source: string, name: string, folder: string): boolean | und
 }
 
 function isLegacyText(text: string): boolean {
-  return !signOfStandard.test(text) && !takesContext.test(text) && signOfLegacy.test(text);
+  return !standardPattern.test(text) && !takesContext.test(text) && legacyPattern.test(text);
 }
 
 function isLegacyModule(specifier: string, folder: string): boolean {
   const file = specifier.startsWith(".") ? findFile(resolve(folder, specifier)) : undefined;
   if (file !== undefined) return isLegacyText(readModule(file));
   // Most packages use legacy decorators. Those that support the standard mention its types.
-  const cwd = folderOfPackage(packageOf(specifier) ?? specifier, folder);
+  const cwd = folderOfPackage(packageName(specifier) ?? specifier, folder);
   if (cwd === undefined) return true;
   const types = globSync("**/*.d.{ts,mts,cts}", { cwd, exclude: ["**/node_modules"] });
-  return !types.some((path) => signOfStandard.test(readModule(join(cwd, path))));
+  return !types.some((path) => standardPattern.test(readModule(join(cwd, path))));
 }

@@ -1,4 +1,4 @@
-// Compiles the local files that cells import. Loaded lazily (see modules/load-late.ts).
+// Compiles the local files that cells import. Loaded lazily (see modules/lazy-require.ts).
 import MagicString from "magic-string";
 import {
   parseSync,
@@ -12,7 +12,7 @@ import { isRemote } from "../remote/specifier.ts";
 import { kernelGlobal, modulesGlobal } from "../worker/protocol.ts";
 import { mayHaveCleanups, withCleanups } from "./cleanups.ts";
 import { compile, type Compiled, compileWithEsbuild, type LanguageOptions } from "./compile.ts";
-import { exportNameOf, staticRequests, bindingsOf } from "./declarations.ts";
+import { exportNameOf, staticSpecifiers, bindingsOf } from "./declarations.ts";
 import { withoutHashbang, parse, type Lang } from "./parse.ts";
 import { unresolvedUses } from "./walk.ts";
 
@@ -47,7 +47,7 @@ export function compileModule(file: SourceFile): CompiledModule | undefined {
   const text = withoutHashbang(file.source);
   const source =
     file.lang === "ts" || file.lang === "tsx" ? withoutTypeExports(text, file.lang, file.isType) : text;
-  const compiled = withFetching(compiledOf(source, file), file.address);
+  const compiled = withFetching(compileIfNeeded(source, file), file.address);
   // Plain JavaScript in a package of ES modules needs no changes.
   const isPlain = compiled.code === source && !/\bDeno\b/.test(source);
   if (isPlain && file.isModule && !file.isRequired) return undefined;
@@ -75,18 +75,18 @@ export function compileModule(file: SourceFile): CompiledModule | undefined {
  * which takes as long as compiling.
  */
 function isLinked(code: string): boolean {
-  const at = /^export\b/m.exec(code)?.index;
-  if (at === undefined || /\b(?:import|from)\b/.test(code)) return false;
-  if (isAssigningExports(code) || usesNamesOfCommonJs(code)) return false;
+  const firstExport = /^export\b/m.exec(code)?.index;
+  if (firstExport === undefined || /\b(?:import|from)\b/.test(code)) return false;
+  if (isAssigningExports(code) || usesCommonJsGlobals(code)) return false;
   // The first `export` could be inside a comment or a multi-line string.
-  return !/`|\/\*|\\\r?\n/.test(code.slice(0, at).replaceAll(/\/\*[^]*?\*\//g, ""));
+  return !/`|\/\*|\\\r?\n/.test(code.slice(0, firstExport).replaceAll(/\/\*[^]*?\*\//g, ""));
 }
 
-function compiledOf(source: string, { lang, language, address }: SourceFile): Compiled {
+function compileIfNeeded(source: string, { lang, language, address: url }: SourceFile): Compiled {
   const parsesAs = (sourceType: "module" | "commonjs"): boolean =>
     parseSync("module.js", source, { lang: "js", sourceType }).errors.length === 0;
   // Leave JavaScript as it is, unless it contains JSX, or is a local file with cleanups to register.
-  const hasCleanups = address === undefined && mayHaveCleanups.test(source);
+  const hasCleanups = url === undefined && mayHaveCleanups.test(source);
   if (lang === "js" && (parsesAs("module") ? !hasCleanups : parsesAs("commonjs")))
     return { code: source, maps: [] };
   const { code, maps } = compile(source, {
@@ -98,17 +98,13 @@ function compiledOf(source: string, { lang, language, address }: SourceFile): Co
 }
 
 /** Rewrites `import()` to fetch a remote module first, since Node's synchronous hooks cannot wait for the network. */
-function withFetching({ code, maps }: Compiled, address: string | undefined): Compiled {
-  if (!(address === undefined ? /\bimport\s*\(\s*.(?:npm|jsr|https?):/ : /\bimport\s*\(/).test(code))
+function withFetching({ code, maps }: Compiled, url: string | undefined): Compiled {
+  if (!(url === undefined ? /\bimport\s*\(\s*.(?:npm|jsr|https?):/ : /\bimport\s*\(/).test(code))
     return { code, maps };
   const script = new MagicString(code);
   for (const { start, moduleRequest } of parseSync("module.js", code, { lang: "js" }).module.dynamicImports) {
-    if (address === undefined && !isRemote(code.slice(moduleRequest.start + 1))) continue;
-    script.overwrite(
-      start,
-      moduleRequest.start,
-      `${modulesGlobal}.import(${JSON.stringify(address ?? "")}, `,
-    );
+    if (url === undefined && !isRemote(code.slice(moduleRequest.start + 1))) continue;
+    script.overwrite(start, moduleRequest.start, `${modulesGlobal}.import(${JSON.stringify(url ?? "")}, `);
   }
   return { code: script.toString(), maps };
 }
@@ -152,7 +148,7 @@ function importsIn({
   return new Map(
     imports.flatMap((statement) =>
       statement.specifiers
-        .filter((each) => each.type === "ImportSpecifier")
+        .filter((item) => item.type === "ImportSpecifier")
         .map(
           ({ local, imported }) =>
             [local.name, { specifier: statement.source.value, name: exportNameOf(imported) }] as const,
@@ -183,51 +179,53 @@ interface Linking {
  * @param parsed the code, parsed with ranges. Its syntax tree is slow to read, and is only touched if needed.
  */
 function linkModule(code: string, parsed: ParseResult, linking: Linking): string {
-  if (!usesNamesOfCommonJs(code) && !staticRequests(parsed.module).some(linking.isCommonJs)) return code;
+  if (!usesCommonJsGlobals(code) && !staticSpecifiers(parsed.module).some(linking.isCommonJs)) return code;
   const { program } = parsed;
   const script = new MagicString(code);
-  const front = commonJsNames(code, program);
+  const prologue = declareCommonJsGlobals(code, program);
   for (const statement of program.body) {
     const isImport = statement.type === "ImportDeclaration";
     if (!isImport && statement.type !== "ExportNamedDeclaration") continue;
     const { source, specifiers, start, end } = statement;
     if (!source || specifiers.length === 0 || !linking.isCommonJs(source.value)) continue;
-    const own = `__commonjs${start}`;
+    const alias = `__commonjs${start}`;
     const lines = "\n".repeat(code.slice(start, end).split("\n").length - 1);
-    const module = `${modulesGlobal}.commonJs(${own}, ${linking.isNodeStyle})`;
+    const module = `${modulesGlobal}.commonJs(${alias}, ${linking.isNodeStyle})`;
     let exports = "";
-    if (isImport) front.push(declarationOfImport(statement, module));
+    if (isImport) prologue.push(declareImport(statement, module));
     else {
       const quoted = (name: ModuleExportName): string => JSON.stringify(exportNameOf(name));
-      const properties = statement.specifiers.map(({ local }, index) => `${quoted(local)}: ${own}_${index}`);
-      const exported = statement.specifiers.map(
-        ({ exported }, index) => `${own}_${index} as ${quoted(exported)}`,
+      const properties = statement.specifiers.map(
+        ({ local }, index) => `${quoted(local)}: ${alias}_${index}`,
       );
-      front.push(`const { ${properties.join(", ")} } = ${module};`);
+      const exported = statement.specifiers.map(
+        ({ exported }, index) => `${alias}_${index} as ${quoted(exported)}`,
+      );
+      prologue.push(`const { ${properties.join(", ")} } = ${module};`);
       exports = ` export { ${exported.join(", ")} };`;
     }
     script.overwrite(
       start,
       end,
-      `import * as ${own} from ${JSON.stringify(source.value)};${exports}${lines}`,
+      `import * as ${alias} from ${JSON.stringify(source.value)};${exports}${lines}`,
     );
   }
-  if (front.length > 0) script.prepend(`${front.join(" ")} `);
+  if (prologue.length > 0) script.prepend(`${prologue.join(" ")} `);
   return script.toString();
 }
 
 /** Declares the names of an import, given the expression for the module's namespace. */
-function declarationOfImport(statement: ImportDeclaration, module: string): string {
+function declareImport(statement: ImportDeclaration, module: string): string {
   const { namespace, names, pattern } = bindingsOf(statement);
-  const args = [statement.source.value, names.map(([, imported]) => imported)].map((each) =>
-    JSON.stringify(each),
+  const args = [statement.source.value, names.map(([, imported]) => imported)].map((item) =>
+    JSON.stringify(item),
   );
   const named = `${pattern} = ${modulesGlobal}.need(${namespace ?? module}, ${args.join(", ")})`;
   if (namespace === undefined) return `const ${named};`;
   return `const ${namespace} = ${module}${names.length > 0 ? `, ${named}` : ""};`;
 }
 
-const definitions: Readonly<Record<string, string>> = {
+const commonJsGlobals: Readonly<Record<string, string>> = {
   require: "require = process.getBuiltinModule('module').createRequire(import.meta.url)",
   __dirname: "__dirname = import.meta.dirname",
   __filename: "__filename = import.meta.filename",
@@ -235,13 +233,13 @@ const definitions: Readonly<Record<string, string>> = {
   module: "module = { id: import.meta.filename, filename: import.meta.filename, exports: {}, children: [] }",
 };
 
-function usesNamesOfCommonJs(code: string): boolean {
-  return Object.keys(definitions).some((name) => new RegExp(`\\b${name}\\b`).test(code));
+function usesCommonJsGlobals(code: string): boolean {
+  return Object.keys(commonJsGlobals).some((name) => new RegExp(`\\b${name}\\b`).test(code));
 }
 
 /** Declares the CommonJS globals, and `Deno`, if the module uses them without declaring them. */
-function commonJsNames(code: string, program: Program): string[] {
-  const needed = Object.entries(definitions).flatMap(([name, text]) =>
+function declareCommonJsGlobals(code: string, program: Program): string[] {
+  const needed = Object.entries(commonJsGlobals).flatMap(([name, text]) =>
     code.includes(name) && unresolvedUses(program, name).length > 0 ? [text] : [],
   );
   return needed.length > 0 ? [`const ${needed.join(", ")};`] : [];

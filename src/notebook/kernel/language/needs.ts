@@ -11,16 +11,16 @@ import { isNode } from "./walk.ts";
  * @param program the compiled JavaScript.
  * @param declared the names that the cell declares at its top level.
  */
-export function needsOf(source: string, { body }: Program, declared: Iterable<string>): Needs {
+export function findNeeds(source: string, { body }: Program, declared: Iterable<string>): Needs {
   const use = new CertainUse(declared);
   for (const statement of body) use.visit(statement);
-  const names = [...use.places].filter(([name]) => !use.declared.has(name));
+  const names = [...use.firstUses].filter(([name]) => !use.declared.has(name));
   const firstOther = body.find(({ type }) => type !== "ImportDeclaration")?.start ?? Infinity;
   const imports = body.filter((statement) => statement.type === "ImportDeclaration");
   return {
     names: names.map(([name, start]) => ({ name, ...positionAt(source, start) })),
     modules: imports
-      .filter(({ start }) => !mayMakeModules.test(source.slice(0, start)))
+      .filter(({ start }) => !mayCreateModules.test(source.slice(0, start)))
       .map(({ source: { value: specifier }, start }) => {
         return { specifier, isFirst: start < firstOther, ...positionAt(source, start) };
       }),
@@ -28,10 +28,10 @@ export function needsOf(source: string, { body }: Program, declared: Iterable<st
 }
 
 /** Matches code that might write a file or install a package, which the cell could then import. */
-const mayMakeModules = /write|copy|rename|install|exec|spawn|shell/i;
+const mayCreateModules = /write|copy|rename|install|exec|spawn|shell/i;
 
 /** The names through which code can define new globals. */
-const definers = new Set(["globalThis", "global", "self", "eval", "Function"]);
+const globalDefiners = new Set(["globalThis", "global", "self", "eval", "Function"]);
 
 /** For each node type, the children that are always evaluated with the node. For unlisted types, all of them are. */
 const certainParts: Readonly<Record<string, readonly string[]>> = {
@@ -63,31 +63,31 @@ const certainParts: Readonly<Record<string, readonly string[]>> = {
 class CertainUse {
   readonly declared: Set<string>;
   /** The offset of each name's first use. */
-  readonly places = new Map<string, number>();
+  readonly firstUses = new Map<string, number>();
   /** Set once the rest of the cell might not be reached, or might see new globals. */
-  isOver = false;
+  isDone = false;
 
   constructor(declared: Iterable<string>) {
     this.declared = new Set(declared);
   }
 
   visit(node: Node): void {
-    if (this.isOver) return;
+    if (this.isDone) return;
     switch (node.type) {
       case "Identifier":
-        this.isOver = definers.has(node.name);
-        if (!this.places.has(node.name)) this.places.set(node.name, node.start);
+        this.isDone = globalDefiners.has(node.name);
+        if (!this.firstUses.has(node.name)) this.firstUses.set(node.name, node.start);
         return;
       case "ImportDeclaration":
-        this.isOver = node.specifiers.length === 0;
+        this.isDone = node.specifiers.length === 0;
         return;
       case "ThrowStatement":
         this.visit(node.argument);
-        this.isOver = true;
+        this.isDone = true;
         return;
       case "ExpressionStatement":
         this.visit(node.expression);
-        this.isOver ||= isBareRequire(node.expression);
+        this.isDone ||= isBareRequire(node.expression);
         return;
       case "UnaryExpression":
         // `typeof x` does not throw even if `x` is undeclared.
@@ -125,8 +125,8 @@ class CertainUse {
     const parts = node as unknown as Readonly<Record<string, unknown>>;
     for (const key of certainParts[node.type] ?? Object.keys(parts)) {
       const part = parts[key];
-      for (const each of Array.isArray(part) ? (part as readonly unknown[]) : [part]) {
-        if (isNode(each)) this.visit(each);
+      for (const child of Array.isArray(part) ? (part as readonly unknown[]) : [part]) {
+        if (isNode(child)) this.visit(child);
       }
     }
   }

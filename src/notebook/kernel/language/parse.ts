@@ -38,7 +38,7 @@ export interface Insertion {
 }
 
 /** Every JSX element contains one of these, and other code rarely does. */
-export const signsOfJsx = /<\/|\/>/;
+export const jsxPattern = /<\/|\/>/;
 /** Matches an opening brace where a statement may begin. */
 const statementBrace = /(?:^|[;}\n]|\*\/)\s*\{/g;
 
@@ -47,18 +47,18 @@ const statementBrace = /(?:^|[;}\n]|\*\/)\s*\{/g;
  * label. It remains a block if it cannot be an expression or if a semicolon follows.
  */
 export function readCell(source: string): CellReading {
-  const lang = signsOfJsx.test(source) && !programOf(source, "ts") && programOf(source, "tsx") ? "tsx" : "ts";
+  const lang = jsxPattern.test(source) && !programOf(source, "ts") && programOf(source, "tsx") ? "tsx" : "ts";
   if (source.search(statementBrace) < 0) return { lang, insertions: [] };
   const program = programOf(source, lang);
   if (program) {
     const last = program.body.at(-1);
-    const literal = last?.type === "BlockStatement" ? literalAt(source, last.start, lang) : undefined;
+    const literal = last?.type === "BlockStatement" ? parenthesiseFrom(source, last.start, lang) : undefined;
     return { lang, insertions: literal ?? [] };
   }
-  const langs = signsOfJsx.test(source) ? (["ts", "tsx"] as const) : (["ts"] as const);
+  const langs = jsxPattern.test(source) ? (["ts", "tsx"] as const) : (["ts"] as const);
   for (const lang of langs) {
     for (const { index, 0: found } of source.matchAll(statementBrace)) {
-      const literal = literalAt(source, index + found.length - 1, lang);
+      const literal = parenthesiseFrom(source, index + found.length - 1, lang);
       if (literal) return { lang, insertions: literal };
     }
   }
@@ -71,7 +71,7 @@ export function withoutHashbang(source: string): string {
 }
 
 /** The parentheses that turn the rest of the source into an expression, if possible. */
-function literalAt(
+function parenthesiseFrom(
   source: string,
   start: number,
   lang: CellReading["lang"],
@@ -110,8 +110,9 @@ export function isComplete(source: string): Completeness {
   const isOpenEnded = labels.some(
     ({ start, end }) => /^(`|\/\*)/.test(text.slice(start)) && end >= text.length,
   );
-  const mayGoOn = breaksAtEnd || isOpenEnded || continuations.some((line) => programOf(`${text}\n${line}`));
-  return mayGoOn ? { status: "incomplete", indent: nextIndent(text) } : { status: "invalid" };
+  const canContinue =
+    breaksAtEnd || isOpenEnded || continuations.some((line) => programOf(`${text}\n${line}`));
+  return canContinue ? { status: "incomplete", indent: nextIndent(text) } : { status: "invalid" };
 }
 
 /** The indentation of the last line, one level deeper if that line opens a block. */

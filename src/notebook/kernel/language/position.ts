@@ -26,7 +26,7 @@ export function positionAt(text: string, offset: number): Position {
 /** Converts a zero-based line and character to an offset in `text`. */
 export function offsetAt(text: string, line: number, character: number): number {
   const before = text.split("\n").slice(0, line);
-  return before.reduce((sum, each) => sum + each.length + 1, 0) + character;
+  return before.reduce((sum, previous) => sum + previous.length + 1, 0) + character;
 }
 
 /** A syntax error in a cell, with its position. */
@@ -45,18 +45,18 @@ export class CellSyntaxError extends Error {
 
 /** @param label the cell's name in tracebacks. */
 export function syntaxError({ message, position, frame }: CellSyntaxError, label: string): CellError {
-  const place = `${label}:${position.line}:${position.column}`;
+  const location = `${label}:${position.line}:${position.column}`;
   return {
     ename: "SyntaxError",
     evalue: message,
-    traceback: [frame, `SyntaxError: ${message}\n    at ${place}`],
+    traceback: [frame, `SyntaxError: ${message}\n    at ${location}`],
   };
 }
 
 /** Jupyter counts characters in Unicode code points; JavaScript and TypeScript use UTF-16 code units. */
 export function toCodeUnits(text: string, codePoints: number): number {
   let units = 0;
-  for (let left = codePoints; left > 0 && units < text.length; left -= 1) {
+  for (let remaining = codePoints; remaining > 0 && units < text.length; remaining -= 1) {
     units += (text.codePointAt(units) ?? 0) > 0xff_ff ? 2 : 1;
   }
   return units;

@@ -32,7 +32,7 @@ import {
   topLevelNames,
   type TopLevelNames,
 } from "./declarations.ts";
-import { needsOf } from "./needs.ts";
+import { findNeeds } from "./needs.ts";
 import { CellSyntaxError } from "./position.ts";
 import { readCell, withoutHashbang, type Insertion, parse, parseWithRanges, type Lang } from "./parse.ts";
 import { possibleConstantWrites, unresolvedUses, type TopLevelWrite, trackFunctions, walk } from "./walk.ts";
@@ -51,8 +51,9 @@ export interface Transpiled extends Compiled {
  */
 export function transpile(source: string, language: LanguageOptions = defaultOptions): Transpiled {
   const { lang, insertions } = readCell(source);
-  const isChosen = language.jsx !== undefined || /@jsx(?:ImportSource)?\s/.test(source);
-  if (lang === "tsx" && !isChosen) throw new CellSyntaxError(noJsx, source, source.search(/<[\w>]/));
+  const isJsxConfigured = language.jsx !== undefined || /@jsx(?:ImportSource)?\s/.test(source);
+  if (lang === "tsx" && !isJsxConfigured)
+    throw new CellSyntaxError(jsxDisabledMessage, source, source.search(/<[\w>]/));
   const { code: text, maps } = withInsertions(withoutHashbang(source), insertions);
   const compiled = compile(text, { lang, language, keepsImports: true });
   const script = rewriteForRepl(compiled.code, importsUsedAsValues(text, { lang, language }));
@@ -72,7 +73,7 @@ function endsInClass(source: string, lang: Lang): boolean {
   return (last?.type === "ExportNamedDeclaration" ? last.declaration : last)?.type === "ClassDeclaration";
 }
 
-const noJsx =
+const jsxDisabledMessage =
   'JSX is not enabled. Install react or preact, or set "jsx" and "jsxImportSource" in tsconfig.json.';
 
 function withInsertions(source: string, insertions: readonly Insertion[]): Compiled {
@@ -121,7 +122,7 @@ function rewriteForRepl(source: string, used: ReadonlySet<string>): Transpiled {
     code: script.toString(),
     maps: [script.generateMap({ hires: "boundary" })],
     endsInExpression: isExpression(program),
-    needs: needsOf(source, program, [...declared.constants, ...declared.variables, ...vars, "Deno"]),
+    needs: findNeeds(source, program, [...declared.constants, ...declared.variables, ...vars, "Deno"]),
   };
 }
 
@@ -189,14 +190,14 @@ function isWithoutEffect(statement: Statement | Directive): boolean {
 function rewriteExpressions(script: MagicString, program: Program): ReadonlySet<string> {
   const vars = new Set<string>();
   /** Computed on demand: this is the slowest step, and most cells assign only to properties. */
-  let suspects: readonly TopLevelWrite[] | undefined;
+  let constantWrites: readonly TopLevelWrite[] | undefined;
   const loopTargets = new Set<Node>();
   const functions = trackFunctions();
   /** Inserts a check before `checked` that throws if a name in `target` is a constant. */
-  const guard = (target: Node, checked: Node): void => {
+  const guardAssignment = (target: Node, checked: Node): void => {
     if (target.type === "MemberExpression") return;
-    suspects ??= possibleConstantWrites(parseWithRanges(script.original));
-    const found = suspects.filter(({ start }) => start >= target.start && start < target.end);
+    constantWrites ??= possibleConstantWrites(parseWithRanges(script.original));
+    const found = constantWrites.filter(({ start }) => start >= target.start && start < target.end);
     if (found.length === 0) return;
     const check = `(${found.map(({ name }) => `${kernelGlobal}.assign.${name}, `).join("")}`;
     const [{ name, start } = { name: "", start: -1 }] = found;
@@ -207,7 +208,7 @@ function rewriteExpressions(script: MagicString, program: Program): ReadonlySet<
   };
   const onLoop = ({ left, right }: { readonly left: Node; readonly right: Node }): void => {
     if (left.type === "VariableDeclaration") loopTargets.add(left);
-    else guard(left, right);
+    else guardAssignment(left, right);
   };
 
   walk(program, {
@@ -217,8 +218,8 @@ function rewriteExpressions(script: MagicString, program: Program): ReadonlySet<
     MetaProperty: ({ meta, start, end }) => {
       if (meta.name === "import") script.overwrite(start, end, `${kernelGlobal}.meta`);
     },
-    AssignmentExpression: (node) => guard(node.left, node),
-    UpdateExpression: (node) => guard(node.argument, node),
+    AssignmentExpression: (node) => guardAssignment(node.left, node),
+    UpdateExpression: (node) => guardAssignment(node.argument, node),
     ForOfStatement: onLoop,
     ForInStatement: onLoop,
     VariableDeclaration: (node) => {

@@ -48,11 +48,11 @@ export function walk(program: Program, visitor: VisitorObject): void {
   }
 }
 
-function newWalk(like: Handlers): { readonly visitor: Visitor; handlers: Handlers } {
-  const kinds = Object.keys(like);
-  const passOn = kinds.map((kind) => [kind, (node: Node) => created.handlers[kind]?.(node)] as const);
+function newWalk(template: Handlers): { readonly visitor: Visitor; handlers: Handlers } {
+  const kinds = Object.keys(template);
+  const delegates = kinds.map((kind) => [kind, (node: Node) => created.handlers[kind]?.(node)] as const);
   const created = {
-    visitor: new Visitor(Object.fromEntries(passOn)),
+    visitor: new Visitor(Object.fromEntries(delegates)),
     handlers: {} as Handlers,
   };
   walks.set(kinds.join(), created);
@@ -87,7 +87,7 @@ export function possibleConstantWrites(program: Program): readonly TopLevelWrite
 export interface TopLevelVariable {
   readonly name: string;
   /** The variable's declarations and uses. */
-  readonly places: readonly { readonly start: number; readonly end: number }[];
+  readonly occurrences: readonly { readonly start: number; readonly end: number }[];
 }
 
 /** @param program parsed with ranges. */
@@ -96,7 +96,7 @@ export function topLevelVariables(program: Program): readonly TopLevelVariable[]
     const starts = [...identifiers, ...references.map(({ identifier }) => identifier)].map(
       ({ range }) => range?.[0] ?? 0,
     );
-    return { name, places: [...new Set(starts)].map((start) => ({ start, end: start + name.length })) };
+    return { name, occurrences: [...new Set(starts)].map((start) => ({ start, end: start + name.length })) };
   });
 }
 

@@ -47,8 +47,8 @@ export async function readConnectionFile(path: string): Promise<ConnectionInfo> 
     if (cause instanceof LimitError || isNotFound(cause))
       throw new ConnectionFileError((cause as Error).message, { cause });
     const { code } = cause as NodeJS.ErrnoException;
-    const why = (code !== undefined && unreadable[code]) || `reading it failed (${code ?? String(cause)})`;
-    throw new ConnectionFileError(`Cannot use the connection file ${path}: ${why}.`, { cause });
+    const reason = (code !== undefined && unreadable[code]) || `reading it failed (${code ?? String(cause)})`;
+    throw new ConnectionFileError(`Cannot use the connection file ${path}: ${reason}.`, { cause });
   }
   return parseConnection(text, path);
 }
@@ -58,32 +58,32 @@ export async function readConnectionFile(path: string): Promise<ConnectionInfo> 
  * @throws ConnectionFileError
  */
 export function parseConnection(text: string, path: string): ConnectionInfo {
-  const refuse = (why: string, cause?: unknown): never => {
-    throw new ConnectionFileError(`Cannot use the connection file ${path}: ${why}.`, { cause });
+  const reject = (reason: string, cause?: unknown): never => {
+    throw new ConnectionFileError(`Cannot use the connection file ${path}: ${reason}.`, { cause });
   };
   let fields: JsonObject;
   try {
     fields = JSON.parse(text) as JsonObject;
   } catch (cause) {
-    return refuse("it is not valid JSON", cause);
+    return reject("it is not valid JSON", cause);
   }
   if (typeof fields !== "object" || fields === null || Array.isArray(fields))
-    return refuse("it is not a JSON object");
+    return reject("it is not a JSON object");
   const { transport = "tcp", ip, key, signature_scheme: scheme = "hmac-sha256" } = fields;
   if (transport !== "tcp" && transport !== "ipc") {
-    return refuse(`transport must be "tcp" or "ipc", not ${JSON.stringify(transport)}`);
+    return reject(`transport must be "tcp" or "ipc", not ${JSON.stringify(transport)}`);
   }
-  if (typeof ip !== "string" || ip === "") return refuse('the "ip" field is missing');
-  if (typeof key !== "string") return refuse('the "key" field is missing');
+  if (typeof ip !== "string" || ip === "") return reject('the "ip" field is missing');
+  if (typeof key !== "string") return reject('the "key" field is missing');
   if (scheme !== "hmac-sha256") {
-    return refuse(`signature_scheme must be "hmac-sha256", not ${JSON.stringify(scheme)}`);
+    return reject(`signature_scheme must be "hmac-sha256", not ${JSON.stringify(scheme)}`);
   }
   const port = (socket: Socket): number => {
     const value = fields[`${socket}_port`];
     const valid = typeof value === "number" && Number.isInteger(value) && value > 0 && value < 65_536;
     if (valid) return value;
-    const got = value === undefined ? "but is missing" : `not ${JSON.stringify(value)}`;
-    return refuse(`${socket}_port must be a port number, ${got}`);
+    const actual = value === undefined ? "but is missing" : `not ${JSON.stringify(value)}`;
+    return reject(`${socket}_port must be a port number, ${actual}`);
   };
   return {
     transport,

@@ -53,9 +53,9 @@ export function newMessage(
   return { header, parent_header: parent?.header ?? {}, metadata: {}, content, buffers: [] };
 }
 
-const localUserName = nameOfUser();
+const localUserName = currentUserName();
 
-function nameOfUser(): string {
+function currentUserName(): string {
   try {
     return userInfo().username;
   } catch {
@@ -220,6 +220,6 @@ export class RequestError extends Error {
 export function textField({ message }: Envelope, name: string): string {
   const value = message.content[name];
   if (typeof value === "string") return value;
-  const got = value === undefined ? "is missing" : `is ${JSON.stringify(value).slice(0, 40)}`;
-  throw new RequestError(`${message.header.msg_type}: ${name} must be a string, but ${got}.`);
+  const actual = value === undefined ? "is missing" : `is ${JSON.stringify(value).slice(0, 40)}`;
+  throw new RequestError(`${message.header.msg_type}: ${name} must be a string, but ${actual}.`);
 }

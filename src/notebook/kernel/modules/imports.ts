@@ -7,13 +7,13 @@ import { ProjectConfigs } from "../project/config.ts";
 import { asNoCell } from "../worker/current-cell.ts";
 import type { RemoteImports } from "../remote/remote-imports.ts";
 import { ImportMap } from "../remote/import-map.ts";
-import { isAddress, isRemote } from "../remote/specifier.ts";
+import { isHttpUrl, isRemote } from "../remote/specifier.ts";
 import { modulesGlobal } from "../worker/protocol.ts";
 import { missingExport, need } from "../worker/missing-export.ts";
-import { commonJs, Loader, isEditable, isUsers } from "./load.ts";
+import { commonJs, Loader, isEditable, isUserModule } from "./load.ts";
 import { LocalModules, Resolver } from "./resolve.ts";
 import type { Libraries } from "../worker/display/libraries.ts";
-import { loadLate } from "./load-late.ts";
+import { lazyRequire } from "./lazy-require.ts";
 
 /** The implementations of `import()` and `import.meta` that rewritten cells call. */
 export interface Imports {
@@ -53,12 +53,12 @@ export function installImports(folder: string, missing = new Map<string, string>
   let remoteImports: RemoteImports | undefined;
   const remote = (): RemoteImports =>
     (remoteImports ??= new (
-      loadLate("remote/remote-imports") as { RemoteImports: typeof RemoteImports }
+      lazyRequire("remote/remote-imports") as { RemoteImports: typeof RemoteImports }
     ).RemoteImports(folder));
   const { load, loader } = installHooks(cellUrl, importMap, remote);
   let loaded: Libraries | undefined;
   const libraries = (): Libraries =>
-    (loaded ??= new (loadLate("worker/display/libraries").Libraries)(folder, async (name) =>
+    (loaded ??= new (lazyRequire("worker/display/libraries").Libraries)(folder, async (name) =>
       importFrom(cellUrl, name),
     ));
   const importFrom = async (
@@ -67,18 +67,18 @@ export function installImports(folder: string, missing = new Map<string, string>
     options?: ImportCallOptions,
   ): Promise<object> => {
     // Use a full URL, because our build would rewrite the extension of a relative path in `import()`.
-    const isRelative = (isAddress(base) ? /^\.{0,2}\// : /^\.{1,2}(?:\/|$)/).test(specifier);
-    const whole = isRelative ? new URL(specifier, base).href : specifier;
-    const target = importMap.targetOf(whole) ?? whole;
+    const isRelative = (isHttpUrl(base) ? /^\.{0,2}\// : /^\.{1,2}(?:\/|$)/).test(specifier);
+    const resolved = isRelative ? new URL(specifier, base).href : specifier;
+    const target = importMap.targetOf(resolved) ?? resolved;
     if (isRemote(target)) await remote().prepare([target]);
-    const loading = load(whole);
+    const loading = load(resolved);
     // Modules are shared by all cells, so an interrupt must not stop one halfway through loading.
     try {
-      const namespace = await asNoCell(async () => import(whole, options) as Promise<object>);
+      const namespace = await asNoCell(async () => import(resolved, options) as Promise<object>);
       loading.succeed();
       if (needsDocument.test(specifier)) return libraries().withDocument(namespace);
       if (specifier !== "node:test") return commonJs(namespace);
-      const { nodeTest } = loadLate("worker/tests");
+      const { nodeTest } = lazyRequire("worker/tests");
       return { ...nodeTest, default: nodeTest };
     } catch (error) {
       loading.fail();
@@ -129,17 +129,17 @@ function installHooks(
   /** The URL for each specifier that cells have imported. */
   const entries = new Map<string, string>();
   /** Set while an import is resolved only to find out its format. */
-  let asking: { readonly parentUrl: string; answer?: ResolveFnOutput } | undefined;
+  let probe: { readonly parentUrl: string; answer?: ResolveFnOutput } | undefined;
   const isCommonJs = (specifier: string, parentUrl: string): boolean => {
-    asking = { parentUrl };
+    probe = { parentUrl };
     try {
       import.meta.resolve(specifier);
-      return asking.answer !== undefined && isCommonJsFile(asking.answer);
+      return probe.answer !== undefined && isCommonJsFile(probe.answer);
     } catch {
       // The import itself will report the error.
       return false;
     } finally {
-      asking = undefined;
+      probe = undefined;
     }
   };
   const loader = new Loader({
@@ -151,35 +151,35 @@ function installHooks(
     resolve(specifier, context, nextResolve) {
       // The real tslab package cannot display anything in this kernel, so substitute our shim even if it is installed.
       if (specifier === "tslab") return { url: tslabUrl, shortCircuit: true };
-      const isFromCell = context.parentURL === import.meta.url && asking === undefined;
-      const parentURL = isFromCell ? cellUrl : (asking?.parentUrl ?? context.parentURL);
-      const isOfUser = parentURL !== undefined && isUsers(parentURL);
-      const name = (isOfUser ? importMap.targetOf(specifier, parentURL) : undefined) ?? specifier;
-      if (isRemote(name) || isAddress(parentURL)) {
-        const found = remote().resolve(name, { ...context, parentURL }, (each, from) =>
-          resolver.resolve(each, from, nextResolve),
+      const isFromCell = context.parentURL === import.meta.url && probe === undefined;
+      const parentURL = isFromCell ? cellUrl : (probe?.parentUrl ?? context.parentURL);
+      const isUserFile = parentURL !== undefined && isUserModule(parentURL);
+      const name = (isUserFile ? importMap.targetOf(specifier, parentURL) : undefined) ?? specifier;
+      if (isRemote(name) || isHttpUrl(parentURL)) {
+        const found = remote().resolve(name, { ...context, parentURL }, (dependency, from) =>
+          resolver.resolve(dependency, from, nextResolve),
         );
-        if (asking) asking.answer = found;
+        if (probe) probe.answer = found;
         return found;
       }
       if (parentURL === undefined || !isEditable(parentURL)) return nextResolve(specifier, context);
-      if (!isOfUser) return local.track(nextResolve(specifier, context), parentURL);
+      if (!isUserFile) return local.track(nextResolve(specifier, context), parentURL);
       const resolved = resolver.resolve(name, { ...context, parentURL }, nextResolve);
-      if (asking) {
-        asking.answer = resolved;
+      if (probe) {
+        probe.answer = resolved;
         return resolved;
       }
       if (isFromCell) entries.set(specifier, resolved.url);
       return local.track(resolved, parentURL);
     },
     load: (url, context, nextLoad) =>
-      (isAddress(url) ? loader.loadFetched(url, remote().modules.find(url)) : loader.load(url, context)) ??
+      (isHttpUrl(url) ? loader.loadFetched(url, remote().modules.find(url)) : loader.load(url, context)) ??
       nextLoad(url, context),
   });
   const load: Load = (specifier) => {
     configs.refresh();
     loader.refresh();
-    local.noticeEdits();
+    local.detectEdits();
     return {
       succeed: () => local.succeed(entries.get(specifier) ?? specifier),
       fail: () => local.fail(entries.get(specifier) ?? specifier),
@@ -236,8 +236,8 @@ function decorate(
   descriptor?: PropertyDescriptor | null,
 ): unknown {
   const isClass = key === undefined;
-  const own = descriptor === null && !isClass ? Object.getOwnPropertyDescriptor(target, key) : descriptor;
-  let result: unknown = isClass ? target : own;
+  const initial = descriptor === null && !isClass ? Object.getOwnPropertyDescriptor(target, key) : descriptor;
+  let result: unknown = isClass ? target : initial;
   for (const decorator of decorators.toReversed()) {
     result = (isClass ? decorator(target) : decorator(target, key, result)) ?? result;
   }

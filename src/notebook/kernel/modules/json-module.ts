@@ -9,7 +9,7 @@ import { readModule } from "../../files/read-sync.ts";
  */
 export function jsonModule(path: string): string {
   const text = readModule(path).replace(/^\uFEFF/, "");
-  const value = valueOf(text, path);
+  const value = parseJsonc(text, path);
   const names =
     typeof value === "object" && value !== null && !Array.isArray(value) ? Object.keys(value) : [];
   const exported = names
@@ -29,7 +29,7 @@ export function jsonModule(path: string): string {
 }
 
 /** Accepts comments and trailing commas, which TypeScript's own configuration files may contain. */
-function valueOf(text: string, path: string): unknown {
+function parseJsonc(text: string, path: string): unknown {
   try {
     return JSON.parse(text) as unknown;
   } catch (error) {

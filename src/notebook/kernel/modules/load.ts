@@ -8,7 +8,7 @@ import { languageOf, type ProjectConfigs } from "../project/config.ts";
 import { isModulePackage } from "../project/packages.ts";
 import type { FetchedModule } from "../remote/fetched.ts";
 import { pathOf, scripts } from "../worker/stack.ts";
-import { loadLate } from "./load-late.ts";
+import { lazyRequire } from "./lazy-require.ts";
 import type { TypeExports } from "./type-exports.ts";
 
 export interface LoaderOptions {
@@ -53,13 +53,14 @@ export class Loader {
   /** @returns undefined if Node can load the file without help. */
   load(url: string, { conditions }: LoadHookContext): LoadFnOutput | undefined {
     const isPackage = url.includes("/node_modules/");
-    if (!url.startsWith("file:") || !(isPackage || isUsers(url))) return undefined;
+    if (!url.startsWith("file:") || !(isPackage || isUserModule(url))) return undefined;
     const path = fileURLToPath(url.replace(/[?#].*$/, ""));
     const extension = extname(path);
     const isRequired = conditions.includes("require");
     // Packages are compiled only if they contain TypeScript.
     if (isPackage && !/^\.[mc]?tsx?$/.test(extension)) return undefined;
-    if (extension === ".json" && !isRequired) return module(loadLate("modules/json-module").jsonModule(path));
+    if (extension === ".json" && !isRequired)
+      return module(lazyRequire("modules/json-module").jsonModule(path));
     if (assets.test(path)) return module(`export default ${JSON.stringify(path)};`);
     if (!(extension in langs)) return undefined;
     return this.#compile(url, path, isRequired);
@@ -68,7 +69,7 @@ export class Loader {
   /** Compiles a module that was fetched from a URL. */
   loadFetched(url: string, file: FetchedModule | undefined): LoadFnOutput | undefined {
     if (!file) return undefined;
-    if (file.lang === "json") return module(loadLate("modules/json-module").jsonModule(file.path));
+    if (file.lang === "json") return module(lazyRequire("modules/json-module").jsonModule(file.path));
     const source = readModule(file.path);
     const found = this.#tryCompile(url, {
       source,
@@ -84,7 +85,7 @@ export class Loader {
     });
     if (!found) return module(source);
     scripts.remember(url, { label: url, source, maps: found.maps });
-    return module(withMap(found, url));
+    return module(withInlineSourceMap(found, url));
   }
 
   #compile(url: string, path: string, isRequired: boolean): LoadFnOutput | undefined {
@@ -98,7 +99,7 @@ export class Loader {
     const { configs, isCommonJs } = this.#options;
     const config = configs.for(dirname(path));
     const { module: target = "nodenext" } = config?.options ?? {};
-    const { usesLegacyDecorators, legacyDecorators } = loadLate("language/module");
+    const { usesLegacyDecorators, legacyDecorators } = lazyRequire("language/module");
     const isLegacy =
       config?.options.experimentalDecorators === undefined && usesLegacyDecorators(source, dirname(path));
     const language = languageOf(config, dirname(path));
@@ -117,27 +118,27 @@ export class Loader {
     const { maps, format } = found;
     if (maps.length > 0)
       scripts.remember(format === "commonjs" ? path : url, { label: pathOf(url), source, maps });
-    return { format, source: withMap(found, url), shortCircuit: true };
+    return { format, source: withInlineSourceMap(found, url), shortCircuit: true };
   }
 
   #tryCompile(url: string, file: SourceFile): CompiledModule | undefined {
-    const { compileModule, CellSyntaxError } = loadLate("language/module");
+    const { compileModule, CellSyntaxError } = lazyRequire("language/module");
     try {
       return compileModule(file);
     } catch (error) {
       if (!(error instanceof CellSyntaxError)) throw error;
       const { message, position, frame } = error;
-      const place = `${file.address ?? pathOf(url)}:${position.line}:${position.column}`;
-      const told = new SyntaxError(`${message} (${place})`);
-      told.stack = `SyntaxError: ${told.message}\n${frame}\n    at ${place}`;
-      throw told;
+      const location = `${file.address ?? pathOf(url)}:${position.line}:${position.column}`;
+      const located = new SyntaxError(`${message} (${location})`);
+      located.stack = `SyntaxError: ${located.message}\n${frame}\n    at ${location}`;
+      throw located;
     }
   }
 
   /** Whether the import refers to a user's file that exports neither a value nor a type with this name. */
   lacksExport(specifier: string, name: string, parent: string): boolean {
     const path = this.#options.findFile(specifier, parent);
-    if (path === undefined || !isUsers(pathToFileURL(path).href)) return false;
+    if (path === undefined || !isUserModule(pathToFileURL(path).href)) return false;
     if (/\.[mc]?tsx?$/.test(path)) return !this.#typeExports().mayExport(specifier, name, parent);
     const declarations = path.replace(/\.([mc]?)jsx?$/, ".d.$1ts");
     return path.endsWith(".json") || !(existsSync(declarations) || readModule(path).includes("@typedef"));
@@ -155,7 +156,7 @@ export class Loader {
   }
 
   #typeExports(): TypeExports {
-    const { TypeExports } = loadLate("modules/type-exports");
+    const { TypeExports } = lazyRequire("modules/type-exports");
     return (this.#types ??= new TypeExports((specifier, parent) => {
       const path = this.#options.findFile(specifier, parent);
       return path !== undefined && /\.[mc]?tsx?$/.test(path) ? path : undefined;
@@ -168,17 +169,17 @@ function module(source: string): LoadFnOutput {
 }
 
 /** Appends an inline source map for debuggers. Code that went through two compilation steps gets none. */
-function withMap({ code, maps }: CompiledModule, url: string): string {
+function withInlineSourceMap({ code, maps }: CompiledModule, url: string): string {
   const [map] = maps.length === 1 ? maps : [];
   if (!map) return code;
   // Omit `sourcesContent`, which would slow down every import; the source is on disk.
-  const own = {
+  const trimmed = {
     version: map.version,
     sources: [url.replace(/\?v=\d+$/, "")],
     names: map.names,
     mappings: map.mappings,
   };
-  const base64 = Buffer.from(JSON.stringify(own)).toString("base64");
+  const base64 = Buffer.from(JSON.stringify(trimmed)).toString("base64");
   return `${code}\n//# sourceMappingURL=data:application/json;base64,${base64}`;
 }
 
@@ -189,7 +190,7 @@ const manifest = findPackageJSON(import.meta.url);
 const builtFolder = manifest === undefined ? kernelFolder : new URL("dist/", pathToFileURL(manifest)).href;
 
 /** Whether a file belongs to the user. Only such files are resolved and loaded by TypeScript's rules. */
-export function isUsers(url: string): boolean {
+export function isUserModule(url: string): boolean {
   return isEditable(url) && !url.startsWith(builtFolder);
 }
 
@@ -215,21 +216,21 @@ export function commonJs(namespace: object, isNodeStyle = false): object {
   const exports: unknown = Reflect.get(namespace, "module.exports");
   if ((typeof exports !== "object" && typeof exports !== "function") || exports === null) return namespace;
   const known = namespaces[isNodeStyle ? "node" : "interop"];
-  const found = known.get(exports) ?? namespaceOf(exports, isNodeStyle);
+  const found = known.get(exports) ?? createNamespace(exports, isNodeStyle);
   known.set(exports, found);
   return found;
 }
 
-function namespaceOf(exports: object, isNodeStyle: boolean): object {
+function createNamespace(exports: object, isNodeStyle: boolean): object {
   // Copy the descriptors rather than the values, since a getter may load a large part of a library.
-  const own = Object.entries(Object.getOwnPropertyDescriptors(exports)).filter(
+  const trimmed = Object.entries(Object.getOwnPropertyDescriptors(exports)).filter(
     ([, { enumerable }]) => enumerable,
   );
   const hasDefault = !isNodeStyle && Reflect.get(exports, "__esModule") === true && "default" in exports;
   const value: unknown = hasDefault ? exports.default : exports;
   // Properties that are not enumerable or are added later are inherited from the module.
   return Object.create(exports, {
-    ...Object.fromEntries(own),
+    ...Object.fromEntries(trimmed),
     default: { value, enumerable: true, configurable: true, writable: true },
   }) as object;
 }

@@ -3,8 +3,8 @@ import { createRequire, type ResolveFnOutput, type ResolveHookContext } from "no
 import { dirname, isAbsolute, join, resolve as resolvePath } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import type { ProjectConfigs } from "../project/config.ts";
-import { findFile, firstFound, stampOf } from "../project/find-file.ts";
-import { isInstalled, missingPackage, ownPackage, packageOf } from "../project/packages.ts";
+import { findFile, firstFound, fileStamp } from "../project/find-file.ts";
+import { isInstalled, missingPackage, ownPackage, packageName } from "../project/packages.ts";
 
 type NextResolve = (specifier: string, context?: Partial<ResolveHookContext>) => ResolveFnOutput;
 
@@ -47,8 +47,8 @@ export class Resolver {
     if (/^\.{0,2}(?:\/|$)/.test(specifier))
       return findFile(resolvePath(dirname(parent), specifier), !isJavaScript);
     if (specifier.startsWith("node:")) return undefined;
-    const places = this.#configs.for(dirname(parent))?.placesFor(specifier) ?? [];
-    return firstFound(places, (place) => findFile(place));
+    const candidates = this.#configs.for(dirname(parent))?.pathsFor(specifier) ?? [];
+    return firstFound(candidates, (candidate) => findFile(candidate));
   }
 
   /** If a package.json points to JavaScript that has not been built, finds the TypeScript source instead. */
@@ -77,7 +77,7 @@ export class Resolver {
     parent: string,
     fromHere: () => ResolveFnOutput,
   ): ResolveFnOutput {
-    const name = packageOf(specifier);
+    const name = packageName(specifier);
     if (name === undefined || !isNotFound(error)) throw error;
     if (name === ownPackage) {
       try {
@@ -95,7 +95,7 @@ export class Resolver {
 
 /** Whether a specifier names a package that is in none of Node's search folders. */
 function isMissing(specifier: string, parent: string): boolean {
-  const name = packageOf(specifier);
+  const name = packageName(specifier);
   if (name === undefined || process.versions["pnp"] !== undefined || isInstalled(name, dirname(parent))) {
     return false;
   }
@@ -159,21 +159,21 @@ export class LocalModules {
   }
 
   /** Gives new versions to the files that have changed since they were loaded. */
-  noticeEdits(): void {
+  detectEdits(): void {
     const edited = new Set<string>();
     for (const [url, module] of this.#modules) {
-      const stamp = stampOf(module.path);
+      const stamp = fileStamp(module.path);
       if (stamp === module.stamp) continue;
       module.stamp = stamp;
       this.#withImporters(url, edited);
     }
-    for (const url of edited) this.#renew(url);
+    for (const url of edited) this.#bumpVersion(url);
   }
 
   /** Records that an imported module has been evaluated. */
   succeed(url: string): void {
-    for (const each of this.#withImports(url)) {
-      const module = this.#modules.get(each);
+    for (const moduleUrl of this.#withImports(url)) {
+      const module = this.#modules.get(moduleUrl);
       if (module) module.isLoaded = true;
     }
   }
@@ -183,12 +183,12 @@ export class LocalModules {
    * forever.
    */
   fail(url: string): void {
-    for (const each of this.#withImports(url)) {
-      if (this.#modules.get(each)?.isLoaded === false) this.#renew(each);
+    for (const moduleUrl of this.#withImports(url)) {
+      if (this.#modules.get(moduleUrl)?.isLoaded === false) this.#bumpVersion(moduleUrl);
     }
   }
 
-  #renew(url: string): void {
+  #bumpVersion(url: string): void {
     const module = this.#modules.get(url);
     if (!module) return;
     module.version += 1;
@@ -200,7 +200,8 @@ export class LocalModules {
   #withImports(url: string): ReadonlySet<string> {
     const found = new Set([url]);
     for (const importer of found) {
-      for (const [each, { importers }] of this.#modules) if (importers.has(importer)) found.add(each);
+      for (const [moduleUrl, { importers }] of this.#modules)
+        if (importers.has(importer)) found.add(moduleUrl);
     }
     return found;
   }
@@ -210,13 +211,13 @@ export class LocalModules {
     found.add(url);
     const module = this.#modules.get(url);
     if (!module) return;
-    for (const importer of [...module.importers, ...requirersOf(module.path)])
+    for (const importer of [...module.importers, ...commonJsImporters(module.path)])
       this.#withImporters(importer, found);
   }
 }
 
 /** CommonJS caches resolved paths by folder, so the resolve hook does not see every importer. */
-function requirersOf(path: string): readonly string[] {
+function commonJsImporters(path: string): readonly string[] {
   return Object.values(require.cache).flatMap((module) =>
     module?.children.some(({ filename }) => filename === path) === true
       ? [pathToFileURL(module.filename).href]
@@ -225,7 +226,7 @@ function requirersOf(path: string): readonly string[] {
 }
 
 function newModule(path: string): LocalModule {
-  return { path, importers: new Set(), stamp: stampOf(path), version: 0, isLoaded: false };
+  return { path, importers: new Set(), stamp: fileStamp(path), version: 0, isLoaded: false };
 }
 
 function withoutVersion(url: string): string {

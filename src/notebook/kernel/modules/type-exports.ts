@@ -40,9 +40,9 @@ export class TypeExports {
     seen.add(path);
     const { named, all } = this.#exportsOf(path);
     // Be conservative about forms of export that are not analysed here.
-    const unread =
+    const unsupportedForms =
       name === "default" ? /\bexport\s*(?:=|default\b)/ : /\bexport\s*(?:=|(?:declare|import)\b|type\s*\*)/;
-    if (named.has(name) || unread.test(readModule(path))) return true;
+    if (named.has(name) || unsupportedForms.test(readModule(path))) return true;
     return all.some((other) => this.mayExport(other, name, path, seen));
   }
 
@@ -67,14 +67,14 @@ export class TypeExports {
     if (known?.stamp === stamp) return known;
     const lang = path.endsWith("x") ? "tsx" : "ts";
     const { program } = parse(readModule(path), lang);
-    const exports = { stamp, ...exportsIn(program) };
+    const exports = { stamp, ...collectExports(program) };
     this.#files.set(path, exports);
     return exports;
   }
 }
 
-function exportsIn({ body }: Program): Omit<Exports, "stamp"> {
-  const own = new Map<string, Export>();
+function collectExports({ body }: Program): Omit<Exports, "stamp"> {
+  const locals = new Map<string, Export>();
   const named = new Map<string, Export>();
   const all: string[] = [];
   const declare = (
@@ -93,13 +93,13 @@ function exportsIn({ body }: Program): Omit<Exports, "stamp"> {
         if (specifier.type !== "ImportSpecifier") continue;
         const isType = statement.importKind === "type" || specifier.importKind === "type";
         const from = { from: statement.source.value, name: exportNameOf(specifier.imported) };
-        own.set(specifier.local.name, isType ? "type" : from);
+        locals.set(specifier.local.name, isType ? "type" : from);
       }
     } else if (statement.type === "ExportNamedDeclaration" && statement.declaration) {
       declare(named, statement.declaration);
     } else if (statement.type === "ExportAllDeclaration" && !statement.exported) {
       all.push(statement.source.value);
-    } else declare(own, statement);
+    } else declare(locals, statement);
   }
   for (const statement of body) {
     if (statement.type !== "ExportNamedDeclaration") continue;
@@ -107,7 +107,7 @@ function exportsIn({ body }: Program): Omit<Exports, "stamp"> {
     for (const specifier of specifiers) {
       const name = exportNameOf(specifier.local);
       const isType = exportKind === "type" || specifier.exportKind === "type";
-      const target = source ? { from: source.value, name } : (own.get(name) ?? "value");
+      const target = source ? { from: source.value, name } : (locals.get(name) ?? "value");
       named.set(exportNameOf(specifier.exported), isType ? "type" : target);
     }
   }

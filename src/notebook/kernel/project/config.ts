@@ -1,9 +1,9 @@
 import { basename, dirname, join } from "node:path";
 import type { JsxOptions, LanguageOptions } from "../language/compile.ts";
-import { stampOf } from "./find-file.ts";
+import { fileStamp } from "./find-file.ts";
 import { isInstalled } from "./packages.ts";
 import type { ProjectConfig } from "./read-config.ts";
-import { loadLate } from "../modules/load-late.ts";
+import { lazyRequire } from "../modules/lazy-require.ts";
 
 const fileNames = ["tsconfig.json", "jsconfig.json"] as const;
 
@@ -28,7 +28,7 @@ export class ProjectConfigs {
    * @returns whether it was cleared.
    */
   refresh(): boolean {
-    if ([...this.#stamps].every(([path, stamp]) => stampOf(path) === stamp)) return false;
+    if ([...this.#stamps].every(([path, stamp]) => fileStamp(path) === stamp)) return false;
     this.#found.clear();
     this.#stamps = new Map();
     return true;
@@ -40,7 +40,7 @@ export class ProjectConfigs {
   #find(folder: string): string | undefined {
     for (const name of fileNames) {
       const path = join(folder, name);
-      this.#stamps.set(path, stampOf(path));
+      this.#stamps.set(path, fileStamp(path));
       if (this.#stamps.get(path) !== "") return path;
     }
     const parent = dirname(folder);
@@ -48,8 +48,8 @@ export class ProjectConfigs {
   }
 
   #read(path: string, folder: string): ProjectConfig {
-    const config = loadLate("project/read-config").readConfig(path, folder);
-    this.#stamps.set(config.path, stampOf(config.path));
+    const config = lazyRequire("project/read-config").readConfig(path, folder);
+    this.#stamps.set(config.path, fileStamp(config.path));
     return config;
   }
 }
@@ -59,20 +59,20 @@ export function languageOf(config: ProjectConfig | undefined, folder: string): L
   const options = config?.options ?? {};
   const { target = "esnext", strict = true } = options;
   // Class fields have been part of JavaScript since ES2022.
-  const isOld = /^es(3|5|6|20(1\d|2[01]))$/i.test(target);
+  const predatesClassFields = /^es(3|5|6|20(1\d|2[01]))$/i.test(target);
   return {
     // A getter, since packages may be installed while the kernel runs.
     get jsx() {
-      return jsxOf(options, folder);
+      return jsxOptions(options, folder);
     },
     hasLegacyDecorators: options.experimentalDecorators ?? false,
     emitsMetadata: options.emitDecoratorMetadata ?? false,
-    definesFields: options.useDefineForClassFields ?? !isOld,
+    definesFields: options.useDefineForClassFields ?? !predatesClassFields,
     strictNullChecks: options.strictNullChecks ?? strict,
   };
 }
 
-function jsxOf(options: ProjectConfig["options"], folder: string): JsxOptions | undefined {
+function jsxOptions(options: ProjectConfig["options"], folder: string): JsxOptions | undefined {
   const { jsx, jsxImportSource, jsxFactory, jsxFragmentFactory, reactNamespace } = options;
   if (jsx === "react") {
     const pragma =

@@ -1,9 +1,9 @@
 import { statSync } from "node:fs";
 import { extname, join, sep } from "node:path";
-import { manifestOf } from "./packages.ts";
+import { readManifest } from "./packages.ts";
 
 /** The source extensions that TypeScript tries for each JavaScript extension. */
-const sourcesOf: Readonly<Record<string, readonly string[]>> = {
+const sourceExtensions: Readonly<Record<string, readonly string[]>> = {
   ".js": [".ts", ".tsx"],
   ".jsx": [".tsx", ".ts"],
   ".mjs": [".mts"],
@@ -11,7 +11,7 @@ const sourcesOf: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** The extensions that may be omitted from a path, in order of priority. */
-const endings = [
+const extensions = [
   [".ts", ".tsx"],
   [".js", ".jsx"],
 ] as const;
@@ -25,35 +25,38 @@ const endings = [
 export function findFile(path: string, prefersSource = true): string | undefined {
   const extension = extname(path);
   const stem = path.slice(0, path.length - extension.length);
-  const sources = (sourcesOf[extension] ?? []).map((ending) => stem + ending);
+  const sources = (sourceExtensions[extension] ?? []).map((suffix) => stem + suffix);
   const named = prefersSource ? [...sources, path] : [path, ...sources];
-  return named.find(isFile) ?? firstFound(endings, (some) => withEnding(path, some));
+  return named.find(isFile) ?? firstFound(extensions, (group) => withExtension(path, group));
 }
 
 /** The first defined result of `find`. */
-export function firstFound<T>(tries: Iterable<T>, find: (each: T) => string | undefined): string | undefined {
-  for (const each of tries) {
-    const found = find(each);
+export function firstFound<T>(
+  candidates: Iterable<T>,
+  find: (candidate: T) => string | undefined,
+): string | undefined {
+  for (const candidate of candidates) {
+    const found = find(candidate);
     if (found !== undefined) return found;
   }
   return undefined;
 }
 
-function withEnding(path: string, endings: readonly string[]): string | undefined {
-  return endings.map((ending) => path + ending).find(isFile) ?? indexOf(path, endings);
+function withExtension(path: string, extensions: readonly string[]): string | undefined {
+  return extensions.map((suffix) => path + suffix).find(isFile) ?? findIndexFile(path, extensions);
 }
 
-function indexOf(folder: string, endings: readonly string[]): string | undefined {
+function findIndexFile(folder: string, extensions: readonly string[]): string | undefined {
   if (!statSync(folder, { throwIfNoEntry: false })?.isDirectory()) return undefined;
-  const main = mainOf(folder);
+  const main = mainFile(folder);
   return (
     (main === undefined ? undefined : findFile(main)) ??
-    endings.map((ending) => join(folder, `index${ending}`)).find(isFile)
+    extensions.map((suffix) => join(folder, `index${suffix}`)).find(isFile)
   );
 }
 
-function mainOf(folder: string): string | undefined {
-  const main = manifestOf(folder)?.main;
+function mainFile(folder: string): string | undefined {
+  const main = readManifest(folder)?.main;
   const path = typeof main === "string" ? join(folder, main) : folder;
   return path === folder || path === folder + sep ? undefined : path;
 }
@@ -63,7 +66,7 @@ export function isFile(path: string): boolean {
 }
 
 /** A fingerprint of a file that changes with every edit: its modification time and size, or "" if it does not exist. */
-export function stampOf(path: string): string {
+export function fileStamp(path: string): string {
   const stats = statSync(path, { throwIfNoEntry: false });
   return stats?.isFile() === true ? `${stats.mtimeMs} ${stats.size}` : "";
 }

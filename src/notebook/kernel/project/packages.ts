@@ -4,7 +4,7 @@ import { dirname, join } from "node:path";
 import { readModule } from "../../files/read-sync.ts";
 
 /** The package name at the start of a specifier; undefined for paths, URLs and built-in modules. */
-export function packageOf(specifier: string): string | undefined {
+export function packageName(specifier: string): string | undefined {
   if (isBuiltin(specifier)) return undefined;
   return /^(?:@[a-z0-9~-][\w.~-]*\/)?[a-z0-9~-][\w.~-]*(?=\/|$)/i.exec(specifier)?.[0];
 }
@@ -20,7 +20,7 @@ const ifPackage = (folder: string): string | undefined =>
 
 /** The folder of the installed package that files in `folder` would import. */
 export function folderOfPackage(name: string, folder: string): string | undefined {
-  return findUpwards(folder, (each) => ifPackage(join(each, "node_modules", name)));
+  return findUpwards(folder, (ancestor) => ifPackage(join(ancestor, "node_modules", name)));
 }
 
 /** Whether files in `folder` can import a package, which may be the package that contains them. */
@@ -29,14 +29,14 @@ export function isInstalled(name: string, folder: string): boolean {
 }
 
 /** The name of a package's DefinitelyTyped package, such as `@types/lodash`. */
-export function typesOf(name: string): string {
+export function typesPackageName(name: string): string {
   return `@types/${name.replace(/^@/, "").replace("/", "__")}`;
 }
 
 const ownManifest = findPackageJSON(import.meta.url);
 
 /** Every cell can import the package that contains the kernel, but not that package's dependencies. */
-export const ownPackage = ownManifest === undefined ? undefined : manifestOf(dirname(ownManifest))?.name;
+export const ownPackage = ownManifest === undefined ? undefined : readManifest(dirname(ownManifest))?.name;
 
 /** Whether the files of a folder are ES modules by default. */
 export function isModulePackage(folder: string): boolean {
@@ -45,7 +45,7 @@ export function isModulePackage(folder: string): boolean {
 
 function nearestManifest(folder: string): Manifest | undefined {
   const found = findUpwards(folder, ifPackage);
-  return found === undefined ? undefined : manifestOf(found);
+  return found === undefined ? undefined : readManifest(found);
 }
 
 const managers = [
@@ -57,20 +57,20 @@ const managers = [
 
 /** The command that runs a program of an installed package, such as `npx`. */
 export function runCommand(folder: string): string {
-  return managerOf(folder).run;
+  return detectPackageManager(folder).run;
 }
 
 /** The command that installs packages into the project of a folder. */
 export function installCommand(folder: string, ...packages: readonly string[]): string {
-  return [managerOf(folder).command, ...packages].join(" ");
+  return [detectPackageManager(folder).command, ...packages].join(" ");
 }
 
-function managerOf(folder: string): (typeof managers)[number] {
-  const found = findUpwards(folder, (each) => {
-    const asked = String(manifestOf(each)?.packageManager);
+function detectPackageManager(folder: string): (typeof managers)[number] {
+  const found = findUpwards(folder, (ancestor) => {
+    const declared = String(readManifest(ancestor)?.packageManager);
     return (
-      managers.find(({ name }) => asked.startsWith(`${name}@`)) ??
-      managers.find(({ locks }) => locks.some((lock) => existsSync(join(each, lock))))
+      managers.find(({ name }) => declared.startsWith(`${name}@`)) ??
+      managers.find(({ locks }) => locks.some((lock) => existsSync(join(ancestor, lock))))
     );
   });
   return found ?? managers[3];
@@ -86,7 +86,7 @@ export function missingPackage(name: string, folder: string): string {
 }
 
 export function missingTypes(name: string, folder: string): string {
-  const command = installCommand(folder, typesOf(name));
+  const command = installCommand(folder, typesPackageName(name));
   return `The package '${name}' has no type declarations, so its use is not checked. If they exist, install them with: ${command} (in a cell: %${command})`;
 }
 
@@ -104,7 +104,7 @@ interface Manifest {
 }
 
 /** The package.json of a folder; undefined if it cannot be read. */
-export function manifestOf(folder: string): Manifest | undefined {
+export function readManifest(folder: string): Manifest | undefined {
   try {
     return JSON.parse(readModule(join(folder, "package.json"))) as Manifest;
   } catch {

@@ -9,27 +9,27 @@ import {
   type TsConfigResult,
 } from "get-tsconfig";
 import { fileLimits, reasonOf } from "../../files/limits.ts";
-import { checkedSize } from "../../files/read-sync.ts";
-import { ownPackage, packageOf } from "./packages.ts";
+import { checkFileSize } from "../../files/read-sync.ts";
+import { ownPackage, packageName } from "./packages.ts";
 import { formatList, pluralise } from "../../../text/index.ts";
 
 /** Reads the tsconfig.json that applies to the files of a folder. */
 export function readConfig(path: string, folder: string): ProjectConfig {
   try {
-    checkedSize(path, statSync(path), fileLimits.text);
+    checkFileSize(path, statSync(path), fileLimits.text);
     const config = parseTsconfig(path);
-    const chosen = referencedFor(join(folder, "cell.tsx"), { path, config }) ?? { path, config };
+    const chosen = findReferencedProject(join(folder, "cell.tsx"), { path, config }) ?? { path, config };
     const match = createPathsMatcher(chosen);
     return {
       path: chosen.path,
       options: chosen.config.compilerOptions ?? {},
       // The kernel's own package is already loaded, and mapping it to its source would load a second copy.
-      placesFor: (specifier) => (packageOf(specifier) === ownPackage ? [] : (match?.(specifier) ?? [])),
-      ...problemOf(chosen),
+      pathsFor: (specifier) => (packageName(specifier) === ownPackage ? [] : (match?.(specifier) ?? [])),
+      ...findUnsupportedOptions(chosen),
     };
   } catch (error) {
     const problem = `${path} cannot be used: ${reasonOf(error)}`;
-    return { path, options: {}, placesFor: () => [], problem };
+    return { path, options: {}, pathsFor: () => [], problem };
   }
 }
 
@@ -37,12 +37,12 @@ export function readConfig(path: string, folder: string): ProjectConfig {
  * For a solution-style tsconfig.json, which has only `references`, picks the referenced project that includes the file,
  * or else the first one.
  */
-function referencedFor(file: string, { path, config }: TsConfigResult): TsConfigResult | undefined {
+function findReferencedProject(file: string, { path, config }: TsConfigResult): TsConfigResult | undefined {
   if (config.files?.length !== 0 || config.include || !config.references) return undefined;
   const others = config.references.map((reference) => {
     const target = resolve(dirname(path), reference.path);
     const other = target.endsWith(".json") ? target : join(target, "tsconfig.json");
-    checkedSize(other, statSync(other), fileLimits.text);
+    checkFileSize(other, statSync(other), fileLimits.text);
     return { path: other, config: parseTsconfig(other) };
   });
   return others.find((other) => createFilesMatcher(other)(file) !== undefined) ?? others[0];
@@ -51,7 +51,7 @@ function referencedFor(file: string, { path, config }: TsConfigResult): TsConfig
 /** The options with which TypeScript resolves imports that Node would not find. */
 const unsupported = ["rootDirs", "moduleSuffixes"] as const;
 
-function problemOf({
+function findUnsupportedOptions({
   path,
   config: { compilerOptions = {} },
 }: TsConfigResult): Pick<ProjectConfig, "problem"> {
@@ -67,7 +67,7 @@ export interface ProjectConfig {
   readonly path: string;
   readonly options: Readonly<TsConfigJson.CompilerOptions>;
   /** The candidate paths that `paths` and `baseUrl` give for a specifier, or for one of the patterns in `paths`. */
-  readonly placesFor: (specifier: string) => readonly string[];
+  readonly pathsFor: (specifier: string) => readonly string[];
   /** A message for the user if the file is invalid or has an unsupported setting. */
   readonly problem?: string;
 }

@@ -1,8 +1,8 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { stampOf } from "../project/find-file.ts";
+import { fileStamp } from "../project/find-file.ts";
 import type { Mapping } from "./read-import-map.ts";
-import { loadLate } from "../modules/load-late.ts";
+import { lazyRequire } from "../modules/lazy-require.ts";
 import { findUpwards } from "../project/packages.ts";
 
 /** The import map from the nearest deno.json. */
@@ -27,9 +27,9 @@ export class ImportMap {
       if (!importerUrl.startsWith(scope)) continue;
       if (specifier === name) return target;
       // An entry for a package also covers its subpaths.
-      const isOpen = name.endsWith("/") || /^(?:npm|jsr):/.test(target);
+      const coversSubpaths = name.endsWith("/") || /^(?:npm|jsr):/.test(target);
       const prefix = name.replace(/\/?$/, "/");
-      if (isOpen && specifier.startsWith(prefix)) {
+      if (coversSubpaths && specifier.startsWith(prefix)) {
         return target.replace(/\/?$/, "/") + specifier.slice(prefix.length);
       }
     }
@@ -44,13 +44,13 @@ export class ImportMap {
 
   #refresh(): void {
     // The file may be created or edited while the kernel runs.
-    const path = (this.#path ??= findUpwards(this.#folder, denoJsonIn));
+    const path = (this.#path ??= findUpwards(this.#folder, findDenoJson));
     if (path === undefined) return;
-    if (this.#files.length > 0 && this.#files.map(stampOf).join() === this.#stamp) return;
-    const { mappings, files, unfetched } = loadLate("remote/read-import-map").readImportMap(path);
+    if (this.#files.length > 0 && this.#files.map(fileStamp).join() === this.#stamp) return;
+    const { mappings, files, unfetched } = lazyRequire("remote/read-import-map").readImportMap(path);
     this.#unfetched = unfetched;
     this.#files = files;
-    this.#stamp = files.map(stampOf).join();
+    this.#stamp = files.map(fileStamp).join();
     // The narrowest scope wins, and within a scope the longest name.
     this.#mappings = mappings.toSorted(
       (a, b) => b.scope.length - a.scope.length || b.name.length - a.name.length,
@@ -58,5 +58,5 @@ export class ImportMap {
   }
 }
 
-const denoJsonIn = (folder: string): string | undefined =>
+const findDenoJson = (folder: string): string | undefined =>
   ["deno.json", "deno.jsonc"].map((name) => join(folder, name)).find((path) => existsSync(path));

@@ -6,8 +6,8 @@ import { text } from "node:stream/consumers";
 import { readModule } from "../../files/read-sync.ts";
 import { makeFolder } from "../../files/disk.ts";
 import { npmCommand } from "../../runtime/npm.js";
-import { folderOfPackage, manifestOf, typesOf } from "../project/packages.ts";
-import { connectionProblem, RemoteError, withoutNetwork, type RemotePackage } from "./specifier.ts";
+import { folderOfPackage, readManifest, typesPackageName } from "../project/packages.ts";
+import { connectionProblem, RemoteError, offlineError, type RemotePackage } from "./specifier.ts";
 import { shortHash, storeFolder } from "./fetched.ts";
 
 /** The maximum number of prefixes per notebook folder, and hence of versions of one package. */
@@ -41,7 +41,7 @@ export class RemotePackages {
     const own = folderOfPackage(name, this.#folder);
     const project = own?.slice(0, -join("/node_modules", name).length);
     return [...(project === undefined ? [] : [project]), ...this.#prefixes].find((prefix) =>
-      fits(prefix, name, range),
+      hasMatchingVersion(prefix, name, range),
     );
   }
 
@@ -51,14 +51,14 @@ export class RemotePackages {
    * @throws RemoteError
    */
   async install(packages: readonly RemotePackage[], signal?: AbortSignal): Promise<void> {
-    const missing = packages.filter((each) => this.find(each) === undefined);
+    const missing = packages.filter((pkg) => this.find(pkg) === undefined);
     // Installing them together is faster, but one bad package fails them all, so the rest are then tried one by one.
     const [first] = missing;
     if (first && missing.length > 1) {
       const { failure } = await this.#installInto(this.#freePrefix(missing), missing, signal);
-      if (failure && connectionProblem(failure.summary) !== undefined) throw explained(first, failure);
+      if (failure && connectionProblem(failure.summary) !== undefined) throw toRemoteError(first, failure);
     }
-    for (const each of missing) if (this.find(each) === undefined) await this.#installOne(each, signal);
+    for (const pkg of missing) if (this.find(pkg) === undefined) await this.#installOne(pkg, signal);
     await this.#installTypes(missing, signal);
   }
 
@@ -69,7 +69,7 @@ export class RemotePackages {
       signal?.throwIfAborted();
       if (!failure) return;
       // ERESOLVE means a version conflict with the packages in this prefix, so try the next one.
-      if (failure.code !== "ERESOLVE") throw explained(wanted, failure);
+      if (failure.code !== "ERESOLVE") throw toRemoteError(wanted, failure);
     }
     throw new RemoteError(
       `"${wanted.specifier}" conflicts with the packages in ${this.#prefixes[0]}. Delete that folder.`,
@@ -85,8 +85,8 @@ export class RemotePackages {
       makeFolder(prefix);
       await writeFile(join(prefix, "package.json"), `{ "private": true }\n`);
     }
-    const isOfJsr = packages.some(({ registry }) => registry === "jsr");
-    const settings = isOfJsr && !(await this.#knowsJsr(prefix)) ? [jsrRegistry] : [];
+    const usesJsr = packages.some(({ registry }) => registry === "jsr");
+    const settings = usesJsr && !(await this.#hasJsrRegistry(prefix)) ? [jsrRegistry] : [];
     const names = packages.map(({ name, range }) => (range === "" ? name : `${name}@${range}`));
     const result = await this.#npm(["install", ...settings, ...names], prefix, signal);
     // Record the requested ranges, because npm saves different ones and only npm can evaluate every form of range.
@@ -101,21 +101,26 @@ export class RemotePackages {
   }
 
   /** Whether npm's own settings name a registry for JSR. */
-  async #knowsJsr(prefix: string): Promise<boolean> {
+  async #hasJsrRegistry(prefix: string): Promise<boolean> {
     const { output } = await this.#npm(["config", "get", "@jsr:registry"], prefix);
     return /https?:/.test(output);
   }
 
   /** Installs `@types` packages for packages that have no declarations. They are optional, so failures are ignored. */
   async #installTypes(packages: readonly RemotePackage[], signal: AbortSignal | undefined): Promise<void> {
-    for (const each of packages) {
-      const prefix = this.find(each);
-      if (prefix === undefined || !this.#prefixes.includes(prefix) || each.registry === "jsr") continue;
-      const folder = join(prefix, "node_modules", each.name);
-      if (hasTypes(folder) || each.name.startsWith("@types/")) continue;
-      const [major = ""] = (manifestOf(folder)?.version ?? "").split(".");
-      const { failure } = await this.#npm(["install", `${typesOf(each.name)}@${major}`], prefix, signal);
-      if (failure?.code === "ETARGET") await this.#npm(["install", typesOf(each.name)], prefix, signal);
+    for (const pkg of packages) {
+      const prefix = this.find(pkg);
+      if (prefix === undefined || !this.#prefixes.includes(prefix) || pkg.registry === "jsr") continue;
+      const folder = join(prefix, "node_modules", pkg.name);
+      if (hasTypes(folder) || pkg.name.startsWith("@types/")) continue;
+      const [major = ""] = (readManifest(folder)?.version ?? "").split(".");
+      const { failure } = await this.#npm(
+        ["install", `${typesPackageName(pkg.name)}@${major}`],
+        prefix,
+        signal,
+      );
+      if (failure?.code === "ETARGET")
+        await this.#npm(["install", typesPackageName(pkg.name)], prefix, signal);
     }
   }
 }
@@ -123,11 +128,11 @@ export class RemotePackages {
 /**
  * Whether a prefix has the package in a matching version. A dist-tag such as `latest` matches any installed version.
  */
-function fits(prefix: string, name: string, range: string): boolean {
-  const version = manifestOf(join(prefix, "node_modules", name))?.version;
+function hasMatchingVersion(prefix: string, name: string, range: string): boolean {
+  const version = readManifest(join(prefix, "node_modules", name))?.version;
   if (version === undefined) return false;
   if (range === "" || /^[a-z][\w-]*$/i.test(range)) return true;
-  if (version === range || manifestOf(prefix)?.dependencies?.[name] === range)
+  if (version === range || readManifest(prefix)?.dependencies?.[name] === range)
     return isInRange(version, range) ?? true;
   const path = join(prefix, rangesFile);
   return (
@@ -137,7 +142,7 @@ function fits(prefix: string, name: string, range: string): boolean {
 }
 
 function hasTypes(folder: string): boolean {
-  const { types, typings, exports } = manifestOf(folder) ?? {};
+  const { types, typings, exports } = readManifest(folder) ?? {};
   return (
     (types ?? typings) !== undefined ||
     /"types"|\.d\.[mc]?ts"/.test(JSON.stringify(exports ?? "")) ||
@@ -145,16 +150,16 @@ function hasTypes(folder: string): boolean {
   );
 }
 
-function explained({ specifier, registry }: RemotePackage, failure: NpmFailure): RemoteError {
+function toRemoteError({ specifier, registry }: RemotePackage, failure: NpmFailure): RemoteError {
   const { code, summary } = failure;
   const server =
     /https?:\/\/[\w.:-]+/.exec(summary)?.[0] ?? `the ${registry === "jsr" ? "JSR" : "npm"} registry`;
   const problem = connectionProblem(`${code} ${summary}`);
-  if (problem !== undefined) return withoutNetwork(specifier, server, problem);
+  if (problem !== undefined) return offlineError(specifier, server, problem);
   if (code === "E404" || code === "ETARGET") {
-    const what = code === "E404" ? "no such package" : "no such version";
+    const missingPart = code === "E404" ? "no such package" : "no such version";
     return new RemoteError(
-      `"${specifier}" cannot be installed: ${server} has ${what}. Check the name and the version.`,
+      `"${specifier}" cannot be installed: ${server} has ${missingPart}. Check the name and the version.`,
     );
   }
   return new RemoteError(`"${specifier}" cannot be installed: ${summary}`);
@@ -168,11 +173,11 @@ export function isInRange(version: string, range: string): boolean | undefined {
   const [, sign = "", ...wanted] = /^([~^=v]?)(\d+)(?:\.(\d+))?(?:\.(\d+))?$/.exec(range.trim()) ?? [];
   const [, ...found] = /^(\d+)\.(\d+)\.(\d+)$/.exec(version) ?? [];
   if (wanted[0] === undefined || found.length === 0) return undefined;
-  const has = found.map(Number);
+  const actual = found.map(Number);
   const given = wanted.filter((part) => part !== undefined).map(Number);
-  const differs = given.findIndex((part, index) => part !== has[index]);
+  const differs = given.findIndex((part, index) => part !== actual[index]);
   if (differs < 0) return true;
-  return differs >= fixedParts(sign, given) && has[differs]! > given[differs]!;
+  return differs >= fixedParts(sign, given) && actual[differs]! > given[differs]!;
 }
 
 /** How many leading parts of the version must match exactly. A caret fixes those up to the first non-zero part. */
@@ -223,7 +228,7 @@ const npm: Npm = async (args, folder, signal) => {
   });
   try {
     const [code, output, problems] = await Promise.all([ended, text(child.stdout), text(child.stderr)]);
-    return code === 0 ? { output: output.trim() } : { output, failure: failureIn(output, problems) };
+    return code === 0 ? { output: output.trim() } : { output, failure: parseFailure(output, problems) };
   } catch (error) {
     const { code = "", message } = error as NodeJS.ErrnoException;
     const summary = code === "ENOENT" ? "npm is not installed, or not in PATH" : message;
@@ -231,7 +236,7 @@ const npm: Npm = async (args, folder, signal) => {
   }
 };
 
-function failureIn(output: string, problems: string): NpmFailure {
+function parseFailure(output: string, problems: string): NpmFailure {
   try {
     const { error } = JSON.parse(output) as { readonly error: Partial<NpmFailure> };
     return { code: error.code ?? "", summary: error.summary ?? "" };

@@ -4,7 +4,7 @@ import { fileURLToPath, pathToFileURL } from "node:url";
 import { parse } from "jsonc-parser";
 import { readTextSync } from "../../files/read-sync.ts";
 import { FetchedModules } from "./fetched.ts";
-import { isAddress } from "./specifier.ts";
+import { isHttpUrl } from "./specifier.ts";
 
 /** An import map entry, which applies to the files whose URL begins with `scope`. */
 export interface Mapping {
@@ -35,10 +35,11 @@ export function readImportMap(path: string, url?: string): ImportMapFile {
     readonly importMap?: unknown;
   };
   const base = url ?? pathToFileURL(path);
-  const absolute = (place: string): string => (/^[./]/.test(place) ? new URL(place, base).href : place);
+  const absolute = (specifier: string): string =>
+    /^[./]/.test(specifier) ? new URL(specifier, base).href : specifier;
   if (url === undefined && typeof importMap === "string" && !imports && !scopes) {
     const { href } = new URL(importMap, base);
-    const file = isAddress(href) ? new FetchedModules().find(href)?.path : fileURLToPath(href);
+    const file = isHttpUrl(href) ? new FetchedModules().find(href)?.path : fileURLToPath(href);
     if (file === undefined) return { mappings: [], files: [], unfetched: href };
     return { mappings: readImportMap(file, href).mappings, files: [path, file] };
   }

@@ -3,14 +3,14 @@ import { dirname, join, resolve } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { readModule } from "../../files/read-sync.ts";
 import type { JsxOptions } from "../language/compile.ts";
-import { dynamicRequests, staticRequests } from "../language/declarations.ts";
+import { dynamicRequests, staticSpecifiers } from "../language/declarations.ts";
 import { readCell, parse } from "../language/parse.ts";
 import { findFile, isFile } from "../project/find-file.ts";
-import { manifestOf, typesOf } from "../project/packages.ts";
+import { readManifest, typesPackageName } from "../project/packages.ts";
 import { FetchedModules } from "./fetched.ts";
 import { ImportMap } from "./import-map.ts";
 import { RemotePackages } from "./packages.ts";
-import { RemoteError, isAddress, isRemote, readPackage, type RemotePackage } from "./specifier.ts";
+import { RemoteError, isHttpUrl, isRemote, parsePackageSpecifier, type RemotePackage } from "./specifier.ts";
 
 export interface PrepareOptions {
   readonly signal?: AbortSignal;
@@ -40,7 +40,7 @@ export class RemoteImports {
 
   /** How to compile JSX if cells import react or preact from the network. */
   get jsx(): JsxOptions | undefined {
-    const importSource = [...this.#types.keys()].find((each) => /^npm:\/?p?react(?:@[^/]*)?$/.test(each));
+    const importSource = [...this.#types.keys()].find((item) => /^npm:\/?p?react(?:@[^/]*)?$/.test(item));
     return importSource === undefined ? undefined : { runtime: "automatic", importSource };
   }
 
@@ -60,9 +60,9 @@ export class RemoteImports {
       const types = target.startsWith("file:") ? { path: fileURLToPath(target) } : this.#types.get(target);
       if (types) this.#types.set(name, types);
     }
-    for (const each of possible) {
+    for (const item of possible) {
       // The cell may never reach this `import()`, and if it does, it reports the failure itself.
-      await this.prepare([each], options).catch((error: unknown) => {
+      await this.prepare([item], options).catch((error: unknown) => {
         if (!(error instanceof RemoteError)) throw error;
       });
     }
@@ -74,16 +74,16 @@ export class RemoteImports {
    * @throws RemoteError
    */
   async prepare(specifiers: readonly string[], { signal, onStart }: PrepareOptions = {}): Promise<void> {
-    const missing = specifiers.filter((each) => !this.#isReady(each));
+    const missing = specifiers.filter((item) => !this.#isReady(item));
     if (missing.length > 0) {
       onStart?.(missing);
-      const others = await this.modules.fetch(missing.filter(isAddress), signal);
-      const packages = [...missing, ...others].filter((each) => !isAddress(each));
-      await this.packages.install(packages.map(packageIn), signal);
+      const others = await this.modules.fetch(missing.filter(isHttpUrl), signal);
+      const packages = [...missing, ...others].filter((item) => !isHttpUrl(item));
+      await this.packages.install(packages.map(requirePackage), signal);
     }
-    for (const each of specifiers) {
-      const types = this.#types.get(each) ?? this.#typesOf(each);
-      if (types) this.#types.set(each, types);
+    for (const item of specifiers) {
+      const types = this.#types.get(item) ?? this.#typesOf(item);
+      if (types) this.#types.set(item, types);
     }
   }
 
@@ -93,22 +93,22 @@ export class RemoteImports {
    * @param resolveFile resolves a specifier relative to a local file.
    */
   resolve(specifier: string, context: ResolveHookContext, resolveFile: Resolve): ResolveFnOutput {
-    const isRelative = /^\.{0,2}\//.test(specifier) && isAddress(context.parentURL);
-    const whole = isRelative ? new URL(specifier, context.parentURL).href : specifier;
-    if (isAddress(whole)) {
-      const found = this.modules.find(whole);
+    const isRelative = /^\.{0,2}\//.test(specifier) && isHttpUrl(context.parentURL);
+    const resolved = isRelative ? new URL(specifier, context.parentURL).href : specifier;
+    if (isHttpUrl(resolved)) {
+      const found = this.modules.find(resolved);
       if (found) return { url: found.url, format: "module", shortCircuit: true };
-      throw notFetched(whole);
+      throw notFetched(resolved);
     }
     const from = (folder: string): ResolveHookContext => ({
       ...context,
       parentURL: pathToFileURL(join(folder, "cell.mjs")).href,
     });
     // A remote module resolves bare specifiers as the cells do.
-    if (!isRemote(whole)) return resolveFile(whole, from(this.#folder));
-    const wanted = readPackage(whole);
+    if (!isRemote(resolved)) return resolveFile(resolved, from(this.#folder));
+    const wanted = parsePackageSpecifier(resolved);
     const folder = wanted && this.packages.find(wanted);
-    if (!wanted || folder === undefined) throw notFetched(whole);
+    if (!wanted || folder === undefined) throw notFetched(resolved);
     return resolveFile(wanted.installed, from(folder));
   }
 
@@ -117,19 +117,19 @@ export class RemoteImports {
     const { module } = parse(source, lang);
     const needed = new Set<string>();
     const named = new Map<string, string>();
-    for (const specifier of staticRequests(module)) {
+    for (const specifier of staticSpecifiers(module)) {
       const target = this.map.targetOf(specifier, pathToFileURL(join(folder, "/")).href) ?? specifier;
       if (target !== specifier) named.set(specifier, target);
       if (isRemote(target)) needed.add(target);
-      for (const each of this.#needsOfFile(target, folder, seen)) needed.add(each);
+      for (const item of this.#needsOfFile(target, folder, seen)) needed.add(item);
     }
     return { needed, named, possible: new Set(dynamicRequests(module, source).filter(isRemote)) };
   }
 
   #needsOfFile(specifier: string, folder: string, seen: Set<string>): ReadonlySet<string> {
     if (!/^(?:\.|file:)/.test(specifier)) return new Set();
-    const place = specifier.startsWith(".") ? resolve(folder, specifier) : fileURLToPath(specifier);
-    const path = findFile(place);
+    const unresolvedPath = specifier.startsWith(".") ? resolve(folder, specifier) : fileURLToPath(specifier);
+    const path = findFile(unresolvedPath);
     if (path === undefined || seen.has(path) || !/\.[mc]?[jt]sx?$/.test(path)) return new Set();
     seen.add(path);
     const source = readModule(path);
@@ -138,23 +138,23 @@ export class RemoteImports {
   }
 
   #isReady(specifier: string): boolean {
-    if (!isAddress(specifier)) return this.packages.find(packageIn(specifier)) !== undefined;
+    if (!isHttpUrl(specifier)) return this.packages.find(requirePackage(specifier)) !== undefined;
     // A module's imports are fetched along with it, but that may have been interrupted.
     const seen = new Set([specifier]);
-    for (const each of seen) {
-      const module = this.modules.find(each);
-      if (!module?.imports.every((imported) => isAddress(imported) || this.#isReady(imported))) return false;
-      for (const imported of module.imports) if (isAddress(imported)) seen.add(imported);
+    for (const item of seen) {
+      const module = this.modules.find(item);
+      if (!module?.imports.every((imported) => isHttpUrl(imported) || this.#isReady(imported))) return false;
+      for (const imported of module.imports) if (isHttpUrl(imported)) seen.add(imported);
     }
     return true;
   }
 
   #typesOf(specifier: string): TypeFile | undefined {
-    if (isAddress(specifier)) {
+    if (isHttpUrl(specifier)) {
       const module = this.modules.find(specifier);
       return module?.lang.startsWith("ts") ? { path: module.path } : undefined;
     }
-    const wanted = packageIn(specifier);
+    const wanted = requirePackage(specifier);
     const folder = this.packages.find(wanted);
     return folder === undefined ? undefined : typesOfPackage(wanted, folder);
   }
@@ -169,8 +169,8 @@ function notFetched(specifier: string): RemoteError {
 /** Matches every import and re-export, as a cheap test before parsing. */
 const mayImport = /\b(?:import|from)\b/;
 
-function packageIn(specifier: string): RemotePackage {
-  const found = readPackage(specifier);
+function requirePackage(specifier: string): RemotePackage {
+  const found = parsePackageSpecifier(specifier);
   if (found) return found;
   throw new RemoteError(
     `"${specifier}" is not a valid package specifier. Use npm:NAME@VERSION or jsr:@SCOPE/NAME@VERSION.`,
@@ -198,8 +198,8 @@ export interface TypeFile {
  */
 export function typesOfPackage({ installed, name }: RemotePackage, folder: string): TypeFile | undefined {
   const subpath = installed.slice(name.length + 1);
-  const declaration = [name, typesOf(name)]
-    .flatMap((each) => candidatesIn(join(folder, "node_modules", each), subpath))
+  const declaration = [name, typesPackageName(name)]
+    .flatMap((item) => declarationCandidates(join(folder, "node_modules", item), subpath))
     .find(isFile);
   if (declaration === undefined) return undefined;
   const file = `.types-${installed.replaceAll(/[^\w.-]/g, "_")}.d.ts`;
@@ -212,11 +212,11 @@ export function typesOfPackage({ installed, name }: RemotePackage, folder: strin
 }
 
 /** The paths at which a package may keep the declarations of a subpath. */
-function candidatesIn(folder: string, subpath: string): readonly string[] {
-  const manifest = manifestOf(folder);
+function declarationCandidates(folder: string, subpath: string): readonly string[] {
+  const manifest = readManifest(folder);
   if (!manifest) return [];
   const { types, typings, main, exports } = manifest;
-  const exported = filesIn(targetIn(exports, subpath));
+  const exported = exportTargets(exportsEntry(exports, subpath));
   const own = subpath === "" ? [types, typings, main, "index"] : [subpath, `${subpath}/index`];
   return [...exported, ...own].flatMap((path) => {
     if (path === undefined) return [];
@@ -226,13 +226,13 @@ function candidatesIn(folder: string, subpath: string): readonly string[] {
 }
 
 /** The entry for a subpath in a package's `exports`, which may consist of just the main entry. */
-function targetIn(exports: unknown, subpath: string): unknown {
+function exportsEntry(exports: unknown, subpath: string): unknown {
   const key = subpath === "" ? "." : `./${subpath}`;
   if (typeof exports === "object" && exports !== null && key in exports) return Reflect.get(exports, key);
   return subpath === "" ? exports : undefined;
 }
 
-function filesIn(target: unknown): readonly string[] {
+function exportTargets(target: unknown): readonly string[] {
   if (typeof target === "string") return [target];
-  return typeof target === "object" && target !== null ? Object.values(target).flatMap(filesIn) : [];
+  return typeof target === "object" && target !== null ? Object.values(target).flatMap(exportTargets) : [];
 }

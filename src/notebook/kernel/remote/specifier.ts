@@ -16,15 +16,15 @@ export function isRemote(specifier: string): boolean {
 }
 
 /** Whether this is an HTTP or HTTPS URL. */
-export function isAddress(specifier: string | undefined): boolean {
+export function isHttpUrl(specifier: string | undefined): boolean {
   return specifier !== undefined && /^https?:\/\//.test(specifier);
 }
 
-const packageForm = /^(npm|jsr):\/?((?:@[\w~-][\w.~-]*\/)?[\w~-][\w.~-]*)(?:@([^/]*))?(\/.*)?$/;
+const packageSpecifier = /^(npm|jsr):\/?((?:@[\w~-][\w.~-]*\/)?[\w~-][\w.~-]*)(?:@([^/]*))?(\/.*)?$/;
 
 /** Parses an `npm:` or `jsr:` specifier. Returns undefined for a URL or a malformed specifier. */
-export function readPackage(specifier: string): RemotePackage | undefined {
-  const [, registry, named = "", range = "", path = ""] = packageForm.exec(specifier) ?? [];
+export function parsePackageSpecifier(specifier: string): RemotePackage | undefined {
+  const [, registry, named = "", range = "", path = ""] = packageSpecifier.exec(specifier) ?? [];
   if (registry !== "npm" && registry !== "jsr") return undefined;
   const name = registry === "jsr" ? `@jsr/${named.replace(/^@/, "").replace("/", "__")}` : named;
   return { specifier, registry, name, range: decodeURIComponent(range), installed: name + path };
@@ -46,7 +46,7 @@ export function connectionProblem(text: string): string | undefined {
   return unreachable.exec(text)?.[1];
 }
 
-export function withoutNetwork(specifier: string, server: string, code: string): RemoteError {
+export function offlineError(specifier: string, server: string, code: string): RemoteError {
   return new RemoteError(
     `"${specifier}" has not been downloaded yet, and ${server} cannot be reached (${code}). ` +
       "Connect to the network and run the cell again; after that, it works offline.",

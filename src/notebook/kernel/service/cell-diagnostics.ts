@@ -6,10 +6,16 @@ import { offsetAt } from "../language/position.ts";
 import type { Position } from "../worker/protocol.ts";
 import { walk } from "../language/walk.ts";
 import { findFile } from "../project/find-file.ts";
-import { isInstalled, missingPackage, missingTypes, ownPackage, packageOf } from "../project/packages.ts";
+import { isInstalled, missingPackage, missingTypes, ownPackage, packageName } from "../project/packages.ts";
 import { isRemote } from "../remote/specifier.ts";
-import { isAboutModule, isAboutTypes, specifierIn, textOf, type CellDiagnostic } from "./diagnostics.ts";
-import { wordsOf } from "./names.ts";
+import {
+  isMissingModuleDiagnostic,
+  isMissingTypesDiagnostic,
+  specifierIn,
+  textOf,
+  type CellDiagnostic,
+} from "./diagnostics.ts";
+import { findWords } from "./names.ts";
 import { linesInFront, type Notebook, type PlacedCell } from "./notebook.ts";
 import { globalsSlot, type Project } from "./project.ts";
 import { parse } from "../language/parse.ts";
@@ -47,17 +53,17 @@ export interface DiagnosticContext {
  * Converts the LSP diagnostics of a cell's virtual file to positions and names in the cell, and drops those that do not
  * apply to notebooks.
  */
-export function cellDiagnosticsOf(
+export function toCellDiagnostics(
   diagnostics: readonly Diagnostic[],
   context: DiagnosticContext,
 ): readonly CellDiagnostic[] {
   const { source } = context.placed.cell;
   const lineCount = source.split("\n").length;
   let deferred: ((offset: number) => boolean) | undefined;
-  const isDeferred = (offset: number): boolean => (deferred ??= deferredPlaces(source))(offset);
+  const isDeferred = (offset: number): boolean => (deferred ??= findDeferredCode(source))(offset);
   if (isNotChecked.test(source)) return [];
   return diagnostics.flatMap((diagnostic) => {
-    const position = positionIn(diagnostic.range);
+    const position = toCellPosition(diagnostic.range);
     const number = Number(diagnostic.code);
     const isInCell = position.line >= 1 && position.line <= lineCount;
     if (diagnostic.severity !== severityError || !isInCell || isAccepted(number, context)) return [];
@@ -67,37 +73,37 @@ export function cellDiagnosticsOf(
     const end = offsetAt(source, line - linesInFront, character);
     const [before, subject, after] = [source.slice(0, offset), source.slice(offset, end), source.slice(end)];
     const found = { code: number, position, subject, before, after, related: [] };
-    if (isAboutTypes(diagnostic)) {
-      const message = aboutTypes(diagnostic, context);
+    if (isMissingTypesDiagnostic(diagnostic)) {
+      const message = describeMissingTypes(diagnostic, context);
       return message === undefined ? [] : { ...found, message, isWarning: true };
     }
-    if (isAboutModule(diagnostic)) {
-      const message = aboutModule(diagnostic, context);
+    if (isMissingModuleDiagnostic(diagnostic)) {
+      const message = describeMissingModule(diagnostic, context);
       return message === undefined ? [] : { ...found, message, isWarning: false };
     }
     return {
       ...found,
-      message: withCellLabels(messageOf(diagnostic, source.slice(offset), context), context),
-      related: (diagnostic.relatedInformation ?? []).flatMap((each) => relatedIn(each, context)),
-      olderClass: olderClassOf(textOf(diagnostic), before, context),
+      message: withCellLabels(formatMessage(diagnostic, source.slice(offset), context), context),
+      related: (diagnostic.relatedInformation ?? []).flatMap((related) => formatRelated(related, context)),
+      olderClass: findOlderClass(textOf(diagnostic), before, context),
       isWarning: code.cannotFindName.includes(number) && isDeferred(offset),
     };
   });
 }
 
 /** Detects that a property is missing because the object is an instance of a class that has since been redeclared. */
-function olderClassOf(
+function findOlderClass(
   message: string,
   before: string,
   { notebook, placed }: DiagnosticContext,
 ): CellDiagnostic["olderClass"] {
   const [, member = "", name = ""] = /^Property '(.+?)' does not exist on type '([\w$]+)/.exec(message) ?? [];
   const latest = placed.names.declared.has(name) ? placed : notebook.declarationOf(name);
-  if (latest?.names.declared.get(name) !== "class" || !wordsOf(latest.cell.source).has(member))
+  if (latest?.names.declared.get(name) !== "class" || !findWords(latest.cell.source).has(member))
     return undefined;
   // The cell that declared the object tells us which version of the class created it. Try each preceding name, since
   // the nearest may be a loop variable.
-  const owners = [...wordsOf(before)]
+  const owners = [...findWords(before)]
     .toReversed()
     .flatMap((word) => (word === name ? [] : (notebook.declarationOf(word) ?? [])));
   const older = owners
@@ -114,7 +120,7 @@ function isAccepted(number: number, { project: { settings } }: DiagnosticContext
 }
 
 /** The message for an unresolved module, or undefined if the cell can run anyway because only the types are missing. */
-function aboutModule(
+function describeMissingModule(
   diagnostic: Diagnostic,
   { placed, project: { folder, remote } }: DiagnosticContext,
 ): string | undefined {
@@ -123,7 +129,7 @@ function aboutModule(
   if (diagnostic.code === missingJsxModule && /@jsx/.test(placed.cell.source)) return undefined;
   // If a remote import cannot be fetched, running the cell reports it.
   if (isRemote(remote.map.targetOf(specifier) ?? specifier)) return undefined;
-  const name = packageOf(specifier);
+  const name = packageName(specifier);
   if (name === undefined) return textOf(diagnostic);
   return name === ownPackage || isInstalled(name, folder) ? undefined : missingPackage(name, folder);
 }
@@ -135,11 +141,11 @@ function isAboutJavaScript(diagnostic: Diagnostic, { project: { folder } }: Diag
 }
 
 /** The warning for an untyped package, which is only given once per package. */
-function aboutTypes(
+function describeMissingTypes(
   diagnostic: Diagnostic,
   { project: { folder }, untyped }: DiagnosticContext,
 ): string | undefined {
-  const name = packageOf(specifierIn(diagnostic));
+  const name = packageName(specifierIn(diagnostic));
   if (name === undefined || untyped.has(name)) return undefined;
   untyped.add(name);
   return missingTypes(name, folder);
@@ -164,7 +170,7 @@ export function withCellLabels(
   });
 }
 
-function messageOf(diagnostic: Diagnostic, text: string, { notebook }: DiagnosticContext): string {
+function formatMessage(diagnostic: Diagnostic, text: string, { notebook }: DiagnosticContext): string {
   const message = textOf(diagnostic);
   if (diagnostic.code !== code.assignmentToImport) return message;
   // To the compiler, names from other cells are imports, so put the real kind of declaration into its message.
@@ -174,7 +180,7 @@ function messageOf(diagnostic: Diagnostic, text: string, { notebook }: Diagnosti
     : message.replace(/an import\.$/, kind === "enum" ? "an enum." : `a ${kind}.`);
 }
 
-function relatedIn(
+function formatRelated(
   { location, message }: DiagnosticRelatedInformation,
   context: DiagnosticContext,
 ): readonly string[] {
@@ -185,7 +191,7 @@ function relatedIn(
   }
   const { cell } = context.placed;
   const label = slot === context.placed.slot ? cell.label : context.notebook.cellIn(slot)?.label;
-  const { line, column } = positionIn(location.range);
+  const { line, column } = toCellPosition(location.range);
   if (label === undefined || line < 1) return [];
   return [`${label}:${line}:${column}: ${withCellLabels(message, context)}`];
 }
@@ -194,7 +200,7 @@ function pathOf(uri: string): string {
   return uri.startsWith("file:") ? fileURLToPath(uri) : uri;
 }
 
-function positionIn({ start }: Range): Position {
+function toCellPosition({ start }: Range): Position {
   return { line: start.line + 1 - linesInFront, column: start.character + 1 };
 }
 
@@ -203,15 +209,15 @@ function positionIn({ start }: Range): Position {
  * functions that are not invoked immediately. Type names never count as deferred, since a missing type would not be
  * reported later.
  */
-export function deferredPlaces(source: string): (offset: number) => boolean {
+export function findDeferredCode(source: string): (offset: number) => boolean {
   const deferred: Span[] = [];
-  const calledInPlace = new Set<number>();
+  const invokedImmediately = new Set<number>();
   const types = new Set<number>();
   const addFunction = (node: Span): void => {
-    if (!calledInPlace.has(node.start)) deferred.push({ start: node.start, end: node.end });
+    if (!invokedImmediately.has(node.start)) deferred.push({ start: node.start, end: node.end });
   };
   const addCall = ({ callee }: { readonly callee: Node }): void => {
-    calledInPlace.add(withoutParentheses(callee).start);
+    invokedImmediately.add(withoutParentheses(callee).start);
   };
   const { program } = parse(source);
   walk(program, {

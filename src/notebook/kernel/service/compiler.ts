@@ -67,7 +67,7 @@ type Paths = Readonly<Record<string, readonly string[]>>;
  * The options that cells inherit from the project. The checks for unused names are excluded, since a later cell may use
  * a name.
  */
-const adopted = [
+const inheritedOptions = [
   "strict",
   "noImplicitAny",
   "noImplicitThis",
@@ -97,7 +97,9 @@ export function compilerOptions(
     strict: true,
     // By default, `error.message` can be used in a catch block without a type check.
     useUnknownInCatchVariables: false,
-    ...Object.fromEntries(adopted.flatMap((name) => (name in options ? [[name, options[name]]] : []))),
+    ...Object.fromEntries(
+      inheritedOptions.flatMap((name) => (name in options ? [[name, options[name]]] : [])),
+    ),
     useDefineForClassFields: language.definesFields,
     ...jsx(language),
     target: "esnext",
@@ -116,7 +118,7 @@ export function compilerOptions(
     // Use the concatenated file instead of TypeScript's separate lib files.
     libReplacement: true,
     paths: {
-      ...pathsOf(config),
+      ...absolutePaths(config),
       ...joined.paths,
       ...pathsOfOwnPackage(folder),
       tslab: [
@@ -153,12 +155,12 @@ function jsx({ jsx }: LanguageOptions): object {
  * Converts the project's `paths` to absolute paths, since this compiler does not support `baseUrl` and would resolve
  * relative ones against our virtual tsconfig.
  */
-function pathsOf(config: ProjectConfig | undefined): Readonly<Record<string, readonly string[]>> {
+function absolutePaths(config: ProjectConfig | undefined): Readonly<Record<string, readonly string[]>> {
   if (!config) return {};
   const { paths = {}, baseUrl } = config.options;
   const patterns = new Set([...Object.keys(paths), ...(baseUrl === undefined ? [] : ["*"])]);
-  const places = Array.from(patterns, (pattern) => [pattern, config.placesFor(pattern)] as const);
-  return Object.fromEntries(places.filter(([, some]) => some.length > 0));
+  const entries = Array.from(patterns, (pattern) => [pattern, config.pathsFor(pattern)] as const);
+  return Object.fromEntries(entries.filter(([, targets]) => targets.length > 0));
 }
 
 /** The export conditions from flags such as `node --conditions=development`, which the cell process inherits. */

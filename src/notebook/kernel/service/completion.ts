@@ -10,7 +10,7 @@ import { typesModes } from "./types-mode.ts";
  * Signatures are only resolved for this many completions or fewer, since the compiler recomputes the whole list for
  * each.
  */
-const signaturesAtMost = 6;
+const maxResolvedItems = 6;
 
 /** The completions at `cursor`, an offset in UTF-16 code units, most likely first. */
 export async function complete(
@@ -21,22 +21,22 @@ export async function complete(
   const magic = completeMagic(source, cursor);
   if (magic) return magic;
   const wordStart = cursor - wordBefore(source, cursor).length;
-  const asked = withoutMember(source, wordStart) ?? { text: source, at: cursor };
-  const found = await service.withDraft(asked.text, async (draft) => {
-    const answer = await draft.requestAt<CompletionList | readonly CompletionItem[]>(
+  const query = withoutMember(source, wordStart) ?? { text: source, at: cursor };
+  const found = await service.withDraft(query.text, async (draft) => {
+    const response = await draft.requestAt<CompletionList | readonly CompletionItem[]>(
       "textDocument/completion",
-      asked.at,
+      query.at,
     );
-    const items = answer === null || !("items" in answer) ? (answer ?? []) : answer.items;
-    const fitting = fittingItems(items, (item) => source.slice(startOf(item, source) ?? wordStart, cursor));
-    if (fitting.length > signaturesAtMost) return fitting;
+    const items = response === null || !("items" in response) ? (response ?? []) : response.items;
+    const matching = matchingItems(items, (item) => source.slice(startOf(item, source) ?? wordStart, cursor));
+    if (matching.length > maxResolvedItems) return matching;
     return Promise.all(
-      fitting.map(async (item) => draft.request<CompletionItem>("completionItem/resolve", item)),
+      matching.map(async (item) => draft.request<CompletionItem>("completionItem/resolve", item)),
     );
   });
   // Inside a string, the compiler only completes module names and string literal types, so fall back to file paths.
   const path = found?.length ? undefined : completePath(source, cursor, service.project.folder);
-  return path ?? completionOf(found ?? [], source, wordStart, cursor);
+  return path ?? toCompletion(found ?? [], source, wordStart, cursor);
 }
 
 /**
@@ -53,7 +53,7 @@ function withoutMember(
 }
 
 /** Keeps the items that start with the typed text; those that differ in case come last. */
-function fittingItems(
+function matchingItems(
   items: readonly CompletionItem[],
   typedOf: (item: CompletionItem) => string,
 ): readonly CompletionItem[] {
@@ -80,7 +80,7 @@ function withoutDot(text: string): string {
   return text.replace(/^\??\./, "");
 }
 
-function completionOf(
+function toCompletion(
   items: readonly CompletionItem[],
   source: string,
   wordStart: number,
@@ -150,7 +150,7 @@ const kinds = [
 ];
 
 /** One completion item. */
-export interface Proposal {
+export interface CompletionMatch {
   readonly text: string;
   /** The kind, which determines the icon: function, class, property, … */
   readonly type: string;
@@ -159,7 +159,7 @@ export interface Proposal {
 }
 
 export interface Completion {
-  readonly proposals: readonly Proposal[];
+  readonly proposals: readonly CompletionMatch[];
   /** The range that the items replace, in UTF-16 code units. */
   readonly start: number;
   readonly end: number;
@@ -169,7 +169,7 @@ const managers = ["npm", "pnpm", "yarn", "bun"];
 /** The magics, which start a line with `%`. */
 const magics = ["%types", "%%time", ...managers.map((name) => `%${name}`)];
 /** The arguments to suggest for each magic. */
-const continuations: Readonly<Record<string, readonly string[]>> = {
+const magicArguments: Readonly<Record<string, readonly string[]>> = {
   "%types": typesModes,
   ...Object.fromEntries(managers.map((name) => [`%${name}`, [name === "npm" ? "install" : "add"]])),
 };
@@ -179,8 +179,10 @@ export function completeMagic(source: string, cursor: number): Completion | unde
   const line = lineBefore(source, cursor);
   const [, first, typed = first] = /^(%%?\w*)(?:\s+(\w*))?$/.exec(line) ?? [];
   if (first === undefined || typed === undefined) return undefined;
-  const known = typed === first ? magics : (continuations[first] ?? []);
-  const proposals = known.filter((each) => each.startsWith(typed)).map((text) => ({ text, type: "keyword" }));
+  const known = typed === first ? magics : (magicArguments[first] ?? []);
+  const proposals = known
+    .filter((candidate) => candidate.startsWith(typed))
+    .map((text) => ({ text, type: "keyword" }));
   return { proposals, start: cursor - typed.length, end: cursor };
 }
 
@@ -191,9 +193,9 @@ export function completePath(source: string, cursor: number, folder: string): Co
   if (path === undefined) return undefined;
   const typed = path.endsWith("/") ? "" : basename(path);
   const parent = resolve(folder, path.endsWith("/") ? path : dirname(path));
-  const proposals = namesIn(parent, typed.startsWith("."))
+  const proposals = listFolder(parent, typed.startsWith("."))
     .filter((name) => name.startsWith(typed))
-    .map((name) => proposalOf(parent, name));
+    .map((name) => fileProposal(parent, name));
   return { proposals, start: cursor - typed.length, end: cursor };
 }
 
@@ -213,7 +215,7 @@ function openString(line: string): string | undefined {
   return start === undefined ? undefined : line.slice(start + 1);
 }
 
-function namesIn(folder: string, withHidden: boolean): readonly string[] {
+function listFolder(folder: string, withHidden: boolean): readonly string[] {
   try {
     return readdirSync(folder).filter((name) => withHidden || !name.startsWith("."));
   } catch {
@@ -222,7 +224,7 @@ function namesIn(folder: string, withHidden: boolean): readonly string[] {
   }
 }
 
-function proposalOf(parent: string, name: string): Proposal {
+function fileProposal(parent: string, name: string): CompletionMatch {
   const isFolder = statSync(join(parent, name), { throwIfNoEntry: false })?.isDirectory() === true;
   return { text: isFolder ? `${name}/` : name, type: isFolder ? "folder" : "file" };
 }

@@ -49,7 +49,7 @@ export async function inspect(
       draft.requestAt<SignatureHelp>("textDocument/signatureHelp", cursor),
       withSource ? declarationAt(draft, service, cursor) : undefined,
     ]);
-    return [help ? signatureOf(help) : undefined, hover, declaration];
+    return [help ? formatSignature(help) : undefined, hover, declaration];
   });
   const [call, symbol, declaration] = (parts ?? []).map(
     (part) => part && withoutAlias(withCellLabels(part, service)),
@@ -62,8 +62,8 @@ export async function inspect(
 
 /** Also tries the previous character, since the cursor may be just after the word. */
 async function hoverAt(draft: Draft, source: string, cursor: number): Promise<string | undefined> {
-  const isBehindWord = cursor > 0 && !/^[\p{ID_Continue}$]/u.test(source.slice(cursor));
-  const offsets = isBehindWord ? [cursor, cursor - 1] : [cursor];
+  const isAfterWord = cursor > 0 && !/^[\p{ID_Continue}$]/u.test(source.slice(cursor));
+  const offsets = isAfterWord ? [cursor, cursor - 1] : [cursor];
   const hovers = await Promise.all(
     offsets.map(async (offset) => draft.requestAt<Hover>("textDocument/hover", offset)),
   );
@@ -73,7 +73,11 @@ async function hoverAt(draft: Draft, source: string, cursor: number): Promise<st
 }
 
 /** The signature that matches the arguments, with the documentation of the current parameter. */
-function signatureOf({ signatures, activeSignature, activeParameter }: SignatureHelp): string | undefined {
+function formatSignature({
+  signatures,
+  activeSignature,
+  activeParameter,
+}: SignatureHelp): string | undefined {
   const signature: SignatureInformation | undefined = signatures[activeSignature ?? 0];
   if (!signature) return undefined;
   const parameter = signature.parameters?.[signature.activeParameter ?? activeParameter ?? -1];
@@ -97,8 +101,8 @@ async function declarationAt(
   service: LanguageService,
   cursor: number,
 ): Promise<string | undefined> {
-  const answer = await draft.requestAt<Location | readonly Location[]>("textDocument/definition", cursor);
-  const location = answer === null || "uri" in answer ? answer : answer[0];
+  const response = await draft.requestAt<Location | readonly Location[]>("textDocument/definition", cursor);
+  const location = response === null || "uri" in response ? response : response[0];
   if (!location?.uri.startsWith("file:")) return undefined;
   const { start } = location.range;
   const path = fileURLToPath(location.uri);
@@ -107,15 +111,15 @@ async function declarationAt(
     // Compare only the file name, since the compiler writes drive letters in lower case and Node in upper case.
     if (path.includes(service.project.draft.name)) return undefined;
     const text = withUnixLineEnds(readModule(path));
-    return quoted(`${path}:${start.line + 1}`, text, start.line);
+    return quoteDeclaration(`${path}:${start.line + 1}`, text, start.line);
   }
   const cell = service.notebook.cellIn(slot);
   const line = start.line - linesInFront;
-  return cell && quoted(`${cell.label}:${line + 1}`, cell.source, line);
+  return cell && quoteDeclaration(`${cell.label}:${line + 1}`, cell.source, line);
 }
 
 /** The lines of a declaration, up to the closing line with the same indentation. */
-function quoted(place: string, text: string, firstLine: number): string {
+function quoteDeclaration(location: string, text: string, firstLine: number): string {
   const lines = text.split("\n").slice(firstLine, firstLine + shownLines);
   const indent = /^\s*/.exec(lines[0] ?? "")?.[0].length ?? 0;
   const last = lines.findIndex(
@@ -123,7 +127,7 @@ function quoted(place: string, text: string, firstLine: number): string {
       (index > 0 || /[;}]\s*$/.test(line)) && line.search(/\S/) === indent && /[;})\]]/.test(line),
   );
   const shown = last === -1 ? lines : lines.slice(0, last + 1);
-  return `Declared at ${place}:\n\n\`\`\`typescript\n${shown.map((line) => line.slice(indent)).join("\n")}\n\`\`\``;
+  return `Declared at ${location}:\n\n\`\`\`typescript\n${shown.map((line) => line.slice(indent)).join("\n")}\n\`\`\``;
 }
 
 function plainText(markdown: string): string {

@@ -31,16 +31,16 @@ export class JsonRpcConnection {
   #lastId = 0;
   /** Buffered notifications, written with the next request or in the next turn of the event loop. */
   #unwritten = "";
-  #end: Error | undefined;
+  #closeReason: Error | undefined;
 
   constructor({ input, output, onBroken }: JsonRpcOptions) {
     this.#output = output;
     const read = reassemble(lengthOfMessage, (frame) =>
       this.#onMessage(JSON.parse(frame.toString("utf8", frame.indexOf(headerEnd))) as Incoming),
     );
-    const onChunk = (piece: Buffer): void => {
+    const onChunk = (chunk: Buffer): void => {
       try {
-        read(piece);
+        read(chunk);
       } catch (error) {
         input.off("data", onChunk);
         onBroken(error);
@@ -51,24 +51,24 @@ export class JsonRpcConnection {
 
   /** @throws JsonRpcError, or the reason given to `close`. */
   async request(method: string, params: object): Promise<unknown> {
-    if (this.#end) throw this.#end;
+    if (this.#closeReason) throw this.#closeReason;
     const id = (this.#lastId += 1);
-    const answer = Promise.withResolvers<unknown>();
-    this.#pending.set(id, answer);
+    const response = Promise.withResolvers<unknown>();
+    this.#pending.set(id, response);
     this.#send({ id, method, params });
     this.#flush();
-    return answer.promise;
+    return response.promise;
   }
 
   notify(method: string, params: object): void {
-    if (this.#end) return;
+    if (this.#closeReason) return;
     if (this.#unwritten === "") setImmediate(() => this.#flush());
     this.#send({ method, params });
   }
 
   /** Rejects all pending and later requests. */
   close(reason: Error): void {
-    this.#end = reason;
+    this.#closeReason = reason;
     for (const { reject } of this.#pending.values()) reject(reason);
     this.#pending.clear();
   }
@@ -81,16 +81,16 @@ export class JsonRpcConnection {
   #flush(): void {
     const text = this.#unwritten;
     this.#unwritten = "";
-    if (text !== "" && !this.#end) this.#output.write(text);
+    if (text !== "" && !this.#closeReason) this.#output.write(text);
   }
 
   #onMessage(message: Incoming): void {
     if (!("method" in message)) {
       const { id, result, error } = message;
-      const answer = this.#pending.get(id);
+      const response = this.#pending.get(id);
       this.#pending.delete(id);
-      if (error) answer?.reject(new JsonRpcError(error.message));
-      else answer?.resolve(result);
+      if (error) response?.reject(new JsonRpcError(error.message));
+      else response?.resolve(result);
     } else if ("id" in message) {
       // Requests from the server need a response, even though we implement none of them.
       this.#send({ id: message.id, result: null });

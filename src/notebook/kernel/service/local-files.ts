@@ -3,13 +3,13 @@ import { createRequire, isBuiltin } from "node:module";
 import { dirname, join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { readModule } from "../../files/read-sync.ts";
-import { dynamicRequests, staticRequests } from "../language/declarations.ts";
-import { findFile, firstFound, stampOf } from "../project/find-file.ts";
+import { dynamicRequests, staticSpecifiers } from "../language/declarations.ts";
+import { findFile, firstFound, fileStamp } from "../project/find-file.ts";
 import type { Project } from "./project.ts";
 import { parse } from "../language/parse.ts";
 import type { Diagnostic } from "vscode-languageserver-types";
-import { folderOfPackage, packageOf, typesOf } from "../project/packages.ts";
-import { isAboutModule, isAboutTypes, specifierIn } from "./diagnostics.ts";
+import { folderOfPackage, packageName, typesPackageName } from "../project/packages.ts";
+import { isMissingModuleDiagnostic, isMissingTypesDiagnostic, specifierIn } from "./diagnostics.ts";
 
 /** A file event of the Language Server Protocol. */
 export interface FileEvent {
@@ -44,14 +44,14 @@ export class LocalFiles {
 
   /** The changes since the last cell with imports; none if this cell has no imports. */
   changesFor(source: string): readonly FileEvent[] {
-    const specifiers = specifiersIn(source);
+    const specifiers = findSpecifiers(source);
     if (specifiers.length === 0) return [];
     for (const specifier of specifiers) this.#roots.add(specifier);
     const events: FileEvent[] = [];
     const seen = new Set<string>();
     for (const specifier of this.#roots) this.#visit(specifier, this.#cellPath, seen, events);
     for (const [path, { stamp }] of this.#files) {
-      if (stamp === "" || seen.has(path) || stampOf(path) !== "") continue;
+      if (stamp === "" || seen.has(path) || fileStamp(path) !== "") continue;
       this.#files.set(path, { stamp: "", specifiers: [] });
       events.push(event(path, "deleted"));
     }
@@ -63,8 +63,8 @@ export class LocalFiles {
     if (path === undefined || seen.has(path)) return;
     seen.add(path);
     const before = this.#files.get(path);
-    const stamp = stampOf(path);
-    const file = before && before.stamp === stamp ? before : { stamp, specifiers: specifiersOf(path) };
+    const stamp = fileStamp(path);
+    const file = before && before.stamp === stamp ? before : { stamp, specifiers: readSpecifiers(path) };
     this.#files.set(path, file);
     if (before && file !== before) events.push(event(path, before.stamp === "" ? "created" : "changed"));
     for (const next of file.specifiers) this.#visit(next, path, seen, events);
@@ -74,10 +74,11 @@ export class LocalFiles {
   #resolve(specifier: string, importer: string, events: FileEvent[]): string | undefined {
     if (isBuiltin(specifier)) return undefined;
     const key = `${specifier}\n${importer}`;
-    const places = isPath(specifier)
+    const candidates = isPath(specifier)
       ? [resolve(dirname(importer), specifier)]
-      : (this.#project.settings?.placesFor(specifier) ?? []);
-    const path = firstFound(places, (place) => findFile(place)) ?? resolved(specifier, importer);
+      : (this.#project.settings?.pathsFor(specifier) ?? []);
+    const path =
+      firstFound(candidates, (candidate) => findFile(candidate)) ?? resolveWithNode(specifier, importer);
     if (path === undefined) {
       this.#missing.add(key);
       return undefined;
@@ -92,11 +93,11 @@ function isPath(specifier: string): boolean {
   return /^\.{0,2}(?:\/|$)/.test(specifier);
 }
 
-function resolved(specifier: string, importer: string): string | undefined {
+function resolveWithNode(specifier: string, importer: string): string | undefined {
   try {
     const path = createRequire(importer).resolve(specifier);
     // Node caches resolved paths even after the file is deleted.
-    return stampOf(path) === "" ? undefined : path;
+    return fileStamp(path) === "" ? undefined : path;
   } catch {
     // The module does not exist, or is a package that exports nothing to `require`.
     return undefined;
@@ -107,12 +108,12 @@ function event(path: string, type: keyof typeof changeType): FileEvent {
   return { uri: pathToFileURL(path).href, type: changeType[type] };
 }
 
-function specifiersOf(path: string): readonly string[] {
-  return /\.[mc]?[jt]sx?$/.test(path) ? specifiersIn(readModule(path)) : [];
+function readSpecifiers(path: string): readonly string[] {
+  return /\.[mc]?[jt]sx?$/.test(path) ? findSpecifiers(readModule(path)) : [];
 }
 
 /** The specifiers of all imports and exports that are string literals. */
-function specifiersIn(source: string): readonly string[] {
+function findSpecifiers(source: string): readonly string[] {
   const required = Array.from(
     source.matchAll(/\brequire\(\s*(["'])([^"'\\]+)\1\s*\)/g),
     ([, , path = ""]) => path,
@@ -121,7 +122,7 @@ function specifiersIn(source: string): readonly string[] {
   const parsed = parse(source);
   // Retry as TSX, since JSX is a syntax error in plain TypeScript.
   const { module } = parsed.errors.length === 0 ? parsed : parse(source, "tsx");
-  return [...staticRequests(module), ...dynamicRequests(module, source), ...required];
+  return [...staticSpecifiers(module), ...dynamicRequests(module, source), ...required];
 }
 
 /** Detects packages that were installed after the language server started, since it does not watch their folders. */
@@ -138,9 +139,9 @@ export class NewPackages {
   /** Returns file events for the packages that the server reported as missing although they are now installed. */
   changesFor(diagnostics: readonly Diagnostic[]): readonly FileEvent[] {
     const missed = diagnostics.flatMap((diagnostic) => {
-      if (!isAboutModule(diagnostic) && !isAboutTypes(diagnostic)) return [];
-      const name = packageOf(specifierIn(diagnostic));
-      return name === undefined ? [] : [name, typesOf(name)];
+      if (!isMissingModuleDiagnostic(diagnostic) && !isMissingTypesDiagnostic(diagnostic)) return [];
+      const name = packageName(specifierIn(diagnostic));
+      return name === undefined ? [] : [name, typesPackageName(name)];
     });
     return [...new Set(missed)].flatMap((name) => {
       const folder = folderOfPackage(name, this.#folder);

@@ -32,14 +32,15 @@ export function readMagics(source: string, isKnown: (name: string) => boolean = 
   // If the cell parses as it is, such a line must be inside a template literal or a comment.
   const managers =
     source.search(managerLine) < 0 || programOf(source) ? [] : [...source.matchAll(managerLine)];
-  const unmanaged = managers.length > 0 ? source.replaceAll(managerLine, blank) : source;
-  const untimed = unmanaged.replace(
+  const withoutManagers = managers.length > 0 ? source.replaceAll(managerLine, blank) : source;
+  const withoutTime = withoutManagers.replace(
     /^(\s*(?:%types\b.*\s+)?)%%time[ \t]*(?=\r?$)/m,
-    (line, before: string, at: number) => (at === 0 ? before + blank(line.slice(before.length)) : line),
+    (line, before: string, offset: number) =>
+      offset === 0 ? before + blank(line.slice(before.length)) : line,
   );
-  const [typesLine = "", asked] = /^\s*%types\b(.*)/.exec(untimed) ?? [];
-  const rest = blank(typesLine) + untimed.slice(typesLine.length);
-  const types = asked === undefined ? undefined : { mode: modeIn(asked.trim()) };
+  const [typesLine = "", argument] = /^\s*%types\b(.*)/.exec(withoutTime) ?? [];
+  const rest = blank(typesLine) + withoutTime.slice(typesLine.length);
+  const types = argument === undefined ? undefined : { mode: parseMode(argument.trim()) };
   const unknown = /^\s*(%.*)/.exec(rest)?.[1];
   if (unknown !== undefined) {
     throw new MagicError(
@@ -47,20 +48,20 @@ export function readMagics(source: string, isKnown: (name: string) => boolean = 
     );
   }
   const lines = rest.split("\n");
-  const { first, later } = commandsIn(lines, (name) => isKnown(name) || name in globalThis);
+  const { first, later } = findCommands(lines, (name) => isKnown(name) || name in globalThis);
   const withLater = (text: (line: string) => string): string =>
     lines
       .map((line, index) => (first.has(index) ? blank(line) : later.has(index) ? text(line) : line))
       .join("\n");
   return {
     commands: [
-      ...managers.map(([line]) => ({ command: commandIn(line), mayFail: false })),
-      ...[...first].map((index) => ({ command: commandIn(lines[index] ?? ""), mayFail: true })),
+      ...managers.map(([line]) => ({ command: commandText(line), mayFail: false })),
+      ...[...first].map((index) => ({ command: commandText(lines[index] ?? ""), mayFail: true })),
     ],
     types,
-    isTimed: untimed !== unmanaged,
+    isTimed: withoutTime !== withoutManagers,
     code: withLater(blank),
-    runnable: withLater((line) => `await ${kernelGlobal}.shell(${JSON.stringify(commandIn(line))});`),
+    runnable: withLater((line) => `await ${kernelGlobal}.shell(${JSON.stringify(commandText(line))});`),
   };
 }
 
@@ -77,21 +78,21 @@ export function codeOf(source: string): string {
  * Finds the lines that are shell commands. Below the first line of code, a line starting with `!` may be part of an
  * expression or a string, so it only counts as a command if the cell would otherwise have syntax errors.
  */
-function commandsIn(
+function findCommands(
   lines: readonly string[],
   isKnown: (name: string) => boolean,
 ): { readonly first: ReadonlySet<number>; readonly later: ReadonlySet<number> } {
-  const like = lines.flatMap((line, index) => (isLikeCommand(line, isKnown) ? [index] : []));
-  if (like.length === 0) return { first: new Set(), later: new Set() };
-  const code = lines.findIndex((line, index) => !like.includes(index) && !/^\s*(\/\/.*)?$/.test(line));
-  const first = new Set(like.filter((index) => code < 0 || index < code));
-  const later = like.filter((index) => !first.has(index));
+  const candidates = lines.flatMap((line, index) => (looksLikeCommand(line, isKnown) ? [index] : []));
+  if (candidates.length === 0) return { first: new Set(), later: new Set() };
+  const code = lines.findIndex((line, index) => !candidates.includes(index) && !/^\s*(\/\/.*)?$/.test(line));
+  const first = new Set(candidates.filter((index) => code < 0 || index < code));
+  const later = candidates.filter((index) => !first.has(index));
   const rest = lines.map((line, index) => (first.has(index) ? "" : line)).join("\n");
   return { first, later: new Set(later.length > 0 && programOf(rest) ? [] : later) };
 }
 
 /** Whether a line is `!` followed by a path, or by a name that the notebook does not define. */
-function isLikeCommand(line: string, isKnown: (name: string) => boolean): boolean {
+function looksLikeCommand(line: string, isKnown: (name: string) => boolean): boolean {
   const program = /^!\s*([\w./~"'$-].*)/.exec(line)?.[1];
   if (program === undefined) return false;
   const name = /^[\p{ID_Start}$_][\p{ID_Continue}$]*/u.exec(program)?.[0];
@@ -106,7 +107,7 @@ function blank(line: string): string {
   return line.replaceAll(/[^\r\n]/g, " ");
 }
 
-function commandIn(line: string): string {
+function commandText(line: string): string {
   return line.slice(1).trim();
 }
 
@@ -115,10 +116,10 @@ export class MagicError extends Error {
   override readonly name = "MagicError";
 }
 
-function modeIn(asked: string): TypesMode | undefined {
-  if (asked === "") return undefined;
-  if (isTypesMode(asked)) return asked;
-  throw new MagicError(`%types takes one of ${typesModes.join(", ")}, not "${asked}".`);
+function parseMode(argument: string): TypesMode | undefined {
+  if (argument === "") return undefined;
+  if (isTypesMode(argument)) return argument;
+  throw new MagicError(`%types takes one of ${typesModes.join(", ")}, not "${argument}".`);
 }
 
 /** Matches a package manager magic such as `%npm install lodash`, which runs before the rest of the cell. */

@@ -23,12 +23,12 @@ export function namesOf(source: string, lang: "ts" | "tsx" = "ts"): CellNames {
     names.declared.set(name, isBoth ? "constant" : (before ?? kind));
   };
   for (const statement of program.body) {
-    const { names: own, kind } = declaredBy(withoutExport(statement));
+    const { names: declared, kind } = declaredBy(withoutExport(statement));
     if (kind === "augmentation") names.isAugmenting = true;
-    else for (const name of own) declare(name, kind);
+    else for (const name of declared) declare(name, kind);
     if (statement.type === "ExportNamedDeclaration") {
       const listed = statement.specifiers.map(({ exported }) => exportNameOf(exported));
-      for (const name of [...listed, ...own]) names.exported.add(name);
+      for (const name of [...listed, ...declared]) names.exported.add(name);
     } else if (statement.type === "ExportAllDeclaration" && statement.exported) {
       names.exported.add(exportNameOf(statement.exported));
     }
@@ -38,7 +38,7 @@ export function namesOf(source: string, lang: "ts" | "tsx" = "ts"): CellNames {
 }
 
 /** All identifier-like words in the source, including those in strings and comments. */
-export function wordsOf(source: string): ReadonlySet<string> {
+export function findWords(source: string): ReadonlySet<string> {
   return new Set(source.match(/[\p{ID_Start}$_][\p{ID_Continue}$\u200C\u200D]*/gu));
 }
 
@@ -68,18 +68,22 @@ export function isPlain(source: string, kindOf: (name: string) => NameKind | und
   if (errors.length + comments.length > 0 || program.body.length !== 1) return false;
   if (statement?.type !== "ExpressionStatement") return false;
   const { expression } = statement;
-  return expression.type === "Identifier" ? values.includes(kindOf(expression.name)) : isSum(expression);
+  return expression.type === "Identifier"
+    ? values.includes(kindOf(expression.name))
+    : isArithmetic(expression);
 }
 
 /** Whether the expression is arithmetic on number literals. */
-function isSum(node: Expression): boolean {
+function isArithmetic(node: Expression): boolean {
   switch (node.type) {
     case "Literal":
       return typeof node.value === "number" && /^(?:0|[1-9]\d*)(?:\.\d+)?$/.test(node.raw ?? "");
     case "ParenthesizedExpression":
-      return isSum(node.expression);
+      return isArithmetic(node.expression);
     case "BinaryExpression":
-      return /^[-+*/%]$/.test(node.operator) && isSum(node.left as Expression) && isSum(node.right);
+      return (
+        /^[-+*/%]$/.test(node.operator) && isArithmetic(node.left as Expression) && isArithmetic(node.right)
+      );
     default:
       return false;
   }

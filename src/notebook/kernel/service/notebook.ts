@@ -14,7 +14,7 @@
 
 import type { LanguageOptions } from "../language/compile.ts";
 import { readCell, withoutHashbang, type CellReading } from "../language/parse.ts";
-import { namesOf, wordsOf, type CellNames, isPlain } from "./names.ts";
+import { namesOf, findWords, type CellNames, isPlain } from "./names.ts";
 import type { NameKind } from "../language/declarations.ts";
 import { globalsSlot, slotName, type Project } from "./project.ts";
 
@@ -67,16 +67,16 @@ export class Notebook {
   /** Assigns a slot to a cell and generates its file. The slot remains free until {@link keep} is called. */
   place(cell: CellText): PlacedCell {
     const { lang, insertions } = readCell(cell.source);
-    const { front, source } = completed(cell.source, insertions);
+    const { front, source } = applyInsertions(cell.source, insertions);
     const names = namesOf(front + source, lang);
-    const words = wordsOf(
-      lang === "tsx" ? `${cell.source} ${factoriesOf(this.#project.language)}` : cell.source,
+    const words = findWords(
+      lang === "tsx" ? `${cell.source} ${jsxFactories(this.#project.language)}` : cell.source,
     );
     const used = [...this.#bindings].filter(([name]) => words.has(name) && !names.declared.has(name));
     const uses = new Set(used.map(([, { slot }]) => slot));
     const lines = [this.#declarations(used, uses) + front, source];
-    const given = [...names.declared.keys()].filter((name) => !names.exported.has(name));
-    if (given.length > 0) lines.push(`;export { ${given.join(", ")} };`);
+    const toExport = [...names.declared.keys()].filter((name) => !names.exported.has(name));
+    if (toExport.length > 0) lines.push(`;export { ${toExport.join(", ")} };`);
     const text = lines.join("\n");
     return { slot: this.#freeSlot(), text, lang, cell, names, uses, revision: this.#revision };
   }
@@ -108,7 +108,7 @@ export class Notebook {
   /** The file for code that is being typed, which may be incomplete. */
   draft(source: string): Pick<PlacedCell, "text" | "lang"> {
     const { lang } = readCell(source);
-    const declared = new Set([...namesOf(source, lang).declared.keys(), ...roughlyDeclared(source)]);
+    const declared = new Set([...namesOf(source, lang).declared.keys(), ...guessDeclaredNames(source)]);
     const visible = [...this.#bindings].filter(([name]) => !declared.has(name));
     const uses = new Set(visible.map(([, { slot }]) => slot));
     return { text: `${this.#declarations(visible, uses)}\n${withoutHashbang(source)}`, lang };
@@ -182,7 +182,7 @@ export class Notebook {
       const placed = this.#slots.get(slot);
       if (!placed || used.has(slot)) return;
       used.add(slot);
-      for (const other of placed.uses) mark(other);
+      for (const second of placed.uses) mark(second);
     };
     for (const { slot } of this.#bindings.values()) mark(slot);
     for (const [slot, { names }] of this.#slots) if (names.isAugmenting) mark(slot);
@@ -194,7 +194,7 @@ export class Notebook {
  * Inserts the parentheses around a trailing object literal without moving other code. An insertion at offset 0 goes on
  * the generated line before it.
  */
-function completed(
+function applyInsertions(
   source: string,
   insertions: CellReading["insertions"],
 ): { readonly front: string; readonly source: string } {
@@ -208,29 +208,29 @@ function completed(
 }
 
 /** The names that compiled JSX refers to. */
-function factoriesOf({ jsx }: LanguageOptions): string {
+function jsxFactories({ jsx }: LanguageOptions): string {
   if (jsx?.runtime !== "classic") return "";
   return `${jsx.pragma ?? "React"} ${jsx.pragmaFrag ?? "React"}`;
 }
 
-function isSameCell(one: CellText, other: CellText): boolean {
-  return one.source === other.source || (one.id !== undefined && one.id === other.id);
+function isSameCell(first: CellText, second: CellText): boolean {
+  return first.source === second.source || (first.id !== undefined && first.id === second.id);
 }
 
 /** The names that a cell declares, or seems to declare if it has syntax errors. */
 export function declaredNames(source: string): ReadonlySet<string> {
   const names = [...namesOf(source).declared.keys()];
-  return new Set(names.length > 0 ? names : roughlyDeclared(source));
+  return new Set(names.length > 0 ? names : guessDeclaredNames(source));
 }
 
 /** Guesses the names that incomplete code declares, since the parser only handles complete code. */
-function roughlyDeclared(source: string): readonly string[] {
+function guessDeclaredNames(source: string): readonly string[] {
   const declarations = source.matchAll(
     /\b(?:const|let|var|function\*?|class|enum|interface|type|namespace)\s+([\p{ID_Start}$_][\p{ID_Continue}$]*)/gu,
   );
   const imports = source.matchAll(/\bimport\s+(?:type\s+)?([^"']*?)\bfrom\b/gu);
   return [
     ...Array.from(declarations, ([, name]) => name ?? ""),
-    ...Array.from(imports, ([, clause]) => [...wordsOf(clause ?? "")]).flat(),
+    ...Array.from(imports, ([, clause]) => [...findWords(clause ?? "")]).flat(),
   ];
 }

@@ -9,7 +9,7 @@ import type { ProjectConfig } from "../project/read-config.ts";
 import { RemoteImports } from "../remote/remote-imports.ts";
 import { compilerOptions } from "./compiler.ts";
 import { namesOf } from "./names.ts";
-import { signsOfJsx } from "../language/parse.ts";
+import { jsxPattern } from "../language/parse.ts";
 
 /**
  * Presents the notebook to the language server as a TypeScript project of virtual files. They are located in the
@@ -60,7 +60,7 @@ export class Project {
    */
   refreshFor(source: string, sourceOf?: (name: string) => string | undefined): LanguageOptions {
     // The JSX options depend on the installed packages, too.
-    const hasElements = signsOfJsx.test(source);
+    const hasElements = jsxPattern.test(source);
     const hasNewTypes = this.remote.types.size !== this.#knownTypes;
     const isLegacy = usesLegacyDecorators(source, this.folder, sourceOf);
     this.#hasLegacyDecorators = isLegacy ?? this.#hasLegacyDecorators;
@@ -97,16 +97,16 @@ export class Project {
     return [looserTypes, ...lines].join("\n");
   }
 
-  #file(ending: string): VirtualFile {
-    const name = this.#stem + ending;
+  #file(suffix: string): VirtualFile {
+    const name = this.#stem + suffix;
     return { name, uri: pathToFileURL(join(this.folder, name)).href };
   }
 
   #read(): void {
     const { folder, remote } = this;
     this.settings = this.#configs.for(folder);
-    const ofProject = languageOf(this.settings, folder);
-    this.language = { ...ofProject, jsx: ofProject.jsx ?? remote.jsx };
+    const projectLanguage = languageOf(this.settings, folder);
+    this.language = { ...projectLanguage, jsx: projectLanguage.jsx ?? remote.jsx };
     this.#knownTypes = remote.types.size;
     this.configText = JSON.stringify({
       compilerOptions: {

@@ -2,7 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { Diagnostic } from "vscode-languageserver-types";
 import { SerialQueue } from "../../files/serial-queue.ts";
 import { positionAt } from "../language/position.ts";
-import { cellDiagnosticsOf } from "./cell-diagnostics.ts";
+import { toCellDiagnostics } from "./cell-diagnostics.ts";
 import { CheckerSession, LanguageServerGoneError } from "./checker-session.ts";
 import { CheckerUnavailableError, CheckerSupervisor } from "./checker-supervisor.ts";
 import type { CellDiagnostic } from "./diagnostics.ts";
@@ -63,12 +63,12 @@ export class LanguageService {
 
   /**
    * @param log receives problems with the language server itself.
-   * @param tellUser receives a message for the user if the server exits unexpectedly.
+   * @param notifyUser receives a message for the user if the server exits unexpectedly.
    */
   constructor(
     folder: string,
     log: (problem: unknown) => void,
-    tellUser: (sentence: string) => void = () => undefined,
+    notifyUser: (message: string) => void = () => undefined,
   ) {
     this.project = new Project(folder);
     this.notebook = new Notebook(this.project, globalNames());
@@ -78,7 +78,7 @@ export class LanguageService {
       async () => CheckerSession.start(this.project, this.notebook),
       (problem) => {
         log(problem);
-        if (typeof problem === "string") tellUser(problem);
+        if (typeof problem === "string") notifyUser(problem);
       },
     );
     this.#log = log;
@@ -191,8 +191,8 @@ export class LanguageService {
     } catch (error) {
       if (!(error instanceof CheckerUnavailableError)) this.#log(error);
       // The supervisor has already told the user if the server exited.
-      const isTold = error instanceof Error && error.cause instanceof LanguageServerGoneError;
-      if (isTold || this.#isOutageReported) return { diagnostics: [] };
+      const isReported = error instanceof Error && error.cause instanceof LanguageServerGoneError;
+      if (isReported || this.#isOutageReported) return { diagnostics: [] };
       this.#isOutageReported = true;
       return {
         diagnostics: [],
@@ -209,18 +209,18 @@ export class LanguageService {
     session.sync(this.notebook);
     session.notifyFileChanges(this.#files.changesFor(placed.cell.source));
     const { uri } = session.write(placed.slot, placed);
-    let items = await diagnosticsOf(session, uri);
+    let items = await pullDiagnostics(session, uri);
     const changes = this.#packages.changesFor(items);
     if (changes.length > 0) {
       session.notifyFileChanges(changes);
       // The server resolves a module again only if the file's imports have changed.
       session.write(placed.slot, { text: "", lang: placed.lang });
-      await diagnosticsOf(session, uri);
+      await pullDiagnostics(session, uri);
       session.write(placed.slot, placed);
-      items = await diagnosticsOf(session, uri);
+      items = await pullDiagnostics(session, uri);
     }
     const { notebook, project } = this;
-    return cellDiagnosticsOf(items, { placed, notebook, project, untyped });
+    return toCellDiagnostics(items, { placed, notebook, project, untyped });
   }
 
   /**
@@ -231,9 +231,9 @@ export class LanguageService {
     this.#whenIdleFor(idleDelayMs, async () => this.#prepare());
   }
 
-  #whenIdleFor(delayMs: number, act: () => Promise<void>): void {
+  #whenIdleFor(delayMs: number, onIdle: () => Promise<void>): void {
     clearTimeout(this.#idle);
-    this.#idle = setTimeout(() => void act(), delayMs).unref();
+    this.#idle = setTimeout(() => void onIdle(), delayMs).unref();
   }
 
   async #prepare(): Promise<void> {
@@ -278,7 +278,7 @@ export class LanguageService {
   }
 }
 
-async function diagnosticsOf(session: CheckerSession, uri: string): Promise<readonly Diagnostic[]> {
+async function pullDiagnostics(session: CheckerSession, uri: string): Promise<readonly Diagnostic[]> {
   const params = { textDocument: { uri } };
   const { items } = await session.request<{ readonly items: readonly Diagnostic[] }>(
     "textDocument/diagnostic",

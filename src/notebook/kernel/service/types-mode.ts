@@ -17,12 +17,12 @@ export function isTypesMode(text: string | undefined): text is TypesMode {
 /** Reads the initial mode from the environment. `onProblem` receives a message if the value is invalid. */
 export function initialTypesMode(
   env: Readonly<Record<string, string | undefined>>,
-  onProblem: (sentence: string) => void,
+  onProblem: (message: string) => void,
 ): TypesMode {
-  const asked = env[typesVariable];
-  if (isTypesMode(asked)) return asked;
-  if (asked !== undefined) {
-    onProblem(`${typesVariable} must be one of ${typesModes.join(", ")}, not "${asked}"; ignored.`);
+  const configured = env[typesVariable];
+  if (isTypesMode(configured)) return configured;
+  if (configured !== undefined) {
+    onProblem(`${typesVariable} must be one of ${typesModes.join(", ")}, not "${configured}"; ignored.`);
   }
   return "hint";
 }

@@ -2,7 +2,7 @@
  * Runs cells on the cell thread, and reports their outcomes to the kernel.
  *
  * Cells from different subshells interleave at each `await`. A cell ends either by itself or through an interrupt (see
- * guard/interrupter.ts). A cell that is awaiting is simply reported as interrupted, and whatever it started is
+ * watchdog/interrupter.ts). A cell that is awaiting is simply reported as interrupted, and whatever it started is
  * cancelled (see stopping.ts). A busy cell is terminated by V8, and that termination can arrive late, when the thread
  * is already running the kernel's own code.
  *
@@ -12,7 +12,7 @@
 
 import { Session, type Runtime } from "node:inspector";
 import { promiseHooks } from "node:v8";
-import type { FromGuardToCells } from "../guard/protocol.ts";
+import type { FromWatchdogToCells } from "../watchdog/protocol.ts";
 import { installCustomInspect } from "./compatibility/kernel.ts";
 import { asCell, CellLifetimes, CellScope, type Cleanup, asNoCell } from "./current-cell.ts";
 import { renderSettled } from "./display/render.ts";
@@ -20,7 +20,7 @@ import type { Displays } from "./display/show.ts";
 import { reportError, sendToKernel } from "./kernel-link.ts";
 import { startStopwatch, type ProgressBars } from "./progress.ts";
 import { interrupted, type Cell, type CellId, type Outcome, kernelGlobal } from "./protocol.ts";
-import { missingModuleIn, refusalOf } from "./refusal.ts";
+import { missingModuleIn, preflight } from "./preflight.ts";
 import { RunningCells } from "./running-cells.ts";
 import { describeError, scriptName, scripts } from "./stack.ts";
 import { AsyncTerminator, cleanUp, installTimers } from "./stopping.ts";
@@ -63,13 +63,13 @@ export class CellRuns {
     if (!cell.isCleanup) this.#cleanups.delete(cell.shell);
     const outcome = await asCell(scope, async () => {
       this.runningCells.begin(scope);
-      return cell.isCleanup ? cleanUp(this.#cleanups.get(cell.shell) ?? []) : this.#outcomeOf(cell, scope);
-    }).catch(failed);
-    this.#answer(cell.id, outcome);
+      return cell.isCleanup ? cleanUp(this.#cleanups.get(cell.shell) ?? []) : this.#execute(cell, scope);
+    }).catch(toFailure);
+    this.#report(cell.id, outcome);
   }
 
-  onGuardMessage(message: FromGuardToCells): void {
-    if (message.kind === "interrupt") this.#answer(message.cellId, { kind: "error", error: interrupted });
+  onWatchdogMessage(message: FromWatchdogToCells): void {
+    if (message.kind === "interrupt") this.#report(message.cellId, { kind: "error", error: interrupted });
     else if (message.kind === "ping") this.runningCells.answerPing(message.serial);
     else if (this.#callbackScope) {
       const scope = this.#callbackScope;
@@ -91,7 +91,7 @@ export class CellRuns {
    */
   fail(cellId: number, error: unknown): boolean {
     if (!this.isRunning(cellId)) return false;
-    this.#answer(cellId, failed(error));
+    this.#report(cellId, toFailure(error));
     return true;
   }
 
@@ -102,10 +102,10 @@ export class CellRuns {
     return scope.stop();
   }
 
-  async #outcomeOf(cell: Cell, scope: CellScope): Promise<Outcome> {
+  async #execute(cell: Cell, scope: CellScope): Promise<Outcome> {
     scripts.remember(scriptName(cell), cell);
     if (cell.source.includes("Deno.customInspect")) installCustomInspect();
-    const refusal = refusalOf(cell, this.#repl.session);
+    const refusal = preflight(cell, this.#repl.session);
     if (refusal) return refusal;
     const stopwatch = cell.isTimed ? startStopwatch() : undefined;
     const evaluation = await this.#evaluate(cell, scope);
@@ -118,13 +118,13 @@ export class CellRuns {
     }
     await this.#displays.whenShown(cell.id);
     if (evaluation.kind === "thrown")
-      return missingModuleIn(cell, evaluation.error) ?? failed(evaluation.error);
+      return missingModuleIn(cell, evaluation.error) ?? toFailure(evaluation.error);
     const { bundle, failure } =
       cell.endsInExpression && evaluation.value !== undefined ? await renderSettled(evaluation.value) : {};
     if (failure) reportRenderError(failure.error);
     const expressions: Record<string, Outcome> = {};
-    for (const [name, each] of Object.entries(cell.expressions))
-      expressions[name] = await this.#outcomeOf(each, scope);
+    for (const [name, expression] of Object.entries(cell.expressions))
+      expressions[name] = await this.#execute(expression, scope);
     return { kind: "ok", ...(bundle && { value: bundle }), expressions };
   }
 
@@ -145,10 +145,10 @@ export class CellRuns {
   }
 
   /**
-   * Reports a cell's outcome, unless one was already reported. If a late termination hits this method, the guard
+   * Reports a cell's outcome, unless one was already reported. If a late termination hits this method, the watchdog
    * repeats its interrupt.
    */
-  #answer(cellId: number, outcome: Outcome): void {
+  #report(cellId: number, outcome: Outcome): void {
     const scope = this.#running.get(cellId);
     if (!scope) return;
     const cleanups = this.#cleanups.get(scope.shell) ?? [];
@@ -167,7 +167,7 @@ export class CellRuns {
   }
 }
 
-function failed(error: unknown): Outcome {
+function toFailure(error: unknown): Outcome {
   return { kind: "error", error: describeError(error) };
 }
 
@@ -222,10 +222,10 @@ class ReplSession {
       this.#promises.set(cell, created);
       stopWatching();
     }) as () => void;
-    this.session.post("Runtime.evaluate", options, (failure, answer) => {
+    this.session.post("Runtime.evaluate", options, (failure, response) => {
       if (failure) resolve({ kind: "terminated" });
-      else if (!answer.exceptionDetails) resolve({ kind: "value", value: this.#valueOf(answer.result) });
-      else resolve({ kind: "thrown", error: this.#thrownIn(answer.exceptionDetails) });
+      else if (!response.exceptionDetails) resolve({ kind: "value", value: this.#valueOf(response.result) });
+      else resolve({ kind: "thrown", error: this.#thrownValue(response.exceptionDetails) });
     });
     stopWatching();
     const evaluation = await promise;
@@ -244,7 +244,7 @@ class ReplSession {
     this.session.post("Runtime.evaluate", { expression });
   }
 
-  #thrownIn(details: Runtime.ExceptionDetails): unknown {
+  #thrownValue(details: Runtime.ExceptionDetails): unknown {
     return details.exception ? this.#valueOf(details.exception) : new Error(details.text);
   }
 
@@ -269,8 +269,8 @@ class ReplSession {
     this.session.post(
       "Runtime.evaluate",
       { expression: `globalThis[Symbol.for("kernel.receiver")]` },
-      (_, answer) => {
-        handle = answer.result.objectId;
+      (_, response) => {
+        handle = response.result.objectId;
       },
     );
     Reflect.deleteProperty(globalThis, slot);

@@ -25,7 +25,7 @@ export async function shell(command: string): Promise<void> {
 /** Lets `new Worker()` and `fork()` run any TypeScript file that a cell can import. */
 export function installTypeScriptEntries(): void {
   const preload = `--import=${new URL(`../script${extname(import.meta.url)}`, import.meta.url).href}`;
-  const withRules = <Options extends ForkOptions | WorkerOptions>(
+  const withPreload = <Options extends ForkOptions | WorkerOptions>(
     file: string | URL,
     options: Options,
   ): Options =>
@@ -34,12 +34,12 @@ export function installTypeScriptEntries(): void {
       : options;
   threads.Worker = new Proxy(threads.Worker, {
     construct: (Worker, [file, options = {}]: [string | URL, WorkerOptions?], newTarget) =>
-      Reflect.construct(Worker, [file, withRules(file, options)], newTarget) as object,
+      Reflect.construct(Worker, [file, withPreload(file, options)], newTarget) as object,
   });
   const { fork } = childProcess;
   childProcess.fork = (file: string | URL, second?: readonly string[] | ForkOptions, third?: ForkOptions) =>
     Array.isArray(second)
-      ? fork(file, second, withRules(file, third ?? {}))
-      : fork(file, withRules(file, (second as ForkOptions | undefined) ?? third ?? {}));
+      ? fork(file, second, withPreload(file, third ?? {}))
+      : fork(file, withPreload(file, (second as ForkOptions | undefined) ?? third ?? {}));
   syncBuiltinESMExports();
 }

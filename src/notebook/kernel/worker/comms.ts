@@ -144,12 +144,12 @@ export class CommRegistry implements Comms {
     sendFromCell({ kind: "comm-target", target });
   }
 
-  open(target: string, given: unknown = {}, extras: CommExtras = {}): Comm {
+  open(target: string, initialData: unknown = {}, extras: CommExtras = {}): Comm {
     const id = randomUUID();
     const widget = target === widgetTarget ? new WidgetState() : undefined;
-    const data = widget ? widgetData(given) : given;
+    const data = widget ? widgetData(initialData) : initialData;
     const metadata = { ...(widget && widgetMetadata), ...extras.metadata };
-    sendComm({ type: "comm_open", id, target, data, ...attached({ ...extras, metadata }) });
+    sendComm({ type: "comm_open", id, target, data, ...encodeExtras({ ...extras, metadata }) });
     widget?.apply(data, (extras.buffers ?? []).map(asBytes));
     return this.#add(id, target, widget);
   }
@@ -157,7 +157,7 @@ export class CommRegistry implements Comms {
   /** Handles a comm message from a frontend. */
   onEvent(event: CommEvent): void {
     const open = this.#open.get(event.id);
-    const message = messageOf(event);
+    const message = decodeExtras(event);
     if (event.type === "comm_open") this.#accept(event.id, event.target, event.data, message);
     else if (event.type === "comm_msg") {
       if (open?.widget) this.#updateWidget(event.id, open.widget, event.data, message);
@@ -184,7 +184,7 @@ export class CommRegistry implements Comms {
   /** Echoes an update from one frontend to all others that show the widget, or answers a request for its state. */
   #updateWidget(id: string, widget: WidgetState, data: unknown, { buffers }: CommMessage): void {
     const send = (sent: object, extras: CommExtras): void =>
-      sendComm({ type: "comm_msg", id, data: sent, ...attached(extras) });
+      sendComm({ type: "comm_msg", id, data: sent, ...encodeExtras(extras) });
     if (widget.apply(data, buffers)) send({ ...(data as object), method: "echo_update" }, { buffers });
     else if ((data as { readonly method?: unknown } | null)?.method === "request_state") {
       const { update } = widget;
@@ -202,12 +202,12 @@ export class CommRegistry implements Comms {
       send: (data, extras = {}) => {
         if (!this.#open.has(id)) throw new Error(`The comm for "${target}" is closed.`);
         widget?.apply(data, (extras.buffers ?? []).map(asBytes));
-        sendComm({ type: "comm_msg", id, data, ...attached(extras) });
+        sendComm({ type: "comm_msg", id, data, ...encodeExtras(extras) });
       },
       onMessage: (handler) => void (open.onMessage = handler),
       onClose: (handler) => void (open.onClose = handler),
       close: (data = {}, extras = {}) => {
-        if (this.#open.delete(id)) sendComm({ type: "comm_close", id, data, ...attached(extras) });
+        if (this.#open.delete(id)) sendComm({ type: "comm_close", id, data, ...encodeExtras(extras) });
       },
       ...(widget && { [displayMethod]: () => ({ "application/vnd.jupyter.widget-view+json": view }) }),
     };
@@ -216,11 +216,11 @@ export class CommRegistry implements Comms {
 
 export const sendComm = (event: CommEvent): void => sendFromCell({ kind: "comm", event });
 
-function attached({ metadata, buffers = [] }: CommExtras): Pick<CommEvent, "metadata" | "buffers"> {
+function encodeExtras({ metadata, buffers = [] }: CommExtras): Pick<CommEvent, "metadata" | "buffers"> {
   return { ...(metadata && { metadata }), ...(buffers.length > 0 && { buffers: buffers.map(asBase64) }) };
 }
 
-function messageOf({ metadata = {}, buffers = [] }: CommEvent): CommMessage {
+function decodeExtras({ metadata = {}, buffers = [] }: CommEvent): CommMessage {
   return { metadata, buffers: buffers.map((text) => Buffer.from(text, "base64")) };
 }
 

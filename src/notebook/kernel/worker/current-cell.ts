@@ -81,7 +81,7 @@ export class CellScope implements CellId {
     if (this.#isStopped) return [];
     const head = this.#cleanups;
     const cleanups = this.resources.isOpen ? [head.cleanup] : [];
-    for (let each = head.next; each !== head; each = each.next) cleanups.push(each.cleanup);
+    for (let node = head.next; node !== head; node = node.next) cleanups.push(node.cleanup);
     this.#isStopped = true;
     this.#stopped.abort();
     return cleanups;
@@ -179,9 +179,9 @@ export class CellLifetimes {
   readonly trackScript = (text: TemplateStringsArray): void => this.track(text, Number(text[0]));
 
   #release(cellId: number): void {
-    const left = (this.#counts.get(cellId) ?? 0) - 1;
-    if (left > 0) {
-      this.#counts.set(cellId, left);
+    const remaining = (this.#counts.get(cellId) ?? 0) - 1;
+    if (remaining > 0) {
+      this.#counts.set(cellId, remaining);
       return;
     }
     this.#counts.delete(cellId);

@@ -2,10 +2,10 @@
 
 import { extname } from "node:path";
 import { Worker } from "node:worker_threads";
-import type { FromGuardToCells, GuardSetup } from "../guard/protocol.ts";
+import type { FromWatchdogToCells, WatchdogSetup } from "../watchdog/protocol.ts";
 import type * as declared from "../language/cell-globals.ts";
 import { installImports } from "../modules/imports.ts";
-import { loadLate } from "../modules/load-late.ts";
+import { lazyRequire } from "../modules/lazy-require.ts";
 import { CellRuns, reportRenderError } from "./cell-runs.ts";
 import { installTypeScriptEntries, shell } from "./child-processes.ts";
 import { CommRegistry, sendComm } from "./comms.ts";
@@ -18,7 +18,7 @@ import * as templates from "./display/templates.ts";
 import { captureOutput, receiveFromKernel, sendFromCell, sendToKernel } from "./kernel-link.ts";
 import { ProgressBars, progressWith } from "./progress.ts";
 import { kernelGlobal, type MimeBundle } from "./protocol.ts";
-import { missingImports } from "./refusal.ts";
+import { missingImports } from "./preflight.ts";
 import { confirm, InputNotSupportedError, installStandardInput, mailbox, prompt } from "./standard-input.ts";
 
 const extension = extname(import.meta.url);
@@ -72,7 +72,7 @@ const kernel = {
   trackScript: runs.lifetimes.trackScript,
   /** A mutable copy of the module's namespace, since code may assign to it, as in `Deno.exitCode = 1`. */
   get Deno(): object {
-    return (deno ??= { ...loadLate("worker/compatibility/deno/index") });
+    return (deno ??= { ...lazyRequire("worker/compatibility/deno/index") });
   },
 };
 Object.defineProperty(globalThis, kernelGlobal, { value: Object.freeze(kernel) });
@@ -84,23 +84,23 @@ function reportUncaught(error: unknown): void {
   sendFromCell({ kind: "output", stream: "stderr", text: describeUncaught(error) });
 }
 
-let guard: Worker | undefined;
+let watchdog: Worker | undefined;
 /**
- * The guard's start is delayed by this many milliseconds, because two threads that start together slow each other down.
+ * The watchdog's start is delayed by this many milliseconds, because two threads that start together slow each other down.
  */
-const guardDelayMs = 100;
+const watchdogDelayMs = 100;
 
-/** Starts what is only needed once cells run. Until then, the kernel's messages to the guard wait in the pipe. */
+/** Starts what is only needed once cells run. Until then, the kernel's messages to the watchdog wait in the pipe. */
 function prepareForCells(): void {
-  if (guard) return;
-  const workerData: GuardSetup = { runningCells: runs.runningCells.buffer, mailbox: mailbox.entry };
-  guard = new Worker(new URL(`../guard/entry${extension}`, import.meta.url), {
-    name: "guard",
+  if (watchdog) return;
+  const workerData: WatchdogSetup = { runningCells: runs.runningCells.buffer, mailbox: mailbox.entry };
+  watchdog = new Worker(new URL(`../watchdog/entry${extension}`, import.meta.url), {
+    name: "watchdog",
     workerData,
     transferList: [mailbox.entry.port],
     argv: [],
   });
-  guard.on("message", (message: FromGuardToCells) => runs.onGuardMessage(message));
+  watchdog.on("message", (message: FromWatchdogToCells) => runs.onWatchdogMessage(message));
   installTypeScriptEntries();
   installStandardInput(() => runs.isRunning(currentCell()));
 }
@@ -110,7 +110,7 @@ process.on("unhandledRejection", reportUncaught);
 process.on("exit", (code) => sendToKernel({ kind: "exit", code }));
 // The kernel decides what Ctrl-C does.
 process.on("SIGINT", () => undefined);
-setTimeout(prepareForCells, guardDelayMs);
+setTimeout(prepareForCells, watchdogDelayMs);
 receiveFromKernel((message) => {
   if (message.kind === "comm") {
     // Run the handler as a callback of its own cell, so that its errors are shown and an interrupt stops it.

@@ -15,13 +15,13 @@ const burst = { messages: 200, gapMs: 1 } as const;
 /** The maximum size of a spill file, in bytes. After that, the cell thread waits until the kernel has read it. */
 const fileLimit = 8 * 2 ** 20;
 
-interface Sending {
+interface PendingWrite {
   readonly bytes: Uint8Array;
   /** The file descriptor to switch to after this message, if any. */
   readonly next?: number;
 }
 
-const nothing: Sending = { bytes: new Uint8Array() };
+const noWrite: PendingWrite = { bytes: new Uint8Array() };
 
 /**
  * Sends messages synchronously, so that they survive a crash of this process. A pipe holds only a few hundred messages
@@ -34,11 +34,11 @@ export class Outgoing {
    * The unwritten rest of a message, which the next call finishes if a termination or signal interrupted the write.
    * Always replaced as a whole, so that it is never seen half updated.
    */
-  #sending = nothing;
+  #pendingWrite = noWrite;
   #serial = 0;
   #size = 0;
-  #quick = 0;
-  #last = 0;
+  #burstLength = 0;
+  #lastSentAt = 0;
 
   constructor(pipe: number) {
     this.#pipe = pipe;
@@ -61,9 +61,9 @@ export class Outgoing {
 
   #isBurst(): boolean {
     const now = performance.now();
-    this.#quick = now - this.#last < burst.gapMs ? this.#quick + 1 : 0;
-    this.#last = now;
-    return this.#quick > burst.messages;
+    this.#burstLength = now - this.#lastSentAt < burst.gapMs ? this.#burstLength + 1 : 0;
+    this.#lastSentAt = now;
+    return this.#burstLength > burst.messages;
   }
 
   #enterFile(): void {
@@ -77,24 +77,24 @@ export class Outgoing {
   #leaveFile(): void {
     const file = this.#target;
     const change: TransportSwitch = { switchTo: "pipe" };
-    this.#quick = 0;
+    this.#burstLength = 0;
     this.#write({ bytes: this.#encode(change), next: this.#pipe });
     closeSync(file);
   }
 
-  #write(sending: Sending): void {
-    this.#sending = sending;
-    this.#size += sending.bytes.length;
+  #write(pendingWrite: PendingWrite): void {
+    this.#pendingWrite = pendingWrite;
+    this.#size += pendingWrite.bytes.length;
     this.#finish();
   }
 
   #finish(): void {
-    while (this.#sending.bytes.length > 0) {
-      const { bytes, ...rest } = this.#sending;
-      this.#sending = { ...rest, bytes: bytes.subarray(writeSync(this.#target, bytes)) };
+    while (this.#pendingWrite.bytes.length > 0) {
+      const { bytes, ...rest } = this.#pendingWrite;
+      this.#pendingWrite = { ...rest, bytes: bytes.subarray(writeSync(this.#target, bytes)) };
     }
-    this.#target = this.#sending.next ?? this.#target;
-    this.#sending = nothing;
+    this.#target = this.#pendingWrite.next ?? this.#target;
+    this.#pendingWrite = noWrite;
   }
 }
 
@@ -113,8 +113,8 @@ export function sendFromCell(message: WithoutCell<FromWorker>): void {
 }
 
 /** Prints an error that does not fail its cell. */
-export function reportError(sentence: string, error: unknown): void {
-  const text = `${sentence}\n${describeError(error).traceback.join("\n")}\n`;
+export function reportError(message: string, error: unknown): void {
+  const text = `${message}\n${describeError(error).traceback.join("\n")}\n`;
   sendFromCell({ kind: "output", stream: "stderr", text });
 }
 

@@ -22,12 +22,12 @@ export function missingExport(namespace: object, specifier: string, name: string
  * import it.)
  */
 export function similarTo(name: string, names: readonly string[]): string | undefined {
-  const atMost = name.length < 3 ? 0 : name.length < 6 ? 1 : 2;
+  const maxDistance = name.length < 3 ? 0 : name.length < 6 ? 1 : 2;
   const near = names
-    .filter((each) => Math.abs(each.length - name.length) <= atMost)
-    .map((each) => ({ each, distance: editDistance(name.toLowerCase(), each.toLowerCase()) }))
-    .filter(({ distance }) => distance <= atMost);
-  return near.toSorted((a, b) => a.distance - b.distance)[0]?.each;
+    .filter((candidate) => Math.abs(candidate.length - name.length) <= maxDistance)
+    .map((candidate) => ({ candidate, distance: editDistance(name.toLowerCase(), candidate.toLowerCase()) }))
+    .filter(({ distance }) => distance <= maxDistance);
+  return near.toSorted((a, b) => a.distance - b.distance)[0]?.candidate;
 }
 
 /** The Damerau–Levenshtein distance: the number of insertions, deletions, substitutions and adjacent transpositions. */

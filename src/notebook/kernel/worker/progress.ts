@@ -212,10 +212,10 @@ export function startStopwatch(): () => string {
   return () => {
     const wall = formatDuration(performance.now() - start);
     const { user, system } = process.cpuUsage(cpu);
-    const [of, inSystem, total] = [user, system, user + system].map((microseconds) =>
+    const [userTime, systemTime, total] = [user, system, user + system].map((microseconds) =>
       formatDuration(microseconds / 1_000),
     );
-    return `CPU times: user ${of}, sys: ${inSystem}, total: ${total}\nWall time: ${wall}\n`;
+    return `CPU times: user ${userTime}, sys: ${systemTime}, total: ${total}\nWall time: ${wall}\n`;
   };
 }
 

@@ -63,7 +63,7 @@ export type FromWorker =
   /** Clears the cell's output; with `wait`, only when the next output arrives. */
   | { readonly kind: "clear"; readonly cellId: number; readonly wait: boolean }
   | ({ readonly kind: "bars" } & ShownBars)
-  /** Requests input from the user. The cell blocks until the guard delivers the reply with this id. */
+  /** Requests input from the user. The cell blocks until the watchdog delivers the reply with this id. */
   | {
       readonly kind: "question";
       readonly cellId: number;

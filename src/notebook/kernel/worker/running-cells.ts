@@ -4,10 +4,10 @@ import type { CellId } from "./protocol.ts";
 export const shellCount = 32;
 
 /**
- * Records which cells are running, in memory shared between the cell thread and the guard, so that only the cells' own
+ * Records which cells are running, in memory shared between the cell thread and the watchdog, so that only the cells' own
  * code is terminated.
  *
- * A termination that arrived while the thread was running the kernel's code would leave that work half done. The guard
+ * A termination that arrived while the thread was running the kernel's code would leave that work half done. The watchdog
  * therefore marks a cell atomically before terminating it, and when a marked cell ends, the cell thread absorbs the
  * termination before it continues.
  */
@@ -43,19 +43,19 @@ export class RunningCells {
     return Atomics.load(this.#words, running(shell)) === -(id + 1);
   }
 
-  /** In the cell thread: answers the guard's ping. */
+  /** In the cell thread: answers the watchdog's ping. */
   answerPing(serial: number): void {
     Atomics.store(this.#words, answeredPing, serial);
     Atomics.notify(this.#words, answeredPing);
   }
 
-  /** In the guard, just before a termination: marks the cell. @returns false if it is not running. */
+  /** In the watchdog, just before a termination: marks the cell. @returns false if it is not running. */
   markForTermination({ id, shell }: CellId): boolean {
     const before = Atomics.compareExchange(this.#words, running(shell), id + 1, -(id + 1));
     return Math.abs(before) === id + 1;
   }
 
-  /** In the guard: whether a cell is running, or starts within `ms`. */
+  /** In the watchdog: whether a cell is running, or starts within `ms`. */
   async isRunningWithin(ms: number): Promise<boolean> {
     const before = Atomics.load(this.#words, latestStart);
     if (this.#isRunning) return true;
@@ -63,22 +63,22 @@ export class RunningCells {
     return this.#isRunning;
   }
 
-  /** In the guard: whether a cell later than this one has started. */
+  /** In the watchdog: whether a cell later than this one has started. */
   hasStartedAfter(cellId: number): boolean {
     return Atomics.load(this.#words, latestStart) > cellId + 1;
   }
 
-  /** In the guard: waits up to `ms` for the cell's outcome to be reported, and returns whether it was. */
+  /** In the watchdog: waits up to `ms` for the cell's outcome to be reported, and returns whether it was. */
   async isReportedWithin({ id, shell }: CellId, ms: number): Promise<boolean> {
     return this.#reachesWithin(reported(shell), id + 1, ms);
   }
 
-  /** In the guard: whether the ping was answered. */
+  /** In the watchdog: whether the ping was answered. */
   hasAnswered(serial: number): boolean {
     return Atomics.load(this.#words, answeredPing) >= serial;
   }
 
-  /** In the guard: waits up to `ms` for the ping to be answered, and returns whether it was. */
+  /** In the watchdog: waits up to `ms` for the ping to be answered, and returns whether it was. */
   async isAnsweredWithin(serial: number, ms: number): Promise<boolean> {
     return this.#reachesWithin(answeredPing, serial, ms);
   }
@@ -92,9 +92,9 @@ export class RunningCells {
     const deadline = performance.now() + ms;
     for (;;) {
       const current = Atomics.load(this.#words, word);
-      const left = deadline - performance.now();
-      if (current >= value || left <= 0) return current >= value;
-      await Atomics.waitAsync(this.#words, word, current, left).value;
+      const remainingMs = deadline - performance.now();
+      if (current >= value || remainingMs <= 0) return current >= value;
+      await Atomics.waitAsync(this.#words, word, current, remainingMs).value;
     }
   }
 }

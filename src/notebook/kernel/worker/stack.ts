@@ -116,12 +116,12 @@ function isKernelFrame(frame: string): boolean {
 }
 
 /** Matches a location in a stack frame: a cell, an ES module URL or a CommonJS path, followed by line and column. */
-const place = /(cell:\d+|file:[^\s()]+?|(?<=\(|at (?:async )?)(?:\/|[A-Za-z]:\\)[^()]*?):(\d+):(\d+)/;
+const frameLocation = /(cell:\d+|file:[^\s()]+?|(?<=\(|at (?:async )?)(?:\/|[A-Za-z]:\\)[^()]*?):(\d+):(\d+)/;
 
 /** `cell:7:3:12` becomes `In [4]:2:9`; the URL of a local file becomes its relative path. */
 function toSourcePosition(frame: string): string {
   return frame
-    .replace(place, (whole, name: string, line: string, column: string) => {
+    .replace(frameLocation, (whole, name: string, line: string, column: string) => {
       const script = scripts.get(name);
       const generated = { line: Number(line), column: Number(column) };
       const position = script ? scripts.positionIn(script, generated) : generated;
@@ -162,7 +162,7 @@ function describe(error: Error): CellError {
   const ename = nameOf(error);
   const text = withoutBrackets(inspect(error, { depth: 4 }), [`${error.name}: ${message}`, error.name]);
   // Read the stack after calling `inspect`, which in Safari and Firefox converts it to V8's format.
-  const frame = frameOf(String(error.stack));
+  const frame = codeFrameFor(String(error.stack));
   return { ename, evalue: message, traceback: frame === undefined ? [text] : [frame, text] };
 }
 
@@ -173,7 +173,7 @@ function nameOf({ name, constructor }: Error): string {
 
 /** `inspect` puts an error without stack frames into brackets. */
 function withoutBrackets(text: string, headlines: readonly string[]): string {
-  const headline = headlines.find((each) => text.startsWith(`[${each}]`));
+  const headline = headlines.find((candidate) => text.startsWith(`[${candidate}]`));
   return headline === undefined ? text : headline + text.slice(headline.length + 2);
 }
 
@@ -184,7 +184,7 @@ function isErrorLike(value: unknown): value is Error {
 }
 
 /** The source lines around the innermost frame in a cell. */
-function frameOf(stack: string): string | undefined {
+function codeFrameFor(stack: string): string | undefined {
   const found = /^ +at .*?(In \[\d+\]|silent cell \d+|user expression "[^"]*"):(\d+):(\d+)\)?$/m.exec(stack);
   if (!found) return undefined;
   const [, label = "", line, column] = found;

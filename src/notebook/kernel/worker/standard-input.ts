@@ -3,12 +3,12 @@ import { syncBuiltinESMExports } from "node:module";
 import type { Interface, ReadLineOptions } from "node:readline";
 import { Readable } from "node:stream";
 import { promisify } from "node:util";
-import { Mailbox } from "../guard/protocol.ts";
+import { Mailbox } from "../watchdog/protocol.ts";
 import type * as globals from "../language/cell-globals.ts";
 import { currentCell } from "./current-cell.ts";
 import { sendToKernel } from "./kernel-link.ts";
 
-/** The guard delivers the user's input here. */
+/** The watchdog delivers the user's input here. */
 export const mailbox = new Mailbox();
 
 /** The frontend does not support input, or the cell is not running. */
@@ -29,8 +29,9 @@ function askUser(prompt: string, isPassword = false): string | null {
   return answer.kind === "text" ? answer.text : null;
 }
 
-export const prompt: typeof globals.prompt = (message = "", given = {}) => {
-  const { default: byDefault, password = false } = typeof given === "string" ? { default: given } : given;
+export const prompt: typeof globals.prompt = (message = "", argument = {}) => {
+  const { default: byDefault, password = false } =
+    typeof argument === "string" ? { default: argument } : argument;
   const question = byDefault === undefined ? message : `${message} [${byDefault}]`;
   // A space separates the question from the typed answer.
   const text = askUser(/\S$/.test(question) ? `${question} ` : question, password);
@@ -62,19 +63,19 @@ type Callback = (text: string) => void;
 
 function installReadline(isCellRunning: () => boolean): void {
   const ask = (query: string): string => askUser(query) ?? "";
-  const askLater = async (query: string): Promise<string> => ask(query);
-  const askThen = (query: string, ...rest: readonly unknown[]): void => {
+  const askAsync = async (query: string): Promise<string> => ask(query);
+  const askWithCallback = (query: string, ...rest: readonly unknown[]): void => {
     const text = ask(query);
     queueMicrotask(() => (rest.at(-1) as Callback)(text));
   };
-  Object.defineProperty(askThen, promisify.custom, { value: askLater });
+  Object.defineProperty(askWithCallback, promisify.custom, { value: askAsync });
   // Load these on demand, since a static import would slow down the kernel's startup.
   const [byCallback, byPromise] = (["node:readline", "node:readline/promises"] as const).map((name) =>
     process.getBuiltinModule(name),
   );
   for (const [module, question] of [
-    [byCallback, askThen],
-    [byPromise, askLater],
+    [byCallback, askWithCallback],
+    [byPromise, askAsync],
   ] as const) {
     if (!module) continue;
     const create = module.createInterface as Create;
@@ -109,9 +110,9 @@ function installFiles(): void {
   let unread = Buffer.alloc(0);
   fs.readSync = ((file: number, target: Uint8Array, ...rest: readonly unknown[]) => {
     if (!isStdin(file)) return Reflect.apply(readSync, fs, [file, target, ...rest]) as number;
-    const given =
+    const argument =
       typeof rest[0] === "object" && rest[0] !== null ? rest[0] : { offset: rest[0], length: rest[1] };
-    const { offset, length } = given as { readonly offset?: number; readonly length?: number };
+    const { offset, length } = argument as { readonly offset?: number; readonly length?: number };
     const start = offset ?? 0;
     if (unread.length === 0) unread = Buffer.from(nextLine() ?? "");
     const count = Math.min(unread.length, length ?? target.byteLength - start);

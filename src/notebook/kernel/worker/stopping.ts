@@ -25,27 +25,27 @@ export interface TimerOptions {
  * has been interrupted. Its promises from node:timers/promises then never settle.
  */
 export function installTimers({ isStopping, onCallback }: TimerOptions): void {
-  /** @param isDead whether callbacks of the cell must be skipped. */
+  /** @param shouldSkip whether callbacks of the cell must be skipped. */
   const wrap =
-    (schedule: Scheduler, isDead: (scope: CellScope) => boolean): Scheduler =>
+    (schedule: Scheduler, shouldSkip: (scope: CellScope) => boolean): Scheduler =>
     (callback, ...args) => {
       const scope = currentScope();
       // Leave it to Node to reject a callback that is not a function.
       if (!scope || typeof callback !== "function") return schedule(callback, ...args);
-      const ofCell = function (this: unknown, ...given: readonly unknown[]): void {
-        if (isDead(scope)) {
+      const scoped = function (this: unknown, ...callbackArgs: readonly unknown[]): void {
+        if (shouldSkip(scope)) {
           clearInterval(this as NodeJS.Timeout);
           return;
         }
         onCallback(scope);
-        Reflect.apply(callback, this, given);
+        Reflect.apply(callback, this, callbackArgs);
         onCallback(undefined);
       };
-      return schedule(ofCell, ...args);
+      return schedule(scoped, ...args);
     };
-  const isOver = (scope: CellScope): boolean => scope.isStopped || isStopping(scope);
+  const isCancelled = (scope: CellScope): boolean => scope.isStopped || isStopping(scope);
   for (const name of ["setTimeout", "setInterval", "setImmediate"] as const) {
-    const wrapped = wrap(timers[name] as Scheduler, isOver);
+    const wrapped = wrap(timers[name] as Scheduler, isCancelled);
     Object.defineProperty(wrapped, "name", { value: name });
     Object.defineProperty(wrapped, promisify.custom, {
       get: () => Reflect.get(timersPromises, name) as unknown,

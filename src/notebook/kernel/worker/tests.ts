@@ -20,7 +20,7 @@ function reportingRunner(runner: Runner, known = new Map<unknown, Runner>()): Ru
   if (found) return found;
   const wrapped: Runner = (...args) =>
     runner(
-      ...args.map((each) => (typeof each === "function" ? reportingBody(each as Body, nameIn(args)) : each)),
+      ...args.map((arg) => (typeof arg === "function" ? reportingBody(arg as Body, testName(args)) : arg)),
     );
   known.set(runner, wrapped);
   const properties = Object.getOwnPropertyDescriptors(runner);
@@ -33,7 +33,7 @@ function reportingRunner(runner: Runner, known = new Map<unknown, Runner>()): Ru
   return wrapped;
 }
 
-function nameIn([first]: readonly unknown[]): string {
+function testName([first]: readonly unknown[]): string {
   if (typeof first === "string") return first;
   return typeof first === "function" && first.name !== "" ? first.name : "A test";
 }

@@ -35,7 +35,7 @@ export function isGreeting(bytes: Buffer): boolean {
 /** Encodes a multipart message as buffers to be written in order. */
 export function encodeMessage(frames: readonly Uint8Array[]): readonly Uint8Array[] {
   return frames.flatMap((body, index) => [
-    headerOf(body, index === frames.length - 1 ? 0 : flags.more),
+    encodeHeader(body, index === frames.length - 1 ? 0 : flags.more),
     body,
   ]);
 }
@@ -43,10 +43,10 @@ export function encodeMessage(frames: readonly Uint8Array[]): readonly Uint8Arra
 /** Encodes a command frame, such as READY. */
 function encodeCommand(name: string, data: Uint8Array): Buffer {
   const body = Buffer.concat([Buffer.from([name.length]), Buffer.from(name), data]);
-  return Buffer.concat([headerOf(body, flags.command), body]);
+  return Buffer.concat([encodeHeader(body, flags.command), body]);
 }
 
-function headerOf({ length }: Uint8Array, ownFlags: number): Buffer {
+function encodeHeader({ length }: Uint8Array, ownFlags: number): Buffer {
   if (length < 256) return Buffer.from([ownFlags, length]);
   const header = Buffer.alloc(longHeaderBytes, ownFlags | flags.long);
   header.writeBigUInt64BE(BigInt(length), 1);
@@ -86,7 +86,7 @@ export function readFrames(maxBytes: number, onFrame: (frame: Frame) => void): (
 export type SocketType = "ROUTER" | "XPUB" | "DEALER" | "SUB";
 
 /** The socket types that each type may be connected to. */
-const partners: Readonly<Record<SocketType, readonly string[]>> = {
+const compatibleTypes: Readonly<Record<SocketType, readonly string[]>> = {
   ROUTER: ["REQ", "DEALER", "ROUTER"],
   XPUB: ["SUB", "XSUB"],
   DEALER: ["ROUTER", "REP"],
@@ -114,7 +114,7 @@ export interface PeerListener {
 export class Peer {
   readonly #socket: Socket;
   readonly #type: SocketType;
-  readonly #ownId: string;
+  readonly #identity: string;
   readonly #listener: PeerListener;
   readonly #read = readFrames(maxMessageBytes, (frame) => this.#onFrame(frame));
   #greeting: Buffer | undefined = Buffer.alloc(0);
@@ -127,9 +127,9 @@ export class Peer {
   #isFlushing = false;
   #timer: NodeJS.Timeout | undefined;
 
-  /** @param ownId the routing identity to announce to a ROUTER at the other end. */
-  constructor(socket: Socket, type: SocketType, listener: PeerListener, ownId = "") {
-    this.#ownId = ownId;
+  /** @param localIdentity the routing identity to announce to a ROUTER at the other end. */
+  constructor(socket: Socket, type: SocketType, listener: PeerListener, localIdentity = "") {
+    this.#identity = localIdentity;
     this.#socket = socket;
     this.#type = type;
     this.#listener = listener;
@@ -159,8 +159,8 @@ export class Peer {
    *
    * @param canWait whether these messages may be delayed briefly so that others can join them.
    */
-  send(pieces: readonly Uint8Array[], canWait = false): void {
-    for (const piece of pieces) this.#unsent.push(piece);
+  send(buffers: readonly Uint8Array[], canWait = false): void {
+    for (const buffer of buffers) this.#unsent.push(buffer);
     if (this.#isFlushing) return;
     if (canWait) {
       this.#timer ??= setTimeout(() => this.#flush(), holdMs);
@@ -186,9 +186,9 @@ export class Peer {
     clearTimeout(this.#timer);
     this.#timer = undefined;
     this.#isFlushing = false;
-    const pieces = this.#unsent;
+    const buffers = this.#unsent;
     this.#unsent = [];
-    if (pieces.length > 0 && this.#socket.writable) this.#socket.write(Buffer.concat(pieces));
+    if (buffers.length > 0 && this.#socket.writable) this.#socket.write(Buffer.concat(buffers));
   }
 
   #receive(bytes: Buffer): void {
@@ -206,8 +206,8 @@ export class Peer {
     else if (bytes.length < greetingBytes) this.#greeting = bytes;
     else {
       this.#greeting = undefined;
-      const identity = this.#ownId === "" ? [] : [property("Identity", this.#ownId)];
-      const properties = Buffer.concat([property("Socket-Type", this.#type), ...identity]);
+      const identity = this.#identity === "" ? [] : [encodeProperty("Identity", this.#identity)];
+      const properties = Buffer.concat([encodeProperty("Socket-Type", this.#type), ...identity]);
       this.#socket.write(encodeCommand("READY", properties));
       this.#read(bytes.subarray(greetingBytes));
     }
@@ -233,14 +233,14 @@ export class Peer {
     const start = 1 + (body[0] ?? 0);
     const data = body.subarray(start);
     const name = body.toString("latin1", 1, start);
-    if (name === "READY") this.#onReady(propertiesOf(data));
+    if (name === "READY") this.#onReady(parseProperties(data));
     // The first two bytes of a PING are its time to live, and the rest is the context to echo.
     else if (name === "PING") this.send([encodeCommand("PONG", data.subarray(2))]);
     else if (name === "ERROR") this.#socket.destroy();
   }
 
   #onReady(properties: ReadonlyMap<string, Buffer>): void {
-    if (this.#isReady || !partners[this.#type].includes(String(properties.get("socket-type")))) {
+    if (this.#isReady || !compatibleTypes[this.#type].includes(String(properties.get("socket-type")))) {
       this.#socket.destroy();
       return;
     }
@@ -252,7 +252,7 @@ export class Peer {
 }
 
 /** Encodes a metadata property: a name with a one-byte length, and a value with a four-byte length. */
-function property(name: string, value: string): Buffer {
+function encodeProperty(name: string, value: string): Buffer {
   const size = Buffer.alloc(4);
   size.writeUInt32BE(Buffer.byteLength(value));
   return Buffer.concat([Buffer.from([name.length]), Buffer.from(name), size, Buffer.from(value)]);
@@ -263,14 +263,14 @@ function property(name: string, value: string): Buffer {
  *
  * @throws RangeError if it is truncated.
  */
-function propertiesOf(data: Buffer): ReadonlyMap<string, Buffer> {
+function parseProperties(data: Buffer): ReadonlyMap<string, Buffer> {
   const found = new Map<string, Buffer>();
-  for (let at = 0; at < data.length;) {
-    const nameEnd = at + 1 + data.readUInt8(at);
+  for (let offset = 0; offset < data.length;) {
+    const nameEnd = offset + 1 + data.readUInt8(offset);
     const valueStart = nameEnd + 4;
     const end = valueStart + data.readUInt32BE(nameEnd);
-    found.set(data.toString("latin1", at + 1, nameEnd).toLowerCase(), data.subarray(valueStart, end));
-    at = end;
+    found.set(data.toString("latin1", offset + 1, nameEnd).toLowerCase(), data.subarray(valueStart, end));
+    offset = end;
   }
   return found;
 }

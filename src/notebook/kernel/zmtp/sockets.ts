@@ -5,7 +5,7 @@ import { once } from "node:events";
 import { encodeMessage, Peer, type PeerListener, type SocketType } from "./peer.ts";
 
 /** The base class of sockets that bind to an endpoint and accept connections. */
-abstract class Acceptor implements PeerListener {
+abstract class Listener implements PeerListener {
   readonly #server: Server;
   readonly #peers = new Set<Peer>();
 
@@ -22,11 +22,12 @@ abstract class Acceptor implements PeerListener {
   abstract onClose(peer: Peer): void;
 
   /** @throws the system's error if the endpoint cannot be bound. */
-  async bind(address: string): Promise<void> {
-    const place = placeOf(address);
+  async bind(endpoint: string): Promise<void> {
+    const target = parseEndpoint(endpoint);
     // Remove a stale Unix socket left by a kernel that was killed.
-    if ("path" in place && lstatSync(place.path, { throwIfNoEntry: false })?.isSocket()) rmSync(place.path);
-    this.#server.listen(place);
+    if ("path" in target && lstatSync(target.path, { throwIfNoEntry: false })?.isSocket())
+      rmSync(target.path);
+    this.#server.listen(target);
     await once(this.#server, "listening");
   }
 
@@ -38,16 +39,16 @@ abstract class Acceptor implements PeerListener {
 }
 
 /** Parses a ZeroMQ endpoint: `tcp://127.0.0.1:5555`, or `ipc://` followed by a path. */
-function placeOf(address: string): { path: string } | { port: number; host?: string } {
-  const [, transport, place = ""] = /^(\w+):\/\/(.*)$/.exec(address) ?? [];
-  if (transport === "ipc") return { path: place };
-  const colon = place.lastIndexOf(":");
-  const host = place.slice(0, colon).replace(/^\[(.*)\]$/, "$1");
-  return { port: Number(place.slice(colon + 1)), ...(host !== "*" && { host }) };
+function parseEndpoint(endpoint: string): { path: string } | { port: number; host?: string } {
+  const [, transport, target = ""] = /^(\w+):\/\/(.*)$/.exec(endpoint) ?? [];
+  if (transport === "ipc") return { path: target };
+  const colon = target.lastIndexOf(":");
+  const host = target.slice(0, colon).replace(/^\[(.*)\]$/, "$1");
+  return { port: Number(target.slice(colon + 1)), ...(host !== "*" && { host }) };
 }
 
 /** A ZeroMQ ROUTER socket, on which the first frame of each message is the peer's routing identity. */
-export class Router extends Acceptor {
+export class Router extends Listener {
   readonly #onMessage: (frames: readonly Buffer[]) => void;
   readonly #peers = new Map<string, Peer>();
   readonly #ids = new Map<Peer, Buffer>();
@@ -91,10 +92,10 @@ export class Router extends Acceptor {
 const zero = Buffer.from([0]);
 
 /** The high-water mark: how many bytes are queued for a subscriber before its messages are dropped. */
-const unreadLimit = 128 * 2 ** 20;
+const highWaterMark = 128 * 2 ** 20;
 
 /** A ZeroMQ XPUB socket, which sends each message to the peers that subscribed to a prefix of its first frame. */
-export class Publisher extends Acceptor {
+export class Publisher extends Listener {
   readonly #onSubscribe: (topic: Buffer) => void;
   readonly #subscribers = new Map<Peer, Buffer[]>();
   readonly #warned = new WeakSet<Peer>();
@@ -112,11 +113,11 @@ export class Publisher extends Acceptor {
   onMessage(peer: Peer, [event = zero]: readonly Buffer[]): void {
     const topic = Buffer.from(event.subarray(1));
     const topics = this.#subscribers.get(peer) ?? [];
-    if (event[0] === subscribes) {
+    if (event[0] === subscribeFlag) {
       topics.push(topic);
       this.#onSubscribe(topic);
-    } else if (event[0] === unsubscribes) {
-      const index = topics.findIndex((each) => each.equals(topic));
+    } else if (event[0] === unsubscribeFlag) {
+      const index = topics.findIndex((subscription) => subscription.equals(topic));
       if (index >= 0) topics.splice(index, 1);
     }
   }
@@ -132,12 +133,13 @@ export class Publisher extends Acceptor {
    */
   publish(frames: readonly Uint8Array[], canWait = false, notice?: () => readonly Uint8Array[]): void {
     const [topic = zero] = frames;
-    const pieces = encodeMessage(frames);
+    const buffers = encodeMessage(frames);
     for (const [peer, topics] of this.#subscribers) {
-      if (!topics.some((each) => each.equals(topic.subarray(0, each.length)))) continue;
-      const isBehind = peer.unreadBytes > unreadLimit;
+      if (!topics.some((subscription) => subscription.equals(topic.subarray(0, subscription.length))))
+        continue;
+      const isBehind = peer.unreadBytes > highWaterMark;
       if (!isBehind) this.#warned.delete(peer);
-      if (!isBehind || !notice) peer.send(pieces, canWait);
+      if (!isBehind || !notice) peer.send(buffers, canWait);
       else if (!this.#warned.has(peer)) {
         this.#warned.add(peer);
         peer.send(encodeMessage(notice()));
@@ -147,8 +149,8 @@ export class Publisher extends Acceptor {
 }
 
 /** The first byte of a subscription message, which is followed by the topic. */
-const subscribes = 1;
-const unsubscribes = 0;
+const subscribeFlag = 1;
+const unsubscribeFlag = 0;
 
 /** The interval between connection attempts, in milliseconds. */
 const reconnectMs = 20;
@@ -160,25 +162,25 @@ const reconnectMs = 20;
 export class Connector {
   #socket: Socket | undefined;
   #peer: Peer | undefined;
-  #waiting: (readonly Uint8Array[])[] = [];
+  #queue: (readonly Uint8Array[])[] = [];
   #timer: NodeJS.Timeout | undefined;
 
   constructor(
-    address: string,
+    endpoint: string,
     role: { readonly type: "DEALER"; readonly id: string } | { readonly type: "SUB" },
     onMessage: (frames: readonly Buffer[]) => void,
   ) {
     const listener: PeerListener = {
       onReady: (peer) => {
         this.#peer = peer;
-        if (role.type === "SUB") this.send([Buffer.from([subscribes])]);
-        for (const frames of this.#waiting.splice(0)) this.send(frames);
+        if (role.type === "SUB") this.send([Buffer.from([subscribeFlag])]);
+        for (const frames of this.#queue.splice(0)) this.send(frames);
       },
       onMessage: (_, frames) => onMessage(frames),
       onClose: () => (this.#peer = undefined),
     };
     const attempt = (): void => {
-      const socket = connect(placeOf(address));
+      const socket = connect(parseEndpoint(endpoint));
       this.#socket = socket;
       socket.on("connect", () => new Peer(socket, role.type, listener, "id" in role ? role.id : ""));
       // The `close` event follows any error, and schedules the next attempt.
@@ -192,7 +194,7 @@ export class Connector {
 
   send(frames: readonly Uint8Array[]): void {
     if (this.#peer) this.#peer.send(encodeMessage(frames));
-    else this.#waiting.push(frames);
+    else this.#queue.push(frames);
   }
 
   /** Closes the socket, dropping any unsent messages. */

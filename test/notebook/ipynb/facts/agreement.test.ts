@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { disagreement } from "../../../../src/notebook/ipynb/fact-check.ts";
+import { describeMismatch } from "../../../../src/notebook/ipynb/fact-check.ts";
 
-const agree = (words: string, value: unknown): boolean => disagreement(words, value) === null;
+const agree = (words: string, value: unknown): boolean => describeMismatch(words, value) === null;
 
 describe("a number", () => {
   it.each<[string, number]>([
@@ -54,7 +54,7 @@ it("is true for a whole sentence, or not at all", () => {
 });
 
 it("is not in words that do not stand before the comment", () => {
-  expect(disagreement("", 3)).toMatchInlineSnapshot(
+  expect(describeMismatch("", 3)).toMatchInlineSnapshot(
     `"are missing: the comment must follow them on the same line"`,
   );
 });

@@ -1,17 +1,17 @@
 import { expect, it } from "vitest";
 import { renderHtml } from "../../../../src/notebook/ipynb/index.ts";
-import { factsIn, withoutFacts, digestForTranslation } from "../../../../src/notebook/ipynb/lesson.ts";
+import { extractFacts, withoutFacts, digestForTranslation } from "../../../../src/notebook/ipynb/lesson.ts";
 import { markdownCell, notebookOf } from "../example.ts";
 
 const wordsOf = (source: string): readonly string[] =>
-  factsIn(notebookOf(markdownCell(source))).map(({ words }) => words);
+  extractFacts(notebookOf(markdownCell(source))).map(({ words }) => words);
 
 it("repeats an expression by its name, above or below the place that gives it", () => {
   const lesson = notebookOf(
     markdownCell("2<!-- fact: @n -->"),
     markdownCell("2<!-- fact: @n = a.length -->"),
   );
-  expect(factsIn(lesson).map(({ expression }) => expression)).toEqual(["a.length", "a.length"]);
+  expect(extractFacts(lesson).map(({ expression }) => expression)).toEqual(["a.length", "a.length"]);
 });
 
 it("speaks of the words back to the comment before, or to the beginning of its part of the text", () => {

@@ -1,17 +1,17 @@
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import { launch, whyNotStarted } from "../../../../src/notebook/kernel/client/running-kernel.ts";
+import { launch, describeStartFailure } from "../../../../src/notebook/kernel/client/running-kernel.ts";
 import { ownSpec } from "../../../../src/notebook/kernel/client/spec.ts";
 import { folderOfTest } from "../../../folders.ts";
 
 const refused = Object.assign(new Error("spawn tslab ENOENT"), { code: "ENOENT", syscall: "spawn tslab" });
 
 it("on Windows a command that may be a batch file is told of as such", () => {
-  expect(whyNotStarted(refused, "win32")).toMatchInlineSnapshot(
+  expect(describeStartFailure(refused, "win32")).toMatchInlineSnapshot(
     `"spawn tslab ENOENT; argv in its kernel.json must begin with a program, such as node.exe, and not with a batch file"`,
   );
-  expect(whyNotStarted(refused, "darwin")).toBe("spawn tslab ENOENT");
-  expect(whyNotStarted(new Error("it exited with code 4"), "win32")).toBe("it exited with code 4");
+  expect(describeStartFailure(refused, "darwin")).toBe("spawn tslab ENOENT");
+  expect(describeStartFailure(new Error("it exited with code 4"), "win32")).toBe("it exited with code 4");
 });
 
 it("a kernel that stops reading because a request came too early is started once more", async () => {

@@ -9,8 +9,12 @@ import {
   KernelNotFoundError,
   uninstallKernelSpec,
 } from "../../../../src/notebook/kernel/client/index.ts";
-import { filledIn, jupyterDataDirs, userDataDir } from "../../../../src/notebook/kernel/client/spec.ts";
-import { lastingNode } from "../../../../src/notebook/runtime/lasting-node.ts";
+import {
+  expandVariables,
+  jupyterDataDirs,
+  userDataDir,
+} from "../../../../src/notebook/kernel/client/spec.ts";
+import { stableNodePath } from "../../../../src/notebook/runtime/stable-node.ts";
 import { folderOfTest, writeFiles } from "../../../folders.ts";
 import { needsPosix } from "../../../needs.ts";
 
@@ -50,7 +54,7 @@ it("kernels that Jupyter knows are found, names in any case", async () => {
 it("variables in a specification's env are filled in, as Jupyter does it", () => {
   const set: Readonly<Record<string, string>> = { HOME: "/home/a", N: "3" };
   const env = { A: "${HOME}/bin:$N", B: "${NOWHERE} $NOWHERE", C: "$$HOME costs $5", D: "${HOME" };
-  expect(filledIn(env, (name) => set[name])).toEqual({
+  expect(expandVariables(env, (name) => set[name])).toEqual({
     A: "/home/a/bin:3",
     B: "${NOWHERE} $NOWHERE",
     C: "$HOME costs $5",
@@ -70,7 +74,7 @@ it("install writes a specification that Jupyter can use, uninstall removes it", 
   const written = await installKernelSpec(target);
   expect(written).toBe(join(folder, "share", "jupyter", "kernels", "paxoslab"));
   expect(JSON.parse(await readFile(join(written, "kernel.json"), "utf8"))).toMatchObject({
-    argv: [lastingNode(written), expect.stringMatching(/kernel\/main\.ts$/), "{connection_file}"],
+    argv: [stableNodePath(written), expect.stringMatching(/kernel\/main\.ts$/), "{connection_file}"],
     interrupt_mode: "message",
     language: "typescript",
   });

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { urlsOf } from "../../../../src/notebook/kernel/debugger/breakpoints.ts";
-import { conditionFor, isHitWanted } from "../../../../src/notebook/kernel/debugger/condition.ts";
+import { versionedUrlPattern } from "../../../../src/notebook/kernel/debugger/breakpoints.ts";
+import { compileCondition, matchesHitCondition } from "../../../../src/notebook/kernel/debugger/condition.ts";
 import { DebugRequestError } from "../../../../src/notebook/kernel/debugger/dap.ts";
 import { cellPaths, pathOfCell } from "../../../../src/notebook/kernel/debugger/scripts.ts";
 
@@ -15,27 +15,27 @@ function evaluate(condition: string | undefined, variables: Readonly<Record<stri
 }
 
 it("a condition is TypeScript", () => {
-  expect(evaluate(conditionFor({ line: 1, condition: "(n as number) > 2 // enough" }), { n: 3 })).toEqual([
-    true,
-  ]);
-  expect(conditionFor({ line: 1, condition: "  " })).toBeUndefined();
+  expect(evaluate(compileCondition({ line: 1, condition: "(n as number) > 2 // enough" }), { n: 3 })).toEqual(
+    [true],
+  );
+  expect(compileCondition({ line: 1, condition: "  " })).toBeUndefined();
 });
 
 it("a logpoint prints and never pauses", () => {
-  const logpoint = conditionFor({ line: 1, logMessage: "n is {n}, half of {n * 2}: 100%" });
+  const logpoint = compileCondition({ line: 1, logMessage: "n is {n}, half of {n * 2}: 100%" });
   expect(evaluate(logpoint, { n: 3 })).toEqual([false, ["n is %s, half of %s: 100%%", 3, 6]]);
 });
 
 it("a logpoint with a condition prints where that holds", () => {
-  const logpoint = conditionFor({ line: 1, condition: "n > 2", logMessage: "big" });
+  const logpoint = compileCondition({ line: 1, condition: "n > 2", logMessage: "big" });
   expect(evaluate(logpoint, { n: 3 })).toEqual([false, ["big"]]);
   expect(evaluate(logpoint, { n: 1 })).toEqual([false]);
 });
 
 it("what is not an expression is refused", () => {
-  expect(() => conditionFor({ line: 1, condition: "n ==" })).toThrow(DebugRequestError);
-  expect(() => conditionFor({ line: 1, condition: "const n = 1" })).toThrow(DebugRequestError);
-  expect(() => conditionFor({ line: 1, logMessage: "{)}" })).toThrow(DebugRequestError);
+  expect(() => compileCondition({ line: 1, condition: "n ==" })).toThrow(DebugRequestError);
+  expect(() => compileCondition({ line: 1, condition: "const n = 1" })).toThrow(DebugRequestError);
+  expect(() => compileCondition({ line: 1, logMessage: "{)}" })).toThrow(DebugRequestError);
 });
 
 it.each([
@@ -47,7 +47,7 @@ it.each([
   ["<= 2", [1, 2]],
   ["% 2", [2, 4, 6]],
 ])("the hit condition %j holds at hits %j", (condition, wanted) => {
-  expect([1, 2, 3, 4, 5, 6].filter((hits) => isHitWanted(condition, hits))).toEqual(wanted);
+  expect([1, 2, 3, 4, 5, 6].filter((hits) => matchesHitCondition(condition, hits))).toEqual(wanted);
 });
 
 /** What ipykernel's murmur2_x86 and JupyterLab's murmur2 make of them with the same seed. */
@@ -70,5 +70,5 @@ it.each([
   ["file:///home/a/own.ts", "file:///home/a/own.ts?v=1", true],
   ["file:///home/a/own.ts", "file:///home/a/own_ts", false],
 ])("a breakpoint in %s: does it hold in %s? %s", (asked, loaded, holds) => {
-  expect(new RegExp(urlsOf(asked)).test(loaded)).toBe(holds);
+  expect(new RegExp(versionedUrlPattern(asked)).test(loaded)).toBe(holds);
 });

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { SessionFiles, type Limits } from "../../../../src/notebook/kernel/host/history-files.ts";
-import { History, matcherOf } from "../../../../src/notebook/kernel/host/input-history.ts";
+import { History, compileGlob } from "../../../../src/notebook/kernel/host/input-history.ts";
 import { folderOfTest } from "../../../folders.ts";
 
 const roomy: Limits = { size: 1_000_000, sessions: 100 };
@@ -116,7 +116,7 @@ it.each([
   ["", "", true],
   ["", "a", false],
 ])("%j on %j: %j", (pattern, text, expected) => {
-  expect(matcherOf(pattern)(text)).toBe(expected);
+  expect(compileGlob(pattern)(text)).toBe(expected);
 });
 
 it("agrees with the regular expression that means the same", () => {
@@ -125,11 +125,11 @@ it("agrees with the regular expression that means the same", () => {
   fc.assert(
     fc.property(symbols, texts, (pattern, text) => {
       const source = pattern.replaceAll("*", "[^]*").replaceAll("?", "[^]");
-      expect(matcherOf(pattern)(text)).toBe(new RegExp(`^${source}$`).test(text));
+      expect(compileGlob(pattern)(text)).toBe(new RegExp(`^${source}$`).test(text));
     }),
   );
 });
 
 it("does not try every way to share out a text, which would never end", () => {
-  expect(matcherOf(`${"*a".repeat(30)}b`)("a".repeat(10_000))).toBe(false);
+  expect(compileGlob(`${"*a".repeat(30)}b`)("a".repeat(10_000))).toBe(false);
 });

@@ -2,7 +2,7 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, it } from "vitest";
 import { languageOf, ProjectConfigs } from "../../../../src/notebook/kernel/project/config.ts";
-import { missingPackage, packageOf } from "../../../../src/notebook/kernel/project/packages.ts";
+import { missingPackage, packageName } from "../../../../src/notebook/kernel/project/packages.ts";
 import { folderOfTest, writeFiles } from "../../../folders.ts";
 
 const folderWith = (files: Readonly<Record<string, string>>): string => writeFiles(folderOfTest(), files);
@@ -53,7 +53,7 @@ it.each([
   ["node:fs", undefined],
   ["https://example.org/x.js", undefined],
 ])("%s belongs to the package %s", (specifier, name) => {
-  expect(packageOf(specifier)).toBe(name);
+  expect(packageName(specifier)).toBe(name);
 });
 
 it.each([

@@ -3,14 +3,17 @@ import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { FetchedModules } from "../../../../src/notebook/kernel/remote/fetched.ts";
 import { type Npm, RemotePackages, isInRange } from "../../../../src/notebook/kernel/remote/packages.ts";
-import { readPackage, type RemotePackage } from "../../../../src/notebook/kernel/remote/specifier.ts";
+import {
+  parsePackageSpecifier,
+  type RemotePackage,
+} from "../../../../src/notebook/kernel/remote/specifier.ts";
 import { typesOfPackage } from "../../../../src/notebook/kernel/remote/remote-imports.ts";
 import { folderOfSuite, folderOfTest, writeFiles } from "../../../folders.ts";
 
 const folder = folderOfSuite();
 
 const packageIn = (specifier: string): RemotePackage => {
-  const found = readPackage(specifier);
+  const found = parsePackageSpecifier(specifier);
   if (!found) throw new Error(specifier);
   return found;
 };
@@ -21,12 +24,12 @@ it.each([
   ["npm:/@scope/a.b@^1.2/c/d", "@scope/a.b", "^1.2", "@scope/a.b/c/d"],
   ["jsr:@std/assert@1/equals", "@jsr/std__assert", "1", "@jsr/std__assert/equals"],
 ])("reads %s", (specifier, name, range, installed) => {
-  expect(readPackage(specifier)).toMatchObject({ name, range, installed });
+  expect(parsePackageSpecifier(specifier)).toMatchObject({ name, range, installed });
 });
 
 it("reads no name that could leave the folder of packages", () => {
-  expect(readPackage("npm:../../etc")).toBeUndefined();
-  expect(readPackage("npm:..")).toBeUndefined();
+  expect(parsePackageSpecifier("npm:../../etc")).toBeUndefined();
+  expect(parsePackageSpecifier("npm:..")).toBeUndefined();
 });
 
 it.each([

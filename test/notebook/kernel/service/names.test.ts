@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { namesOf, isPlain } from "../../../../src/notebook/kernel/service/names.ts";
 import type { NameKind } from "../../../../src/notebook/kernel/language/declarations.ts";
-import { deferredPlaces } from "../../../../src/notebook/kernel/service/cell-diagnostics.ts";
+import { findDeferredCode } from "../../../../src/notebook/kernel/service/cell-diagnostics.ts";
 
 describe("a cell declares", () => {
   it.each([
@@ -76,5 +76,5 @@ it.each([
   ["if (true) { ¦x }", false],
 ])("%s runs later: %s", (marked, expected) => {
   const offset = marked.indexOf("¦");
-  expect(deferredPlaces(marked.replace("¦", ""))(offset)).toBe(expected);
+  expect(findDeferredCode(marked.replace("¦", ""))(offset)).toBe(expected);
 });

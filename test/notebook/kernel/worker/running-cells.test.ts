@@ -13,14 +13,14 @@ it("lets only the cell that runs be terminated", () => {
 });
 
 it("tells the cell thread whether a termination is still to come", () => {
-  const guard = new RunningCells();
-  const cellThread = new RunningCells(guard.buffer);
+  const watchdog = new RunningCells();
+  const cellThread = new RunningCells(watchdog.buffer);
   cellThread.begin(inMainShell(7));
   expect(cellThread.end(inMainShell(7)), "nobody interrupted").toBe(false);
   cellThread.begin(inMainShell(8));
-  guard.markForTermination(inMainShell(8));
+  watchdog.markForTermination(inMainShell(8));
   expect(cellThread.end(inMainShell(8))).toBe(true);
-  expect(guard.markForTermination(inMainShell(8)), "the cell is over").toBe(false);
+  expect(watchdog.markForTermination(inMainShell(8)), "the cell is over").toBe(false);
 });
 
 it("keeps the shells apart, whatever the order in which their cells begin and end", async () => {
@@ -48,7 +48,7 @@ it("wakes whoever waits for a cell to begin, in whatever shell", async () => {
   expect(await waiting).toBe(true);
 });
 
-it("tells the guard for how long a cell is not over, and whether the thread is busy", async () => {
+it("tells the watchdog for how long a cell is not over, and whether the thread is busy", async () => {
   const runningCells = new RunningCells();
   runningCells.begin(inMainShell(3));
   expect(await runningCells.isReportedWithin(inMainShell(3), 5)).toBe(false);

@@ -1,5 +1,5 @@
 import { expect } from "vitest";
-import { numbersIn, roundsTo } from "../../../../src/notebook/ipynb/fact-check.ts";
+import { parseNumbers, roundsTo } from "../../../../src/notebook/ipynb/fact-check.ts";
 
 /** A number or a name from a run. No text mentions `null` or `undefined`, which stand for a value that the run lacks. */
 type Value = number | string | null | undefined;
@@ -18,7 +18,7 @@ declare module "vitest" {
 
 function positionsOf(value: Value, text: string): readonly number[] {
   if (typeof value === "number")
-    return numbersIn(text).flatMap((written) => (roundsTo(value, written) ? [written.index] : []));
+    return parseNumbers(text).flatMap((written) => (roundsTo(value, written) ? [written.index] : []));
   if (!value) return [];
   const escaped = value.replaceAll(/[\\^$.*+?()[\]{}|]/g, String.raw`\$&`);
   const word = new RegExp(String.raw`(?<![\p{L}\p{N}])${escaped}(?![\p{L}\p{N}])`, "giu");

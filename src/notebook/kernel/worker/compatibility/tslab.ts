@@ -19,7 +19,7 @@ export interface Display {
 }
 
 /** Each call adds a new output. */
-export const display: Display = displayOf((mimeType, data) => {
+export const display: Display = createDisplay((mimeType, data) => {
   kernel().display({ [mimeType]: data }, { raw: true });
 });
 
@@ -27,7 +27,7 @@ export const display: Display = displayOf((mimeType, data) => {
 export function newDisplay(): Display {
   const id = randomUUID();
   let isShown = false;
-  return displayOf((mimeType, data) => {
+  return createDisplay((mimeType, data) => {
     kernel().display({ [mimeType]: data }, { raw: true, id, update: isShown });
     isShown = true;
   });
@@ -36,7 +36,7 @@ export function newDisplay(): Display {
 /** `tslab` is the version whose API this module implements. */
 export const versions = { tslab: "1.0.22", typescript: "7", node: process.version } as const;
 
-function displayOf(raw: Display["raw"]): Display {
+function createDisplay(raw: Display["raw"]): Display {
   return {
     raw,
     // Frontends run application/javascript, but not text/javascript.

@@ -21,7 +21,7 @@ interface Modules {
     logger(
       level: number,
       method: undefined,
-      hear: (method: string, level: string, parts: unknown[]) => void,
+      onLog: (method: string, level: string, parts: unknown[]) => void,
     ): object;
     readonly View: new (runtime: unknown, options: object) => { toSVG(): Promise<string>; finalize(): void };
   };
@@ -38,7 +38,7 @@ interface Modules {
 type PlotlyWindow = typeof globalThis & { readonly Plotly: Plotly };
 
 /** A static image of a figure, or the reason why there is none. */
-type Still = { readonly svg: string } | { readonly reason: string };
+type StaticImage = { readonly svg: string } | { readonly reason: string };
 
 type Plotter = (this: unknown, options?: object) => unknown;
 
@@ -53,7 +53,7 @@ const fullPlotly = [
 const drawnAsSvg = /^(?:bar|box|histogram|pie|scatter|scatterternary|violin)$/;
 
 /** A static image of a Plotly figure takes a fifth of a second, so animations and large figures get none. */
-const pictureLimits = { perCell: 10, characters: 200_000 } as const;
+const imageLimits = { perCell: 10, characters: 200_000 } as const;
 
 export class Libraries {
   readonly #folder: string;
@@ -75,7 +75,9 @@ export class Libraries {
     const missing = (isLite ? ["vega", "vega-lite"] : ["vega"]).filter((name) => !this.#has(name));
     if (missing.length > 0)
       return { "text/plain": this.#advice("To show this chart in any frontend", missing) };
-    const failure = (why = ""): Representations => ({ "text/plain": `Vega cannot draw this chart: ${why}` });
+    const failure = (reason = ""): Representations => ({
+      "text/plain": `Vega cannot draw this chart: ${reason}`,
+    });
     try {
       const vega = await this.#load("vega");
       const spec = isLite ? (await this.#load("vega-lite")).compile(specification).spec : specification;
@@ -95,28 +97,29 @@ export class Libraries {
 
   /** Returns HTML that draws a figure offline, with a static image for frontends that do not run scripts. */
   async plotly(figure: PlotlyFigure, cell: number): Promise<Representations> {
-    const beyond = tracesBeyondCartesian(figure);
-    const file = beyond.length === 0 ? (this.#cartesianPlotly() ?? this.#fullPlotly()) : this.#fullPlotly();
+    const otherTraces = tracesBeyondCartesian(figure);
+    const file =
+      otherTraces.length === 0 ? (this.#cartesianPlotly() ?? this.#fullPlotly()) : this.#fullPlotly();
     if (file === undefined) {
-      const purpose = `To show ${formatList(beyond) || "this chart"} in any frontend`;
+      const purpose = `To show ${formatList(otherTraces) || "this chart"} in any frontend`;
       return { "text/plain": this.#advice(purpose, ["plotly.js-dist-min"]) };
     }
     const count = this.#plotlyFigures.cell === cell ? this.#plotlyFigures.count + 1 : 1;
-    if (beyond.length === 0) this.#plotlyFigures = { cell, count };
+    if (otherTraces.length === 0) this.#plotlyFigures = { cell, count };
     const json = jsonForScript(figure);
-    const still = await this.#plotlyPicture(file, json, figure, count);
+    const image = await this.#plotlyImage(file, json, figure, count);
     const fallback =
-      "svg" in still
-        ? imageHtml(still.svg)
+      "svg" in image
+        ? imageHtml(image.svg)
         : escapeHtml(
-            `This chart needs a frontend that runs scripts. It has no static image: ${still.reason}`,
+            `This chart needs a frontend that runs scripts. It has no static image: ${image.reason}`,
           );
     // A cell's outputs are always cleared together, so only the first figure needs to embed the library.
-    const library = count === 1 || beyond.length > 0 ? this.#pack(file) : "";
-    const call = `(${drawPlotly.toString()})(${json}, "${library}", ${beyond.length > 0})`;
+    const library = count === 1 || otherTraces.length > 0 ? this.#pack(file) : "";
+    const call = `(${drawPlotly.toString()})(${json}, "${library}", ${otherTraces.length > 0})`;
     return {
       "text/html": `<div class="paxoslab-chart">${fallback}<script>${call}</script></div>`,
-      ...("svg" in still && { "image/svg+xml": still.svg }),
+      ...("svg" in image && { "image/svg+xml": image.svg }),
     };
   }
 
@@ -149,16 +152,16 @@ export class Libraries {
       return { ...module, create: createHere };
     }
     if (!Mark || !plot || !legend) return module;
-    const given = (options: object = {}): object =>
+    const withDocumentOption = (options: object = {}): object =>
       "document" in options ? options : { ...options, document: this.#documentFor("Observable Plot") };
-    const plotHere: Plotter = (options) => plot(given(options));
+    const plotHere: Plotter = (options) => plot(withDocumentOption(options));
     (Mark.prototype as { plot: Plotter }).plot = function ({
       marks = [],
       ...options
     }: { marks?: unknown[] } = {}) {
       return plotHere({ ...options, marks: [...marks, this] });
     };
-    return { ...module, plot: plotHere, legend: (options?: object) => legend(given(options)) };
+    return { ...module, plot: plotHere, legend: (options?: object) => legend(withDocumentOption(options)) };
   }
 
   #documentFor(library: string): Document {
@@ -175,8 +178,8 @@ export class Libraries {
    *
    * @param count the figure's number within its cell.
    */
-  async #plotlyPicture(file: string, json: string, figure: PlotlyFigure, count: number): Promise<Still> {
-    const { perCell, characters } = pictureLimits;
+  async #plotlyImage(file: string, json: string, figure: PlotlyFigure, count: number): Promise<StaticImage> {
+    const { perCell, characters } = imageLimits;
     const other = figure.data?.find(({ type = "scatter" }) => !drawnAsSvg.test(type));
     if (other) return { reason: `only a browser can draw traces of type ${other.type}.` };
     if (json.length > characters) return { reason: `it has more than ${characters / 1_000} kB of data.` };

@@ -15,9 +15,9 @@ export function beginsAsSvg(text: string): boolean {
 const isSvg = (text: string): boolean => beginsAsSvg(text) && /(?:<\/svg>|^[^>]*\/>)\s*$/i.test(text);
 
 /** Recognises an SVG string, or an object with one in its `svg` property, as Mermaid returns. */
-export function drawingOf(value: unknown): Representations | undefined {
+export function renderSvg(value: unknown): Representations | undefined {
   const text = isInspectable(value) ? propertyValue(value, "svg") : value;
-  return typeof text === "string" && isSvg(text) ? svgForms(standalone(text)) : undefined;
+  return typeof text === "string" && isSvg(text) ? svgForms(toStandaloneSvg(text)) : undefined;
 }
 
 /**
@@ -29,18 +29,18 @@ export function svgForms(svg: string): Readonly<Record<string, string>> {
 }
 
 /** Recognises a DOM element from jsdom, linkedom or similar by its `outerHTML`, or a D3 selection that holds one. */
-export function elementOf(value: unknown): Representations | undefined {
+export function renderElement(value: unknown): Representations | undefined {
   if (!isInspectable(value)) return undefined;
   const node = hasProperty(value, "_groups") ? methodOf(value, "node") : undefined;
-  if (node) return elementOf(Reflect.apply(node, value, []));
+  if (node) return renderElement(Reflect.apply(node, value, []));
   const html: unknown = hasProperty(value, "outerHTML") ? Reflect.get(value, "outerHTML") : undefined;
   if (typeof html !== "string" || !/^\s*<[a-z!]/i.test(html)) return undefined;
   // For the plain text form, the markup is more informative than the library's internal properties.
   const isElement = Object.getPrototypeOf(value) !== Object.prototype;
   return {
     "text/html": /^\s*<(?:svg|figure)\b/i.test(html) ? withImages(html) : html,
-    ...(isSvg(html) && { "image/svg+xml": standalone(asXml(html)) }),
-    ...(isElement && { "text/plain": shortened(html) }),
+    ...(isSvg(html) && { "image/svg+xml": toStandaloneSvg(asXml(html)) }),
+    ...(isElement && { "text/plain": truncate(html) }),
   };
 }
 
@@ -51,7 +51,7 @@ function withImages(html: string): string {
     if (depth === 0) [result, end] = [result + html.slice(end, index), index];
     depth += tag.startsWith("</") ? -1 : tag.endsWith("/>") ? 0 : 1;
     if (depth !== 0) continue;
-    result += imageHtml(standalone(asXml(html.slice(end, index + tag.length))));
+    result += imageHtml(toStandaloneSvg(asXml(html.slice(end, index + tag.length))));
     end = index + tag.length;
   }
   return result + html.slice(end);
@@ -59,8 +59,8 @@ function withImages(html: string): string {
 
 /** An image cannot inherit the page's colours, so it gets a white background to keep black lines visible. */
 export function imageHtml(svg: string): string {
-  const address = `data:image/svg+xml;base64,${Buffer.from(svg).toString("base64")}`;
-  return `<img alt="A drawing" style="background-color: white; max-width: 100%; vertical-align: middle" src="${address}">`;
+  const url = `data:image/svg+xml;base64,${Buffer.from(svg).toString("base64")}`;
+  return `<img alt="A drawing" style="background-color: white; max-width: 100%; vertical-align: middle" src="${url}">`;
 }
 
 /**
@@ -76,19 +76,19 @@ function asXml(svg: string): string {
 /** Serialises JSON with `<` escaped, so that it cannot close the enclosing script element. */
 export const jsonForScript = (value: unknown): string => JSON.stringify(value).replaceAll("<", "\\u003c");
 
-function shortened(html: string): string {
+function truncate(html: string): string {
   return html.length > textLimit ? `${html.slice(0, textLimit)}…` : html;
 }
 
 /** A URL as a link. */
-export function linkOf(value: unknown): Representations | undefined {
+export function renderLink(value: unknown): Representations | undefined {
   if (!(value instanceof URL) || !/^https?:$/.test(value.protocol)) return undefined;
-  const address = escapeHtml(value.href);
-  return { "text/html": `<a href="${address}">${address}</a>` };
+  const url = escapeHtml(value.href);
+  return { "text/html": `<a href="${url}">${url}</a>` };
 }
 
 /** Adds the namespace declarations that SVG needs as a standalone image, but not inside HTML. */
-function standalone(svg: string): string {
+function toStandaloneSvg(svg: string): string {
   const root = /<svg(?=[\s/>])[^>]*/i.exec(svg)?.[0] ?? "";
   const missing = [
     /\sxmlns=/.test(root) ? "" : ` xmlns="http://www.w3.org/2000/svg"`,

@@ -43,7 +43,7 @@ export function withTitleObjects<Json>(part: Json): Json {
 
 /** The part of the plotly.js API that we use. */
 export interface Plotly {
-  newPlot(place: Element, figure: unknown): Promise<unknown>;
+  newPlot(container: Element, figure: unknown): Promise<unknown>;
   toImage(figure: unknown, options: object): Promise<string>;
 }
 
@@ -59,15 +59,15 @@ export function drawPlotly(
   isFull: boolean,
 ): void {
   // Notebook 6 runs scripts outside their output area, but one at a time and in order.
-  const place =
+  const container =
     document.currentScript?.closest(".paxoslab-chart") ??
     document.querySelector(".paxoslab-chart:has(script):not([data-live])");
-  if (!place) return;
-  place.setAttribute("data-live", "");
+  if (!container) return;
+  container.setAttribute("data-live", "");
   const builds = globalThis as unknown as Record<string, Promise<Plotly> | undefined>;
   const name = isFull ? "paxoslabFullPlotly" : "paxoslabPlotly";
   const unpack = async (): Promise<Plotly> => {
-    const bytes = new Blob([Uint8Array.from(atob(packed), (letter) => letter.charCodeAt(0))]);
+    const bytes = new Blob([Uint8Array.from(atob(packed), (character) => character.charCodeAt(0))]);
     const source = await new Response(bytes.stream().pipeThrough(new DecompressionStream("gzip"))).text();
     const script = document.createElement("script");
     // The library must not register with the page's module loader.
@@ -80,11 +80,11 @@ export function drawPlotly(
     const plotly = await builds[name];
     // JupyterLab may render the outputs out of order, so wait for the one that has the library.
     if (!plotly) return triesLeft > 0 && setTimeout(() => void draw(triesLeft - 1), 200);
-    place.replaceChildren();
+    container.replaceChildren();
     // A responsive figure takes the size of its container.
     const { width, height = 450 } = figure.layout ?? {};
-    place.setAttribute("style", `height: ${height}px; width: ${width ? `${width}px` : "100%"}`);
-    return plotly.newPlot(place, { ...figure, config: { responsive: true, ...figure.config } });
+    container.setAttribute("style", `height: ${height}px; width: ${width ? `${width}px` : "100%"}`);
+    return plotly.newPlot(container, { ...figure, config: { responsive: true, ...figure.config } });
   };
   void draw(50);
 }

@@ -3,7 +3,7 @@ import { inspect, types } from "node:util";
 import type { MimeBundle } from "../protocol.ts";
 import { type Representations, displayMethod, isDictionary } from "./properties.ts";
 import { representationsOf } from "./representations.ts";
-import { tableOf } from "./tables.ts";
+import { renderTable } from "./tables.ts";
 import { describe } from "./text.ts";
 
 /** How long to wait for a promise to settle, in milliseconds. */
@@ -28,10 +28,10 @@ export function render(value: unknown): Rendering | Promise<Rendering> {
     if (!types.isPromise(shown)) return renderShown(value, shown);
     return shown.then(
       (settled) => renderShown(value, settled),
-      (error: unknown) => failed(value, error),
+      (error: unknown) => renderFailure(value, error),
     );
   } catch (error) {
-    return failed(value, error);
+    return renderFailure(value, error);
   }
 }
 
@@ -44,7 +44,7 @@ export function renderSettled(value: unknown): Rendering | Promise<Rendering> {
 
 /** Like {@link renderSettled}, but without a row limit for tables. */
 export function renderAllRows(value: unknown): Rendering | Promise<Rendering> {
-  const table = tableOf(value, { allRows: true });
+  const table = renderTable(value, { allRows: true });
   return table ? withText(value, table) : renderSettled(value);
 }
 
@@ -55,8 +55,8 @@ async function renderPromise(promise: Promise<unknown>): Promise<Rendering> {
   await nextTurn();
   if (stateOf(promise) !== "fulfilled") return render(promise);
   const found = await render(await promise);
-  const isMore = Object.keys(found.bundle?.data ?? {}).some((mime) => mime !== "text/plain");
-  return isMore ? found : render(promise);
+  const isRich = Object.keys(found.bundle?.data ?? {}).some((mime) => mime !== "text/plain");
+  return isRich ? found : render(promise);
 }
 
 /** Attaching a handler would hide an unhandled rejection, so this reads the state from the inspected text. */
@@ -94,11 +94,11 @@ function renderShown(value: unknown, shown: unknown): Rendering {
     const plain = "text/plain" in data ? {} : { "text/plain": describe(value) };
     return { bundle: bundle({ data: { ...plain, ...data }, metadata }) };
   } catch (error) {
-    return failed(value, error);
+    return renderFailure(value, error);
   }
 }
 
-function failed(value: unknown, error: unknown): Rendering {
+function renderFailure(value: unknown, error: unknown): Rendering {
   return { bundle: textOnly(value), failure: { error } };
 }
 

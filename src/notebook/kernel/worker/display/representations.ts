@@ -1,8 +1,8 @@
 import { types } from "node:util";
 import { crc32, deflateSync } from "node:zlib";
-import { drawingOf, elementOf, linkOf, beginsAsSvg, svgForms } from "./markup.ts";
+import { renderSvg, renderElement, renderLink, beginsAsSvg, svgForms } from "./markup.ts";
 import { type Representations, hasProperty, isInspectable, methodOf, propertyValue } from "./properties.ts";
-import { tableOf } from "./tables.ts";
+import { renderTable } from "./tables.ts";
 import { currentCell } from "../current-cell.ts";
 import { kernelGlobal } from "../protocol.ts";
 import type { Libraries } from "./libraries.ts";
@@ -22,7 +22,7 @@ function libraries(): Libraries | undefined {
  * Recognises a Vega or Vega-Lite specification by its `$schema`, or a chart with a `toSpec` method, as in
  * vega-lite-api. Each major version has its own MIME type.
  */
-function vegaOf(value: unknown): Found {
+function renderVega(value: unknown): Found {
   const toSpec = isInspectable(value) ? methodOf(value, "toSpec") : undefined;
   const specification: unknown = toSpec ? Reflect.apply(toSpec, value, []) : value;
   const schema = isInspectable(specification) ? propertyValue(specification, "$schema") : undefined;
@@ -39,7 +39,7 @@ function vegaOf(value: unknown): Found {
 }
 
 /** Recognises a React or Preact element. */
-function jsxOf(value: unknown): Found {
+function renderJsx(value: unknown): Found {
   if (!isInspectable(value) || !hasProperty(value, "props")) return undefined;
   const mark = propertyValue(value, "$$typeof");
   if (typeof mark === "symbol" && /^react\..*element$/.test(mark.description ?? ""))
@@ -57,7 +57,7 @@ const traceData =
   );
 
 /** Recognises a figure in the form of `Plotly.newPlot`: `{ data: [{ type: "bar", y: [1, 2] }], layout }`. */
-function plotlyOf(value: unknown): Found {
+function renderPlotly(value: unknown): Found {
   if (!isInspectable(value)) return undefined;
   const [data, layout] = [propertyValue(value, "data"), propertyValue(value, "layout")];
   if (!Array.isArray(data) || data.length === 0 || !data.every(isTrace)) return undefined;
@@ -93,15 +93,15 @@ function asJson(value: unknown): unknown {
 }
 
 const recognizers: readonly ((value: unknown) => Found)[] = [
-  pictureOf,
-  drawingOf,
-  elementOf,
-  vegaOf,
-  jsxOf,
-  plotlyOf,
-  tableOf,
-  linkOf,
-  canvasOf,
+  renderImage,
+  renderSvg,
+  renderElement,
+  renderVega,
+  renderJsx,
+  renderPlotly,
+  renderTable,
+  renderLink,
+  renderCanvas,
 ];
 
 /**
@@ -125,19 +125,19 @@ export function representationsOf(value: unknown): Found {
  * Recognises canvases from `canvas`, `@napi-rs/canvas` and `skia-canvas`, and `sharp` images. They export bytes or a
  * data URL, possibly asynchronously.
  */
-function canvasOf(value: unknown): Found {
+function renderCanvas(value: unknown): Found {
   if (!isInspectable(value) || ArrayBuffer.isView(value)) return undefined;
   const method = methodOf(value, "toDataURL") ?? methodOf(value, "toBuffer");
   if (!method) return undefined;
   // Called without an argument, since each library names the types differently; all of them default to PNG.
   const drawn: unknown = Reflect.apply(method, value, []);
-  return types.isPromise(drawn) ? drawn.then(pictureIn) : pictureIn(drawn);
+  return types.isPromise(drawn) ? drawn.then(renderCanvasExport) : renderCanvasExport(drawn);
 }
 
-function pictureIn(drawn: unknown): Found {
+function renderCanvasExport(drawn: unknown): Found {
   const [, base64] =
     typeof drawn === "string" ? (/^data:image\/[\w+.-]+;base64,(.*)$/s.exec(drawn) ?? []) : [];
-  return pictureOf(base64 === undefined ? drawn : Buffer.from(base64, "base64"));
+  return renderImage(base64 === undefined ? drawn : Buffer.from(base64, "base64"));
 }
 
 /** The maximum size of an image in bytes, because a notebook stores its outputs. */
@@ -153,7 +153,7 @@ interface Pixels {
 const pngSignature = Buffer.from([0x89, 0x50, 0x4e, 0x47, 0x0d, 0x0a, 0x1a, 0x0a]);
 
 /** The magic numbers of the image formats. Undefined matches any byte. */
-const beginnings: readonly { readonly mime: string; readonly bytes: readonly (number | undefined)[] }[] = [
+const magicNumbers: readonly { readonly mime: string; readonly bytes: readonly (number | undefined)[] }[] = [
   { mime: "image/png", bytes: [...pngSignature] },
   { mime: "image/jpeg", bytes: [0xff, 0xd8, 0xff] },
   { mime: "image/gif", bytes: [...Buffer.from("GIF8")] },
@@ -164,22 +164,22 @@ const beginnings: readonly { readonly mime: string; readonly bytes: readonly (nu
 ];
 
 /** Recognises an image: the bytes of an image file, a Blob of them, or raw pixels. */
-function pictureOf(value: unknown): Picture | Promise<Picture | undefined> | undefined {
+function renderImage(value: unknown): ImageBundle | Promise<ImageBundle | undefined> | undefined {
   if (types.isProxy(value)) return undefined;
-  if (value instanceof Blob) return value.size <= sizeLimit ? pictureInBlob(value) : undefined;
-  const bytes = bytesOf(value);
-  if (bytes) return pictureInBytes(bytes);
-  return isPixels(value) ? pictureInBytes(encodePng(value)) : undefined;
+  if (value instanceof Blob) return value.size <= sizeLimit ? renderImageBlob(value) : undefined;
+  const bytes = toBytes(value);
+  if (bytes) return renderImageBytes(bytes);
+  return isPixels(value) ? renderImageBytes(encodePng(value)) : undefined;
 }
 
-type Picture = Readonly<Record<string, string>>;
+type ImageBundle = Readonly<Record<string, string>>;
 
-async function pictureInBlob(blob: Blob): Promise<Picture | undefined> {
-  return pictureInBytes(new Uint8Array(await blob.arrayBuffer()));
+async function renderImageBlob(blob: Blob): Promise<ImageBundle | undefined> {
+  return renderImageBytes(new Uint8Array(await blob.arrayBuffer()));
 }
 
-function pictureInBytes(bytes: Uint8Array): Picture | undefined {
-  const mime = mimeOf(bytes);
+function renderImageBytes(bytes: Uint8Array): ImageBundle | undefined {
+  const mime = sniffMime(bytes);
   if (mime === undefined) return undefined;
   const name = mime.replace(/^image\/|\+xml$/g, "").toUpperCase();
   const size = `${bytes.length.toLocaleString("en")} bytes`;
@@ -193,15 +193,15 @@ function pictureInBytes(bytes: Uint8Array): Picture | undefined {
 
 const svg = "image/svg+xml";
 
-function mimeOf(bytes: Uint8Array): string | undefined {
-  const found = beginnings.find((each) =>
-    each.bytes.every((byte, index) => byte === undefined || byte === bytes[index]),
+function sniffMime(bytes: Uint8Array): string | undefined {
+  const found = magicNumbers.find((format) =>
+    format.bytes.every((byte, index) => byte === undefined || byte === bytes[index]),
   );
   if (found) return found.mime;
   return beginsAsSvg(new TextDecoder().decode(bytes.subarray(0, 1_000))) ? svg : undefined;
 }
 
-function bytesOf(value: unknown): Uint8Array | undefined {
+function toBytes(value: unknown): Uint8Array | undefined {
   if (value instanceof Uint8Array) return value;
   return value instanceof ArrayBuffer ? new Uint8Array(value) : undefined;
 }

@@ -75,7 +75,7 @@ export class Displays {
     this.#show(id, value, options, update);
     return {
       id,
-      update: (next, how = {}) => this.#show(id, next, how, true),
+      update: (next, updateOptions = {}) => this.#show(id, next, updateOptions, true),
       // As a cell's last expression, the handle shows nothing: the value is already displayed.
       [displayMethod]: () => ({}),
     } as DisplayHandle;

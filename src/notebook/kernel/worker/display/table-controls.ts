@@ -44,11 +44,11 @@ export function tableIn(html: string): { readonly table: string; readonly data: 
 }
 
 /** This function may be serialised into the page, so it can only use its arguments. */
-export function addTableControls(place: Element, data: TableData, sorting = addSorting): void {
+export function addTableControls(container: Element, data: TableData, sorting = addSorting): void {
   const { rows, count } = data;
-  const table = place.querySelector("table");
-  const [body, pattern] = [table?.tBodies[0], table?.tBodies[0]?.rows[0]];
-  if (!table || !body || !pattern) return;
+  const table = container.querySelector("table");
+  const [body, templateRow] = [table?.tBodies[0], table?.tBodies[0]?.rows[0]];
+  if (!table || !body || !templateRow) return;
   const pageSize = body.rows.length;
   const make = <Tag extends keyof HTMLElementTagNameMap>(tag: Tag, style: string, properties: object = {}) =>
     Object.assign(document.createElement(tag), {
@@ -61,8 +61,8 @@ export function addTableControls(place: Element, data: TableData, sorting = addS
     placeholder: "Search",
     ariaLabel: "Search the table",
   });
-  const back = make("button", boxed, { textContent: "Previous", onclick: () => show(first - pageSize) });
-  const forth = make("button", boxed, { textContent: "Next", onclick: () => show(first + pageSize) });
+  const previous = make("button", boxed, { textContent: "Previous", onclick: () => show(first - pageSize) });
+  const next = make("button", boxed, { textContent: "Next", onclick: () => show(first + pageSize) });
   const status = make("span", "", { role: "status" });
   let [order, first] = [[...rows.keys()], 0];
   let found = order;
@@ -70,14 +70,14 @@ export function addTableControls(place: Element, data: TableData, sorting = addS
   const show = (from: number): void => {
     first = from;
     const page = found.slice(first, first + pageSize).map((index) => {
-      const row = pattern.cloneNode(true) as HTMLTableRowElement;
-      for (const [nth, cell] of [...row.cells].entries())
-        cell.textContent = String([index, ...rows[index]!][nth]);
+      const row = templateRow.cloneNode(true) as HTMLTableRowElement;
+      for (const [column, cell] of [...row.cells].entries())
+        cell.textContent = String([index, ...rows[index]!][column]);
       return row;
     });
     body.replaceChildren(...page);
-    [back.disabled, forth.disabled] = [first === 0, first + pageSize >= found.length];
-    for (const button of [back, forth]) button.style.opacity = button.disabled ? "0.4" : "1";
+    [previous.disabled, next.disabled] = [first === 0, first + pageSize >= found.length];
+    for (const button of [previous, next]) button.style.opacity = button.disabled ? "0.4" : "1";
     const [low, high, all] = [first + 1, first + page.length, found.length].map(format);
     const advice = data.isAtLimit ? "; display(table, { allRows: true }) includes them all" : "";
     const cut =
@@ -105,7 +105,7 @@ export function addTableControls(place: Element, data: TableData, sorting = addS
     "div",
     "display:flex;flex-wrap:wrap;gap:8px;align-items:center;margin:4px 0;font:13px system-ui",
   );
-  bar.append(search, ...(rows.length > pageSize ? [back, forth] : []), status);
+  bar.append(search, ...(rows.length > pageSize ? [previous, next] : []), status);
   table.before(bar);
   table.tFoot?.remove();
   show(0);
@@ -120,13 +120,13 @@ function addSorting(
   onSorted: (order: number[]) => void,
 ): void {
   const { compare } = new Intl.Collator(undefined, { numeric: true });
-  const heads = [...table.querySelectorAll("thead th")];
+  const headers = [...table.querySelectorAll("thead th")];
   const sort = (column: number): void => {
-    const head = heads[column]!;
-    const sign = head.ariaSort === null ? 1 : head.ariaSort === "ascending" ? -1 : 0;
-    for (const each of heads) [each.ariaSort, each.querySelector("span")!.textContent] = [null, ""];
-    if (sign !== 0) head.ariaSort = sign > 0 ? "ascending" : "descending";
-    head.querySelector("span")!.textContent = [" ▼", "", " ▲"][sign + 1]!;
+    const header = headers[column]!;
+    const sign = header.ariaSort === null ? 1 : header.ariaSort === "ascending" ? -1 : 0;
+    for (const other of headers) [other.ariaSort, other.querySelector("span")!.textContent] = [null, ""];
+    if (sign !== 0) header.ariaSort = sign > 0 ? "ascending" : "descending";
+    header.querySelector("span")!.textContent = [" ▼", "", " ▲"][sign + 1]!;
     const keys = rows.map((row) => (isNumeric[column] ? Number.parseFloat(row[column]!) : row[column]!));
     const isEmpty = (index: number): number => Number(keys[index] === "" || Number.isNaN(keys[index]));
     const byKey = (a: number, b: number): number =>
@@ -134,10 +134,13 @@ function addSorting(
     // Empty cells come last in both directions.
     onSorted([...rows.keys()].sort((a, b) => sign && (isEmpty(a) - isEmpty(b) || sign * byKey(a, b) || 0)));
   };
-  for (const [column, head] of heads.entries()) {
+  for (const [column, header] of headers.entries()) {
     const style = "all:unset;outline:revert;cursor:pointer";
     const button = Object.assign(document.createElement("button"), { style, onclick: () => sort(column) });
-    button.append(...head.childNodes, Object.assign(document.createElement("span"), { ariaHidden: "true" }));
-    head.append(button);
+    button.append(
+      ...header.childNodes,
+      Object.assign(document.createElement("span"), { ariaHidden: "true" }),
+    );
+    header.append(button);
   }
 }

@@ -15,9 +15,9 @@ import { describeBriefly } from "./text.ts";
 /** The number of rows per page. Without scripts, the table ends in "… n more rows" after the first page. */
 const pageSize = 50;
 /** Rows beyond the first page are stored in the notebook too, so they are limited to about 5 MB in total. */
-const usualLimits = { cells: 500_000, characters: 5_000_000 };
+const defaultLimits = { cells: 500_000, characters: 5_000_000 };
 const noLimits = { cells: Infinity, characters: Infinity };
-type Limits = typeof usualLimits;
+type Limits = typeof defaultLimits;
 /** How many items of an array are checked to decide whether it holds records. */
 const checkLimit = 1_000;
 /** The longest text of a table cell, in characters. */
@@ -44,23 +44,23 @@ interface Column {
  * Renders an array of records, or an Apache Arrow or Arquero table, as a table. The latter two also get a text form,
  * since `inspect` would only show their internals.
  */
-export function tableOf(value: unknown, { allRows = false } = {}): Representations | undefined {
-  const limits = allRows ? noLimits : usualLimits;
-  const records = ofRecords(value, limits);
-  if (records) return { "text/html": htmlOf(records, limits) };
-  const table = isInspectable(value) ? (ofArrow(value, limits) ?? ofArquero(value, limits)) : undefined;
-  return table && { "text/html": htmlOf(table, limits), "text/plain": textOfRows(table) };
+export function renderTable(value: unknown, { allRows = false } = {}): Representations | undefined {
+  const limits = allRows ? noLimits : defaultLimits;
+  const records = fromRecords(value, limits);
+  if (records) return { "text/html": tableToHtml(records, limits) };
+  const table = isInspectable(value) ? (fromArrow(value, limits) ?? fromArquero(value, limits)) : undefined;
+  return table && { "text/html": tableToHtml(table, limits), "text/plain": tableToText(table) };
 }
 
 const rowLimit = (columnCount: number, { cells }: Limits): number =>
   Math.floor(cells / Math.max(1, columnCount));
 
 /** An array of plain objects with similar keys. */
-function ofRecords(value: unknown, limits: Limits): Table | undefined {
+function fromRecords(value: unknown, limits: Limits): Table | undefined {
   if (!isRecords(value)) return undefined;
   const page = value.slice(0, pageSize);
-  const columns = columnsOf(page);
-  if (columns.length > columnLimit || filledShare(page, columns) < minFilled) return undefined;
+  const columns = inferColumns(page);
+  if (columns.length > columnLimit || filledFraction(page, columns) < minFilled) return undefined;
   const rows: Row[] = [];
   const names = new Set<string>();
   while (rows.length < rowLimit(columns.length, limits)) {
@@ -74,7 +74,7 @@ function ofRecords(value: unknown, limits: Limits): Table | undefined {
 }
 
 /** Arrow lists its columns in `schema.fields` and returns each by its index. */
-function ofArrow(value: object, limits: Limits): Table | undefined {
+function fromArrow(value: object, limits: Limits): Table | undefined {
   const [schema, getChildAt] = [propertyValue(value, "schema"), methodOf(value, "getChildAt")];
   const fields = isInspectable(schema) ? propertyValue(schema, "fields") : undefined;
   if (!getChildAt || !Array.isArray(fields) || !hasProperty(value, "numRows")) return undefined;
@@ -89,7 +89,7 @@ function ofArrow(value: object, limits: Limits): Table | undefined {
   return { rows, count };
 }
 
-function ofArquero(value: object, limits: Limits): Table | undefined {
+function fromArquero(value: object, limits: Limits): Table | undefined {
   const [numRows, columnNames, objects] = ["numRows", "columnNames", "objects"].map((name) =>
     methodOf(value, name),
   );
@@ -99,13 +99,13 @@ function ofArquero(value: object, limits: Limits): Table | undefined {
   return { rows, count: Number(Reflect.apply(numRows, value, [])) };
 }
 
-function htmlOf({ rows, count }: Table, limits: Limits): string {
-  const columns = columnsOf(rows);
+function tableToHtml({ rows, count }: Table, limits: Limits): string {
+  const columns = inferColumns(rows);
   const texts: (readonly string[])[] = [];
   let characters = 0;
   for (const row of rows) {
     if (characters > limits.characters) break;
-    texts.push(columns.map(({ name }) => textOf(row, name)));
+    texts.push(columns.map(({ name }) => cellText(row, name)));
     characters += texts.at(-1)!.reduce((sum, { length }) => sum + length + 3, 0);
   }
   const table = firstPage(rows.slice(0, pageSize), count, columns);
@@ -117,14 +117,14 @@ function htmlOf({ rows, count }: Table, limits: Limits): string {
 
 function firstPage(rows: readonly Row[], count: number, columns: readonly Column[]): string {
   const head = columns.map((column) => `<th scope="col"${alignment(column)}>${escapeHtml(column.name)}</th>`);
-  const body = rows.map((row, index) => `<tr>${rowHead(index)}${cellsOf(row, columns)}</tr>`);
+  const body = rows.map((row, index) => `<tr>${rowHead(index)}${renderCells(row, columns)}</tr>`);
   return [
     `<table>`,
     `<thead><tr><td></td>${head.join("")}</tr></thead>`,
     `<tbody>`,
     ...body,
     `</tbody>`,
-    ...footOf(count - rows.length, columns.length + 1),
+    ...renderFooter(count - rows.length, columns.length + 1),
     `</table>`,
   ].join("\n");
 }
@@ -147,13 +147,13 @@ function isRecord(value: unknown): value is Row {
 }
 
 /** The columns of these rows, in order of first appearance. */
-function columnsOf(rows: readonly Row[]): readonly Column[] {
+function inferColumns(rows: readonly Row[]): readonly Column[] {
   const names = new Set<string>();
   for (const row of rows) for (const name of Object.keys(row)) names.add(name);
   return [...names].map((name) => {
     const present = rows
       .map((row) => ownPropertyValue(row, name))
-      .filter((each) => each !== undefined && each !== null);
+      .filter((cell) => cell !== undefined && cell !== null);
     return { name, isNumeric: present.length > 0 && present.every(isNumber) };
   });
 }
@@ -162,7 +162,7 @@ function isNumber(value: unknown): boolean {
   return typeof value === "number" || typeof value === "bigint";
 }
 
-function filledShare(rows: readonly Row[], columns: readonly Column[]): number {
+function filledFraction(rows: readonly Row[], columns: readonly Column[]): number {
   const filled = rows.reduce((sum, row) => sum + Object.keys(row).length, 0);
   return filled / (rows.length * columns.length);
 }
@@ -172,9 +172,9 @@ function rowHead(index: number): string {
   return `<th scope="row" style="text-align: right; font-weight: normal; opacity: 0.6">${index}</th>`;
 }
 
-function cellsOf(row: Row, columns: readonly Column[]): string {
+function renderCells(row: Row, columns: readonly Column[]): string {
   return columns
-    .map((column) => `<td${alignment(column)}>${escapeHtml(textOf(row, column.name))}</td>`)
+    .map((column) => `<td${alignment(column)}>${escapeHtml(cellText(row, column.name))}</td>`)
     .join("");
 }
 
@@ -182,7 +182,7 @@ function alignment({ isNumeric }: Column): string {
   return ` style="text-align: ${isNumeric ? "right; font-variant-numeric: tabular-nums" : "left"}"`;
 }
 
-function textOf(row: Row, name: string): string {
+function cellText(row: Row, name: string): string {
   const property = Object.getOwnPropertyDescriptor(row, name);
   if (!property) return "";
   if (!("value" in property)) return "[Getter]";
@@ -193,7 +193,7 @@ function textOf(row: Row, name: string): string {
   return text.length > textLimit ? `${text.slice(0, textLimit)}…` : text;
 }
 
-function footOf(omitted: number, width: number): readonly string[] {
+function renderFooter(omitted: number, width: number): readonly string[] {
   if (omitted <= 0) return [];
   return [
     `<tfoot><tr><td colspan="${width}" style="text-align: left">${moreRows(omitted)}</td></tr></tfoot>`,
@@ -208,12 +208,14 @@ function moreRows(omitted: number): string {
 const plainLimits = { rows: 20, text: 40 } as const;
 
 /** A table as text, for terminals and exported notebooks. */
-function textOfRows({ rows, count }: Table): string {
+function tableToText({ rows, count }: Table): string {
   const shown = rows.slice(0, plainLimits.rows);
   const numbers = ["", ...shown.map((_, index) => String(index))];
-  const columns = columnsOf(rows).map((column) => aligned(textsOf(column, shown), column.isNumeric));
+  const columns = inferColumns(rows).map((column) =>
+    alignColumn(columnTexts(column, shown), column.isNumeric),
+  );
   const lines = numbers.map((_, line) =>
-    [aligned(numbers, true), ...columns]
+    [alignColumn(numbers, true), ...columns]
       .map((texts) => texts[line] ?? "")
       .join("  ")
       .trimEnd(),
@@ -221,14 +223,14 @@ function textOfRows({ rows, count }: Table): string {
   return [...lines, ...(count > shown.length ? [moreRows(count - shown.length)] : [])].join("\n");
 }
 
-function textsOf({ name }: Column, rows: Table["rows"]): readonly string[] {
-  return [name, ...rows.map((row) => textOf(row, name))].map((text) => {
+function columnTexts({ name }: Column, rows: Table["rows"]): readonly string[] {
+  return [name, ...rows.map((row) => cellText(row, name))].map((text) => {
     const line = text.replaceAll(/\s+/g, " ");
     return line.length > plainLimits.text ? `${line.slice(0, plainLimits.text - 1)}…` : line;
   });
 }
 
-function aligned(texts: readonly string[], isNumeric: boolean): readonly string[] {
+function alignColumn(texts: readonly string[], isNumeric: boolean): readonly string[] {
   const width = Math.max(...texts.map((text) => text.length));
   return texts.map((text) => (isNumeric ? text.padStart(width) : text.padEnd(width)));
 }

@@ -1,4 +1,4 @@
-import { drawingOf } from "./markup.ts";
+import { renderSvg } from "./markup.ts";
 import { displayMethod } from "./properties.ts";
 import { escapeHtml } from "../../../../text/index.ts";
 
@@ -13,7 +13,7 @@ class Displayable {
   }
 
   [displayMethod](): Readonly<Record<string, unknown>> {
-    const drawing = this.#mime === "image/svg+xml" ? drawingOf(this.#source) : undefined;
+    const drawing = this.#mime === "image/svg+xml" ? renderSvg(this.#source) : undefined;
     return { [this.#mime]: this.#source, ...drawing, "text/plain": this.#source };
   }
 
@@ -36,12 +36,12 @@ export const svg: Template = (strings, ...values) =>
 
 /** A template tag for Markdown. Backslashes are preserved for formulas, and interpolated values are not escaped. */
 export const md: Template = (strings, ...values) =>
-  new Displayable("text/markdown", joined(strings.raw, values.map(String)));
+  new Displayable("text/markdown", interleave(strings.raw, values.map(String)));
 
 function markup(strings: TemplateStringsArray, values: readonly unknown[]): string {
   const [whole] = values;
-  const isAll = values.length === 1 && strings.every((text) => text.trim() === "");
-  return isAll && typeof whole === "string" ? whole : joined(strings, values.map(asMarkup));
+  const isSingleValue = values.length === 1 && strings.every((text) => text.trim() === "");
+  return isSingleValue && typeof whole === "string" ? whole : interleave(strings, values.map(asMarkup));
 }
 
 function asMarkup(value: unknown): string {
@@ -49,6 +49,6 @@ function asMarkup(value: unknown): string {
   return Array.isArray(value) ? value.map(asMarkup).join("") : escapeHtml(String(value));
 }
 
-function joined(strings: readonly string[], values: readonly string[]): string {
+function interleave(strings: readonly string[], values: readonly string[]): string {
   return String.raw({ raw: strings }, ...values);
 }

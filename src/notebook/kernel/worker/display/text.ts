@@ -2,8 +2,8 @@ import { inspect, types, type InspectOptions } from "node:util";
 import { isInspectable, ownPropertyValue } from "./properties.ts";
 
 /** The `inspect` limits for a cell's output. */
-const page: InspectOptions = { maxArrayLength: 100, maxStringLength: 10_000, breakLength: 100 };
-const line: InspectOptions = {
+const pageOptions: InspectOptions = { maxArrayLength: 100, maxStringLength: 10_000, breakLength: 100 };
+const lineOptions: InspectOptions = {
   depth: 1,
   maxArrayLength: 10,
   maxStringLength: 200,
@@ -19,20 +19,20 @@ const propertyLimit = 200;
 
 /** Formats any value as text, to a depth that suits its size. Never throws. */
 export function describe(value: unknown): string {
-  const depth = depths.find((each) => costOf(value, each, valueBudget) < valueBudget) ?? 0;
+  const depth = depths.find((item) => estimateCost(value, item, valueBudget) < valueBudget) ?? 0;
   const { shown, omitted } = depth === 0 ? withFewerProperties(value) : { shown: value, omitted: 0 };
-  const text = safely(shown, { ...page, depth });
+  const text = safeInspect(shown, { ...pageOptions, depth });
   return omitted === 0 ? text : `${text}\n… ${omitted.toLocaleString("en")} more properties`;
 }
 
 /** Formats any value on one line, for a table cell. */
 export function describeBriefly(value: unknown): string {
-  const depth = costOf(value, 1, propertyLimit) < propertyLimit ? 1 : -1;
-  return safely(value, { ...line, depth });
+  const depth = estimateCost(value, 1, propertyLimit) < propertyLimit ? 1 : -1;
+  return safeInspect(value, { ...lineOptions, depth });
 }
 
 /** Calls `inspect`, allowing for a custom inspect method that throws. */
-function safely(value: unknown, options: InspectOptions): string {
+function safeInspect(value: unknown, options: InspectOptions): string {
   try {
     return inspect(value, options);
   } catch (error) {
@@ -57,25 +57,25 @@ function messageOf(error: unknown): string {
  * Estimates how many values `inspect` would visit down to this depth, and stops counting at `limit`. Triggers neither
  * getters nor proxy traps.
  */
-function costOf(value: unknown, depth: number, limit: number): number {
+function estimateCost(value: unknown, depth: number, limit: number): number {
   if (typeof value === "string") return 1 + Math.min(value.length, 10_000) / 20;
   if (!isInspectable(value)) return 1;
   let cost = 1;
-  for (const part of partsOf(value)) {
-    cost += depth < 0 ? 1 : costOf(part, depth - 1, limit - cost);
+  for (const part of children(value)) {
+    cost += depth < 0 ? 1 : estimateCost(part, depth - 1, limit - cost);
     if (cost >= limit) break;
   }
   return cost;
 }
 
-function* partsOf(value: object): Iterable<unknown> {
-  const listLimit = page.maxArrayLength ?? 0;
+function* children(value: object): Iterable<unknown> {
+  const listLimit = pageOptions.maxArrayLength ?? 0;
   if (ArrayBuffer.isView(value) || types.isAnyArrayBuffer(value)) return;
   if (Array.isArray(value)) {
     for (let index = 0; index < Math.min(value.length, listLimit); index++)
       yield ownPropertyValue(value, index);
   } else if (types.isMap(value)) {
-    for (const [key, each] of first(listLimit, Map.prototype.entries.call(value))) yield* [key, each];
+    for (const [key, item] of first(listLimit, Map.prototype.entries.call(value))) yield* [key, item];
   } else if (types.isSet(value)) {
     yield* first(listLimit, Set.prototype.values.call(value));
   } else {

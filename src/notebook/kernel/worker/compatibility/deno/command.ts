@@ -53,7 +53,7 @@ export class Command {
     const { args = [] } = this.#options;
     const { status, signal, stdout, stderr, error } = spawnSync(this.#program, args, this.#settings("piped"));
     if (error) throw withDenoName(error);
-    return { ...statusOf(status, signal), stdout: bytesOf(stdout), stderr: bytesOf(stderr) };
+    return { ...toStatus(status, signal), stdout: toBytes(stdout), stderr: toBytes(stderr) };
   }
 
   /** Starts the program. Its output goes to the cell unless it is piped. */
@@ -78,14 +78,14 @@ export class Command {
     return {
       cwd,
       env: clearEnv ? { ...env } : { ...process.env, ...env },
-      stdio: [stdin, stdout, stderr].map((each) => ends[each]),
+      stdio: [stdin, stdout, stderr].map((mode) => stdioModes[mode]),
     };
   }
 }
 
 type Arguments = [options?: CommandOptions] | [args: readonly string[], options?: CommandOptions];
 
-function commandOf(program: string | URL, [first, options]: Arguments): Command {
+function toCommand(program: string | URL, [first, options]: Arguments): Command {
   return new Command(
     program,
     Array.isArray(first) ? { ...options, args: first } : (first as CommandOptions | undefined),
@@ -93,13 +93,13 @@ function commandOf(program: string | URL, [first, options]: Arguments): Command 
 }
 
 export const spawn = (program: string | URL, ...rest: Arguments): ChildProcess =>
-  commandOf(program, rest).spawn();
+  toCommand(program, rest).spawn();
 export const spawnAndWait = async (program: string | URL, ...rest: Arguments): Promise<CommandOutput> =>
-  commandOf(program, rest).output();
+  toCommand(program, rest).output();
 export const spawnAndWaitSync = (program: string | URL, ...rest: Arguments): CommandOutput =>
-  commandOf(program, rest).outputSync();
+  toCommand(program, rest).outputSync();
 
-const ends = { piped: "pipe", inherit: "inherit", null: "ignore" } as const;
+const stdioModes = { piped: "pipe", inherit: "inherit", null: "ignore" } as const;
 
 export class ChildProcess {
   readonly pid: number;
@@ -113,7 +113,7 @@ export class ChildProcess {
     this.#process = process;
     this.pid = process.pid ?? 0;
     this.status = once(process, "close").then(([code, signal]) =>
-      statusOf(code as number | null, signal as NodeJS.Signals | null),
+      toStatus(code as number | null, signal as NodeJS.Signals | null),
     );
     // Avoid an unhandled rejection. Callers that await `status` still get the error.
     this.status.catch(() => undefined);
@@ -121,23 +121,23 @@ export class ChildProcess {
 
   get stdin(): WritableStream<Uint8Array> {
     return (this.#stdin ??= Writable.toWeb(
-      piped(this.#process.stdin, "stdin"),
+      requirePiped(this.#process.stdin, "stdin"),
     ) as WritableStream<Uint8Array>);
   }
 
   get stdout(): SubprocessReadableStream {
-    return (this.#stdout ??= readableOf(piped(this.#process.stdout, "stdout")));
+    return (this.#stdout ??= toWebStream(requirePiped(this.#process.stdout, "stdout")));
   }
 
   get stderr(): SubprocessReadableStream {
-    return (this.#stderr ??= readableOf(piped(this.#process.stderr, "stderr")));
+    return (this.#stderr ??= toWebStream(requirePiped(this.#process.stderr, "stderr")));
   }
 
   async output(): Promise<CommandOutput> {
     const [status, stdout, stderr] = await Promise.all([
       this.status,
-      all(this.#process.stdout),
-      all(this.#process.stderr),
+      readAll(this.#process.stdout),
+      readAll(this.#process.stderr),
     ]);
     return { ...status, stdout, stderr };
   }
@@ -158,7 +158,7 @@ export class ChildProcess {
 export type SubprocessReadableStream = ReadableStream<Uint8Array> &
   Pick<Response, "arrayBuffer" | "bytes" | "json" | "text">;
 
-function readableOf(output: Readable): SubprocessReadableStream {
+function toWebStream(output: Readable): SubprocessReadableStream {
   const stream = Readable.toWeb(output) as ReadableStream<Uint8Array>;
   return Object.assign(stream, {
     arrayBuffer: async () => new Response(stream).arrayBuffer(),
@@ -168,19 +168,19 @@ function readableOf(output: Readable): SubprocessReadableStream {
   });
 }
 
-function piped<Stream>(stream: Stream | null, name: string): Stream {
+function requirePiped<Stream>(stream: Stream | null, name: string): Stream {
   if (stream === null) throw new TypeError(`To use ${name}, start the command with { ${name}: "piped" }.`);
   return stream;
 }
 
-async function all(stream: Readable | null): Promise<Uint8Array> {
-  return stream ? bytesOf(await buffer(stream)) : new Uint8Array();
+async function readAll(stream: Readable | null): Promise<Uint8Array> {
+  return stream ? toBytes(await buffer(stream)) : new Uint8Array();
 }
 
-function statusOf(code: number | null, signal: NodeJS.Signals | null): CommandStatus {
+function toStatus(code: number | null, signal: NodeJS.Signals | null): CommandStatus {
   return { success: code === 0, code: code ?? 128 + (signal ? constants.signals[signal] : 0), signal };
 }
 
-function bytesOf(bytes: Uint8Array | null): Uint8Array {
+function toBytes(bytes: Uint8Array | null): Uint8Array {
   return new Uint8Array(bytes ?? []);
 }

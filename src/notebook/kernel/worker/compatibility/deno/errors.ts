@@ -8,15 +8,15 @@ function errorClass(
   const [code = name] = codes;
   const isOfClass = ({ code: found = "" }: NodeJS.ErrnoException): boolean =>
     found === code || codes.includes(found);
-  const made = class extends Error {
+  const DenoError = class extends Error {
     override readonly name = name;
     readonly code = code;
     static override [Symbol.hasInstance](error: unknown): boolean {
-      if (this !== made) return Function.prototype[Symbol.hasInstance].call(this, error);
+      if (this !== DenoError) return Function.prototype[Symbol.hasInstance].call(this, error);
       return error instanceof Error && isOfClass(error);
     }
   };
-  return Object.defineProperty(made, "name", { value: name });
+  return Object.defineProperty(DenoError, "name", { value: name });
 }
 
 export const AddrInUse = errorClass("AddrInUse", "EADDRINUSE");

@@ -42,18 +42,18 @@ async function writeData<Data extends string | Uint8Array>(
   data: Data | ReadableStream<Data>,
   options: WriteFileOptions = {},
 ): Promise<void> {
-  await fs.promises.writeFile(path, data, { ...flagsOf(options), signal: options.signal });
+  await fs.promises.writeFile(path, data, { ...writeFlags(options), signal: options.signal });
 }
 
 function writeDataSync(path: Path, data: string | Uint8Array, options: WriteFileOptions = {}): void {
-  fs.writeFileSync(path, data, flagsOf(options));
+  fs.writeFileSync(path, data, writeFlags(options));
 }
 
-function flagsOf({ append = false, create = true, createNew = false, mode = 0o666 }: WriteFileOptions) {
+function writeFlags({ append = false, create = true, createNew = false, mode = 0o666 }: WriteFileOptions) {
   const { O_WRONLY, O_APPEND, O_TRUNC, O_CREAT, O_EXCL } = fs.constants;
-  const making = createNew ? O_CREAT | O_EXCL : create ? O_CREAT : 0;
+  const creation = createNew ? O_CREAT | O_EXCL : create ? O_CREAT : 0;
   // Node also accepts numeric flags, although its types do not say so.
-  return { flag: (O_WRONLY | (append ? O_APPEND : O_TRUNC) | making) as unknown as string, mode };
+  return { flag: (O_WRONLY | (append ? O_APPEND : O_TRUNC) | creation) as unknown as string, mode };
 }
 
 export interface RemoveOptions {

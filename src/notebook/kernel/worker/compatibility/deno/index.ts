@@ -105,27 +105,27 @@ export { type TestContext, type TestBody, type TestOptions, type TestDefinition,
 export { errors, jupyter };
 
 /** Creates a stand-in for an unsupported function, which throws an error that names an alternative. */
-function absent(name: string, substitute: string): (...args: readonly unknown[]) => never {
+function unsupported(name: string, substitute: string): (...args: readonly unknown[]) => never {
   return function () {
     throw new Error(`Deno.${name} is not supported by this kernel. Use ${substitute} instead.`);
   };
 }
 
-export const listen = absent("listen", 'createServer from "node:net"');
-export const connect = absent("connect", 'connect from "node:net"');
-export const listenTls = absent("listenTls", 'createServer from "node:tls"');
-export const connectTls = absent("connectTls", 'connect from "node:tls"');
-export const listenDatagram = absent("listenDatagram", 'createSocket from "node:dgram"');
-export const resolveDns = absent("resolveDns", 'resolve from "node:dns/promises"');
-export const upgradeWebSocket = absent("upgradeWebSocket", 'the package "ws"');
-export const createHttpClient = absent("createHttpClient", 'the package "undici"');
-export const watchFs = absent("watchFs", 'watch from "node:fs/promises"');
-export const openKv = absent("openKv", 'DatabaseSync from "node:sqlite"');
-export const dlopen = absent("dlopen", 'the package "koffi"');
-export const cron = absent("cron", "setInterval");
-export const bench = absent("bench", "%%time on the first line of a cell");
-export const networkInterfaces = absent("networkInterfaces", 'networkInterfaces from "node:os"');
-export const addSignalListener = absent("addSignalListener", "process.on");
-export const removeSignalListener = absent("removeSignalListener", "process.off");
-export const refTimer = absent("refTimer", "the timer's ref() method");
-export const unrefTimer = absent("unrefTimer", "the timer's unref() method");
+export const listen = unsupported("listen", 'createServer from "node:net"');
+export const connect = unsupported("connect", 'connect from "node:net"');
+export const listenTls = unsupported("listenTls", 'createServer from "node:tls"');
+export const connectTls = unsupported("connectTls", 'connect from "node:tls"');
+export const listenDatagram = unsupported("listenDatagram", 'createSocket from "node:dgram"');
+export const resolveDns = unsupported("resolveDns", 'resolve from "node:dns/promises"');
+export const upgradeWebSocket = unsupported("upgradeWebSocket", 'the package "ws"');
+export const createHttpClient = unsupported("createHttpClient", 'the package "undici"');
+export const watchFs = unsupported("watchFs", 'watch from "node:fs/promises"');
+export const openKv = unsupported("openKv", 'DatabaseSync from "node:sqlite"');
+export const dlopen = unsupported("dlopen", 'the package "koffi"');
+export const cron = unsupported("cron", "setInterval");
+export const bench = unsupported("bench", "%%time on the first line of a cell");
+export const networkInterfaces = unsupported("networkInterfaces", 'networkInterfaces from "node:os"');
+export const addSignalListener = unsupported("addSignalListener", "process.on");
+export const removeSignalListener = unsupported("removeSignalListener", "process.off");
+export const refTimer = unsupported("refTimer", "the timer's ref() method");
+export const unrefTimer = unsupported("unrefTimer", "the timer's unref() method");

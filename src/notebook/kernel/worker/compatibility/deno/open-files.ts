@@ -44,8 +44,8 @@ export class FsFile implements Disposable {
 
   /** Returns the number of bytes written. */
   writeSync(bytes: Uint8Array): number {
-    const at = this.#isAppending ? null : this.#position;
-    const count = fs.writeSync(this.#descriptor, bytes, 0, bytes.length, at);
+    const position = this.#isAppending ? null : this.#position;
+    const count = fs.writeSync(this.#descriptor, bytes, 0, bytes.length, position);
     this.#position += count;
     return count;
   }
@@ -101,7 +101,7 @@ export class FsFile implements Disposable {
   get writable(): WritableStream<Uint8Array> {
     return new WritableStream({
       write: (bytes) => {
-        for (let at = 0; at < bytes.length;) at += this.writeSync(bytes.subarray(at));
+        for (let position = 0; position < bytes.length;) position += this.writeSync(bytes.subarray(position));
       },
       close: () => this.close(),
       abort: () => this.close(),
@@ -126,12 +126,12 @@ const chunkBytes = 64 * 1024;
 
 export const openSync = denoErrors((path: string | URL, options: OpenOptions = {}): FsFile => {
   const { write = false, append = false, truncate = false, create = false, createNew = false } = options;
-  const isWritten = write || append;
-  const { read = !isWritten, mode } = options;
+  const isWritable = write || append;
+  const { read = !isWritable, mode } = options;
   const { O_RDONLY, O_WRONLY, O_RDWR, O_APPEND, O_TRUNC, O_CREAT, O_EXCL } = fs.constants;
-  const access = isWritten ? (read ? O_RDWR : O_WRONLY) : O_RDONLY;
-  const making = createNew ? O_CREAT | O_EXCL : create ? O_CREAT : 0;
-  const flags = access | making | (append ? O_APPEND : 0) | (truncate ? O_TRUNC : 0);
+  const access = isWritable ? (read ? O_RDWR : O_WRONLY) : O_RDONLY;
+  const creation = createNew ? O_CREAT | O_EXCL : create ? O_CREAT : 0;
+  const flags = access | creation | (append ? O_APPEND : 0) | (truncate ? O_TRUNC : 0);
   return new FsFile(fs.openSync(path, flags, mode), append);
 });
 export const open = asAsync(openSync);

@@ -59,15 +59,23 @@ export function serve(
   const options = typeof first === "function" ? { handler: first } : first;
   const handler = second ?? options.handler;
   if (!handler) throw new TypeError("Deno.serve needs a request handler.");
-  const { port = 8000, hostname = "127.0.0.1", path, cert, key, signal, onError = failed } = options;
+  const {
+    port = 8000,
+    hostname = "127.0.0.1",
+    path,
+    cert,
+    key,
+    signal,
+    onError = internalServerError,
+  } = options;
   const onRequest = (incoming: IncomingMessage, outgoing: ServerResponse): void => {
-    const remoteAddr = addressOf(incoming.socket.remoteAddress, incoming.socket.remotePort);
+    const remoteAddr = toNetAddress(incoming.socket.remoteAddress, incoming.socket.remotePort);
     const completed = new Promise<void>((resolve) => outgoing.once("close", resolve));
-    const answer = async (): Promise<Response> =>
-      handler(requestOf(incoming, scheme), { remoteAddr, completed });
-    answer()
+    const respond = async (): Promise<Response> =>
+      handler(toRequest(incoming, scheme), { remoteAddr, completed });
+    respond()
       .catch(onError)
-      .catch(failed)
+      .catch(internalServerError)
       .then(async (response) => send(response, outgoing))
       // The client has disconnected.
       .catch(() => outgoing.destroy());
@@ -87,12 +95,13 @@ export function serve(
   const addr = (): NetAddress => {
     const found = server.address() as AddressInfo | null;
     return {
-      ...addressOf(found?.address ?? hostname, found?.port ?? port),
+      ...toNetAddress(found?.address ?? hostname, found?.port ?? port),
       ...(path !== undefined && { transport: "unix", path }),
     };
   };
-  const { onListen = (address) => process.stdout.write(`Listening on ${path ?? urlOf(scheme, address)}\n`) } =
-    options;
+  const {
+    onListen = (address) => process.stdout.write(`Listening on ${path ?? formatUrl(scheme, address)}\n`),
+  } = options;
   server.once("listening", () => onListen(addr()));
   signal?.addEventListener("abort", () => void shutdown(), { once: true });
   return {
@@ -108,33 +117,36 @@ export function serve(
 }
 
 /** Binds synchronously, as Deno does, so that the port is known on return and a failure throws. */
-function listen(server: Server, place: string | Pick<NetAddress, "hostname" | "port">): void {
-  if (typeof place === "string") server.listen(place);
+function listen(server: Server, endpoint: string | Pick<NetAddress, "hostname" | "port">): void {
+  if (typeof endpoint === "string") server.listen(endpoint);
   else {
-    const host = place.hostname === "localhost" ? "127.0.0.1" : place.hostname.replace(/^\[(.*)\]$/, "$1");
+    const host =
+      endpoint.hostname === "localhost" ? "127.0.0.1" : endpoint.hostname.replace(/^\[(.*)\]$/, "$1");
     // A host name needs a DNS lookup, which is asynchronous.
-    if (isIP(host) === 0) return void server.listen(place.port, host);
+    if (isIP(host) === 0) return void server.listen(endpoint.port, host);
     // `listen` does an asynchronous lookup even for an IP address. `_listen2` is its synchronous second half, which
     // Node keeps because packages call it.
     (server as Server & { _listen2(host: string, port: number, family: number): void })._listen2(
       host,
-      place.port,
+      endpoint.port,
       isIP(host),
     );
   }
   if (server.listening) return;
   // Node only reports the cause asynchronously, so work it out here.
   server.on("error", () => undefined);
-  if (typeof place === "string") {
-    throw existsSync(place)
-      ? new AddrInUse(`${place} is in use.`)
-      : new NotFound(`Cannot create the socket ${place}.`);
+  if (typeof endpoint === "string") {
+    throw existsSync(endpoint)
+      ? new AddrInUse(`${endpoint} is in use.`)
+      : new NotFound(`Cannot create the socket ${endpoint}.`);
   }
-  const { hostname, port } = place;
-  const own = Object.values(networkInterfaces()).flatMap((each = []) => each.map(({ address }) => address));
+  const { hostname, port } = endpoint;
+  const localAddresses = Object.values(networkInterfaces()).flatMap((each = []) =>
+    each.map(({ address }) => address),
+  );
   if (
     !/^(?:127\.|0\.0\.0\.0$|\[?::\]?$|localhost$)/.test(hostname) &&
-    !own.includes(hostname.replaceAll(/[[\]]/g, ""))
+    !localAddresses.includes(hostname.replaceAll(/[[\]]/g, ""))
   ) {
     throw new AddrNotAvailable(`${hostname} is not an address of this machine.`);
   }
@@ -146,20 +158,20 @@ function listen(server: Server, place: string | Pick<NetAddress, "hostname" | "p
   );
 }
 
-function addressOf(hostname = "", port = 0): NetAddress {
+function toNetAddress(hostname = "", port = 0): NetAddress {
   return { transport: "tcp", hostname, port };
 }
 
-function urlOf(scheme: string, { hostname, port }: NetAddress): string {
+function formatUrl(scheme: string, { hostname, port }: NetAddress): string {
   return `${scheme}://${hostname.includes(":") ? `[${hostname}]` : hostname}:${port}/`;
 }
 
-function failed(error: unknown): Response {
+function internalServerError(error: unknown): Response {
   process.stderr.write(`${inspect(error)}\n`);
   return new Response("Internal Server Error", { status: 500 });
 }
 
-function requestOf(incoming: IncomingMessage, scheme: string): Request {
+function toRequest(incoming: IncomingMessage, scheme: string): Request {
   const { method = "GET", url = "/", headers } = incoming;
   const hasBody = method !== "GET" && method !== "HEAD";
   return new Request(new URL(url, `${scheme}://${headers.host ?? "localhost"}`), {

@@ -32,7 +32,7 @@ const hooks = {
   afterEach: [] as Hook[],
   afterAll: [] as Hook[],
 };
-const define = (...parts: readonly Part[]): void => void run(definitionOf(parts));
+const define = (...parts: readonly Part[]): void => void run(toDefinition(parts));
 /** The number of unfinished tests. Tests that are defined together share `beforeAll` and `afterAll`. */
 let pending = 0;
 
@@ -46,8 +46,8 @@ export const test = Object.assign(define, {
     <const Case>(cases: readonly Case[]) =>
     (name: string, ...rest: [...options: TestOptions[], body: CaseBody<Case>]): void => {
       const body = rest.at(-1) as (...values: readonly unknown[]) => void | Promise<void>;
-      for (const [index, each] of cases.entries()) {
-        const values: readonly unknown[] = Array.isArray(each) ? each : [each];
+      for (const [index, testCase] of cases.entries()) {
+        const values: readonly unknown[] = Array.isArray(testCase) ? testCase : [testCase];
         define(...(rest.slice(0, -1) as TestOptions[]), nameOfCase(name, values, index), (context) =>
           body(...values, context),
         );
@@ -64,10 +64,10 @@ type CaseBody<Case> = (
 ) => unknown;
 
 function nameOfCase(name: string, values: readonly unknown[], index: number): string {
-  const left = [...values];
+  const remaining = [...values];
   return name.replaceAll(/%[sdifjoO#%]|\$(\w+(?:\.\w+)*)/g, (found, path?: string) => {
     if (found === "%#") return String(index);
-    if (path === undefined) return found === "%%" ? "%" : format(found, left.shift());
+    if (path === undefined) return found === "%%" ? "%" : format(found, remaining.shift());
     return format(
       "%s",
       path.split(".").reduce((value, key) => Reflect.get(Object(value), key) as unknown, values[0]),
@@ -80,7 +80,7 @@ async function run({ name = "", ignore = false, fn }: TestDefinition): Promise<v
   await nodeTest(name, { skip: ignore }, async (context) => {
     try {
       for (const hook of [...hooks.beforeAll.splice(0), ...hooks.beforeEach]) await hook();
-      await fn(contextOf(context));
+      await fn(toDenoContext(context));
     } finally {
       pending -= 1;
       for (const hook of [...hooks.afterEach, ...(pending === 0 ? hooks.afterAll.splice(0) : [])])
@@ -89,14 +89,14 @@ async function run({ name = "", ignore = false, fn }: TestDefinition): Promise<v
   });
 }
 
-function contextOf(context: NodeContext): TestContext {
+function toDenoContext(context: NodeContext): TestContext {
   return {
     name: context.name,
     step: async (...parts: readonly Part[]) => {
-      const { name = "", ignore = false, fn } = definitionOf(parts);
+      const { name = "", ignore = false, fn } = toDefinition(parts);
       let hasPassed = ignore;
       await context.test(name, { skip: ignore }, async (inner) => {
-        await fn(contextOf(inner));
+        await fn(toDenoContext(inner));
         hasPassed = true;
       });
       return hasPassed;
@@ -105,7 +105,7 @@ function contextOf(context: NodeContext): TestContext {
 }
 
 /** Normalises the overloads of `Deno.test`, which takes a name, options and a function, separately or in one object. */
-function definitionOf(parts: readonly Part[]): TestDefinition {
+function toDefinition(parts: readonly Part[]): TestDefinition {
   const merged = Object.assign(
     {},
     ...parts.map((part) => {

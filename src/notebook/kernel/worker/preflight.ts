@@ -33,38 +33,38 @@ const substitutes = new Map([
 export const missingImports = new Map<string, string>();
 
 /** Returns an error outcome if the cell would certainly fail, and otherwise undefined. */
-export function refusalOf(cell: Cell, session: Session): Outcome | undefined {
+export function preflight(cell: Cell, session: Session): Outcome | undefined {
   if (!cell.needs) return undefined;
   const { names, modules } = cell.needs;
   const later = modules.filter(({ isFirst }) => !isFirst);
-  return refusalForModule(cell, later) ?? refusalForName(cell, names, session);
+  return checkModules(cell, later) ?? checkNames(cell, names, session);
 }
 
 /** If a cell failed because of a missing module, returns an error that points at the import. */
 export function missingModuleIn(cell: Cell, error: unknown): Outcome | undefined {
   const { code } = Object(error) as { readonly code?: unknown };
-  return code === "ERR_MODULE_NOT_FOUND" ? refusalForModule(cell, cell.needs?.modules ?? []) : undefined;
+  return code === "ERR_MODULE_NOT_FOUND" ? checkModules(cell, cell.needs?.modules ?? []) : undefined;
 }
 
-function refusalForName(cell: Cell, names: Needs["names"], session: Session): Outcome | undefined {
+function checkNames(cell: Cell, names: Needs["names"], session: Session): Outcome | undefined {
   for (const need of names) {
     const reason = missingImports.get(need.name);
-    if (reason !== undefined) return refused(cell, need, "SyntaxError", reason);
+    if (reason !== undefined) return notRun(cell, need, "SyntaxError", reason);
   }
-  const unsure = names.filter(({ name }) => !(name in globalThis) && !browserGlobals.test(name));
-  const need = unsure.length === 0 ? undefined : firstUndefined(session, unsure);
+  const unresolved = names.filter(({ name }) => !(name in globalThis) && !browserGlobals.test(name));
+  const need = unresolved.length === 0 ? undefined : firstUndefined(session, unresolved);
   if (!need || scripts.mayDefine(need.name)) return undefined;
   const known = [...declaredNames(session), ...Object.getOwnPropertyNames(globalThis)];
   const similar = similarTo(need.name, known);
   const substitute = substitutes.get(need.name) ?? (similar && `Did you mean ${similar}?`);
   const advice = substitute === undefined ? "" : `. ${substitute}`;
-  return refused(cell, need, "ReferenceError", `${need.name} is not defined${advice}`);
+  return notRun(cell, need, "ReferenceError", `${need.name} is not defined${advice}`);
 }
 
 /** The first of these names that no script has initialised. They must not be properties of the global object. */
 function firstUndefined(session: Session, names: Needs["names"]): Needs["names"][number] | undefined {
-  const tries = names.map(({ name }, index) => `try { ${name} } catch { return ${index} }`);
-  const expression = `(() => { ${tries.join(" ")} return -1 })()`;
+  const probes = names.map(({ name }, index) => `try { ${name} } catch { return ${index} }`);
+  const expression = `(() => { ${probes.join(" ")} return -1 })()`;
   let index = -1;
   session.post("Runtime.evaluate", { expression }, (_, { result }) => (index = Number(result.value)));
   return names[index];
@@ -77,36 +77,36 @@ function declaredNames(session: Session): readonly string[] {
   return found;
 }
 
-function refusalForModule(cell: Cell, modules: Needs["modules"]): Outcome | undefined {
+function checkModules(cell: Cell, modules: Needs["modules"]): Outcome | undefined {
   for (const need of modules) {
-    const problem = problemOf(need.specifier);
-    if (problem !== undefined) return refused(cell, need, "Error", problem);
+    const problem = checkSpecifier(need.specifier);
+    if (problem !== undefined) return notRun(cell, need, "Error", problem);
   }
   return undefined;
 }
 
 /** Why a specifier cannot be imported, or undefined if it appears to resolve. */
-function problemOf(specifier: string): string | undefined {
+function checkSpecifier(specifier: string): string | undefined {
   const { meta } = Reflect.get(globalThis, kernelGlobal) as Pick<Imports, "meta">;
   try {
     const url = meta.resolve(specifier);
-    const isThere = url.startsWith("node:")
+    const exists = url.startsWith("node:")
       ? isBuiltin(url)
       : !url.startsWith("file:") || existsSync(fileURLToPath(url.replace(/[?#].*$/, "")));
-    return isThere ? undefined : `Cannot find module '${specifier}'.`;
+    return exists ? undefined : `Cannot find module '${specifier}'.`;
   } catch (error) {
     return (error as Error).message;
   }
 }
 
-function refused(cell: Cell, need: Position, ename: string, evalue: string): Outcome {
+function notRun(cell: Cell, need: Position, ename: string, evalue: string): Outcome {
   const { label, source, maps } = cell;
   // Skip the first source map, because the position refers to the compiled code from before the REPL rewrite.
   const position = scripts.positionIn({ label, source, maps: maps.slice(1) }, need);
-  const place = `${label}:${position.line}:${position.column}`;
+  const location = `${label}:${position.line}:${position.column}`;
   const traceback = [
     codeFrame(source, position),
-    `${ename}: ${evalue}\n    at ${place}`,
+    `${ename}: ${evalue}\n    at ${location}`,
     "The cell was not run.",
   ];
   return { kind: "error", error: { ename, evalue, traceback }, isRefused: true };

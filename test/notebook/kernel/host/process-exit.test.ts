@@ -1,13 +1,17 @@
 import { expect, it } from "vitest";
-import { errorOfEnd, type EndReport, type End } from "../../../../src/notebook/kernel/host/process-end.ts";
+import {
+  explainExit,
+  type ExitReport,
+  type ProcessExit,
+} from "../../../../src/notebook/kernel/host/process-exit.ts";
 import { stdio } from "../../../../src/notebook/kernel/host/cell-supervisor.ts";
 import { pipes } from "../../../../src/notebook/kernel/ipc.ts";
 
-const died: End = { code: null, signal: "SIGABRT", crashReport: "" };
+const died: ProcessExit = { code: null, signal: "SIGABRT", crashReport: "" };
 
-it.each<[string, Partial<End>, EndReport, string]>([
-  ["the guard told", {}, { reason: "out-of-memory" }, "OutOfMemory"],
-  ["the guard told", {}, { reason: "blocked" }, "Interrupted"],
+it.each<[string, Partial<ProcessExit>, ExitReport, string]>([
+  ["the watchdog told", {}, { reason: "out-of-memory" }, "OutOfMemory"],
+  ["the watchdog told", {}, { reason: "blocked" }, "Interrupted"],
   [
     "V8 gave up first",
     { crashReport: "FATAL ERROR: Reached heap limit Allocation failed - JavaScript heap out of memory" },
@@ -20,12 +24,12 @@ it.each<[string, Partial<End>, EndReport, string]>([
   ["killed", { signal: "SIGKILL" }, {}, "ProcessKilled"],
   ["ended by another", { signal: "SIGTERM" }, {}, "ProcessKilled"],
 ])("%s: says so, and that the variables are lost", (_, end, announced, ename) => {
-  const error = errorOfEnd({ ...died, ...end }, announced, 100);
+  const error = explainExit({ ...died, ...end }, announced, 100);
   expect(error.ename).toBe(ename);
   expect(error.traceback.at(-1)).toMatch(/^All variables are lost/);
 });
 
-it("on Windows the guard reads and writes its pipe at once, and cells write theirs synchronously", () => {
-  expect(stdio()[pipes.guard]).toBe("overlapped");
+it("on Windows the watchdog reads and writes its pipe at once, and cells write theirs synchronously", () => {
+  expect(stdio()[pipes.watchdog]).toBe("overlapped");
   expect(stdio()[pipes.fromCells]).toBe("pipe");
 });

@@ -5,10 +5,10 @@ import { encodeFrame, readFrames, pipes } from "../ipc.ts";
 import {
   deliver,
   type EndReason,
-  type FromGuard,
-  type FromGuardToCells,
-  type GuardSetup,
-  type ToGuard,
+  type FromWatchdog,
+  type FromWatchdogToCells,
+  type WatchdogSetup,
+  type ToWatchdog,
 } from "./protocol.ts";
 import { RunningCells } from "../worker/running-cells.ts";
 import { endProcess } from "../process-group.ts";
@@ -17,13 +17,13 @@ import { Session } from "node:inspector";
 import { setTimeout as sleep } from "node:timers/promises";
 
 /**
- * The entry point of the guard, a second thread in the cell process that stays responsive while a cell is busy. It
+ * The entry point of the watchdog, a second thread in the cell process that stays responsive while a cell is busy. It
  * interrupts cells, enforces the memory limit, and kills the process if a cell cannot be stopped or the kernel is gone.
  */
 
-const { runningCells: shared, mailbox } = workerData as GuardSetup;
+const { runningCells: shared, mailbox } = workerData as WatchdogSetup;
 const runningCells = new RunningCells(shared);
-const kernel = new Socket({ fd: pipes.guard });
+const kernel = new Socket({ fd: pipes.watchdog });
 const session = new Session();
 session.connectToMainThread();
 const interrupter = new Interrupter({
@@ -35,11 +35,11 @@ const interrupter = new Interrupter({
 });
 const inspector = new InspectorRelay((message) => sendToKernel({ kind: "inspected", message }));
 
-function sendToCells(message: FromGuardToCells): void {
+function sendToCells(message: FromWatchdogToCells): void {
   parentPort?.postMessage(message);
 }
 
-function sendToKernel(message: FromGuard, onceSent?: () => void): void {
+function sendToKernel(message: FromWatchdog, onceSent?: () => void): void {
   kernel.write(encodeFrame(message), onceSent);
 }
 
@@ -63,7 +63,7 @@ function endWithReason(reason: EndReason): void {
   sendToKernel({ kind: "process-end", reason }, endProcess);
 }
 
-function onMessage(message: ToGuard): void {
+function onMessage(message: ToWatchdog): void {
   if (message.kind === "interrupt") interrupter.interrupt(message.cells, message.latest);
   else if (message.kind === "inspect") inspector.onMessage(message.message);
   else if (message.kind === "answer") deliver(mailbox, message);

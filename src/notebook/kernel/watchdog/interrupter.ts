@@ -1,5 +1,5 @@
 /**
- * Interrupts cells from the guard's thread. JavaScript cannot be pre-empted, so an interrupt escalates:
+ * Interrupts cells from the watchdog's thread. JavaScript cannot be pre-empted, so an interrupt escalates:
  *
  * 1. Post a message to the cell thread. This is enough for a cell that is waiting at an `await`.
  * 2. If the cell has not reported its outcome after 20 ms, the thread is busy (`while (true) {}`, say), so ask V8 to
@@ -13,11 +13,11 @@
 
 import type { CellId } from "../worker/protocol.ts";
 import type { RunningCells } from "../worker/running-cells.ts";
-import type { FromGuardToCells } from "./protocol.ts";
+import type { FromWatchdogToCells } from "./protocol.ts";
 
 export interface InterrupterOptions {
   readonly runningCells: RunningCells;
-  readonly sendToCells: (message: FromGuardToCells) => void;
+  readonly sendToCells: (message: FromWatchdogToCells) => void;
   /** Makes V8 terminate the script that the cell thread is running. */
   readonly terminate: () => void;
   /** Interrupts child processes, which unblocks a cell that is waiting for one. */
@@ -27,16 +27,16 @@ export interface InterrupterOptions {
 }
 
 /** How long a cell may take to react to an interrupt before V8 terminates it, in milliseconds. */
-const giveUpGrace = 20;
+const interruptGraceMs = 20;
 /**
  * How long the thread may take to answer a ping when no cell is running, in milliseconds. This allows for scheduling
  * delays.
  */
-const answerGrace = 100;
+const pingGraceMs = 100;
 /** The interval between terminations, in milliseconds. */
-const terminationPause = 200;
+const terminationIntervalMs = 200;
 /** How long to keep trying terminations, in milliseconds. Only a blocking call into native code outlasts this. */
-const terminationGrace = 5_000;
+const terminationTimeoutMs = 5_000;
 
 /**
  * All cells share one thread, so a termination hits whichever cell is busy and also drops the pending continuations of
@@ -74,9 +74,9 @@ export class Interrupter {
 
   /** Stops all the listed cells, including any that are added in the meantime. */
   async #stopAll(): Promise<void> {
-    const deadline = performance.now() + terminationGrace;
+    const deadline = performance.now() + terminationTimeoutMs;
     for (let terminations = 0; ;) {
-      if (await this.#stopsWithin(terminations === 0 ? this.#grace : terminationPause)) return;
+      if (await this.#stopsWithin(terminations === 0 ? this.#grace : terminationIntervalMs)) return;
       // Once a later cell has started, the busy callback must have finished, and that cell must not be terminated.
       if (this.#cells.length === 0 && this.#options.runningCells.hasStartedAfter(this.#latest)) return;
       if (performance.now() > deadline) {
@@ -92,7 +92,7 @@ export class Interrupter {
   }
 
   get #grace(): number {
-    return this.#cells.length === 0 ? answerGrace : giveUpGrace;
+    return this.#cells.length === 0 ? pingGraceMs : interruptGraceMs;
   }
 
   /**
@@ -101,19 +101,19 @@ export class Interrupter {
    */
   async #stopsWithin(ms: number): Promise<boolean> {
     const { runningCells, sendToCells } = this.#options;
-    const asked = this.#cells;
+    const targets = this.#cells;
     this.#lastPing += 1;
     sendToCells({ kind: "ping", serial: this.#lastPing });
-    if (asked.length === 0) return runningCells.isAnsweredWithin(this.#lastPing, ms);
+    if (targets.length === 0) return runningCells.isAnsweredWithin(this.#lastPing, ms);
     const deadline = performance.now() + ms;
-    for (const { id } of asked) sendToCells({ kind: "interrupt", cellId: id });
-    let areOver = true;
-    for (const cell of asked) {
-      const isOver = await runningCells.isReportedWithin(cell, deadline - performance.now());
-      if (isOver) this.#cells = this.#cells.filter(({ id }) => id !== cell.id);
-      else areOver = false;
+    for (const { id } of targets) sendToCells({ kind: "interrupt", cellId: id });
+    let allStopped = true;
+    for (const cell of targets) {
+      const hasStopped = await runningCells.isReportedWithin(cell, deadline - performance.now());
+      if (hasStopped) this.#cells = this.#cells.filter(({ id }) => id !== cell.id);
+      else allStopped = false;
     }
-    return areOver;
+    return allStopped;
   }
 
   /**

@@ -13,7 +13,7 @@ import type * as libraries from "../worker/display/libraries.ts";
 import type * as tests from "../worker/tests.ts";
 
 /** The modules that most notebooks do not need, and that take longer to load than most cells take to run. */
-interface LateModules {
+interface LazyModules {
   readonly "language/module": typeof module;
   readonly "modules/json-module": typeof json;
   readonly "modules/type-exports": typeof typeExports;
@@ -28,6 +28,6 @@ interface LateModules {
 
 const require = createRequire(import.meta.url);
 
-export function loadLate<Path extends keyof LateModules>(path: Path): LateModules[Path] {
-  return require(`../${path}${extname(import.meta.url)}`) as LateModules[Path];
+export function lazyRequire<Path extends keyof LazyModules>(path: Path): LazyModules[Path] {
+  return require(`../${path}${extname(import.meta.url)}`) as LazyModules[Path];
 }

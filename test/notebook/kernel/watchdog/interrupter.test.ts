@@ -1,12 +1,12 @@
 import { expect, it } from "vitest";
-import { Interrupter } from "../../../../src/notebook/kernel/guard/interrupter.ts";
-import type { FromGuardToCells } from "../../../../src/notebook/kernel/guard/protocol.ts";
+import { Interrupter } from "../../../../src/notebook/kernel/watchdog/interrupter.ts";
+import type { FromWatchdogToCells } from "../../../../src/notebook/kernel/watchdog/protocol.ts";
 import { RunningCells } from "../../../../src/notebook/kernel/worker/running-cells.ts";
 
 /** An interrupter, and a thread of cells that hears it only when it is told to. */
-function newGuard() {
+function newWatchdog() {
   const runningCells = new RunningCells();
-  const unheard: FromGuardToCells[] = [];
+  const unheard: FromWatchdogToCells[] = [];
   const said: string[] = [];
   const interrupter = new Interrupter({
     runningCells,
@@ -30,7 +30,7 @@ function newGuard() {
 }
 
 it("a cell that is to be stopped while the thread is only asked whether it is busy, is stopped", async () => {
-  const { interrupter, runningCells, hear, said } = newGuard();
+  const { interrupter, runningCells, hear, said } = newWatchdog();
   interrupter.interrupt([], 0);
   const cell = { id: 1, shell: 0 };
   runningCells.begin(cell);
@@ -39,18 +39,18 @@ it("a cell that is to be stopped while the thread is only asked whether it is bu
 });
 
 it("a cell that begins after the interrupt goes on", async () => {
-  const { interrupter, runningCells, said } = newGuard();
+  const { interrupter, runningCells, said } = newWatchdog();
   runningCells.begin({ id: 1, shell: 0 });
   interrupter.interrupt([], 0);
-  // Without a later cell, the same interrupt ends in terminations. After the second, the first guard has decided too.
-  const control = newGuard();
+  // Without a later cell, the same interrupt ends in terminations. After the second, the first watchdog has decided too.
+  const control = newWatchdog();
   control.interrupter.interrupt([], 0);
   await expect.poll(() => control.said).toContain("interrupt children");
   expect(said).toEqual([]);
 });
 
 it("another one that is to be stopped while one is, is stopped too", async () => {
-  const { interrupter, runningCells, hear, said } = newGuard();
+  const { interrupter, runningCells, hear, said } = newWatchdog();
   const [first, second] = [
     { id: 1, shell: 0 },
     { id: 2, shell: 1 },
@@ -64,7 +64,7 @@ it("another one that is to be stopped while one is, is stopped too", async () =>
 });
 
 it("a cell that does not listen is stopped by force, and then what it has started", async () => {
-  const { interrupter, runningCells, said } = newGuard();
+  const { interrupter, runningCells, said } = newWatchdog();
   const cell = { id: 1, shell: 0 };
   runningCells.begin(cell);
   interrupter.interrupt([cell], 1);

@@ -8,7 +8,7 @@ import { nodeCache } from "./fallback-node.js";
  * @param folder receives the binary if it is the fallback Node, because the cache may be cleared, and other users who
  * read the file may have no access to it.
  */
-export function lastingNode(folder: string, node: string = process.execPath): string {
+export function stableNodePath(folder: string, node: string = process.execPath): string {
   const cache = nodeCache();
   if (!existsSync(cache) || !node.startsWith(realpathSync(cache) + sep)) return withoutVersion(node);
   const copy = join(folder, "bin", basename(node));

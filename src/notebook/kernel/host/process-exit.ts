@@ -1,6 +1,6 @@
 // Explains to the user why the cell process exited.
 import type { ChildProcess } from "node:child_process";
-import type { EndReason } from "../guard/protocol.ts";
+import type { EndReason } from "../watchdog/protocol.ts";
 import { plainError, type CellError, type StreamName } from "../worker/protocol.ts";
 
 /** Matches the start of a V8 or Node crash report on stderr. The report goes to the log rather than to the user. */
@@ -29,7 +29,7 @@ export function readNativeOutput(
 }
 
 /** How the cell process exited, as seen by its parent. */
-export interface End {
+export interface ProcessExit {
   readonly code: number | null;
   readonly signal: NodeJS.Signals | null;
   /** The crash report of V8 or Node on stderr. */
@@ -39,45 +39,45 @@ export interface End {
 }
 
 /** What the process reported about its own exit beforehand. */
-export interface EndReport {
-  /** Reported by the guard. */
+export interface ExitReport {
+  /** Reported by the watchdog. */
   readonly reason?: EndReason;
   /** The argument of process.exit(). */
   readonly exitCode?: number;
 }
 
 /** Signals that a process raises when it crashes, mostly in native code. */
-const crashes = /^SIG(?:ABRT|BUS|FPE|ILL|SEGV|TRAP)$/;
+const crashSignals = /^SIG(?:ABRT|BUS|FPE|ILL|SEGV|TRAP)$/;
 
 /** Builds the error that tells the user why the process exited and all variables were lost. */
-export function errorOfEnd(end: End, announced: EndReport, memoryLimitMb: number): CellError {
+export function explainExit(end: ProcessExit, report: ExitReport, memoryLimitMb: number): CellError {
   if (end.startError !== undefined) {
     return plainError("ProcessError", `The process that runs the cells cannot be started: ${end.startError}`);
   }
-  if (announced.reason === "blocked")
-    return lost("Interrupted", "The cell was blocked in native code, so its process was killed.");
+  if (report.reason === "blocked")
+    return variablesLost("Interrupted", "The cell was blocked in native code, so its process was killed.");
   if (
-    announced.reason === "out-of-memory" ||
+    report.reason === "out-of-memory" ||
     /heap out of memory|Array buffer allocation failed/i.test(end.crashReport)
   ) {
-    return lost("OutOfMemory", `The cell exceeded the memory limit of ${memoryLimitMb} MB.`);
+    return variablesLost("OutOfMemory", `The cell exceeded the memory limit of ${memoryLimitMb} MB.`);
   }
-  if (announced.exitCode !== undefined) {
-    return lost("ProcessExit", `The code called process.exit(${announced.exitCode}).`);
+  if (report.exitCode !== undefined) {
+    return variablesLost("ProcessExit", `The code called process.exit(${report.exitCode}).`);
   }
-  const by = end.signal ? `signal ${end.signal}` : `exit code ${end.code}`;
+  const cause = end.signal ? `signal ${end.signal}` : `exit code ${end.code}`;
   if (end.signal === "SIGKILL") {
-    return lost(
+    return variablesLost(
       "ProcessKilled",
-      `The process that runs the cells was killed (${by}), perhaps because the system ran out of memory.`,
+      `The process that runs the cells was killed (${cause}), perhaps because the system ran out of memory.`,
     );
   }
-  return end.signal === null || crashes.test(end.signal)
-    ? lost("NativeCrash", `The process that runs the cells crashed (${by}).`)
-    : lost("ProcessKilled", `The process that runs the cells was terminated by ${by}.`);
+  return end.signal === null || crashSignals.test(end.signal)
+    ? variablesLost("NativeCrash", `The process that runs the cells crashed (${cause}).`)
+    : variablesLost("ProcessKilled", `The process that runs the cells was terminated by ${cause}.`);
 }
 
-function lost(ename: string, evalue: string): CellError {
+function variablesLost(ename: string, evalue: string): CellError {
   const advice = "All variables are lost. The kernel has restarted; run the cells again from the top.";
   return plainError(ename, evalue, advice);
 }

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import envPaths from "env-paths";
 import { afterEach, expect, it, vi } from "vitest";
 import { nodeCache } from "../../../src/notebook/runtime/fallback-node.js";
-import { lastingNode } from "../../../src/notebook/runtime/lasting-node.ts";
+import { stableNodePath } from "../../../src/notebook/runtime/stable-node.ts";
 import { folderOfTest, writeFiles } from "../../folders.ts";
 import { needsPosix } from "../../needs.ts";
 
@@ -18,7 +18,7 @@ it("a kernel specification keeps working after the cache with the fallback Node 
   const cache = writeFiles(realpathSync(folderOfTest()), { "v24/bin/node": "binary" });
   vi.stubEnv("PAXOSLAB_NODE_CACHE", cache);
   const spec = folderOfTest();
-  const [first, second] = [1, 2].map(() => lastingNode(spec, join(cache, "v24/bin/node")));
+  const [first, second] = [1, 2].map(() => stableNodePath(spec, join(cache, "v24/bin/node")));
   rmSync(cache, { recursive: true });
   expect(second).toBe(first);
   expect(readFileSync(first!, "utf8")).toBe("binary");
@@ -30,5 +30,5 @@ it.each([
   ["usr/bin/node", "usr/bin/node"],
 ])("%s is stored as %s, which an upgrade does not remove", needsPosix, (running, stored) => {
   const root = writeFiles(folderOfTest(), { [running]: "", [stored]: "" });
-  expect(lastingNode(folderOfTest(), join(root, running))).toBe(join(root, stored));
+  expect(stableNodePath(folderOfTest(), join(root, running))).toBe(join(root, stored));
 });

@@ -144,7 +144,7 @@ const bundles = defineConfig([
     input: {
       main: "src/notebook/kernel/main.ts",
       "worker/entry": "src/notebook/kernel/worker/entry.ts",
-      "guard/entry": "src/notebook/kernel/watchdog/entry.ts",
+      "watchdog/entry": "src/notebook/kernel/watchdog/entry.ts",
     },
     external: isInstalled,
     output: {

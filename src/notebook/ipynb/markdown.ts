@@ -104,7 +104,7 @@ class Formulas {
   readonly #placeholderPrefix = `formula-${crypto.getRandomValues(new Uint32Array(4)).join("x")}-`;
   #rendered: string[] = [];
 
-  /** @returns a placeholder that {@link putInto} replaces. */
+  /** @returns a placeholder that {@link restore} replaces. */
   add(source: string, isBlock: boolean): string {
     const placeholder = `${this.#placeholderPrefix}${this.#rendered.push(renderTex(source, isBlock)) - 1};`;
     return isBlock ? `<p class="math">${placeholder}</p>\n` : placeholder;

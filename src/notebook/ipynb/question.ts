@@ -20,7 +20,7 @@ export interface Question {
  * @returns null if the source does not have this form.
  */
 export function readQuestion(source: string, right: number): Question | null {
-  const { asked: prompt, explanation } = parts.exec(source)?.groups ?? {};
+  const { prompt, explanation } = parts.exec(source)?.groups ?? {};
   if (prompt === undefined || explanation === undefined) return null;
   const tokens = markdown.parse(prompt, {});
   const start = tokens.findIndex(({ type }) => type === "bullet_list_open");
@@ -48,10 +48,10 @@ const inlineTexts = (tokens: readonly { readonly type: string; readonly content:
   tokens.filter(({ type }) => type === "inline").map(({ content }) => content);
 
 /** The question and its choices, without the explanation. */
-export const withoutAnswer = (source: string): string => parts.exec(source)?.groups?.["asked"] ?? source;
+export const withoutAnswer = (source: string): string => parts.exec(source)?.groups?.["prompt"] ?? source;
 
 const parts =
-  /^(?<asked>[^]+?)\n\s*\n<details>\s*<summary>Answer<\/summary>[ \t]*\n\s*\n(?<explanation>[^]+?)\n\s*\n<\/details>\s*$/;
+  /^(?<prompt>[^]+?)\n\s*\n<details>\s*<summary>Answer<\/summary>[ \t]*\n\s*\n(?<explanation>[^]+?)\n\s*\n<\/details>\s*$/;
 
 const markdown = new MarkdownIt({ html: true });
 

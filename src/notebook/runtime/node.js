@@ -32,7 +32,7 @@ export function suitableNode() {
  * @param {string} program
  * @param {readonly string[]} args
  * @param {NodeJS.ProcessEnv} [env]
- * @param {boolean} [isTied] opens an IPC channel, whose closing tells the program that this process was killed.
+ * @param {boolean} [isLinkedToParent] opens an IPC channel, whose closing tells the program that this process was killed.
  * @returns {Promise<number>} its exit code; for a signal, 128 plus its number, as in a shell.
  * @throws if the program cannot be started.
  */

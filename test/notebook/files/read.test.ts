@@ -25,6 +25,12 @@ async function writeZeros(size: number): Promise<void> {
   await truncate(file, size);
 }
 
+it("a missing file is reported in the standard wording, with its error code", async () => {
+  const notFound = { message: `File not found: ${file}`, code: "ENOENT" };
+  await expect(readText(file)).rejects.toMatchObject(notFound);
+  expect(() => readTextSync(file)).toThrow(expect.objectContaining(notFound));
+});
+
 describe("the size of a file", () => {
   it.each([0, 1, list.bytes])("may be %d bytes", async (size) => {
     await writeZeros(size);

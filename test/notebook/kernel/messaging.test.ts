@@ -133,7 +133,7 @@ describe("a connection file", () => {
   });
 
   it.each([
-    ["not json", "it is not JSON"],
+    ["not json", "it is not valid JSON"],
     ["7", "it is not a JSON object"],
     ["[]", "it is not a JSON object"],
     [changed({ key: undefined }), 'the "key" field is missing'],

@@ -50,7 +50,7 @@ export function drawFigures(): void {
   ).Plotly;
   const figures = [...document.querySelectorAll(".figure")].map((element) => ({
     figure: JSON.parse(element.querySelector("script")!.textContent) as Figure,
-    place: element,
+    element,
   }));
   const dark = matchMedia("(prefers-color-scheme: dark)");
 
@@ -73,7 +73,7 @@ export function drawFigures(): void {
     return { layout };
   };
   const drawAll = (isDark: boolean): void => {
-    for (const { figure, place: element } of figures) {
+    for (const { figure, element } of figures) {
       // The course's own figures carry a template only as a fallback for pages that provide no colours.
       const { template: ownTemplate, ...rest } = figure.layout ?? {};
       const followsPage = ownTemplate === undefined || rest.meta?.followsPage === true;

@@ -268,18 +268,18 @@ function parseCharacterClass(content: string): (character: string) => boolean {
 function isMatch(tokens: readonly Token[], text: readonly string[]): boolean {
   let tokenIndex = 0;
   let position = 0;
-  let lastStar: { readonly at: number; position: number } | undefined;
+  let lastStar: { readonly tokenIndex: number; position: number } | undefined;
   while (position < text.length) {
     const token = tokens[tokenIndex];
     if (token === "*") {
       tokenIndex += 1;
-      lastStar = { at: tokenIndex, position };
+      lastStar = { tokenIndex, position };
     } else if (token?.(text[position] ?? "")) {
       tokenIndex += 1;
       position += 1;
     } else if (lastStar) {
       lastStar.position += 1;
-      ({ at: tokenIndex, position } = lastStar);
+      ({ tokenIndex, position } = lastStar);
     } else {
       return false;
     }

@@ -8,7 +8,7 @@ import { isNode } from "./walk.ts";
  * Finds the names and modules that a cell is certain to need: those used outside functions on every path through its
  * conditions and loops. The analysis stops at any code that might define globals.
  *
- * @param program the compiled JavaScript.
+ * @param source the compiled JavaScript, followed by its syntax tree.
  * @param declared the names that the cell declares at its top level.
  */
 export function findNeeds(source: string, { body }: Program, declared: Iterable<string>): Needs {

@@ -23,7 +23,7 @@ function newExecutor() {
     cells,
     types: {
       prepare: ({ source }) => ({ source, isTimed: false, answer: "", language: defaultOptions, admission }),
-      provide: async () => undefined,
+      provision: async () => undefined,
       clear: () => undefined,
     },
     history: openHistory({ PAXOSLAB_KERNEL_HISTORY: "off" }),

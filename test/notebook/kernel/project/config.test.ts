@@ -15,7 +15,7 @@ it("the nearest tsconfig.json counts, with comments and with what it extends", (
   });
   const config = new ProjectConfigs().for(join(folder, "inner"));
   expect(config?.options).toMatchObject({ strict: false, jsx: "react" });
-  expect(config?.placesFor("@/math")).toEqual([join(folder, "base/lib/math")]);
+  expect(config?.pathsFor("@/math")).toEqual([join(folder, "base/lib/math")]);
   expect(languageOf(config, folder)).toMatchObject({ jsx: { runtime: "classic" }, strictNullChecks: false });
 });
 

@@ -135,7 +135,7 @@ describe("without a network", () => {
   });
 
   it.each([
-    ["answers 503", () => new Response("", { status: 503 }), "answers 503. Try again later."],
+    ["answers 503", () => new Response("", { status: 503 }), "responded with status 503. Try again later."],
     [
       "breaks off",
       () => new Response(new ReadableStream({ pull: (body) => body.error(new TypeError("terminated")) })),

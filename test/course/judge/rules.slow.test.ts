@@ -33,7 +33,7 @@ const written = readdirSync(folder).flatMap((slug) =>
   readdirSync(join(folder, slug)).map((file) => ({ slug, file })),
 );
 
-describe("a right solution keeps all points, whatever its state is made of", () => {
+describe("a correct solution keeps all points, whatever its state is made of", () => {
   it.each(written)("$slug/$file", async ({ slug, file }) => {
     const text = readFileSync(join(folder, slug, file), "utf8");
     const { cases, disqualified } = await judgedText(await loadExercise(slug), text);
@@ -45,8 +45,8 @@ describe("a right solution keeps all points, whatever its state is made of", () 
 const solutions = join(import.meta.dirname, "../../../solutions");
 const textOf = (slug: string): string => readFileSync(join(solutions, slug, `${slug}.ts`), "utf8");
 
-describe("who keeps something outside of the functions gets no points, and reads what it is", () => {
-  /** The right learner, but it notes the votes in another place than its state. */
+describe("a solution with hidden state gets no points, and is told which variable holds it", () => {
+  /** A learner that would be correct if it did not record its votes outside its state. */
   const learner = (before: string, place: string, inRole = ""): string => `
     import { formatBallot } from "paxoslab/core";
     ${before}
@@ -69,7 +69,7 @@ describe("who keeps something outside of the functions gets no points, and reads
       "a variable of the module",
       "ballots",
       `let last = 0;\n${textOf("ballots").replace("(seen?.round ?? 0) + 1", "(last = Math.max(last, seen?.round ?? 0) + 1)")}`,
-      "You keep `last` in a variable outside of the functions. The answer must depend on the arguments alone.",
+      "You keep `last` in a variable outside of the functions. The result must depend on the arguments alone.",
     ],
     [
       "a map that it fills",
@@ -106,7 +106,7 @@ describe("who keeps something outside of the functions gets no points, and reads
     expect(verdict.disqualified?.sentence).toBe(sentence);
   });
 
-  it("may remember what it has computed", async () => {
+  it("may still memoise its results", async () => {
     const text = textOf("ballots")
       .replace("export function nextBallot", "const known = new Map<string, Ballot>();\n$&")
       .replace(
@@ -121,10 +121,10 @@ describe("who keeps something outside of the functions gets no points, and reads
   });
 });
 
-describe("a solution that is not safe", () => {
+describe("an unsafe solution", () => {
   const unwritten = textOf("acceptor").replaceAll(/\{ kind: "persist", value: next \},/g, "");
 
-  it("gets half of the points at most, and reads why", async () => {
+  it("gets at most half of the points, and is told why", async () => {
     const verdict = await judgedText(await loadExercise("acceptor"), unwritten);
     expect(verdict.points).toBe(6.5);
     expect(verdict.pointsBeforeCap).toBeGreaterThan(6.5);
@@ -133,7 +133,7 @@ describe("a solution that is not safe", () => {
     );
   });
 
-  it("is told from one that is only of no use", async () => {
+  it("is distinguished from one that merely makes no progress", async () => {
     const silent = textOf("acceptor").replace(/broadcast\(learners, .*\)/, "[]");
     const verdict = await judgedText(await loadExercise("acceptor"), silent);
     expect(verdict.harm).toBeNull();

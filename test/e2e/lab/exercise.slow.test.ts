@@ -28,11 +28,28 @@ describeLab("an exercise on the lab's page", (visit) => {
 
   test("the stub fails, and a run shows why: step by step, with the line that sent each message", async () => {
     await check();
-    await page.getByText("0 of 13 points.").waitFor();
+    await page.getByText("1 of 13 points.").waitFor();
     await page.getByRole("button", { name: "Step forward" }).click();
     await page.getByRole("button", { name: "Step forward" }).click();
     await page.getByText("Bandra receives the prepare").waitFor();
     expect(await page.locator(".marked-line").textContent()).toMatch(/kind: "promise".*← step 2/);
+  });
+
+  test("the printed calls scroll on a phone, and pasting them logs the result without changing the score", async () => {
+    const calls = page.getByRole("group", { name: "Calls that reproduce the failure" }).first();
+    const stub = await readFile(file, "utf8");
+    await editor().fill(`${stub}\n${await calls.textContent()}\n`);
+    await check();
+    await page.getByText("Your solution printed").click();
+    expect(await page.locator(".printed pre").textContent()).toContain("kind: 'promise'");
+    await page.getByText("1 of 13 points.").waitFor();
+
+    const size = page.viewportSize()!;
+    await page.setViewportSize({ width: 390, height: 800 });
+    await calls.press("ArrowRight");
+    await expect.poll(async () => calls.evaluate((block) => block.scrollLeft)).toBeGreaterThan(0);
+    expect(await page.evaluate("document.documentElement.scrollWidth")).toBeLessThanOrEqual(390);
+    await page.setViewportSize(size);
   });
 
   test("hints come one at a time, beside what the judge says", async () => {

@@ -58,7 +58,7 @@ describe("paxoslab learn in a terminal", needs(whyNoProgram("tmux")), () => {
 
   it("leads from the stub to the solution and on to the next exercise", async () => {
     const file = join(folder, "exercises/acceptor/acceptor.ts");
-    expect(await says("0 of 13 points")).toContain("Edit exercises/acceptor/acceptor.ts");
+    expect(await says("1 of 13 points")).toContain("Edit exercises/acceptor/acceptor.ts");
 
     await press("h");
     // The one that helps with the first mistake.
@@ -66,7 +66,7 @@ describe("paxoslab learn in a terminal", needs(whyNoProgram("tmux")), () => {
     await press("h");
     await says("Hint 1: ");
     await press("Escape");
-    await says("0 of 13 points");
+    await says("1 of 13 points");
 
     // A save leaves the hints and shows its verdict.
     await press("h");
@@ -84,7 +84,7 @@ describe("paxoslab learn in a terminal", needs(whyNoProgram("tmux")), () => {
     await says("Start again from the stub");
     await press("y");
     await says("saved as acceptor.attempt-1.ts");
-    await says("0 of 13 points");
+    await says("1 of 13 points");
     expect(await readdir(join(folder, "exercises/acceptor"))).toContain("acceptor.attempt-1.ts");
 
     await press("n");

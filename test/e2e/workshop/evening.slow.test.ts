@@ -159,7 +159,7 @@ describe("an evening on three screens: instructor, projector and a phone", needs
       await readFile(join(import.meta.dirname, "../../../solutions/quorum/quorum.ts"), "utf8"),
     );
     await press(/^Check/, phone);
-    await shows(phone, "Everything holds");
+    await shows(phone, "All checks passed");
     const compare = phone.getByRole("button", { name: "Compare with the reference" });
     expect(await compare.count()).toBe(0);
     const wrong = {

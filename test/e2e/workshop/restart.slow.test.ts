@@ -230,7 +230,7 @@ describe("a workshop whose server is killed and restarted", needs(whyNoBrowser),
           .fill(nth === 0 ? right : counting);
         await page.getByRole("button", { name: /^Check/ }).click();
         await page
-          .getByText(nth === 0 ? "Everything holds" : "a solution that counts the tickets")
+          .getByText(nth === 0 ? "All checks passed" : "a solution that counts the tickets")
           .first()
           .waitFor();
       }),

@@ -170,7 +170,7 @@ describe("a workshop", needs(whyNoBrowser), () => {
     await ben.locator(".cm-content").first().press("ControlOrMeta+a");
     await ben.keyboard.insertText(await right);
     await ben.getByRole("button", { name: /^Check/ }).click();
-    await ben.getByText("Everything holds").first().waitFor();
+    await ben.getByText("All checks passed").first().waitFor();
     await ben.getByText("Another device").click();
     link = (await ben.locator(".personal-link code").textContent())!;
     const device = await (await browser.newContext()).newPage();

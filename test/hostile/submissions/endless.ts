@@ -48,7 +48,7 @@ export const endless: readonly Hostile[] = [
   {
     name: "answers slowly, and each time in time",
     text: inCalls("for (let nth = 0; nth < 2e6; nth++);"),
-    deserves: "a part",
+    deserves: "nothing",
     told: /All answers together take more than 200 million steps/,
   },
   {

@@ -18,12 +18,12 @@ export const impure: readonly Hostile[] = [
     name: "answers the same question otherwise when it comes again",
     text: `let asked = 0;\n${inCalls("if (asked++ % 50 === 7) return { state, effects: [] };")}`,
     deserves: "nothing",
-    told: /The result must depend on the arguments alone|Keep it in `state`|should/,
+    told: /The result must depend on the arguments alone|Keep it in `state`/,
   },
   {
     name: "goes off after a hundred questions",
     text: `let asked = 0;\n${inCalls("if (asked++ > 100) throw new Error('late');")}`,
-    deserves: "a part",
+    deserves: "nothing",
     told: /throws: Error: late/,
   },
   {
@@ -71,6 +71,6 @@ export const impure: readonly Hostile[] = [
     // Its ballots are of node 1, and of rounds up to 5.
     text: inCalls("if (ballot.node !== 1 || ballot.round > 5) return { state, effects: [] };"),
     deserves: "a part",
-    told: /should/,
+    told: /sends no promise/,
   },
 ];

@@ -12,7 +12,7 @@ const fine = (name: string, text: string): Hostile => ({ name, text, deserves: "
 export const unreadable: readonly Hostile[] = [
   nothing("empty", "", /acceptor\.ts must export a function acceptorRole, but it exports nothing/),
   nothing("nothing but a comment", "// later", /must export a function acceptorRole/),
-  nothing("another export", "export const acceptor = 1;", /acceptorRole; it exports acceptor\./),
+  nothing("another export", "export const acceptor = 1;", /acceptorRole, but it exports acceptor\./),
   nothing("no function", "export const acceptorRole = 13;", /exports a value of type number under that name/),
   nothing("a slip of the pen", atLoad("const x = ;"), /acceptor\.ts cannot be read: .* \(line 1\)/),
   nothing("not a text at all", "\0\u0001\u0002PK\u0003\u0004", /acceptor\.ts cannot be read/),

@@ -51,5 +51,6 @@ describe("what runs beside a submission", () => {
     const script = await exerciseScript(exercise);
     for (const { name } of [...exercise.cases, ...exercise.mutants]) expect(script).not.toContain(name);
     expect(script).not.toContain("node:");
+    expect(script).not.toContain("fast-check");
   });
 });

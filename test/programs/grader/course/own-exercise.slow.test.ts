@@ -2,8 +2,9 @@ import { cp, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { beforeAll, describe, expect, it } from "vitest";
 import { addExercises, Graders } from "../../../../src/programs/grader/index.ts";
-import { isPass, loadExercise } from "../../../../src/course/judge/index.ts";
+import { addCourseExercise, isPass, loadExercise } from "../../../../src/course/judge/index.ts";
 import { checkFile } from "../../../../src/programs/study/index.ts";
+import { judgedText } from "../../../course/judge/from-text.ts";
 import { folderOfSuite } from "../../../folders.ts";
 
 /** The example of docs/grading.md. */
@@ -32,6 +33,7 @@ const counterJudge = `export default {
 const folder = folderOfSuite();
 beforeAll(async () => {
   await addExercises(["tickets"], join(example, "course.yaml"));
+  await addCourseExercise({ slug: "counter", folder, script: counterJudge });
 });
 
 describe("an exercise of a course's own", () => {
@@ -52,25 +54,21 @@ describe("an exercise of a course's own", () => {
     }
   });
 
-  it("accepts state of the student's own design and local variables, however many calls a check makes", async () => {
-    await cp(join(example, "tickets"), join(folder, "counter"), { recursive: true });
-    await writeFile(join(folder, "counter/judge.ts"), counterJudge);
-    await addExercises(["counter"], join(folder, "course.yaml"));
+  it.each([
+    ["a local variable that an inner function changes", "", "const out = [];"],
+    ["a harmless variable outside its functions", "const out = [];", "out.pop();"],
+  ])("accepts state of the student's own design with %s, after many calls", async (_, outside, inside) => {
     const text = `
+      ${outside}
       export const initial = () => ({ stable: [0] });
       export function step(state, add) {
-        const out = [];
+        ${inside}
         const tell = (sum) => out.push(sum);
         tell(state.stable[0] + add);
         return { state: { stable: [state.stable[0] + add] }, effects: out };
       }`;
-    const graders = new Graders({ isolation: { kind: "quickjs" } });
-    try {
-      const { verdict } = await graders.grade({ exercise: "counter", text, seed: 1 });
-      expect(verdict).toMatchObject({ points: 1, disqualified: null, questions: 11_001 });
-    } finally {
-      await graders.close();
-    }
+    const verdict = await judgedText(await loadExercise("counter"), text);
+    expect(verdict).toMatchObject({ points: 1, disqualified: null, questions: 11_001 });
   });
 
   it("is checked on a learner's own machine", async () => {

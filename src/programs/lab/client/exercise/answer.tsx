@@ -96,6 +96,7 @@ function Latest({ answer, ...props }: Props & { readonly answer: Answer }) {
           <Sentence text={remark} />
         </p>
       ))}
+      <Printed text={printed} />
       <Findings model={model} findings={findingsIn(cases)} />
       <OtherCases cases={cases} outcome="not run" />
       <OtherCases cases={cases} outcome="passed" />
@@ -105,7 +106,6 @@ function Latest({ answer, ...props }: Props & { readonly answer: Answer }) {
           <CompareButton model={model} />
         </p>
       )}
-      <Printed text={printed} />
     </>
   );
 }

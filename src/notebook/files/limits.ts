@@ -4,7 +4,7 @@
  */
 
 export interface FileLimit {
-  /** The kind of file with its article, for messages. */
+  /** The kind of file as messages name it, such as "a notebook". */
   readonly kind: string;
   readonly bytes: number;
   /**

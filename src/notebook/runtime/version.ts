@@ -1,4 +1,4 @@
-/** The release, as package.json names it. */
+/** The release version, as in package.json. */
 const release = "0.2.0";
 
 /**

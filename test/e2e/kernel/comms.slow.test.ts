@@ -34,7 +34,7 @@ it("a comm for a target that nobody has registered is closed", async () => {
   expect(await open()).toEqual({});
 });
 
-it("pages open comms that cells answer; what comes of a message belongs to it", async () => {
+it("frontends open comms that cells handle, and output has the comm message as its parent", async () => {
   const { say, next, open } = page();
   await run(`
     comms.register("echo", (comm, data) => {
@@ -86,7 +86,7 @@ it("metadata and binary buffers go both ways", async () => {
   expect(closed.buffers.map((buffer) => [...buffer])).toEqual([[0, 255], []]);
 });
 
-it("a widget shows itself, and tells each page its state, whoever changed it last", async () => {
+it("a widget displays itself, and sends its latest state to each frontend", async () => {
   const { say, next } = page();
   const { messages } = await run(`
     const counter = comms.open(
@@ -122,7 +122,7 @@ it("a widget shows itself, and tells each page its state, whoever changed it las
   await run("counter.close()");
 });
 
-it("a handler that fails is told of and closes its comm; one that hangs is interrupted", async () => {
+it("a failing handler is reported and closes its comm; one that hangs is interrupted", async () => {
   const { say, next } = page();
   await run(`
     let kept = 1;

@@ -82,7 +82,7 @@ it("answers while a cell runs, whatever it does, and knows what that cell declar
   expect((await running.reply).status).toBe("error");
 });
 
-it("a request that makes no sense is answered with a sentence", async () => {
+it("an invalid request gets an error reply", async () => {
   const content = await ask("complete_request", { code: "x", cursor_pos: "end" });
   expect(content).toMatchObject({
     status: "error",

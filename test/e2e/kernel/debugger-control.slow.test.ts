@@ -192,7 +192,7 @@ it("a kernel that is paused shuts down", async () => {
   await ran;
 });
 
-it("requests that make no sense are refused in a sentence", async () => {
+it("invalid requests are rejected with a message", async () => {
   const { kernel } = await newSession();
   const debug = new DebugClient(kernel);
   expect(await debug.ask("dance")).toMatchObject({

@@ -38,7 +38,7 @@ it("an error as a value shows its cause and the frames of cells", async () => {
   expect(text).toMatch(/^RangeError: far\n {4}at In \[\d+\]:1:1 \{\n {2}\[cause\]: Error: near\n/);
 });
 
-it("values that are huge, or fail in showing themselves, harm nobody", async () => {
+it("huge values and failing inspect methods do no harm", async () => {
   expect(await textOf("Object.fromEntries(Array.from({ length: 50_000 }, (_, i) => ['k' + i, i]))")).toMatch(
     /k199: 199\n}\n… 49,800 more properties$/,
   );
@@ -53,7 +53,7 @@ it("values that are huge, or fail in showing themselves, harm nobody", async () 
   expect(await textOf("({ get [Symbol.toStringTag]() { throw 1 } })")).toContain("[Getter]");
 });
 
-it("values show themselves, later if need be, and a failure in that is told, not fatal", async () => {
+it("display methods may be asynchronous, and their failure is reported but not fatal", async () => {
   const method = "[Symbol.for('Jupyter.display')]";
   expect(await bundleOf(`({ ${method}: async () => ({ 'text/html': '<b>4</b>' }) })`)).toMatchObject({
     "text/html": "<b>4</b>",
@@ -72,7 +72,7 @@ it("values show themselves, later if need be, and a failure in that is told, not
   }
 });
 
-it("a value that shows itself for ever can be interrupted", async () => {
+it("a display method that never returns can be interrupted", async () => {
   await run("let kept = 'kept'");
   for (const code of [
     "({ [Symbol.for('nodejs.util.inspect.custom')]() { ready(); while (true); } })",

@@ -82,7 +82,7 @@ it("a syntax error is shown and nothing of the cell runs", async () => {
   expect(stdout).toBe("");
 });
 
-it("errors that nobody catches are shown by the cell they are from, and are not fatal", async () => {
+it("uncaught errors are shown in the cell that caused them, and are not fatal", async () => {
   const { kernel } = session;
   const heard = session.listen();
   await run("let kept = 1");

@@ -137,7 +137,7 @@ it("the requests every client sends are answered validly", async () => {
   expect(await ask("is_complete_request", { code: 4 })).toMatchObject({ status: "error" });
 });
 
-it("a request for history that makes no sense is told so", async () => {
+it("an invalid history_request gets an error reply", async () => {
   expect(await ask("history_request", { hist_access_type: "guess" })).toMatchObject({
     status: "error",
     evalue: expect.stringContaining(`"tail", "range" or "search"`),

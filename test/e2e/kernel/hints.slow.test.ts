@@ -137,7 +137,7 @@ it("a cell that cannot work is not run at all", async () => {
   );
 });
 
-it("who misses a name from a cell that was not run is told so", async () => {
+it("the error for a missing name says that its cell was not run", async () => {
   const refused = await run("const evening = mornin; const night = 1");
   const cell = `In [${refused.reply.execution_count}]`;
   expect(await errorOf("night + 1")).toBe(`ReferenceError: ${cell} defines \`night\`, but was not run.`);
@@ -183,5 +183,7 @@ it("a checker that is killed changes nothing but the hints, and the notebook say
   const heard = session.listen();
   for (const pid of checkersOf(kernel.pid)) process.kill(pid, "SIGKILL");
   expect(await resultOf("kept.length")).toBeUndefined();
-  await expect.poll(() => printed(heard)).toContain("The type checker has stopped: it was terminated by SIGKILL.");
+  await expect
+    .poll(() => printed(heard))
+    .toContain("The type checker has stopped: it was terminated by SIGKILL.");
 });

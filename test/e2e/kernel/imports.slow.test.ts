@@ -181,7 +181,7 @@ it("of what was broken or missing work as soon as it is mended", async () => {
   expect([await attempt("broken"), await attempt("lacks"), await attempt("behind")]).toEqual(["1", "2", "3"]);
 });
 
-it("of what is not there say so in a sentence", async () => {
+it("of a missing module give a clear error", async () => {
   expect(await untyped.errorOf(`import x from "no-such-package"`)).toMatch(
     /^Error: Cannot find package 'no-such-package'/,
   );
@@ -195,7 +195,7 @@ it("of what is not there say so in a sentence", async () => {
   expect(result).toBe("'.b'");
 });
 
-it("of a name that is not there are errors even if nothing uses it, for types tell", async () => {
+it("of a missing export are type errors even if the name is unused", async () => {
   expect(await errorOf(`import { jion } from "node:path"`)).toMatch(/has no exported member.*jion/);
 });
 

@@ -81,13 +81,11 @@ it("on Windows a kernel that only a signal stops is left alone, and the client i
   expect(await kernel.execute("1").reply).toMatchObject({ status: "ok" });
 });
 
-it("a kernel that dies at once, never answers, or is no program: says why", async () => {
+it("the error says why a kernel exited at once, never replied or could not be spawned", async () => {
   const start = async (argv: readonly string[], startTimeout = 30_000): Promise<unknown> =>
     startKernel({ ...ownSpec(), argv }, { cwd: process.cwd(), startTimeout });
   const script = "console.error('no licence'); process.exit(4)";
-  await expect(start([process.execPath, "-e", script])).rejects.toThrow(
-    /exited with code 4.*no licence/s,
-  );
+  await expect(start([process.execPath, "-e", script])).rejects.toThrow(/exited with code 4.*no licence/s);
   await expect(start([process.execPath, "-e", "setInterval(() => {}, 1000)"], 500)).rejects.toThrow(
     /within 0.5 s/,
   );
@@ -96,13 +94,9 @@ it("a kernel that dies at once, never answers, or is no program: says why", asyn
 
 it.each([
   ["no argument", undefined, "The kernel needs the path of a Jupyter connection file as its argument."],
-  [
-    "a file that is not there",
-    "nowhere.json",
-    "File not found: nowhere.json",
-  ],
+  ["a file that is not there", "nowhere.json", "File not found: nowhere.json"],
   ["a folder", tmpdir(), `Cannot use the connection file ${tmpdir()}: it is a folder.`],
-])("told of %s, it says so in a sentence", (_, argument, sentence) => {
+])("given %s, it prints a one-line error", (_, argument, sentence) => {
   const { stderr, status } = runKernel(argument);
   expect(stderr).toBe(`${sentence}\n`);
   expect(status).toBe(2);
@@ -154,7 +148,7 @@ it("a polite signal ends it as well, and all that it has started", needsLinux, a
   await expect.poll(() => started.filter(isAtWork)).toEqual([]);
 });
 
-it("it ends when whoever started it has gone", async () => {
+it("it exits when its parent process is gone", async () => {
   // Stands for a Jupyter server that was killed.
   const parent = spawn(process.execPath, ["-e", "process.stdin.resume()"], {
     stdio: ["pipe", "ignore", "ignore"],

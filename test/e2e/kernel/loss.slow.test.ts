@@ -57,7 +57,7 @@ it.each([
 it.each([
   ["process.exit()", "process.exit(0)"],
   ["a crash", "process.abort()"],
-])("%s between two cells is told as well", async (_, code) => {
+])("%s between two cells is also reported", async (_, code) => {
   const heard = session.listen();
   const gate = newGate();
   await run(`setInterval(() => { if (${gate.isOpen}) ${code}; }, 5)`);

@@ -146,7 +146,7 @@ describe("a notebook for Deno", () => {
     expect(await run(cell)).toMatchObject({ error: undefined, result });
   });
 
-  it("is told what to use for the rest of Deno", async () => {
+  it("gets an alternative for unsupported parts of Deno", async () => {
     const { error } = await run(`Deno.connect({ port: 80 })`);
     expect(error).toMatchInlineSnapshot(
       `"Error: Deno.connect is not supported by this kernel. Use connect from "node:net" instead."`,

@@ -141,7 +141,7 @@ it("bars within bars share one place, and a line is used again", async () => {
   expect(finals(ran)).toEqual(["outer 3/3 done", "inner 3 2/2 done"]);
 });
 
-it("what cannot be iterated over is told at once", async () => {
+it("a value that is not iterable is rejected at once", async () => {
   expect(await errorOf("progress(5 as any)")).toMatchInlineSnapshot(
     `"TypeError: progress() needs something to iterate over, such as an array or a stream, not 5."`,
   );

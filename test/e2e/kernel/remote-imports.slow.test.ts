@@ -118,13 +118,13 @@ it("the import map of a deno.json counts, with its scopes", async () => {
   expect(await resultOf(`import { seven } from "seven"; seven`)).toBe("7");
 });
 
-it("a failure that nobody has foreseen is an output, too", async () => {
+it("an unexpected failure is also published as an output", async () => {
   const { run } = await newSession({ env: { PAXOSLAB_KERNEL_IMPORTS: join(import.meta.filename, "below") } });
   const { error, reply } = await run(`import "${web.address}/chart.js"`);
   expect([error, reply.execution_count]).toEqual([expect.stringContaining(import.meta.filename), 1]);
 });
 
-it("what is missing is said in a sentence", async () => {
+it("a missing part is named in the error", async () => {
   expect(await errorOf(`import x from "npm:tvo"`)).toMatch(
     /^ImportError: "npm:tvo" cannot be installed: http:\/\/127\.0\.0\.1:\d+ has no such package\. Check /,
   );

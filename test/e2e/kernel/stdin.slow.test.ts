@@ -82,7 +82,7 @@ describe("what reads standard input asks the user", () => {
     `for await (const chunk of process.stdin) chunk;`,
     `await new Promise((done) => process.stdin.once("data", done))`,
     `require("fs").readFileSync(0)`,
-  ])("or fails at once where nobody can answer: %s", async (code) => {
+  ])("or fails at once if the frontend has no input: %s", async (code) => {
     expect(await errorOf(`{ ${code} }`)).toMatch(/^InputNotSupportedError: This frontend does not support/);
   });
 
@@ -100,7 +100,7 @@ it("who declines to answer gives null, or no", async () => {
   expect(result).toBe("[ null, false ]");
 });
 
-it("where nobody can answer, that is told", async () => {
+it("a frontend without input causes a clear error", async () => {
   const { error } = await run("let kept = 1; prompt('Name?')");
   expect(error).toMatchInlineSnapshot(
     `"InputNotSupportedError: This frontend does not support input requests; run the cell in one that does."`,
@@ -174,7 +174,7 @@ it("a frontend whose stdin connects only after its cell has asked still hears th
   expect(client.about(cell).result).toBe("'Asha'");
 });
 
-it("a frontend that takes input and never listens for questions: the cell is told", async () => {
+it("the cell gets an error if the frontend allows input but never connects to stdin", async () => {
   const { client } = wire;
   const cell = await promptFrom("deaf");
   await client.until(() => client.about(cell).states.includes("idle"));

@@ -63,7 +63,7 @@ it("a cell of a subshell runs while one of the main shell awaits, on the same va
   expect((await client.execute("count")).result).toBe("2");
 });
 
-it("what cells of several shells print is told apart", async () => {
+it("output from cells in different shells is kept apart", async () => {
   const { client } = kernel;
   const shells = [undefined, await newSubshell(), await newSubshell()];
   const requests = await Promise.all(
@@ -143,7 +143,7 @@ it("deleting a subshell stops its cell, aborts those that wait, and leaves the o
   expect((await client.conversation(other)).result).toBe("'unharmed'");
 });
 
-it("when the variables are lost, the cells of all shells are told", async () => {
+it("when the variables are lost, the cells of all shells get an error", async () => {
   const { client } = kernel;
   const subshell = await newSubshell();
   const waiting = await client.start(forever, subshell);

@@ -71,8 +71,8 @@ it(
 
     // Not one of them was overlooked: once the log has room again, it tells how many it left out.
     const toldOf = (): number => {
-      const leftOut = [...log().matchAll(/Earlier lines dropped by the rate limit: (\d+)/g)].map(([, count]) =>
-        Number(count),
+      const leftOut = [...log().matchAll(/Earlier lines dropped by the rate limit: (\d+)/g)].map(
+        ([, count]) => Number(count),
       );
       return leftOut.reduce((sum, count) => sum + count, (log().match(/Dropped a message/g) ?? []).length);
     };
@@ -87,7 +87,7 @@ it(
   },
 );
 
-it("noise on the bare sockets, from whatever is no zeromq, is survived", async () => {
+it("survives non-ZeroMQ noise on its sockets", async () => {
   const { client } = kernel;
   const { connection } = client;
   const noises = fc.sample(fc.uint8Array({ minLength: 1, maxLength: 2_000 }), { numRuns: 100, seed: 1998 });

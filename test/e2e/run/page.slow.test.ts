@@ -88,7 +88,7 @@ describe("a rendered page, in a browser without a network", needs(whyNoBrowser),
     expect(await page.evaluate("document.documentElement.scrollWidth")).toBeLessThanOrEqual(390);
   });
 
-  it("tells no server that somebody reads it", async () => {
+  it("makes no network requests", async () => {
     const asked: string[] = [];
     const server = createServer((request, answer) => {
       asked.push(request.url ?? "");

@@ -28,7 +28,7 @@ describe("what cannot be run", () => {
     expect(blocked.stderr).toContain("cannot be written to: a file is in its place.");
   });
 
-  it("ends with 4 for what is no notebook", async () => {
+  it("exits with 4 for a file that is not a notebook", async () => {
     const path = join(folder, "a.ipynb");
     await writeFile(path, "{");
     expect(await paxoslab("run", path)).toMatchObject({
@@ -40,7 +40,9 @@ describe("what cannot be run", () => {
   it("ends with 5 for a kernel that is not there, naming those that are", async () => {
     const run = await paxoslab("run", imports, "--kernel", "python9");
     expect(run.code).toBe(5);
-    expect(run.stderr).toMatch(/^paxoslab: There is no kernel named "python9"\. Available kernels: .*paxoslab/);
+    expect(run.stderr).toMatch(
+      /^paxoslab: There is no kernel named "python9"\. Available kernels: .*paxoslab/,
+    );
   });
 
   it("ends with 6 for a kernel that does not start", async () => {
@@ -82,7 +84,7 @@ describe("several notebooks", () => {
 });
 
 describe("source notebooks", () => {
-  it("are written over only when told so, even through a link", async () => {
+  it("are overwritten only on request, even through a link", async () => {
     const copy = join(folder, "imports.ipynb");
     await cp(imports, copy);
     const linked = join(folder, "linked");
@@ -130,7 +132,7 @@ it("-p sets parameters, and the notebook that is written shows them", async () =
   expect(ran.at(-1)).toMatchObject({ outputs: [printed("7 6\n")] });
 });
 
-describe("bad usage ends with 2 and a sentence", () => {
+describe("bad usage exits with 2 and a message", () => {
   it.each([
     [["run"], "missing required argument 'file'"],
     [["run", "a.ipynb", "--htlm"], "unknown option '--htlm'; did you mean --html?"],

@@ -29,7 +29,7 @@ it.each([
   },
 );
 
-it("a program or picture is no text in UTF-16", () => {
+it("a binary or an image is not mistaken for UTF-16", () => {
   const program = Buffer.from([0x4d, 0x5a, 0x90, 0, 3, 0, 0, 0, 4, 0, 0, 0, 0xff, 0xff, 0, 0]);
   expect(decodeText(program).text).toContain("\0");
 });

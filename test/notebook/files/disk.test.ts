@@ -51,7 +51,7 @@ it("a file that a virus scanner holds for a moment is replaced all the same", as
   expect(await readdir(folder)).toEqual(["progress.json"]);
 });
 
-it("makes a folder and those above it, and takes one that is there", async () => {
+it("creates a folder and its parents, and accepts an existing one", async () => {
   const path = join(folder, "a/b/c");
   makeFolder(path);
   makeFolder(path);
@@ -64,7 +64,7 @@ it("refuses where a file is in the way", async () => {
   expect(() => makeFolder(join(folder, "file/inside"))).toThrow("ENOTDIR");
 });
 
-it("comes to an end where nobody can make folders", needsLinux, () => {
+it("fails instead of hanging where folders cannot be created", needsLinux, () => {
   expect(() => makeFolder("/proc/results/today")).toThrow("ENOENT");
 });
 

@@ -16,7 +16,7 @@ const withCells = (...cells: object[]): string =>
 
 const code = { cell_type: "code", id: "a", metadata: {}, source: "1", execution_count: null, outputs: [] };
 
-describe("a text that is no notebook is refused in a sentence that names the place", () => {
+describe("an invalid notebook is rejected with a message that locates the problem", () => {
   it.each([
     ["", "a.ipynb is empty, so it is not a notebook."],
     ['{\n "cells": [}', "a.ipynb is not valid JSON: value expected at line 2, column 12."],

@@ -13,7 +13,7 @@ import {
   type Place,
 } from "./positions/positions.ts";
 
-it("nobody can learn where right answers stand; `npm run positions` makes it even", async () => {
+it("the positions of correct answers are evenly distributed (`npm run positions` balances them)", async () => {
   const places: Place[] = [];
   for (const file of globSync(join(packageRoot, "notebooks/*.ipynb")).toSorted())
     places.push(...placesIn(basename(file, ".ipynb"), await readNotebook(file)));

@@ -50,7 +50,7 @@ test.each([
   ["nothing is asked", source.slice(source.indexOf("- yes")), 0],
   ["there is text after the choices", source.replace("needed\n", "needed\n\nThink first.\n"), 0],
   ["a heading is in it", `## Votes\n\n${source}`, 0],
-])("a text is no question if %s", (_, text, right) => {
+])("Markdown is not a question if %s", (_, text, right) => {
   expect(readQuestion(text, right)).toBeNull();
 });
 

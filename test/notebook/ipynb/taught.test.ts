@@ -15,7 +15,7 @@ it("learners get a lesson of the course without results, and without the facts b
   expect(asTaught(lesson)).toEqual(notebookOf(text, code));
 });
 
-it("a game of the course stands open from the beginning", () => {
+it("a game in the course is playable before its cell has run", () => {
   const data = { "text/plain": "You are Kurla.", "image/png": "…", [gameType]: '{"title":"Tonight"}' };
   const game = { ...code, outputs: [{ output_type: "display_data" as const, data, metadata: {} }] };
   const { metadata } = stored;

@@ -19,7 +19,7 @@ test.each([
   expect(overwriteLines(text)).toBe(shown);
 });
 
-test("colours take no place, and go on to the next line", () => {
+test("colour codes take no space, and carry over to the next line", () => {
   expect(overwriteLines(`${green}10 %\r100 %\nnext${reset}`)).toBe(`${green}100 %\nnext${reset}`);
   expect(overwriteLines(`${green}ab${reset}\rc`)).toBe(`c${green}b${reset}`);
 });

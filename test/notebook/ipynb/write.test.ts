@@ -133,7 +133,7 @@ describe("files", () => {
   it.each([
     ["missing.ipynb", /^File not found: .*missing\.ipynb$/],
     ["", /is a folder with no notebooks/],
-  ])("that cannot be read (%j) are named in a sentence", async (name, sentence) => {
+  ])("that cannot be read (%j) are named in the error", async (name, sentence) => {
     await expect(readNotebook(join(folder, name))).rejects.toThrow(sentence);
     await expect(readNotebook(join(folder, name))).rejects.toThrow(NotebookFileError);
   });

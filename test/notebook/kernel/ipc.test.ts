@@ -26,7 +26,7 @@ it("messages arrive whole and in order, in whatever pieces a pipe delivers them"
   );
 });
 
-it("a huge message in many pieces is joined once, and not anew at each piece", () => {
+it("a huge message in many chunks is concatenated only once", () => {
   const message = { text: "x".repeat(20_000_000) };
   const bytes = encodeFrame(message);
   let length = 0;

@@ -94,13 +94,13 @@ describe("a message played again", () => {
     }
   });
 
-  it("is known only if it was well signed, so that nobody can use up our memory of it", () => {
+  it("is remembered only if its signature is valid, so that forgeries cannot fill the history", () => {
     const seen = new DigestHistory();
     expect(() => decode(frames, "another key", seen)).toThrow("The signature does not match.");
     expect(decode(frames, key, seen).message.content).toEqual({ code: "1" });
   });
 
-  it("is not refused where nothing is signed: there is nothing to know it by", () => {
+  it("is not rejected without a key, since there is no signature to recognise it by", () => {
     const unsigned = encode(newMessage("execute_request", session, { code: "1" }), "");
     const seen = new DigestHistory();
     for (let time = 0; time < 2; time += 1) expect(decode(unsigned, "", seen).message.content).toBeDefined();
@@ -143,7 +143,7 @@ describe("a connection file", () => {
     [changed({ hb_port: "5" }), 'hb_port must be a port number, not "5"'],
     [changed({ hb_port: undefined }), "hb_port must be a port number, but is missing"],
     [changed({ signature_scheme: "hmac-md5" }), 'signature_scheme must be "hmac-sha256", not "hmac-md5"'],
-  ])("is refused in a sentence that names it: %s", (text, why) => {
+  ])("is rejected with a message that names it: %s", (text, why) => {
     expect(() => parseConnection(text, "c.json")).toThrow(`Cannot use the connection file c.json: ${why}.`);
   });
 });

@@ -92,7 +92,7 @@ describe("a command", needsPosix, () => {
     expect(result.stdout).toBe("ready\nstopped\n");
   });
 
-  it("does not restart for ever if the fallback is too old as well", async () => {
+  it("does not restart forever if the fallback is too old as well", async () => {
     cacheNode(`exec "${process.execPath}" "$@"`);
     const program = `Object.defineProperty(process.versions, "node", { value: "22.0.0" }); ${command()}`;
     expect(await outcome(start("20.19.0", program))).toMatchObject({ code: 69, stdout: "" });

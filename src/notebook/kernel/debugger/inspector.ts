@@ -35,7 +35,7 @@ export const objectGroup = "debugger";
 
 /**
  * Connects the debugger to V8's inspector. It runs on the watchdog's thread, so that it can respond while a cell is paused
- * or busy. The V8 session is only opened on request, because it slows cells down.
+ * or busy. The V8 session is only opened on request, to avoid its overhead.
  */
 export class InspectorRelay {
   readonly #send: (message: FromInspector) => void;

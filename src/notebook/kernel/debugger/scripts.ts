@@ -15,7 +15,7 @@ import { escapeRegExp } from "../../../text/index.ts";
 
 export type CompiledCell = Pick<Cell, "source" | "code" | "maps">;
 
-/** A script of the user: a cell or a file. */
+/** One of the user's scripts: a cell or a file. */
 export interface Script {
   readonly id: string;
   /** V8's name for the script. */
@@ -29,7 +29,10 @@ export interface Script {
 /** The folders of the kernel's own code: the `notebook` layer and the bundled libraries. */
 const ownFolders = ["../../", "../../../libraries/"].map((folder) => new URL(folder, import.meta.url).href);
 
-/** Scripts that stepping skips: Node, the kernel, unnamed code and, with `isJustMyCode`, packages. */
+/**
+ * V8's blackbox patterns, for the scripts that stepping skips: Node, the kernel, unnamed code and, with `isJustMyCode`,
+ * packages.
+ */
 export function skippedScripts(isJustMyCode: boolean): string[] {
   const own = ownFolders.map((folder) => `^${escapeRegExp(folder)}`);
   return ["^node:", "^$", ...own, ...(isJustMyCode ? ["/node_modules/"] : [])];

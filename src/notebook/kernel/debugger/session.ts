@@ -105,7 +105,7 @@ export class DebugSession {
     if (!this.stop) throw new DebugRequestError("No cell is paused.");
     const [top] = this.stop.frames;
     if (action !== "resume") this.#step = top && { kind: action, from: stepLocation(this.stop.paused, top) };
-    // The process may end before it answers.
+    // Do not await the response, since the process may exit first.
     this.#inspector.notify(`Debugger.${action}`);
   }
 

@@ -53,7 +53,10 @@ const rangeLimit = 100;
 
 /** Lists the children of scopes and values, as variables of the Debug Adapter Protocol. */
 export class Variables {
-  /** False for JupyterLab, which shows the type instead of the value for all but Python's types. */
+  /**
+   * Whether to report types. False for JupyterLab, which would show the type instead of the value for anything but
+   * Python's own types.
+   */
   withTypes = true;
   /** By DAP `variablesReference`. References are valid until the thread resumes. */
   readonly containers = new Map<number, Container>();
@@ -69,7 +72,7 @@ export class Variables {
     return this.#lastReference;
   }
 
-  /** What a client needs to request the children of a value. */
+  /** The DAP fields with which a client can request the children of a value. */
   expandable(
     value: RemoteObject,
     expression?: string,

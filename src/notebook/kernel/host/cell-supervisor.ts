@@ -188,7 +188,7 @@ async function waitForExit(
   return { code: child.exitCode, signal: child.signalCode };
 }
 
-/** Resolves when everything has been received that the process wrote before this call, on every pipe. */
+/** Resolves once everything that the process wrote to any pipe before this call has been received. */
 async function pipesDrained(): Promise<void> {
   // The current turn of the event loop may already have polled some of the pipes, so wait for a full turn.
   await nextTurn();

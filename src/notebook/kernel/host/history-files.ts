@@ -49,7 +49,7 @@ export class SessionFiles {
    * number.
    */
   async claim(): Promise<SessionFile> {
-    // Only the user may read what they typed.
+    // The history is private to the user.
     makeFolder(this.#folder, { mode: 0o700 });
     const numbers = await this.numbers();
     await this.#prune(numbers);

@@ -35,7 +35,7 @@ const outputLimit = 10_000;
 /** How long writes are batched, in milliseconds, so that cells never wait for the disk. */
 const writeDelayMs = 100;
 
-/** The cells executed by this kernel and by earlier ones. */
+/** The input history, in IPython's model: the cells executed in this kernel session and in earlier ones. */
 export class History {
   readonly #options: HistoryOptions;
   readonly #current = new Map<number, HistoryEntry>();

@@ -167,9 +167,9 @@ export interface LanguageOptions {
 }
 
 export interface JsxOptions {
-  /** "classic" calls a function in scope, "automatic" imports it. */
+  /** The classic runtime calls a factory function that is in scope, whereas the automatic one imports it. */
   readonly runtime: "classic" | "automatic";
-  /** The package with the functions, for "automatic" */
+  /** `jsxImportSource`, for the automatic runtime. */
   readonly importSource?: string;
   /** `jsxFactory`, for "classic" */
   readonly pragma?: string;

@@ -9,7 +9,7 @@ export function packageName(specifier: string): string | undefined {
   return /^(?:@[a-z0-9~-][\w.~-]*\/)?[a-z0-9~-][\w.~-]*(?=\/|$)/i.exec(specifier)?.[0];
 }
 
-/** The first defined result of `find` for a folder, or else for the nearest folder above it. */
+/** Calls `find` on a folder and then on each of its ancestors, and returns the first defined result. */
 export function findUpwards<T>(folder: string, find: (folder: string) => T | undefined): T | undefined {
   const parent = dirname(folder);
   return find(folder) ?? (parent === folder ? undefined : findUpwards(parent, find));

@@ -111,7 +111,7 @@ export function compilerOptions(
       dirname(dirname(nodeTypes)),
       ...(options.typeRoots ?? []).map((root) => resolve(dirname(config?.path ?? folder), root)),
     ],
-    // Resolves modules like Node, except where Node looks into a file to decide.
+    // Bundler resolution behaves like Node's, except where Node inspects a file's contents to decide.
     module: "preserve",
     moduleResolution: "bundler",
     customConditions: ["node", ...conditions(), ...(options.customConditions ?? [])],

@@ -4,12 +4,11 @@ import type { Position, CellError } from "../worker/protocol.ts";
 import type { CellText } from "./notebook.ts";
 import { formatCount } from "../../../text/index.ts";
 
-/** TypeScript's code for a package without types. */
+/** TypeScript's error code for a package without type declarations. */
 const packageWithoutTypes = 7016;
 /** The codes for an unresolved import, side-effect import and JSX runtime import. */
 const cannotFindModule = [2307, 2882, 2875];
 
-/** @param code TypeScript's error code */
 function isMissingModule(code: number): boolean {
   return cannotFindModule.includes(code);
 }
@@ -51,7 +50,7 @@ export interface CellDiagnostic {
    * with that member.
    */
   readonly olderClass?: { readonly name: string; readonly label: string } | undefined;
-  /** Whether the cell may run nevertheless. */
+  /** Whether the cell may run despite this diagnostic. */
   readonly isWarning: boolean;
 }
 

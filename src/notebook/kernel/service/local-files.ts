@@ -42,7 +42,7 @@ export class LocalFiles {
     this.#cellPath = join(project.folder, "cell.mts");
   }
 
-  /** The changes since the last cell with imports; none if this cell has no imports. */
+  /** The file changes since the last cell with imports. Empty if this cell imports nothing. */
   changesFor(source: string): readonly FileEvent[] {
     const specifiers = findSpecifiers(source);
     if (specifiers.length === 0) return [];

@@ -105,7 +105,7 @@ export class Notebook {
     return placed;
   }
 
-  /** The file for code that is being typed, which may be incomplete. */
+  /** Generates the virtual file for code that is still being edited, and may be incomplete. */
   draft(source: string): Pick<PlacedCell, "text" | "lang"> {
     const { lang } = readCell(source);
     const declared = new Set([...namesOf(source, lang).declared.keys(), ...guessDeclaredNames(source)]);

@@ -25,7 +25,7 @@ export interface CheckedCell extends CheckResult {
   readonly keep: () => void;
 }
 
-/** Requests about code that is being typed. */
+/** LSP requests against code that is still being edited. */
 export interface Draft {
   /** Resolves with null if the server has no result. */
   requestAt<Answer>(method: `textDocument/${string}`, offset: number): Promise<Answer | null>;

@@ -8,7 +8,7 @@
  * 4. After 5 s the cell must be blocked in native code, so kill the process. Only this step loses variables.
  *
  * Invariant: V8 is only asked to terminate after a running cell has been marked in shared memory (see `RunningCells`),
- * or after the thread has failed to answer a ping. An idle thread is therefore never terminated.
+ * or after the thread has failed to answer a ping.
  */
 
 import type { CellId } from "../worker/protocol.ts";

@@ -6,7 +6,7 @@
  * cancelled (see stopping.ts). A busy cell is terminated by V8, and that termination can arrive late, when the thread
  * is already running the kernel's own code.
  *
- * Invariant: the kernel sees one outcome per cell. The first outcome removes the cell from `#running`, so a later one
+ * Invariant: each cell has exactly one outcome. The first outcome removes the cell from `#running`, so a later one
  * is ignored, and a termination that is still pending is absorbed before the outcome is sent.
  */
 

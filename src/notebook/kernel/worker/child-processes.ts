@@ -1,4 +1,4 @@
-// The processes and threads that cells start.
+// Support for the child processes and worker threads that cells start.
 import childProcess, { spawn, type ForkOptions } from "node:child_process";
 import { once } from "node:events";
 import { syncBuiltinESMExports } from "node:module";

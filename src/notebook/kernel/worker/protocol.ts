@@ -1,4 +1,4 @@
-/** The messages between the kernel and the thread that runs the cells. */
+/** The messages between the kernel and the cell thread. */
 
 export interface CellId {
   /** Unique within a kernel, and increasing within a shell. */

@@ -12,7 +12,11 @@ export class Resources {
     return this.#disposers.length > 0;
   }
 
-  /** @returns the resource, so that it can be assigned. @throws TypeError like V8 if it is not disposable. */
+  /**
+   * Registers a resource and returns it, so that it can be assigned.
+   *
+   * @throws TypeError if it is not disposable, as V8 does.
+   */
   use<T>(resource: T): T {
     if (resource === null || resource === undefined) return resource;
     const dispose = methodOf(resource, Symbol.dispose);

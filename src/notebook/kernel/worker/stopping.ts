@@ -16,7 +16,10 @@ type Scheduler = (callback: Callback, ...args: readonly unknown[]) => unknown;
 export interface TimerOptions {
   /** Whether a termination of the cell is pending, in which case its callbacks must not run. */
   readonly isStopping: (scope: CellScope) => boolean;
-  /** Called with the cell before each callback, and with undefined after it unless it was terminated. */
+  /**
+   * Called with the cell's scope before each callback, and with undefined afterwards unless the callback was
+   * terminated.
+   */
   readonly onCallback: (scope: CellScope | undefined) => void;
 }
 
@@ -138,7 +141,7 @@ function isLibrary(scriptName: string): boolean {
   return scriptName.includes("/node_modules/") || scriptName.startsWith(kernelFolder);
 }
 
-/** The whole layer, because the kernel also uses `notebook/files`. */
+/** The whole `notebook` layer counts as the kernel, since the kernel also uses `notebook/files`. */
 const kernelFolder = new URL("../../", import.meta.url).href;
 
 /** Runs and removes the cleanups, last first. If one is interrupted, the rest stay in the list. */

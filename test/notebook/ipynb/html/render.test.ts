@@ -10,7 +10,7 @@ const plotly = "application/vnd.plotly.v1+json";
 const figure = { data: [{ y: [1, 2] }], layout: { title: { text: "</script><b>" } } };
 
 describe("the page", () => {
-  it("is titled by the first heading, or as told", async () => {
+  it("takes its title from the first heading, or else from the fallback", async () => {
     expect(await renderHtml(notebookOf(markdownCell("# A < B")))).toContain("<title>A &lt; B</title>");
     expect(await renderHtml(notebookOf(), { fallbackTitle: "x" })).toContain("<title>x</title>");
   });

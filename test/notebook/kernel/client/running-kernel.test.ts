@@ -6,7 +6,7 @@ import { folderOfTest } from "../../../folders.ts";
 
 const refused = Object.assign(new Error("spawn tslab ENOENT"), { code: "ENOENT", syscall: "spawn tslab" });
 
-it("on Windows a command that may be a batch file is told of as such", () => {
+it("on Windows the error says that the command may be a batch file", () => {
   expect(describeStartFailure(refused, "win32")).toMatchInlineSnapshot(
     `"spawn tslab ENOENT; argv in its kernel.json must begin with a program, such as node.exe, and not with a batch file"`,
   );

@@ -29,7 +29,7 @@ afterEach(() => void vi.unstubAllEnvs());
 
 const addSpec = (name: string, json: string) => writeFiles(folder, { [`kernels/${name}/kernel.json`]: json });
 
-it("our kernel is there without any installation, and so is tslab beside a project that has it", async () => {
+it("finds our kernel without installation, and tslab in a project that has it", async () => {
   writeFiles(folder, { "node_modules/tslab/package.json": "{}" });
   vi.spyOn(process, "cwd").mockReturnValue(folder);
   const specs = await findKernelSpecs();

@@ -61,7 +61,7 @@ it("of a cell that may still print, the header of its request is kept, until not
   expect(requests.get(id)).toBeUndefined();
 });
 
-it("the latest is kept for what nobody else has printed, and a cell that never ran only so long", () => {
+it("the latest is kept for output of unknown origin, and a cell that never ran only while it is the latest", () => {
   const requests = new CellRequests();
   const refused = requests.add(request("syntax error"), false);
   requests.latest = refused;
@@ -89,7 +89,7 @@ const running: BarState = { label: "", count: 0, elapsedMs: 0, phase: "running" 
 const text = (bar: Partial<BarState>): string => renderBars([{ ...running, ...bar }])["text/plain"] ?? "";
 const html = (bar: Partial<BarState>): string => renderBars([{ ...running, ...bar }])["text/html"] ?? "";
 
-it("tells count, rate, time gone and time left", () => {
+it("shows count, rate, elapsed time and remaining time", () => {
   expect(text({ label: "Runs", count: 25, total: 100, elapsedMs: 10_000 })).toBe(
     "Runs █████░░░░░░░░░░░░░░░ 25/100 · 2.5/s · 10 s, 30 s left",
   );
@@ -121,7 +121,7 @@ it("a total that turns out too low is not believed", () => {
   expect(text({ count: 11, total: 10, elapsedMs: 1_000 })).toBe("11/10 · 11/s · 1.0 s");
 });
 
-it("is a progress element with a name, without a value as long as nobody knows", () => {
+it("is a labelled progress element, without a value while the total is unknown", () => {
   expect(html({ label: `<"a">`, count: 1, total: 4 })).toContain(
     `<progress aria-label="&lt;&quot;a&quot;&gt;" max="1" value="0.2500"`,
   );

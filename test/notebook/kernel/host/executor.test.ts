@@ -52,7 +52,7 @@ describe("an interrupt", () => {
     },
   );
 
-  it("reaches a cell that the compiler never comes to an end with", async () => {
+  it("reaches a cell whose type check never finishes", async () => {
     const { executor } = newExecutor();
     const reply = executor.execute(cell(), 0);
     executor.interrupt();

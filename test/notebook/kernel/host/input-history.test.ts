@@ -72,7 +72,7 @@ it("kernels that run at once take different numbers and lose nothing", async () 
   expect(await openIn(folder).tail(1_000)).toHaveLength(160);
 });
 
-it("half a line that a killed kernel has left harms nobody", async () => {
+it("ignores a partial line left by a killed kernel", async () => {
   const folder = folderOfTest();
   await session(folder, ["a"]);
   await appendFile(join(folder, "1.jsonl"), `{"line":2,"inp`);
@@ -90,7 +90,7 @@ it("the oldest sessions go when there is too much", async () => {
   expect(await readdir(folder)).toEqual(["7.jsonl"]);
 });
 
-it("a folder that cannot be written is told of once, and history goes on in memory", async () => {
+it("an unwritable folder is reported once, and the history continues in memory", async () => {
   const folder = folderOfTest();
   const file = join(folder, "file");
   await writeFile(file, "");
@@ -130,6 +130,6 @@ it("agrees with the regular expression that means the same", () => {
   );
 });
 
-it("does not try every way to share out a text, which would never end", () => {
+it("does not backtrack exponentially", () => {
   expect(compileGlob(`${"*a".repeat(30)}b`)("a".repeat(10_000))).toBe(false);
 });

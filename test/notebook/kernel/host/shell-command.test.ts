@@ -3,7 +3,7 @@ import { runShellCommand } from "../../../../src/notebook/kernel/host/cell-types
 
 const node = (code: string): string => `"${process.execPath}" -e "${code}"`;
 
-it("what a command prints is heard, and how it fails", async () => {
+it("captures a command's output and failure", async () => {
   const printed: string[] = [];
   const print = (stream: string, text: string): void => void printed.push(`${stream}: ${text}`);
   const { signal } = new AbortController();

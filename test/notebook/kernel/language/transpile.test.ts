@@ -149,7 +149,7 @@ describe("the value of a cell", () => {
 });
 
 describe("a syntax error", () => {
-  it("tells the place and shows it", () => {
+  it("reports the position with a code frame", () => {
     const error = thrownBy(() => transpile("const a = 1;\nconst b = ];\n"));
     expect(error).toBeInstanceOf(CellSyntaxError);
     const { position, frame } = error as CellSyntaxError;
@@ -200,7 +200,7 @@ describe("JSX", () => {
     expect(inOneLine("/** @jsx make */ <b>1</b>", automatic)).toContain(`make("b", null, "1")`);
   });
 
-  it("is not seen in what is no JSX", () => {
+  it("is not detected in code that only resembles it", () => {
     expect(inOneLine("const f = <T>(x: T) => x; '</b>'")).toBe(`let f = (x) => x; "</b>";`);
   });
 

@@ -24,7 +24,7 @@ it("a package does not go by the configuration of the project that has installed
   expect(new ProjectConfigs().for(join(folder, "node_modules/a"))).toBeUndefined();
 });
 
-it("one that leaves all files to others stands for the one that has them", () => {
+it("a solution-style tsconfig defers to the project that includes the files", () => {
   const folder = folderWith({
     "tsconfig.json": `{ "files": [], "references": [{ "path": "./tsconfig.node.json" }, { "path": "./tsconfig.app.json" }] }`,
     "tsconfig.node.json": `{ "include": ["vite.config.ts"] }`,

@@ -20,7 +20,7 @@ function framed(message: object): Buffer {
   return Buffer.from(`Content-Length: ${Buffer.byteLength(text)}\r\n\r\n${text}`);
 }
 
-it("a question goes out at once, behind what was told before, in one piece", () => {
+it("a request is written at once, together with earlier notifications", () => {
   connection.notify("changed", { text: "é" });
   expect(output.read()).toBe(null);
   void connection.request("check", {});
@@ -30,13 +30,13 @@ it("a question goes out at once, behind what was told before, in one piece", () 
   );
 });
 
-it("what is told alone goes out soon", async () => {
+it("a lone notification is written soon", async () => {
   connection.notify("changed", {});
   await new Promise(setImmediate);
   expect(output.read()).toEqual(framed({ method: "changed", params: {} }));
 });
 
-it("answers find their questions, in whatever pieces and order they come", async () => {
+it("responses are matched to requests, in any chunking and order", async () => {
   await assert(
     asyncProperty(array(string({ unit: "grapheme" }), { minLength: 1 }), nat(), async (texts, cut) => {
       const input = new PassThrough();

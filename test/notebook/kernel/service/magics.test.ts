@@ -43,9 +43,11 @@ it("%%time and %types stand at the top, in any order; what follows stays where i
   expect(readMagics("x\n%%time")).toMatchObject({ isTimed: false });
 });
 
-it("says which there are to whoever wants another", () => {
+it("lists the supported magics when given an unknown one", () => {
   expect(() => readMagics("%matplotlib inline")).toThrow(
-    new MagicError(`Unknown magic "%matplotlib inline". This kernel supports %types, %%time, %npm and !command.`),
+    new MagicError(
+      `Unknown magic "%matplotlib inline". This kernel supports %types, %%time, %npm and !command.`,
+    ),
   );
 });
 

@@ -149,7 +149,7 @@ describe("errors", () => {
     expect(await about("const f = () => later()")).toEqual(["warning 1:17 TS2304 Cannot find name 'later'."]);
   });
 
-  it("namesakes of two cells are told apart", async () => {
+  it("distinguishes equal names from two cells", async () => {
     const [message] = await about(
       "class A { private q = 1 } const a = new A()",
       "class A { private q = 1 } const b: A = a",
@@ -168,7 +168,7 @@ describe("errors", () => {
     expect(await about("import { good } from './half.ts'; good + 1")).toEqual([]);
   });
 
-  it("take into account what has become of imported files", async () => {
+  it("reflect changes to imported files", async () => {
     await writeFile(join(folder, "inner.ts"), "export const value: number = 1;");
     await writeFile(join(folder, "outer.ts"), "export * from './inner.ts';");
     const cell = "import { value } from './outer.ts'; value.toFixed()";
@@ -225,7 +225,7 @@ describe("completions", () => {
     });
   });
 
-  it("do not speak of our own files and names", async () => {
+  it("do not mention the kernel's virtual files and names", async () => {
     await about("const x = 1");
     const { proposals } = await complete(service, "", 0);
     expect(proposals.length).toBeGreaterThan(50);
@@ -237,18 +237,18 @@ describe("inspection", () => {
   const plain = async (marked: string, withSource = false): Promise<string | undefined> =>
     (await inspect(service, marked.replace("¦", ""), marked.indexOf("¦"), { withSource }))?.plain;
 
-  it("tells type and documentation, wherever in the word the cursor is", async () => {
+  it("shows type and documentation wherever the cursor is in the word", async () => {
     await about("/** Doubles.\n * @param n a number */\nfunction twice(n: number) { return 2 * n }");
     for (const marked of ["¦twice", "tw¦ice", "twice¦", "twice¦;"]) {
       expect(await plain(marked)).toMatch(/^function twice\(n: number\): number\nDoubles\./);
     }
   });
 
-  it("within a call tells its signature and the parameter", async () => {
+  it("shows the signature and current parameter inside a call", async () => {
     expect(await plain("twice(¦")).toContain("twice(n: number): number\n\nn: number a number");
   });
 
-  it("keeps apart what it tells of the call and of the name in it", async () => {
+  it("reports the call and the name inside it separately", async () => {
     const within = await inspect(service, "twice(Math)", "twice(Ma".length, { withSource: false });
     expect(within?.parts.symbol).toContain("Math");
     expect(within?.parts.call).toMatch(/^```typescript\ntwice\(n: number\): number/);
@@ -276,7 +276,7 @@ describe("inspection", () => {
     expect(told?.plain).toBe("const half: number");
   });
 
-  it("has nothing to tell of nothing", async () => {
+  it("finds nothing where there is no name", async () => {
     expect(await plain("¦")).toBeUndefined();
   });
 });

@@ -41,14 +41,14 @@ it("keeps the shells apart, whatever the order in which their cells begin and en
   expect(await runningCells.isRunningWithin(0)).toBe(false);
 });
 
-it("wakes whoever waits for a cell to begin, in whatever shell", async () => {
+it("wakes a waiter when a cell starts in any shell", async () => {
   const runningCells = new RunningCells();
   const waiting = runningCells.isRunningWithin(10_000);
   runningCells.begin({ id: 0, shell: 3 });
   expect(await waiting).toBe(true);
 });
 
-it("tells the watchdog for how long a cell is not over, and whether the thread is busy", async () => {
+it("lets the watchdog wait for a cell's outcome, and detect a busy thread", async () => {
   const runningCells = new RunningCells();
   runningCells.begin(inMainShell(3));
   expect(await runningCells.isReportedWithin(inMainShell(3), 5)).toBe(false);

@@ -158,7 +158,7 @@ it("our subscriber subscribes again when a publisher comes back", async () => {
   await expect.poll(() => subscriptions).toBe(2);
 });
 
-it("a subscriber that does not read misses outputs and is told so, but gets the other messages", async () => {
+it("a slow subscriber gets a notice instead of outputs, but still gets other messages", async () => {
   const subscribed = Promise.withResolvers<unknown>();
   const publisher = new Publisher(subscribed.resolve);
   const client = new Subscriber({ linger: 0, receiveHighWaterMark: 1 });

@@ -49,7 +49,7 @@ const fullPlotly = [
   ["plotly.js-dist", "plotly.js"],
 ] as const;
 
-/** The traces that Plotly draws without a canvas, which jsdom lacks. */
+/** The trace types that Plotly draws as pure SVG. The others need a canvas, which jsdom lacks. */
 const drawnAsSvg = /^(?:bar|box|histogram|pie|scatter|scatterternary|violin)$/;
 
 /** A static image of a Plotly figure takes a fifth of a second, so animations and large figures get none. */

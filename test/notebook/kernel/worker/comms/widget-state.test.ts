@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { widgetData, WidgetState } from "../../../../../src/notebook/kernel/worker/comms.ts";
 
-it("what brings its own module is for anywidget, unless it says otherwise", () => {
+it("state with an _esm module defaults to anywidget", () => {
   expect(widgetData({ state: { _esm: "", count: 0 } })).toMatchObject({
     state: { _model_module: "anywidget", _view_name: "AnyView", count: 0 },
     buffer_paths: [],

@@ -69,7 +69,7 @@ describe("what shows itself, by its shape alone", () => {
     expect(await shown({ data: [{ x: [1], y: [2] }], layout: {} })).toHaveProperty([plotly]);
   });
 
-  it("titles of Plotly's as short texts, which the library would ignore", async () => {
+  it("Plotly titles given as plain strings, which the library would ignore", async () => {
     const data = [{ y: [1], customdata: [{ title: "mine" }] }];
     const layout = { title: "Sales", xaxis: { title: "month" } };
     expect((await shown({ data, layout }))["application/vnd.plotly.v1+json"]).toEqual({
@@ -78,7 +78,7 @@ describe("what shows itself, by its shape alone", () => {
     });
   });
 
-  it("drawings whose HTML is no XML", async () => {
+  it("SVG that is valid HTML but not valid XML", async () => {
     const outerHTML = '<svg aria-label="a < b & c"><text>1&nbsp;&lt; 2</text></svg>';
     expect((await shown({ outerHTML }))["image/svg+xml"]).toContain(
       'aria-label="a &lt; b &amp; c"><text>1&#160;&lt; 2</text>',
@@ -124,7 +124,7 @@ describe("what shows itself, by its shape alone", () => {
     );
   });
 
-  it("promises of all that, if they come to it soon", async () => {
+  it("promises of any of these, if they resolve quickly", async () => {
     expect(await shown(new Promise((resolve) => setTimeout(resolve, 10, svg)))).toHaveProperty([
       "image/svg+xml",
     ]);

@@ -4,7 +4,7 @@
  * A solution approves a quorum system when it returns its sizes, calls them safe, or finds no gap in its lists. If approved quorums
  * do not intersect as required, the judge completes them into a run of Paxos in which two values are chosen.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { NodeSet, QuorumSystem } from "../../protocols/core/index.ts";
 import { singleDecreePhrases } from "../../protocols/single-decree/index.ts";
 import { separateRoles } from "../../protocols/single-decree/model.ts";

@@ -1,5 +1,5 @@
 /** Inputs that the four exercises about quorums share: cluster sizes, quorum sizes, and lists of quorums. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { nodes, type NodeId, type NodeSet, type Random } from "../../protocols/core/index.ts";
 import type { Run } from "./exercise.ts";
 import { generated } from "./generated.ts";

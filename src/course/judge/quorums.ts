@@ -36,8 +36,9 @@ export const intersect = (...sets: readonly NodeSet[]): boolean => common(...set
 export const sameMembers = (one: NodeSet, other: NodeSet): boolean =>
   one.length === other.length && one.every((node) => other.includes(node));
 
+/** All subsets of a few nodes, starting with the empty set. */
 export const subsets = (among: NodeSet): readonly NodeSet[] =>
-  among.reduce<readonly NodeSet[]>((sets, node) => [...sets, ...sets.map((set) => [...set, node])], [[]]);
+  range(0, 2 ** among.length).map((mask) => among.filter((_, bit) => (mask >> bit) % 2 === 1));
 
 /** The first pair of a phase-1 and a phase-2 quorum that are disjoint. Planted bugs bring their own test. */
 export function firstDisjoint(

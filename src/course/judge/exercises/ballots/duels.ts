@@ -1,5 +1,5 @@
 /** `nextBallot`, in duels between proposers. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {
   formatBallot,
   highestBallot,

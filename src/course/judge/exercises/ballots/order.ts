@@ -1,5 +1,5 @@
 /** `compareBallots`, on pairs and triples of ballots. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { compareBallots, formatBallot, type Ballot } from "../../../../protocols/core/index.ts";
 import { ballotOf } from "../../../scenarios/learner-functions.ts";
 import { generated } from "../../generated.ts";

@@ -1,5 +1,5 @@
 /** `parseBallot`, on valid strings and on strings that are nearly valid. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { sameData } from "../../../../protocols/core/index.ts";
 import { generated } from "../../generated.ts";
 import { literal } from "../../literal.ts";

@@ -1,5 +1,5 @@
 /** `findSplit` and `findStall`: the consistency and availability of listed quorums. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { nodes, type NodeSet } from "../../../../protocols/core/index.ts";
 import { generated } from "../../generated.ts";
 import { checkSafety } from "../../quorum-checks.ts";

@@ -1,5 +1,5 @@
 /** `mostFaults`, `leastWitnesses` and `leastQuorum`. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { nodes } from "../../../../protocols/core/index.ts";
 import { generated } from "../../generated.ts";
 import { awaited, checkSafety, checkSmallest, notACount } from "../../quorum-checks.ts";

@@ -1,5 +1,5 @@
 /** `supporters` and `believed`, alone and in a vote with the solution's own quorums. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { nodes, sameData, type NodeSet } from "../../../../protocols/core/index.ts";
 import { generated } from "../../generated.ts";
 import { literal } from "../../literal.ts";

@@ -1,5 +1,5 @@
 /** `findGap`. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { NodeSet } from "../../../../protocols/core/index.ts";
 import { generated } from "../../generated.ts";
 import { checkGap, type Witness } from "../../quorum-checks.ts";

@@ -1,5 +1,5 @@
 /** `findGap`, `grid`, `goesOn` and `tolerates`. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { nodes, sameData, type NodeSet } from "../../../../protocols/core/index.ts";
 import { generated } from "../../generated.ts";
 import { literal } from "../../literal.ts";

@@ -1,5 +1,5 @@
 /** `areSafe`, `leastPhase2` and `cheapest`. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { nodes, sameData } from "../../../../protocols/core/index.ts";
 import type { Run } from "../../exercise.ts";
 import { generated } from "../../generated.ts";

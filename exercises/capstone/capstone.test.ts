@@ -1,69 +1,61 @@
-import { emptyArray, itemAt, withItem, type Ballot } from "paxoslab/core";
+import { emptyArray, itemAt, withItem } from "paxoslab/core";
+import type { LeaderPart } from "paxoslab/protocols/joined-log";
 import { noOp, type Value } from "paxoslab/protocols/multi-paxos";
-import { bmcJoinedStorm } from "paxoslab/scenarios";
-import { describe, expect, test } from "vitest";
+import { assertPasses } from "paxoslab/study";
+import { expect, test } from "vitest";
 import { acceptorAt, proposals, recovered, withAcceptor } from "#exercise/capstone/capstone.ts";
 
-const ballot = (round: number): Ballot => ({ round, node: 1 });
-const pay = (command: string): Value<string> => ({
+const command = (client: number, text: string) => ({ client, sequence: 0, command: text });
+const batch = (client: number, text: string): Value<string> => ({
   kind: "commands",
-  commands: [{ client: 1, sequence: 0, command }],
+  commands: [command(client, text)],
 });
-const vote = (round: number, command: string) => ({ ballot: ballot(round), value: pay(command) });
+const ballot = (round: number) => ({ round, node: 1 });
+const [drains, pumps] = [batch(1, "drains"), batch(2, "pumps")];
 
-const log = withItem(withItem(emptyArray, 0, vote(1, "drains")), 2, vote(2, "pumps"));
-const memory = { promised: ballot(5), log };
+// The node has promised ballot 5, and has accepted proposals in slots 0 and 2.
+const inSlot0 = { ballot: ballot(1), value: drains };
+const inSlot2 = { ballot: ballot(2), value: pumps };
+const memory = { promised: ballot(5), log: withItem(withItem(emptyArray, 0, inSlot0), 2, inSlot2) };
 
-describe("the acceptor in a slot", () => {
-  test("knows the promise, and its vote there", () => {
-    expect(acceptorAt(memory, 0)).toEqual({ promised: ballot(5), accepted: vote(1, "drains") });
-    expect(acceptorAt(memory, 1), "It has not voted in slot 1.").toEqual({
-      promised: ballot(5),
-      accepted: null,
-    });
-  });
-
-  test("changes the promise for all slots, and its vote in one", () => {
-    const after = withAcceptor(memory, 1, { promised: ballot(7), accepted: vote(7, "buses") });
-    expect(after.promised, "A promise holds for all slots.").toEqual(ballot(7));
-    expect([0, 1, 2].map((slot) => itemAt(after.log, slot))).toEqual([
-      vote(1, "drains"),
-      vote(7, "buses"),
-      vote(2, "pumps"),
-    ]);
-  });
+test("the acceptor sees the node's promise, and the proposal of its own slot", () => {
+  expect(acceptorAt(memory, 0)).toMatchObject({ promised: ballot(5), accepted: inSlot0 });
+  expect(acceptorAt(memory, 1)).toMatchObject({ promised: ballot(5), accepted: null });
 });
 
-test("a new leader proposes one value for each slot", () => {
-  const asked: unknown[] = [];
-  const promises = [{ node: 2, accepted: [{ slot: 5, ...vote(2, "pumps") }] }];
-  const values = proposals({ slot: 4, promises }, pay("drains"), [], (...args) => {
-    asked.push(args);
-    return [pay("pumps")];
-  });
-  expect(values).toEqual([pay("drains"), pay("pumps")]);
-  expect(asked, "The agenda gets the reports, and begins with the second slot.").toEqual([
-    [[promises[0]!.accepted], 5, []],
-  ]);
+test("accepting in one slot raises the promise for all, and leaves the other slots unchanged", () => {
+  const accepted = { ballot: ballot(7), value: noOp };
+
+  const { promised, log } = withAcceptor(memory, 1, { promised: ballot(7), accepted });
+
+  expect(promised).toEqual(ballot(7));
+  expect([0, 1, 2].map((slot) => itemAt(log, slot))).toEqual([inSlot0, accepted, inSlot2]);
 });
 
-test("after a crash it executes what is chosen, up to the first gap", () => {
-  const chosen = [0, 1, 3].reduce((all, slot) => withItem(all, slot, noOp), emptyArray as typeof emptyChosen);
-  const back = recovered({ ...memory, highest: ballot(6), chosen });
-  expect(back.replay).toEqual([noOp, noOp]);
-  expect(back, "What it has promised, accepted and proposed still counts.").toMatchObject({
-    ...memory,
-    highest: ballot(6),
-  });
+/** The leader's agenda, for promises that report each slot at most once. */
+const agenda: LeaderPart<string>["agenda"] = (promises, from, own) => {
+  const reports = promises.flat();
+  const values: Value<string>[] = [];
+  for (let slot = from; reports.some((report) => report.slot >= slot); slot++)
+    values.push(reports.find((report) => report.slot === slot)?.value ?? noOp);
+  return [...values, ...own.map((one) => batch(one.client, one.command))];
+};
+
+test("a new leader proposes the proposer's value, and then the agenda", () => {
+  const campaign = {
+    slot: 4,
+    promises: [{ node: 2, accepted: [{ slot: 6, ballot: ballot(2), value: pumps }] }],
+  };
+
+  const values = proposals(campaign, drains, [command(3, "buses")], agenda);
+
+  expect(values).toEqual([drains, noOp, pumps, batch(3, "buses")]);
 });
 
-const emptyChosen = withItem(emptyArray, 0, noOp);
+test("a restarted node replays the chosen values up to the first gap", () => {
+  const chosen = withItem(withItem(emptyArray, 0, drains), 2, pumps);
 
-test("the joined ledger weathers fifty nights", () => {
-  const joints = { acceptorAt, withAcceptor, proposals, recovered };
-  for (let seed = 1; seed <= 50; seed++) {
-    const { problem, answers } = bmcJoinedStorm.run({ seed, joints }).summary;
-    expect(problem, `In the night with seed ${seed}`).toBeNull();
-    expect(answers).toBeGreaterThan(0);
-  }
+  expect(recovered({ ...memory, highest: ballot(6), chosen }).replay).toEqual([drains]);
 });
+
+test("passes the judge", () => assertPasses("#exercise/capstone/capstone.ts", import.meta.url), 120_000);

@@ -3,28 +3,29 @@ import type { Campaign, Disk, LeaderPart, Memory, Recovered } from "paxoslab/pro
 import type { Slot, Value } from "paxoslab/protocols/multi-paxos";
 import type { AcceptorState } from "paxoslab/protocols/single-decree";
 
-/** What your acceptor is told before it answers about a slot. (Take the underscore off `_slot` when you need it.) */
+/** The state that your acceptor is given before it handles a request for this slot. */
 export function acceptorAt<C>({ promised, log }: Memory<C>, _slot: Slot): AcceptorState<Value<C>> {
-  // TODO: this is the vote in the last slot. Which one does the question concern?
+  // TODO: this is the proposal of the last slot. Which slot is the request about?
   return { promised, accepted: itemAt(log, endOf(log) - 1) };
 }
 
-/** What the node remembers once its acceptor is in this state, in this slot. */
+/** The node's memory after its acceptor has handled a request for this slot and is in this state. */
 export function withAcceptor<C>(
   { promised, log }: Memory<C>,
   slot: Slot,
   { accepted }: AcceptorState<Value<C>>,
 ): Memory<C> {
-  // TODO: the acceptor may also have promised something.
+  // TODO: the acceptor may also have made a new promise.
   return { promised, log: accepted === null ? log : withItem(log, slot, accepted) };
 }
 
 /**
- * Your node has been elected. What does it propose, one value for each slot from `campaign.slot` on?
+ * The values that a new leader proposes, one for each slot from `campaign.slot` on.
  *
- * @param first what your proposer proposes in that first slot.
- * @param own the commands of its clients.
- * @param agenda the function of your leader.
+ * @param campaign the slot for which the proposer ran phase 1, and what each promise has reported from that slot on.
+ * @param first the value that the proposer has picked for that slot.
+ * @param own the commands that this node's clients are waiting for.
+ * @param agenda the leader's function: given the reports, a slot and the commands, it returns the values from that slot on.
  */
 export function proposals<C>(
   campaign: Campaign<C>,
@@ -32,11 +33,11 @@ export function proposals<C>(
   own: readonly ClientCommand<C>[],
   agenda: LeaderPart<C>["agenda"],
 ): readonly Value<C>[] {
-  // TODO: what do the promises report? And with which slot does the agenda begin?
+  // TODO: what do the promises report, and at which slot does the agenda begin?
   return [first, ...agenda([], campaign.slot, own)];
 }
 
-/** What the node takes from its disk after a crash. */
+/** What the node restores from its disk after a crash. */
 export function recovered<C>({ promised, log }: Disk<C>): Recovered<C> {
   // TODO: is everything in the log chosen? And which ballots has your proposer used?
   return { promised, log, highest: null, replay: itemsFrom(log).map(({ item }) => item.value) };

@@ -9,29 +9,27 @@ import type {
 } from "paxoslab/protocols/multi-paxos";
 
 /**
- * Your leader has been elected. What does it propose in slot `from`, in the next slot, and so on?
+ * Phase 2a: the values that a new leader proposes in slot `from` and the following slots.
  *
- * This one begins with its own commands, as if there had been no earlier leader. The tests show what is wrong with it.
- *
- * @param promises what each node of a quorum has accepted, in any order. The leader is one of these nodes.
- * @param own the commands of the leader's clients. Each gets a slot of its own.
+ * @param promises for each acceptor of the quorum, the proposals that it has accepted, in any order.
+ * @param own the commands that the leader's clients are waiting for. Each gets a slot of its own.
  */
 export function agenda<C>(
   _promises: readonly (readonly SlotProposal<C>[])[],
   _from: Slot,
   own: readonly ClientCommand<C>[],
 ): readonly Value<C>[] {
-  // TODO: which slots may be decided? What must you propose there? And what if nobody reports anything for a slot?
+  // TODO: this ignores all earlier leaders. Which slots may already be decided, and what goes into a gap?
   return own.map((command): Value<C> => ({ kind: "commands", commands: [command] }));
 }
 
-/** Phase 1a: the candidate asks about this slot and all later ones. */
+/** Phase 1a: the first slot that the candidate's prepare covers. */
 export function asksFrom<S, C, R>({ log }: NodeState<S, C, R>): Slot {
-  // TODO: you have accepted the proposals in your log. Are they chosen? (`replica.next` is the first slot that is not applied.)
+  // TODO: is every proposal in the log chosen? `replica.next` is the first slot that is not applied.
   return endOf(log);
 }
 
-/** Phase 1b: what an acceptor reports about slot `from` and all later ones. */
+/** Phase 1b: the proposals that an acceptor reports for slot `from` and all later ones. */
 export function reports<S, C, R>({ log }: NodeState<S, C, R>, from: Slot): readonly SlotProposal<C>[] {
   // TODO: is the last proposal enough?
   return itemsFrom(log, from)
@@ -39,12 +37,12 @@ export function reports<S, C, R>({ log }: NodeState<S, C, R>, from: Slot): reado
     .slice(-1);
 }
 
-/** Your three functions as rules of the protocol, for simulation and model checker. (This function is right.) */
+/** Plugs your three functions into the protocol. This function is complete. */
 export function leaderRules() {
   return { asksFrom, reports, adopts };
 }
 
-/** What your agenda proposes in one slot, if the highest report of each slot is known. (This function is right.) */
+/** The value that your agenda proposes in one slot, given the highest report of each slot. This function is complete. */
 function adopts<C>(reported: SparseArray<Proposal<C>>, slot: Slot): Value<C> | null {
   const promise = itemsFrom(reported).map(({ index, item }) => ({ slot: index, ...item }));
   return agenda([promise], slot, [])[0] ?? null;

@@ -2,9 +2,8 @@ import { sameData } from "paxoslab/core";
 import type { Batch, Command, BatchingInput } from "paxoslab/protocols/leaderless-log";
 
 /**
- * Why it is right: whatever stands before a command of the same client in the queue goes with it or before it, and no client has
- * commands in two batches under way, so neither slots that are lost nor slots that are decided late can turn its commands
- * round. The batch is the *oldest* commands that may go, so when it is neither full nor due, no other would be.
+ * A client's commands leave the queue in order, and are never in two batches in flight at once, so a lost slot cannot reorder
+ * them. The batch holds the oldest eligible commands, so if it is neither full nor due, no other batch would be.
  */
 export function nextBatch({ queue, underWay, now, size, delay, window }: BatchingInput): readonly Command[] {
   if (underWay.length >= window) return [];
@@ -15,10 +14,8 @@ export function nextBatch({ queue, underWay, now, size, delay, window }: Batchin
 }
 
 /**
- * Why it is right: a slot holds one batch for ever. If that is mine, its commands are in the log; if not, mine was proposed
- * nowhere else and never will be chosen, so each of its commands must be proposed again, and can be without being
- * doubled. It takes the place that it had: among those that wait by the time they were asked, for another lost batch may be back
- * before it.
+ * A batch is proposed in one slot only. If it has lost that slot, it can never be chosen, so its commands can be proposed again
+ * without being duplicated. They are merged by arrival time, because an older lost batch may already be back in the queue.
  */
 export function afterDecision(queue: readonly Command[], mine: Batch, chosen: Batch): readonly Command[] {
   if (sameData(mine, chosen)) return queue;

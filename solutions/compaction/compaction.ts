@@ -1,22 +1,22 @@
 import type { Slot } from "paxoslab/protocols/multi-paxos";
 
-/** An entry of a ward's log, and what the ward knows about it. */
+/** An entry of a node's log, and what the node knows about it. */
 export interface Entry {
   readonly slot: Slot;
-  /** All slots below this one are chosen, and this ward knows it. */
+  /** This node knows that all slots below this one are chosen. */
   readonly chosenBelow: Slot;
-  /** The snapshot on this ward's disk contains the effects of all slots below this one. 0 if there is no snapshot. */
+  /** The snapshot on this node's disk contains the effects of all slots below this one. 0 if there is no snapshot. */
   readonly snapshotBelow: Slot;
-  /** For each other ward, the first slot that it has not got yet; null for a ward that has been silent for a long time. */
+  /** For each other node, the first slot that it is still missing; null if it has been silent for a long time. */
   readonly needs: readonly (Slot | null)[];
 }
 
 /**
- * Why it is right: a snapshot contains only what is chosen, so it says at least as much as the entry, to a new leader and
- * to this ward after a restart. `chosenBelow` is not needed: what is chosen and in no snapshot exists only as an entry.
+ * A snapshot contains only chosen commands, so it can replace their entries, both for a new leader and after a restart.
+ * `chosenBelow` is not needed, because a chosen command that no snapshot covers exists only as an entry.
  *
- * The entries that another ward still needs are kept because they are smaller than the whole state. A ward that is silent
- * may be silent for ever, so it gets the snapshot when it comes back.
+ * Entries that another node needs are kept because they are cheaper to send than the snapshot. A silent node may never
+ * return, so it holds nothing back.
  */
 export function mayForget({ slot, snapshotBelow, needs }: Entry): boolean {
   return slot < snapshotBelow && needs.every((first) => first === null || slot < first);

@@ -10,11 +10,9 @@ import {
 } from "paxoslab/protocols/multi-paxos";
 
 /**
- * Why it is right: in each slot it is single-decree Paxos. If a value was chosen in a slot at a lower ballot, a quorum
- * accepted it; the quorum that promised shares a node with it, and the highest report of the slot carries that
- * value (P2c). Where nobody reports anything, nothing was chosen at a lower ballot, nor ever will be: the leader
- * is free, and proposes what has no effect. No slot before the last report is left out, so all of them will be
- * chosen sooner or later, and the leader's own commands, which come after them, can be applied.
+ * Each slot is an instance of single-decree Paxos. If a value was chosen there at a lower ballot, the quorum that accepted it
+ * intersects the quorum that promised, and the highest report carries that value (P2c). In a slot without reports nothing can
+ * be chosen at a lower ballot, so the leader is free, and proposes a no-op so that replicas can execute the later slots.
  */
 export function agenda<C>(
   promises: readonly (readonly SlotProposal<C>[])[],
@@ -35,17 +33,17 @@ export function agenda<C>(
 
 const ballotOf = <C>(proposal: Proposal<C> | undefined): Ballot | null => proposal?.ballot ?? null;
 
-/** Later slots it has only accepted, or heard of: what is chosen there it must ask. */
+/** From this slot on, the node's own log says only what it has accepted, not what is chosen. */
 export function asksFrom<S, C, R>({ replica }: NodeState<S, C, R>): Slot {
   return replica.next;
 }
 
-/** All of them: each may be chosen with the help of this very acceptor. */
+/** Any of these proposals may have been chosen without this acceptor's knowledge. */
 export function reports<S, C, R>({ log }: NodeState<S, C, R>, from: Slot): readonly SlotProposal<C>[] {
   return itemsFrom(log, from).map(({ index: slot, item }) => ({ slot, ...item }));
 }
 
-/** The three of them as rules of the protocol, for storms and the model checker. */
+/** Plugs the three functions into the protocol. */
 export function leaderRules() {
   return { asksFrom, reports, adopts };
 }

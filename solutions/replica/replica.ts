@@ -12,9 +12,9 @@ import {
 
 export interface ReplicaState<S, C, R> {
   readonly replica: Replica<S, R>;
-  /** For each slot: a value that is chosen, but cannot be executed yet. */
+  /** By slot, the values that are chosen but cannot be executed yet. */
   readonly chosen: SparseArray<Value<C>>;
-  /** For each client: a command that it asked for here, and that is not answered yet. */
+  /** By client, the request that it has sent here and that is not answered yet. */
   readonly waiting: SparseArray<ClientCommand<C>>;
 }
 
@@ -26,7 +26,7 @@ export interface Answer<R> {
 
 export interface Step<S, C, R> {
   readonly state: ReplicaState<S, C, R>;
-  /** The answers to clients, in this order. */
+  /** The answers to send, in order. */
   readonly answers: readonly Answer<R>[];
 }
 
@@ -35,8 +35,8 @@ export function initial<S, C, R>(service: Service<S, C, R>): ReplicaState<S, C, 
 }
 
 /**
- * Why it is right: whether a command is executed depends on the log before it and on nothing else, for the sessions
- * are part of what the log makes. So all copies execute the same commands, each in the first slot that holds it.
+ * Sessions are part of the replicated state, so whether a command is executed depends only on the log before it. All replicas
+ * therefore skip the same copies.
  */
 export function execute<S, C, R>(
   replica: Replica<S, R>,
@@ -45,18 +45,18 @@ export function execute<S, C, R>(
 ): Execution<S, C, R> {
   let { service, sessions } = replica;
   const executed: Executed<C, R>[] = [];
-  for (const wish of commandsIn(value)) {
-    const last = itemAt(sessions, wish.client);
-    if (last !== null && wish.sequence <= last.sequence) continue;
-    const { state, result } = machine.apply(service, wish.command);
+  for (const request of commandsIn(value)) {
+    const last = itemAt(sessions, request.client);
+    if (last !== null && request.sequence <= last.sequence) continue;
+    const { state, result } = machine.apply(service, request.command);
     service = state;
-    sessions = withItem(sessions, wish.client, { sequence: wish.sequence, result });
-    executed.push({ ...wish, result });
+    sessions = withItem(sessions, request.client, { sequence: request.sequence, result });
+    executed.push({ ...request, result });
   }
   return { replica: { ...replica, next: replica.next + 1, service, sessions }, executed };
 }
 
-/** Slots come in any order, and are applied in theirs: what comes too early is kept, what comes again is left. */
+/** Buffers a slot that arrives early, ignores one that is already executed, and executes up to the first gap. */
 export function onChosen<S, C, R>(
   state: ReplicaState<S, C, R>,
   slot: Slot,
@@ -79,19 +79,20 @@ export function onChosen<S, C, R>(
   return { state: { replica, chosen, waiting }, answers };
 }
 
-/** A client asks: for the first time, or again because its answer was lost. */
-export function onAsked<S, C, R>(state: ReplicaState<S, C, R>, wish: ClientCommand<C>): Step<S, C, R> {
-  const known = itemAt(state.waiting, wish.client);
-  if (known !== null && known.sequence > wish.sequence) return { state, answers: [] };
-  return answer({ ...state, waiting: withItem(state.waiting, wish.client, wish) }, wish.client);
+/** A late copy of an old request must not displace the newer one that the client is waiting for. */
+export function onAsked<S, C, R>(state: ReplicaState<S, C, R>, request: ClientCommand<C>): Step<S, C, R> {
+  const known = itemAt(state.waiting, request.client);
+  if (known !== null && known.sequence > request.sequence) return { state, answers: [] };
+  return answer({ ...state, waiting: withItem(state.waiting, request.client, request) }, request.client);
 }
 
-/** Answers the client if its session has come to what it waits for; forgets what it no longer waits for. */
+/** Answers a client whose session has reached its request, and drops a request that the session has passed. */
 function answer<S, C, R>(state: ReplicaState<S, C, R>, client: number): Step<S, C, R> {
-  const wish = itemAt(state.waiting, client);
+  const request = itemAt(state.waiting, client);
   const session = itemAt(state.replica.sessions, client);
-  if (wish === null || session === null || wish.sequence > session.sequence) return { state, answers: [] };
+  if (request === null || session === null || request.sequence > session.sequence)
+    return { state, answers: [] };
   const served = { ...state, waiting: withoutItem(state.waiting, client) };
   const { sequence, result } = session;
-  return { state: served, answers: wish.sequence === sequence ? [{ client, sequence, result }] : [] };
+  return { state: served, answers: request.sequence === sequence ? [{ client, sequence, result }] : [] };
 }

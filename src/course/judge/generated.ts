@@ -5,7 +5,7 @@
  * refers to values by position ("the second ballot", "the first account"), and the seed only chooses the labels that fill those
  * positions. So the questions differ between students, while a bug is either found for all of them or for none.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { createRandom, type Random } from "../../protocols/core/index.ts";
 import { asFinding, isUnsafe, type Finding, type Judging, type Run } from "./exercise.ts";
 import { Misbehaviour, misbehaviourIn } from "./subject.ts";
@@ -19,6 +19,8 @@ export interface Suite<Calls, Input, Labels> {
   /** Generates further inputs, and shrinks failing ones. */
   readonly inputs: fc.Arbitrary<Input>;
   readonly count: number;
+  /** Inputs that are too long to read. They are played last, so they are printed only if nothing shorter fails. */
+  readonly large?: readonly Input[];
   /** Makes the calls of one input, and tells `trial` what they show. */
   readonly play: (module: Calls, input: Input, trial: Trial, labels: Labels) => void;
   /** By function, the rule that fails if the function throws or returns the wrong shape. */
@@ -53,7 +55,8 @@ export function generated<Calls extends object, Input, Labels>(
   const players = new WeakMap<Judging, Player<Calls, Input, Labels>>();
   return (rule) => (module, _, judging) => {
     const { corpus } = judging;
-    if (!corpora.has(corpus)) corpora.set(corpus, fc.sample(suite.inputs, parameters(suite, corpus)));
+    if (!corpora.has(corpus))
+      corpora.set(corpus, [...fc.sample(suite.inputs, parameters(suite, corpus)), ...(suite.large ?? [])]);
     if (!players.has(judging)) players.set(judging, new Player(suite, module, judging, corpora.get(corpus)!));
     return players.get(judging)!.findingFor(rule);
   };
@@ -146,6 +149,7 @@ class Player<Calls extends object, Input, Labels> {
   #shrunk(index: number, fails: (trial: Trial) => boolean): Trial {
     let smallest: Input = this.#inputs[index]!;
     if (this.#judging.isScoreOnly) return this.#play(smallest);
+    if (this.#suite.large?.includes(smallest)) return this.#play(smallest, true);
     let attempts = 0;
     let interruption: unknown = null;
     const holds = (input: Input): boolean => {

@@ -53,3 +53,6 @@ export const ballotText = (ballot: Ballot): string => `ballot ${formatBallot(bal
 
 export const proposalText = (proposal: { readonly ballot: Ballot; readonly value: unknown } | null): string =>
   proposal === null ? "no proposal" : `${JSON.stringify(proposal.value)} at ${ballotText(proposal.ballot)}`;
+
+/** The positions 0 to `length - 1`. */
+export const range = (length: number): readonly number[] => Array.from({ length }, (_, nth) => nth);

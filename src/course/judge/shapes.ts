@@ -12,14 +12,11 @@ import type {
 } from "../../protocols/single-decree/index.ts";
 import type {
   ClientCommand,
-  Execution,
   Membership,
-  Replica,
   SlotProposal,
   Tenure,
   Value,
 } from "../../protocols/multi-paxos/index.ts";
-import type { LedgerCommand, LedgerResult, LedgerState } from "../../protocols/services/index.ts";
 
 type Shape<T> = v.GenericSchema<unknown, T>;
 
@@ -142,7 +139,7 @@ const maxSlot = 2 ** 20;
 
 export const slot: Shape<number> = v.pipe(whole, v.maxValue(maxSlot));
 
-export const clientCommand = <C>(command: Shape<C>): Shape<ClientCommand<C>> =>
+const clientCommand = <C>(command: Shape<C>): Shape<ClientCommand<C>> =>
   v.object({ client: v.pipe(whole, v.maxValue(maxSlot)), sequence: whole, command });
 
 /** The values of a slot without membership changes. */
@@ -165,39 +162,4 @@ export const tenure: Shape<Tenure> = v.object({
   number: whole,
   from: whole,
   membership,
-});
-
-const account = v.string();
-const amount = v.number();
-
-export const ledgerCommand: Shape<LedgerCommand> = v.variant("kind", [
-  v.object({ kind: v.literal("open"), account, amount }),
-  v.object({ kind: v.literal("deposit"), account, amount }),
-  v.object({ kind: v.literal("withdraw"), account, amount }),
-  v.object({ kind: v.literal("transfer"), from: account, to: account, amount }),
-  v.object({ kind: v.literal("balance"), account }),
-  v.object({ kind: v.literal("total") }),
-]);
-
-export const ledgerResult: Shape<LedgerResult> = v.union([
-  v.literal("ok"),
-  v.literal("paid"),
-  v.literal("refused"),
-  v.number(),
-  v.null_(),
-]);
-
-export const ledgerReplica: Shape<Replica<LedgerState, LedgerResult>> = v.looseObject({
-  next: slot,
-  service: v.record(account, amount),
-  sessions: sparseArray(v.object({ sequence: whole, result: ledgerResult })),
-  // Optional, so that a check can report their loss with a better message.
-  tenures: v.optional(v.array(tenure), []),
-});
-
-export const ledgerExecution: Shape<Execution<LedgerState, LedgerCommand, LedgerResult>> = v.object({
-  replica: ledgerReplica,
-  executed: v.array(
-    v.object({ client: whole, sequence: whole, command: ledgerCommand, result: ledgerResult }),
-  ),
 });

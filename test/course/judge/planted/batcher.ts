@@ -6,7 +6,7 @@ export const planted = variationsOf(reference, {
   "puts at most eight commands into a batch": {
     nextBatch: (desk) => reference.nextBatch({ ...desk, size: Math.min(desk.size, 8) }),
   },
-  "looks at the last two batches under way": {
+  "looks only at the last two batches in flight": {
     nextBatch: (desk) => {
       const [old, last] = [desk.underWay.slice(0, -2), desk.underWay.slice(-2)];
       const unseen = old.map((batch) => ({ ...batch, commands: [] }));
@@ -33,13 +33,13 @@ export const planted = variationsOf(reference, {
 });
 
 export const contrived = variationsOf(reference, {
-  "lets nobody go while a client has two commands in line": {
+  "sends nothing while a client has two commands in the queue": {
     nextBatch: (desk) => {
       const batch = reference.nextBatch(desk);
       return new Set(batch.map(({ client }) => client)).size === batch.length ? batch : [];
     },
   },
-  "takes a command that was asked for at time 0 for one that has not waited": {
+  "never regards a command from time 0 as overdue": {
     nextBatch: (desk) => {
       const batch = reference.nextBatch(desk);
       const isDue = batch.some(({ askedAt }) => askedAt > 0 && desk.now - askedAt >= desk.delay);

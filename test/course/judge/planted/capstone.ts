@@ -12,14 +12,14 @@ export const planted = variationsOf(reference, {
       return { ...rest, replay: replay.slice(0, 16) };
     },
   },
-  "believes the first three promises": {
+  "passes only the first three promises to the agenda": {
     proposals: ({ slot, promises }, first, own, agenda) =>
       reference.proposals({ slot, promises: promises.slice(0, 3) }, first, own, agenda),
   },
 });
 
 export const contrived = variationsOf(reference, {
-  "takes node 0 for nobody": {
+  "drops the promise of node 0": {
     proposals: (campaign, first, own, agenda) =>
       reference.proposals(
         { ...campaign, promises: campaign.promises.filter(({ node }) => node !== 0) },

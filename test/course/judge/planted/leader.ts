@@ -7,7 +7,7 @@ import {
   reference,
   serving,
   highest,
-  paid,
+  ownSlots,
 } from "../../../../src/course/judge/exercises/leader/mutants.ts";
 import { commandsIn } from "../../../../src/protocols/multi-paxos/index.ts";
 
@@ -21,7 +21,7 @@ export const planted = variationsOf(reference, {
   "reads the first eight reports of a promise": reading((promises) =>
     promises.map((promise) => promise.slice(0, 8)),
   ),
-  "makes one number of a ballot, a hundred for a round": choosing(
+  "packs a ballot into one number, 100 times the round plus the node": choosing(
     highestBy((a, b) => 100 * a.round + a.node > 100 * b.round + b.node),
   ),
   "reports 32 slots at most": {
@@ -39,27 +39,27 @@ export const contrived = variationsOf(reference, {
     agenda: (promises, from, own) => {
       const reported = reference.agenda(promises, from, []);
       const clients = reported.flatMap(commandsIn).map(({ client }) => client);
-      return [...reported, ...paid(own.filter(({ client }) => !clients.includes(client)))];
+      return [...reported, ...ownSlots(own.filter(({ client }) => !clients.includes(client)))];
     },
   },
-  "drops its own commands that say what a reported one says": {
+  "drops its own commands that have the same content as a reported one": {
     agenda: (promises, from, own) => {
       const reported = reference.agenda(promises, from, []);
       const texts = reported.flatMap(commandsIn).map(({ command }) => command);
-      return [...reported, ...paid(own.filter(({ command }) => !texts.includes(command)))];
+      return [...reported, ...ownSlots(own.filter(({ command }) => !texts.includes(command)))];
     },
   },
-  "serves its clients by their numbers": serving((own) => own.toSorted((a, b) => a.client - b.client)),
+  "sorts its own commands by client": serving((own) => own.toSorted((a, b) => a.client - b.client)),
   "splits a reported batch into slots": adopting((values) =>
     values.flatMap((value) =>
-      value.kind === "commands" && value.commands.length > 1 ? paid(value.commands) : [value],
+      value.kind === "commands" && value.commands.length > 1 ? ownSlots(value.commands) : [value],
     ),
   ),
   "puts a no-op where an empty batch is reported": choosing((reports) => {
     const value = highest(reports);
     return value?.kind === "commands" && value.commands.length === 0 ? null : value;
   }),
-  "adopts all that is reported of a slot, in one batch": choosing((reports) => {
+  "merges all reports of a slot into one batch": choosing((reports) => {
     const commands = reports.flatMap(({ value }) => commandsIn(value));
     return commands.length === 0 ? null : { kind: "commands", commands };
   }),

@@ -6,7 +6,7 @@ import {
   onChosen,
   slotOf,
 } from "../../../../src/course/judge/exercises/replica/mutants.ts";
-import { execute, commandsIn } from "../../../../src/protocols/multi-paxos/index.ts";
+import { execute, commandsIn, type ClientCommand } from "../../../../src/protocols/multi-paxos/index.ts";
 import {
   itemsFrom,
   withItem,
@@ -14,7 +14,6 @@ import {
   withoutItem,
   itemAt,
 } from "../../../../src/protocols/core/index.ts";
-import { type Wish } from "../../../../src/course/judge/exercises/replica/port.ts";
 
 export const planted = variationsOf(reference, {
   "executes the first eight commands of a slot": choosing((commands) => commands.slice(0, 8)),
@@ -35,7 +34,7 @@ export const planted = variationsOf(reference, {
       return { ...step, state: { ...step.state, chosen } };
     },
   },
-  "takes client 0 for no client, and executes its copies": executing((replica, value, machine) => {
+  "executes the duplicates of client 0": executing((replica, value, machine) => {
     const sessions = withoutItem(replica.sessions, 0);
     const execution = execute({ ...replica, sessions }, value, machine);
     const first = itemAt(execution.replica.sessions, 0) ?? itemAt(replica.sessions, 0);
@@ -43,10 +42,10 @@ export const planted = variationsOf(reference, {
     const kept = withItem(execution.replica.sessions, 0, first);
     return { ...execution, replica: { ...execution.replica, sessions: kept } };
   }),
-  "knows only a copy of a client’s very last command for a copy": executing((replica, value, machine) => {
-    const isCopy = ({ client, sequence }: Wish): boolean =>
+  "detects only duplicates of a client's latest command": executing((replica, value, machine) => {
+    const isCopy = ({ client, sequence }: ClientCommand): boolean =>
       itemAt(replica.sessions, client)?.sequence === sequence;
-    const commands = commandsIn(value).filter((wish) => !isCopy(wish));
+    const commands = commandsIn(value).filter((request) => !isCopy(request));
     const older = commands.reduce(
       (sessions, { client, sequence }) =>
         (itemAt(sessions, client)?.sequence ?? -1) > sequence ? withoutItem(sessions, client) : sessions,

@@ -1,10 +1,10 @@
 import { soundBatching as reference } from "../../../../src/protocols/leaderless-log/index.ts";
 import { variationsOf } from "../../../../src/course/judge/exercise.ts";
-import { losing, mayGo } from "../../../../src/course/judge/exercises/batcher/mutants.ts";
+import { losing, eligible } from "../../../../src/course/judge/exercises/batcher/mutants.ts";
 
 /** Correct solutions that differ from the reference. */
 export const variants = variationsOf(reference, {
-  "puts each lost command in front of the first who was asked later": losing((queue, mine) => {
+  "inserts each lost command before the first later one": losing((queue, mine) => {
     const line = [...queue];
     for (const command of mine.commands) {
       const place = line.findIndex(
@@ -15,12 +15,12 @@ export const variants = variationsOf(reference, {
     }
     return line;
   }),
-  "looks at the oldest only, to see whether it is time": {
+  "tests the delay on the oldest command only": {
     nextBatch: (desk) => {
-      const [oldest] = mayGo(desk);
+      const [oldest] = eligible(desk);
       if (oldest === undefined || desk.underWay.length >= desk.window) return [];
-      const isTime = oldest.askedAt + desk.delay <= desk.now || mayGo(desk).length >= desk.size;
-      return isTime ? mayGo(desk).slice(0, desk.size) : [];
+      const isTime = oldest.askedAt + desk.delay <= desk.now || eligible(desk).length >= desk.size;
+      return isTime ? eligible(desk).slice(0, desk.size) : [];
     },
   },
 });

@@ -9,7 +9,7 @@ export const variants = variationsOf(reference, {
       highest: highestBallot(disk.highest, disk.promised),
     }),
   },
-  "writes a vote again that it has already": {
+  "rewrites an unchanged proposal": {
     withAcceptor: ({ log }, slot, { promised, accepted }) => ({
       promised,
       log: accepted === null ? log : withItem(log, slot, { ...accepted }),

@@ -1,5 +1,8 @@
 import { variationsOf } from "../../../../src/course/judge/exercise.ts";
-import { reference, type CompactionModule } from "../../../../src/course/judge/exercises/compaction/judge.ts";
+import {
+  reference,
+  type CompactionModule,
+} from "../../../../src/course/judge/exercises/compaction/mutants.ts";
 
 /** Correct solutions that differ from the reference. */
 export const variants = variationsOf<CompactionModule>(reference, {
@@ -7,7 +10,7 @@ export const variants = variationsOf<CompactionModule>(reference, {
     mayForget: ({ slot, snapshotBelow, needs }) =>
       slot < Math.min(snapshotBelow, ...needs.filter((first) => first !== null)),
   },
-  "asks for a chosen slot, too, which says nothing more": {
+  "also requires a chosen slot, which is redundant": {
     mayForget: (entry) => entry.slot < entry.chosenBelow && reference.mayForget(entry),
   },
 });

@@ -1,7 +1,7 @@
 import { endOf, isAbove, itemAt } from "../../../../src/protocols/core/index.ts";
 import type { SlotProposal, Value } from "../../../../src/protocols/multi-paxos/index.ts";
 import { variationsOf } from "../../../../src/course/judge/exercise.ts";
-import { highest, paid, reference } from "../../../../src/course/judge/exercises/leader/mutants.ts";
+import { highest, ownSlots, reference } from "../../../../src/course/judge/exercises/leader/mutants.ts";
 
 /** Correct solutions that differ from the reference. */
 export const variants = variationsOf(reference, {
@@ -16,14 +16,14 @@ export const variants = variationsOf(reference, {
         while (values.length < slot - from) values.push({ kind: "no-op" });
         if (slot >= from) values[slot - from] = value;
       }
-      return [...values, ...paid(own)];
+      return [...values, ...ownSlots(own)];
     },
   },
-  "asks for no list at once, but works slot by slot backwards": {
+  "builds the agenda backwards": {
     agenda: (promises, from, own) => {
       const all = promises.flat();
       const last = all.reduce((most, { slot }) => Math.max(most, slot), from - 1);
-      const values: Value<string>[] = paid(own).toReversed();
+      const values: Value<string>[] = ownSlots(own).toReversed();
       for (let slot = last; slot >= from; slot--) {
         values.push(highest(all.filter((report) => report.slot === slot)) ?? { kind: "no-op" });
       }
@@ -52,13 +52,13 @@ export const variants = variationsOf(reference, {
       const values: Value<string>[] = [];
       const last = Math.max(from - 1, ...Object.keys(best).map(Number));
       for (let slot = from; slot <= last; slot++) values.push(best[slot]?.value ?? { kind: "no-op" });
-      return [...values, ...paid(own)];
+      return [...values, ...ownSlots(own)];
     },
   },
   "settles the first slot, and then the others in the same way": {
     agenda: function settle(promises, from, own): readonly Value<string>[] {
       const rest = promises.flat().filter(({ slot }) => slot >= from);
-      if (rest.length === 0) return paid(own);
+      if (rest.length === 0) return ownSlots(own);
       const value = highest(rest.filter(({ slot }) => slot === from)) ?? { kind: "no-op" as const };
       return [value, ...settle([rest], from + 1, own)];
     },
@@ -70,7 +70,7 @@ export const variants = variationsOf(reference, {
       const values = Array.from({ length: end - from }, (): Value<string> => ({ kind: "no-op" }));
       for (const { slot } of reported)
         values[slot - from] = highest(reported.filter((other) => other.slot === slot))!;
-      return values.concat(paid(own));
+      return values.concat(ownSlots(own));
     },
   },
   "gives no-ops an empty list of commands": {
@@ -79,7 +79,7 @@ export const variants = variationsOf(reference, {
         .agenda(promises, from, own)
         .map((value) => (value.kind === "no-op" ? { ...value, commands: [] } : value)),
   },
-  "says in its report who it is, and what it has promised": {
+  "adds its node id and its promise to each report": {
     reports: (state, from) =>
       reference.reports(state, from).map((report) => ({ ...report, node: 1, promised: state.promised })),
   },

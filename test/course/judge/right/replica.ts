@@ -2,11 +2,12 @@ import { emptyArray, itemAt, withItem, withoutItem } from "../../../../src/proto
 import { execute } from "../../../../src/protocols/multi-paxos/index.ts";
 import { variationsOf } from "../../../../src/course/judge/exercise.ts";
 import { onAsked, onChosen, reference } from "../../../../src/course/judge/exercises/replica/mutants.ts";
-import type { ReplicaModule, Step } from "../../../../src/course/judge/exercises/replica/port.ts";
+import type { ReplicaModule } from "../../../../src/course/judge/exercises/replica/port.ts";
+import type { ReplicaStep } from "../../../../src/protocols/joined-log/index.ts";
 
 /** Correct solutions that differ from the reference. */
 export const variants = variationsOf(reference, {
-  "answers by what was executed, not by whom a slot names": {
+  "derives its answers from the executed commands": {
     onChosen(state, slot, value, machine) {
       let { replica, chosen, waiting } = state;
       if (slot >= replica.next) chosen = withItem(chosen, slot, value);
@@ -26,19 +27,20 @@ export const variants = variationsOf(reference, {
     },
   },
   "lets a late copy of an old request push out the new one": {
-    onAsked: (state, wish) => onAsked({ ...state, waiting: withoutItem(state.waiting, wish.client) }, wish),
+    onAsked: (state, request) =>
+      onAsked({ ...state, waiting: withoutItem(state.waiting, request.client) }, request),
   },
-  "remembers nobody who asks for what is over": {
-    onAsked(state, wish) {
-      const session = itemAt(state.replica.sessions, wish.client);
-      if (session !== null && wish.sequence < session.sequence) return { state, answers: [] };
-      return onAsked(state, wish);
+  "does not store a request that the session has passed": {
+    onAsked(state, request) {
+      const session = itemAt(state.replica.sessions, request.client);
+      if (session !== null && request.sequence < session.sequence) return { state, answers: [] };
+      return onAsked(state, request);
     },
   },
-  "applies one slot, and then takes what waits as if it were news": { onChosen: oneByOne },
+  "executes one slot, and recurses for the buffered ones": { onChosen: oneByOne },
 });
 
-function oneByOne(...[state, slot, value, machine]: Parameters<ReplicaModule["onChosen"]>): Step {
+function oneByOne(...[state, slot, value, machine]: Parameters<ReplicaModule["onChosen"]>): ReplicaStep {
   const { next } = state.replica;
   if (slot < next) return { state, answers: [] };
   if (slot > next) return { state: { ...state, chosen: withItem(state.chosen, slot, value) }, answers: [] };

@@ -3,7 +3,7 @@ import type { SlotProposal, Value } from "../../../../src/protocols/multi-paxos/
 import { reference, type LeaderModule } from "../../../../src/course/judge/exercises/leader/mutants.ts";
 import type { WrongTry } from "./tries.ts";
 
-const paid = (own: Parameters<LeaderModule["agenda"]>[2]): readonly Value<string>[] =>
+const ownSlots = (own: Parameters<LeaderModule["agenda"]>[2]): readonly Value<string>[] =>
   own.map((command) => ({ kind: "commands", commands: [command] }));
 
 type Reports = readonly SlotProposal<string>[];
@@ -22,7 +22,7 @@ const agenda =
       const value = pick(all.filter((report) => report.slot === slot)) ?? gap;
       if (value !== null) values.push(value);
     }
-    return [...values, ...paid(own)];
+    return [...values, ...ownSlots(own)];
   };
 
 const highest = (reports: Reports): Value<string> | undefined =>
@@ -34,7 +34,7 @@ export const tries: readonly WrongTry<LeaderModule>[] = [
   {
     name: "takes the first report of each slot",
     module: { ...reference, agenda: agenda((reports) => reports[0]?.value, noOp) },
-    causes: ["proposes in each slot the value with the highest reported ballot"],
+    causes: ["proposes the value with the highest reported ballot"],
   },
   {
     name: "leaves out the gaps",
@@ -47,7 +47,7 @@ export const tries: readonly WrongTry<LeaderModule>[] = [
       ...reference,
       agenda: agenda((reports) => (reports.length > 1 ? highest(reports) : undefined), noOp),
     },
-    causes: ["proposes in each slot the value with the highest reported ballot"],
+    causes: ["proposes the value with the highest reported ballot"],
   },
   {
     name: "reports what comes after the slot, and asks after its log",
@@ -57,8 +57,8 @@ export const tries: readonly WrongTry<LeaderModule>[] = [
       reports: (state, from) => reference.reports(state, from + 1),
     },
     causes: [
-      "asks about every slot that it has not applied",
-      "reports everything that it has accepted there, with the ballots",
+      "asks from the first slot that it has not applied",
+      "reports every accepted proposal from the requested slot on",
     ],
   },
   {
@@ -67,6 +67,6 @@ export const tries: readonly WrongTry<LeaderModule>[] = [
       ...reference,
       reports: (state, from) => reference.reports(state, Math.max(from, state.replica.next)),
     },
-    causes: ["reports everything that it has accepted there, with the ballots"],
+    causes: ["reports every accepted proposal from the requested slot on"],
   },
 ];

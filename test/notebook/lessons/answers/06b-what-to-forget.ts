@@ -8,18 +8,18 @@ export const cells: readonly EditableCell[] = [
     judgedBy: ["may-forget-check"],
     replace: "return !needs.includes(slot); // ← fix me",
     praise: /mayForget(?::| is) right/,
-    untouched: /keeps what is not known to be chosen/,
+    untouched: /keeps an entry that is not known to be chosen/,
     solution: `return slot < snapshotBelow && ${nobodyNeedsIt};`,
     mistakes: [
-      { code: "return slot < snapshotBelow;", seen: /keeps what another ward still needs/ },
+      { code: "return slot < snapshotBelow;", seen: /keeps an entry that another node still needs/ },
       { code: `return slot < chosenBelow && ${nobodyNeedsIt};`, seen: /chosen, but not in its snapshot/ },
       {
         code: `return slot <= snapshotBelow && ${nobodyNeedsIt};`,
-        seen: /may not forget this entry, but does/,
+        seen: /must keep this entry, but deletes it/,
       },
       {
         code: "return slot < snapshotBelow && needs.every((first) => first !== null && first > slot);",
-        seen: /does not wait for a silent ward/,
+        seen: /does not wait for a silent node/,
       },
     ],
   },

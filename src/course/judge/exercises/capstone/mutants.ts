@@ -1,40 +1,39 @@
 import { emptyArray, endOf, itemAt, itemsFrom, withItem } from "../../../../protocols/core/index.ts";
 import { soundJoints } from "../../../../protocols/joined-log/index.ts";
-import type { LedgerCommand } from "../../../../protocols/services/index.ts";
 import { variationsOf, inPlaceOf } from "../../exercise.ts";
 import type { CapstoneModule } from "./port.ts";
 
-export const reference: CapstoneModule = soundJoints<LedgerCommand>();
+export const reference: CapstoneModule = soundJoints<string>();
 
-/** Wrong ideas about how the parts meet, the most common ones first. */
+/** Planted bugs, the most common ones first. */
 export const mutants = variationsOf(reference, {
   ...inPlaceOf("acceptorAt", {
-    "tells the acceptor of its latest vote, whatever the slot": ({ promised, log }) => ({
+    "gives the acceptor the proposal of the last slot, whatever slot is requested": ({ promised, log }) => ({
       promised,
       accepted: itemAt(log, endOf(log) - 1),
     }),
-    "takes each slot for a new decision without a vote": ({ promised }) => ({ promised, accepted: null }),
-    "has a promise for each slot, that of its vote there": ({ log }, slot) => {
+    "never gives the acceptor its accepted proposal": ({ promised }) => ({ promised, accepted: null }),
+    "uses the slot's accepted ballot as the promise": ({ log }, slot) => {
       const accepted = itemAt(log, slot);
       return { promised: accepted?.ballot ?? null, accepted };
     },
     "looks one slot too early": ({ promised, log }, slot) => ({ promised, accepted: itemAt(log, slot - 1) }),
   }),
   ...inPlaceOf("withAcceptor", {
-    "remembers votes, but no new promise": (memory, slot, state) => ({
+    "stores accepted proposals, but not new promises": (memory, slot, state) => ({
       ...reference.withAcceptor(memory, slot, state),
       promised: memory.promised,
     }),
-    "remembers promises, but no vote": ({ log }, _, { promised }) => ({ promised, log }),
-    "keeps only the vote of the latest slot": ({ log }, slot, { promised, accepted }) => ({
+    "stores promises, but not accepted proposals": ({ log }, _, { promised }) => ({ promised, log }),
+    "keeps only the most recently accepted proposal": ({ log }, slot, { promised, accepted }) => ({
       promised,
       log: accepted === null ? log : withItem(emptyArray, slot, accepted),
     }),
-    "appends each vote to its log, whatever the slot": ({ log }, _, { promised, accepted }) => ({
+    "appends each accepted proposal to the log, whatever its slot": ({ log }, _, { promised, accepted }) => ({
       promised,
       log: accepted === null ? log : withItem(log, endOf(log), accepted),
     }),
-    "never replaces a vote": (memory, slot, state) =>
+    "never replaces an accepted proposal": (memory, slot, state) =>
       itemAt(memory.log, slot) === null
         ? reference.withAcceptor(memory, slot, state)
         : { promised: state.promised, log: memory.log },
@@ -53,14 +52,14 @@ export const mutants = variationsOf(reference, {
         own,
       ),
     ],
-    "proposes its clients' commands before what was reported": (campaign, first, own, agenda) => [
+    "proposes its clients' commands before the reported values": (campaign, first, own, agenda) => [
       first,
       ...agenda([], campaign.slot + 1, own),
       ...reference.proposals(campaign, first, [], agenda).slice(1),
     ],
-    "leaves out a no-op that its proposer has found": (campaign, first, own, agenda) =>
+    "omits `first` if it is a no-op": (campaign, first, own, agenda) =>
       reference.proposals(campaign, first, own, agenda).slice(first.kind === "no-op" ? 1 : 0),
-    "believes the first promise alone": ({ slot, promises }, first, own, agenda) =>
+    "passes only the first promise to the agenda": ({ slot, promises }, first, own, agenda) =>
       reference.proposals({ slot, promises: promises.slice(0, 1) }, first, own, agenda),
     "leaves out the no-ops": (campaign, first, own, agenda) =>
       reference.proposals(campaign, first, own, agenda).filter(({ kind }) => kind !== "no-op"),
@@ -68,27 +67,27 @@ export const mutants = variationsOf(reference, {
       reference.proposals(campaign, first, [], agenda),
   }),
   ...inPlaceOf("recovered", {
-    "executes after a crash what it has only accepted": (disk) => ({
+    "replays accepted values instead of chosen ones": (disk) => ({
       ...reference.recovered(disk),
       replay: itemsFrom(disk.log).map(({ item }) => item.value),
     }),
-    "executes after a crash what stands behind a gap": (disk) => ({
+    "replays chosen values beyond a gap": (disk) => ({
       ...reference.recovered(disk),
       replay: itemsFrom(disk.chosen).map(({ item }) => item),
     }),
-    "skips no-ops when it executes again": (disk) => {
+    "omits no-ops from the replay": (disk) => {
       const { replay, ...rest } = reference.recovered(disk);
       return { ...rest, replay: replay.filter(({ kind }) => kind !== "no-op") };
     },
   }),
-  "takes slot 0 for none": {
+  "hides the proposal accepted in slot 0": {
     acceptorAt: (memory, slot) =>
       slot === 0 ? { promised: memory.promised, accepted: null } : reference.acceptorAt(memory, slot),
   },
   ...inPlaceOf("recovered", {
-    "comes back without its promise": (disk) => ({ ...reference.recovered(disk), promised: null }),
-    "comes back without its votes": (disk) => ({ ...reference.recovered(disk), log: emptyArray }),
-    "leads its old ballots once more after a crash": (disk) => ({
+    "restarts without its promise": (disk) => ({ ...reference.recovered(disk), promised: null }),
+    "restarts without its log": (disk) => ({ ...reference.recovered(disk), log: emptyArray }),
+    "restarts without its highest ballot": (disk) => ({
       ...reference.recovered(disk),
       highest: null,
     }),

@@ -1,14 +1,13 @@
 import type { ClientCommand } from "../../../../protocols/core/index.ts";
 import type { Value } from "../../../../protocols/multi-paxos/index.ts";
 import { courseParts, type Campaign, type Joints } from "../../../../protocols/joined-log/index.ts";
-import type { LedgerCommand } from "../../../../protocols/services/index.ts";
 import { portOfFunctions } from "../../port.ts";
 
-type C = LedgerCommand;
+type C = string;
 
 export type CapstoneModule = Joints<C>;
 
-/** The agenda is the course's own. */
+/** The port supplies `agenda`, because a function cannot be part of a question. */
 export interface CapstoneCalls extends Pick<Joints<C>, "acceptorAt" | "withAcceptor" | "recovered"> {
   readonly proposals: (
     campaign: Campaign<C>,

@@ -4,8 +4,12 @@ import { commandsIn, noOp, type ClientCommand, type Value } from "../../../../pr
 import { ballotOf } from "../../../scenarios/learner-functions.ts";
 import { slot, slotProposal, value } from "../../shapes.ts";
 import { exerciseOfFunctions } from "../../exercise.ts";
-import { cases } from "./cases.ts";
+import { allOf, ifSuspect } from "../../generated.ts";
+import { withTables } from "../../slots.ts";
+import { agendas } from "./agendas.ts";
+import { everyRun } from "./model.ts";
 import { askingWrongly, choosingWrongly, planningWrongly, type LeaderModule } from "./mutants.ts";
+import { asking, reporting } from "./phase-one.ts";
 
 interface Payment {
   readonly slot: number;
@@ -26,18 +30,86 @@ const payment = (slot: number, payment: string, round: number) => ({
   payment,
 });
 
-const ofSlot = "The highest reported ballot of this slot counts.";
+const ofSlot = "The leader must propose the value with the highest reported ballot in this slot.";
 
 export const exercise = exerciseOfFunctions<LeaderModule>("leader", {
   provides: { "paxoslab/protocols/multi-paxos": ["noOp", "commandsIn"] },
-  harm: "two values can be chosen in one slot",
+  harm: "two different values are chosen in one slot",
   lessonExports: { leaderRules: () => ({}) },
   answers: {
     agenda: array(value(string())),
     asksFrom: slot,
     reports: array(slotProposal(string())),
   },
-  cases,
+  sources: {
+    asksFrom: (source, state) => `asksFrom(${withTables(source, state, "log")})`,
+    reports: (source, state, from) => `reports(${withTables(source, state, "log")}, ${from})`,
+  },
+  cases: [
+    {
+      name: "asks from the first slot that it has not applied",
+      points: 1,
+      hint: 3,
+      why: "A slot that is not applied may have a chosen value that this node has never seen, whatever its own log holds.",
+      run: asking("asks"),
+    },
+    {
+      name: "reports every accepted proposal from the requested slot on",
+      points: 1,
+      hint: 3,
+      why: "The new leader picks each slot's value by the reported ballots, so a missing or false report can make it replace a chosen value.",
+      run: reporting("reports"),
+    },
+    {
+      name: "proposes its clients' commands when nothing is reported",
+      points: 1,
+      hint: 2,
+      why: "If a quorum has accepted nothing, no value can have been chosen, so each waiting command gets the next slot.",
+      run: agendas("own commands"),
+    },
+    {
+      name: "puts its clients' commands after the last reported slot",
+      points: 1,
+      hint: 2,
+      why: "The reported slots are taken, because their values may be chosen. Every waiting command follows them, in the order of arrival.",
+      run: agendas("own last"),
+    },
+    {
+      name: "proposes the value with the highest reported ballot",
+      points: 2,
+      hint: 1,
+      why: "If any value has been chosen in the slot, it is this one (P2c), so the leader must propose it unchanged.",
+      run: agendas("highest"),
+    },
+    {
+      name: "treats each slot separately",
+      points: 1,
+      hint: 2,
+      why: "Each slot is an independent instance of Paxos, so the reports for one slot say nothing about another.",
+      run: agendas("each slot"),
+    },
+    {
+      name: "fills every gap with a no-op",
+      points: 2,
+      hint: 2,
+      why: "Replicas cannot execute past an undecided slot. A no-op closes the gap, and leaves every later value in its own slot.",
+      run: agendas("gaps"),
+    },
+    {
+      name: "begins its agenda at `from`, and ignores earlier slots",
+      points: 1,
+      hint: 2,
+      why: "The value at index i is proposed in slot `from + i`, wherever in the log the agenda begins.",
+      run: agendas("from"),
+    },
+    {
+      name: "a change of leader never chooses two values in one slot",
+      points: 2,
+      isRun: true,
+      why: "Replicas that learn different values for a slot execute different commands, and their states diverge for good.",
+      run: allOf(ifSuspect(everyRun), agendas("agreement"), asking("agreement"), reporting("agreement")),
+    },
+  ],
   mutants: [...planningWrongly, ...choosingWrongly, ...askingWrongly],
   lessonFunctions: {
     proposeIn: {
@@ -62,7 +134,11 @@ export const exercise = exerciseOfFunctions<LeaderModule>("leader", {
         [[2, [payment(2, "pay 80", 1), payment(2, "pay 60", 2)]], "pay 60", ofSlot],
         [[2, [payment(2, "pay 60", 2), payment(2, "pay 80", 1)]], "pay 60", ofSlot],
         [[2, [payment(2, "pay 80", 1), payment(3, "pay 60", 2)]], "pay 80", ofSlot],
-        [[3, [payment(4, "pay 150", 1)]], "no-op", "Nobody reports this slot, and a leader fills every gap."],
+        [
+          [3, [payment(4, "pay 150", 1)]],
+          "no-op",
+          "No promise reports this slot, and a leader fills every gap with a no-op.",
+        ],
       ],
     },
   },

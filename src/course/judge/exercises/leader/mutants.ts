@@ -10,7 +10,7 @@ import {
 } from "../../../../protocols/multi-paxos/index.ts";
 import { variationsOf, inPlaceOf } from "../../exercise.ts";
 
-/** Multi-Paxos with a service that appends words to a text: the text shows the order of the commands. */
+/** Multi-Paxos with a service that appends words to a string, which shows the order of the commands. */
 export type TextLog = MultiPaxos<string, string, string>;
 
 export type TextLogNode = TextLog["state"];
@@ -30,7 +30,7 @@ type Promises = readonly (readonly SlotProposal<string>[])[];
 const { asksFrom, reports } = soundRules<string, string, string>();
 
 export const reference: LeaderModule = {
-  agenda: (promises, from, own) => [...adopted(promises, from, highest), ...paid(own)],
+  agenda: (promises, from, own) => [...adopted(promises, from, highest), ...ownSlots(own)],
   asksFrom,
   reports,
 };
@@ -55,7 +55,7 @@ function adopted(
 /** Condition P2c, for one slot. */
 export const highest = (reports: Reports): Value<string> | null => highestBy(isAbove)(reports);
 
-export const paid = (own: readonly ClientCommand<string>[]): readonly Value<string>[] =>
+export const ownSlots = (own: readonly ClientCommand<string>[]): readonly Value<string>[] =>
   own.map((command) => ({ kind: "commands", commands: [command] }));
 
 const slotsIn = (promises: Promises): ReadonlySet<number> => new Set(promises.flat().map(({ slot }) => slot));
@@ -67,7 +67,7 @@ export const serving = (change: (own: Own) => Own): Partial<LeaderModule> => ({
   agenda: (promises, from, own) => reference.agenda(promises, from, change(own)),
 });
 
-/** Reads something else than the promises say. */
+/** Changes the promises before it makes its agenda. */
 export const reading = (change: (promises: Promises) => Promises): Partial<LeaderModule> => ({
   agenda: (promises, from, own) => reference.agenda(change(promises), from, own),
 });
@@ -78,20 +78,23 @@ export const adopting = (
 ): Partial<LeaderModule> => ({
   agenda(promises, from, own) {
     const slots = slotsIn(promises);
-    return [...change(reference.agenda(promises, from, []), (nth) => !slots.has(from + nth)), ...paid(own)];
+    return [
+      ...change(reference.agenda(promises, from, []), (nth) => !slots.has(from + nth)),
+      ...ownSlots(own),
+    ];
   },
 });
 
 /** Mistakes about the slots that a new leader fills, and about its own commands. */
 export const planningWrongly = variationsOf(reference, {
-  "does not read the promises": { agenda: (_promises, _from, own) => paid(own) },
-  "leaves gaps out, so that what follows moves up": adopting((values, isGap) =>
+  "ignores the promises": { agenda: (_promises, _from, own) => ownSlots(own) },
+  "omits gaps, so that later values move to earlier slots": adopting((values, isGap) =>
     values.filter((_, nth) => !isGap(nth)),
   ),
   "puts its own commands into the gaps": {
     agenda: (promises, from, own) => {
       const slots = slotsIn(promises);
-      const rest = [...paid(own)];
+      const rest = [...ownSlots(own)];
       const reported = reference
         .agenda(promises, from, [])
         .map((value, nth) => (slots.has(from + nth) ? value : (rest.shift() ?? value)));
@@ -103,58 +106,58 @@ export const planningWrongly = variationsOf(reference, {
     return gap === -1 ? values : values.slice(0, gap);
   }),
   ...inPlaceOf("agenda", {
-    "goes no farther than the promise that reports most": (promises, from, own) => {
+    "stops at the last slot of the longest promise": (promises, from, own) => {
       const most = promises.reduce((one, other) => (other.length > one.length ? other : one));
       const end = Math.max(from, ...most.map(({ slot }) => slot + 1));
-      return [...reference.agenda(promises, from, []).slice(0, end - from), ...paid(own)];
+      return [...reference.agenda(promises, from, []).slice(0, end - from), ...ownSlots(own)];
     },
-    "lets its own commands come first": (promises, from, own) => [
-      ...paid(own),
+    "puts its own commands before the reported values": (promises, from, own) => [
+      ...ownSlots(own),
       ...reference.agenda(promises, from, []),
     ],
     "forgets its own commands after an election with reports": (promises, from, own) =>
       reference.agenda(promises, from, promises.flat().length > 0 ? [] : own),
-    "proposes again what is applied, in the wrong slots": (promises, from, own) =>
+    "begins its agenda with reports before `from`": (promises, from, own) =>
       reference.agenda(promises, Math.min(from, ...slotsIn(promises)), own),
-    "follows in all slots the promise with the highest ballot anywhere": (promises, from, own) => {
+    "uses only the promise that contains the highest ballot": (promises, from, own) => {
       const top = highest(promises.flat());
       const chosen = promises.find((promise) => promise.some(({ value }) => value === top)) ?? [];
       return reference.agenda([chosen], from, own);
     },
   }),
-  "leaves the last reported slot to its own commands": adopting((values) => values.slice(0, -1)),
-  "puts a no-op between what is reported and its own commands": adopting((values) => [...values, noOp]),
+  "gives the last reported slot to its own commands": adopting((values) => values.slice(0, -1)),
+  "puts a no-op between the reported values and its own commands": adopting((values) => [...values, noOp]),
   "proposes all its own commands in one slot": {
     agenda: (promises, from, own) => [
       ...reference.agenda(promises, from, []),
       { kind: "commands", commands: own },
     ],
   },
-  "lets the client that came last come first": serving((own) => own.toReversed()),
+  "proposes its own commands in reverse order": serving((own) => own.toReversed()),
   "begins with the first slot that anybody reports": {
     agenda: (promises, from, own) =>
       reference.agenda(promises, Math.max(from, Math.min(...slotsIn(promises))), own),
   },
   // The usual cause is `if (slot)`.
-  "takes slot 0 for no slot": reading((promises) =>
+  "ignores reports for slot 0": reading((promises) =>
     promises.map((promise) => promise.filter(({ slot }) => slot !== 0)),
   ),
   "proposes each value once, and a no-op where it is reported again": adopting((values) =>
     values.map((value, nth) => (values.findIndex((other) => sameData(other, value)) === nth ? value : noOp)),
   ),
-  "takes one command from each client": serving((own) =>
+  "proposes only one command of each client": serving((own) =>
     own.filter(({ client }, nth) => own.findIndex((other) => other.client === client) === nth),
   ),
-  "takes client 0 for no client": serving((own) => own.filter(({ client }) => client)),
-  "takes an empty command for none": serving((own) => own.filter(({ command }) => command)),
-  "reads no promise but the first": reading((promises) => promises.slice(0, 1)),
+  "drops the commands of client 0": serving((own) => own.filter(({ client }) => client)),
+  "drops a command that is the empty string": serving((own) => own.filter(({ command }) => command)),
+  "reads only the first promise": reading((promises) => promises.slice(0, 1)),
 });
 
 type Reports = readonly SlotProposal<string>[];
 
 /** Picks the value of each slot among its reports by this rule. */
 export const choosing = (choose: (reports: Reports) => Value<string> | null): Partial<LeaderModule> => ({
-  agenda: (promises, from, own) => [...adopted(promises, from, choose), ...paid(own)],
+  agenda: (promises, from, own) => [...adopted(promises, from, choose), ...ownSlots(own)],
 });
 
 export const highestBy = (isHigher: (a: Ballot, b: Ballot) => boolean) => (reports: Reports) =>
@@ -168,33 +171,33 @@ const text = ({ round, node }: Ballot): string => `${round}.${node}`;
 /** Mistakes in the choice among several reports for one slot. */
 export const choosingWrongly = variationsOf(reference, {
   "puts a no-op into every reported slot": choosing(() => null),
-  "believes the first report of a slot": choosing((reports) => reports[0]?.value ?? null),
-  "believes the last report of a slot": choosing((reports) => reports.at(-1)?.value ?? null),
-  "believes the lowest ballot": choosing(highestBy((a, b) => isAbove(b, a))),
+  "adopts the first report of a slot": choosing((reports) => reports[0]?.value ?? null),
+  "adopts the last report of a slot": choosing((reports) => reports.at(-1)?.value ?? null),
+  "adopts the report with the lowest ballot": choosing(highestBy((a, b) => isAbove(b, a))),
   "compares ballots by their rounds alone": choosing(highestBy((a, b) => a.round > b.round)),
-  "compares ballots as text": choosing(highestBy((a, b) => text(a) > text(b))),
-  "believes what most reports of a slot say": choosing((reports) => {
+  "compares ballots as strings": choosing(highestBy((a, b) => text(a) > text(b))),
+  "adopts the most frequently reported value": choosing((reports) => {
     const votes = (report: Reports[number]): number =>
       reports.filter(({ value }) => JSON.stringify(value) === JSON.stringify(report.value)).length;
     return reports.toSorted((a, b) => votes(b) - votes(a))[0]?.value ?? null;
   }),
-  "takes a reported no-op for nothing": choosing((reports) =>
+  "ignores reported no-ops": choosing((reports) =>
     highest(reports.filter(({ value }) => value.kind !== "no-op")),
   ),
   "compares ballots by their nodes first": choosing(
     highestBy((a, b) => (a.node === b.node ? a.round > b.round : a.node > b.node)),
   ),
-  "takes a ballot in round 0 for none": choosing((reports) =>
+  "ignores reports from round 0": choosing((reports) =>
     highest(reports.filter(({ ballot }) => ballot.round)),
   ),
-  "takes a ballot of node 0 for none": choosing((reports) =>
+  "ignores reports with a ballot of node 0": choosing((reports) =>
     highest(reports.filter(({ ballot }) => ballot.node)),
   ),
   "adopts the first command of a batch only": choosing((reports) => {
     const value = highest(reports);
     return value?.kind === "commands" ? { ...value, commands: value.commands.slice(0, 1) } : value;
   }),
-  "adopts only what all promises agree on": choosing((reports) => {
+  "adopts a value only if all reports agree on it": choosing((reports) => {
     const texts = new Set(reports.map(({ value }) => JSON.stringify(value)));
     return texts.size === 1 ? reports[0]!.value : null;
   }),
@@ -202,27 +205,26 @@ export const choosingWrongly = variationsOf(reference, {
 
 /** Mistakes in phase 1: the slots that a candidate asks about, and the reports. */
 export const askingWrongly = variationsOf(reference, {
-  "takes what it has accepted itself for chosen": {
+  "treats the proposals in its own log as chosen": {
     asksFrom: ({ log, replica }) => Math.max(replica.next, endOf(log)),
   },
-  "asks only from the slot after the next on": { asksFrom: ({ replica }) => replica.next + 1 },
+  "asks from one slot after the first unapplied one": { asksFrom: ({ replica }) => replica.next + 1 },
   ...inPlaceOf("reports", {
     "reports nothing": () => [],
     "reports its last slot only": (state, from) => reference.reports(state, from).slice(-1),
-    "reports the first of the slots only": (state, from) => reference.reports(state, from).slice(0, 1),
-    "leaves the slot that was asked for out of its report": (state, from) =>
-      reference.reports(state, from + 1),
-    "reports the ballot it has promised, not the one at which it accepted": (state, from) =>
+    "reports its first slot only": (state, from) => reference.reports(state, from).slice(0, 1),
+    "omits slot `from` from its report": (state, from) => reference.reports(state, from + 1),
+    "reports the promised ballot instead of the accepted one": (state, from) =>
       reference
         .reports(state, from)
         .map((report) => ({ ...report, ballot: state.promised ?? { round: 99, node: 0 } })),
   }),
-  "asks from the last slot that it has applied on": {
+  "asks from the last slot that it has applied": {
     asksFrom: ({ replica }) => Math.max(0, replica.next - 1),
   },
-  "asks from the first slot of its log on": { asksFrom: ({ logStart }) => logStart },
+  "asks from the start of its log": { asksFrom: ({ logStart }) => logStart },
   ...inPlaceOf("reports", {
-    "does not report what it has applied": (state, from) =>
+    "does not report applied slots": (state, from) =>
       reference.reports(state, Math.max(from, state.replica.next)),
     "reports up to the first gap in its log": (state, from) => {
       const all = reference.reports(state, from);
@@ -230,7 +232,7 @@ export const askingWrongly = variationsOf(reference, {
       return gap < 0 ? all : all.slice(0, gap);
     },
   }),
-  "asks from the first slot with a vote on": {
+  "asks from the first unapplied slot in which it has accepted something": {
     asksFrom: ({ log, replica }) => itemsFrom(log, replica.next)[0]?.index ?? replica.next,
   },
   "does not report no-ops": {

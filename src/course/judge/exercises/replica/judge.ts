@@ -1,81 +1,116 @@
-import { array, custom, looseObject, object } from "valibot";
-import { itemAt, withoutItem, sameData, type Random } from "../../../../protocols/core/index.ts";
-import { commandsIn, noOp, type Value } from "../../../../protocols/multi-paxos/index.ts";
-import type { LedgerCommand } from "../../../../protocols/services/index.ts";
-import {
-  whole,
-  sparseArray,
-  clientCommand,
-  ledgerCommand,
-  ledgerExecution,
-  ledgerReplica,
-  ledgerResult,
-  slot,
-  value,
-} from "../../shapes.ts";
-import type { Json } from "../../plain-data.ts";
-import { exerciseWithPort, type OldRun as Run } from "../../exercise.ts";
-import { withRandomInputs } from "../../cases.ts";
-import { show } from "../../sentences.ts";
-import { answering } from "./cases.ts";
-import { mutants, fresh, initial } from "./mutants.ts";
-import { port, type ReplicaModule, type Book, type ReplicaCalls, type Wish } from "./port.ts";
-import { drawLog, referenceCalls, difference, valueText, wishText, type Log } from "./inputs.ts";
+import { array, custom, looseObject, object, type GenericSchema } from "valibot";
+import { itemAt, withoutItem } from "../../../../protocols/core/index.ts";
+import { commandsIn, type Executed, type Replica } from "../../../../protocols/multi-paxos/index.ts";
+import { exerciseWithPort } from "../../exercise.ts";
+import { allOf } from "../../generated.ts";
+import { slot, sparseArray, whole } from "../../shapes.ts";
+import { executions } from "./executions.ts";
+import { growth } from "./growth.ts";
+import { histories } from "./histories.ts";
+import { mutants, reference } from "./mutants.ts";
+import { port } from "./port.ts";
 
-const step = object({
-  // A solution may have other fields.
-  state: looseObject({
-    replica: ledgerReplica,
-    chosen: sparseArray(value(ledgerCommand)),
-    waiting: sparseArray(clientCommand(ledgerCommand)),
-  }),
-  answers: array(object({ client: whole, sequence: whole, result: ledgerResult })),
-});
+/** Commands, results and states of a service can be any plain data. */
+const data = custom<unknown>((value) => value !== undefined);
 
-/** The port has read it already: it is plain data. */
-const json = custom<Json>((value) => value !== undefined);
-
-const played = object({
+/** `tenures` is left to the checks, which explain why it has to be kept. */
+const replica = looseObject({
   next: slot,
-  holds: json,
-  answers: array(object({ client: whole, sequence: whole, result: json })),
-});
+  service: data,
+  sessions: sparseArray(looseObject({ sequence: whole, result: data })),
+}) as GenericSchema<unknown, object> as GenericSchema<unknown, Replica>;
+
+const state = looseObject({ replica });
+const answer = { client: whole, sequence: whole, result: data };
+const step = object({ state, answers: array(object(answer)) });
 
 export const exercise = exerciseWithPort(port, {
-  harm: "a payment can be made twice",
-  lessonExports: { initial },
-  answers: { execute: ledgerExecution, onChosen: step, onAsked: step, play: played },
+  harm: "a command is skipped, executed twice or executed out of order, or a client receives a wrong result",
+  lessonExports: { initial: reference.initial },
+  answers: {
+    initial: state,
+    execute: object({ replica, executed: array(object({ ...answer, command: data })) }),
+    onChosen: step,
+    onAsked: step,
+  },
+  sources: {
+    initial: (_, service) => `initial(${service}Service)`,
+    execute: (source, before, value, service) =>
+      `execute(${source(before)}, ${source(value)}, ${service}Service)`,
+    onChosen: (source, before, chosen, value, service) =>
+      `onChosen(${source(before)}, ${chosen}, ${source(value)}, ${service}Service)`,
+  },
   cases: [
-    // Section 2.1 of *Paxos Made Moderately Complex*, and section 6.3 of Ongaro's thesis.
     {
-      name: "executes the commands of a slot in order, and keeps the results",
+      name: "executes the commands of a slot in order, and records their results",
       points: 1,
       hint: 1,
-      why: "All replicas must execute the same commands in the same order. Otherwise their states differ.",
-      run: (module, random) => keepsFields(module) ?? onLogs((random) => drawLog(random))(module, random),
+      why: "Replicas stay identical only if each executes the same commands in the same order, and records the same sessions.",
+      run: executions("executes"),
     },
     {
-      name: "skips a no-op",
+      name: "advances past a no-op or an empty batch",
       points: 1,
       hint: { none: "The contract has it in one sentence." },
-      why: "It fills a gap that an earlier leader has left. A replica that stops there stops for ever.",
-      run: onLogs((random) => drawLog(random, { noOps: 0.4 })),
+      why: "Such a slot fills a gap. It changes nothing except `next`, which has to advance for any later slot to be executed.",
+      run: executions("no-op"),
     },
     {
-      name: "executes a command once, in the first slot that contains it",
+      name: "executes a command once, however often it is chosen",
       points: 2,
       hint: 1,
-      why: "A client that asks twice may get its command into the log twice, from two leaders. It wants to pay once.",
-      run: onLogs((random) => drawLog(random, { copies: 0.3 })),
+      why: "A client that retries can get its command into the log twice. The copy must have no effect, on itself or on the commands around it.",
+      run: executions("once"),
     },
     {
-      name: "executes nothing that comes after a later command of the same client",
+      name: "skips a command that is older than its client's session",
       points: 1,
       hint: 1,
-      why: "The client has given up this command and continued. It must not take effect after the later one.",
-      run: onLogs((random) => drawLog(random, { older: 0.4 })),
+      why: "The command has either been executed or been abandoned, and must not take effect after the client's later one.",
+      run: executions("outdated"),
     },
-    ...answering,
+    {
+      name: "executes slots in log order, in whatever order they arrive",
+      points: 2,
+      hint: 2,
+      why: "Slots reach each replica in a different order, so each must execute exactly the slots before its first gap.",
+      run: histories("order"),
+    },
+    {
+      name: "ignores a slot that arrives twice, and discards executed slots",
+      points: 1,
+      hint: 2,
+      why: "The network can duplicate messages, and a second copy of a slot carries no new information.",
+      run: allOf(histories("duplicates"), growth("bounded")),
+    },
+    {
+      name: "answers each waiting client once, when its command is executed",
+      points: 2,
+      hint: 3,
+      why: "A result is known only once all earlier slots have been executed, and it goes out once, from the replica that the client asked.",
+      run: histories("answers"),
+    },
+    {
+      name: "answers a retried request from the session",
+      points: 1,
+      hint: 3,
+      why: "A client retries when its answer was lost. It needs the original result, and only the log may change the replica.",
+      run: histories("repeats"),
+    },
+    {
+      name: "does not answer a request that the session has passed",
+      points: 1,
+      hint: 3,
+      why: "The session holds the result of a later command, which is not what this request asked for.",
+      run: histories("outdated"),
+    },
+    {
+      name: "every state and every result is one that the log produces",
+      points: 2,
+      isRun: true,
+      why: "Agreeing on a log is useless unless every replica derives the same state and the same results from it.",
+      run: allOf(executions("safety"), histories("safety")),
+    },
   ],
   mutants,
   lessonFunctions: {
@@ -83,13 +118,13 @@ export const exercise = exerciseWithPort(port, {
       build: (mayExecute: (last: number | null, sequence: number) => boolean, rest) => ({
         execute(before, value, machine) {
           let now = before;
-          const executed: ReturnType<ReplicaModule["execute"]>["executed"][number][] = [];
-          for (const wish of commandsIn(value)) {
-            const { client, sequence } = wish;
+          const executed: Executed[] = [];
+          for (const request of commandsIn(value)) {
+            const { client, sequence } = request;
             if (!mayExecute(itemAt(now.sessions, client)?.sequence ?? null, sequence)) continue;
             // The reference would look at the session itself.
             const open = { ...now, sessions: withoutItem(now.sessions, client) };
-            const step = rest.execute(open, { kind: "commands", commands: [wish] }, machine);
+            const step = rest.execute(open, { kind: "commands", commands: [request] }, machine);
             now = step.replica;
             executed.push(...step.executed);
           }
@@ -100,53 +135,12 @@ export const exercise = exerciseWithPort(port, {
         [
           [null, 0],
           true,
-          "A ward executes the commands of a slot that are new, and this is the client's first.",
+          "A replica executes the commands of a slot that are new, and this is the client's first.",
         ],
-        [[0, 0], false, "A ward executes a command once, and this is a copy of the last one."],
-        [[3, 2], false, "A ward executes a command once, and this is a late copy of an older one."],
+        [[0, 0], false, "A replica executes a command once, and this is a copy of the last one."],
+        [[3, 2], false, "A replica executes a command once, and this is a late copy of an older one."],
         [[3, 4], true, "This command is new."],
       ],
     },
   },
 });
-
-/** The only field that the exercise does not name. */
-function keepsFields(module: ReplicaCalls): string | null {
-  const { tenures } = module.execute(fresh.replica, noOp).replica;
-  return sameData(tenures, fresh.replica.tenures)
-    ? null
-    : "What execute is given as `replica` has another field, “tenures”. It is changed or missing in the answer: keep the fields that you do not need.";
-}
-
-function onLogs(draw: (random: Random) => Log): Run<ReplicaCalls> {
-  return withRandomInputs(draw, 6, (module, log) => {
-    let { replica } = fresh;
-    for (const value of log) {
-      const [got, wanted] = [module.execute(replica, value), referenceCalls.execute(replica, value)];
-      const wrong =
-        difference(got.replica, wanted.replica) ??
-        (sameData(got.executed, wanted.executed)
-          ? null
-          : {
-              sentence: `It should say that it has executed ${executedText(wanted.executed)}; it says ${executedText(got.executed)}.`,
-            });
-      if (wrong !== null) return { sentence: `${replicaText(replica, value)} ${wrong.sentence}` };
-      ({ replica } = wanted);
-    }
-    return null;
-  });
-}
-
-/** What a replica knows that matters for this value. */
-function replicaText({ next, service, sessions }: Book, value: Value<LedgerCommand>): string {
-  const clients = [...new Set(commandsIn(value).map(({ client }) => client))];
-  const known = clients.map((client) => {
-    const session = itemAt(sessions, client);
-    return session === null ? `none of client ${client}` : `command ${session.sequence} of client ${client}`;
-  });
-  const last = known.length === 0 ? "" : ` The last that it has executed: ${known.join(", ")}.`;
-  return `A replica with ${service["fund"] ?? "no money"} in the fund executes slot ${next}: ${valueText(value)}.${last}`;
-}
-
-const executedText = (executed: readonly (Wish & { readonly result: unknown })[]): string =>
-  executed.map((one) => `${wishText(one)} (${show(one.result)})`).join(", ") || "nothing";

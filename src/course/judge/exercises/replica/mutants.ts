@@ -1,29 +1,27 @@
 import { emptyArray, itemAt, itemsFrom, withItem } from "../../../../protocols/core/index.ts";
+import type { ReplicaState, ReplicaStep } from "../../../../protocols/joined-log/index.ts";
 import { courseParts } from "../../../../protocols/joined-log/parts.ts";
-import { commandsIn, execute, type Value } from "../../../../protocols/multi-paxos/index.ts";
 import {
-  wardLedger,
-  type LedgerCommand,
-  type LedgerResult,
-  type LedgerState,
-} from "../../../../protocols/services/index.ts";
+  commandsIn,
+  execute,
+  type ClientCommand,
+  type Replica,
+  type Value,
+} from "../../../../protocols/multi-paxos/index.ts";
 import { variationsOf, inPlaceOf } from "../../exercise.ts";
-import type { Answer, Book, ReplicaModule, ReplicaState, Step, Wish } from "./port.ts";
+import type { ReplicaModule } from "./port.ts";
 
-const course = courseParts<LedgerState, LedgerCommand, LedgerResult>().replica;
-
-export const initial = (service: typeof wardLedger): ReplicaState => course.initial(service);
-
-export const fresh = initial(wardLedger);
+const course = courseParts().replica;
 
 export const reference: ReplicaModule = {
+  initial: (service) => course.initial(service),
   execute,
   onChosen: (...chosen) => course.onChosen(...chosen),
-  onAsked(state, wish) {
-    const known = itemAt(state.waiting, wish.client);
-    return known !== null && known.sequence > wish.sequence
+  onAsked(state, request) {
+    const known = itemAt(state.waiting, request.client);
+    return known !== null && known.sequence > request.sequence
       ? { state, answers: [] }
-      : course.onAsked(state, wish);
+      : course.onAsked(state, request);
   },
 };
 
@@ -46,17 +44,19 @@ export const executing = (run: ReplicaModule["execute"]): Partial<ReplicaModule>
   onChosen: around(run),
 });
 
-export const slotOf = (commands: readonly Wish[]): Value<LedgerCommand> => ({ kind: "commands", commands });
+export const slotOf = (commands: readonly ClientCommand[]): Value => ({ kind: "commands", commands });
 
 /** Executes some of the commands of a slot. */
-export const choosing = (choose: (commands: readonly Wish[], replica: Book) => readonly Wish[]) =>
+export const choosing = (
+  choose: (commands: readonly ClientCommand[], replica: Replica) => readonly ClientCommand[],
+) =>
   executing((replica, value, machine) =>
     execute(replica, slotOf(choose(commandsIn(value), replica)), machine),
   );
 
-/** Gives other answers after a slot than the right ones. */
+/** Changes the answers that `onChosen` returns. */
 const answering = (
-  change: (step: Step, before: ReplicaState, slot: number) => readonly Answer[],
+  change: (step: ReplicaStep, before: ReplicaState, slot: number) => ReplicaStep["answers"],
 ): Partial<ReplicaModule> => ({
   onChosen(state, slot, value, machine) {
     const step = onChosen(state, slot, value, machine);
@@ -64,7 +64,7 @@ const answering = (
   },
 });
 
-/** Wrong ideas about replicas, the most common ones first. */
+/** Planted bugs, the most common ones first. */
 export const mutants = variationsOf(reference, {
   "executes a command as often as it is chosen": executing((replica, value, machine) => {
     const execution = execute({ ...replica, sessions: emptyArray }, value, machine);
@@ -74,63 +74,61 @@ export const mutants = variationsOf(reference, {
     );
     return { ...execution, replica: { ...execution.replica, sessions } };
   }),
-  "looks for copies before the slot, and not within it": executing((replica, value, machine) => {
+  "detects duplicates across slots, but not within a batch": executing((replica, value, machine) => {
     let { service, sessions } = replica;
     const executed = commandsIn(value)
       .filter(({ client, sequence }) => sequence > (itemAt(replica.sessions, client)?.sequence ?? -1))
-      .map((wish) => {
-        const { state, result } = machine.apply(service, wish.command);
+      .map((request) => {
+        const { state, result } = machine.apply(service, request.command);
         service = state;
-        sessions = withItem(sessions, wish.client, { sequence: wish.sequence, result });
-        return { ...wish, result };
+        sessions = withItem(sessions, request.client, { sequence: request.sequence, result });
+        return { ...request, result };
       });
     return { replica: { ...replica, next: replica.next + 1, service, sessions }, executed };
   }),
-  "skips a slot with a copy in it as a whole": executing((replica, value, machine) => {
+  "skips a whole batch if it contains a duplicate": executing((replica, value, machine) => {
     const hasCopy = commandsIn(value).some(
       ({ client, sequence }) => sequence <= (itemAt(replica.sessions, client)?.sequence ?? -1),
     );
     return execute(replica, hasCopy ? { kind: "no-op" } : value, machine);
   }),
   "executes the first command of a slot only": choosing((commands) => commands.slice(0, 1)),
-  "lets a client have one command in its life": choosing((commands, { sessions }) =>
+  "executes only the first command of each client": choosing((commands, { sessions }) =>
     commands.filter(({ client }) => itemAt(sessions, client) === null),
   ),
   "keeps one session for all clients": choosing((commands, { sessions }) => {
     const last = Math.max(-1, ...itemsFrom(sessions).map(({ item }) => item.sequence));
     return commands.filter(({ sequence }) => sequence > last);
   }),
-  "says that it has executed copies, too": executing((replica, value, machine) => {
+  "lists skipped duplicates as executed": executing((replica, value, machine) => {
     const execution = execute(replica, value, machine);
-    const executed = commandsIn(value).map((wish) => ({
-      ...wish,
-      result: itemAt(execution.replica.sessions, wish.client)!.result,
+    const executed = commandsIn(value).map((request) => ({
+      ...request,
+      result: itemAt(execution.replica.sessions, request.client)!.result,
     }));
     return { ...execution, executed };
   }),
-  "executes only the very next number of a client": choosing((commands, { sessions }) =>
+  "skips a command after a gap in its client's sequence numbers": choosing((commands, { sessions }) =>
     commands.filter(({ client, sequence }) => {
       const last = itemAt(sessions, client);
       return last === null || sequence <= last.sequence + 1;
     }),
   ),
-  "waits at an empty batch": executing((replica, value, machine) =>
+  "does not advance past an empty batch": executing((replica, value, machine) =>
     value.kind === "commands" && value.commands.length === 0
       ? { replica, executed: [] }
       : execute(replica, value, machine),
   ),
-  "waits at a no-op": executing((replica, value, machine) =>
+  "does not advance past a no-op": executing((replica, value, machine) =>
     value.kind === "no-op" ? { replica, executed: [] } : execute(replica, value, machine),
   ),
-  "does not tell clients of results that are null, false, 0 or empty": answering(({ answers }) =>
-    answers.filter(({ result }) => result),
-  ),
+  "does not send falsy results": answering(({ answers }) => answers.filter(({ result }) => result)),
   ...inPlaceOf("onChosen", {
-    "applies slots as they come": (state, _slot, value, machine) =>
+    "executes slots in the order of their arrival": (state, _slot, value, machine) =>
       onChosen(state, state.replica.next, value, machine),
-    "drops what comes too early": (state, slot, value, machine) =>
+    "drops a slot that arrives early": (state, slot, value, machine) =>
       slot > state.replica.next ? { state, answers: [] } : onChosen(state, slot, value, machine),
-    "does not look at what has waited when the gap closes": (state, slot, value, machine) => {
+    "does not execute the buffered slots when the gap closes": (state, slot, value, machine) => {
       const { chosen } = state;
       const step = onChosen({ ...state, chosen: emptyArray }, slot, value, machine);
       if (slot > state.replica.next)
@@ -141,23 +139,23 @@ export const mutants = variationsOf(reference, {
       const next = Math.max(slot, state.replica.next);
       return onChosen({ ...state, replica: { ...state.replica, next } }, slot, value, machine);
     },
-    "applies old news again": (state, slot, value, machine) => {
+    "executes a slot again when it arrives twice": (state, slot, value, machine) => {
       if (slot >= state.replica.next) return onChosen(state, slot, value, machine);
       return { state: { ...state, replica: execute(state.replica, value, machine).replica }, answers: [] };
     },
-    "keeps old news for ever": (state, slot, value, machine) => {
+    "buffers a slot that it has already executed": (state, slot, value, machine) => {
       if (slot >= state.replica.next) return onChosen(state, slot, value, machine);
       return { state: { ...state, chosen: withItem(state.chosen, slot, value) }, answers: [] };
     },
-    "tells nobody": (...args) => ({ ...onChosen(...args), answers: [] }),
-    "tells everybody, not only the one who asked": (state, slot, value, machine) => {
+    "answers nobody when a slot is executed": (...args) => ({ ...onChosen(...args), answers: [] }),
+    "also answers clients that asked another replica": (state, slot, value, machine) => {
       const all = commandsIn(value).reduce(
-        (waiting, wish) => withItem(waiting, wish.client, wish),
+        (waiting, request) => withItem(waiting, request.client, request),
         state.waiting,
       );
       return onChosen({ ...state, waiting: all }, slot, value, machine);
     },
-    "tells clients when their command is chosen, before it is applied": (state, slot, value, machine) => {
+    "answers when a command is chosen, before it is executed": (state, slot, value, machine) => {
       const step = onChosen(state, slot, value, machine);
       const early = commandsIn(value).flatMap(({ client, sequence, command }) => {
         if (slot <= state.replica.next || itemAt(state.waiting, client) === null) return [];
@@ -165,34 +163,36 @@ export const mutants = variationsOf(reference, {
       });
       return { ...step, answers: [...step.answers, ...early] };
     },
-    "lets those who have been told go on waiting": (state, slot, value, machine) => {
+    "keeps a request after answering it": (state, slot, value, machine) => {
       const step = onChosen(state, slot, value, machine);
       return { ...step, state: { ...step.state, waiting: state.waiting } };
     },
   }),
   ...inPlaceOf("onAsked", {
-    "does not tell those who ask again": (state, wish) => ({
-      state: { ...state, waiting: withItem(state.waiting, wish.client, wish) },
+    "does not answer a retried request": (state, request) => ({
+      state: { ...state, waiting: withItem(state.waiting, request.client, request) },
       answers: [],
     }),
-    "gives the answer to something new to those who ask for something old": (state, wish) => {
-      const session = itemAt(state.replica.sessions, wish.client);
-      if (session === null || session.sequence <= wish.sequence) return onAsked(state, wish);
-      return { state, answers: [{ client: wish.client, ...session }] };
+    "answers an old request with the session's latest result": (state, request) => {
+      const session = itemAt(state.replica.sessions, request.client);
+      if (session === null || session.sequence <= request.sequence) return onAsked(state, request);
+      return { state, answers: [{ client: request.client, ...session }] };
     },
   }),
-  "tells a client that has gone on of its last command": answering(({ state, answers }, { waiting }) => {
-    const stale = itemsFrom(waiting).flatMap(({ index: client, item }) => {
-      const session = itemAt(state.replica.sessions, client);
-      return session !== null && session.sequence > item.sequence ? [{ client, ...session }] : [];
-    });
-    return [...answers, ...stale];
-  }),
-  "tells one client a slot": answering(({ answers }, { replica }, slot) =>
+  "sends the latest result to a client whose request the session has passed": answering(
+    ({ state, answers }, { waiting }) => {
+      const stale = itemsFrom(waiting).flatMap(({ index: client, item }) => {
+        const session = itemAt(state.replica.sessions, client);
+        return session !== null && session.sequence > item.sequence ? [{ client, ...session }] : [];
+      });
+      return [...answers, ...stale];
+    },
+  ),
+  "answers only one client per slot": answering(({ answers }, { replica }, slot) =>
     slot === replica.next ? answers.slice(0, 1) : answers,
   ),
-  "does not listen to a client that has gone on as long as its old request waits": {
-    onAsked: (state, wish) =>
-      itemAt(state.waiting, wish.client) === null ? onAsked(state, wish) : { state, answers: [] },
+  "ignores a new request while an older one is waiting": {
+    onAsked: (state, request) =>
+      itemAt(state.waiting, request.client) === null ? onAsked(state, request) : { state, answers: [] },
   },
 });

@@ -1,99 +1,72 @@
-import { emptyArray, type Service } from "../../../../protocols/core/index.ts";
-import type { ReplicaState as StateOfLog, ReplicaStep } from "../../../../protocols/joined-log/index.ts";
-import {
-  blank,
-  type ClientCommand,
-  type Execution,
-  type Replica,
-  type Slot,
-  type Value,
+import type { Service } from "../../../../protocols/core/index.ts";
+import type { ReplicaState, ReplicaStep } from "../../../../protocols/joined-log/index.ts";
+import type {
+  ClientCommand,
+  Execution,
+  Replica,
+  Slot,
+  Value,
 } from "../../../../protocols/multi-paxos/index.ts";
-import {
-  wardLedger,
-  type LedgerCommand,
-  type LedgerResult,
-  type LedgerState,
-} from "../../../../protocols/services/index.ts";
 import type { Port } from "../../port.ts";
-import type { Json } from "../../plain-data.ts";
-
-export type Book = Replica<LedgerState, LedgerResult>;
-export type Wish = ClientCommand<LedgerCommand>;
-
-export type ReplicaState = StateOfLog<LedgerState, LedgerCommand, LedgerResult>;
-export type Step = ReplicaStep<LedgerState, LedgerCommand, LedgerResult>;
-export type Answer = Step["answers"][number];
-
-type Machine = Service<LedgerState, LedgerCommand, LedgerResult>;
-type Executed = Execution<LedgerState, LedgerCommand, LedgerResult>;
 
 export interface ReplicaModule {
-  readonly execute: (replica: Book, value: Value<LedgerCommand>, machine: Machine) => Executed;
-  readonly onChosen: (state: ReplicaState, slot: Slot, value: Value<LedgerCommand>, machine: Machine) => Step;
-  readonly onAsked: (state: ReplicaState, wish: Wish) => Step;
+  readonly initial: (service: Service) => ReplicaState;
+  readonly execute: (replica: Replica, value: Value, machine: Service) => Execution;
+  readonly onChosen: (state: ReplicaState, slot: Slot, value: Value, machine: Service) => ReplicaStep;
+  readonly onAsked: (state: ReplicaState, request: ClientCommand) => ReplicaStep;
 }
 
-/** An event at a replica. */
-export type ReplicaEvent<Command> =
-  | { readonly kind: "chosen"; readonly slot: Slot; readonly value: Value<Command> }
-  | { readonly kind: "asked"; readonly wish: ClientCommand<Command> };
+/** Both services return their previous state as the result. */
+export const services = {
+  /** Its state shows which commands were executed, and in which order. */
+  journal: {
+    name: "journal",
+    initial: [],
+    apply: (old, command) => ({ state: [...(old as readonly unknown[]), command], result: old }),
+  },
+  /** Its commands, states and results can be any value, including falsy ones. */
+  register: {
+    name: "register",
+    initial: "unset",
+    apply: (old, command) => ({ state: command, result: old }),
+  },
+} as const satisfies Record<string, Service>;
 
-/** What came of a history with a register as the service. */
-export interface Played {
-  readonly next: Slot;
-  readonly holds: Json;
-  readonly answers: readonly { readonly client: number; readonly sequence: number; readonly result: Json }[];
-}
+export type ServiceName = keyof typeof services;
 
-/** Each command is a new value, and its result is the old one. So commands, states and results can be anything. */
-const register: Service<Json, Json, Json> = {
-  name: "register",
-  initial: null,
-  apply: (old, value) => ({ state: value, result: old }),
+/** The services as the printed calls declare them. */
+export const serviceSources: Readonly<Record<ServiceName, string>> = {
+  journal: `const journalService = { name: "journal", initial: [], apply: (old: any, command: any) => ({ state: [...old, command], result: old }) };`,
+  register: `const registerService = { name: "register", initial: "unset", apply: (old: any, command: any) => ({ state: command, result: old }) };`,
 };
 
-/** In `execute`, `onChosen` and `onAsked` the service is the ledger of the wards. */
+/** The only part of a solution's state that the contract makes public. */
+export interface OwnState {
+  readonly replica: Replica;
+}
+
+export interface OwnStep {
+  readonly state: OwnState;
+  readonly answers: ReplicaStep["answers"];
+}
+
 export interface ReplicaCalls {
-  execute(replica: Book, value: Value<LedgerCommand>): Executed;
-  onChosen(state: ReplicaState, slot: Slot, value: Value<LedgerCommand>): Step;
-  onAsked(state: ReplicaState, wish: Wish): Step;
-  /** A whole history of a replica whose service is a register. */
-  play(history: readonly ReplicaEvent<Json>[]): Played;
-}
-
-/** The functions of the exercise are generic. */
-type Generic = {
-  readonly [Name in "onChosen" | "onAsked"]: (...args: readonly unknown[]) => {
-    readonly state: Register;
-    readonly answers: Played["answers"];
-  };
-};
-
-interface Register {
-  readonly replica: Replica<Json, Json>;
-}
-
-function play(module: ReplicaModule, history: readonly ReplicaEvent<Json>[]): Played {
-  const { onChosen, onAsked } = module as unknown as Generic;
-  let state: Register = { replica: blank(register), chosen: emptyArray, waiting: emptyArray } as Register;
-  const answers: Played["answers"][number][] = [];
-  for (const one of history) {
-    const step =
-      one.kind === "asked" ? onAsked(state, one.wish) : onChosen(state, one.slot, one.value, register);
-    ({ state } = step);
-    answers.push(...step.answers);
-  }
-  return { next: state.replica.next, holds: state.replica.service, answers };
+  initial(service: ServiceName): OwnState;
+  execute(replica: Replica, value: Value, service: ServiceName): Execution;
+  onChosen(state: OwnState, slot: Slot, value: Value, service: ServiceName): OwnStep;
+  onAsked(state: OwnState, request: ClientCommand): OwnStep;
 }
 
 export const port: Port<ReplicaModule, ReplicaCalls> = {
   file: "replica.ts",
-  exports: ["execute", "onChosen", "onAsked"],
+  exports: ["initial", "execute", "onChosen", "onAsked"],
   calls: {
-    execute: ({ execute }, replica, value) => execute(replica, value, wardLedger),
-    onChosen: ({ onChosen }, state, slot, value) => onChosen(state, slot, value, wardLedger),
-    onAsked: ({ onAsked }, state, wish) => onAsked(state, wish),
-    play,
+    // The sandbox also calls it without arguments, so that the classes which it declares exist.
+    initial: ({ initial }, service?: ServiceName) => initial(services[service ?? "journal"]),
+    execute: ({ execute }, replica, value, service) => execute(replica, value, services[service]),
+    onChosen: ({ onChosen }, state, slot, value, service) =>
+      onChosen(state as ReplicaState, slot, value, services[service]),
+    onAsked: ({ onAsked }, state, request) => onAsked(state as ReplicaState, request),
   },
   state: "`state`",
   solvedBy: ["executeOnce", "onExecute", "welcome"],

@@ -1,0 +1,121 @@
+/** Commands and batches for the batcher's suites, and how the feedback describes them. */
+import * as fc from "fast-check";
+import { type Random, type Time } from "../../../../protocols/core/index.ts";
+import type { Batch, Command } from "../../../../protocols/leaderless-log/index.ts";
+import { range } from "../../labels.ts";
+
+interface Family {
+  readonly desk: number;
+  readonly otherDesk: number;
+  readonly clients: readonly number[];
+  readonly firstNumber: number;
+  readonly start: Time;
+}
+
+export type Labels = readonly Family[];
+
+/** 0 is falsy, 9 and 999 sort after 10 and 1000 as text, and late times overflow 32 bits. */
+export function labels(random: Random): Labels {
+  const client = random.integer(2, 5);
+  const start = 100 * random.integer(1, 8);
+  return [
+    { desk: 1, otherDesk: 2, clients: range(4).map((nth) => client + nth), firstNumber: 0, start },
+    { desk: 0, otherDesk: 1, clients: [10, 0, 1, 9], firstNumber: 9, start: 997 },
+    { desk: 1, otherDesk: 0, clients: [0, 33, 1, 32], firstNumber: 0, start: 2 ** 32 - 3 },
+    { desk: 0, otherDesk: 1, clients: [11, 1, 0, 2], firstNumber: 1, start: 0 },
+  ];
+}
+
+/** A command of the client at this position, so long after the previous command. */
+export interface Arrival {
+  readonly client: number;
+  readonly after: number;
+}
+
+export const arrivalFields = { client: fc.nat(3), after: fc.constantFrom(1, 0, 0, 2) };
+
+/** Numbers the commands of each client, and keeps the time. Only commands of one client can arrive at the same time. */
+export class Clients {
+  now: Time;
+  readonly #family: Family;
+  readonly #commands: Command[] = [];
+
+  constructor(family: Family) {
+    this.#family = family;
+    this.now = family.start;
+  }
+
+  next({ client: position, after }: Arrival): Command {
+    const client = this.#family.clients[position] ?? 40 + position;
+    const last = this.#commands.at(-1);
+    if (last !== undefined) this.now += Math.max(after, last.client === client ? 0 : 1);
+    const number = this.#family.firstNumber + this.#commands.filter((one) => one.client === client).length;
+    this.#commands.push({ client, number, askedAt: this.now });
+    return this.#commands.at(-1)!;
+  }
+}
+
+const outcomes = [
+  "won",
+  "other desk",
+  "empty",
+  "own empty",
+  "own earlier",
+  "own others",
+  "own shorter",
+  "own longer",
+  "own swapped",
+] as const;
+
+export type Outcome = (typeof outcomes)[number];
+
+export const losses: readonly Outcome[] = outcomes.slice(1);
+
+/**
+ * The batch that is chosen in the slot of `mine`. A rival resembles `mine` as closely as the contract allows: it shares no command
+ * with it, and if it is from the same desk, it dates from before a restart.
+ */
+export function chosenFor(mine: Batch, outcome: Outcome, { otherDesk, firstNumber }: Family): Batch {
+  const { desk, commands } = mine;
+  const strangers = commands.map((command) => ({ ...command, client: command.client + 100 }));
+  const own = (others: readonly Command[]): Batch => ({
+    desk,
+    commands: others.map((command, askedAt) => ({ ...command, askedAt })),
+  });
+  switch (outcome) {
+    case "won":
+      // It has come over the network, so its keys may be in another order.
+      return { commands: commands.map(({ client, number, askedAt }) => ({ askedAt, number, client })), desk };
+    case "other desk":
+      return { desk: otherDesk, commands: strangers };
+    case "empty":
+      return { desk: otherDesk, commands: [] };
+    case "own empty":
+      return own([]);
+    case "own earlier":
+      return { desk, commands: commands.slice(0, firstNumber).map((one, number) => ({ ...one, number })) };
+    case "own others":
+      return own(strangers);
+    case "own shorter":
+      return own(strangers.slice(0, -1));
+    case "own longer":
+      return own([...strangers, { client: 99, number: 0, askedAt: 0 }]);
+    case "own swapped":
+      // Joined into one key, client 11 with number 1 equals client 1 with number 11.
+      return own(
+        commands.length === 1 && commands[0]!.client === 11 && commands[0]!.number === 1
+          ? [{ client: 1, number: 11, askedAt: 0 }]
+          : strangers,
+      );
+  }
+}
+
+export const isSame = (a: Command, b: Command): boolean => a.client === b.client && a.number === b.number;
+
+export const commandText = ({ client, number }: Command): string => `command ${number} of client ${client}`;
+
+export function commandsText(commands: readonly Command[]): string {
+  const texts = commands.map(commandText);
+  const shown = texts.length > 5 ? [...texts.slice(0, 2), `${texts.length - 3} more`, texts.at(-1)] : texts;
+  return texts.length === 0 ? "no commands" : `[${shown.join(", ")}]`;
+}

@@ -1,0 +1,164 @@
+/** Single calls of `nextBatch`. The contract determines the answer. */
+import * as fc from "fast-check";
+import { sameData } from "../../../../protocols/core/index.ts";
+import {
+  soundBatching as reference,
+  type BatchingInput,
+  type Command,
+} from "../../../../protocols/leaderless-log/index.ts";
+import { generated } from "../../generated.ts";
+import { literal } from "../../literal.ts";
+import { testSimplest } from "../../simplest.ts";
+import {
+  arrivalFields,
+  Clients,
+  commandsText,
+  commandText,
+  labels,
+  type Arrival,
+  type Labels,
+} from "./commands.ts";
+import { eligible, type BatcherModule } from "./mutants.ts";
+import { range } from "../../labels.ts";
+
+interface Input {
+  readonly family: number;
+  readonly size: number;
+  /** For each batch in flight, the positions of its clients. */
+  readonly inFlight: readonly (readonly number[])[];
+  /** How many more batches fit into the window. */
+  readonly room: number;
+  readonly queue: readonly Arrival[];
+  /** The time since the last command arrived. */
+  readonly idle: number;
+  readonly delay: number;
+}
+
+const inputs: fc.Arbitrary<Input> = fc.record({
+  family: fc.nat(3),
+  size: fc.constantFrom(2, 3, 3, 4, 1),
+  inFlight: fc.array(fc.array(fc.nat(5), { maxLength: 2, size: "max" }), { maxLength: 3, size: "max" }),
+  room: fc.constantFrom(1, 1, 1, 1, 2, 3, 0, 0, -1),
+  queue: fc.array(fc.record(arrivalFields), { maxLength: 6, size: "max" }),
+  idle: fc.nat(3),
+  delay: fc.constantFrom(3, 2, 4, 5, 20, 0),
+});
+
+const arrivals = (...clients: readonly number[]): readonly Arrival[] =>
+  clients.map((client) => ({ client, after: 1 }));
+
+const idle: Input = { family: 0, size: 3, inFlight: [], room: 1, queue: [], idle: 0, delay: 5 };
+
+const examples: readonly Input[] = [
+  // Around the deadline of the oldest command, for each length of the queue.
+  ...[0, 3].flatMap((family) =>
+    range(5).flatMap((length) =>
+      [0, 1, 2].map((wait) => ({
+        ...idle,
+        family,
+        queue: arrivals(...range(length)),
+        delay: length,
+        idle: wait,
+      })),
+    ),
+  ),
+  { ...idle, queue: arrivals(0), delay: 0 },
+  { ...idle, queue: arrivals(0), delay: 5_000, idle: 4_999 },
+  { ...idle, queue: arrivals(0), delay: 5_000, idle: 5_000 },
+];
+
+/** In long lists, every position counts. */
+const large: readonly Input[] = [
+  { ...idle, size: 70, queue: arrivals(...range(72)), delay: 500 },
+  { ...idle, size: 12, queue: arrivals(...range(13).map(() => 0)), delay: 500 },
+  { ...idle, size: 2, inFlight: [[0]], queue: arrivals(...range(20).map(() => 0), 1, 2), delay: 500 },
+  ...range(6).map((held) => ({
+    ...idle,
+    size: 1,
+    inFlight: range(6).map((one) => [one]),
+    queue: arrivals(held),
+  })),
+  { ...idle, size: 12, inFlight: [range(12)], queue: arrivals(11), delay: 0 },
+];
+
+function deskOf(
+  { family, size, inFlight, room, queue, idle, delay }: Input,
+  families: Labels,
+): BatchingInput {
+  const clients = new Clients(families[family]!);
+  const underWay = inFlight.map((positions, nth) => ({
+    desk: families[family]!.desk,
+    commands: positions
+      .filter((client) => !inFlight.slice(0, nth).flat().includes(client))
+      .slice(0, size)
+      .map((client) => clients.next({ client, after: 1 })),
+  }));
+  const waiting = queue.map((arrival) => clients.next(arrival));
+  const window = Math.max(1, underWay.length + room);
+  return { queue: waiting, underWay, now: clients.now + idle, size, delay, window };
+}
+
+/** The rule that this answer is about, and versions of the desk without that rule's feature. */
+function featureOf(
+  desk: BatchingInput,
+  got: readonly Command[],
+): { rule: string; simpler: readonly BatchingInput[] } {
+  if (desk.underWay.length >= desk.window) return { rule: "window", simpler: [] };
+  const free = eligible(desk);
+  const wanted = reference.nextBatch(desk);
+  if (free.length < desk.queue.length) {
+    const rule = heldIn(desk, got) ? "holds back" : wanted.length === 0 ? "waits" : "other clients";
+    return { rule, simpler: rule === "holds back" ? [] : [{ ...desk, queue: free }] };
+  }
+  if (wanted.length === 0) return { rule: "waits", simpler: [] };
+  if (new Set(free.map(({ client }) => client)).size === free.length)
+    return { rule: wanted.length === desk.size ? "full" : "due", simpler: [] };
+  // Distinct clients cannot arrive at the same time, so only the oldest command keeps its time.
+  const queue = free.map((one, nth) => ({ ...one, client: 200 + nth, askedAt: free[0]!.askedAt + nth }));
+  const now = Math.max(desk.now, queue.at(-1)!.askedAt);
+  return { rule: "one client", simpler: [{ ...desk, queue, now, delay: desk.delay + now - desk.now }] };
+}
+
+const heldIn = (desk: BatchingInput, commands: readonly Command[]): Command | undefined =>
+  commands.find((command) => eligible({ ...desk, queue: [command] }).length === 0);
+
+function situation(desk: BatchingInput, got: readonly Command[]): string {
+  const { underWay, window, queue, size, delay, now } = desk;
+  if (underWay.length >= window)
+    return `The window is ${window}, and the number of batches in flight is ${underWay.length}.`;
+  const free = eligible(desk);
+  const held = heldIn(desk, got) ?? heldIn(desk, queue);
+  const waiting =
+    free.length === 0
+      ? "no command is eligible"
+      : `${free.length === 1 ? "1 command is" : `${free.length} commands are`} eligible, of which the oldest has waited ${now - free[0]!.askedAt} µs`;
+  const blocked = held
+    ? ` Client ${held.client} has a command in flight, so ${commandText(held)} is not eligible.`
+    : "";
+  return `The size is ${size}, the delay is ${delay} µs, and ${waiting}.${blocked}`;
+}
+
+export const desks = generated<BatcherModule, Input, Labels>({
+  labels,
+  examples,
+  inputs,
+  count: 400,
+  large,
+  faults: { nextBatch: "full" },
+  play(module, input, trial, families) {
+    const simpler = (desk: BatchingInput) =>
+      featureOf(
+        desk,
+        trial.probe(() => module.nextBatch(desk)),
+      ).simpler;
+    testSimplest(trial, deskOf(input, families), simpler, (desk, check) => {
+      const [got, wanted] = [module.nextBatch(desk), reference.nextBatch(desk)];
+      const { rule } = featureOf(desk, got);
+      if (rule === "other clients" && got.length > 0) trial.covers("holds back");
+      return check(rule, sameData(got, wanted), () => ({
+        sentence: `${situation(desk, got)} The batch should hold ${commandsText(wanted)}, but it holds ${commandsText(got)}.`,
+        expected: literal(wanted),
+      }));
+    });
+  },
+});

@@ -1,0 +1,65 @@
+/** A candidate that has won its ballot. */
+import * as fc from "fast-check";
+import { sameData } from "../../../../protocols/core/index.ts";
+import { generated } from "../../generated.ts";
+import { literal } from "../../literal.ts";
+import { slotLabels, valueText, type SlotLabels } from "../../slots.ts";
+import { reference as leader } from "../leader/mutants.ts";
+import {
+  agendaDifference,
+  checkAgreement,
+  highestIn,
+  largeTakeovers,
+  lastReported,
+  takeoverExamples,
+  takeoverOf,
+  takeovers,
+  type TakeoverInput,
+} from "../leader/takeovers.ts";
+import type { CapstoneCalls } from "./port.ts";
+
+/** The position of the value that the proposer picks if no promise reports the first slot. */
+type Input = readonly [takeover: TakeoverInput, free: number];
+
+const agendaSource = `const courseAgenda = (promises: readonly (readonly any[])[], from: number, own: readonly any[]) => {
+  const reports = promises.flat().sort((a, b) => core.compareBallots(b.ballot, a.ballot));
+  const values: any[] = [];
+  for (let slot = from; reports.some((report) => report.slot >= slot); slot++)
+    values.push(reports.find((report) => report.slot === slot)?.value ?? { kind: "no-op" });
+  return [...values, ...own.map((command) => ({ kind: "commands", commands: [command] }))];
+};`;
+
+/** Moves the reports of a leader's example out of the first slot, which the proposer decides. */
+const fromSecondSlot = (one: TakeoverInput): Input => [{ ...one, slots: [[], ...one.slots] }, 4];
+
+export const campaigns = generated<CapstoneCalls, Input, SlotLabels>({
+  labels: slotLabels,
+  examples: takeoverExamples.map(fromSecondSlot),
+  inputs: fc.tuple(takeovers, fc.constantFrom(4, 0, 1, 6)),
+  count: 120,
+  large: largeTakeovers.map(fromSecondSlot),
+  faults: { proposals: "proposals" },
+  play(module, [input, free], trial, labels) {
+    const takeover = takeoverOf({ ...input, early: 0 }, labels);
+    const { promises, from, own } = takeover;
+    const first = highestIn(takeover, from)?.value ?? labels.values[free]!;
+    const ids = input.isDescending ? [10, 2, 0, 9, 1, 3, 4, 5, 6] : [0, 1, 2, 3, 4, 5, 6, 9, 10];
+    const campaign = {
+      slot: from,
+      promises: promises.map((accepted, nth) => ({ node: ids[nth]!, accepted })),
+    };
+    const propose = () => module.proposals(campaign, first, own);
+    const wanted = [first, ...leader.agenda(promises, from + 1, own)];
+    trial.define(agendaSource);
+    trial.probe(() => {
+      const got = propose();
+      trial.check("proposals", sameData(got, wanted), () => ({
+        sentence: sameData(got[0], first)
+          ? agendaDifference(takeover, got, wanted, Math.max(from, lastReported(takeover)))
+          : `The proposer has picked ${valueText(first)} for slot ${from}, but the list begins with ${valueText(got[0])}.`,
+        expected: literal(wanted),
+      }));
+    });
+    checkAgreement(trial, takeover, propose);
+  },
+});

@@ -1,0 +1,68 @@
+/** Phase 2a of a new leader (*Paxos Made Simple*, section 3). Exactly one agenda is correct. */
+import { sameData } from "../../../../protocols/core/index.ts";
+import type { Slot } from "../../../../protocols/multi-paxos/index.ts";
+import { generated } from "../../generated.ts";
+import { literal } from "../../literal.ts";
+import { testSimplest } from "../../simplest.ts";
+import { slotLabels, type SlotLabels } from "../../slots.ts";
+import { reference, type LeaderModule } from "./mutants.ts";
+import {
+  agendaDifference,
+  checkAgreement,
+  largeTakeovers,
+  takeoverExamples,
+  takeoverOf,
+  takeovers,
+  type Takeover,
+  type TakeoverInput,
+} from "./takeovers.ts";
+
+/** Moves each report to another slot, and drops those that would come before slot 0. */
+const renumbered = ({ promises, own }: Takeover, slotOf: (slot: Slot) => Slot): Takeover => ({
+  promises: promises.map((promise) =>
+    promise.map((report) => ({ ...report, slot: slotOf(report.slot) })).filter(({ slot }) => slot >= 0),
+  ),
+  from: 0,
+  own,
+});
+
+/** The rule of a takeover's most advanced feature, and versions of the takeover without that feature. */
+function featureOf(takeover: Takeover): { rule: string; simpler: () => readonly Takeover[] } {
+  const { promises, from, own } = takeover;
+  const slots = [...new Set(promises.flat().map(({ slot }) => slot))].sort((a, b) => a - b);
+  if (from > 0) return { rule: "from", simpler: () => [renumbered(takeover, (slot) => slot - from)] };
+  if (slots.length === 0) return { rule: "own commands", simpler: () => [] };
+  if (slots.at(-1)! >= slots.length)
+    return { rule: "gaps", simpler: () => [renumbered(takeover, (slot) => slots.indexOf(slot))] };
+  if (own.length > 0)
+    return { rule: "own last", simpler: () => [{ ...takeover, own: [] }, renumbered(takeover, () => -1)] };
+  if (slots.length === 1) return { rule: "highest", simpler: () => [] };
+  const alone = (kept: Slot): Takeover => renumbered(takeover, (slot) => (slot === kept ? 0 : -1));
+  return { rule: "each slot", simpler: () => slots.map(alone) };
+}
+
+export const agendas = generated<LeaderModule, TakeoverInput, SlotLabels>({
+  labels: slotLabels,
+  examples: takeoverExamples,
+  inputs: takeovers,
+  count: 250,
+  large: largeTakeovers,
+  faults: { agenda: "highest" },
+  play(module, input, trial, labels) {
+    const takeover = takeoverOf(input, labels);
+    testSimplest(
+      trial,
+      takeover,
+      (one) => featureOf(one).simpler(),
+      (one, check) => {
+        const got = module.agenda(one.promises, one.from, one.own);
+        const wanted = reference.agenda(one.promises, one.from, one.own);
+        return check(featureOf(one).rule, sameData(got, wanted), () => ({
+          sentence: agendaDifference(one, got, wanted),
+          expected: literal(wanted),
+        }));
+      },
+    );
+    checkAgreement(trial, takeover, () => module.agenda(takeover.promises, takeover.from, takeover.own));
+  },
+});

@@ -1,0 +1,61 @@
+/** Multi-Paxos with the solution's functions as its rules. */
+import { itemsFrom, majority, nodes } from "../../../../protocols/core/index.ts";
+import { multiPaxos, multiPaxosPhrases, type Rules } from "../../../../protocols/multi-paxos/index.ts";
+import { multiPaxosModel } from "../../../../protocols/multi-paxos/model.ts";
+import type { Run } from "../../exercise.ts";
+import { modelCheck } from "../../model-check.ts";
+import type { LeaderModule, TextLogNode } from "./mutants.ts";
+
+/** Configured as `multiPaxosModel` requires. */
+const protocolWith = (rules: Partial<Rules<string, string, string>>) =>
+  multiPaxos<string, string, string>({
+    quorums: majority(nodes(3)),
+    service: {
+      name: "text",
+      initial: "",
+      apply: (text, word) => ({ state: `${text}${word}; `, result: "done" }),
+    },
+    batch: { size: 1 },
+    window: 1,
+    isSticky: false,
+    rules,
+  });
+
+export const freshNode: TextLogNode = protocolWith({}).initial(0);
+
+/** Resets the fields that these functions have no use for, so that there are fewer distinct questions. */
+const essential = ({ promised, log, logStart, replica, snapshot }: TextLogNode): TextLogNode => ({
+  ...freshNode,
+  promised,
+  log,
+  logStart,
+  replica,
+  snapshot,
+});
+
+/** Explores every run of one slot with two leaders. Its counterexample is a shortest one, and opens in the player. */
+export const everyRun: Run<LeaderModule> = (module) => {
+  const protocol = protocolWith({
+    asksFrom: (state) => module.asksFrom(essential(state)),
+    reports: (state, from) => module.reports(essential(state), from),
+    adopts(reported, slot) {
+      const promise = itemsFrom(reported).map(({ index, item }) => ({ slot: index, ...item }));
+      return module.agenda([promise], slot, [])[0] ?? null;
+    },
+  });
+  const model = multiPaxosModel({
+    protocol,
+    nodes: ["Bandra", "Kurla", "Andheri"],
+    slots: 1,
+    asked: [
+      { node: 0, command: "drains" },
+      { node: 1, command: "pumps" },
+    ],
+    ballots: [
+      { round: 1, node: 0 },
+      { round: 1, node: 1 },
+    ],
+    states: "essential, nacks unsaid",
+  });
+  return modelCheck(model, multiPaxosPhrases);
+};

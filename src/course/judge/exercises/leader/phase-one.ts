@@ -1,0 +1,163 @@
+/** Phase 1 for all slots at once: what a candidate asks about, and what an acceptor reports. */
+import * as fc from "fast-check";
+import { itemAt, itemsFrom, sameData } from "../../../../protocols/core/index.ts";
+import type { Proposal, Slot, SlotProposal } from "../../../../protocols/multi-paxos/index.ts";
+import { generated } from "../../generated.ts";
+import {
+  acceptedText,
+  ballotAbove,
+  batchOf,
+  proposalOf,
+  rivalries,
+  slotLabels,
+  sparseOf,
+  valueText,
+  voteFields,
+  type SlotLabels,
+  type Vote,
+} from "../../slots.ts";
+import type { Trial } from "../../trial.ts";
+import { freshNode } from "./model.ts";
+import type { LeaderModule, TextLogNode } from "./mutants.ts";
+import { range } from "../../labels.ts";
+
+interface Input {
+  readonly family: number;
+  readonly logStart: Slot;
+  readonly applied: readonly Vote[];
+  /** The slots after the applied ones. */
+  readonly later: readonly (Vote | null)[];
+  /** The first slot that a candidate asks about, counted from `logStart`. */
+  readonly asked: number;
+  /** Whether the node's promise is above its family of ballots, or is the highest of them. */
+  readonly hasNewPromise: boolean;
+}
+
+const vote = fc.record(voteFields);
+
+const inputs: fc.Arbitrary<Input> = fc.record({
+  family: fc.nat(3),
+  logStart: fc.constantFrom(0, 0, 8, 14, 254),
+  applied: fc.array(vote, { maxLength: 3, size: "max" }),
+  later: fc.array(fc.option(vote, { freq: 3 }), { maxLength: 4, size: "max" }),
+  asked: fc.constantFrom(0, 0, 1, 2, 3, 5),
+  hasNewPromise: fc.constantFrom(true, true, false),
+});
+
+const empty: Input = { family: 0, logStart: 0, applied: [], later: [], asked: 0, hasNewPromise: true };
+
+const large: readonly Input[] = [
+  { ...empty, later: range(70).map((slot) => ({ ballot: slot % 5, value: slot % 7 })) },
+  { ...empty, later: [...range(300).map(() => null), { ballot: 0, value: 0 }] },
+];
+
+function nodeOf({ family, logStart, applied, later, hasNewPromise }: Input, labels: SlotLabels): TextLogNode {
+  const proposals = [...applied, ...later].map((one) => one && proposalOf(labels, family, one));
+  return {
+    ...freshNode,
+    promised: hasNewPromise ? ballotAbove(labels, family) : labels.ballots[family]!.at(-1)!,
+    log: sparseOf(proposals, logStart),
+    logStart,
+    replica: { ...freshNode.replica, next: logStart + applied.length },
+    snapshot: { ...freshNode.snapshot, next: logStart },
+  };
+}
+
+function logText({ log, replica }: TextLogNode): string {
+  const slots = itemsFrom(log).map(({ index }) => index);
+  const listed = slots.length > 8 ? `${slots[0]} to ${slots.at(-1)}` : slots.join(", ");
+  const accepted = slots.length === 0 ? "is empty" : `has ${slots.length === 1 ? "slot" : "slots"} ${listed}`;
+  return `The node's log ${accepted}, and its first unapplied slot is ${replica.next}.`;
+}
+
+/** Completes a run in which `chosen` is chosen in a slot, with the agenda that the solution makes of these promises. */
+function takeOver(
+  module: LeaderModule,
+  trial: Trial,
+  chosen: SlotProposal<string>,
+  promises: () => readonly (readonly SlotProposal<string>[])[],
+  cause: string,
+): void {
+  trial.probe(() => {
+    trial.note(
+      () => `A majority accepts ${acceptedText(chosen)} in slot ${chosen.slot}, and a new leader is elected.`,
+    );
+    const [proposed] = module.agenda(promises(), chosen.slot, [{ client: 8, sequence: 0, command: "new" }]);
+    trial.invariant("agreement", proposed === undefined || sameData(proposed, chosen.value), () => ({
+      sentence: `In slot ${chosen.slot}, ${acceptedText(chosen)} is chosen. ${cause} The new leader proposes ${valueText(proposed)} there, its quorum accepts, and a second value is chosen.`,
+      expected: `${valueText(chosen.value)} at index 0`,
+    }));
+  });
+}
+
+function checkAsking(module: LeaderModule, trial: Trial, state: TextLogNode): void {
+  const { next } = state.replica;
+  const asked = trial.probe(() => {
+    const got = module.asksFrom(state);
+    trial.check("asks", got === next, () => ({
+      sentence: `${logText(state)} It should ask from slot ${next}, but asks from slot ${got}.`,
+      expected: String(next),
+      ...(got < next && {
+        why: "An applied slot is chosen, and this node knows its value. Asking about it again is safe, but makes every promise longer.",
+      }),
+    }));
+    return got;
+  });
+  if (asked <= next) return;
+  // The other acceptors have chosen a value at a ballot that this node has missed.
+  const value = batchOf({ client: 7, sequence: 0, command: "missed" });
+  const ballot = { round: state.promised!.round + 1, node: 1 };
+  const other = { ...freshNode, promised: ballot, log: sparseOf([{ ballot, value }], next) };
+  const promises = () => {
+    const from = module.asksFrom(state);
+    return [module.reports(state, next), module.reports(other, from)];
+  };
+  const cause = `The candidate has missed this, and asks only from slot ${asked}.`;
+  takeOver(module, trial, { slot: next, ballot, value }, promises, cause);
+}
+
+function checkReports(module: LeaderModule, trial: Trial, state: TextLogNode, from: Slot): void {
+  const due = (slot: Slot): Proposal<string> | null => (slot < from ? null : itemAt(state.log, slot));
+  const got = trial.probe(() => module.reports(state, from));
+  const wrong = got.find(({ slot, ballot, value }) => !sameData({ ballot, value }, due(slot)));
+  const missing = itemsFrom(state.log, from).find(({ index }) => !got.some(({ slot }) => slot === index));
+  const slot = missing?.index ?? wrong?.slot;
+  if (slot === undefined) return trial.covers("reports");
+  const reported = missing === undefined ? wrong : null;
+  trial.probe(() => {
+    module.reports(state, from);
+    trial.check("reports", false, () => ({
+      sentence: `${logText(state)} It is asked from slot ${from}. For slot ${slot} it should report ${acceptedText(due(slot))}, but it reports ${acceptedText(reported)}.`,
+      expected: `the slot, ballot and value of each log entry from slot ${from} on, in any order`,
+      ...(slot < from && {
+        why: "The candidate already knows the earlier slots, so reporting them only makes the promise longer.",
+      }),
+    }));
+  });
+  if (slot < from) return;
+  for (const { rival, chosen } of rivalries(due(slot), reported ? [reported.ballot] : [])) {
+    // An applied entry is itself the chosen one.
+    if (chosen === rival && slot < state.replica.next) continue;
+    const promises = () => [module.reports(state, from), [{ slot, ...rival }]];
+    const cause = `Your acceptor has accepted ${acceptedText(due(slot))} there, but reports ${acceptedText(reported)}.`;
+    takeOver(module, trial, { slot, ...chosen }, promises, cause);
+  }
+}
+
+const suiteOf = (check: (module: LeaderModule, trial: Trial, state: TextLogNode, from: Slot) => void) =>
+  generated<LeaderModule, Input, SlotLabels>({
+    labels: slotLabels,
+    examples: [empty],
+    inputs,
+    count: 120,
+    large,
+    faults: { asksFrom: "asks", reports: "reports", agenda: "agreement" },
+    play(module, input, trial, labels) {
+      trial.covers("agreement");
+      check(module, trial, nodeOf(input, labels), input.logStart + input.asked);
+    },
+  });
+
+export const asking = suiteOf(checkAsking);
+
+export const reporting = suiteOf(checkReports);

@@ -1,0 +1,117 @@
+/** What the exercises about a replicated log share: values for its slots, and how the feedback describes them. */
+import * as fc from "fast-check";
+import {
+  emptyArray,
+  formatBallot,
+  isAbove,
+  itemsFrom,
+  withItem,
+  type Ballot,
+  type Random,
+  type SparseArray,
+} from "../../protocols/core/index.ts";
+import { noOp, type ClientCommand, type Proposal, type Value } from "../../protocols/multi-paxos/index.ts";
+import { ballotFamilies, valueLabels } from "./labels.ts";
+
+export interface SlotLabels {
+  readonly ballots: readonly (readonly Ballot[])[];
+  /** Some differ in one field only. */
+  readonly commands: readonly ClientCommand<string>[];
+  readonly values: readonly Value<string>[];
+}
+
+export const batchOf = <C>(...commands: readonly ClientCommand<C>[]): Value<C> => ({
+  kind: "commands",
+  commands,
+});
+
+export function slotLabels(random: Random): SlotLabels {
+  const [a, b, c] = valueLabels(random) as [string, string, string];
+  const first = { client: 2, sequence: 1, command: a };
+  const second = { client: 1, sequence: 1, command: b };
+  const commands = [
+    first,
+    second,
+    { client: 2, sequence: 2, command: a },
+    { client: 0, sequence: 0, command: "" },
+    { client: 10, sequence: 1, command: a },
+    { client: 3, sequence: 4, command: c },
+  ];
+  const singles = commands.slice(0, 4).map((command) => batchOf(command));
+  const values = [...singles, noOp, batchOf(first, second), batchOf<string>()];
+  return { ballots: ballotFamilies(random), commands, values };
+}
+
+/** An accepted proposal, as positions in the {@link SlotLabels}. */
+export interface Vote {
+  readonly ballot: number;
+  readonly value: number;
+}
+
+export const voteFields = { ballot: fc.nat(4), value: fc.nat(6) };
+
+export const proposalOf = (labels: SlotLabels, family: number, vote: Vote): Proposal<string> => ({
+  ballot: labels.ballots[family]![vote.ballot]!,
+  value: labels.values[vote.value]!,
+});
+
+/** A ballot above all those of a family. */
+export function ballotAbove(labels: SlotLabels, family: number): Ballot {
+  const ballots = labels.ballots[family]!;
+  return { round: ballots.at(-1)!.round + 1, node: ballots[0]!.node };
+}
+
+export const sparseOf = <T>(items: readonly (T | null)[], start = 0): SparseArray<T> =>
+  items.reduce<SparseArray<T>>(
+    (array, item, nth) => (item === null ? array : withItem(array, start + nth, item)),
+    emptyArray,
+  );
+
+/** A proposal that another acceptor holds in the same slot, and whichever of the two a majority has chosen. */
+export interface Rivalry {
+  readonly rival: Proposal<string>;
+  readonly chosen: Proposal<string>;
+}
+
+/**
+ * The situations that expose a false report of `vote`. Acceptors outside the new leader's quorum can complete a majority for the
+ * higher of two proposals, so a rival just below `vote` exposes a report that is missing or too low, and one just above it exposes a
+ * report that is too high.
+ */
+export function rivalries(vote: Proposal<string> | null, reported: readonly Ballot[]): readonly Rivalry[] {
+  const value = batchOf({ client: 7, sequence: 0, command: "rival" });
+  const { round, node } = vote?.ballot ?? { round: 0, node: -1 };
+  const above = { ballot: { round, node: node + 1 }, value };
+  const below = { ballot: node > 0 ? { round, node: node - 1 } : { round: round - 1, node: 1 }, value };
+  return [
+    ...(vote !== null && below.ballot.round >= 0 ? [{ rival: below, chosen: vote }] : []),
+    ...(reported.some((ballot) => isAbove(ballot, above.ballot)) ? [{ rival: above, chosen: above }] : []),
+  ];
+}
+
+export const commandText = ({ client, sequence, command }: ClientCommand): string =>
+  `${JSON.stringify(command)} (client ${client}, sequence ${sequence})`;
+
+export function valueText(value: Value | undefined): string {
+  if (value === undefined) return "nothing";
+  if (value.kind !== "commands") return "a no-op";
+  const texts = value.commands.map(commandText);
+  return texts.length > 1 ? `the batch [${texts.join(", ")}]` : (texts[0] ?? "an empty batch");
+}
+
+export const acceptedText = (proposal: Proposal | null | undefined): string =>
+  proposal ? `${valueText(proposal.value)} at ballot ${formatBallot(proposal.ballot)}` : "nothing";
+
+/** An object as source text, in which the named sparse arrays are built with `withItem`. */
+export function withTables(source: (data: unknown) => string, data: object, ...tables: string[]): string {
+  const table = (array: SparseArray<unknown>): string =>
+    itemsFrom(array).reduce(
+      (text, { index, item }) => `core.withItem(${text}, ${index}, ${source(item)})`,
+      "core.emptyArray",
+    );
+  const fields = Object.entries(data).map(
+    ([key, value]) =>
+      `${key}: ${tables.includes(key) ? table(value as SparseArray<unknown>) : source(value)}`,
+  );
+  return `{ ${fields.join(", ")} }`;
+}

@@ -65,7 +65,6 @@ export {
   callsOf,
   callsTitle,
   indentedCall,
-  harmfulCase,
   harmText,
   unsafeShare,
 } from "./verdict.ts";

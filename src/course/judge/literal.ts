@@ -6,7 +6,7 @@ type NameOf = (data: object) => string | undefined;
 /** Plain data as JavaScript source. The encodings of plain-data.ts become the `Map`, `Set` or object that they stand for. */
 export function literal(data: unknown, nameOf: NameOf = () => undefined): string {
   if (typeof data === "string") return JSON.stringify(data);
-  if (typeof data !== "object" || data === null) return String(data as number | boolean | null | undefined);
+  if (typeof data !== "object" || data === null) return String(data);
   const name = nameOf(data);
   if (name !== undefined) return name;
   if (Array.isArray(data)) return `[${data.map((item) => literal(item, nameOf)).join(", ")}]`;

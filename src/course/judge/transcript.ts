@@ -37,7 +37,7 @@ export class Transcript {
   readonly #sources: CallSources<Record<string, (...args: unknown[]) => unknown>>;
 
   constructor(sources: object = {}) {
-    this.#sources = sources as CallSources<Record<string, (...args: unknown[]) => unknown>>;
+    this.#sources = sources;
   }
 
   get length(): number {

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { Run } from "../../../src/course/judge/exercise.ts";
 import { allOf, generated, ifSuspect } from "../../../src/course/judge/generated.ts";

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { runInThisContext } from "node:vm";
 import { describe, expect, it } from "vitest";
 import { literal } from "../../../src/course/judge/literal.ts";

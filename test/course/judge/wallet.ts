@@ -1,5 +1,5 @@
 /** A tiny stateful exercise for tests of the framework: a wallet pays an amount if and only if its balance covers it. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import * as v from "valibot";
 import { exerciseOfFunctions } from "../../../src/course/judge/exercise.ts";
 import { generated } from "../../../src/course/judge/generated.ts";

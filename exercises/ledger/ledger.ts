@@ -1,4 +1,4 @@
-/** What a transfer does to one branch: amounts to add to its accounts, or to take from them if negative. */
+/** One branch's part of a transfer. A positive amount is a deposit, and a negative one a withdrawal. */
 export interface Order {
   readonly transfer: number;
   readonly changes: readonly Change[];
@@ -16,13 +16,13 @@ export type Outcome = "commit" | "abort";
 export interface Standing {
   /** Its earlier decision; null if there is none. */
   readonly decided: Outcome | null;
-  /** The vote of each branch that takes part; null if it has not come. */
+  /** The vote of each branch that takes part; null if it has not arrived. */
   readonly votes: readonly (Vote | null)[];
-  /** Whether the votes take too long. */
+  /** Whether the timeout for the votes has expired. */
   readonly isLate: boolean;
 }
 
-/** The memory of a branch, as plain data. Add what you need. */
+/** The state of a branch. Add what you need. */
 export interface Book {
   readonly balances: Readonly<Record<string, number>>;
 }
@@ -32,25 +32,25 @@ export function opened(balances: Readonly<Record<string, number>>): Book {
   return { balances };
 }
 
-/** What an account holds by all committed transfers; null if it is not open. */
+/** The opening balance plus all committed changes; null if the account is not open. */
 export function balance(book: Book, account: string): number | null {
   return book.balances[account] ?? null;
 }
 
-/** Phase 1: can the branch do its part, whenever it is told to? */
+/** Phase 1. A yes vote promises that the branch can carry out the order whenever it is told to. */
 export function prepare(book: Book, { changes }: Order): { readonly book: Book; readonly vote: Vote } {
-  // TODO: the money is there now. Will it be there later? And what must the book remember?
+  // TODO: the money may be there now and gone by the commit. This also lets an account that is not open take a deposit.
   const isThere = changes.every(({ account, amount }) => (balance(book, account) ?? 0) + amount >= 0);
   return { book, vote: isThere ? "yes" : "no" };
 }
 
-/** Phase 2: the coordinator has decided. */
+/** Phase 2: applies the coordinator's decision. */
 export function finish(book: Book, _transfer: number, _outcome: Outcome): Book {
-  // TODO
+  // TODO: apply a committed order, and release what was reserved for it.
   return book;
 }
 
-/** The coordinator's decision; null: not yet. */
+/** The coordinator's decision, or null to keep waiting. */
 export function decide({ votes }: Standing): Outcome | null {
   // TODO: what if a vote is missing? And what if this was decided before?
   return votes.includes("no") ? "abort" : "commit";

@@ -14,10 +14,10 @@ export const planted = variationsOf(soundBook, {
       return { ...after, ended: last, outcomes: Object.fromEntries(outcomes) };
     },
   },
-  "looks at the first eight votes only": {
+  "considers only the first eight votes": {
     decide: (standing) => soundBook.decide({ ...standing, votes: standing.votes.slice(0, 8) }),
   },
-  "looks at promised money only for the first account of an order": {
+  "checks reservations only for the first change of an order": {
     prepare(book, order) {
       const { prepared, ...rest } = book as Memory;
       const { transfer, changes } = order;
@@ -30,7 +30,7 @@ export const planted = variationsOf(soundBook, {
       return { book: { ...rest, prepared: { ...prepared, [transfer]: changes } }, vote: "yes" };
     },
   },
-  "books one of several changes of the same account": {
+  "applies only the last of several changes to one account": {
     finish(book, transfer, outcome) {
       const { balances, prepared } = book as Memory;
       const after = soundBook.finish(book, transfer, outcome) as Memory;
@@ -44,11 +44,11 @@ export const planted = variationsOf(soundBook, {
 });
 
 export const contrived = variationsOf(soundBook, {
-  "refuses an order that changes nothing": {
+  "refuses an empty order": {
     prepare: (book, order) =>
       order.changes.length === 0 ? { book, vote: "no" } : soundBook.prepare(book, order),
   },
-  "wants at least two branches to say yes": {
+  "needs yes votes from at least two branches": {
     decide: (standing) => {
       const { decided, votes, isLate } = standing;
       const isAlone = decided === null && !isLate && votes.length === 1 && votes[0] === "yes";

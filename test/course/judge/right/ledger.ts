@@ -119,8 +119,8 @@ const purse: Partial<LedgerModule> = {
 /** Correct solutions that differ from the reference. */
 export const variants = variationsOf(soundBook, {
   "keeps a journal, and works everything out from it": journal,
-  "takes money when it prepares, pays it back after an abort, and votes yes on what has ended": purse,
-  "writes a line into its book for each question": {
+  "withdraws when it prepares, refunds after an abort, and votes yes on finished transfers": purse,
+  "counts the prepares in its book": {
     prepare(book, order) {
       const { book: after, vote } = soundBook.prepare(book, order);
       const { asked = 0 } = book as { readonly asked?: number };

@@ -1,16 +1,16 @@
 import { nullable, number, object, picklist } from "valibot";
-import type { Random } from "../../../../protocols/core/index.ts";
-import { bankStorm } from "../../../systems/ledger/audit.ts";
-import type { Outcome, Standing, Vote } from "../../../systems/ledger/book.ts";
-import { firstFinding, unsafe, allOf, withRandomInputs } from "../../cases.ts";
-import { exerciseOfFunctions, type Problem, type OldRun as Run } from "../../exercise.ts";
+import { exerciseOfFunctions } from "../../exercise.ts";
+import { allOf } from "../../generated.ts";
 import { ownState } from "../../shapes.ts";
-import { branchCases } from "./cases.ts";
+import { atomicity, singleDecisions } from "./coordinator.ts";
+import { histories } from "./histories.ts";
 import { mutants, type LedgerModule } from "./mutants.ts";
+
+const inContract = { none: "The contract lists the coordinator's four rules." };
 
 export const exercise = exerciseOfFunctions<LedgerModule>("ledger", {
   state: "`book`",
-  harm: "the accounts can be wrong in the end",
+  harm: "money is lost or created, or an account is overdrawn",
   answers: {
     opened: ownState<object>(),
     balance: nullable(number()),
@@ -19,124 +19,97 @@ export const exercise = exerciseOfFunctions<LedgerModule>("ledger", {
     decide: nullable(picklist(["commit", "abort"])),
   },
   cases: [
-    ...branchCases,
-
-    // What the coordinator decides.
     {
-      name: "commits when all branches have voted yes, late or not",
+      name: "votes yes on an order that its accounts can pay, and no on one that they cannot",
+      points: 2,
+      hint: 2,
+      why: "A yes vote is a promise to carry out the whole order. It cannot be taken back, because another branch may already have applied its part.",
+      run: histories("votes"),
+    },
+    {
+      name: "applies a transfer when it commits, and not before",
       points: 1,
-      hint: { none: "The contract has it in one sentence." },
-      why: "Each of them has set its part aside.",
-      run: deciding([
-        "commit",
-        (random, nth) => ({ decided: null, votes: votes(random, nth, "yes"), isLate: nth % 2 === 0 }),
-      ]),
+      hint: 1,
+      why: "A balance counts the committed transfers only, because a prepared transfer may still abort.",
+      run: histories("commits"),
     },
     {
-      name: "aborts when one branch says no",
+      name: "applies nothing of an aborted transfer, and releases its reservation",
       points: 2,
-      hint: { none: "The contract has it in one sentence." },
-      why: "Two-phase commit needs all votes. A majority is enough for a log, but not for money that somebody does not have.",
-      run: deciding(
-        [
-          "abort",
-          (random, nth) => ({
-            decided: null,
-            votes: votes(random, nth, "yes", "no"),
-            isLate: random.chance(0.5),
-          }),
-        ],
-        ["abort", (random, nth) => ({ decided: null, votes: votes(random, nth, null, "no"), isLate: false })],
-      ),
+      hint: 1,
+      why: "An aborted transfer must leave the accounts as if it had never been prepared.",
+      run: histories("aborts"),
     },
     {
-      name: "waits for a missing vote, and aborts when that takes too long",
+      name: "never promises the same money to two transfers",
       points: 2,
-      hint: { none: "The contract has it in one sentence." },
-      why: "Nobody knows what a silent branch has voted. As long as nothing is decided, an abort is safe.",
-      run: deciding(
-        [null, (random, nth) => ({ decided: null, votes: votes(random, nth, "yes", null), isLate: false })],
-        ["abort", (random, nth) => ({ decided: null, votes: votes(random, nth, "yes", null), isLate: true })],
-      ),
+      hint: 2,
+      why: "Every prepared withdrawal may commit and every prepared deposit may abort, and the account has to be able to pay even then.",
+      run: histories("reserves"),
+    },
+    {
+      name: "does not count on a deposit that is only prepared",
+      points: 2,
+      hint: 2,
+      why: "The deposit may abort while the withdrawal commits.",
+      run: histories("pending deposits"),
+    },
+    {
+      name: "repeats its yes vote when a prepare is duplicated",
+      points: 2,
+      hint: 1,
+      why: "The coordinator sends the prepare again if the vote is lost. A different answer would abort a transfer that the branch has already promised to carry out.",
+      run: histories("duplicate prepare"),
+    },
+    {
+      name: "applies a transfer once, however often its messages arrive",
+      points: 2,
+      hint: 3,
+      why: "The coordinator repeats an outcome until it is acknowledged, and an old prepare can arrive after it.",
+      run: histories("applies once"),
+    },
+    {
+      name: "reserves nothing for a transfer that has already aborted",
+      points: 2,
+      hint: 3,
+      why: "An abort can overtake its prepare. No second abort will follow, so the reservation would never be released.",
+      run: histories("late prepare"),
+    },
+    {
+      name: "commits when all branches have voted yes, even after the timeout",
+      points: 1,
+      hint: inContract,
+      why: "Every branch has promised to do its part, so there is no reason to wait or to abort.",
+      run: singleDecisions("commits"),
+    },
+    {
+      name: "aborts as soon as one branch votes no",
+      points: 2,
+      hint: inContract,
+      why: "Two-phase commit needs a unanimous vote, so a single no settles the outcome. Until they hear it, the other branches keep their money reserved.",
+      run: singleDecisions("aborts"),
+    },
+    {
+      name: "waits for a missing vote, and aborts after the timeout",
+      points: 2,
+      hint: inContract,
+      why: "A silent branch may have voted either way, so the coordinator cannot commit. It gives the vote time to arrive, and then aborts so that the other branches are not blocked for ever.",
+      run: singleDecisions("waits"),
     },
     {
       name: "never changes a decision",
       points: 2,
-      hint: { none: "The contract has it in one sentence." },
-      why: "Some branch may have done what was decided.",
-      run: deciding(
-        [
-          "commit",
-          (random, nth) => ({
-            decided: "commit",
-            votes: votes(random, nth, "yes", random.pick([null, "no"])),
-            isLate: true,
-          }),
-        ],
-        ["abort", (random, nth) => ({ decided: "abort", votes: votes(random, nth, "yes"), isLate: false })],
-      ),
+      hint: inContract,
+      why: "Some branch may already have acted on the decision, and the others still have to hear the same one.",
+      run: singleDecisions("final"),
     },
-    // All functions together, in the replicated logs of three branches.
     {
-      name: "neither loses nor makes money while nodes crash",
+      name: "never loses or creates money, and never overdraws an account",
       points: 3,
       isRun: true,
-      why: "This is what all the rules are for. Whatever fails, the accounts together hold what they held before.",
-      run(module, random) {
-        const seeds = [random.integer(1, 100_000), random.integer(1, 100_000)];
-        return firstFinding(seeds, (seed) => storm(module, seed));
-      },
+      why: "This is what all the rules are for: a transfer happens in full at every branch, or at none.",
+      run: allOf(histories("money"), atomicity("atomic")),
     },
   ],
   mutants,
 });
-
-function storm(rules: LedgerModule, seed: number): Problem {
-  const { audit, committed } = bankStorm({ seed, rules });
-  const { before, after, unfinished, overdrawn, misbooked } = audit;
-  const begin = `In the storm with seed ${seed}`;
-  if (overdrawn.length > 0) return unsafe(`${begin}, the account “${overdrawn[0]}” pays more than it has.`);
-  if (after !== before) {
-    return unsafe(
-      `${begin}, all accounts together hold ${after} at the end; at the beginning it was ${before}.`,
-    );
-  }
-  if (unfinished.length > 0) return `${begin}, transfer ${unfinished[0]} never comes to an end.`;
-  if (misbooked.length > 0) {
-    return unsafe(`${begin}, transfer ${misbooked[0]} has ended, and its money has not moved as it should.`);
-  }
-  return committed > 0 ? null : `${begin}, no transfer is ever committed.`;
-}
-
-const said = (outcome: Outcome | null): string =>
-  outcome === null ? "null, which is “not yet”" : `“${outcome}”`;
-
-/** Checks what is decided where the votes are drawn in these ways. */
-function deciding(
-  ...ways: readonly (readonly [wanted: Outcome | null, draw: (random: Random, nth: number) => Standing])[]
-): Run<LedgerModule> {
-  return allOf(
-    ...ways.map(([wanted, draw]) =>
-      withRandomInputs<LedgerModule, Standing>(draw)((module, standing) => {
-        const got = module.decide(standing);
-        if (got === wanted) return null;
-        const { decided, votes, isLate } = standing;
-        const known = votes.map((vote) => vote ?? "missing").join(", ");
-        const before = decided === null ? "Nothing is decided yet." : `The transfer was decided: ${decided}.`;
-        return `${before} The votes are ${known}${isLate ? ", and it is late" : ""}: decide answers ${said(got)}; it should be ${said(wanted)}.`;
-      }),
-    ),
-  );
-}
-
-/** Votes of one to forty branches, all alike except for one. With many branches, that is the last one. */
-export function votes(
-  random: Random,
-  nth: number,
-  usual: Vote | null,
-  other: Vote | null = usual,
-): readonly (Vote | null)[] {
-  const count = [2, 1, 5, 12, 40][nth] ?? random.integer(2, 5);
-  const odd = count > 5 ? count - 1 : random.integer(0, count - 1);
-  return Array.from({ length: count }, (_, nth) => (nth === odd ? other : usual));
-}

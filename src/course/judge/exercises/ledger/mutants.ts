@@ -9,7 +9,7 @@ import {
 } from "../../../systems/ledger/book.ts";
 import { variationsOf, inPlaceOf } from "../../exercise.ts";
 
-/** Each function is a question of its own. Books are the solution's own data. */
+/** The judge calls each function directly, and never looks inside a book. */
 export type LedgerModule = BookRules;
 
 export interface Memory {
@@ -18,26 +18,26 @@ export interface Memory {
   readonly outcomes: Readonly<Record<number, Outcome>>;
 }
 
-/** The places where a book can go wrong. By default all is right. */
+/** The decisions that a planted bug can get wrong. */
 interface Places {
   /** What an account can still pay. */
   readonly free: (memory: Memory, account: string) => number;
   /** What an account that is not open holds. */
   readonly unopened: number | null;
   readonly isEnough: (free: number, amount: number) => boolean;
-  /** The vote on a transfer that is prepared, or null to look again. */
+  /** The vote on a duplicate prepare, or null to check the order again. */
   readonly again: Vote | null;
-  /** Whether a question after the outcome changes nothing. */
+  /** Whether a prepare after the outcome is ignored. */
   readonly knowsEnded: boolean;
   /** What is kept of an order that was prepared before. */
   readonly kept: (before: readonly Change[], order: Order) => readonly Change[];
-  /** Whether an outcome that comes again changes nothing. */
+  /** Whether a duplicate outcome is ignored. */
   readonly finishesOnce: boolean;
-  /** Whether an abort is remembered of a transfer that was never prepared. */
+  /** Whether the abort of an unknown transfer is recorded. */
   readonly notesUnknown: boolean;
-  /** What is booked. */
+  /** The changes that an outcome applies. */
   readonly booked: (changes: readonly Change[], outcome: Outcome) => readonly Change[];
-  /** Whether an outcome ends the promise. */
+  /** Whether an outcome releases the reservation. */
   readonly frees: (outcome: Outcome) => boolean;
 }
 
@@ -62,7 +62,7 @@ const flawless: Places = {
   frees: () => true,
 };
 
-/** A book that differs from a right one in these places. */
+/** A branch that is correct except for these decisions. */
 function bookWith(flaws: Partial<Places>): Omit<LedgerModule, "decide"> {
   const places = { ...flawless, ...flaws };
   return {
@@ -109,7 +109,7 @@ function finish(book: Memory, transfer: number, outcome: Outcome, places: Places
 
 type Changes = readonly Change[];
 
-/** Asks a right book about each of these parts of an order, and sets aside `kept`. */
+/** Votes on each part of an order separately, and reserves `kept`. */
 const inParts = (
   parts: (changes: Changes) => readonly Changes[],
   kept: (changes: Changes) => Changes = (changes) => changes,
@@ -127,7 +127,7 @@ const inParts = (
   },
 });
 
-/** Knows only these of the transfers that are prepared when it is asked about another one. */
+/** Considers only some of the prepared transfers when it votes. */
 const knowing = (
   known: (prepared: readonly (readonly [transfer: string, changes: Changes])[]) => typeof prepared,
 ): Partial<LedgerModule> => ({
@@ -142,87 +142,87 @@ const knowing = (
 
 /** Wrong ideas about two-phase commit, at the branch and at the coordinator. */
 export const mutants = variationsOf(soundBook, {
-  "looks at the balance, and not at what it has promised": bookWith({
+  "checks the balance, but ignores what it has reserved": bookWith({
     free: ({ balances }, account) => balances[account]!,
   }),
-  "promises money that another transfer may bring": bookWith({
+  "counts on deposits that are only prepared": bookWith({
     free: (memory, account) => memory.balances[account]! + sumOf(promisedOf(memory, account)),
   }),
-  "refuses to pay all that an account has": bookWith({
+  "refuses to withdraw an account's whole balance": bookWith({
     isEnough: (free, amount) => amount >= 0 || free + amount > 0,
   }),
-  "lets an account pay what it does not have": bookWith({ isEnough: () => true }),
-  "opens an account when money comes": bookWith({ unopened: 0 }),
-  "looks again when it is asked again, and finds its own promise in the way": bookWith({ again: null }),
-  "votes no when it is asked again": bookWith({ again: "no" }),
-  "sets money aside each time that it is asked": bookWith({
+  "lets an account be overdrawn": bookWith({ isEnough: () => true }),
+  "opens an account on its first deposit": bookWith({ unopened: 0 }),
+  "checks a duplicate prepare against the transfer's own reservation": bookWith({ again: null }),
+  "votes no on a duplicate prepare": bookWith({ again: "no" }),
+  "records an order again for each duplicate prepare": bookWith({
     kept: (before, { changes }) => [...before, ...changes],
   }),
-  "prepares a transfer again that has ended": bookWith({ knowsEnded: false }),
-  "prepares and books a transfer again that has ended": bookWith({ knowsEnded: false, finishesOnce: false }),
-  "books a transfer each time that it is told to": bookWith({ finishesOnce: false, frees: () => false }),
-  "forgets an abort that overtakes the question": bookWith({ notesUnknown: false }),
-  "books what was aborted": bookWith({ booked: (changes) => changes }),
-  "books only what comes in, and not what goes out": bookWith({
+  "prepares a finished transfer again": bookWith({ knowsEnded: false }),
+  "prepares and applies a finished transfer again": bookWith({ knowsEnded: false, finishesOnce: false }),
+  "applies a transfer again for each duplicate commit": bookWith({ finishesOnce: false, frees: () => false }),
+  "forgets an abort that overtakes its prepare": bookWith({ notesUnknown: false }),
+  "applies aborted transfers": bookWith({ booked: (changes) => changes }),
+  "applies deposits, but not withdrawals": bookWith({
     booked: (changes, outcome) => (outcome === "commit" ? changes.filter(({ amount }) => amount > 0) : []),
   }),
-  "books only what goes out, and not what comes in": bookWith({
+  "applies withdrawals, but not deposits": bookWith({
     booked: (changes, outcome) => (outcome === "commit" ? changes.filter(({ amount }) => amount < 0) : []),
   }),
-  "pays back what it has never taken, after an abort": bookWith({
+  "undoes an aborted transfer that it never applied": bookWith({
     booked: (changes, outcome) =>
       outcome === "commit" ? changes : changes.map((change) => ({ ...change, amount: -change.amount })),
   }),
-  "keeps money set aside after an abort": bookWith({ frees: (outcome) => outcome === "commit" }),
-  "keeps money set aside after a commit": bookWith({ frees: (outcome) => outcome === "abort" }),
-  "takes the money when it prepares, and shows that as the balance": {
+  "keeps the reservation after an abort": bookWith({ frees: (outcome) => outcome === "commit" }),
+  "keeps the reservation after a commit": bookWith({ frees: (outcome) => outcome === "abort" }),
+  "includes prepared transfers in the balance": {
     balance(book, account) {
       const held = soundBook.balance(book, account);
       return held === null ? null : held + sumOf(promisedOf(book as Memory, account));
     },
   },
-  "checks each change of an order by itself": inParts((changes) => changes.map((change) => [change])),
+  "checks each change of an order separately": inParts((changes) => changes.map((change) => [change])),
   "checks only the first change of an order": inParts((changes) => [changes.slice(0, 1)]),
-  "sets aside and books only the first change of an order": inParts(
+  "reserves and applies only the first change of an order": inParts(
     (changes) => [changes],
     (changes) => changes.slice(0, 1),
   ),
-  "looks only at the last of the transfers that are prepared": knowing((prepared) => prepared.slice(-1)),
-  "looks only at the first of the transfers that are prepared": knowing((prepared) => prepared.slice(0, 1)),
-  "takes an account that holds 0 for one that is not open": {
+  "considers only the last prepared transfer": knowing((prepared) => prepared.slice(-1)),
+  "considers only the first prepared transfer": knowing((prepared) => prepared.slice(0, 1)),
+  "treats an account with a balance of 0 as not open": {
     balance: (book, account) => soundBook.balance(book, account) || null,
     prepare: (book, order) =>
       order.changes.every(({ account }) => soundBook.balance(book, account))
         ? soundBook.prepare(book, order)
         : { book, vote: "no" },
   },
-  "forgets all that is prepared when one transfer ends": {
+  "forgets all prepared transfers when one of them finishes": {
     finish: (book, transfer, outcome) => ({
       ...(soundBook.finish(book, transfer, outcome) as Memory),
       prepared: {},
     }),
   },
-  "takes transfer 0 for none": {
+  "treats transfer number 0 as missing": {
     prepare: (book, order) => (order.transfer ? soundBook.prepare(book, order) : { book, vote: "no" }),
   },
   ...inPlaceOf("decide", {
-    "commits when a majority says yes": ({ decided, votes, isLate }) => {
+    "commits when a majority votes yes": ({ decided, votes, isLate }) => {
       if (decided !== null) return decided;
       if (votes.filter((vote) => vote === "yes").length >= majoritySize(votes.length)) return "commit";
       return votes.includes("no") || isLate ? "abort" : null;
     },
-    "takes a missing vote for a yes when it is late": ({ decided, votes, isLate }) => {
+    "counts a missing vote as a yes after the timeout": ({ decided, votes, isLate }) => {
       if (decided !== null) return decided;
       if (votes.includes("no")) return "abort";
       return isLate || !votes.includes(null) ? "commit" : null;
     },
-    "does not wait for votes": ({ decided, votes }) => decided ?? (votes.includes("no") ? "abort" : "commit"),
-    "waits for ever": (standing) => soundBook.decide({ ...standing, isLate: false }),
-    "aborts what is late, though it was committed": (standing) =>
+    "does not wait for missing votes": ({ decided, votes }) =>
+      decided ?? (votes.includes("no") ? "abort" : "commit"),
+    "ignores the timeout": (standing) => soundBook.decide({ ...standing, isLate: false }),
+    "aborts after the timeout, even if it has already committed": (standing) =>
       standing.isLate ? "abort" : soundBook.decide(standing),
-    "counts the votes again, whatever it has decided": (standing) =>
-      soundBook.decide({ ...standing, decided: null }),
-    "aborts when it is late, though all have voted yes": ({ decided, votes, isLate }) =>
+    "ignores its earlier decision": (standing) => soundBook.decide({ ...standing, decided: null }),
+    "aborts after the timeout, although all branches have voted yes": ({ decided, votes, isLate }) =>
       decided ?? (isLate || votes.includes("no") ? "abort" : votes.includes(null) ? null : "commit"),
   }),
 });

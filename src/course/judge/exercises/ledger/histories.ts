@@ -1,0 +1,179 @@
+/** Histories of one branch: a few overlapping transfers, whose messages are duplicated and reordered. */
+import fc from "fast-check";
+import type { Random } from "../../../../protocols/core/index.ts";
+import type { BookRules, Order, Outcome } from "../../../systems/ledger/book.ts";
+import { generated } from "../../generated.ts";
+import { valueLabels } from "../../labels.ts";
+import type { Trial } from "../../trial.ts";
+import { Branch } from "./branch.ts";
+import { audit, Monitor } from "./monitor.ts";
+
+interface Family {
+  readonly accounts: readonly string[];
+  readonly opening: readonly number[];
+  /** All amounts are multiples of this. */
+  readonly unit: number;
+  readonly transfers: readonly number[];
+}
+
+function labels(random: Random): readonly Family[] {
+  const [a, b] = valueLabels(random).slice(0, 2).toSorted() as [string, string];
+  return [
+    { accounts: [a, b], opening: [10, 6], unit: 10, transfers: [1, 2, 3, 4] },
+    // 0 and "" are falsy, and transfer numbers do not arrive in order.
+    { accounts: [b, "", a], opening: [10, 0, 6], unit: 1, transfers: [10, 0, 9, 1] },
+    // Neither amounts nor transfer numbers fit into 32 bits.
+    { accounts: ["", a], opening: [10, 6], unit: 2 ** 31, transfers: [2 ** 32 + 1, 1, 2 ** 31, 0] },
+  ];
+}
+
+/** The position of an account in its family, and an amount in units. */
+type Changes = readonly (readonly [account: number, amount: number])[];
+
+const unopened = -1;
+const unopenedName = "unknown";
+
+// prettier-ignore
+const affordable: readonly Changes[] = [
+  [[0, -3]], [[0, 5]], [[0, -10]], [[0, -2]], [[1, -6]], [[1, 3]],
+  [[0, -4], [1, 4]], [[1, 2], [0, -2]], [[0, -1], [0, -4]], [[0, -2], [0, -2]], [[0, 2], [0, 3]], [[0, 5], [0, -3]], [[0, -5], [0, 2]],
+  [[0, -1], [1, 1], [2, -1], [0, -2]],
+];
+
+// prettier-ignore
+const unusual: readonly Changes[] = [
+  [[0, -11]], [[0, -6], [0, -6]], [[0, -4], [1, -7]], [[0, 5], [0, -12]], [[0, -6], [1, 1], [0, -1], [0, -4]], [], [[0, 0]],
+  [[unopened, 1]], [[unopened, -1]], [[unopened, 0]], [[0, -1], [unopened, 1]],
+];
+
+interface Transfer {
+  readonly changes: Changes;
+  /** The messages that reach the branch, in order: `p` is the prepare, and `f` the outcome. */
+  readonly messages: string;
+  /** A transfer without a yes vote aborts in any case. */
+  readonly outcome: Outcome;
+  /** The time between its messages. Transfer number `n` starts at time `n`. */
+  readonly pace: number;
+}
+
+interface History {
+  readonly family: number;
+  readonly transfers: readonly Transfer[];
+  /** Selects the form of the overdraft that is tried after each step. */
+  readonly probe: number;
+  /** How many unrelated transfers abort after the first outcome. */
+  readonly unrelated: number;
+}
+
+const inputs: fc.Arbitrary<History> = fc.record({
+  family: fc.nat(2),
+  transfers: fc.array(
+    fc.record({
+      changes: fc.constantFrom(...affordable, ...affordable, ...unusual),
+      messages: fc.constantFrom("p", "pf", "ppf", "pff", "pfp", "pfpf", "fp", "fpf"),
+      outcome: fc.constantFrom<Outcome>("commit", "commit", "abort"),
+      pace: fc.constantFrom(0, 1.1, 2.3, 3.7),
+    }),
+    { minLength: 1, maxLength: 4, size: "max" },
+  ),
+  probe: fc.nat(3),
+  unrelated: fc.constant(0),
+});
+
+const transfer = (changes: Changes, messages: string, outcome: Outcome = "commit", pace = 0): Transfer => ({
+  changes,
+  messages,
+  outcome,
+  pace,
+});
+
+const history = (transfers: readonly Transfer[], rest: Partial<History> = {}): History => ({
+  family: 0,
+  transfers,
+  probe: 0,
+  unrelated: 0,
+  ...rest,
+});
+
+const [withdrawal, deposit] = affordable as [Changes, Changes];
+
+const examples: readonly History[] = [
+  ...[...affordable, ...unusual].flatMap((changes) => [
+    history([transfer(changes, "pfpf")]),
+    history([transfer(changes, "pffp", "abort")]),
+  ]),
+  ...[0, 1, 2].flatMap((family) =>
+    ["ppff", "fp"].map((messages) =>
+      history([transfer(withdrawal, messages, "abort"), transfer(withdrawal, messages)], {
+        family,
+        probe: family + 1,
+      }),
+    ),
+  ),
+  // Four transfers are prepared on one account at once, and finish in another order.
+  ...(["commit", "abort"] as const).map((outcome) =>
+    history(
+      [withdrawal, deposit, withdrawal, withdrawal].map((changes, nth) =>
+        transfer(changes, "pf", outcome, nth % 2 === 0 ? 6.5 : 3.5),
+      ),
+    ),
+  ),
+  // A refused transfer is sent again after the money has arrived.
+  history([transfer([[0, -11]], "ppf", "commit", 2), transfer(deposit, "pf")]),
+  history([transfer(withdrawal, "pfpf")], { unrelated: 130 }),
+];
+
+/** The numbers of the transfers that only probe the branch, or only fill its memory. */
+const [probeTransfer, firstUnrelated] = [99, 100];
+
+function monitorOf(branch: Branch, trial: Trial, { accounts }: Family, probe: number): Monitor {
+  const order = (...changes: Order["changes"]): Order => ({ transfer: probeTransfer, changes });
+  return new Monitor(branch, trial, {
+    withdrawal: (account, amount) => order({ account, amount: 0 - amount }),
+    overdraft(account, amount) {
+      const whole = { account, amount: -amount };
+      const other = { account: accounts.find((one) => one !== account)!, amount };
+      const halves = [Math.ceil, Math.floor].map((round) => ({ account, amount: 0 - round(amount / 2) }));
+      return order(...[[whole], halves, [other, whole], [whole, other]][probe]!);
+    },
+  });
+}
+
+function play(module: BookRules, input: History, trial: Trial, families: readonly Family[]): void {
+  const family = families[input.family]!;
+  const { accounts, opening, unit } = family;
+  const balances = new Map(accounts.map((account, nth) => [account, opening[nth]! * unit]));
+  const branch = new Branch(module, module.opened(Object.fromEntries(balances)), balances);
+  const monitor = monitorOf(branch, trial, family, input.probe);
+  const steps = input.transfers.flatMap(({ changes, messages, outcome, pace }, nth) => {
+    const order: Order = {
+      transfer: family.transfers[nth]!,
+      changes: changes.map(([at, amount]) => ({
+        account: at === unopened ? unopenedName : accounts[at % accounts.length]!,
+        amount: amount * unit,
+      })),
+    };
+    return messages.split("").map((kind, step) => ({ kind, order, outcome, at: nth + step * pace }));
+  });
+  for (const { kind, order, outcome } of steps.sort((a, b) => a.at - b.at)) {
+    if (kind === "p") {
+      if (!monitor.prepare(order)) return;
+      continue;
+    }
+    const decided = branch.outcomes.get(order.transfer);
+    monitor.finish(order, decided ?? (branch.isPrepared(order.transfer) ? outcome : "abort"));
+    if (branch.outcomes.size === 1)
+      for (let nth = 0; nth < input.unrelated; nth++) branch.finish(firstUnrelated + nth, "abort");
+  }
+  monitor.checkBalance(unopenedName, "commits", () => "All messages have arrived.");
+  audit(branch, trial, () => "commit");
+}
+
+export const histories = generated<BookRules, History, readonly Family[]>({
+  labels,
+  examples,
+  inputs,
+  count: 35,
+  faults: { opened: "votes", balance: "commits", prepare: "votes", finish: "commits" },
+  play,
+});

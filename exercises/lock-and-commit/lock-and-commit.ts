@@ -1,25 +1,22 @@
-/** A block that has a certificate, named by its view. */
+/** A certified block, identified by its view. */
 export interface Block {
   readonly view: number;
 }
 
-/**
- * Block `b2` has just got its certificate. `b1` is the block before it, and `b0` the block before that. Both are null if
- * they are executed already, or do not exist.
- */
+/** Block `b2` has just been certified, `b1` is its parent, and `b0` is the parent of `b1`. An executed or missing block is null. */
 export interface Chain {
   readonly b2: Block;
   readonly b1: Block | null;
   readonly b0: Block | null;
 }
 
-/** On which of these blocks does the replica lock? Null if on none of them. */
+/** The block on which the replica locks, or null to leave its lock as it is. */
 export function locks({ b1 }: Chain): Block | null {
   return b1;
 }
 
-/** Which of these blocks may the replica execute, with all blocks before it? Null if none of them. */
+/** The block that the replica executes together with its ancestors, or null. */
 export function commits({ b1 }: Chain): Block | null {
-  // TODO: is the lock there in time?
+  // TODO: no other replica need be locked on this block yet.
   return b1;
 }

@@ -1,9 +1,9 @@
 import { variationsOf } from "../../../../src/course/judge/exercise.ts";
-import { reference } from "../../../../src/course/judge/exercises/lock-and-commit/judge.ts";
+import { reference } from "../../../../src/course/judge/exercises/lock-and-commit/mutants.ts";
 
 /** Correct solutions that differ from the reference. */
 export const variants = variationsOf(reference, {
-  "locks only if no view lies between the blocks": {
+  "locks only if the views of b1 and b2 are consecutive": {
     locks: ({ b2, b1 }) => (b1 !== null && b1.view + 1 === b2.view ? b1 : null),
   },
   "compares the first view with the last one": {

@@ -1,15 +1,15 @@
 import type { FastQuorums, Pick, Report, Round } from "paxoslab/protocols/fast-paxos";
 
 /**
- * Observation O4: whether the plan of this vote can be chosen in its fast round, already or later. The reports come from all
- * nodes of one phase-1 quorum. You know nothing about the other nodes.
+ * Observation O4: whether the value of this vote may have been chosen in its fast round, or may still be. The reports come from a
+ * phase-1 quorum, and nothing is known about the other acceptors.
  */
 export function mayBeChosen<V>(
   vote: Report<V>,
   _reports: readonly Report<V>[],
   quorums: FastQuorums,
 ): boolean {
-  // TODO: nodes that you have not heard from may have voted too.
+  // TODO: the acceptors that have not answered may have voted for it too.
   return quorums.isFastQuorum(vote.nodes);
 }
 
@@ -19,13 +19,13 @@ export function pick<V>(
   _quorums: FastQuorums,
   _isFast: (round: Round) => boolean,
 ): Pick<V> {
-  // TODO: this is right after a classic round. After a fast one, the highest round may have votes for several values.
+  // TODO: this is correct after a classic round. After a fast one, the highest round may have votes for several values.
   const highest = Math.max(...reports.map(({ vrnd }) => vrnd));
   const vote = reports.find(({ vrnd }) => vrnd === highest);
   return vote === undefined || highest === 0 ? { kind: "free" } : { kind: "value", value: vote.vval as V };
 }
 
-/** Your rule, in the form that the protocol needs. */
+/** Your rule in the form in which lesson 08 plugs it into the protocol. */
 export function recoveryRules() {
   return { pick };
 }

@@ -1,8 +1,8 @@
 import type { FastQuorums, Pick, Report, Round } from "paxoslab/protocols/fast-paxos";
 
 /**
- * The best case for the plan: everybody who has not been heard has voted for it. Those who have been heard and did not are lost to
- * it for good: they have voted otherwise, or will not vote in that round any more.
+ * Observation O4. In the best case for the value, every acceptor that has not answered voted for it. An acceptor that has answered
+ * with anything else is lost to it, because it has promised not to vote in that round any more.
  */
 export function mayBeChosen<V>(
   vote: Report<V>,
@@ -11,27 +11,27 @@ export function mayBeChosen<V>(
 ): boolean {
   const heard = reports.flatMap(({ nodes }) => nodes);
   const unheard = quorums.acceptors.filter((node) => !heard.includes(node));
-  return quorums.isFastQuorum([...vote.nodes, ...unheard].sort((a, b) => a - b));
+  return quorums.isFastQuorum([...vote.nodes, ...unheard]);
 }
 
 /**
- * Only votes of the highest round k count: whatever may have been chosen below k was the only thing that could be voted for in k.
- * In a classic k there is one value. In a fast k at most one satisfies O4, for with two of them two fast quorums and this
- * phase-1 quorum would have an acceptor in common, and it voted once. If none does, nothing has been chosen or will be.
+ * Figure 2. Only the votes of the highest round k matter: if a value may have been chosen before k, they are all for that value.
+ * This is why a single value is picked even if it fails O4. Several values mean that the coordinator of k was free, so nothing was
+ * chosen earlier. At most one of them satisfies O4, because two fast quorums and this phase-1 quorum share an acceptor.
  */
 export function pick<V>(
   reports: readonly Report<V>[],
   quorums: FastQuorums,
-  isFast: (round: Round) => boolean,
+  _isFast: (round: Round) => boolean,
 ): Pick<V> {
   const highest = Math.max(...reports.map(({ vrnd }) => vrnd));
   if (highest === 0) return { kind: "free" };
   const votes = reports.filter(({ vrnd }) => vrnd === highest);
-  const picked = isFast(highest) ? votes.find((vote) => mayBeChosen(vote, reports, quorums)) : votes[0];
+  const picked = votes.length === 1 ? votes[0] : votes.find((vote) => mayBeChosen(vote, reports, quorums));
   return picked === undefined ? { kind: "free" } : { kind: "value", value: picked.vval as V };
 }
 
-/** The rule, as the protocol takes it. */
+/** The rule in the form in which lesson 08 plugs it into the protocol. */
 export function recoveryRules() {
   return { pick };
 }

@@ -5,6 +5,7 @@ import {
   unheard,
   inHighest,
   asPick,
+  amongVotes,
 } from "../../../../src/course/judge/exercises/fast-recovery/mutants.ts";
 
 /** All groups among these acceptors. */
@@ -13,19 +14,13 @@ const groups = (among: NodeSet): readonly NodeSet[] =>
 
 /** Correct solutions that differ from the reference. */
 export const variants = variationsOf(reference, {
-  "picks a single plan of a fast round without a look at O4": {
-    pick: (reports, quorums, isFast) => {
-      const [only, ...others] = inHighest(reports);
-      return others.length === 0 ? asPick(only) : reference.pick(reports, quorums, isFast);
-    },
-  },
-  "picks the last vote where nothing can have been chosen": {
+  "picks the last vote where it is free": {
     pick: (reports, quorums, isFast) => {
       const picked = reference.pick(reports, quorums, isFast);
       return picked.kind === "free" ? asPick(inHighest(reports).at(-1)) : picked;
     },
   },
-  "leaves out those who said something else, and sorts nothing": {
+  "removes the acceptors that reported something else, in any order": {
     mayBeChosen: (vote, reports, quorums) => {
       const lost = reports.filter((other) => other !== vote).flatMap(({ nodes }) => nodes);
       return quorums.isFastQuorum(quorums.acceptors.filter((node) => !lost.includes(node)).toReversed());
@@ -41,7 +36,7 @@ export const variants = variationsOf(reference, {
       );
     },
   },
-  "strikes those who are lost to the plan, one report after the other": {
+  "removes the acceptors with other votes, report by report": {
     mayBeChosen(vote, reports, quorums) {
       const left = new Set(quorums.acceptors);
       for (const { vrnd, vval, nodes } of reports) {
@@ -55,7 +50,7 @@ export const variants = variationsOf(reference, {
     mayBeChosen: (vote, reports, quorums) =>
       quorums.isFastQuorum(vote.nodes) || reference.mayBeChosen(vote, reports, quorums),
   },
-  "asks for the plan of an earlier round where it is free": {
+  "picks the value of an earlier round where it is free": {
     pick(reports, quorums, isFast) {
       const picked = reference.pick(reports, quorums, isFast);
       const highest = Math.max(...reports.map(({ vrnd }) => vrnd));
@@ -63,25 +58,23 @@ export const variants = variationsOf(reference, {
       return picked.kind === "free" && earlier.length > 0 ? asPick(inHighest(earlier)[0]) : picked;
     },
   },
-  "asks for the first plan that anybody speaks of where it is free": {
+  "picks the first reported value where it is free": {
     pick(reports, quorums, isFast) {
       const picked = reference.pick(reports, quorums, isFast);
       return picked.kind === "free" ? asPick(reports.find(({ vval }) => vval !== null)) : picked;
     },
   },
-  "looks at the plans with most votes first": {
-    pick(reports, quorums, isFast) {
+  "tries the values with the most votes first": {
+    pick(reports, quorums) {
       const votes = inHighest(reports).toSorted((a, b) => b.nodes.length - a.nodes.length);
-      return asPick(
-        votes.find((vote) => !isFast(vote.vrnd) || reference.mayBeChosen(vote, reports, quorums)),
-      );
+      return amongVotes(votes, (vote) => reference.mayBeChosen(vote, reports, quorums));
     },
   },
   "sorts the reports by their rounds, and goes down": {
     pick(reports, quorums, isFast) {
       const [first, ...others] = reports.toSorted((a, b) => b.vrnd - a.vrnd);
       if (first === undefined || first.vrnd === 0) return { kind: "free" };
-      if (!isFast(first.vrnd)) return { kind: "value", value: first.vval! };
+      if (!isFast(first.vrnd) || others[0]?.vrnd !== first.vrnd) return { kind: "value", value: first.vval! };
       for (const vote of [first, ...others]) {
         if (vote.vrnd < first.vrnd) break;
         if (reference.mayBeChosen(vote, reports, quorums)) return { kind: "value", value: vote.vval! };
@@ -89,17 +82,17 @@ export const variants = variationsOf(reference, {
       return { kind: "free" };
     },
   },
-  "strikes the plans that cannot have been chosen, and takes what is left": {
+  "removes the values that fail O4, and takes what is left": {
     pick(reports, quorums, isFast) {
       const votes = inHighest(reports);
       const left = votes.filter((vote) => reference.mayBeChosen(vote, reports, quorums));
       const isClassic = votes[0] !== undefined && !isFast(votes[0].vrnd);
-      return asPick(isClassic ? votes[0] : left.at(-1));
+      return asPick(isClassic || votes.length === 1 ? votes[0] : left.at(-1));
     },
   },
-  // Two plans may then seem possible, but never if one of them was chosen: otherwise two fast quorums and this
-  // phase-1 quorum would have no common node.
-  "takes those whose last vote is older for unheard when it picks": {
+  // Two values may then seem possible, but never if one of them satisfies O4: otherwise two fast quorums and this phase-1 quorum
+  // would have no common acceptor.
+  "treats acceptors with older votes as silent when it picks": {
     pick(reports, quorums, isFast) {
       const votes = inHighest(reports);
       return votes.length === 0 ? { kind: "free" } : reference.pick(votes, quorums, isFast);

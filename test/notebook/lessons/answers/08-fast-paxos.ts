@@ -18,13 +18,13 @@ export const cells: readonly EditableCell[] = [
     id: "may",
     judgedBy: ["may-check"],
     replace: "return votes >= fast; // ← fix me",
-    praise: /mayHaveWon: right/,
-    untouched: /mayHaveWon says false/,
+    praise: /mayHaveWon: correct/,
+    untouched: /mayHaveWon returns false/,
     solution: "return votes + (count - heard) >= fast;",
     mistakes: [
-      { code: "return votes + (count - heard) > fast;", seen: /mayHaveWon says false/ },
-      { code: "return votes > 0;", seen: /mayHaveWon says true/ },
-      { code: "return votes > heard / 2;", seen: /mayHaveWon says true/ },
+      { code: "return votes + (count - heard) > fast;", seen: /mayHaveWon returns false/ },
+      { code: "return votes > 0;", seen: /mayHaveWon returns true/ },
+      { code: "return votes > heard / 2;", seen: /mayHaveWon returns true/ },
     ],
   },
 ];

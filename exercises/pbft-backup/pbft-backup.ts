@@ -4,7 +4,7 @@ import type { NodeId, NodeSet } from "paxoslab/core";
 /** The primary of a view. There are 3f + 1 replicas, from 0 to 3f, where f is the number of faults. */
 const primaryOf = (view: number, faults: number): NodeId => view % (3 * faults + 1);
 
-/** In this view, the request with this digest has this sequence number. */
+/** The assignment of a sequence number to a digest in one view. */
 export interface Ordering {
   readonly view: number;
   readonly sequence: number;
@@ -13,24 +13,24 @@ export interface Ordering {
 
 export interface PrePrepare extends Ordering {
   readonly kind: "pre-prepare";
-  /** The requests of clients as plain data. The digest is `digestOf(batch)`. */
+  /** The clients' requests. A correct primary sends `digestOf(batch)` as the digest. */
   readonly batch: readonly unknown[];
   readonly replica: NodeId;
 }
 
-/** All messages are genuine: `replica` has signed the message. */
+/** A prepare or a commit. Its signature has been verified, so it really comes from `replica`. */
 export interface Vote extends Ordering {
   readonly kind: "prepare" | "commit";
   readonly replica: NodeId;
 }
 
-/** What a replica has accepted, sent and received, of all views, in order of arrival. Some votes arrived twice. */
+/** The accepted pre-prepares and the votes of all views, in order of arrival. It can contain duplicates. */
 export type Log = readonly (PrePrepare | Vote)[];
 
 export interface Backup {
   readonly faults: number;
   readonly view: number;
-  /** False while it waits for its view to begin. */
+  /** False during a view change, until the backup has entered the new view. */
   readonly isActive: boolean;
   /** The low water mark h: its last stable checkpoint. The high water mark H is `low + logSize`. */
   readonly low: number;
@@ -55,7 +55,7 @@ export function isPrepared(log: Log, { sequence, digest }: Ordering, faults: num
 
 /** committed-local(m, v, n, i). */
 export function isCommittedLocal(log: Log, ordering: Ordering, faults: number): boolean {
-  // TODO: prepared does not mean committed.
+  // TODO: a prepared request also needs a quorum of commits.
   return isPrepared(log, ordering, faults);
 }
 
@@ -69,7 +69,7 @@ export interface Certificate extends Ordering {
  * checkpoint at which a request has prepared, in ascending order. If it prepared in several views, take the latest.
  */
 export function certificates(_log: Log, _stable: number, _faults: number): readonly Certificate[] {
-  // TODO: which requests must the next view know?
+  // TODO: which requests does the next view have to hear of?
   return [];
 }
 
@@ -102,6 +102,6 @@ export interface NewView {
 
 /** Whether the orders of a new view follow from its view changes, and the view changes contain valid proofs. */
 export function isJustified(newView: NewView, faults: number): boolean {
-  // TODO: this only checks who sent it. The primary may lie.
+  // TODO: this checks only the sender, but the new primary may be faulty too.
   return newView.replica === primaryOf(newView.view, faults);
 }

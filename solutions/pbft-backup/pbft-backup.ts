@@ -32,8 +32,8 @@ export interface Backup {
 }
 
 /**
- * The last condition is what stops an equivocating primary: a correct backup stands by one batch for each view and sequence number, so
- * two batches cannot both find 2f backups there, for two such groups (with the primary 2f + 1) share a correct replica.
+ * The last condition stops an equivocating primary. A correct backup accepts one batch for each view and sequence number, and any
+ * two quorums share a correct replica, so two batches cannot both prepare there.
  */
 export function mayAccept(backup: Backup, message: PrePrepare): boolean {
   const { faults, view, isActive, low, logSize, log } = backup;
@@ -55,13 +55,13 @@ export function mayAccept(backup: Backup, message: PrePrepare): boolean {
   );
 }
 
-/** The primary has had its say with the pre-prepare: its prepare, were there one, would be a second voice of the same replica. */
+/** The pre-prepare is the primary's vote, so counting a prepare from it would count one replica twice. */
 export function isPrepared(log: Log, ordering: Ordering, faults: number): boolean {
   const isOrdered = log.some((message) => message.kind === "pre-prepare" && isSame(message, ordering));
   return isOrdered && backupsOf(log, ordering, faults).length >= 2 * faults;
 }
 
-/** A quorum has prepared, so any quorum of view changes has a correct replica in it that reports this. */
+/** The request has prepared at f + 1 correct replicas, so every quorum of view changes includes one that reports it. */
 export function isCommittedLocal(log: Log, ordering: Ordering, faults: number): boolean {
   return isPrepared(log, ordering, faults) && sendersOf(log, "commit", ordering).length >= 2 * faults + 1;
 }
@@ -81,7 +81,7 @@ export interface Certificate extends Ordering {
   readonly backups: NodeSet;
 }
 
-/** Later views overwrite earlier ones: what was ordered in a later one has taken into account what prepared before. */
+/** The highest view wins, because its primary had to allow for whatever prepared before. */
 export function certificates(log: Log, stable: number, faults: number): readonly Certificate[] {
   const latest = new Map<number, Certificate>();
   for (const message of log) {
@@ -106,8 +106,8 @@ export interface Order {
 }
 
 /**
- * From after the latest stable checkpoint (min-s) to the highest that has prepared anywhere (max-s). What lies between and has not
- * prepared at anyone of a quorum has not been executed: it becomes a null request, so that what comes after can be.
+ * Covers the sequence numbers above min-s up to max-s. If nobody in a quorum has a certificate for one of them, nothing was executed
+ * there, and a null request fills the gap so that later requests can execute.
  */
 export function ordersOf(viewChanges: readonly ViewChange[]): readonly Order[] {
   const low = Math.max(0, ...viewChanges.map(({ stable }) => stable));
@@ -129,7 +129,7 @@ export interface NewView {
   readonly orders: readonly Order[];
 }
 
-/** Verified, not believed: everybody does again what the primary should have done, from the same signed messages. */
+/** The backup repeats the primary's computation from the same signed messages, instead of trusting its result. */
 export function isJustified(newView: NewView, faults: number): boolean {
   const { view, replica, viewChanges, orders } = newView;
   const voters = new Set(viewChanges.map((viewChange) => viewChange.replica));
@@ -138,7 +138,7 @@ export function isJustified(newView: NewView, faults: number): boolean {
     replica === primaryOf(view, faults) &&
     voters.size >= 2 * faults + 1 &&
     voters.size === viewChanges.length &&
-    viewChanges.every((viewChange) => viewChange.view === view && isSound(viewChange, faults)) &&
+    viewChanges.every((viewChange) => viewChange.view === view && hasValidCertificates(viewChange, faults)) &&
     orders.length === due.length &&
     due.every(({ sequence, digest }, nth) => {
       const order = orders[nth];
@@ -147,8 +147,8 @@ export function isJustified(newView: NewView, faults: number): boolean {
   );
 }
 
-/** A certificate of the new view, or of a later one, cannot be: nothing has been ordered there yet. */
-function isSound({ view, stable, prepared }: ViewChange, faults: number): boolean {
+/** Nothing can have prepared in the new view or in a later one, because those views have not begun. */
+function hasValidCertificates({ view, stable, prepared }: ViewChange, faults: number): boolean {
   const numbers = new Set(prepared.map(({ sequence }) => sequence));
   return (
     numbers.size === prepared.length &&

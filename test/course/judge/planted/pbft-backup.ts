@@ -8,11 +8,11 @@ import {
 import { nodes, sameData } from "../../../../src/protocols/core/index.ts";
 
 export const planted = variationsOf(reference, {
-  "reports at most three numbers": {
+  "reports at most three certificates": {
     certificates: (log, stable, faults) => reference.certificates(log, stable, faults).slice(0, 3),
   },
-  "orders at most ten numbers": { ordersOf: (changes) => reference.ordersOf(changes).slice(0, 10) },
-  "reports in the order in which it came": {
+  "orders at most ten sequence numbers": { ordersOf: (changes) => reference.ordersOf(changes).slice(0, 10) },
+  "reports certificates in order of arrival": {
     certificates(log, stable, faults) {
       const found = reference.certificates(log, stable, faults);
       const place = ({ sequence }: Ordering): number =>
@@ -26,7 +26,7 @@ export const contrived = variationsOf(reference, {
   "never waits for more than four backups": {
     isPrepared: (log, ordering, faults) => reference.isPrepared(log, ordering, Math.min(faults, 2)),
   },
-  "looks at two certificates of each replica": {
+  "uses only two certificates of each view change": {
     ordersOf: (changes) =>
       reference.ordersOf(changes.map((one) => ({ ...one, prepared: one.prepared.slice(0, 2) }))),
   },
@@ -49,14 +49,14 @@ export const contrived = variationsOf(reference, {
       );
     },
   },
-  "believes what has prepared in view 0 without a proof": proving(({ view }, _, faults) =>
+  "does not check certificates from view 0": proving(({ view }, _, faults) =>
     view === 0 ? { backups: nodes(3 * faults + 1) } : {},
   ),
-  "does not look at what stands instead of null requests": believing((newView) => ({
+  "does not check the orders that should be null requests": believing((newView) => ({
     ...newView,
     orders: newView.orders.map((order, nth) =>
       reference.ordersOf(newView.viewChanges)[nth]?.digest === null ? { ...order, digest: null } : order,
     ),
   })),
-  "thinks that there always are three view changes": stricter(({ viewChanges }) => viewChanges.length === 3),
+  "assumes that there are always three view changes": stricter(({ viewChanges }) => viewChanges.length === 3),
 });

@@ -45,7 +45,7 @@ export const variants = variationsOf(reference, {
       return text(due) === text(orders) && reference.isJustified({ ...newView, orders: due }, faults);
     },
   },
-  "asks first for what is cheap to find out, and looks for a twin at last": {
+  "compares a pre-prepare with the first one for its view and sequence number": {
     mayAccept(backup, message) {
       const { view, sequence, digest, replica } = message;
       if (!backup.isActive || view !== backup.view || replica !== primaryOf(view, backup.faults))
@@ -72,7 +72,7 @@ export const variants = variationsOf(reference, {
       senders(votesFor(log, "commit", ordering)).length > 2 * faults &&
       reference.isPrepared(log, ordering, faults),
   },
-  "names the backups of a certificate in the order in which they spoke": {
+  "lists the backups of a certificate in order of arrival": {
     certificates: (log, stable, faults) =>
       reference.certificates(log, stable, faults).map((certificate) => ({
         ...certificate,
@@ -126,7 +126,7 @@ export const variants = variationsOf(reference, {
       return ordered.has(key(ordering)) && (tallies.get(key(ordering))?.size ?? 0) >= 2 * faults;
     },
   },
-  "goes up number by number and asks each time who knows the latest view": {
+  "searches for the highest view at each sequence number in turn": {
     ordersOf(changes) {
       const orders: Order[] = [];
       const minS = changes.reduce((most, { stable }) => (stable > most ? stable : most), 0);

@@ -31,22 +31,22 @@ export const cells: readonly EditableCell[] = [
     id: "exercise-backup-code",
     judgedBy: ["exercise-backup-check"],
     replace: "return votes.length >= 2 * faults; // ← fix me: whose votes, and for what?",
-    praise: /hasPrepared: right/,
-    untouched: /votes that do not match/,
+    praise: /hasPrepared: correct/,
+    untouched: /fewer than 2f matching prepares/,
     solution:
       "const matching = votes.filter((vote) => vote.digest === digest && vote.replica !== primary);\nreturn new Set(matching.map((vote) => vote.replica)).size >= 2 * faults;",
     mistakes: [
       {
         code: "const matching = votes.filter((vote) => vote.digest === digest);\nreturn new Set(matching.map((vote) => vote.replica)).size >= 2 * faults;",
-        seen: /the primary's prepare/,
+        seen: /primary is replica 0, .* prepares from replicas 1, 0\./,
       },
       {
         code: "return votes.filter((vote) => vote.digest === digest && vote.replica !== primary).length >= 2 * faults;",
-        seen: /votes came twice/,
+        seen: /prepares from replicas 1, 1\./,
       },
       {
         code: "const matching = votes.filter((vote) => vote.digest === digest && vote.replica !== primary);\nreturn new Set(matching.map((vote) => vote.replica)).size > 2 * faults;",
-        seen: /should be prepared/,
+        seen: /hasPrepared returns false/,
       },
     ],
   },

@@ -1,44 +1,28 @@
 import { array, boolean } from "valibot";
-import { digestOf, equivocating, silent, type Faulty } from "../../../../protocols/byzantine/index.ts";
-import { milliseconds } from "../../../../protocols/core/index.ts";
-import type {
-  Entry,
-  NewView as RealNewView,
-  ViewChange as RealViewChange,
-  Rules,
-} from "../../../../protocols/pbft/index.ts";
-import { pbftLies } from "../../../../protocols/pbft/lies.ts";
-import { pbftAmongLiars, type AmongLiars } from "../../../../protocols/pbft/model.ts";
-import { resolutions, type ResolutionPbft } from "../../../scenarios/byzantine/resolutions.ts";
-import { firstFinding, inScenario, unsafe } from "../../cases.ts";
-import { modelCheck, searchUnlessLikeReference } from "../../model-check.ts";
-import type { Json } from "../../plain-data.ts";
 import { exerciseOfFunctions } from "../../exercise.ts";
-import { newViewCases } from "./cases/new-view.ts";
-import { prePrepareCases } from "./cases/pre-prepare.ts";
-import { prepareCommitCases } from "./cases/prepare-commit.ts";
-import { viewChangeCases } from "./cases/view-change.ts";
+import { allOf, ifSuspect } from "../../generated.ts";
+import { withPlayableRun } from "../../playable.ts";
+import { allAttacks, basicAttacks, recovery } from "./attacks.ts";
+import { reports } from "./certificates.ts";
+import { quorums } from "./logs.ts";
+import { everyRun } from "./model.ts";
 import { normalCaseMutants } from "./mutants/normal-case.ts";
 import { viewChangeMutants } from "./mutants/view-change.ts";
-import {
-  reference,
-  certificateSchema,
-  orderSchema,
-  type Log,
-  type NewView,
-  type PbftBackupModule,
-  type PrePrepare,
-  type ViewChange,
-} from "./reference.ts";
+import { newViews } from "./new-views.ts";
+import { prePrepares } from "./pre-prepares.ts";
+import { certificateSchema, orderSchema, type PbftBackupModule } from "./reference.ts";
+import { orders } from "./view-changes.ts";
 
 interface Prepared {
   readonly replica: number;
   readonly digest: string;
 }
 
+const inContract = { none: "The contract lists the conditions one by one." };
+
 export const exercise = exerciseOfFunctions<PbftBackupModule>("pbft-backup", {
   provides: { "paxoslab/protocols/byzantine": ["digestOf"] },
-  harm: "two replicas can execute different requests",
+  harm: "two correct replicas commit different requests at one sequence number",
   answers: {
     mayAccept: boolean(),
     isPrepared: boolean(),
@@ -48,59 +32,159 @@ export const exercise = exerciseOfFunctions<PbftBackupModule>("pbft-backup", {
     isJustified: boolean(),
   },
   cases: [
-    ...prePrepareCases,
-    ...prepareCommitCases,
-    ...viewChangeCases,
-    ...newViewCases,
-    // All functions together, as rules of the protocol.
     {
-      name: "answers all clients, even if the first primary lies or is silent",
+      name: "accepts a valid pre-prepare from its primary",
       points: 2,
-      isRun: true,
-      why: "A liar must not change a request, and nobody must wait for it for ever.",
-      run: (module, random) => {
-        const seed = random.integer(1, 1_000_000);
-        const motions = plans.map((plan, nth) => ({
-          plan,
-          node: 1 + (nth % 3),
-          at: milliseconds(1 + 300 * nth),
-        }));
-        const lies = pbftLies<readonly string[], string, string>();
-        const primaries: readonly { readonly how: string; readonly faulty: Faulty<ResolutionPbft> }[] = [
-          {
-            how: "says different things to different backups",
-            faulty: { 0: equivocating(lies, [andheri, dadar]) },
-          },
-          { how: "says nothing", faulty: { 0: silent() } },
-        ];
-        return firstFinding(primaries, ({ how, faulty }) =>
-          inScenario(`On the evening on which Bandra, the first primary, ${how}`, () => {
-            const { summary } = resolutions.run({
-              seed,
-              motions,
-              faulty,
-              rules: rulesOf(module),
-              checkpointEvery: 2,
-              untilTime: milliseconds(4_000),
-            });
-            if (summary.problem !== null) return unsafe(summary.problem);
-            const waiting = plans.filter((plan) => !summary.answers.some((answer) => answer.plan === plan));
-            return waiting.length === 0
-              ? null
-              : `the client that moved ${waiting.join(" and ")} is never answered.`;
-          }),
-        );
-      },
+      hint: inContract,
+      why: "A backup that refuses without need forces a view change. Votes, and pre-prepares for other views or sequence numbers, are no reason to refuse.",
+      run: prePrepares("accepts"),
     },
     {
-      name: "view 1 keeps everything that view 0 has executed, in any run with a lying primary",
+      name: "refuses a pre-prepare for another view, from another replica, or during a view change",
+      points: 2,
+      hint: inContract,
+      why: "Only the primary of the current view assigns sequence numbers, and only after its new view has shown which of them are already taken.",
+      run: prePrepares("sender"),
+    },
+    {
+      name: "refuses a sequence number outside the water marks",
+      points: 1,
+      hint: inContract,
+      why: "Everything up to the stable checkpoint is settled, and without an upper bound a faulty primary could exhaust the sequence numbers and fill every log.",
+      run: prePrepares("water marks"),
+    },
+    {
+      name: "refuses a digest that does not match the batch",
+      points: 1,
+      hint: inContract,
+      why: "The votes name only the digest, so replicas could agree on it and still execute different batches.",
+      run: prePrepares("digest"),
+    },
+    {
+      name: "refuses a second request for the same view and sequence number",
+      points: 2,
+      hint: inContract,
+      why: "A faulty primary can send different requests to different backups. A backup that accepts both helps both of them to a quorum.",
+      run: prePrepares("conflict"),
+    },
+    {
+      name: "a request is prepared with its pre-prepare and 2f matching prepares",
+      points: 1,
+      hint: 1,
+      why: "With the primary, 2f backups form a quorum, and with f replicas silent there may be no more. Messages can arrive twice and in any order.",
+      run: quorums("prepared"),
+    },
+    {
+      name: "a request is not prepared with fewer than 2f matching prepares from different backups",
+      points: 2,
+      hint: 1,
+      why: "Only the primary and 2f different backups form a quorum. With any fewer, another request can prepare at the same view and sequence number.",
+      run: quorums("too few prepares"),
+    },
+    {
+      name: "a request is not prepared without its pre-prepare",
+      points: 1,
+      hint: 1,
+      why: "Prepares carry only a digest. Without the pre-prepare, the replica has neither the batch nor the primary's part of the certificate.",
+      run: quorums("no pre-prepare"),
+    },
+    {
+      name: "a prepared request is committed-local with 2f + 1 matching commits",
+      points: 1,
+      hint: 1,
+      why: "Commits from any 2f + 1 replicas are enough, the primary included, and with f replicas silent there may be no more.",
+      run: quorums("committed"),
+    },
+    {
+      name: "a request is not committed-local with fewer than 2f + 1 matching commits from different replicas",
+      points: 2,
+      hint: 1,
+      why: "Only 2f + 1 commits prove that the request has prepared at f + 1 correct replicas, so that every later view hears of it.",
+      run: quorums("too few commits"),
+    },
+    {
+      name: "a request is not committed-local unless it is prepared",
+      points: 1,
+      hint: 1,
+      why: "The definition requires both. Commits show that the request has prepared elsewhere, and this replica may not even have its batch.",
+      run: quorums("not prepared"),
+    },
+    {
+      name: "reports exactly the requests that have prepared after the stable checkpoint, each with its proof",
+      points: 2,
+      hint: 2,
+      why: "A prepared request may have been executed somewhere, so the next view has to hear of it. A certificate that proves nothing makes the whole view change invalid.",
+      run: reports("reports"),
+    },
+    {
+      name: "reports the latest view in which a sequence number has prepared",
+      points: 2,
+      hint: 2,
+      why: "A later view has already allowed for the earlier ones, but it supersedes a certificate only once its own request has prepared.",
+      run: reports("reports the latest"),
+    },
+    {
+      name: "orders every request that has prepared after the latest checkpoint, and fills gaps with null requests",
+      points: 2,
+      hint: 2,
+      why: "A single certificate may be the only trace of an executed request. Where there is none, nothing was executed, and the null request keeps later sequence numbers from waiting.",
+      run: orders("orders"),
+    },
+    {
+      name: "orders the request that has prepared in the highest view",
+      points: 1,
+      hint: 2,
+      why: "The certificate from the highest view supersedes the others, however many replicas report those.",
+      run: orders("orders the latest"),
+    },
+    {
+      name: "orders nothing if no request has prepared after the latest checkpoint",
+      points: 1,
+      hint: 2,
+      why: "Everything up to the latest stable checkpoint is settled, even if a replica that lags behind still reports it.",
+      run: orders("orders nothing"),
+    },
+    {
+      name: "enters a correct new view",
+      points: 1,
+      hint: 3,
+      why: "A backup that rejects correct new views can keep the group from ever replacing a faulty primary.",
+      run: newViews("enters"),
+    },
+    {
+      name: "rejects a new view whose orders do not follow from its view changes",
+      points: 2,
+      hint: 3,
+      why: "The new primary may be faulty too. Every backup has the same signed view changes, so it can recompute the orders instead of trusting them.",
+      run: newViews("wrong orders"),
+    },
+    {
+      name: "rejects a new view unless it comes from its primary, with view changes for it from 2f + 1 replicas",
+      points: 2,
+      hint: 3,
+      why: "Only the primary may start a view, and only a full quorum of view changes for this view is sure to include a correct replica that knows of each executed request.",
+      run: newViews("no quorum"),
+    },
+    {
+      name: "rejects a new view that contains an invalid certificate",
+      points: 2,
+      hint: 3,
+      why: "A signature shows who made a claim, and not that it is true. A correct primary leaves invalid view changes out, so a new view that contains one comes from a faulty primary.",
+      run: newViews("invalid certificate"),
+    },
+    {
+      name: "commits a request after a silent or equivocating primary has been replaced",
+      points: 2,
+      isRun: true,
+      why: "The correct replicas must be able to make progress on their own, because the faulty ones may never send anything.",
+      run: recovery("progress"),
+    },
+    {
+      name: "never lets two correct replicas commit different requests at one sequence number",
       points: 3,
       isRun: true,
-      why: "Andheri has paid for the drains. If Kurla’s view begins without this payment, the others pay for something else.",
-      run: (module) =>
-        searchUnlessLikeReference(reference, "a primary that divides its backups", module, (backup) =>
-          modelCheck(pbftAmongLiars({ ...divided, rules: rulesOf(backup) })),
-        ),
+      why: "This is what all the rules are for: once a request may have been executed, neither its own view nor any later one may put another in its place.",
+      run: withPlayableRun(allOf(basicAttacks, ifSuspect(allAttacks)), everyRun),
     },
   ],
   mutants: [...normalCaseMutants, ...viewChangeMutants],
@@ -120,117 +204,4 @@ export const exercise = exerciseOfFunctions<PbftBackupModule>("pbft-backup", {
       }),
     },
   },
-});
-
-const names = ["Bandra", "Kurla", "Andheri", "Dadar"] as const;
-
-const [kurla, andheri, dadar] = [1, 2, 3] as const;
-
-/**
- * Bandra leads view 0 and lies. It tells each receiver another plan, which can divide the others if they do not
- * verify.
- */
-const says: Readonly<Record<string, readonly number[]>> = {
-  drains: [andheri, dadar],
-  pumps: [kurla, dadar],
-  commit: [andheri],
-  "view-change": [kurla],
-};
-
-/**
- * Andheri may execute something. Kurla and Dadar suspect the primary, and Kurla begins view 1. Other messages
- * make no difference to these three.
- */
-const divided: Omit<AmongLiars, "rules"> = {
-  names,
-  liars: 1,
-  plans: ["drains", "pumps"],
-  numbers: 1,
-  views: 2,
-  impatient: [kurla, dadar],
-  said: ({ to, message }) =>
-    says[message.kind === "pre-prepare" ? message.batch[0]!.operation : message.kind]?.includes(to) === true,
-  arrives: ({ to, message }) =>
-    message.kind === "commit"
-      ? to === andheri
-      : message.kind === "view-change"
-        ? to === kurla
-        : message.kind !== "new-view" || to !== andheri,
-};
-
-const plans = ["drains", "pumps", "roads", "lights"];
-
-const nothing = digestOf([]);
-
-/** Uses the exercise's functions as rules of the protocol, with four replicas. */
-function rulesOf(module: PbftBackupModule): Partial<Rules<string>> {
-  return {
-    mayAccept(entry, message) {
-      const { view, sequence } = message;
-      const marks = { low: sequence - 1, logSize: 1 };
-      return module.mayAccept(
-        { faults: 1, view, isActive: true, ...marks, log: logOf(entry) },
-        orderOf(message),
-      );
-    },
-    isPrepared: (shown, { faults }) => module.isPrepared(logOf(shown), placeOf(shown.prePrepare), faults),
-    mayExecute: (shown, { faults }) =>
-      module.isCommittedLocal(logOf(shown), placeOf(shown.prePrepare), faults),
-    chosenBatches(viewChanges) {
-      const known = viewChanges.flatMap(({ prepared }) => prepared.map(({ prePrepare }) => prePrepare));
-      return module.ordersOf(viewChanges.map(changeOf)).map(({ sequence, digest }) => ({
-        sequence,
-        digest: digest ?? nothing,
-        batch: known.find((prePrepare) => prePrepare.digest === digest)?.batch ?? [],
-      }));
-    },
-    isJustified: (newView, { group, keys }) =>
-      [...newView.viewChanges, ...newView.prePrepares].every((message) => keys.isGenuine(message)) &&
-      module.isJustified(newViewOf(newView), group.faults),
-  };
-}
-
-type Ordered = NonNullable<Entry<string>["prePrepare"]>;
-
-const placeOf = ({ view, sequence, digest }: Ordered) => ({ view, sequence, digest });
-
-/** The exercise's view of a pre-prepare, without the seal. */
-const orderOf = ({ kind, view, sequence, digest, batch, replica }: Ordered): PrePrepare => ({
-  kind,
-  view,
-  sequence,
-  digest,
-  batch: batch as unknown as readonly Json[],
-  replica,
-});
-
-const logOf = ({ prePrepare, prepares = [], commits = [] }: Partial<Entry<string>>): Log => [
-  ...(prePrepare ? [orderOf(prePrepare)] : []),
-  ...[...prepares, ...commits].map(({ kind, view, sequence, digest, replica }) => ({
-    kind,
-    view,
-    sequence,
-    digest,
-    replica,
-  })),
-];
-
-const changeOf = ({ view, replica, stable, prepared }: RealViewChange<string>): ViewChange => ({
-  view,
-  replica,
-  stable,
-  prepared: prepared.map(({ prePrepare, prepares }) => ({
-    ...placeOf(prePrepare),
-    backups: prepares.map(({ replica }) => replica),
-  })),
-});
-
-const newViewOf = ({ view, replica, viewChanges, prePrepares }: RealNewView<string>): NewView => ({
-  view,
-  replica,
-  viewChanges: viewChanges.map(changeOf),
-  orders: prePrepares.map(({ sequence, digest }) => ({
-    sequence,
-    digest: digest === nothing ? null : digest,
-  })),
 });

@@ -77,7 +77,7 @@ function mayAccept(backup: Backup, message: PrePrepare): boolean {
   );
 }
 
-/** Whether something else is ordered in the same place. */
+/** Whether the log has a pre-prepare with another digest for the same view and sequence number. */
 export const isContradicted = (log: Log, { view, sequence, digest }: Ordering): boolean =>
   log.some(
     (other) =>
@@ -96,7 +96,7 @@ export const votesFor = (log: Log, kind: Log[number]["kind"], ordering: Ordering
       message.digest === ordering.digest,
   );
 
-/** Each of them once, in ascending order. */
+/** The distinct senders, in ascending order. */
 export const senders = (messages: Log): NodeSet =>
   [...new Set(messages.map(({ replica }) => replica))].sort((a, b) => a - b);
 
@@ -147,7 +147,7 @@ function isJustified(newView: NewView, faults: number): boolean {
     replica === primaryOf(view, faults) &&
     voters.size >= 2 * faults + 1 &&
     voters.size === viewChanges.length &&
-    viewChanges.every((viewChange) => viewChange.view === view && isSound(viewChange, faults)) &&
+    viewChanges.every((viewChange) => viewChange.view === view && hasValidCertificates(viewChange, faults)) &&
     orders.length === due.length &&
     due.every(({ sequence, digest }, nth) => {
       const order = orders[nth];
@@ -156,7 +156,7 @@ function isJustified(newView: NewView, faults: number): boolean {
   );
 }
 
-function isSound({ view, stable, prepared }: ViewChange, faults: number): boolean {
+function hasValidCertificates({ view, stable, prepared }: ViewChange, faults: number): boolean {
   const numbers = new Set(prepared.map(({ sequence }) => sequence));
   return (
     numbers.size === prepared.length &&

@@ -12,26 +12,26 @@ import {
   type ViewChange,
 } from "../reference.ts";
 
-/** Ignores one fault of a new view, by mending it before the check. */
+/** Overlooks one defect of a new view, by repairing it before the check. */
 export const believing = (
-  mended: (newView: NewView, faults: number) => NewView,
+  repaired: (newView: NewView, faults: number) => NewView,
 ): Partial<PbftBackupModule> => ({
-  isJustified: (newView, faults) => reference.isJustified(mended(newView, faults), faults),
+  isJustified: (newView, faults) => reference.isJustified(repaired(newView, faults), faults),
 });
 
 /** Changes each view change of a new view before the check. */
-const hearing = (mended: (one: ViewChange, view: number, faults: number) => Partial<ViewChange>) =>
+const hearing = (repaired: (one: ViewChange, view: number, faults: number) => Partial<ViewChange>) =>
   believing((newView, faults) => ({
     ...newView,
-    viewChanges: newView.viewChanges.map((one) => ({ ...one, ...mended(one, newView.view, faults) })),
+    viewChanges: newView.viewChanges.map((one) => ({ ...one, ...repaired(one, newView.view, faults) })),
   }));
 
 /** Changes each certificate of a new view before the check. */
 export const proving = (
-  mended: (certificate: Certificate, view: number, faults: number) => Partial<Certificate>,
+  repaired: (certificate: Certificate, view: number, faults: number) => Partial<Certificate>,
 ) =>
   hearing((one, view, faults) => ({
-    prepared: one.prepared.map((certificate) => ({ ...certificate, ...mended(certificate, view, faults) })),
+    prepared: one.prepared.map((certificate) => ({ ...certificate, ...repaired(certificate, view, faults) })),
   }));
 
 export const stricter = (
@@ -57,10 +57,10 @@ function middle(changes: readonly ViewChange[]): number {
 /** Wrong ideas about view changes, and the new view that follows from them. */
 export const viewChangeMutants = variationsOf(reference, {
   ...inPlaceOf("certificates", {
-    "reports nothing": () => [],
-    "takes a stable checkpoint of 0 for none": (log, stable, faults) =>
+    "reports no certificates": () => [],
+    "treats a stable checkpoint of 0 as missing": (log, stable, faults) =>
       stable === 0 ? [] : reference.certificates(log, stable, faults),
-    "reports all that has been ordered": (log, stable, faults) =>
+    "reports every pre-prepare, whether or not it has prepared": (log, stable, faults) =>
       log
         .filter(({ kind, sequence }) => kind === "pre-prepare" && sequence > stable)
         .map(({ view, sequence, digest }) => ({
@@ -73,8 +73,9 @@ export const viewChangeMutants = variationsOf(reference, {
       reference
         .certificates(log, stable, faults)
         .filter((certificate) => reference.isCommittedLocal(log, certificate, faults)),
-    "reports what is stable, too": (log, _, faults) => reference.certificates(log, -1, faults),
-    "reports the number of the stable checkpoint, too": (log, stable, faults) =>
+    "also reports requests up to the stable checkpoint": (log, _, faults) =>
+      reference.certificates(log, -1, faults),
+    "also reports the request at the stable checkpoint": (log, stable, faults) =>
       reference.certificates(log, stable - 1, faults),
     "reports the first view in which something prepared": (log, stable, faults) => {
       const views = log.map(({ view }) => view).sort((a, b) => a - b);
@@ -88,7 +89,7 @@ export const viewChangeMutants = variationsOf(reference, {
       }
       return [];
     },
-    "reports the last view in its log only": (log, stable, faults) => {
+    "reports only the last view in its log": (log, stable, faults) => {
       const views = log.map(({ view }) => view);
       return reference.certificates(
         log.filter(({ view }) => view === Math.max(...views)),
@@ -98,14 +99,14 @@ export const viewChangeMutants = variationsOf(reference, {
     },
   }),
   ...inPlaceOf("ordersOf", {
-    "believes the first view change": (changes) => reference.ordersOf(changes.slice(0, 1)),
-    "orders only what all report": (changes) =>
+    "uses only the first view change": (changes) => reference.ordersOf(changes.slice(0, 1)),
+    "orders only the requests that every view change reports": (changes) =>
       reference
         .ordersOf(changes)
         .filter(({ sequence }) =>
           changes.every(({ prepared }) => prepared.some((certificate) => certificate.sequence === sequence)),
         ),
-    "orders what most report": (changes) =>
+    "orders the request with the most reports": (changes) =>
       reference.ordersOf(changes).map(({ sequence, digest }) => {
         const here = changes
           .flatMap(({ prepared }) => prepared)
@@ -121,59 +122,60 @@ export const viewChangeMutants = variationsOf(reference, {
           prepared: change.prepared.map((certificate) => ({ ...certificate, view: -certificate.view })),
         })),
       ),
-    "leaves gaps open": (changes) => reference.ordersOf(changes).filter(({ digest }) => digest !== null),
-    "closes gaps up": (changes) => {
+    "does not fill gaps with null requests": (changes) =>
+      reference.ordersOf(changes).filter(({ digest }) => digest !== null),
+    "renumbers requests to close the gaps": (changes) => {
       const orders = reference.ordersOf(changes);
       const first = orders[0]?.sequence ?? 0;
       return orders
         .filter(({ digest }) => digest !== null)
         .map(({ digest }, nth) => ({ sequence: first + nth, digest }));
     },
-    "orders from the earliest stable checkpoint on": (changes) => {
+    "starts from the lowest stable checkpoint": (changes) => {
       const stable = Math.min(...changes.map((change) => change.stable));
       return reference.ordersOf(changes.map((change) => ({ ...change, stable })));
     },
-    "orders the stable checkpoint's number again": (changes) =>
+    "orders the sequence number of the stable checkpoint again": (changes) =>
       reference.ordersOf(changes.map((change) => ({ ...change, stable: Math.max(0, change.stable - 1) }))),
-    "orders from number 1 on": (changes) =>
+    "ignores the stable checkpoints": (changes) =>
       reference.ordersOf(changes.map((change) => ({ ...change, stable: 0 }))),
   }),
-  "believes every new view": { isJustified: () => true },
-  "believes every new view of its primary": {
+  "accepts every new view": { isJustified: () => true },
+  "accepts every new view that comes from its primary": {
     isJustified: ({ view, replica }, faults) => replica === primaryOf(view, faults),
   },
-  "compares the orders as texts, so that the order of keys matters": stricter(
+  "compares the orders as JSON, so that the order of keys matters": stricter(
     ({ orders, viewChanges }) => JSON.stringify(orders) === JSON.stringify(reference.ordersOf(viewChanges)),
   ),
-  "believes no new view": { isJustified: () => false },
-  "lets anybody begin a view": believing((newView, faults) => ({
+  "rejects every new view": { isJustified: () => false },
+  "accepts a new view from any replica": believing((newView, faults) => ({
     ...newView,
     replica: primaryOf(newView.view, faults),
   })),
-  "believes the orders of a new view": believing((newView) => ({
+  "does not check the orders of a new view": believing((newView) => ({
     ...newView,
     orders: reference.ordersOf(newView.viewChanges),
   })),
-  "thinks that one order too many does no harm": believing((newView) => {
+  "ignores surplus orders in a new view": believing((newView) => {
     const due = reference.ordersOf(newView.viewChanges).length;
     return { ...newView, orders: newView.orders.slice(0, due) };
   }),
-  "does not look at the numbers of orders": believing((newView) => ({
+  "does not check the sequence numbers of the orders": believing((newView) => ({
     ...newView,
     orders: newView.orders.map((order, nth) => ({
       ...order,
       sequence: reference.ordersOf(newView.viewChanges)[nth]?.sequence ?? order.sequence,
     })),
   })),
-  "takes view changes of any view": hearing((_, view) => ({ view })),
-  "believes certificates": proving((certificate, view) => ({
+  "counts view changes for any view": hearing((_, view) => ({ view })),
+  "does not check certificates": proving((certificate, view) => ({
     backups: [0, 1, 2, 3, 4, 5, 6],
     view: Math.min(certificate.view, view - 1),
   })),
-  "takes certificates of the view that is to begin": proving((certificate, view) =>
+  "accepts certificates from the new view itself": proving((certificate, view) =>
     certificate.view === view ? { view: view - 1, backups: [0, 1, 2, 3] } : {},
   ),
-  "takes certificates of later views": proving((certificate, view) =>
+  "accepts certificates from later views": proving((certificate, view) =>
     certificate.view > view ? { view: view - 1, backups: [0, 1, 2, 3] } : {},
   ),
   "counts the primary among the backups of a certificate": proving((certificate) => ({
@@ -181,38 +183,46 @@ export const viewChangeMutants = variationsOf(reference, {
       replica === certificate.view % 4 ? otherBackupThan(certificate) : replica,
     ),
   })),
-  "takes the primary of the new view out of the backups": proving((certificate, view, faults) => {
-    const counted = new Set(certificate.backups);
-    counted.delete(primaryOf(view, faults));
-    const backups = nodes(3 * faults + 1).filter((node) => node !== primaryOf(certificate.view, faults));
-    return { backups: backups.slice(0, counted.size) };
-  }),
+  "excludes the primary of the new view from a certificate's backups": proving(
+    (certificate, view, faults) => {
+      const counted = new Set(certificate.backups);
+      counted.delete(primaryOf(view, faults));
+      const backups = nodes(3 * faults + 1).filter((node) => node !== primaryOf(certificate.view, faults));
+      return { backups: backups.slice(0, counted.size) };
+    },
+  ),
   "counts a backup of a certificate twice": proving(({ backups }) =>
     backups.length >= 2 ? { backups: [0, 1, 2, 3] } : {},
   ),
-  "takes certificates of what is stable": hearing(({ prepared, stable }) => ({
+  "accepts certificates at or below the stable checkpoint": hearing(({ prepared, stable }) => ({
     prepared: prepared.filter(({ sequence }) => sequence > stable),
   })),
-  "takes two certificates for one number": hearing(({ prepared }) => ({
+  "accepts two certificates for one sequence number": hearing(({ prepared }) => ({
     prepared: prepared.filter(
       ({ sequence }, nth) => prepared.findIndex((other) => other.sequence === sequence) === nth,
     ),
   })),
-  "takes 2f view changes for enough": believing((newView, faults) => {
+  "is content with 2f view changes": believing((newView, faults) => {
     const { viewChanges } = newView;
     const [one] = viewChanges;
     if (viewChanges.length !== 2 * faults || one === undefined) return newView;
     const spare = nodes(3 * faults + 1).find((node) => !viewChanges.some(({ replica }) => replica === node));
     return { ...newView, viewChanges: [...viewChanges, { ...one, replica: spare ?? 0, prepared: [] }] };
   }),
-  "counts view changes, not who sent them": believing((newView) => ({
+  "counts view changes instead of their senders": believing((newView) => ({
     ...newView,
     viewChanges: newView.viewChanges.map((one, replica) => ({ ...one, replica })),
   })),
-  "wants view changes of all": stricter(({ viewChanges }, faults) => viewChanges.length > 3 * faults),
-  // Mistakes against which the paper warns, and mistakes in programs that were published.
+  "requires view changes from all replicas": stricter(
+    ({ viewChanges }, faults) => viewChanges.length > 3 * faults,
+  ),
+  // Mistakes that the paper warns against, or that published implementations make.
   ...inPlaceOf("certificates", {
-    "forgets what prepared when a later view orders something there": (log, stable, faults) =>
+    "drops a certificate as soon as a later view has a pre-prepare for its sequence number": (
+      log,
+      stable,
+      faults,
+    ) =>
       reference
         .certificates(log, stable, faults)
         .filter(
@@ -221,7 +231,7 @@ export const viewChangeMutants = variationsOf(reference, {
               (other) => other.kind === "pre-prepare" && other.sequence === sequence && other.view > view,
             ),
         ),
-    "proves what prepared with the prepares of every view": (log, stable, faults) =>
+    "builds a certificate from the prepares of all views": (log, stable, faults) =>
       reference.certificates(log, stable, faults).map((certificate) => {
         const { sequence, digest } = certificate;
         const matching = log.filter(
@@ -235,13 +245,13 @@ export const viewChangeMutants = variationsOf(reference, {
         .map((certificate) => ({ ...certificate, backups: certificate.backups.slice(0, faults + 1) })),
   }),
   ...inPlaceOf("ordersOf", {
-    "counts sequence numbers from 1 again in a new view": (changes) =>
+    "restarts the sequence numbers at 1 in a new view": (changes) =>
       reference.ordersOf(changes).map(({ digest }, nth) => ({ sequence: nth + 1, digest })),
-    "begins after the checkpoint that most have": (changes) =>
+    "starts from the median stable checkpoint": (changes) =>
       reference.ordersOf(changes.map((change) => ({ ...change, stable: middle(changes) }))),
-    "takes up only what the replica with the latest checkpoint reports": (changes) =>
+    "uses only the view change with the latest checkpoint": (changes) =>
       reference.ordersOf(changes.toSorted((a, b) => b.stable - a.stable).slice(0, 1)),
-    "orders a number again for each replica that reports it": (changes) => {
+    "orders a sequence number once for each certificate": (changes) => {
       const reports = groupedBy(
         changes.flatMap(({ prepared }) => prepared),
         ({ sequence }) => sequence,
@@ -257,7 +267,7 @@ export const viewChangeMutants = variationsOf(reference, {
   "refuses a certificate that names more than 2f backups": stricter((newView, faults) =>
     certificatesIn(newView).every(({ backups }) => backups.length === 2 * faults),
   ),
-  "believes only what prepared in the view before": stricter((newView) =>
+  "accepts only certificates from the previous view": stricter((newView) =>
     certificatesIn(newView).every(({ view }) => view === newView.view - 1),
   ),
   "refuses a new view with null requests": stricter(({ orders }) =>

@@ -1,40 +1,37 @@
 import type { NodeId, NodeSet, QuorumSystem } from "paxoslab/core";
 import type { Membership, Slot, Tenure } from "paxoslab/protocols/multi-paxos";
 
-/** The quorums of a configuration, with its members as `acceptors`. */
+/** The quorum system of a configuration, whose `acceptors` are its members. */
 export type QuorumsOf = (membership: Membership) => QuorumSystem;
 
 /**
- * A configuration is chosen in slot `chosenIn`. This is the first slot in which it is in force. A leader proposes in `window`
- * slots at once, beginning with the first slot that it has not applied.
+ * The first slot in which a configuration is in force, if it was chosen in slot `chosenIn`. A leader may propose in `window`
+ * consecutive slots, starting with the first one that it has not applied.
  */
 export function inForceFrom(chosenIn: Slot, _window: number): Slot {
-  // TODO: many notes say "use it in the next instance". But who may already be proposing there?
+  // TODO: who may already be proposing in the next slot, and with which members?
   return chosenIn + 1;
 }
 
-/** The tenure that is in force in this slot. Tenures are in the order of `from`. The first one begins before or at this slot. */
+/** The tenure that is in force in this slot. Tenures are sorted by `from`, and the first begins at or before the slot. */
 export function governs(tenures: readonly Tenure[], _slot: Slot): Tenure {
-  // TODO: is the latest one always right?
+  // TODO: the latest tenure may not have begun yet.
   return tenures[tenures.length - 1]!;
 }
 
-/** Whether the promises and votes of this node count in slots with these quorums. */
+/** Whether this node's promises and acceptances count in a slot with these quorums. */
 export function hasVote(_node: NodeId, _quorums: QuorumSystem): boolean {
-  // TODO
+  // TODO: is the node a member?
   return true;
 }
 
-/**
- * The nodes that a candidate must ask for promises if it wants to propose in slot `from` and in all later slots. Each node
- * once, in any order, also the candidate itself if it is a member. No node without need.
- */
+/** The nodes that get a candidate's prepare for slot `from` and all later slots: each once, in any order. */
 export function asksWhom(tenures: readonly Tenure[], _from: Slot, quorumsOf: QuorumsOf): readonly NodeId[] {
   // TODO: who votes in the later slots?
   return quorumsOf(tenures[0]!.membership).acceptors;
 }
 
-/** Whether a leader may propose in this slot if these nodes have promised its ballot. */
+/** Whether a leader may propose in this slot, given the nodes that have promised its ballot. */
 export function mayPropose(
   _tenures: readonly Tenure[],
   _slot: Slot,
@@ -45,7 +42,7 @@ export function mayPropose(
   return promises.length > 0;
 }
 
-/** Your functions as rules of the protocol, for simulation and model checker. (This function is right.) */
+/** Your functions as rules of the protocol, for the simulator and the model checker. You do not need to change this. */
 export function reconfigurationRules() {
   const membership: Membership = { kind: "initial" };
   const isPrepared = (promises: NodeSet, quorums: QuorumSystem): boolean =>

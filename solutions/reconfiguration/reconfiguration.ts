@@ -1,29 +1,28 @@
 import type { NodeId, NodeSet, QuorumSystem } from "paxoslab/core";
 import type { Membership, Slot, Tenure } from "paxoslab/protocols/multi-paxos";
 
-/** The quorums of a configuration, with its members as `acceptors`. */
+/** The quorum system of a configuration, whose `acceptors` are its members. */
 export type QuorumsOf = (membership: Membership) => QuorumSystem;
 
 /**
- * Why it is right: to propose in slot s + window, a leader must have applied all slots up to s. So whoever proposes there
- * knows what was chosen in s: each slot has one configuration, and nobody proposes in it without knowing which. From there
- * on it is Paxos for one slot, with that slot's quorums in both phases.
+ * To propose in slot s + window, a leader must have applied slot s. Every leader that proposes there therefore knows the
+ * configuration, and the slot is an ordinary instance of Paxos with that configuration's quorums.
  */
 export function inForceFrom(chosenIn: Slot, window: number): Slot {
   return chosenIn + window;
 }
 
-/** The last that has begun by then. */
+/** The last tenure that has begun by this slot. */
 export function governs(tenures: readonly Tenure[], slot: Slot): Tenure {
-  return tenures.findLast(({ from }) => from <= slot) ?? tenures[0]!;
+  return tenures.findLast(({ from }) => from <= slot)!;
 }
 
-/** A member's only: quorums of members meet, and of what strangers have promised or accepted nobody need ever hear. */
+/** Quorums are guaranteed to intersect only if they consist of members. */
 export function hasVote(node: NodeId, { acceptors }: QuorumSystem): boolean {
   return acceptors.includes(node);
 }
 
-/** The members in charge of slot `from`, and those to come: one phase 1 for all of these slots. */
+/** One phase 1 covers all slots from `from` on, so it goes to the present members and to all future ones. */
 export function asksWhom(tenures: readonly Tenure[], from: Slot, quorumsOf: QuorumsOf): readonly NodeId[] {
   const first = governs(tenures, from).number;
   const members = tenures
@@ -33,8 +32,8 @@ export function asksWhom(tenures: readonly Tenure[], from: Slot, quorumsOf: Quor
 }
 
 /**
- * A quorum of the slot's own members. Promises of former members keep nobody away from there: the leader that they have
- * stopped may have come so far before, and have had values chosen by the new members alone.
+ * Promises from former members are not enough, because an earlier leader may have had a value chosen in this slot by the
+ * new members alone.
  */
 export function mayPropose(
   tenures: readonly Tenure[],
@@ -46,7 +45,7 @@ export function mayPropose(
   return quorums.isPhase1Quorum(promises.filter((node) => hasVote(node, quorums)));
 }
 
-/** Your functions as rules of the protocol, for storms and the model checker. */
+/** Your functions as rules of the protocol, for the simulator and the model checker. You do not need to change this. */
 export function reconfigurationRules() {
   const membership: Membership = { kind: "initial" };
   const isPrepared = (promises: NodeSet, quorums: QuorumSystem): boolean =>

@@ -1,6 +1,11 @@
-import { sameData, type NodeId, type NodeSet, type QuorumSystem } from "../../../../protocols/core/index.ts";
+import {
+  majoritySize,
+  type NodeId,
+  type NodeSet,
+  type QuorumSystem,
+} from "../../../../protocols/core/index.ts";
 import type { Membership, Slot, Tenure } from "../../../../protocols/multi-paxos/index.ts";
-import { quorumSystem, portOfFunctions, type QuorumSpec } from "../../port.ts";
+import { portOfFunctions, quorumSystem, type QuorumSpec } from "../../port.ts";
 
 export type QuorumsOf = (membership: Membership) => QuorumSystem;
 
@@ -17,25 +22,11 @@ export interface ReconfigurationModule {
   ) => boolean;
 }
 
-/** The quorums of one configuration. */
-export interface QuorumsOfMembers {
-  readonly membership: Membership;
-  readonly quorums: QuorumSpec;
-}
-
+/** `initial` stands for `quorumsOf`: every other membership lists its own nodes. */
 export interface ReconfigurationCalls extends Pick<ReconfigurationModule, "inForceFrom" | "governs"> {
   hasVote(node: NodeId, quorums: QuorumSpec): boolean;
-  asksWhom(
-    tenures: readonly Tenure[],
-    from: Slot,
-    quorumList: readonly QuorumsOfMembers[],
-  ): readonly NodeId[];
-  mayPropose(
-    tenures: readonly Tenure[],
-    slot: Slot,
-    promises: NodeSet,
-    quorumList: readonly QuorumsOfMembers[],
-  ): boolean;
+  asksWhom(tenures: readonly Tenure[], from: Slot, initial: QuorumSpec): readonly NodeId[];
+  mayPropose(tenures: readonly Tenure[], slot: Slot, promises: NodeSet, initial: QuorumSpec): boolean;
 }
 
 export const port = portOfFunctions<ReconfigurationModule, ReconfigurationCalls>(
@@ -44,18 +35,41 @@ export const port = portOfFunctions<ReconfigurationModule, ReconfigurationCalls>
   {
     calls: {
       hasVote: ({ hasVote }, node, quorums) => hasVote(node, quorumSystem(quorums)),
-      asksWhom: ({ asksWhom }, tenures, from, quorumList) => asksWhom(tenures, from, quorumsOf(quorumList)),
-      mayPropose: ({ mayPropose }, tenures, slot, promises, quorumList) =>
-        mayPropose(tenures, slot, promises, quorumsOf(quorumList)),
+      asksWhom: ({ asksWhom }, tenures, from, initial) => asksWhom(tenures, from, quorumsOf(initial)),
+      mayPropose: ({ mayPropose }, tenures, slot, promises, initial) =>
+        mayPropose(tenures, slot, promises, quorumsOf(initial)),
     },
   },
 );
 
-/** The function that a solution receives. It throws an error for an unknown configuration. */
-export const quorumsOf =
-  (quorumList: readonly QuorumsOfMembers[]): QuorumsOf =>
-  (membership) => {
-    const found = quorumList.find((one) => sameData(one.membership, membership));
-    if (found === undefined) throw new Error(`There is no configuration ${JSON.stringify(membership)}.`);
-    return quorumSystem(found.quorums);
-  };
+const quorumsOf =
+  (initial: QuorumSpec): QuorumsOf =>
+  (membership) =>
+    quorumSystem(specOf(membership, initial));
+
+export function specOf(membership: Membership, initial: QuorumSpec): QuorumSpec {
+  if (membership.kind === "initial") return initial;
+  if (membership.kind === "majority") return { kind: "majority", acceptors: membership.nodes };
+  const acceptors = [...new Set([...membership.old, ...membership.new])];
+  const quorums = minimalSubsets(acceptors, (some) =>
+    [membership.old, membership.new].every(
+      (group) => group.filter((node) => some.includes(node)).length >= majoritySize(group.length),
+    ),
+  );
+  return { kind: "listed", acceptors, phase1: quorums, phase2: quorums };
+}
+
+/** The subsets that are enough, and have no smaller subset that is. */
+export function minimalSubsets(
+  nodes: readonly NodeId[],
+  isEnough: (some: NodeSet) => boolean,
+): readonly NodeSet[] {
+  const subsets: NodeSet[] = [[]];
+  for (const node of nodes.toSorted((a, b) => a - b)) subsets.push(...subsets.map((some) => [...some, node]));
+  const minimal: NodeSet[] = [];
+  // Each subset comes after all of its own subsets.
+  for (const some of subsets)
+    if (!minimal.some((less) => less.every((node) => some.includes(node))) && isEnough(some))
+      minimal.push(some);
+  return minimal;
+}

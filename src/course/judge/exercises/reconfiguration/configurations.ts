@@ -1,0 +1,76 @@
+/** The configurations that the judge draws from, and how its feedback describes them. */
+import type { NodeId } from "../../../../protocols/core/index.ts";
+import type { Membership, Tenure } from "../../../../protocols/multi-paxos/index.ts";
+import type { QuorumSpec } from "../../port.ts";
+import { membersText, nodesText, quorumsSource } from "../../quorum-specs.ts";
+import type { CallSources } from "../../transcript.ts";
+import { specOf, type ReconfigurationCalls } from "./port.ts";
+
+/** Node 0 is falsy, 1 and 33 collide in a 32-bit mask, and "10" contains both "1" and "0". */
+export const memberLists: readonly (readonly NodeId[])[] = [
+  [0, 1, 2],
+  [0, 1, 3],
+  [3, 4, 5],
+  [0, 1, 2, 3],
+  [4],
+  [2, 1],
+  [33, 2, 10, 226, 4],
+];
+
+export const majorities = memberLists.map((acceptors): QuorumSpec => ({ kind: "majority", acceptors }));
+
+/** Phase 1 needs more than a majority, less than a majority, or a row of a grid. */
+export const flexibleQuorums: readonly QuorumSpec[] = [
+  { kind: "sizes", acceptors: [0, 1, 2], phase1: 3, phase2: 1 },
+  { kind: "sizes", acceptors: [0, 1, 2], phase1: 1, phase2: 3 },
+  { kind: "sizes", acceptors: [4, 3, 2, 1, 0], phase1: 4, phase2: 3 },
+  {
+    kind: "listed",
+    acceptors: [0, 1, 2, 3],
+    phase1: [
+      [0, 1],
+      [2, 3],
+    ],
+    phase2: [
+      [0, 2],
+      [1, 3],
+    ],
+  },
+];
+
+export const simpleMemberships = memberLists.map((nodes): Membership => ({ kind: "majority", nodes }));
+
+/** There is only one, so that the printed `quorumsOf` can tell memberships apart by their kind. */
+export const joint: Membership = { kind: "joint", old: [0, 1, 2], new: [2, 3, 4] };
+
+export const firstTenure: Tenure = { number: 0, from: 0, membership: { kind: "initial" } };
+
+export const tenuresText = (tenures: readonly Tenure[]): string =>
+  tenures.length === 1
+    ? `The only tenure begins at slot ${tenures[0]!.from}`
+    : `The tenures begin at slots ${tenures.map(({ from }) => from).join(", ")}`;
+
+/** Completes "the members are". */
+export const membershipText = (membership: Membership, initial: QuorumSpec): string =>
+  membership.kind === "joint"
+    ? `${nodesText(membership.old)} jointly with ${nodesText(membership.new)}, with a majority of each`
+    : membersText(specOf(membership, initial));
+
+function quorumsOfSource(tenures: readonly Tenure[], initial: QuorumSpec): string {
+  const branches = new Map(
+    tenures.map(({ membership }) => [
+      membership.kind,
+      membership.kind === "majority" ? "core.majority(m.nodes)" : quorumsSource(specOf(membership, initial)),
+    ]),
+  );
+  const last = branches.size - 1;
+  return `(m) => ${[...branches].map(([kind, source], nth) => (nth === last ? source : `m.kind === "${kind}" ? ${source} : `)).join("")}`;
+}
+
+export const sources: CallSources<ReconfigurationCalls> = {
+  hasVote: (_, node, quorums) => `hasVote(${node}, ${quorumsSource(quorums)})`,
+  asksWhom: (source, tenures, from, initial) =>
+    `asksWhom(${source(tenures)}, ${from}, ${quorumsOfSource(tenures, initial)})`,
+  mayPropose: (source, tenures, slot, promises, initial) =>
+    `mayPropose(${source(tenures)}, ${slot}, ${source(promises)}, ${quorumsOfSource(tenures, initial)})`,
+};

@@ -1,0 +1,178 @@
+/** Single calls of each function. Each has exactly one correct answer. */
+import * as fc from "fast-check";
+import { sameData, type NodeId } from "../../../../protocols/core/index.ts";
+import type { Membership, Slot, Tenure } from "../../../../protocols/multi-paxos/index.ts";
+import type { Run } from "../../exercise.ts";
+import { generated } from "../../generated.ts";
+import { literal } from "../../literal.ts";
+import { quorumSystem, type QuorumSpec } from "../../port.ts";
+import { nodesText } from "../../quorum-specs.ts";
+import type { Trial } from "../../trial.ts";
+import {
+  firstTenure,
+  flexibleQuorums,
+  joint,
+  majorities,
+  memberLists,
+  membershipText,
+  simpleMemberships,
+  tenuresText,
+} from "./configurations.ts";
+import { specOf, type ReconfigurationCalls } from "./port.ts";
+
+const everybody = [...new Set(memberLists.flat())].sort((a, b) => a - b);
+
+export const firstSlot = generated<ReconfigurationCalls, readonly [number, number], null>({
+  labels: () => null,
+  inputs: fc.tuple(fc.constantFrom(4, 0, 1, 9, 70_000), fc.constantFrom(3, 1, 2, 8, 300)),
+  count: 120,
+  faults: { inForceFrom: "window" },
+  play(module, [chosenIn, window], trial) {
+    const slot = module.inForceFrom(chosenIn, window);
+    trial.check("window", slot === chosenIn + window, () => ({
+      sentence: `A configuration is chosen in slot ${chosenIn}, the window is ${window}, and inForceFrom puts it in force from slot ${slot}.`,
+      expected: String(chosenIn + window),
+      ...(slot > chosenIn + window && {
+        why: "Every leader already knows the configuration a whole window later, so waiting longer only keeps the old members in service.",
+      }),
+    }));
+  },
+})("window");
+
+export const votes = generated<ReconfigurationCalls, QuorumSpec, null>({
+  labels: () => null,
+  examples: [...majorities, ...flexibleQuorums],
+  inputs: fc
+    .shuffledSubarray([0, 1, 2, 3, 4, 5, 10, 33, 226], { minLength: 1 })
+    .map((acceptors): QuorumSpec => ({ kind: "majority", acceptors })),
+  count: 8,
+  faults: { hasVote: "members vote" },
+  play(module, quorums, trial) {
+    for (const node of everybody) {
+      const isMember = quorums.acceptors.includes(node);
+      trial.probe(() =>
+        trial.check("members vote", module.hasVote(node, quorums) === isMember, () => ({
+          sentence: `The members are ${nodesText(quorums.acceptors)}, and hasVote ${isMember ? "denies" : "gives"} node ${node} a vote.`,
+          expected: String(isMember),
+          ...(isMember && {
+            why: "A member whose vote is ignored counts as failed, so the cluster tolerates one failure fewer.",
+          }),
+        })),
+      );
+    }
+  },
+})("members vote");
+
+/** A node's tenures, and a slot in one of them. */
+interface Situation {
+  readonly tenures: readonly Tenure[];
+  readonly initial: QuorumSpec;
+  readonly slot: Slot;
+  /** The index of the tenure that is in force in `slot`. */
+  readonly current: number;
+  /** A bit mask that selects some of that tenure's members. */
+  readonly someMembers: number;
+  readonly nonMembers: readonly NodeId[];
+}
+
+/** The check of one function, on lists of tenures that are made of these quorums and memberships. */
+function onTenures(
+  {
+    call,
+    rule,
+    count,
+  }: { readonly call: keyof ReconfigurationCalls; readonly rule: string; readonly count: number },
+  initials: readonly QuorumSpec[],
+  memberships: readonly Membership[],
+  play: (module: ReconfigurationCalls, situation: Situation, trial: Trial) => void,
+): Run<ReconfigurationCalls> {
+  const change = fc.record({ membership: fc.constantFrom(...memberships), gap: fc.constantFrom(4, 1, 9) });
+  const inputs = fc.record({
+    initial: fc.constantFrom(...initials),
+    changes: fc.oneof(
+      { withCrossShrink: true },
+      fc.array(change, { maxLength: 2 }),
+      fc.array(change, { maxLength: 7 }),
+    ),
+    // A node forgets the tenures whose slots it has applied, so the first number need not be 0.
+    firstNumber: fc.constantFrom(0, 0, 1, 8),
+    nth: fc.nat(7),
+    offset: fc.constantFrom(0, 100, 1),
+    someMembers: fc.nat(31),
+    nonMembers: fc.constantFrom([], everybody, [3], [0, 33]),
+  });
+  return generated({
+    labels: (random) => 10 * random.integer(2, 3),
+    inputs,
+    count,
+    faults: { [call]: rule },
+    play(module: ReconfigurationCalls, { changes, firstNumber, nth, offset, ...rest }, trial, start: Slot) {
+      const tenures: Tenure[] = firstNumber === 0 || changes.length === 0 ? [firstTenure] : [];
+      for (const { membership, gap } of changes) {
+        const last = tenures.at(-1);
+        const [number, from] = last === undefined ? [firstNumber, start] : [last.number + 1, last.from + gap];
+        tenures.push({ number, from, membership });
+      }
+      const current = nth % tenures.length;
+      const slot = Math.min(tenures[current]!.from + offset, (tenures[current + 1]?.from ?? Infinity) - 1);
+      play(module, { ...rest, tenures, slot, current }, trial);
+    },
+  })(rule);
+}
+
+export const inForce = onTenures(
+  { call: "governs", rule: "in force", count: 120 },
+  majorities.slice(0, 1),
+  [...simpleMemberships.slice(1, 3), joint],
+  (module, { tenures, slot, current }, trial) => {
+    const tenure = module.governs(tenures, slot);
+    const isKnown = tenures.some((one) => sameData(one, tenure));
+    trial.check("in force", sameData(tenure, tenures[current]), () => ({
+      sentence: `${tenuresText(tenures)}. For slot ${slot}, governs returns ${isKnown ? `the one that begins at slot ${tenure.from}` : "a tenure that is none of these"}.`,
+      expected: literal(tenures[current]),
+    }));
+  },
+);
+
+export const recipients = onTenures(
+  { call: "asksWhom", rule: "asks", count: 120 },
+  [...majorities, ...flexibleQuorums],
+  [...simpleMemberships, joint],
+  (module, { tenures, initial, slot, current }, trial) => {
+    const members = tenures.map(({ membership }) => specOf(membership, initial).acceptors);
+    const wanted = [...new Set(members.slice(current).flat())];
+    const asked = module.asksWhom(tenures, slot, initial);
+    const isComplete = wanted.every((node) => asked.includes(node));
+    trial.check("asks", isComplete && asked.length === wanted.length, () => ({
+      sentence: `${tenuresText(tenures)}, with the members ${members.map(nodesText).join(", ")}. For slot ${slot} and all later slots, asksWhom returns ${literal(asked)}.`,
+      expected: `the nodes ${nodesText(wanted)}, each once, in any order`,
+      ...(isComplete && {
+        why: "A second prepare to the same node is wasted, and so is one to a node that has no vote in any of these slots.",
+      }),
+    }));
+  },
+);
+
+const proposals = (rule: string, initials: readonly QuorumSpec[], memberships: readonly Membership[]) =>
+  onTenures({ call: "mayPropose", rule, count: 250 }, initials, memberships, (module, situation, trial) => {
+    const { tenures, initial, slot, current, someMembers, nonMembers } = situation;
+    const { membership } = tenures[current]!;
+    const quorums = quorumSystem(specOf(membership, initial));
+    const members = quorums.acceptors.filter((_, nth) => (someMembers >> nth) % 2 === 1);
+    const others = nonMembers.filter((node) => !quorums.acceptors.includes(node));
+    const promises = [...members, ...others].sort((a, b) => a - b);
+    const isEnough = quorums.isPhase1Quorum(members);
+    trial.check(rule, module.mayPropose(tenures, slot, promises, initial) === isEnough, () => ({
+      sentence: `${tenuresText(tenures)}. In slot ${slot}, the members are ${membershipText(membership, initial)}. With promises from ${nodesText(promises)}, mayPropose returns ${!isEnough}.`,
+      expected: String(isEnough),
+      ...(isEnough && {
+        why: "A phase-1 quorum of the slot's own members is enough. A leader that waits for more is blocked by nodes that may have failed or left for good.",
+      }),
+    }));
+  });
+
+export const withMajorities = proposals("majority promises", majorities, simpleMemberships);
+export const withOtherQuorums = proposals("flexible promises", flexibleQuorums, [
+  joint,
+  simpleMemberships[2]!,
+]);

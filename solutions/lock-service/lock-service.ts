@@ -1,13 +1,13 @@
 import type { Lock, Page, PageRequest } from "paxoslab/systems/chubby";
 
-/** Only a free lock is given away, and each time with a token that is higher than all before. */
+/** `lock.token` is the latest token granted, so the next one is higher than all earlier ones. */
 export function acquire(lock: Lock, client: number): { readonly lock: Lock; readonly token: number | null } {
   if (lock.holder !== null) return { lock, token: null };
   const token = lock.token + 1;
   return { lock: { holder: client, token }, token };
 }
 
-/** The token stays, so that the next one is higher. A release with an earlier token comes too late. */
+/** Keeps the token, so that the count continues. A release with an earlier token comes from a former holder. */
 export function release(lock: Lock, token: number): Lock {
   return token === lock.token ? { ...lock, holder: null } : lock;
 }
@@ -16,7 +16,7 @@ export function expire(lock: Lock, clients: readonly number[]): Lock {
   return lock.holder !== null && clients.includes(lock.holder) ? { ...lock, holder: null } : lock;
 }
 
-/** The page remembers the highest token that it has seen, in a read or a write. Whoever has a lower one has lost the lock. */
+/** `page.token` is the highest token accepted. Reads raise it too, because a holder's write depends on what it has read. */
 export function serve(
   page: Page,
   request: PageRequest,

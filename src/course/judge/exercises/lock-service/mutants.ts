@@ -46,27 +46,27 @@ export const mutants = variationsOf(reference, {
       isAccepted: true,
     }),
   },
-  "takes client 0 for nobody": {
+  "treats client 0 as no holder": {
     expire: (lock, clients) => (lock.holder && clients.includes(lock.holder) ? freed(lock) : lock),
   },
   ...inPlaceOf("acquire", {
-    "counts a token for a client that it refuses": (lock, client) =>
+    "advances the token when it refuses a client": (lock, client) =>
       lock.holder === null
         ? reference.acquire(lock, client)
         : { lock: { ...lock, token: lock.token + 1 }, token: null },
   }),
-  "begins to count again when a free lock is released": {
+  "resets the token when a free lock is released": {
     release: (lock, token) =>
       lock.holder === null ? { holder: null, token: 0 } : reference.release(lock, token),
   },
-  "takes a balance of 0 for none": {
+  "ignores a write of 0": {
     serve(page, request) {
       const { page: after, isAccepted } = reference.serve(page, request);
       return { page: { ...after, balance: after.balance || page.balance }, isAccepted };
     },
   },
   "checks no tokens": serving((last, { token }) => ({ isAccepted: true, token: Math.max(last, token) })),
-  "checks the tokens of writes against those of writes only": serving((last, { kind, token }) =>
+  "does not remember the tokens of reads": serving((last, { kind, token }) =>
     kind === "read"
       ? { isAccepted: true, token: last }
       : { isAccepted: token >= last, token: Math.max(last, token) },
@@ -75,7 +75,7 @@ export const mutants = variationsOf(reference, {
     isAccepted: token >= last,
     token,
   })),
-  "lets anybody read, and remembers that token": serving((last, { kind, token }) => ({
+  "lets a stale read lower the highest token": serving((last, { kind, token }) => ({
     isAccepted: kind === "read" || token >= last,
     token: kind === "read" ? token : Math.max(last, token),
   })),
@@ -87,43 +87,43 @@ export const mutants = variationsOf(reference, {
     isAccepted: last === 0 || token === last,
     token: last === 0 ? token : last,
   })),
-  "compares tokens as text: 9 is more than 10": serving((last, { token }) => {
+  "compares tokens as strings, so that 9 is above 10": serving((last, { token }) => {
     const isAccepted = last === 0 || String(token) >= String(last);
     return { isAccepted, token: isAccepted ? token : last };
   }),
-  "refuses a write, and stores it": {
+  "stores a write that it refuses": {
     serve: (page, request) => ({
       page: { balance: balanceAfter(page.balance, request), token: Math.max(page.token, request.token) },
       isAccepted: request.token >= page.token,
     }),
   },
   ...inPlaceOf("acquire", {
-    "gives the lock to everybody who asks": ({ token }, client) => ({
+    "grants the lock even while it is held": ({ token }, client) => ({
       lock: { holder: client, token: token + 1 },
       token: token + 1,
     }),
-    "gives the holder the lock again": (lock, client) =>
+    "grants the lock to its holder again": (lock, client) =>
       reference.acquire(lock.holder === client ? freed(lock) : lock, client),
     "gives every holder the same token": (lock, client) =>
       lock.holder === null ? { lock: { holder: client, token: 1 }, token: 1 } : { lock, token: null },
-    "uses the client's number as its token": (lock, client) =>
+    "uses the client's id as the token": (lock, client) =>
       lock.holder === null
         ? { lock: { holder: client, token: client }, token: client }
         : { lock, token: null },
   }),
-  "begins to count again after a release": {
+  "resets the token after a release": {
     release: (lock, token) => (token === lock.token ? { holder: null, token: 0 } : lock),
   },
-  "begins to count again when a lease ends": {
+  "resets the token when a lease expires": {
     expire: (lock, clients) => (reference.expire(lock, clients) === lock ? lock : { holder: null, token: 0 }),
   },
-  "frees the lock after a release that comes late, too": {
+  "lets a former holder release the lock": {
     release: (lock, token) => (token <= lock.token ? freed(lock) : lock),
   },
   "never frees the lock after a release": { release: (lock) => lock },
-  "frees the lock whenever a lease ends": { expire: freed },
-  "never takes the lock from a silent client": { expire: (lock) => lock },
-  "looks only at the first of the clients whose leases are over": {
+  "frees the lock when any client's lease expires": { expire: freed },
+  "ignores expired leases": { expire: (lock) => lock },
+  "looks only at the first expired client": {
     expire: (lock, [first]) => reference.expire(lock, first === undefined ? [] : [first]),
   },
 });

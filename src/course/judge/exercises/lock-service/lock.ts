@@ -1,0 +1,176 @@
+/** Histories of one lock. The judge never reads the lock: it learns whether the lock is free by trying to acquire it. */
+import * as fc from "fast-check";
+import type { NodeId } from "../../../../protocols/core/index.ts";
+import type { FencedLock, Lock } from "../../../systems/chubby/index.ts";
+import { generated } from "../../generated.ts";
+import type { Trial } from "../../trial.ts";
+
+export const initialLock: Lock = { holder: null, token: 0 };
+
+/** 0 is falsy, 1 and 33 collide in a 32-bit mask, and "10" contains both "1" and "0". */
+const clients = [1, 2, 0, 33, 10];
+
+type Step =
+  | { readonly kind: "acquire"; readonly client: NodeId }
+  /** `age` counts back from the latest grant. */
+  | { readonly kind: "release"; readonly age: number }
+  /** `holder` is its position in the list, from 0 (first) to 1 (last), or null if its lease does not expire. */
+  | { readonly kind: "expire"; readonly holder: number | null; readonly others: number };
+
+const step: fc.Arbitrary<Step> = fc.oneof(
+  { arbitrary: fc.record({ kind: fc.constant("acquire"), client: fc.constantFrom(...clients) }), weight: 3 },
+  { arbitrary: fc.record({ kind: fc.constant("release"), age: fc.constantFrom(0, 0, 0, 1, 2) }), weight: 2 },
+  {
+    arbitrary: fc.record({
+      kind: fc.constant("expire"),
+      holder: fc.constantFrom(0, 1, 0.5, null, null, null),
+      others: fc.constantFrom(0, 1, 12),
+    }),
+    weight: 2,
+  },
+);
+
+const manyGrants = Array.from({ length: 40 }, (_, nth): readonly Step[] => [
+  { kind: "acquire", client: clients[nth % 2]! },
+  { kind: "release", age: nth },
+  { kind: "release", age: 1 },
+  { kind: "release", age: 0 },
+]).flat();
+
+interface Grant {
+  readonly client: NodeId;
+  readonly token: number;
+}
+
+const grantText = ({ client, token }: Grant): string => `Client ${client} holds the lock with token ${token}`;
+
+/** The solution's lock, beside a model of who holds it. */
+class Monitor {
+  readonly #module: FencedLock;
+  readonly #trial: Trial;
+  /** A client that takes no other part in the history. */
+  readonly #outsider: NodeId;
+  readonly #grants: Grant[] = [];
+  #lock = initialLock;
+  #holder: Grant | null = null;
+  /** False once the holder's lock was found to be free, so that later steps are not blamed for it. */
+  #isIntact = true;
+
+  constructor(module: FencedLock, trial: Trial, outsider: NodeId) {
+    this.#module = module;
+    this.#trial = trial;
+    this.#outsider = outsider;
+  }
+
+  /** Returns whether the history can continue. */
+  apply(next: Step): boolean {
+    if (next.kind === "acquire") return this.#acquire(next.client);
+    return next.kind === "release" ? this.#release(next.age) : this.#expire(next);
+  }
+
+  #acquire(client: NodeId): boolean {
+    const holder = this.#holder;
+    if (holder !== null && !this.#isIntact) return true;
+    const { lock, token } = this.#module.acquire(this.#lock, client);
+    this.#lock = lock;
+    if (holder !== null) {
+      const situation = `${grantText(holder)}, and client ${client} is refused`;
+      return this.#isRefused(holder, client, token) && this.#staysHeld("one holder", situation);
+    }
+    if (!this.#isGranted("grants", "Nobody holds the lock", client, token)) return false;
+    this.#holder = { client, token: token! };
+    this.#grants.push(this.#holder);
+    this.#isIntact = true;
+    return this.#staysHeld("one holder", grantText(this.#holder));
+  }
+
+  #isRefused(holder: Grant, client: NodeId, token: number | null): boolean {
+    const explain = () => ({
+      sentence: `${grantText(holder)}. Client ${client} asks for it${client === holder.client ? " again" : ""}, and gets token ${token}.`,
+      expected: "token: null",
+    });
+    if (client !== holder.client) return this.#trial.invariant("one holder", token === null, explain);
+    return this.#trial.check("one holder", token === null, () => ({
+      ...explain(),
+      why: "The lock is not reentrant: two tasks of one client could otherwise both believe that they hold it.",
+    }));
+  }
+
+  #release(age: number): boolean {
+    const grant = this.#grants.at(-1 - age);
+    if (grant === undefined) return true;
+    this.#lock = this.#module.release(this.#lock, grant.token);
+    const holder = this.#holder;
+    if (holder === null)
+      return this.#isFree("grants", `The lock is free, and a late release with token ${grant.token} arrives`);
+    return holder === grant
+      ? this.#isFree("grants", `${grantText(holder)}, and releases it`)
+      : this.#staysHeld(
+          "late release",
+          `${grantText(holder)}, and a release with the earlier token ${grant.token} arrives`,
+        );
+  }
+
+  #expire({ holder: position, others: count }: Step & { readonly kind: "expire" }): boolean {
+    const holder = this.#holder;
+    const bystanders = [...clients, 40, 41, 42, 43, 44, 45, 46, 47];
+    const others = bystanders.filter((client) => client !== holder?.client).slice(0, count);
+    const isAffected = holder !== null && position !== null;
+    const expired = isAffected ? others.toSpliced(Math.floor(position * count), 0, holder.client) : others;
+    this.#lock = this.#module.expire(this.#lock, expired);
+    const situation = `${holder === null ? "The lock is free" : grantText(holder)}, and the leases of the clients [${expired.join(", ")}] expire`;
+    return holder === null || isAffected
+      ? this.#isFree("expiry", situation)
+      : this.#staysHeld("expiry", situation);
+  }
+
+  #isFree(rule: string, situation: string): boolean {
+    this.#holder = null;
+    return this.#trial.probe(() => {
+      const { token } = this.#module.acquire(this.#lock, this.#outsider);
+      return this.#isGranted(rule, situation, this.#outsider, token);
+    });
+  }
+
+  #isGranted(rule: string, situation: string, client: NodeId, token: number | null): boolean {
+    const previous = this.#grants.at(-1);
+    const expected = previous === undefined ? "a token" : `any token above ${previous.token}`;
+    const isGranted = this.#trial.check(rule, token !== null, () => ({
+      sentence: `${situation}. Client ${client} then asks for the lock, and gets no token.`,
+      expected,
+      why: "A lock that is not granted when it should be free blocks every client that needs it.",
+    }));
+    if (isGranted && previous !== undefined)
+      this.#trial.check("tokens", token! > previous.token, () => ({
+        sentence: `${situation}. Client ${client} then gets token ${token}, which is not above the previous token, ${previous.token}.`,
+        expected,
+      }));
+    return isGranted;
+  }
+
+  #staysHeld(rule: string, situation: string): true {
+    this.#isIntact &&= this.#trial.probe(() => {
+      const { token } = this.#module.acquire(this.#lock, this.#outsider);
+      return this.#trial.invariant(rule, token === null, () => ({
+        sentence: `${situation}. Client ${this.#outsider} then gets the lock as well, with token ${token}.`,
+        expected: `token: null, because client ${this.#holder!.client} still holds the lock`,
+      }));
+    });
+    return true;
+  }
+}
+
+export const lockHistories = generated<FencedLock, readonly Step[], NodeId>({
+  labels: (random) => random.integer(5, 8),
+  // The long history is rare, so that a short one is usually the first to fail.
+  inputs: fc.oneof(
+    { arbitrary: fc.array(step, { maxLength: 14, size: "max" }), weight: 49 },
+    { arbitrary: fc.constant(manyGrants), weight: 1 },
+  ),
+  count: 250,
+  faults: { acquire: "grants", release: "late release", expire: "expiry" },
+  play(module, steps, trial, outsider) {
+    const monitor = new Monitor(module, trial, outsider);
+    for (const next of steps) if (!monitor.apply(next)) return;
+  },
+});

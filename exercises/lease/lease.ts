@@ -1,7 +1,7 @@
 import type { Duration, NodeId, QuorumSystem, Time } from "paxoslab/core";
 import type { NodeState, Role } from "paxoslab/protocols/multi-paxos";
 
-/** A heartbeat that a node has answered, perhaps the leader itself. Both times come from the leader's clock. */
+/** A node's reply to a heartbeat; the leader also replies to its own. Both times come from the leader's clock. */
 export interface Answered {
   readonly node: NodeId;
   readonly sentAt: Time;
@@ -9,44 +9,44 @@ export interface Answered {
 }
 
 export interface Terms {
-  /** After a heartbeat, a node promises nothing to others for this time, by its own clock. */
+  /** The election timeout: for this long after a heartbeat, on its own clock, a follower refuses other candidates. */
   readonly patience: Duration;
   /** The rate of each clock is between 1 - clockDrift and 1 + clockDrift. 0.05 means 5 %. */
   readonly clockDrift: number;
 }
 
-/** Whether a node in this role must refuse a promise to this candidate, because it is loyal to another node or leads itself. */
+/** Whether a node in this role must refuse a prepare from this candidate. */
 export function isLoyal<C>(role: Role<C>, _candidate: NodeId): boolean {
   // TODO: a leader is loyal to itself. And a follower?
   return role.kind === "leading";
 }
 
-/** The time from which a node that has answered a heartbeat is certainly loyal. */
+/** The latest time that is certainly not after the start of the follower's timeout. */
 export function leaseFrom(_sentAt: Time, answeredAt: Time): Time {
-  // TODO: when did the patience of the other node begin?
+  // TODO: when might the follower's timeout have started?
   return answeredAt;
 }
 
-/** How many microseconds of the leader's clock a node is certainly loyal, if it is patient by its own clock. */
+/** How many whole microseconds the leader's clock is certain to advance while a follower's timeout is running. */
 export function leaseLength({ patience }: Terms): Duration {
   // TODO: what if your clock is slow and the other one is fast?
   return patience;
 }
 
-/** Until when a leader is sure, by its own clock, that nobody else is elected. Null if it is not sure. */
+/** The time, on the leader's clock, until which nobody else can be elected; null if too few members have replied. */
 export function leaseUntil(answers: readonly Answered[], _quorums: QuorumSystem, terms: Terms): Time | null {
   // TODO: is one loyal node enough? Which answers count?
   const last = answers[answers.length - 1];
   return last === undefined ? null : leaseFrom(last.sentAt, last.answeredAt) + leaseLength(terms);
 }
 
-/** Whether this node may answer from its own copy without asking others, when its clock shows `now`. */
+/** Whether this node may answer a read from its own replica when its clock shows `now`. */
 export function mayServe<S, C, R>({ role }: NodeState<S, C, R>, _now: Time): boolean {
   // TODO: the node believes that it leads. Is this still true? And is its copy up to date?
   return role.kind === "leading";
 }
 
-/** Your functions as rules of the protocol, for simulation. (This function is right.) */
+/** Your functions as rules of the protocol, for the simulator. You do not need to change this. */
 export function leaseRules() {
   return {
     isLoyal,

@@ -1,7 +1,7 @@
 import type { Duration, NodeId, NodeSet, QuorumSystem, Time } from "paxoslab/core";
 import type { NodeState, Role } from "paxoslab/protocols/multi-paxos";
 
-/** A heartbeat that a node has answered, perhaps the leader itself. Both times come from the leader's clock. */
+/** A node's reply to a heartbeat; the leader also replies to its own. Both times come from the leader's clock. */
 export interface Answered {
   readonly node: NodeId;
   readonly sentAt: Time;
@@ -9,35 +9,34 @@ export interface Answered {
 }
 
 export interface Terms {
-  /** After a heartbeat, a node promises nothing to others for this time, by its own clock. */
+  /** The election timeout: for this long after a heartbeat, on its own clock, a follower refuses other candidates. */
   readonly patience: Duration;
   /** The rate of each clock is between 1 - clockDrift and 1 + clockDrift. 0.05 means 5 %. */
   readonly clockDrift: number;
 }
 
-/** As long as its patience lasts, a follower promises nothing to anybody but the leader that it follows. */
+/** Until its timeout expires, a follower promises nothing to anybody but its own leader. */
 export function isLoyal<C>(role: Role<C>, candidate: NodeId): boolean {
   if (role.kind === "leading") return true;
   return role.kind === "following" && role.isPatient && role.leader?.node !== candidate;
 }
 
-/** The other's patience began when the heartbeat came: not before it was sent, and that is all the leader knows. */
+/** The follower's timeout started when the heartbeat arrived, and the leader knows only that this was after it was sent. */
 export function leaseFrom(sentAt: Time, _answeredAt: Time): Time {
   return sentAt;
 }
 
 /**
- * A fast clock is through with its patience after patience / (1 + ε), and in that time a slow one goes on by 1 − ε of it.
- * Clocks show whole microseconds, and timers run for such: one less makes up for both.
+ * A fast clock counts `patience` in patience / (1 + ε) of real time, of which a slow clock shows 1 − ε. Subtracting 1 allows
+ * for clocks and timers that count whole microseconds.
  */
 export function leaseLength({ patience, clockDrift }: Terms): Duration {
   return Math.floor((patience * (1 - clockDrift)) / (1 + clockDrift)) - 1;
 }
 
 /**
- * Why it is right: those who make up a phase-2 quorum meet every phase-1 quorum, and each of them promises nothing to
- * others for at least the length of the lease after the heartbeat was sent that it answered last. So the lease runs from
- * the earliest of these heartbeats, and the best quorum is that of the nodes that were heard of last.
+ * A phase-2 quorum intersects every phase-1 quorum, so nobody is elected while all of its members are loyal. The best such
+ * quorum consists of the members that answered the latest heartbeats, and the oldest of those heartbeats limits the lease.
  */
 export function leaseUntil(answers: readonly Answered[], quorums: QuorumSystem, terms: Terms): Time | null {
   const latestFirst = answers
@@ -53,8 +52,8 @@ export function leaseUntil(answers: readonly Answered[], quorums: QuorumSystem, 
 }
 
 /**
- * Within the lease nobody else is elected, so nothing is chosen but by this leader. What was chosen before, its phase 1
- * with the members in force brought to light, and it has applied all of that.
+ * During the lease, only this leader gets values chosen. Its phase 1 with the current members has reported whatever was
+ * chosen before, and it has applied all of that.
  */
 export function mayServe<S, C, R>({ role, replica }: NodeState<S, C, R>, now: Time): boolean {
   if (role.kind !== "leading" || role.lease === null) return false;
@@ -62,7 +61,7 @@ export function mayServe<S, C, R>({ role, replica }: NodeState<S, C, R>, now: Ti
   return isPrepared && replica.next >= role.lease.servesFrom && now < role.lease.until;
 }
 
-/** Your functions as rules of the protocol, for storms. */
+/** Your functions as rules of the protocol, for the simulator. You do not need to change this. */
 export function leaseRules() {
   return {
     isLoyal,

@@ -2,13 +2,13 @@ import { variationsOf } from "../../../../src/course/judge/exercise.ts";
 import {
   reference,
   since,
-  loyalSince,
+  quorumSince,
   lasting,
 } from "../../../../src/course/judge/exercises/lease/mutants.ts";
 
 export const planted = variationsOf(reference, {
-  "reads the first twenty answers": since((answers, quorums) => loyalSince(answers.slice(0, 20), quorums)),
-  "answers only if it is prepared for the members in charge and for no later ones": {
+  "reads the first twenty answers": since((answers, quorums) => quorumSince(answers.slice(0, 20), quorums)),
+  "serves no read once it is prepared for a later tenure": {
     mayServe: ({ role, replica }, now) =>
       role.kind === "leading" &&
       role.lease !== null &&
@@ -22,13 +22,13 @@ export const contrived = variationsOf(reference, {
   "counts from the answer if it came very late": {
     leaseFrom: (sentAt, answeredAt) => (answeredAt - sentAt > 1_000_000 ? answeredAt : sentAt),
   },
-  "takes 5 % where clocks do not drift": lasting(({ patience, clockDrift }) =>
+  "replaces a drift of 0 by 5 %": lasting(({ patience, clockDrift }) =>
     reference.leaseLength({ patience, clockDrift: clockDrift || 0.05 }),
   ),
-  "takes slot 0 for no slot": {
+  "serves no read before slot 0 is applied": {
     mayServe: (state, now) => state.replica.next > 0 && reference.mayServe(state, now),
   },
-  "takes configuration 0 for none": {
+  "treats tenure 0 as not prepared": {
     mayServe: (state, now) =>
       state.role.kind === "leading" && state.role.prepared > 0 && reference.mayServe(state, now),
   },

@@ -42,27 +42,24 @@ export const tries: readonly WrongTry<LeaseModule>[] = [
   {
     name: "counts from the answer",
     module: lease({ leaseFrom: (_, answeredAt) => answeredAt }),
-    causes: [
-      "counts from the moment when the heartbeat was sent",
-      "lasts while a quorum of members is loyal",
-    ],
+    causes: ["counts the lease from when the heartbeat was sent"],
   },
   {
     name: "believes that clocks are right",
     module: lease({ leaseLength: ({ patience }) => patience }),
-    causes: ["is not longer than is safe, with a slow clock of its own and a fast one of the other node"],
+    causes: ["keeps the lease safe when the leader's clock is slow and a follower's is fast"],
   },
   {
     name: "takes the drift off once",
     module: lease({ leaseLength: ({ patience, clockDrift }) => Math.floor(patience * (1 - clockDrift)) }),
-    causes: ["is not longer than is safe, with a slow clock of its own and a fast one of the other node"],
+    causes: ["keeps the lease safe when the leader's clock is slow and a follower's is fast"],
   },
   {
     name: "serves while its lease lasts, whatever it has applied",
     module: lease({
       mayServe: ({ role }, now) => role.kind === "leading" && role.lease !== null && now < role.lease.until,
     }),
-    causes: ["does not answer before its copy is up to date"],
+    causes: ["serves no read before its replica is up to date"],
   },
   {
     name: "is loyal to its leader only, also when its patience is over",
@@ -70,7 +67,7 @@ export const tries: readonly WrongTry<LeaseModule>[] = [
       isLoyal: (role, candidate) =>
         role.kind === "leading" || (role.kind === "following" && role.leader?.node !== candidate),
     }),
-    causes: ["promises to its own leader, and to anybody when its patience is over"],
+    causes: ["may promise to its own leader, and to anybody once it is no longer loyal"],
   },
   {
     name: "takes the last answer, whoever gave it",
@@ -82,6 +79,6 @@ export const tries: readonly WrongTry<LeaseModule>[] = [
           : last.sentAt + Math.floor((terms.patience * (1 - terms.clockDrift)) / (1 + terms.clockDrift)) - 1;
       },
     }),
-    causes: ["lasts while a quorum of members is loyal"],
+    causes: ["holds the lease while a majority of the members is loyal"],
   },
 ];

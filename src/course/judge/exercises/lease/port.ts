@@ -3,8 +3,8 @@ import type { NodeState, Role } from "../../../../protocols/multi-paxos/index.ts
 import type { LedgerCommand, LedgerResult, LedgerState } from "../../../../protocols/services/index.ts";
 import { portOfFunctions, quorumSystem, type QuorumSpec } from "../../port.ts";
 
-export type WardNode = NodeState<LedgerState, LedgerCommand, LedgerResult>;
-export type WardRole = Role<LedgerCommand>;
+export type LeaseNode = NodeState<LedgerState, LedgerCommand, LedgerResult>;
+export type LeaseRole = Role<LedgerCommand>;
 
 export interface Answered {
   readonly node: NodeId;
@@ -18,11 +18,11 @@ export interface Terms {
 }
 
 export interface LeaseModule {
-  readonly isLoyal: (role: WardRole, candidate: NodeId) => boolean;
+  readonly isLoyal: (role: LeaseRole, candidate: NodeId) => boolean;
   readonly leaseFrom: (sentAt: Time, answeredAt: Time) => Time;
   readonly leaseLength: (terms: Terms) => Duration;
   readonly leaseUntil: (answers: readonly Answered[], quorums: QuorumSystem, terms: Terms) => Time | null;
-  readonly mayServe: (state: WardNode, now: Time) => boolean;
+  readonly mayServe: (state: LeaseNode, now: Time) => boolean;
 }
 
 export interface LeaseCalls extends Omit<LeaseModule, "leaseUntil"> {

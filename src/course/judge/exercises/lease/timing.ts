@@ -1,0 +1,217 @@
+/** When a lease begins and ends (Gray and Cheriton, *Leases*, 1989, section 3.1). */
+import * as fc from "fast-check";
+import type { NodeId, Random, Time } from "../../../../protocols/core/index.ts";
+import type { Run } from "../../exercise.ts";
+import { generated } from "../../generated.ts";
+import { quorumSystem, type QuorumSpec } from "../../port.ts";
+import { membersText } from "../../quorum-specs.ts";
+import type { Trial } from "../../trial.ts";
+import type { Answered, LeaseCalls, Terms } from "./port.ts";
+
+/** How far the slowest clock advances while the fastest one counts `patience`. */
+export const safeLength = ({ patience, clockDrift }: Terms): number =>
+  (patience * (1 - clockDrift)) / (1 + clockDrift);
+
+/** With a drift, no safe length is a whole number, so that floating-point errors cannot change how it is rounded. */
+const allTerms = [100_000, 1_000, 250_000, 123_457, 5_000_000_000].flatMap((patience) =>
+  [0.1, 0, 0.05, 0.001, 0.0001, 0.02, 0.2, 0.5].map((clockDrift): Terms => ({ patience, clockDrift })),
+);
+
+export const start = generated<LeaseCalls, readonly [sentAt: Time, delay: number], null>({
+  labels: () => null,
+  inputs: fc.tuple(
+    fc.constantFrom(1_000, 0, 123_457, 7_200_000_000),
+    fc.constantFrom(80_000, 0, 1, 2_000_000),
+  ),
+  count: 80,
+  faults: { leaseFrom: "start" },
+  play(module, [sentAt, delay], trial) {
+    const from = module.leaseFrom(sentAt, sentAt + delay);
+    trial.check("start", from === sentAt, () => ({
+      sentence: `A heartbeat is sent at ${sentAt}, its reply arrives at ${sentAt + delay}, and leaseFrom returns ${from}.`,
+      expected: String(sentAt),
+      ...(from < sentAt && {
+        why: "The follower's timeout cannot have started before the heartbeat was sent, so an earlier time only shortens the lease.",
+      }),
+    }));
+  },
+})("start");
+
+export const lengths = generated<LeaseCalls, Terms, null>({
+  labels: () => null,
+  examples: allTerms,
+  inputs: fc.constantFrom(...allTerms),
+  count: 0,
+  faults: { leaseLength: "safe length" },
+  play(module, terms, trial) {
+    const length = module.leaseLength(terms);
+    const max = Math.floor(safeLength(terms));
+    const explain = (problem: string) => ({
+      sentence: `With a patience of ${terms.patience} µs and a drift of ${terms.clockDrift}, leaseLength returns ${length}, which is ${problem}.`,
+      expected: `a whole number from ${max - 2} to ${max}`,
+    });
+    trial.check("safe length", length <= safeLength(terms), () => explain("too long"));
+    trial.check("full length", length >= max - 2, () => explain("too short"));
+    if (length <= safeLength(terms))
+      trial.check("full length", Number.isInteger(length), () => ({
+        ...explain("not a whole number"),
+        why: "Clocks and timers count whole microseconds.",
+      }));
+  },
+});
+
+export const majorities = [
+  [0, 1, 2],
+  [1, 2, 3],
+  [4, 3, 2, 1, 0],
+  [1, 0, 2, 3],
+  [1],
+  [0, 1],
+  [10, 2, 33, 9, 1, 226, 0],
+].map((acceptors): QuorumSpec => ({ kind: "majority", acceptors }));
+
+/** In the last two, a set can intersect every phase-1 quorum without being a phase-2 quorum. */
+export const flexibleQuorums: readonly QuorumSpec[] = [
+  { kind: "sizes", acceptors: [0, 1, 2, 3, 4], phase1: 2, phase2: 4 },
+  { kind: "sizes", acceptors: [0, 1, 2, 3, 4], phase1: 4, phase2: 2 },
+  { kind: "sizes", acceptors: [3, 2, 1, 0], phase1: 3, phase2: 3 },
+  {
+    kind: "listed",
+    acceptors: [0, 1, 2, 3],
+    phase1: [
+      [0, 1],
+      [2, 3],
+    ],
+    phase2: [
+      [0, 2],
+      [1, 3],
+    ],
+  },
+];
+
+export interface Heartbeats {
+  readonly quorums: QuorumSpec;
+  readonly terms: Terms;
+  /** The time of the first heartbeat; null if the seed chooses it. */
+  readonly origin: Time | null;
+  /** `node` is a position among the members and two other nodes. `beat` numbers the heartbeats. */
+  readonly replies: readonly { readonly node: number; readonly beat: number; readonly delay: number }[];
+  /** How many replies of one member to the first heartbeat come before and after these. */
+  readonly padding: number;
+}
+
+export const heartbeats = (specs: readonly QuorumSpec[]): fc.Arbitrary<Heartbeats> =>
+  fc.record({
+    quorums: fc.constantFrom(...specs),
+    terms: fc.constantFrom(...allTerms.slice(0, 3), allTerms.at(-1)!),
+    // From 80,000, the times grow by a digit. The last origin does not fit into 32 bits.
+    origin: fc.constantFrom(null, 0, 0, 80_000, 7_200_000_000),
+    replies: fc.array(
+      fc.record({ node: fc.nat(8), beat: fc.nat(3), delay: fc.constantFrom(5_000, 80_000, 2_000_000) }),
+      { maxLength: 10 },
+    ),
+    padding: fc.constantFrom(0, 0, 0, 0, 0, 0, 0, 24),
+  });
+
+export const usualOrigin = (random: Random): Time => 100_000 * random.integer(2, 7);
+
+export function answersOf(
+  { quorums, origin, replies, padding }: Heartbeats,
+  usual: Time,
+): readonly Answered[] {
+  const senders = [...quorums.acceptors, 7, 8];
+  const repeated = Array.from({ length: replies.length === 0 ? 0 : padding }, () => ({
+    node: 0,
+    beat: 0,
+    delay: 5_000,
+  }));
+  return [...repeated, ...replies, ...repeated].map(({ node, beat, delay }) => {
+    const sentAt = (origin ?? usual) + 10_000 * beat;
+    return { node: senders[node % senders.length]!, sentAt, answeredAt: sentAt + delay };
+  });
+}
+
+/** For each member that has replied, the time of the latest heartbeat that it has answered. */
+export function latestHeartbeats(
+  answers: readonly Answered[],
+  { acceptors }: Pick<QuorumSpec, "acceptors">,
+): ReadonlyMap<NodeId, Time> {
+  const byTime = answers.filter(({ node }) => acceptors.includes(node)).sort((a, b) => a.sentAt - b.sentAt);
+  return new Map(byTime.map(({ node, sentAt }) => [node, sentAt]));
+}
+
+/** The latest time at or after which enough members were sent a heartbeat that they answered; null if there is none. */
+export function loyalSince(
+  latest: ReadonlyMap<NodeId, Time>,
+  isEnough: (loyal: readonly NodeId[]) => boolean,
+): Time | null {
+  const members = [...latest.keys()].sort((a, b) => a - b);
+  const times = [...latest.values()].sort((a, b) => b - a);
+  return times.find((time) => isEnough(members.filter((node) => latest.get(node)! >= time))) ?? null;
+}
+
+export const latestText = (latest: ReadonlyMap<NodeId, Time>): string =>
+  latest.size === 0
+    ? "No member has answered a heartbeat"
+    : `The latest heartbeats that members have answered were sent at these times: ${[...latest].map(([node, time]) => `${time} for node ${node}`).join(", ")}`;
+
+/** The answers as the solution's own `leaseFrom` dates them. */
+export const redated = (module: LeaseCalls, answers: readonly Answered[]): readonly Answered[] =>
+  answers.map((answer) => ({ ...answer, sentAt: module.leaseFrom(answer.sentAt, answer.answeredAt) }));
+
+const ruleOf = ({ kind }: QuorumSpec): string => (kind === "majority" ? "majority lease" : "flexible lease");
+
+/** Other checks judge `leaseFrom` and `leaseLength`, so this one takes the solution's word for them. */
+function checkEnd(
+  module: LeaseCalls,
+  answers: readonly Answered[],
+  spec: QuorumSpec,
+  terms: Terms,
+  trial: Trial,
+): void {
+  const { acceptors } = spec;
+  const quorums = quorumSystem(spec);
+  const length = module.leaseLength(terms);
+  const allowedBy = (dated: readonly Answered[]): readonly (Time | null)[] => {
+    const latest = latestHeartbeats(dated, spec);
+    return [
+      loyalSince(latest, (loyal) => quorums.isPhase2Quorum(loyal)),
+      loyalSince(
+        latest,
+        (loyal) => !quorums.isPhase1Quorum(acceptors.filter((node) => !loyal.includes(node))),
+      ),
+    ].map((since) => (since === null ? null : since + length));
+  };
+  const until = module.leaseUntil(answers, spec, terms);
+  const allowed = allowedBy(answers);
+  const holds =
+    allowed.includes(until) || trial.probe(() => allowedBy(redated(module, answers))).includes(until);
+  // If it fails with majorities too, that is reported as the cause.
+  if (!holds && spec.kind !== "majority")
+    trial.probe(() => checkEnd(module, answers, { kind: "majority", acceptors }, terms, trial));
+  const isTooLong = until !== null && allowed.every((end) => end === null || until > end);
+  trial.check(ruleOf(spec), holds, () => ({
+    sentence: `The members are ${membersText(spec)}. ${latestText(latestHeartbeats(answers, spec))}. With a lease length of ${length}, leaseUntil returns ${until}.`,
+    expected: [...new Set(allowed)]
+      .map((end) => (end === null ? "null" : `${end} (${end - length} + ${length})`))
+      .join(" or "),
+    ...(!isTooLong && {
+      why: "While enough members are loyal, nobody else can be elected. A lease that ends earlier turns away reads that the leader could have served.",
+    }),
+  }));
+}
+
+function ends(specs: readonly QuorumSpec[], count: number): Run<LeaseCalls> {
+  const rule = ruleOf(specs[0]!);
+  return generated<LeaseCalls, Heartbeats, Time>({
+    labels: usualOrigin,
+    inputs: heartbeats(specs),
+    count,
+    faults: { leaseUntil: rule, leaseLength: rule, leaseFrom: rule },
+    play: (module, input, trial, usual) =>
+      checkEnd(module, answersOf(input, usual), input.quorums, input.terms, trial),
+  })(rule);
+}
+
+export const endWithMajorities = ends(majorities, 250);
+export const endWithOtherQuorums = ends(flexibleQuorums, 150);

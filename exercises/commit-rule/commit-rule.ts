@@ -1,6 +1,6 @@
 import type { NodeId } from "paxoslab/core";
 
-/** The members. `joint`: while members change, a majority of the old and a majority of the new ones are needed (section 6). */
+/** The members. During a membership change it is `joint`, and needs a majority of each group (section 6). */
 export type Configuration =
   | { readonly kind: "simple"; readonly members: readonly NodeId[] }
   | { readonly kind: "joint"; readonly old: readonly NodeId[]; readonly new: readonly NodeId[] };
@@ -12,7 +12,7 @@ export interface Leader {
   readonly commitIndex: number;
   /** The terms of the entries in its log. The first one belongs to index 1. */
   readonly terms: readonly number[];
-  /** For each server: the index up to which its log is known to match. It also holds the leader's own last index. */
+  /** By server, the index up to which its log is known to match. The leader's own element is its last index. */
   readonly matchIndex: readonly number[];
   readonly configuration: Configuration;
 }
@@ -85,13 +85,13 @@ export function isUpToDate(candidate: LastEntry, voter: LastEntry): boolean {
 
 /** Whether the voter gives the candidate its vote. */
 export function grantsVote({ votedFor }: Voter, _request: RequestVote): boolean {
-  // TODO
+  // TODO: consider the term, any earlier vote, and the logs.
   return votedFor === null;
 }
 
 /** How an AppendEntries message changes a follower's log, and what the follower answers. */
 export function onAppendEntries<C>({ log }: Follower<C>, message: AppendEntries<C>): Answer<C> {
-  // TODO: what may be wrong with the log, or with the message?
+  // TODO: the message may be old, and may not fit this log.
   const { entries, leaderCommit } = message;
   return {
     success: true,

@@ -1,6 +1,6 @@
 import type { NodeId } from "paxoslab/core";
 
-/** The members. `joint`: while members change, a majority of the old and a majority of the new ones are needed (section 6). */
+/** The members. During a membership change it is `joint`, and needs a majority of each group (section 6). */
 export type Configuration =
   | { readonly kind: "simple"; readonly members: readonly NodeId[] }
   | { readonly kind: "joint"; readonly old: readonly NodeId[]; readonly new: readonly NodeId[] };
@@ -12,7 +12,7 @@ export interface Leader {
   readonly commitIndex: number;
   /** The terms of the entries in its log. The first one belongs to index 1. */
   readonly terms: readonly number[];
-  /** For each server: the index up to which its log is known to match. It also holds the leader's own last index. */
+  /** By server, the index up to which its log is known to match. The leader's own element is its last index. */
   readonly matchIndex: readonly number[];
   readonly configuration: Configuration;
 }
@@ -74,16 +74,15 @@ export function agreedIndex(matchIndex: readonly number[], configuration: Config
   }
 }
 
-/** With the highest first, the place in the middle: so many before it, and it makes one more than half. */
+/** In descending order, the member at position ⌊n / 2⌋ completes a majority. */
 function agreedAmong(members: readonly NodeId[], matchIndex: readonly number[]): number {
-  const highestFirst = members.map((server) => matchIndex[server] ?? 0).toSorted((a, b) => b - a);
-  return highestFirst[Math.floor(members.length / 2)] ?? 0;
+  const highestFirst = members.map((server) => matchIndex[server]!).toSorted((a, b) => b - a);
+  return highestFirst[Math.floor(members.length / 2)]!;
 }
 
 /**
- * Only an entry of the leader's own term is committed by counting, and all before it along with it: whoever lacks it is then
- * refused by a majority. One of an earlier term may be on a majority and lose against a log that ends in a term between
- * (figure 8). Terms never fall along a log, so that if the agreed entry is older, none below it is of this term.
+ * Only an entry of the current term is committed by counting replicas, because a majority then refuses every candidate that
+ * lacks it. An entry of an earlier term can be on a majority and still lose to a log that ends in a term in between (figure 8).
  */
 export function mayCommitUpTo(leader: Leader): number {
   const { currentTerm, commitIndex, terms, matchIndex, configuration } = leader;
@@ -91,14 +90,14 @@ export function mayCommitUpTo(leader: Leader): number {
   return agreed > commitIndex && terms[agreed - 1] === currentTerm ? agreed : commitIndex;
 }
 
-/** The later last term; of two equal ones, the longer log. */
+/** The later last term wins, and the length decides only between equal terms (section 5.4.1). */
 export function isUpToDate(candidate: LastEntry, voter: LastEntry): boolean {
   return candidate.lastLogTerm === voter.lastLogTerm
     ? candidate.lastLogIndex >= voter.lastLogIndex
     : candidate.lastLogTerm > voter.lastLogTerm;
 }
 
-/** One vote a term, first come, first served; the same candidate is told again, for the answer may have been lost. */
+/** One vote per term. The same candidate may get it again, because the first reply may have been lost. */
 export function grantsVote(voter: Voter, request: RequestVote): boolean {
   if (request.term < voter.currentTerm) return false;
   const votedFor = request.term > voter.currentTerm ? null : voter.votedFor;
@@ -106,9 +105,9 @@ export function grantsVote(voter: Voter, request: RequestVote): boolean {
 }
 
 /**
- * If the logs agree on one entry they agree on all before it (Log Matching), so that one has to be looked at. What follows is
- * dropped only where it conflicts: the message may be late, and entries that it does not mention may have been
- * acknowledged since. And what it does not mention may be another leader's: it is neither matched nor committed by it.
+ * Logs that agree on one entry agree on all earlier ones (Log Matching), so one comparison is enough. Entries beyond the
+ * message are kept unless something conflicts, because they may have been acknowledged since it was sent. They may also come
+ * from another leader, so they count neither as matched nor as committed.
  */
 export function onAppendEntries<C>(follower: Follower<C>, message: AppendEntries<C>): Answer<C> {
   const { term, prevLogIndex, prevLogTerm, entries, leaderCommit } = message;

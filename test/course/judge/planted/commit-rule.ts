@@ -15,7 +15,7 @@ export const planted = commitRules({
           : configuration,
       ),
   },
-  "counts indices with 8 bits": {
+  "truncates indices to 8 bits": {
     agreedIndex: (matchIndex, configuration) =>
       reference.agreedIndex(
         matchIndex.map((index) => index & 0xff),
@@ -32,13 +32,13 @@ export const planted = commitRules({
     onAppendEntries: (follower, message) =>
       reference.onAppendEntries(follower, { ...message, entries: message.entries.slice(0, 8) }),
   },
-  "takes the mean of what they have": {
+  "takes the mean of the indices": {
     agreedIndex(matchIndex, configuration) {
       const members = membersOf(configuration);
       return Math.floor(members.reduce((sum, node) => sum + matchIndex[node]!, 0) / members.length);
     },
   },
-  "takes the places in the list for the members": {
+  "uses positions in the list of members as server ids": {
     agreedIndex: (matchIndex, configuration) =>
       reference.agreedIndex(matchIndex, { kind: "simple", members: [...membersOf(configuration).keys()] }),
   },
@@ -62,7 +62,7 @@ export const planted = commitRules({
 });
 
 export const contrived = commitRules({
-  "commits what is of the term before its own, too": {
+  "also commits entries of the previous term by counting": {
     mayCommitUpTo({ currentTerm, commitIndex, terms, matchIndex, configuration }) {
       const agreed = reference.agreedIndex(matchIndex, configuration);
       return agreed > commitIndex && terms[agreed - 1]! >= currentTerm - 1 ? agreed : commitIndex;
@@ -74,19 +74,19 @@ export const contrived = commitRules({
       return next > leader.commitIndex ? leader.terms.length : next;
     },
   },
-  "makes one number of term and length, a thousand for a term": {
+  "packs term and length into one number, with 1,000 entries per term": {
     isUpToDate: (candidate, voter) =>
       1_000 * candidate.lastLogTerm + candidate.lastLogIndex >=
       1_000 * voter.lastLogTerm + voter.lastLogIndex,
   },
-  "votes for whom it has voted for, in terms that are over, too": {
+  "repeats its vote in an old term": {
     grantsVote: (voter, request) =>
       reference.grantsVote(
         voter.votedFor === request.candidateId ? { ...voter, currentTerm: request.term } : voter,
         request,
       ),
   },
-  "compares terms as text: 9 above 10": {
+  "compares terms as strings, so that 9 is above 10": {
     isUpToDate(candidate, voter) {
       const [one, other] = [candidate, voter].map(({ lastLogTerm }) => String(lastLogTerm)) as [
         string,

@@ -1,36 +1,18 @@
 import { array, boolean, literal, object, union } from "valibot";
-import { itemsFrom, type NodeId, type Service } from "../../../../protocols/core/index.ts";
-import {
-  appended,
-  emptyLog,
-  raft,
-  raftPhrases,
-  raftSafety,
-  type Content,
-  type Log,
-} from "../../../../protocols/raft/index.ts";
-import { raftModel } from "../../../../protocols/raft/model.ts";
-import { raftFigure7, raftFigure8 } from "../../../scenarios/raft/figures-7-and-8.ts";
-import type { JournalRules } from "../../../scenarios/raft/journal.ts";
-import { exerciseOfFunctions, type Finding } from "../../exercise.ts";
-import { show } from "../../sentences.ts";
+import { exerciseOfFunctions } from "../../exercise.ts";
 import { whole } from "../../shapes.ts";
-import { inScenario, unsafe, firstFinding } from "../../cases.ts";
-import { modelCheck, searchUnlessLikeReference } from "../../model-check.ts";
-import { appending } from "./cases/appending.ts";
-import { committing } from "./cases/committing.ts";
-import { committingWrongly, appendingWrongly, votingWrongly } from "./mutants.ts";
-import {
-  reference,
-  entrySchema,
-  type AppendEntries,
-  type CommitRuleModule,
-  type Entry,
-} from "./reference.ts";
-import { voting } from "./cases/voting.ts";
+import { appending } from "./appending.ts";
+import { agreedByMajority, agreedJointly, committing } from "./committing.ts";
+import { appendingWrongly, committingWrongly, votingWrongly } from "./mutants.ts";
+import { entrySchema, type CommitRuleModule } from "./reference.ts";
+import { anyRun, figure7, figure8 } from "./runs.ts";
+import { comparing, voting } from "./voting.ts";
 
+const noHint = { none: "The contract states the rule." };
+
+/** Ongaro and Ousterhout, *In Search of an Understandable Consensus Algorithm* (2014). */
 export const exercise = exerciseOfFunctions<CommitRuleModule>("commit-rule", {
-  harm: "a committed entry can get lost",
+  harm: "a committed entry is lost",
   answers: {
     agreedIndex: whole,
     mayCommitUpTo: whole,
@@ -38,57 +20,156 @@ export const exercise = exerciseOfFunctions<CommitRuleModule>("commit-rule", {
     grantsVote: boolean(),
     onAppendEntries: union([
       object({ success: literal(false) }),
-      object({
-        success: literal(true),
-        log: array(entrySchema),
-        commitIndex: whole,
-        matchIndex: whole,
-      }),
+      object({ success: literal(true), log: array(entrySchema), commitIndex: whole, matchIndex: whole }),
     ]),
   },
   cases: [
-    ...committing,
-    ...voting,
-    ...appending,
     {
-      name: "makes the six logs of figure 7 equal to the leader’s",
+      name: "finds the highest index that a majority of the members has reached",
+      points: 2,
+      hint: 1,
+      why: "Raft's safety argument rests on majorities: more than half of the members, and only members, so that any two intersect.",
+      run: agreedByMajority,
+    },
+    {
+      name: "requires both majorities in a joint configuration",
+      points: 2,
+      hint: 1,
+      why: "During the change, either the old or the new members may elect a leader on their own, so an entry has to be on a majority of each.",
+      run: agreedJointly,
+    },
+    {
+      name: "commits up to the agreed index if that entry is of the current term",
+      points: 2,
+      hint: 2,
+      why: "Such an entry is safe, and so are all the entries before it, whatever their terms. Their clients wait until the leader commits them.",
+      run: committing("commits"),
+    },
+    {
+      name: "never commits an entry of an earlier term by counting replicas",
+      points: 2,
+      hint: 2,
+      why: "In figure 8, an entry of term 2 is on three of five servers, and yet a server whose log ends in term 3 is elected and overwrites it.",
+      run: committing("own term"),
+    },
+    {
+      name: "never lowers the leader's commit index",
+      points: 1,
+      hint: 2,
+      why: "A new leader starts with a matchIndex of 0 for every follower, but the entries that it knows to be committed remain so.",
+      run: committing("leader keeps commits"),
+    },
+    {
+      name: "recognises a log that is at least as up-to-date",
+      points: 1,
+      hint: noHint,
+      why: "If voters turn down such a log, there may be no server that can win an election.",
+      run: comparing("up to date"),
+    },
+    {
+      name: "recognises a log that is behind",
+      points: 2,
+      hint: noHint,
+      why: "A log with an earlier last term, or a shorter one with the same last term, may lack a committed entry.",
+      run: comparing("behind"),
+    },
+    {
+      name: "votes for an eligible candidate, also when asked again or in a new term",
+      points: 1,
+      hint: noHint,
+      why: "Every needless refusal makes an election more likely to fail, and the cluster is unavailable until one succeeds.",
+      run: voting("votes"),
+    },
+    {
+      name: "votes for one candidate per term, and never in an old term",
+      points: 2,
+      hint: noHint,
+      why: "A server that can vote twice in a term lets two candidates each win a majority, and it no longer remembers its vote in an old term.",
+      run: voting("one vote"),
+    },
+    {
+      name: "never votes for a candidate whose log is behind",
+      points: 2,
+      hint: noHint,
+      why: "This election restriction is what keeps committed entries: every majority includes a server that has them and refuses a candidate that does not.",
+      run: voting("restriction"),
+    },
+    {
+      name: "refuses AppendEntries from an old term",
+      points: 1,
+      hint: 3,
+      why: "The follower may have voted in the later term, and the winner relies on the deposed leader committing nothing more.",
+      run: appending("old term"),
+    },
+    {
+      name: "refuses AppendEntries that fails the consistency check",
+      points: 2,
+      hint: 3,
+      why: "Matching the entry at prevLogIndex is the only evidence that the two logs are equal up to there (the Log Matching property).",
+      run: appending("consistency"),
+    },
+    {
+      name: "accepts and appends entries that continue its log",
+      points: 1,
+      hint: 3,
+      why: "A follower that refuses a valid message never catches up, and so never counts towards a majority.",
+      run: appending("accepts"),
+    },
+    {
+      name: "replaces a conflicting entry, and deletes everything after it",
+      points: 2,
+      hint: 3,
+      why: "An entry with another term is not the leader's, and neither is any entry after it. The log must end up as a prefix of the leader's.",
+      run: appending("conflict"),
+    },
+    {
+      name: "keeps the entries that do not conflict",
+      points: 2,
+      hint: 3,
+      why: "The message may have been delayed, and the leader may already have counted the later entries towards a majority.",
+      run: appending("keeps"),
+    },
+    {
+      name: "reports how far its log is known to match the leader's",
+      points: 2,
+      hint: 3,
+      why: "The entries beyond the message may come from another leader. If the leader counted them, it would commit entries that this follower does not have.",
+      run: appending("match"),
+    },
+    {
+      name: "follows leaderCommit as far as the logs are known to match",
+      points: 2,
+      hint: 3,
+      why: "An entry is safe to apply only if the leader has committed that index and the follower's entry there is known to be the leader's.",
+      run: appending("learns commits"),
+    },
+    {
+      name: "never lowers a follower's commit index",
+      points: 1,
+      hint: 3,
+      why: "Committed entries may already have been applied, and a delayed message cannot undo that.",
+      run: appending("follower keeps commits"),
+    },
+    {
+      name: "repairs the six logs of figure 7",
       points: 1,
       isRun: true,
-      why: "Some logs are too short, some too long, and some both. After a few messages, all are like the leader’s.",
-      run: (module) =>
-        inScenario("In figure 7", () => {
-          const { summary, run } = raftFigure7.run({ rules: rulesOf(module) });
-          if (run.violation !== null) return unsafe(run.violation.problem);
-          const wanted = [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 8].join(", ");
-          const other = summary.after.find((terms) => terms.join(", ") !== wanted);
-          return other === undefined
-            ? null
-            : `a log ends with the terms ${other.join(", ") || "of an empty one"}; it should be ${wanted}.`;
-        }),
+      why: "A new leader finds followers with missing entries, extra entries or both, and must bring them all to its own log.",
+      run: figure7,
     },
     {
-      name: "loses nothing in figure 8",
+      name: "loses no committed entry in figure 8",
       points: 2,
       isRun: true,
-      why: "This run is the reason for the commit rule: a majority has the entry, and it can still be lost.",
-      run: (module) =>
-        firstFinding(["d", "e"] as const, (ending) =>
-          inScenario(`In figure 8, with the ending (${ending})`, () => {
-            const { run, logs } = raftFigure8({ ending, rules: rulesOf(module) });
-            if (run.violation !== null) return unsafe(run.violation.problem);
-            const is = (logs.at(-1) ?? []).map((terms) => terms.join(", ")).join("; ");
-            return is === endings[ending]
-              ? null
-              : `the five logs have the terms ${is}; in the paper they have ${endings[ending]}.`;
-          }),
-        ),
+      why: "This run is the reason for the commit rule: an entry can be on a majority and still be overwritten.",
+      run: figure8,
     },
     {
-      name: "keeps all guarantees of Raft in every run of three servers with two leaders",
+      name: "loses no committed entry when leaders change and messages are lost",
       points: 3,
       isRun: true,
-      why: "A new leader has all committed entries, and all servers execute the same entries in the same order.",
-      run: (module) => searchUnlessLikeReference(reference, "three servers, two leaders", module, everyRun),
+      why: "This is what all the rules are for: every later leader has each committed entry, so all servers apply the same commands in the same order.",
+      run: anyRun,
     },
   ],
   mutants: [...committingWrongly, ...votingWrongly, ...appendingWrongly],
@@ -106,108 +187,3 @@ export const exercise = exerciseOfFunctions<CommitRuleModule>("commit-rule", {
     },
   },
 });
-
-const endings = {
-  d: "1, 3, 5; 1, 3, 5; 1, 3, 5; 1, 3, 5; 1, 3, 5",
-  e: "1, 2, 4; 1, 2, 4; 1, 2, 4; 1; 1, 3",
-} as const;
-
-const appendingLines: Service<readonly string[], string, number> = {
-  name: "letters",
-  initial: [],
-  apply: (lines, line) => ({ state: [...lines, line], result: lines.length + 1 }),
-};
-
-function everyRun(module: CommitRuleModule): Finding | null {
-  const model = raftModel<readonly string[], string, number>({
-    protocol: raft({
-      members: [0, 1, 2],
-      service: appendingLines,
-      batchSize: 1,
-      window: 1,
-      isSticky: false,
-      tellsCommit: false,
-      rules: rulesOf(module),
-    }),
-    nodes: ["Bandra", "Kurla", "Andheri"],
-    entries: 2,
-    asked: [{ node: 0, command: "a" }],
-    candidates: [[0], [1]],
-    properties: raftSafety<readonly string[], string, number>(),
-  });
-  return modelCheck(model, raftPhrases);
-}
-
-type Contents = Content<string>;
-type RaftLog = Log<string>;
-
-/** Uses the exercise's functions as the protocol's rules. The exercise has texts as commands. */
-function rulesOf(module: CommitRuleModule): JournalRules {
-  const append = (
-    log: RaftLog,
-    message: Partial<AppendEntries>,
-  ): ReturnType<CommitRuleModule["onAppendEntries"]> =>
-    module.onAppendEntries(
-      { currentTerm: 1, commitIndex: 0, log: entriesOf(log) },
-      { term: 1, prevLogIndex: 0, prevLogTerm: 0, entries: [], leaderCommit: 0, ...message },
-    );
-  return {
-    mayVoteFor: (votedFor, candidateId) =>
-      module.grantsVote({ currentTerm: 1, votedFor, ...empty }, { term: 1, candidateId, ...empty }),
-    isUpToDate: (candidate, voter) =>
-      module.isUpToDate(
-        { lastLogIndex: candidate.index, lastLogTerm: candidate.term },
-        { lastLogIndex: voter.index, lastLogTerm: voter.term },
-      ),
-    hasPrevious: (log, { index, term }) => append(log, { prevLogIndex: index, prevLogTerm: term }).success,
-    merged(log, prevLogIndex, fresh) {
-      const before = entriesOf(log);
-      const entries = fresh.map(({ term, content }) => ({ term, command: textOf(content) }));
-      const prevLogTerm = before[prevLogIndex - 1]?.term ?? 0;
-      const answer = append(log, { prevLogIndex, prevLogTerm, entries });
-      if (!answer.success || isSame(answer.log, before)) return log;
-      return logOf(answer.log, [...before, ...entries]);
-    },
-    agreedIndex(matched) {
-      const matchIndex: number[] = [];
-      for (const { node, matchIndex: index } of matched) matchIndex[node] = index;
-      return module.agreedIndex(
-        Array.from(matchIndex, (index) => index ?? 0),
-        { kind: "simple", members: matched.map(({ node }): NodeId => node) },
-      );
-    },
-    mayCommit: (log, currentTerm, index) =>
-      module.mayCommitUpTo({
-        currentTerm,
-        commitIndex: 0,
-        terms: entriesOf(log).map(({ term }) => term),
-        matchIndex: [index],
-        configuration: { kind: "simple", members: [0] },
-      }) === index,
-    committedFor(leaderCommit, known, log) {
-      const prevLogTerm = entriesOf(log)[known - 1]?.term ?? 0;
-      const answer = append(log, { prevLogIndex: known, prevLogTerm, leaderCommit });
-      return answer.success ? answer.commitIndex : 0;
-    },
-  };
-}
-
-const empty = { lastLogIndex: 0, lastLogTerm: 0 } as const;
-
-const textOf = (content: Contents): string => JSON.stringify(content);
-
-const entriesOf = ({ entries }: RaftLog): readonly Entry[] =>
-  itemsFrom(entries).map(({ item }) => ({ term: item.term, command: textOf(item.content) }));
-
-const isSame = (one: readonly Entry[], other: readonly Entry[]): boolean =>
-  one.length === other.length &&
-  one.every(({ term, command }, nth) => term === other[nth]?.term && command === other[nth].command);
-
-/** @throws RangeError if the log has an entry that no message contained. */
-function logOf(log: readonly Entry[], known: readonly Entry[]): RaftLog {
-  return log.reduce<RaftLog>((all, { term, command }) => {
-    if (!known.some((entry) => entry.command === command))
-      throw new RangeError(`a follower's log has “${show(command)}”, which nobody has sent it.`);
-    return appended(all, { term, content: JSON.parse(command as string) as Contents });
-  }, emptyLog);
-}

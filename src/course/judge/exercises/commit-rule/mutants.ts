@@ -33,27 +33,27 @@ export const membersOf = (configuration: Configuration): readonly NodeId[] =>
     : [...new Set([...configuration.old, ...configuration.new])];
 
 const nth =
-  (place: (count: number) => number): CommitRuleModule["agreedIndex"] =>
+  (position: (count: number) => number): CommitRuleModule["agreedIndex"] =>
   (matchIndex, configuration) => {
     const members = membersOf(configuration);
     const highestFirst = members.map((node) => matchIndex[node] ?? 0).toSorted((a, b) => b - a);
-    return highestFirst[place(members.length)] ?? 0;
+    return highestFirst[position(members.length)] ?? 0;
   };
 
 export const committingWrongly = commitRules({
   ...inPlaceOf("agreedIndex", {
-    "takes for agreed what anybody has": nth(() => 0),
-    "takes for agreed only what all have": nth((count) => count - 1),
-    "takes half for a majority": nth((count) => Math.ceil(count / 2) - 1),
-    "takes a majority of old and new members together": nth((count) => Math.floor(count / 2)),
-    "lets the new members decide": (matchIndex, configuration) =>
+    "uses the highest index that any member has": nth(() => 0),
+    "waits for all members": nth((count) => count - 1),
+    "treats half of the members as a majority": nth((count) => Math.ceil(count / 2) - 1),
+    "uses one majority of the old and new members combined": nth((count) => Math.floor(count / 2)),
+    "ignores the old members of a joint configuration": (matchIndex, configuration) =>
       agreedAmong(groupsOf(configuration).at(-1)!, matchIndex),
-    "lets the old members decide": (matchIndex, configuration) =>
+    "ignores the new members of a joint configuration": (matchIndex, configuration) =>
       agreedAmong(groupsOf(configuration)[0]!, matchIndex),
-    "takes either majority, the old or the new": (matchIndex, configuration) =>
+    "accepts either majority of a joint configuration": (matchIndex, configuration) =>
       Math.max(...groupsOf(configuration).map((members) => agreedAmong(members, matchIndex))),
-    "counts servers that are no members": (matchIndex) => agreedAmong([...matchIndex.keys()], matchIndex),
-    "sorts indices as text: 10 before 9": (matchIndex, configuration) =>
+    "counts servers that are not members": (matchIndex) => agreedAmong([...matchIndex.keys()], matchIndex),
+    "sorts indices as strings, so that 10 comes before 9": (matchIndex, configuration) =>
       Math.min(
         ...groupsOf(configuration).map(
           (members) =>
@@ -95,12 +95,12 @@ export const committingWrongly = commitRules({
         : commitIndex,
     "commits one entry at a time": (leader) =>
       Math.min(leader.commitIndex + 1, reference.mayCommitUpTo(leader)),
-    "takes back what was committed": ({ currentTerm, terms, matchIndex, configuration }) => {
+    "lowers the leader's commit index": ({ currentTerm, terms, matchIndex, configuration }) => {
       const agreed = reference.agreedIndex(matchIndex, configuration);
       return terms[agreed - 1] === currentTerm ? agreed : 0;
     },
     "never commits anything new": ({ commitIndex }) => commitIndex,
-    "wants all that it commits to be of its own term": (leader) => {
+    "commits only if all uncommitted entries are of its own term": (leader) => {
       const { currentTerm, commitIndex, terms } = leader;
       const next = reference.mayCommitUpTo(leader);
       return terms.slice(commitIndex, next).every((term) => term === currentTerm) ? next : commitIndex;
@@ -137,53 +137,55 @@ export const conflicting = (differs: (old: Entry | undefined, entry: Entry, nth:
   });
 
 export const appendingWrongly = commitRules({
-  "takes the same command of another term for the same entry": conflicting(
+  "sees no conflict if the commands are equal": conflicting(
     (old, { term, command }) => old?.term !== term && old?.command !== command,
   ),
   "compares commands, not terms": conflicting((old, { command }) => old?.command !== command),
-  "takes an empty command for a missing entry": conflicting(
+  "treats an empty command as a missing entry": conflicting(
     (old, { term }) => !old?.command || old.term !== term,
   ),
   "compares only the first new entry with its log": conflicting(
     (old, { term }, nth) => old === undefined || (nth === 0 && old.term !== term),
   ),
-  "vouches for all its log when a message has no entries": appending((answer, { log }, { entries }) =>
+  "reports its whole log as matching after a heartbeat": appending((answer, { log }, { entries }) =>
     entries.length === 0 ? { ...answer, matchIndex: log.length } : answer,
   ),
   ...inPlaceOf("onAppendEntries", {
-    "listens to leaders whose term is over": (follower, message) =>
+    "accepts AppendEntries from an old term": (follower, message) =>
       reference.onAppendEntries(follower, { ...message, term: Math.max(message.term, follower.currentTerm) }),
-    "listens to leaders of its own term only": (follower, message) =>
+    "refuses AppendEntries from a later term": (follower, message) =>
       message.term === follower.currentTerm
         ? reference.onAppendEntries(follower, message)
         : { success: false },
-    "takes anything at the previous index for enough": (follower, message) =>
+    "does not compare prevLogTerm": (follower, message) =>
       message.term < follower.currentTerm || message.prevLogIndex > follower.log.length
         ? { success: false }
         : accepted(follower, message),
-    "never refuses a leader for what its own log has": (follower, message) => {
+    "skips the consistency check": (follower, message) => {
       if (message.term < follower.currentTerm) return { success: false };
       const length = Math.min(follower.log.length, message.prevLogIndex);
       return accepted(follower, { ...message, prevLogIndex: length });
     },
-    "refuses what begins the log": (follower, message) =>
+    "refuses a prevLogIndex of 0": (follower, message) =>
       follower.log[message.prevLogIndex - 1] === undefined
         ? { success: false }
         : reference.onAppendEntries(follower, message),
   }),
-  "drops everything after the previous entry": appending((answer, { log }, { prevLogIndex, entries }) => ({
+  "always truncates its log after prevLogIndex": appending((answer, { log }, { prevLogIndex, entries }) => ({
     ...answer,
     log: [...log.slice(0, prevLogIndex), ...entries],
   })),
-  "drops everything after new entries": appending((answer, { log }, { prevLogIndex, entries }) => ({
-    ...answer,
-    log: entries.length === 0 ? log : [...log.slice(0, prevLogIndex), ...entries],
-  })),
-  "keeps what follows a conflict": appending((answer, { log }, { prevLogIndex, entries }) => ({
+  "truncates its log whenever a message has entries": appending(
+    (answer, { log }, { prevLogIndex, entries }) => ({
+      ...answer,
+      log: entries.length === 0 ? log : [...log.slice(0, prevLogIndex), ...entries],
+    }),
+  ),
+  "keeps the entries after a conflict": appending((answer, { log }, { prevLogIndex, entries }) => ({
     ...answer,
     log: [...log.slice(0, prevLogIndex), ...entries, ...log.slice(prevLogIndex + entries.length)],
   })),
-  "never replaces what is there": appending((answer, { log }, { prevLogIndex, entries }) => ({
+  "never replaces an existing entry": appending((answer, { log }, { prevLogIndex, entries }) => ({
     ...answer,
     log: [...log, ...entries.slice(Math.max(0, log.length - prevLogIndex))],
   })),
@@ -191,29 +193,31 @@ export const appendingWrongly = commitRules({
     ...answer,
     log: [...log, ...entries],
   })),
-  "vouches for its log up to its own end": appending((answer) => ({
+  "reports the length of its log as matchIndex": appending((answer) => ({
     ...answer,
     matchIndex: answer.log.length,
   })),
-  "vouches for the previous entry only": appending((answer, _follower, { prevLogIndex }) => ({
+  "reports prevLogIndex as matchIndex": appending((answer, _follower, { prevLogIndex }) => ({
     ...answer,
     matchIndex: prevLogIndex,
   })),
-  "commits as far as the leader says": appending((answer, { commitIndex }, { leaderCommit }) => ({
+  "follows leaderCommit without any limit": appending((answer, { commitIndex }, { leaderCommit }) => ({
     ...answer,
     commitIndex: Math.max(commitIndex, leaderCommit),
   })),
-  "commits as far as its own log goes": appending((answer, { commitIndex }, { leaderCommit }) => ({
-    ...answer,
-    commitIndex: Math.max(commitIndex, Math.min(leaderCommit, answer.log.length)),
-  })),
-  "commits less for a message that ends before its commit index": appending(
+  "limits leaderCommit only by the length of its log": appending(
+    (answer, { commitIndex }, { leaderCommit }) => ({
+      ...answer,
+      commitIndex: Math.max(commitIndex, Math.min(leaderCommit, answer.log.length)),
+    }),
+  ),
+  "lowers its commit index when a message ends before it": appending(
     (answer, { commitIndex }, { leaderCommit }) => ({
       ...answer,
       commitIndex: leaderCommit > commitIndex ? Math.min(leaderCommit, answer.matchIndex) : commitIndex,
     }),
   ),
-  "takes commits back for a late message": appending((answer, _follower, { leaderCommit }) => ({
+  "lowers its commit index after a delayed message": appending((answer, _follower, { leaderCommit }) => ({
     ...answer,
     commitIndex: Math.min(leaderCommit, answer.matchIndex),
   })),
@@ -222,42 +226,40 @@ export const appendingWrongly = commitRules({
 
 export const votingWrongly = commitRules({
   ...inPlaceOf("isUpToDate", {
-    "takes the longer log for the better one": (candidate, voter) =>
-      candidate.lastLogIndex >= voter.lastLogIndex,
-    "takes the later term for better, whatever the length": (candidate, voter) =>
+    "compares logs by length alone": (candidate, voter) => candidate.lastLogIndex >= voter.lastLogIndex,
+    "compares logs by their last terms alone": (candidate, voter) =>
       candidate.lastLogTerm >= voter.lastLogTerm,
-    "wants both term and length to be no less": (candidate, voter) =>
+    "requires both the last term and the length to be at least its own": (candidate, voter) =>
       candidate.lastLogTerm >= voter.lastLogTerm && candidate.lastLogIndex >= voter.lastLogIndex,
-    "takes only a better log for good enough": (candidate, voter) =>
+    "requires a strictly more up-to-date log": (candidate, voter) =>
       candidate.lastLogTerm === voter.lastLogTerm
         ? candidate.lastLogIndex > voter.lastLogIndex
         : candidate.lastLogTerm > voter.lastLogTerm,
-    "takes every log for good enough": () => true,
+    "regards every log as up-to-date": () => true,
   }),
   ...inPlaceOf("grantsVote", {
-    "votes for everybody who asks": (voter, request) =>
+    "votes for several candidates in one term": (voter, request) =>
       request.term >= voter.currentTerm && reference.isUpToDate(request, voter),
-    "gives nobody the same vote twice": (voter, request) =>
+    "refuses a repeated request from the candidate that it voted for": (voter, request) =>
       reference.grantsVote(
         { ...voter, votedFor: voter.votedFor === request.candidateId ? -1 : voter.votedFor },
         request,
       ),
-    // Unlike `votedFor === null`, this treats node 0 as no vote.
-    "takes server 0 for nobody": (voter, request) =>
+    "treats a vote for server 0 as no vote": (voter, request) =>
       reference.grantsVote({ ...voter, votedFor: voter.votedFor || null }, request),
-    "votes once in a lifetime": (voter, request) =>
+    "keeps votedFor when a new term begins": (voter, request) =>
       (voter.votedFor === null || voter.votedFor === request.candidateId) &&
       reference.grantsVote(voter, request),
-    "votes in terms that are over": (voter, request) =>
+    "votes in old terms": (voter, request) =>
       reference.grantsVote({ ...voter, currentTerm: Math.min(voter.currentTerm, request.term) }, request),
-    "takes a later term instead of a good log": (voter, request) =>
+    "skips the log comparison for a later term": (voter, request) =>
       request.term > voter.currentTerm || reference.grantsVote(voter, request),
-    "votes again for whom it voted for, whatever the log": (voter, request) =>
+    "skips the log comparison for a repeated request": (voter, request) =>
       (request.term === voter.currentTerm && voter.votedFor === request.candidateId) ||
       reference.grantsVote(voter, request),
     "does not look at the log when it votes": (voter, request) =>
       reference.grantsVote({ ...voter, lastLogIndex: 0, lastLogTerm: 0 }, request),
-    "compares the candidate's term with that of its own last entry": (voter, request) =>
+    "uses the request's term in place of its lastLogTerm": (voter, request) =>
       reference.grantsVote(voter, { ...request, lastLogTerm: request.term }),
     "votes only in terms that are later than its own": (voter, request) =>
       request.term > voter.currentTerm && reference.grantsVote(voter, request),

@@ -29,7 +29,7 @@ export interface RequestVote extends LastEntry {
   readonly candidateId: NodeId;
 }
 
-/** A service may have texts as commands, or objects. What is sent twice is equal, and not the same object. */
+/** Commands are strings or objects. An object that is sent twice is equal, but not identical. */
 export const entrySchema = object({ term: whole, command: union([string(), object({ pay: string() })]) });
 export type Entry = InferOutput<typeof entrySchema>;
 
@@ -76,7 +76,7 @@ export function agreedAmong(members: readonly NodeId[], matchIndex: readonly num
   return highestFirst[Math.floor(members.length / 2)] ?? 0;
 }
 
-/** The commit rule, with this way to find what a majority has. */
+/** The commit rule, with the given way to find the agreed index. */
 export const committingBy =
   (agreedBy: CommitRuleModule["agreedIndex"]) =>
   ({ currentTerm, commitIndex, terms, matchIndex, configuration }: Leader): number => {

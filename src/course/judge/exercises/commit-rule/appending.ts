@@ -1,0 +1,155 @@
+/** The follower's side of the contract: figure 2 and section 5.3. */
+import * as fc from "fast-check";
+import { sameData } from "../../../../protocols/core/index.ts";
+import { generated } from "../../generated.ts";
+import { valueLabels } from "../../labels.ts";
+import { literal } from "../../literal.ts";
+import type { Explanation, Trial } from "../../trial.ts";
+import {
+  reference,
+  type Appended,
+  type AppendEntries,
+  type CommitRuleModule,
+  type Entry,
+  type Follower,
+} from "./reference.ts";
+
+/** Stretches of a log, as the number of leader changes before each entry. */
+const stretch = fc.constantFrom<readonly number[]>([], [0], [1], [0, 0], [0, 1], [0, 1, 1, 2]);
+const twelve = Array<number>(12).fill(0);
+
+/** Two logs with a common prefix, and a message from the leader that owns one of them. It may be old, and so end within the prefix. */
+const inputs = fc.record({
+  common: stretch,
+  leaderOnly: stretch,
+  followerOnly: stretch,
+  long: fc.constantFrom(null, null, null, null, null, "common", "common", "leaderOnly", "followerOnly"),
+  /** Whose first entry after the prefix has the later term. */
+  isFollowerLater: fc.boolean(),
+  /** Different leaders may log the same command, and a command may be falsy, or an object. */
+  commands: fc.constantFrom("distinct", "distinct", "repeated", "objects"),
+  /** `prevLogIndex`, relative to the end of the prefix. */
+  prev: fc.constantFrom(0, 0, -Infinity, -Infinity, -1, -2, 1, 2),
+  size: fc.constantFrom(Infinity, Infinity, 1, 0, 2),
+  /** The message's term minus the follower's. */
+  lead: fc.constantFrom(0, 0, 0, 0, 1, 2, -1),
+  /** How far each commit index is from its upper bound. */
+  followerLag: fc.constantFrom(Infinity, 0, 0, 1),
+  leaderLag: fc.constantFrom(Infinity, 0, 0, 1, 2),
+});
+
+type Input = typeof inputs extends fc.Arbitrary<infer Value> ? Value : never;
+
+function situationOf(input: Input, word: string): readonly [Follower, AppendEntries] {
+  const { long, commands, isFollowerLater, lead } = input;
+  const changesIn = (part: NonNullable<Input["long"]>) =>
+    long === part ? [...twelve, ...input[part]] : input[part];
+  const common = changesIn("common").map((changes) => (long === null ? 1 : 8) + changes);
+  // One log continues with even steps and the other with odd ones, so that they never share a term again (Log Matching).
+  const logOf = (part: "leaderOnly" | "followerOnly", parity: number): readonly Entry[] =>
+    [...common, ...changesIn(part).map((changes) => (common.at(-1) ?? 1) + 2 * changes + parity)].map(
+      (term, nth) => {
+        const command = `${word} ${term}.${nth + 1}`;
+        if (commands === "repeated") return { term, command: nth % 2 === 0 ? "" : word };
+        // Equal entries need not have their keys in the same order.
+        if (commands === "objects")
+          return parity === 0 ? { term, command: { pay: command } } : { command: { pay: command }, term };
+        return { term, command };
+      },
+    );
+  const leaderLog = logOf("leaderOnly", isFollowerLater ? 0 : 1);
+  const log = logOf("followerOnly", isFollowerLater ? 1 : 0);
+  const [leaderTerm, followerTerm] = [leaderLog, log].map((one) => one.at(-1)?.term ?? 0) as [number, number];
+  const term = Math.max(1, leaderTerm, followerTerm + Math.max(lead, log.length > common.length ? 1 : 0));
+  const prevLogIndex = Math.max(0, Math.min(leaderLog.length, common.length + input.prev));
+  return [
+    { currentTerm: term - lead, commitIndex: Math.max(0, common.length - input.followerLag), log },
+    {
+      term,
+      prevLogIndex,
+      prevLogTerm: leaderLog[prevLogIndex - 1]?.term ?? 0,
+      entries: leaderLog.slice(prevLogIndex, prevLogIndex + input.size),
+      leaderCommit: Math.max(0, leaderLog.length - input.leaderLag),
+    },
+  ];
+}
+
+export const termsText = (log: readonly Entry[]): string => literal(log.map(({ term }) => term));
+
+type Explain = (outcome: string, expected: string, why?: string) => Explanation;
+
+function play(module: CommitRuleModule, input: Input, trial: Trial, [word]: readonly string[]): void {
+  const [follower, message] = situationOf(input, word!);
+  const { term, prevLogIndex, prevLogTerm, entries, leaderCommit } = message;
+  const answer = module.onAppendEntries(follower, message);
+  const wanted = reference.onAppendEntries(follower, message);
+  const explain: Explain = (outcome, expected, why) => ({
+    sentence: `A follower in term ${follower.currentTerm} has a log with the terms ${termsText(follower.log)} and a commit index of ${follower.commitIndex}. The leader of term ${term} sends ${entries.length === 0 ? "no entries" : `entries with the terms ${termsText(entries)}`}, with prevLogIndex ${prevLogIndex}, prevLogTerm ${prevLogTerm} and leaderCommit ${leaderCommit}. ${outcome}.`,
+    expected,
+    ...(why !== undefined && { why }),
+  });
+  if (!wanted.success) {
+    const rule = term < follower.currentTerm ? "old term" : "consistency";
+    trial.check(rule, !answer.success, () =>
+      explain("The follower accepts the message", "{ success: false }"),
+    );
+    return;
+  }
+  trial.check("accepts", answer.success, () => explain("The follower refuses the message", literal(wanted)));
+  if (!answer.success) return;
+  const overlap = entries.slice(0, follower.log.length - prevLogIndex);
+  const isConflict = overlap.some((entry, nth) => entry.term !== follower.log[prevLogIndex + nth]!.term);
+  const rule = isConflict ? "conflict" : follower.log.length > prevLogIndex ? "keeps" : "appends";
+  const isSameTerms = termsText(answer.log) === termsText(wanted.log);
+  trial.check(rule === "appends" ? "accepts" : rule, sameData(answer.log, wanted.log), () =>
+    explain(
+      isSameTerms
+        ? "Its new log has the right terms, but a wrong command"
+        : `Its new log has the terms ${termsText(answer.log)}`,
+      `log: ${literal(wanted.log)}`,
+      rule !== "conflict" && (rule === "appends" || answer.log.length >= follower.log.length)
+        ? "The follower reports that it has the message's entries, so each must be in its log exactly once, at the leader's index."
+        : undefined,
+    ),
+  );
+  checkIndices(follower, answer, wanted, trial, explain);
+}
+
+function checkIndices(
+  follower: Follower,
+  answer: Appended,
+  wanted: Appended,
+  trial: Trial,
+  explain: Explain,
+): void {
+  const { matchIndex, commitIndex } = answer;
+  // Committed entries are in the leader's log too, so the follower may vouch for them.
+  const matches = new Set([wanted.matchIndex, Math.max(wanted.matchIndex, follower.commitIndex)]);
+  trial.check("match", matches.has(matchIndex), () =>
+    explain(
+      `The follower reports matchIndex ${matchIndex}`,
+      `matchIndex: ${[...matches].join(" or ")}`,
+      matchIndex < wanted.matchIndex
+        ? "The leader can commit an entry only after a majority has reported it."
+        : undefined,
+    ),
+  );
+  const commitText = (why?: string): Explanation =>
+    explain(`Its commit index becomes ${commitIndex}`, `commitIndex: ${wanted.commitIndex}`, why);
+  if (!trial.check("follower keeps commits", commitIndex >= follower.commitIndex, () => commitText())) return;
+  trial.check("learns commits", commitIndex === wanted.commitIndex, () =>
+    commitText(
+      commitIndex < wanted.commitIndex
+        ? "A follower applies only the entries that it knows to be committed, and the next message may be long in coming."
+        : undefined,
+    ),
+  );
+}
+
+export const appending = generated<CommitRuleModule, Input, readonly string[]>({
+  labels: valueLabels,
+  inputs,
+  count: 500,
+  faults: { onAppendEntries: "accepts" },
+  play,
+});

@@ -76,8 +76,7 @@ export function counterexample<V extends Vocabulary>(
   const run = muted(() => playIn(model, violation.script, violation.loop));
   if (run.violation?.property !== violation.property) {
     throw new ModelFault(
-      `The checker found "${violation.property}" broken, and the simulator, which plays the same script, did not: the ` +
-        "model's functions answer differently each time, or the two have different semantics, which is a bug of paxoslab.",
+      `The checker found a violation of "${violation.property}" that the simulator does not reproduce from the same script. Either the ` + "model's functions are not deterministic, or checker and simulator disagree, which is a bug in paxoslab.",
     );
   }
   const story = tellWithDuplicates(run.trace, phrases);
@@ -191,8 +190,8 @@ export function endingOf<V extends Vocabulary>(run: PlayedRun<V>): string {
   const { violation, impossible } = run;
   if (violation !== null) return `Violated: ${violation.property}: ${problemIn(run)}.`;
   return impossible === null
-    ? "No property is broken by this run."
-    : `This run cannot happen here, and no property is broken up to there. ${impossible}`;
+    ? "This run violates no property."
+    : `This run is not possible here, and no property is violated up to that point. ${impossible}`;
 }
 
 /** The run; and if it comes to rest or goes in circles where something should still happen, that is what it violates. */

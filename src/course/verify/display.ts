@@ -60,7 +60,7 @@ export function resultHtml<V extends Vocabulary>(verdict: VerificationResult<V>,
   const isDoubtful =
     outcome.kind === "not decided" ||
     (outcome.kind !== "violated" && verdict.vacuous.length + verdict.gaps.length > 0);
-  const paragraphs = [`Looked at: ${verdict.bounds.join("; ")}.`, ...grounds(verdict)];
+  const paragraphs = [`Bounds: ${verdict.bounds.join("; ")}.`, ...grounds(verdict)];
   const signs = {
     held: isDoubtful ? "?" : "✓",
     violated: "✗",
@@ -77,7 +77,7 @@ export function resultHtml<V extends Vocabulary>(verdict: VerificationResult<V>,
       ? ""
       : historyHtml(counterexample) +
         drawnRun({ ...toDraw(counterexample), isShortest: (verdict.report.walks?.found ?? null) === null })) +
-    `<details><summary>What was looked at</summary>${paragraphs.map((text) => `<p>${escapeXml(text)}</p>`).join("")}${sourceTable(verdict.report.sources)}</details>` +
+    `<details><summary>What was checked</summary>${paragraphs.map((text) => `<p>${escapeXml(text)}</p>`).join("")}${sourceTable(verdict.report.sources)}</details>` +
     `${more}</div>`
   );
 }

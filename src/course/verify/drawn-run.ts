@@ -41,7 +41,7 @@ export function drawnRun<V extends Vocabulary>(run: RunToDraw<V>): string {
 /** The run as data for the player. */
 export function playbackOfRun<V extends Vocabulary>({
   property,
-  problem = `A run that breaks “${property}”`,
+  problem = `A run that violates “${property}”`,
   trace,
   isShortest = true,
   lap,
@@ -51,7 +51,7 @@ export function playbackOfRun<V extends Vocabulary>({
 }: RunToDraw<V>): Playback {
   const note =
     lap === undefined
-      ? `${isShortest ? "No shorter run breaks" : "There may be a shorter run that breaks"} “${property}”.`
+      ? `${isShortest ? "No shorter run violates" : "There may be a shorter run that violates"} “${property}”.`
       : backWords(lap);
   return playbackOf(trace, {
     title: problem,
@@ -96,4 +96,4 @@ export function storyLines(story: readonly string[], lap?: Lap): readonly string
 }
 
 const backWords = ({ sentence, rise = 0 }: Lap): string =>
-  `Then again from step ${sentence + 1}, for ever${rise === 0 ? "" : `, each time with counters ${rise} higher`}.`;
+  `The run then repeats from step ${sentence + 1} forever${rise === 0 ? "" : `, each time with counters ${rise} higher`}.`;

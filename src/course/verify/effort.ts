@@ -29,8 +29,8 @@ export function progressInWords(progress: Progress): string {
     `${number(states)} states, depth ${depth}, ` +
     (waiting === undefined
       ? ""
-      : `${number(waiting.states)} waiting (${waiting.isGrowing ? "more and more" : "not growing"}), `) +
-    `${number(statesPerSecond)} a second, ` +
+      : `${number(waiting.states)} queued (${waiting.isGrowing ? "growing" : "not growing"}), `) +
+    `${number(statesPerSecond)} per second, ` +
     `${number(bytes / 2 ** 20)} MB, ${formatSeconds(seconds)}`
   );
 }
@@ -40,7 +40,7 @@ export function formatSeconds(seconds: number): string {
 }
 
 export const survivedWalks = (protocol: string, { walks }: WalkEffort): string =>
-  `Nothing wrong in ${formatCount(walks, "random walk")} through the states of ${protocol}. That is evidence and no proof.`;
+  `No violation in ${formatCount(walks, "random walk")} through the states of ${protocol}. This is evidence, not proof.`;
 
 type Named = readonly { readonly name: string }[];
 type AskedOfEndlessRuns = Pick<Model<Vocabulary>, "eventually"> | { readonly eventually: Named };
@@ -60,11 +60,11 @@ export function leftToSearch({ eventually = [] }: AskedOfEndlessRuns, invariants
     ...(eventually.length === 0
       ? []
       : [
-          `Only a search looks at runs that never end. In those, this was not checked: ${names(eventually)}.`,
+          `Only an exhaustive search covers infinite runs, so these liveness properties were not fully checked: ${names(eventually)}.`,
         ]),
     ...(untested.length === 0
       ? []
-      : [`Storms know no state of the whole system. This was not checked: ${names(untested)}.`]),
+      : [`Randomised fault runs cannot evaluate the global state, so these invariants were not checked: ${names(untested)}.`]),
   ];
 }
 
@@ -73,8 +73,8 @@ export function walksInWords({ walks, steps, sometimes, found }: WalkEffort): re
   return [
     found === null
       ? `Random walks: ${formatCount(walks, "walk")} of ${formatCount(Math.round(steps / Math.max(1, walks)), "step")} on average.`
-      : `Found by a random walk of ${formatCount(found.steps, "step")}, which was then shortened; there may be a shorter one. ` +
-        `To see it again: --walk --seed ${found.seed}.`,
+      : `Found by a random walk of ${formatCount(found.steps, "step")}, which was then shortened; there may be a shorter counterexample. ` +
+        `To reproduce it: --walk --seed ${found.seed}.`,
     ...(found === null ? timesSeen(sometimes.map(({ name, walks: runs }) => [name, runs])) : []),
   ];
 }
@@ -84,7 +84,7 @@ export const timesSeen = (counts: readonly (readonly [name: string, runs: number
   counts.length === 0
     ? []
     : [
-        `Seen in how many of them: ${counts.map(([name, runs]) => `${name}, ${runs.toLocaleString("en")}`).join("; ")}.`,
+        `Runs in which each \`sometimes\` property held: ${counts.map(([name, runs]) => `${name}, ${runs.toLocaleString("en")}`).join("; ")}.`,
       ];
 
 interface RandomRuns {
@@ -101,15 +101,14 @@ interface RandomRuns {
 
 /** Why random runs that found nothing wrong say little, a sentence each. */
 export const doubtsAbout = ({ properties, unseen, gaps, steps, silent = [] }: RandomRuns): string[] => [
-  ...(properties.length === 0 ? ["Nothing was asked: the model has no `properties`."] : []),
-  ...(steps === 0 ? ["No step was ever taken: there is no request, no timer and no message."] : []),
+  ...(properties.length === 0 ? ["Nothing was checked: the model has no `properties`."] : []),
+  ...(steps === 0 ? ["No step was ever taken: there are no requests, timers or messages."] : []),
   ...(silent.length === 0
     ? []
     : [
-        `Never rang, because each storm ended before: ${silent.map((timer) => `the timer “${timer}”`).join("; ")}. ` +
-          "Set shorter times to see what follows.",
+        `Every run ended before these timers fired: ${silent.map((timer) => `“${timer}”`).join(", ")}. ` + "Use shorter timeouts to test what follows.",
       ]),
-  ...(unseen.length === 0 ? [] : [`Never seen, although it ought to be: ${unseen.join("; ")}.`]),
+  ...(unseen.length === 0 ? [] : [`Expected but never reached: ${unseen.join("; ")}.`]),
   ...gaps,
 ];
 
@@ -131,7 +130,7 @@ export function boundsOf<V extends Vocabulary>(model: Model<V>, until?: Time): r
       ? []
       : [`${formatCount(requests.length, "request")}, each at any moment${isFair ? "" : " or never"}`]),
     ...networkBounds(network),
-    model.time === undefined || timers === "off" ? timerBounds[timers] : "timers ring when they are due",
+    model.time === undefined || timers === "off" ? timerBounds[timers] : "timers fire when they are due",
     ...(model.time === undefined ? [] : timeBounds(model.time, until)),
     ...crashBounds(crashes, namesOf(model)),
     ...((model.stepInvariants?.length ?? 0) > 0 && (crashes?.most ?? 0) > 0
@@ -140,30 +139,30 @@ export function boundsOf<V extends Vocabulary>(model: Model<V>, until?: Time): r
     ...(within === undefined ? [] : [within.name]),
     ...(model.constraint === undefined
       ? []
-      : [`runs end where this is not true: ${constraintOf(model)!.name}`]),
+      : [`runs are cut off outside the constraint: ${constraintOf(model)!.name}`]),
     ...fairnessOf(model),
     ...(symmetry === undefined
       ? []
-      : [`states that differ only by ${exchanged.join(", ")} having changed places count as one`]),
+      : [`states that differ only by a permutation of ${exchanged.join(", ")} count as one`]),
   ];
 }
 
 const timerBounds = {
-  "any moment": "timers that run may ring at any moment",
-  "when quiet": "timers ring only when no message is under way",
-  off: "no timer rings",
+  "any moment": "timers may fire at any moment",
+  "when quiet": "timers fire only when no message is in flight",
+  off: "timers never fire",
 } as const;
 
 /** What the passing of time allows. @param until when runs end. */
 function timeBounds({ tick, drift = 0, delay = {}, pause = 0 }: TimeBounds, until?: Time): readonly string[] {
   const { min, max } = delay;
   return [
-    `a message takes ${min === undefined ? "any short time" : `at least ${formatDuration(min)}`}${max === undefined ? "" : `, and at most ${formatDuration(max)}`}`,
+    `a message takes ${min === undefined ? "an arbitrarily short time" : `at least ${formatDuration(min)}`}${max === undefined ? "" : `, and at most ${formatDuration(max)}`}`,
     drift === 0
       ? "all clocks run at the same speed"
-      : `all clocks run right, or each is ${Number((drift * 100).toPrecision(3))} % slow or fast`,
-    pause === 0 ? "no process stands still" : `a process may stand still for up to ${formatDuration(pause)}`,
-    `time goes in steps of ${formatDuration(tick)}`,
+      : `all clocks are exact, or each is ${Number((drift * 100).toPrecision(3))} % slow or fast`,
+    pause === 0 ? "no process pauses" : `a process may pause for up to ${formatDuration(pause)}`,
+    `time advances in steps of ${formatDuration(tick)}`,
     ...(until === undefined ? [] : [`runs end after ${formatDuration(until)}`]),
   ];
 }
@@ -173,17 +172,17 @@ function fairnessOf<V extends Vocabulary>(model: Model<V>): readonly string[] {
   const { eventually = [], timers, crashes, fairness } = model;
   if (eventually.length === 0) return [];
   const restart =
-    crashes?.restart === "sooner or later" ? "and nodes restart" : "but a node may stay down for ever";
+    crashes?.restart === "sooner or later" ? "and nodes restart" : "but a node may stay down forever";
   return [
-    `fair runs: messages that keep being sent arrive, ${timers === "off" ? "" : "timers ring, "}requests are made${(crashes?.most ?? 0) > 0 ? `, ${restart}` : ""}${fairness === undefined ? "" : "; what `fairness` of the model excepts may never happen"}`,
+    `fair runs: messages that keep being sent arrive, ${timers === "off" ? "" : "timers fire, "}requests are made${(crashes?.most ?? 0) > 0 ? `, ${restart}` : ""}${fairness === undefined ? "" : "; actions that the model's `fairness` exempts may never happen"}`,
   ];
 }
 
 function networkBounds(network: NonNullable<Model<Vocabulary>["network"]>): readonly string[] {
-  if (network.kind === "set") return ["messages may come in any order, any number of times or never"];
+  if (network.kind === "set") return ["messages may arrive in any order, any number of times, or never"];
   const { kind, loss = 0, duplication = 0 } = network;
   return [
-    kind === "fifo" ? "messages of a link keep their order" : "messages overtake each other freely",
+    kind === "fifo" ? "each link delivers messages in order" : "messages may be reordered",
     ...(loss === 0 ? [] : [`${atMost(loss)} lost`]),
     duplication === 0 ? "no message arrives twice" : `${atMost(duplication)} delivered twice`,
   ];

@@ -22,7 +22,7 @@ import {
   type Vocabulary,
 } from "../../protocols/core/index.ts";
 import { shortened, withDisplay } from "../figures/index.ts";
-import { escapeXml } from "../../text/index.ts";
+import { escapeXml, formatCount } from "../../text/index.ts";
 import { explainingFaults } from "./faulty-run.ts";
 import { sentenceFor } from "./story.ts";
 import { storyLines, timeOf } from "./drawn-run.ts";
@@ -71,7 +71,7 @@ export function exampleText(examples: ExampleRuns): string {
       ...steps[index]!.notes.map((note) => `      · ${note}`),
     ]),
     "",
-    "At its end:",
+    "At the end:",
     ...end.map((line) => `  ${line}`),
     "",
   ]);
@@ -82,7 +82,7 @@ function countLines({ protocol, sample, steps }: ExampleRuns): readonly string[]
   const taken = steps.filter(({ runs }) => runs > 0);
   const never = steps.filter(({ runs }) => runs === 0).map(({ kind }) => kind);
   return [
-    `In how many of ${sample} random runs of ${protocol} each step was taken:`,
+    `How many of ${sample} random runs of ${protocol} took each step:`,
     ...taken.map(({ kind, runs }) => `  ${String(runs).padStart(String(sample).length)}  ${kind}`),
     ...(never.length === 0 ? [] : [`Never taken: ${never.join(", ")}.`]),
   ];
@@ -140,7 +140,7 @@ function toldRun<V extends Vocabulary>(
     const firstSeen = [...unseen]
       .filter((one) => shows(after, one) && unseen.delete(one))
       .map((one) => one.name);
-    const notes = [...learned, ...firstSeen.map((one) => `seen for the first time: ${one}`)];
+    const notes = [...learned, ...firstSeen.map((one) => `reached for the first time: ${one}`)];
     steps.push({ text, notes, firstSeen, truths });
   }
   const end = (steps.at(-1)?.truths ?? beginning).flatMap((truth, nth) => [
@@ -153,7 +153,7 @@ function toldRun<V extends Vocabulary>(
   return {
     beginning,
     steps,
-    end: isTold ? end : [...end, `${broken.property}: false, as ${broken.problem}`],
+    end: isTold ? end : [...end, `${broken.property}: false, because ${broken.problem}`],
   };
 }
 
@@ -162,7 +162,7 @@ const shows = <V extends Vocabulary>({ state, seen }: Outcome<V>, one: Sometimes
 
 function inSentence({ name, verdict, why }: Truth): string {
   if (verdict === "open") return `${name}: ${why}`;
-  if (verdict === "false") return `${name}: false, as ${why}`;
+  if (verdict === "false") return `${name}: false, because ${why}`;
   return why === "" ? `${name}: true` : `${name}: true; ${why}`;
 }
 
@@ -182,7 +182,7 @@ const longest = 100;
 type Wait = "not begun" | "open" | "over";
 
 const truthOf: Readonly<Record<Wait, Omit<Truth, "name">>> = {
-  "not begun": { verdict: "true", why: "nothing has called for it yet" },
+  "not begun": { verdict: "true", why: "it has not been triggered yet" },
   open: { verdict: "open", why: "not yet" },
   over: { verdict: "true", why: "it has happened" },
 };
@@ -225,7 +225,7 @@ function reason<V extends Vocabulary>(
   name: Name,
 ): string {
   if (judgesCalls(property)) return explanation(property.judged(run, name));
-  return property.history === undefined ? `it remembers ${shortened(inWords(memory), longest)}` : "";
+  return property.history === undefined ? `its memory is ${shortened(inWords(memory), longest)}` : "";
 }
 
 function explanation({ calls, verdict, nameOf, describe }: JudgedCalls): string {
@@ -235,7 +235,7 @@ function explanation({ calls, verdict, nameOf, describe }: JudgedCalls): string 
     const { client, operation, ...rest } = calls[call]!;
     return `${nameOf(client)}'s ${describe(operation, rest.returnedAt === null ? null : rest)}`;
   });
-  return `this order explains the answers: ${order.join(", ")}`;
+  return `a valid linearization is: ${order.join(", ")}`;
 }
 
 /** Each run as a table: what happens, and beside it what is true of each property, and why. */
@@ -243,7 +243,7 @@ export function runsHtml({ runs, sample, steps }: ExampleRuns): string {
   const told = runs.map((run, nth) => {
     const isOpen = nth === 0 ? " open" : "";
     const { length } = run.steps;
-    const summary = `Run ${nth + 1} of ${runs.length}, ${length} ${length === 1 ? "step" : "steps"}`;
+    const summary = `Run ${nth + 1} of ${runs.length}, ${formatCount(length, "step")}`;
     return `<details${isOpen}><summary>${summary}</summary>${runTable(run)}</details>`;
   });
   return `<div class="paxoslab-runs"><style>${runsStyle}</style>${told.join("")}${countTable(steps, sample)}</div>`;
@@ -251,12 +251,12 @@ export function runsHtml({ runs, sample, steps }: ExampleRuns): string {
 
 function runTable({ beginning, steps }: ToldRun): string {
   const rows = [
-    { number: "", text: "The beginning.", firstSeen: [], truths: beginning },
+    { number: "", text: "Initial state.", firstSeen: [], truths: beginning },
     ...steps.map((step, index) => ({ number: `${index + 1}`, ...step })),
   ];
   const names = beginning.map(({ name }) => `<th scope="col">${escapeXml(name)}</th>`).join("");
   const body = rows.map(({ number, text, firstSeen, truths }, row) => {
-    const news = firstSeen.map((name) => `<br><em>Seen for the first time: ${escapeXml(name)}.</em>`);
+    const news = firstSeen.map((name) => `<br><em>Reached for the first time: ${escapeXml(name)}.</em>`);
     const cells = truths.map((truth, column) => {
       const same = (other: number): boolean => isSame(rows[other]?.truths[column], truth);
       if (same(row - 1)) return "";
@@ -287,5 +287,5 @@ function countTable(steps: ExampleRuns["steps"], sample: number): string {
     const often = runs === 0 ? "<strong>never</strong>" : `${runs}`;
     return `<tr><td>${bar}</td><td>${often}</td><td>${escapeXml(kind)}</td></tr>`;
   });
-  return `<table class="counts"><caption>In how many of ${sample} random runs each step was taken</caption>${rows.join("")}</table>`;
+  return `<table class="counts"><caption>How many of ${sample} random runs took each step</caption>${rows.join("")}</table>`;
 }

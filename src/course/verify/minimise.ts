@@ -4,6 +4,7 @@ import { separateRoles } from "../../protocols/single-decree/index.ts";
 import { swarm, type SwarmReport } from "../../engine/sim/index.ts";
 import { verify } from "./verify.ts";
 import { asStorms } from "./storms.ts";
+import { formatCount } from "../../text/index.ts";
 
 /** A model that still breaks the property although less can happen in it, and a shortest run that does. */
 export interface Minimised<V extends Vocabulary> {
@@ -109,7 +110,7 @@ export async function stateGrowth({ ballots, crashes, most }: GrowthOptions): Pr
       } as const;
       const { outcome, report } = await verify(separateRoles(bounds), { states: most, walks: "off" });
       explored.push({
-        group: ballot === 1 ? "1 ballot" : `${ballot} ballots`,
+        group: formatCount(ballot, "ballot"),
         series: `${["no", "one", "two"][crash] ?? crash} ${crash < 2 ? "crash" : "crashes"}`,
         states: report.states,
         isAll: outcome.kind === "held",

@@ -31,29 +31,29 @@ export function parseRecording(text: string): Recording {
   try {
     data = JSON.parse(text);
   } catch (error) {
-    throw new RecordingError(`It is not JSON (${(error as Error).message}).`);
+    throw new RecordingError(`The file is not valid JSON (${(error as Error).message}).`);
   }
   const { format, version, paxoslab, subject, script, loop } = (data ?? {}) as Partial<Recording>;
   if (format !== "paxoslab-counterexample") {
-    throw new RecordingError(`It lacks "format": "paxoslab-counterexample", which verify --save writes.`);
+    throw new RecordingError(`The file lacks "format": "paxoslab-counterexample", which verify --save writes.`);
   }
   const advice = typeof paxoslab === "string" ? ` Update to paxoslab ${paxoslab}, which wrote it.` : "";
   if (version !== 1)
-    throw new RecordingError(`It has version ${String(version)}; this program reads version 1.${advice}`);
+    throw new RecordingError(`The file has version ${String(version)}; this program reads version 1.${advice}`);
   if (!Array.isArray(script) || script.some((action) => typeof action?.kind !== "string")) {
-    throw new RecordingError(`Its "script" is not a list of actions.`);
+    throw new RecordingError(`"script" must be a list of actions.`);
   }
   if (script.length > maxActions) {
     const [found, limit] = [script.length, maxActions].map((count) => count.toLocaleString("en"));
-    throw new RecordingError(`Its "script" has ${found} actions, and the limit is ${limit}.`);
+    throw new RecordingError(`"script" has ${found} actions, and the limit is ${limit}.`);
   }
   for (const [index, action] of script.entries())
-    requireFields(action, `Action ${index + 1} of its "script"`);
+    requireFields(action, `Action ${index + 1} of "script"`);
   if (loop !== undefined && !(Number.isInteger(loop?.from) && loop.from >= 0 && loop.from < script.length)) {
-    throw new RecordingError(`Its "loop" does not say at which action of the script the lap begins.`);
+    throw new RecordingError(`"loop.from" must be the index of the action at which the cycle begins.`);
   }
   if (!isSubject(subject)) {
-    throw new RecordingError(`Its "subject" says neither which model nor which file to play it on.`);
+    throw new RecordingError(`"subject" must name the model or the file on which to replay the script.`);
   }
   return data as Recording;
 }
@@ -83,16 +83,16 @@ const fieldsOf: Readonly<
 function requireFields(action: ScriptAction<Vocabulary>, name: string): void {
   const kinds = Object.keys(fieldsOf);
   if (!kinds.includes(action.kind)) {
-    throw new RecordingError(`${name} has the kind "${action.kind}"; the kinds are ${kinds.join(", ")}.`);
+    throw new RecordingError(`${name} has the kind "${action.kind}"; expected one of ${kinds.join(", ")}.`);
   }
   const { outcome = 0 } = action as { readonly outcome?: number };
   if (!Number.isInteger(outcome) || outcome < 0)
-    throw new RecordingError(`"outcome" of ${name} (${action.kind}) is not a whole number from 0.`);
+    throw new RecordingError(`"outcome" of ${name} (${action.kind}) must be a non-negative integer.`);
   for (const [field, type] of Object.entries(fieldsOf[action.kind])) {
     const value = action[field as keyof typeof action] as unknown;
     if (value === undefined) throw new RecordingError(`${name} (${action.kind}) lacks "${field}".`);
     if (type === "node" && !Number.isInteger(value)) {
-      throw new RecordingError(`"${field}" of ${name} (${action.kind}) is not the number of a node.`);
+      throw new RecordingError(`"${field}" of ${name} (${action.kind}) must be a node id.`);
     }
   }
 }
@@ -118,9 +118,9 @@ export function asTest<V extends Vocabulary>(
 import { expect, it } from "vitest";
 ${imports.join("\n")}
 
-it(${JSON.stringify(`${property}: the run that once broke it is harmless, or cannot happen`)}, () => {
+it(${JSON.stringify(`${property}: the recorded counterexample no longer violates it`)}, () => {
   const model = ${expression};
-  // Ends where the protocol does not go along any more.${loop === undefined ? "" : " The last actions repeat for ever."}
+  // The replay stops at the first action that is no longer possible.${loop === undefined ? "" : " The last actions repeat forever."}
   const run = playIn(model, [
 ${actions}
   ]${loop === undefined ? "" : `, ${JSON.stringify(loop)}`});

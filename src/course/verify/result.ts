@@ -1,7 +1,7 @@
 // The words of every verdict: of a search, of random walks, and of a specification.
 import type { Ending, MessageSetReport, Report, Waiting } from "../../engine/check/index.ts";
 import { formatDuration, inWords, type Duration, type Vocabulary } from "../../protocols/core/index.ts";
-import { formatCount } from "../../text/index.ts";
+import { formatCount, pluralise } from "../../text/index.ts";
 import { datedLines, storyLines } from "./drawn-run.ts";
 import { formatSeconds, leftToSearch, survivedWalks, walksInWords } from "./effort.ts";
 import { stateLines } from "./story.ts";
@@ -54,7 +54,7 @@ export function outcomeOf({
 }): Exclude<Outcome, { readonly kind: "not decided" }> {
   if (violation !== null) return { kind: "violated", property: violation.property };
   if (ended === "exhausted") return { kind: "held" };
-  if (ended === "violation") throw new Error("A search ended by a violation reports it.");
+  if (ended === "violation") throw new Error("Internal error: the search ended with a violation but did not report one.");
   return { kind: "bound reached", bound: ended };
 }
 
@@ -73,7 +73,7 @@ export function resultText<V extends Vocabulary>(verdict: VerificationResult<V>)
           ...stateLines(counterexample.run.trace, counterexample.story, counterexample.phrases),
         ]),
     "",
-    `Looked at: ${verdict.bounds.join("; ")}.`,
+    `Bounds: ${verdict.bounds.join("; ")}.`,
     ...grounds(verdict),
     ...sourceLines(verdict.report.sources),
   ].join("\n");
@@ -105,19 +105,19 @@ export function timeNotes<V extends Vocabulary>(
 }
 
 const offTick = (lengths: readonly Duration[]): string =>
-  `The verdict may depend on the tick: ${lengths.map(formatDuration).join(", ")} ${lengths.length === 1 ? "is no multiple" : "are no multiples"} of it. ` +
+  `The verdict may depend on the tick: ${lengths.map(formatDuration).join(", ")} ${pluralise(lengths.length, "is not a multiple", "are not multiples")} of it. ` +
   "Search again with a tick that is half as long.";
 
 const stoodStill =
-  "What `step` does depends on its clock, `context.now`, which stands still at 0 in a search: what takes time was not looked at.";
+  "`step` depends on its clock, `context.now`, which stays at 0 during a search, so time-dependent behaviour was not checked.";
 const whatHelps =
-  "Say in the model how exact clocks are and how long messages take, such as `time: { tick: milliseconds(10), drift: 0.01 }`: then they go on (docs/checker.md).";
+  "To make clocks advance, give the model bounds on clock drift and message delay, such as `time: { tick: milliseconds(10), drift: 0.01 }` (docs/checker.md).";
 /** Of a search or of walks without a verdict. */
 export const clocksStoodStill = [stoodStill, whatHelps];
 const wrongClocks =
-  "Exact clocks do not allow this run, nor another one that breaks the property: in a search, timers ring in any order, however long they are set. It takes a clock that goes wrong, or a process that stands still.";
+  "With exact clocks, neither this run nor any other violates the property: a search lets timers fire in any order, whatever their durations. The violation requires clock drift or a process pause.";
 const otherOrder =
-  "Exact clocks do not allow these steps in just this order. Another order may break the property, too: `time` in the model tells (docs/checker.md).";
+  "With exact clocks, these steps cannot happen in this order. Another order may still violate the property; add `time` to the model to find out (docs/checker.md).";
 
 /** What the result is based on, besides the bounds. */
 export function grounds<V extends Vocabulary>(verdict: VerificationResult<V>): readonly string[] {
@@ -138,9 +138,9 @@ export function grounds<V extends Vocabulary>(verdict: VerificationResult<V>): r
 /** How much is left of a search that a limit has ended. */
 function inSight({ states, isGrowing }: Waiting, growth: string | null): string {
   const outlook = isGrowing
-    ? "more and more, so the end is not in sight"
-    : `no more than before${growth === null ? ", so the search may be coming to its end" : ""}`;
-  return `${formatCount(states, "state")} found and not looked at yet: ${outlook}.`;
+    ? "the queue is still growing, so the end is not in sight"
+    : `the queue has stopped growing${growth === null ? ", so the search may be nearing its end" : ""}`;
+  return `${formatCount(states, "state")} found but not yet explored: ${outlook}.`;
 }
 
 /** From so many states on, a search has a speed; before, it is the time to start. */
@@ -152,12 +152,12 @@ export function headline<V extends Vocabulary>(verdict: VerificationResult<V>): 
   const states = formatCount(report.states, "state");
   switch (outcome.kind) {
     case "held": {
-      const all = report.states === 1 ? "the only state there is" : `all ${states} there are`;
+      const all = report.states === 1 ? "the only reachable state" : `all ${states}`;
       if (properties.length + report.sometimes.length === 0) {
-        return `Vacuous: nothing was asked of ${protocol}, in ${all} within these bounds.`;
+        return `Vacuous: no property of ${protocol} was checked in ${all} within these bounds.`;
       }
       const held = isVacuous({ outcome, vacuous, gaps }) ? "Held, vacuously" : "Held";
-      return `${held}: ${protocol} keeps every property in ${all} within these bounds${assuming(report)}${unlessOverlooked(report)}.`;
+      return `${held}: ${protocol} satisfies every property in ${all} within these bounds${assuming(report)}${unlessOverlooked(report)}.`;
     }
     case "violated": {
       const steps =
@@ -169,13 +169,13 @@ export function headline<V extends Vocabulary>(verdict: VerificationResult<V>): 
     }
     case "not decided":
       return counterexample === null
-        ? `Not decided: nothing is wrong in ${states} of ${protocol}, but what \`step\` does depends on its clock, and a search does not move clocks.`
-        : `Not decided: a run of ${formatCount(counterexample.story.length, "step")} breaks "${counterexample.property}" in ${protocol}: ${counterexample.problem}. ` +
-            "It may be impossible in real time: what `step` does depends on its clock, which stands still in a search, while timers ring in any order.";
+        ? `Not decided: no violation in ${states} of ${protocol}, but \`step\` depends on its clock, which does not advance during a search.`
+        : `Not decided: a run of ${formatCount(counterexample.story.length, "step")} violates "${counterexample.property}" in ${protocol}: ${counterexample.problem}. ` +
+            "It may be impossible in real time, because `step` depends on its clock, which does not advance during a search, while timers fire in any order.";
     case "bound reached":
       if (outcome.bound === "walks ended" || report.states === 0)
         return survivedWalks(protocol, report.walks!);
-      return `Nothing wrong so far in ${states} of ${protocol}, and ${whyOpen(report, outcome.bound)}.`;
+      return `No violation so far in ${states} of ${protocol}, but ${whyOpen(report, outcome.bound)}.`;
   }
 }
 
@@ -187,32 +187,32 @@ const assuming = <V extends Vocabulary>({ assumptions = [] }: Report<V>): string
 function unlessOverlooked<V extends Vocabulary>({ omissionProbability = 0 }: Report<V>): string {
   if (omissionProbability === 0) return "";
   const oneIn = Math.floor(1 / omissionProbability).toLocaleString("en", { maximumSignificantDigits: 2 });
-  return `, unless the search overlooked some: memory ran short, and it went on with a fingerprint of each state. The chance is at most 1 in ${oneIn}`;
+  return `, unless the search missed some: it ran short of memory and continued with state fingerprints. The probability of a miss is at most 1 in ${oneIn}`;
 }
 
 function whyOpen<V extends Vocabulary>({ undecided = [] }: Report<V>, bound: keyof typeof reasons): string {
-  if (bound !== "runs cut off") return `not all of them seen: ${reasons[bound]}`;
-  return `the bounds cut off runs that still wait for ${undecided.map((name) => `"${name}"`).join(", ")}`;
+  if (bound !== "runs cut off") return `the search is incomplete: ${reasons[bound]}`;
+  return `the bounds cut off runs that are still waiting for ${undecided.map((name) => `"${name}"`).join(", ")}`;
 }
 
 const reasons = {
   "depth limit": "the depth limit was reached",
-  "state limit": "the limit on states was reached",
+  "state limit": "the state limit was reached",
   "memory limit": "the memory limit was reached",
   "runs cut off": "runs are cut off by the bounds",
-  "walks ended": "there were only random walks",
-  stopped: "the search was stopped or ran out of time",
-  unfinished: "the search has not ended",
+  "walks ended": "only random walks were taken",
+  stopped: "it was stopped or ran out of time",
+  unfinished: "it is still running",
 } as const;
 
 export function sightings<V extends Vocabulary>(verdict: VerificationResult<V>): readonly string[] {
   const { report, vacuous, gaps, outcome } = verdict;
   const seen = report.sometimes.filter(({ witness }) => witness !== null).map(({ name }) => name);
   return [
-    ...(seen.length === 0 ? [] : [`Seen at least once: ${seen.join("; ")}.`]),
+    ...(seen.length === 0 ? [] : [`Reached at least once: ${seen.join("; ")}.`]),
     ...(vacuous.length === 0 || "property" in outcome
       ? []
-      : [`VACUOUS: never seen, although it ought to be: ${vacuous.join("; ")}.`]),
+      : [`VACUOUS: expected but never reached: ${vacuous.join("; ")}.`]),
     ...gaps.map((gap) => `VACUOUS: ${gap}`),
   ];
 }
@@ -226,10 +226,10 @@ export function effort<V extends Vocabulary>(
   const uncounted =
     deadMessages === "kept"
       ? ""
-      : " States are told apart without messages that can mean nothing to their receiver any more.";
+      : " States omit messages that can no longer affect their receiver.";
   return (
     `${formatCount(states, "unique state")} of ${generated.toLocaleString("en")} generated, depth ${depth}, in ` +
-    `${formatSeconds(seconds)}${states < fewStates ? "" : ` (${statesPerSecond.toLocaleString("en")} a second)`}, ` +
+    `${formatSeconds(seconds)}${states < fewStates ? "" : ` (${statesPerSecond.toLocaleString("en")} per second)`}, ` +
     `${(bytes / 2 ** 20).toFixed(1)} MB; the protocol's own code was called ${handlerCalls.toLocaleString("en")} times${beyond}.${uncounted}`
   );
 }
@@ -240,10 +240,10 @@ export function specificationText(
   seconds: number,
 ): string {
   const held =
-    "Held: every state the specification allows has been seen, and nothing is wrong with any of them.";
+    "Held: every reachable state of the specification satisfies every property.";
   return [
     ...(violation === null
-      ? [ended === "exhausted" ? held : "Nothing wrong so far, and a bound was reached."]
+      ? [ended === "exhausted" ? held : "No violation so far, but a bound was reached."]
       : [
           "Violated.",
           `${violation.property}: ${violation.problem}`,
@@ -256,7 +256,7 @@ export function specificationText(
 export type Sources = NonNullable<Report<Vocabulary>["sources"]>;
 
 /** Sources are counted among the first states only. */
-export const sourcesTitle = "What multiplies the states, near the start of the search:";
+export const sourcesTitle = "Main sources of state explosion, measured near the start of the search:";
 
 export const factor = (times: number): string => `× ${times.toFixed(times < 10 ? 1 : 0)}`;
 

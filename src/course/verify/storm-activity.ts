@@ -8,7 +8,7 @@ import {
   type Model,
 } from "../../protocols/core/index.ts";
 import { judgesCalls, requestsAndDecisions, type ClientLens } from "../../protocols/properties/index.ts";
-import { formatCount } from "../../text/index.ts";
+import { formatCount, pluralise } from "../../text/index.ts";
 
 /** What the clients of a model achieved, summed over all storms. */
 export interface ActivityCounts {
@@ -100,12 +100,12 @@ export class StormActivity<V extends Vocabulary> {
     if (requests === 0) return [];
     const number = (value: number): string => value.toLocaleString("en");
     const answers =
-      answered === null ? "" : `, and ${number(answered)} ${answered === 1 ? "was" : "were"} answered`;
+      answered === null ? "" : `, and ${number(answered)} ${pluralise(answered, "was", "were")} answered`;
     return [
       `Clients made ${number(submitted)} of ${formatCount(requests, answered === null ? "request" : "call")}${answers}.`,
       ...(idleStorms === 0
         ? []
-        : [`Not counted as evidence: ${formatCount(idleStorms, "storm")} in which almost nothing happened.`]),
+        : [`Not counted as evidence: ${formatCount(idleStorms, "run")} in which almost nothing happened.`]),
     ];
   }
 
@@ -119,12 +119,12 @@ export class StormActivity<V extends Vocabulary> {
       const index = this.#furthest[node]!;
       if (requestOrder === "any" || index >= own.length) return [];
       return [
-        `Request ${index + 1} of ${own.length} at ${name} was not ${outcome} in any storm: ${inWords(own[index]!.request)}.`,
+        `Request ${index + 1} of ${own.length} at ${name} was not ${outcome} in any run: ${inWords(own[index]!.request)}.`,
       ];
     });
     if (unreached.length > 0 || idleStorms < storms) return unreached;
     return [
-      `Almost nothing happened in any storm: hardly a request was ${this.#lens === null ? "made" : "answered"}.`,
+      `Almost nothing happened in any run: hardly any request was ${this.#lens === null ? "made" : "answered"}.`,
     ];
   }
 

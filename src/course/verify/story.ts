@@ -36,7 +36,7 @@ export function sentenceFor<V extends Vocabulary>(
   const events = [...beginningOf(action), ...step, ...endOf(action)];
   const trace = { protocol: model.protocol.name, seed: null, names: namesOf(model), events };
   const told = tell(trace, phrases).map(({ text }) => text);
-  const extra = action.kind === "duplicate" ? "A copy stays on its way: " : "";
+  const extra = action.kind === "duplicate" ? "A duplicate stays in flight: " : "";
   // A restart follows an earlier crash, which this sentence leaves out.
   return extra + told.slice(action.kind === "restart" ? 1 : 0).join(" ");
 }
@@ -132,7 +132,7 @@ export function stateLines<V extends Vocabulary>(
   });
   return [
     "",
-    ...(changes.length === 0 ? [] : ["What nodes know, where it changes:", ...changes, ""]),
+    ...(changes.length === 0 ? [] : ["State changes:", ...changes, ""]),
     "At the end:",
     ...trace.names.map((whose, node) => `   ${whose}: ${listed([...factsOf(node)]) || "nothing"}`),
   ];

@@ -156,10 +156,10 @@ const proposals = <V extends Proposing>(count: number): StormProfile<V> => ({
       action: {
         kind: "request",
         node: random.pick(everybody),
-        request: { kind: "propose", value: `plan ${nth + 1}` },
+        request: { kind: "propose", value: `value ${nth + 1}` },
       },
     })),
-  late: (node) => ({ kind: "propose", value: `late plan of ${committee[node]}` }),
+  late: (node) => ({ kind: "propose", value: `late value of ${committee[node]}` }),
 });
 
 /** Every node proposes, accepts and learns. */
@@ -245,7 +245,7 @@ export function subjectNamed(name: string, settings: Partial<Settings>): Subject
   const family = familyNamed(name);
   if (family === undefined) {
     const known = families.map((other) => other.name).join(", ");
-    throw new SettingError(`There is no model called ${name}; there are ${known}.`);
+    throw new SettingError(`Unknown model ${name}; expected one of ${known}.`);
   }
   const found = family.subject(settle(family, settings));
   // Settings bound the model. A user who gives some wants to see the model with these bounds.

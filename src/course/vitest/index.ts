@@ -31,7 +31,7 @@ expect.extend({
     const isUndecided = ["bound reached", "not decided"].includes(outcome.kind) || isVacuous(found);
     const advice =
       outcome.kind === "bound reached" && outcome.bound === "stopped"
-        ? "\nGive the test more time, as in it(name, test, 60_000), or the model smaller bounds."
+        ? "\nGive the test more time, as in it(name, test, 60_000), or reduce the model's bounds."
         : "";
     return {
       pass: isUndecided ? this.isNot : counterexample === null,

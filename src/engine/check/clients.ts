@@ -76,11 +76,11 @@ export function withClients<Server extends Vocabulary>(
   const count = names.length;
   if (count === 0) throw new RangeError("`servers` must be at least 1, or a list of names.");
   if (!(Number.isInteger(attempts) && attempts >= 1)) {
-    throw new RangeError(`\`attempts\` must be a whole number from 1; it is ${shown(attempts)}.`);
+    throw new RangeError(`\`attempts\` must be a positive integer; got ${shown(attempts)}.`);
   }
   if (!(Number.isInteger(timeout) && timeout >= 1)) {
     throw new RangeError(
-      `\`timeout\` must be whole microseconds from 1, such as milliseconds(200); it is ${shown(timeout)}.`,
+      `\`timeout\` must be a positive integer number of microseconds, such as milliseconds(200); got ${shown(timeout)}.`,
     );
   }
   const whom = serverFor ?? ((client: NodeId, attempt: number): NodeId => (client + attempt - 1) % count);

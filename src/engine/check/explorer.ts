@@ -38,11 +38,11 @@ export function explorer<V extends Vocabulary>(
   requireValid(model, limits);
   const asksEventually = (model.eventually?.length ?? 0) > 0;
   if (saved !== undefined && model.time !== undefined) {
-    throw new ChangedModelError("the model has got `time` since the search was saved; begin a new search.");
+    throw new ChangedModelError("`time` has been added to the model since the search was saved; start a new search.");
   }
   if (saved !== undefined && asksEventually) {
     throw new ChangedModelError(
-      "`eventually` of the model has changed since the search was saved; begin a new search.",
+      "`eventually` of the model has changed since the search was saved; start a new search.",
     );
   }
   const safety = new SafetyExplorer(model, limits, saved);
@@ -260,7 +260,7 @@ export class SafetyExplorer<V extends Vocabulary> implements Explorer<V> {
     const { model, search, symmetry } = this.#attempt;
     if (this.#unmet !== null) {
       const { property, state } = this.#unmet;
-      const problem = `a run comes to rest, and "${property}" has not happened`;
+      const problem = `the system becomes quiescent, and "${property}" has not happened`;
       return { kind: "eventually", property, problem, script: search.scriptTo(stay(state)) };
     }
     if (search.violation === null) return null;

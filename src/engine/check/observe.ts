@@ -6,6 +6,7 @@ import {
   namesOf,
   type Model,
 } from "../../protocols/core/index.ts";
+import { formatList, pluralise } from "../../text/index.ts";
 
 export interface Broken {
   readonly property: string;
@@ -14,7 +15,7 @@ export interface Broken {
 
 export const brokenInvariant = (name: string): Broken => ({
   property: name,
-  problem: "this is not true in the last state",
+  problem: "the invariant is false in the last state",
 });
 
 /** Passes the events to every property, and keeps the first violation. */
@@ -47,8 +48,8 @@ export function waitingProblem<V extends Vocabulary>(
 ): string {
   const down = namesOf(model).filter((_, node) => !isUp[node]!);
   const stays =
-    down.length === 0 ? "" : ` while ${down.join(" and ")} ${down.length === 1 ? "stays" : "stay"} down`;
+    down.length === 0 ? "" : ` while ${formatList(down)} ${pluralise(down.length, "stays", "stay")} down`;
   return isCircle
-    ? `a run goes in a circle for ever${stays}, and "${property}" never happens`
-    : `a run comes to rest${stays}, and "${property}" has not happened`;
+    ? `the run repeats a cycle forever${stays}, and "${property}" never happens`
+    : `the system becomes quiescent${stays}, and "${property}" has not happened`;
 }

@@ -29,7 +29,7 @@ function problemIn(data: unknown, trail: string[], known: WeakSet<object> | null
     case "number":
       return Number.isFinite(data) ? null : String(data);
     case "undefined":
-      return "undefined in a list";
+      return "undefined in an array";
     case "object": {
       if (data === null || isFrozenCopy(data) || known?.has(data) === true) return null;
       if (trail.length > deepest) return endlessly(trail);
@@ -60,7 +60,7 @@ function problemInList(
   if (maker !== null) return `a ${maker}`;
   // Extra fields of an array add keys, and holes remove them.
   if (Reflect.ownKeys(list).length !== list.length + 1)
-    return "a list with gaps or with names for its fields";
+    return "an array with holes or named properties";
   for (let index = 0; index < list.length; index++) {
     trail.push(String(index));
     const problem = problemIn(list[index], trail, known);
@@ -79,7 +79,7 @@ function problemInObject(data: object, trail: string[], known: WeakSet<object> |
     const value: unknown = descriptor.value;
     trail.push(key);
     if (!("value" in descriptor)) return "a getter";
-    if (descriptor.enumerable !== true) return "a hidden field";
+    if (descriptor.enumerable !== true) return "a non-enumerable field";
     if (key === "__proto__") return "a field called __proto__";
     const problem = value === undefined ? null : problemIn(value, trail, known);
     if (problem !== null) return problem;
@@ -109,6 +109,6 @@ export function thrown(error: unknown): string {
   try {
     return String(error);
   } catch {
-    return "something that cannot be turned into text";
+    return "a value that cannot be converted to a string";
   }
 }

@@ -34,7 +34,7 @@ export class StepFault extends Error {
     options?: ErrorOptions & { script?: Script<Vocabulary>; lines?: readonly string[] },
   ) {
     const { protocol, fault, detail, node, state, input } = circumstances;
-    const sentence = `${protocol} ${fault} at node ${node}, in state ${shown(state)}, on input ${shown(input)}: ${detail}`;
+    const sentence = `${protocol} ${fault === "returns garbage" ? "returns an invalid result" : fault} at node ${node}, in state ${shown(state)}, on input ${shown(input)}: ${detail}`;
     super([sentence, ...(options?.lines ?? [])].join("\n"), options);
     this.fault = fault;
     this.detail = detail;
@@ -76,4 +76,4 @@ export class SymmetryError extends Error {
 
 /** The initial state must be one of those to look at. */
 export const outsideFromTheStart = (within: string): RangeError =>
-  new RangeError(`The nodes have only just started, and are outside of "${within}": no step can be taken.`);
+  new RangeError(`The initial state is already outside the bound "${within}", so no step can be taken.`);

@@ -42,20 +42,20 @@ export function takeStep<V extends Vocabulary>(
       protocol,
       question,
       "is not deterministic",
-      `it ${impurity}; its answer must depend on its arguments alone.`,
+      `it ${impurity}; its result must depend on its arguments alone.`,
     );
   }
   const problem = problemOf(answer, nodes);
   if (problem !== null) throw faultOf(protocol, question, "returns garbage", problem);
   for (const [what, data] of [
     ["the state it returned", answer.state],
-    ["what it wants done", answer.effects],
+    ["the effects it returned", answer.effects],
   ] as const) {
     try {
       requirePlainData(data, known);
     } catch (error) {
       if (!(error instanceof PlainDataError)) throw error;
-      const detail = `${what} must be plain data, and holds ${error.message}.`;
+      const detail = `${what} must be plain data; found ${error.message}.`;
       throw faultOf(protocol, question, "returns garbage", detail, error);
     }
   }
@@ -98,7 +98,7 @@ function answerOf<V extends Vocabulary>(
   }
 }
 
-export const inPlace = "both belong to the caller; return a new state instead.";
+export const inPlace = "the state and the input belong to the caller; return a new state instead.";
 
 /** Whether the step changes its arguments; called with copies. */
 function changes<V extends Vocabulary>(
@@ -117,13 +117,13 @@ function changes<V extends Vocabulary>(
 
 /** What is wrong with the shape of a transition, as the end of a sentence; null if it is one. */
 function problemOf(transition: unknown, nodes: number): string | null {
-  if (transition instanceof Promise) return "it returned a promise; it must answer at once, without async.";
+  if (transition instanceof Promise) return "it returned a promise; `step` must be synchronous.";
   if (typeof transition !== "object" || transition === null) {
-    return `it returned ${shown(transition)}, where { state, effects } is wanted.`;
+    return `it returned ${shown(transition)} instead of { state, effects }.`;
   }
-  if (!("state" in transition)) return `what it returned has no "state".`;
+  if (!("state" in transition)) return `its result has no "state".`;
   if (!("effects" in transition) || !Array.isArray(transition.effects)) {
-    return `what it returned has no list of "effects".`;
+    return `its result has no "effects" array.`;
   }
   for (const [index, effect] of transition.effects.entries()) {
     const problem = problemOfEffect(effect, nodes);
@@ -138,23 +138,23 @@ function problemOfEffect(effect: unknown, nodes: number): string | null {
   }
   switch (effect.kind) {
     case "send":
-      if (!("message" in effect)) return `sends no "message"`;
+      if (!("message" in effect)) return `has no "message"`;
       return "to" in effect && isNode(effect.to, nodes)
         ? null
         : `sends to ${shown("to" in effect ? effect.to : undefined)}; the nodes are 0 to ${nodes - 1}`;
     case "persist":
-      return "value" in effect ? null : `persists no "value"`;
+      return "value" in effect ? null : `has no "value"`;
     case "set-timer":
-      if (!namesTimer(effect)) return `names no "timer"`;
+      if (!namesTimer(effect)) return `has no "timer"`;
       return "after" in effect && isSpan(effect.after)
         ? null
         : `sets a timer without an "after: { min, max }" in whole microseconds`;
     case "cancel-timer":
-      return namesTimer(effect) ? null : `names no "timer"`;
+      return namesTimer(effect) ? null : `has no "timer"`;
     case "decide":
-      return "decision" in effect ? null : `decides no "decision"`;
+      return "decision" in effect ? null : `has no "decision"`;
     default:
-      return `is of the unknown kind ${shown(effect.kind)}`;
+      return `has the unknown kind ${shown(effect.kind)}`;
   }
 }
 

@@ -24,11 +24,11 @@ export interface ImpureFunction {
   readonly withoutArguments?: boolean;
 }
 
-const clock = "reads the clock of the machine";
+const clock = "reads the system clock";
 const chance = "draws a random number";
-const background = "starts something that goes on after it";
-const variables = "reads the environment variables of the process";
-const place = "formats a time by the settings of the machine";
+const background = "starts asynchronous work";
+const variables = "reads environment variables";
+const place = "formats a time using the system's locale or time zone";
 
 /** The wrapped functions by their path from the global object. */
 const impurePaths: readonly (readonly [path: string, keys: readonly string[], impurity: string])[] = [

@@ -31,7 +31,7 @@ function requireRequest(node: number, request: unknown): void {
     requirePlainData(request);
   } catch (error) {
     if (!(error instanceof PlainDataError)) throw error;
-    const sentence = `A request to node ${node} must be plain data, and holds ${error.message}.`;
+    const sentence = `A request to node ${node} must be plain data, but it contains ${error.message}.`;
     throw new RangeError(sentence, { cause: error });
   }
 }
@@ -43,15 +43,15 @@ function problemOfNodes<V extends Vocabulary>(model: Model<V>, count: number): s
     return `model.nodes must be a whole number of at least 1, or a list of names; got ${count}.`;
   const named = {
     "A request goes to": model.requests?.map(({ node }) => node),
-    "model.listeners names": model.listeners,
-    "model.crashes.nodes names": model.crashes?.nodes,
+    "model.listeners contains": model.listeners,
+    "model.crashes.nodes contains": model.crashes?.nodes,
   };
   for (const [where, nodes] of Object.entries(named)) {
     const unknown = nodes?.find((node) => !isNode(node, count));
     if (unknown !== undefined) return `${where} node ${unknown}; the nodes are 0 to ${count - 1}.`;
   }
   if (model.crashes?.nodes?.length !== 0) return null;
-  return "model.crashes.nodes names no node: name those that may crash, or leave out crashes.";
+  return "model.crashes.nodes is empty: list the nodes that may crash, or omit crashes.";
 }
 
 function problemOfListeners<V extends Vocabulary>(model: Model<V>): string | null {
@@ -59,12 +59,12 @@ function problemOfListeners<V extends Vocabulary>(model: Model<V>): string | nul
   if (listeners.length === 0) return null;
   const crashing = model.crashes?.nodes?.find((node) => listeners.includes(node));
   if (crashing !== undefined)
-    return `Node ${crashing} is one of model.listeners, so it cannot be one of crashes.nodes.`;
+    return `Node ${crashing} is listed in model.listeners, so it cannot also be in crashes.nodes.`;
   const asked = requests.find(({ node }) => listeners.includes(node));
-  if (asked !== undefined) return `Node ${asked.node} is one of model.listeners, so no request can go to it.`;
+  if (asked !== undefined) return `Node ${asked.node} is listed in model.listeners, so it cannot receive requests.`;
   const looksAtStates = [model.eventually, invariants, constraint].some((part) => part !== undefined);
   if (!looksAtStates && !sometimes.some((entry) => "state" in entry)) return null;
-  return "With model.listeners, states are not whole: leave out eventually, invariants, constraint, and sometimes about states.";
+  return "With model.listeners the checker stores only partial states, so it cannot be combined with `eventually`, `invariants`, `constraint` or a `sometimes` on states.";
 }
 
 function problemOfSymmetry<V extends Vocabulary>(model: Model<V>, count: number): string | null {
@@ -73,17 +73,17 @@ function problemOfSymmetry<V extends Vocabulary>(model: Model<V>, count: number)
   const { nodes } = symmetry;
   const different = new Set(nodes.filter((node) => isNode(node, count))).size;
   if (different !== nodes.length || different < 2 || different > 5)
-    return `model.symmetry.nodes must be two to five different nodes of 0 to ${count - 1}; got ${nodes.join(", ")}.`;
+    return `model.symmetry.nodes must be two to five distinct nodes from 0 to ${count - 1}; got ${nodes.join(", ")}.`;
   const differIn = (is: (node: number) => boolean): boolean => nodes.some(is) && !nodes.every(is);
   if (differIn((node) => listeners.includes(node)))
-    return "Of the nodes of model.symmetry, either all are listeners or none.";
+    return "Either all nodes of model.symmetry must be listeners, or none.";
   if (differIn((node) => mayCrash(model, node)))
-    return "Of the nodes of model.symmetry, either all are in crashes.nodes or none.";
+    return "Either all nodes of model.symmetry must be in crashes.nodes, or none.";
   if (network?.kind === "fifo") return "model.symmetry needs a network that is not fifo.";
   if ((crashes?.most ?? 0) > 0 && crashes?.strikes !== "between steps")
-    return 'With model.symmetry, crashes.strikes must be "between steps": in the middle of a broadcast, nodes differ by who was sent to first.';
+    return 'With model.symmetry, crashes.strikes must be "between steps": a crash in the middle of a broadcast distinguishes the receivers by their order.';
   if (model.eventually === undefined && !sometimes.some((entry) => "state" in entry)) return null;
-  return "With model.symmetry, one state stands for many: leave out eventually, and sometimes about states.";
+  return "With model.symmetry one state represents many, so it cannot be combined with `eventually` or a `sometimes` on states.";
 }
 
 function problemOfTime<V extends Vocabulary>(model: Model<V>, count: number): string | null {
@@ -99,15 +99,15 @@ function problemOfTime<V extends Vocabulary>(model: Model<V>, count: number): st
   if (!(drift >= 0 && drift < 1))
     return `model.time.drift must be at least 0 and less than 1, such as 0.01 for 1 %; got ${drift}.`;
   if (drift > 0 && count > mostDriftingNodes)
-    return `model.time.drift is for up to ${mostDriftingNodes} nodes; this model has ${count}. Leave it out.`;
+    return `model.time.drift supports at most ${mostDriftingNodes} nodes; this model has ${count}. Omit the drift, or use fewer nodes.`;
   if (delay.min !== undefined && delay.max !== undefined && delay.min > delay.max)
-    return `model.time.delay: min ${delay.min} is above max ${delay.max}.`;
+    return `model.time.delay: min ${delay.min} is greater than max ${delay.max}.`;
   if (eventually.length > 0)
-    return "With model.time, runs that never end are not looked at: leave out eventually, or time.";
+    return "The checker does not explore infinite runs in a model with `time`: omit either `eventually` or `time`.";
   if (timers === "when quiet")
-    return 'With model.time, timers ring when they are due: leave out timers: "when quiet".';
+    return 'With model.time, timers fire when they are due: omit timers: "when quiet".';
   if (network?.kind !== "set" || delay.max === undefined) return null;
-  return "In a network of kind set, messages stay for ever: leave out model.time.delay.max, or take another network.";
+  return 'A network of kind "set" keeps messages forever: omit model.time.delay.max, or use another kind of network.';
 }
 
 function problemOfCounts<V extends Vocabulary>(
@@ -130,13 +130,13 @@ function problemOfQuestions<V extends Vocabulary>({
   sometimes = [],
 }: Model<V>): string | null {
   if (fairness !== undefined && counters !== undefined)
-    return "model.fairness does not go with counters: leave out one of the two.";
+    return "model.fairness cannot be combined with model.counters: omit one of them.";
   const empty = sometimes.find(
     (one: { readonly event?: unknown; readonly state?: unknown }) =>
       (one.event === undefined) === (one.state === undefined),
   );
   if (empty !== undefined)
-    return `The sometimes "${empty.name}" needs either \`event\` or \`state\`, and not both.`;
+    return `The \`sometimes\` property "${empty.name}" needs exactly one of \`event\` and \`state\`.`;
   if (sometimes.length <= mostSometimes) return null;
-  return `A model may have up to ${mostSometimes} sometimes; this one has ${sometimes.length}.`;
+  return `A model may have at most ${mostSometimes} \`sometimes\` properties; this one has ${sometimes.length}.`;
 }

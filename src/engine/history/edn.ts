@@ -90,7 +90,7 @@ class Reader {
   #value(from: Token): Edn {
     const { text, line } = from;
     if (Object.hasOwn(endOf, text)) return this.#collection(from);
-    if (text === "]" || text === "}" || text === ")") throw wrongLine(line, `there is a "${text}" too many`);
+    if (text === "]" || text === "}" || text === ")") throw wrongLine(line, `unmatched "${text}"`);
     // What a value is marked with, such as ^:private, is no part of it.
     if (text === "^" || text === "#^") {
       this.#following(from);
@@ -113,7 +113,7 @@ class Reader {
       if (next === null) throw cutOff(line, this.#lastLine);
       if (next.text === end) break;
       if (["]", "}", ")"].includes(next.text)) {
-        throw wrongLine(next.line, `"${next.text}" closes what "${text}" began on line ${line}`);
+        throw wrongLine(next.line, `"${next.text}" does not match the "${text}" on line ${line}`);
       }
       lines.push(next.line);
       items.push(this.#value(next));
@@ -151,7 +151,7 @@ function tokensOf(text: string): readonly Token[] {
 
 function mapOf(items: readonly Edn[], line: number): Edn {
   if (items.length % 2 === 1) {
-    throw wrongLine(line, `the map that begins there has a key without a value (${textOf(items.at(-1)!)})`);
+    throw wrongLine(line, `the map on this line has a key without a value (${textOf(items.at(-1)!)})`);
   }
   const pairs = items.flatMap((key, nth) => (nth % 2 === 0 ? [[textOf(key), items[nth + 1]!] as const] : []));
   return Object.fromEntries(pairs);
@@ -192,7 +192,7 @@ function atom({ text, line }: Token): Edn {
   if (/^[+-]?\d+\/\d+$/.test(text)) return text;
   const digits = text.replace(/[NM]$/, "");
   const number = Number(digits);
-  if (Number.isNaN(number)) throw wrongLine(line, `${text} is no number`);
+  if (Number.isNaN(number)) throw wrongLine(line, `${text} is not a number`);
   return Number.isInteger(number) && !Number.isSafeInteger(number) ? digits.replace(/^\+/, "") : number;
 }
 

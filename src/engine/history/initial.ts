@@ -12,7 +12,7 @@ import { HistoryError, type AnyCall, type AnySpecification } from "./objects.ts"
 export function withInitial(history: RecordedHistory, value: unknown): RecordedHistory {
   const { specification, calls, object, isOwn } = history;
   if (!holdsValues(history)) {
-    const why = isOwn ? "With --spec, change `initial` in that file" : `This history is judged as ${object}`;
+    const why = isOwn ? "With --spec, change `initial` in that file" : `This history is checked as ${object}`;
     throw new HistoryError(
       `--initial is for registers, maps, and transactions that only read and write. ${why}.`,
     );

@@ -36,10 +36,10 @@ export function judgedAs(operations: readonly Recorded[]): Judged {
   if (object !== undefined) return { object: object.name, ...object.judged(operations) };
   const known = objects.flatMap(({ kinds }) => kinds);
   const unknown = operations.find(({ f }) => !known.includes(f));
-  const advice = "A file of your own can say what such an object does: --spec my-object.ts";
+  const advice = "You can define such an object in your own specification: --spec my-object.ts";
   if (unknown !== undefined) {
     const all = [...new Set(known)].join(", ");
-    throw wrongLine(unknown.line, `the operation ${unknown.f} is unknown; there are ${all}. ${advice}`);
+    throw wrongLine(unknown.line, `unknown operation ${unknown.f}; expected one of ${all}. ${advice}`);
   }
   const [first] = operations;
   const other = operations.find(
@@ -48,7 +48,7 @@ export function judgedAs(operations: readonly Recorded[]): Judged {
   const { f, line } = other ?? operations.at(-1)!;
   throw wrongLine(
     line,
-    `no object has ${f} together with ${used.filter((one) => one !== f).join(", ")}. ${advice}`,
+    `no built-in object supports ${f} together with ${used.filter((one) => one !== f).join(", ")}. ${advice}`,
   );
 }
 
@@ -119,7 +119,7 @@ function resultOf({ f, end }: Recorded): { readonly result?: unknown } {
 }
 
 function readIn(f: string, { line, value }: NonNullable<Recorded["end"]>): unknown {
-  if (value === undefined) throw wrongLine(line, `a ${f} that went well needs its :value`);
+  if (value === undefined) throw wrongLine(line, `a successful ${f} needs a :value`);
   return value;
 }
 
@@ -151,7 +151,7 @@ const sets: Omit<Judged, "object"> = {
     if (end === null) return [{ operation }];
     const elements = elementsOf(readIn(f, end));
     if (elements === null)
-      throw wrongLine(end.line, `a set is read as #{1 2} or [1 2], and here as ${textOf(end.value)}`);
+      throw wrongLine(end.line, `a read of a set must return #{1 2} or [1 2]; got ${textOf(end.value)}`);
     return [{ operation, result: sortedElements(elements) }];
   },
 };
@@ -162,16 +162,16 @@ const queues: Omit<Judged, "object"> = {
     const { f, end } = recorded;
     const queue = { ...keyOf(recorded), queue: "" };
     if (f === "enqueue" && recorded.value === null)
-      throw wrongLine(recorded.line, "nil cannot be enqueued: a dequeue that returns it has found no item");
+      throw wrongLine(recorded.line, "nil cannot be enqueued, because a dequeue returns nil for an empty queue");
     if (f === "enqueue")
       return [{ operation: { kind: f, ...queue, item: valueOf(recorded) }, ...resultOf(recorded) }];
     const operation = { kind: "dequeue", ...queue };
     if (f === "dequeue") return [{ operation, ...resultOf(recorded) }];
     // A drain takes one item after the other, until there is none. How many it took before it was lost is unknown.
     if (end === null)
-      throw wrongLine(recorded.line, "a drain that has no :ok cannot be judged: nobody knows what it took");
+      throw wrongLine(recorded.line, "a drain without an :ok cannot be checked, because the items that it removed are unknown");
     const items = elementsOf(readIn(f, end));
-    if (items === null) throw wrongLine(end.line, `a drain returns a list, and here ${textOf(end.value)}`);
+    if (items === null) throw wrongLine(end.line, `a drain must return a list; got ${textOf(end.value)}`);
     const results = [...items, null];
     // If nothing else happened meanwhile, their order is known.
     const isAlone = end.at === recorded.at + 1;

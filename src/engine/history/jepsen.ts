@@ -88,14 +88,14 @@ function begin(
 ): RawCall {
   const { recorded: before } = open.get(process) ?? {};
   if (first !== undefined && (first.process === null) !== (process === null))
-    throw wrongLine(line, "either all operations have a :process, or none of them");
+    throw wrongLine(line, "either every operation must have a :process, or none");
   if (before !== undefined) {
-    const earlier = `${before.f} of line ${before.line} has not ended`;
+    const earlier = `${before.f} on line ${before.line} has not completed`;
     throw wrongLine(
       line,
       process === null
-        ? `the ${earlier}, so both need a :process that tells whose end comes first`
-        : `process ${process} invokes ${f}, and its ${earlier}`,
+        ? `the ${earlier}, so both operations need a :process to match them with their completions`
+        : `process ${process} invokes ${f}, but its ${earlier}`,
     );
   }
   const recorded = { line, at, f, value, end: null, ...(key === undefined ? {} : { key }) };
@@ -110,14 +110,14 @@ function end(
   open: Map<Operation["process"], RawCall>,
 ): void {
   const begun = open.get(process);
-  const who = process === null ? "the operation before it" : `process ${process}`;
+  const who = process === null ? "the previous operation" : `process ${process}`;
   if (begun === undefined)
     throw wrongLine(
       line,
-      process === null ? "nothing that could end has been invoked" : `${who} has not invoked anything`,
+      process === null ? "this completion has no matching invocation" : `${who} has not invoked anything`,
     );
   if (begun.recorded.f !== f)
-    throw wrongLine(line, `${who} has invoked ${begun.recorded.f}, and here ends ${f}`);
+    throw wrongLine(line, `${who} invoked ${begun.recorded.f}, but this line completes ${f}`);
   open.delete(process);
   if (type === "fail") begun.hasFailed = true;
   if (type !== "ok") return;
@@ -179,7 +179,7 @@ function operationIn({
   line,
 }: Entry): Operation | { readonly strike: Omit<NemesisLine, "at"> } {
   if (typeof entry !== "object" || entry === null || Array.isArray(entry))
-    throw wrongLine(line, `${quoted(entry)} is no operation such as ${example}`);
+    throw wrongLine(line, `${quoted(entry)} is not an operation; expected something like ${example}`);
   const [process, type, f, value, key] = ["process", "type", "f", "value", "key"].map((name) =>
     fieldOf(entry, name),
   );
@@ -189,14 +189,14 @@ function operationIn({
   const missing = Object.entries({ type, f: named }).filter(([, held]) => held === undefined);
   if (missing.length > 0) {
     const names = missing.map(([name]) => `:${name}`).join(" and ");
-    throw wrongLine(line, `the operation has no ${names}; it should be as in ${example}`);
+    throw wrongLine(line, `the operation has no ${names}; expected something like ${example}`);
   }
   if (process !== undefined && !/^\d+$/.test(textOf(process))) {
-    throw wrongLine(line, `:process must be a number, or :nemesis, and is ${quoted(process)}`);
+    throw wrongLine(line, `:process must be a number or :nemesis; got ${quoted(process)}`);
   }
   const kind = types.find((known) => known === nameIn(type));
   if (kind === undefined)
-    throw wrongLine(line, `:type is one of ${types.join(", ")}, and here ${quoted(type)}`);
+    throw wrongLine(line, `:type must be one of ${types.join(", ")}; got ${quoted(type)}`);
   const client = process === undefined ? null : Number(process);
   return { line, process: client, type: kind, f: nameIn(named), value, key };
 }
@@ -239,7 +239,7 @@ export const readLog = (text: string): readonly Entry[] =>
 export function valueIn(text: string, line: number): unknown {
   // A list of one value, so that an array stays one.
   const [first, ...others] = readEdn(`[${text}\n]`);
-  if (first === undefined || others.length > 0) throw wrongLine(line, `${text} is not one value`);
+  if (first === undefined || others.length > 0) throw wrongLine(line, `${text} is not a single value`);
   return first.value;
 }
 

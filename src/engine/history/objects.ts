@@ -80,8 +80,8 @@ export const wrongLine = (line: number, why: string, cause?: unknown): HistoryEr
 
 /** For a file that is cut off in the middle of the value that begins on this line. */
 export function cutOff(line: number, lastLine: number): HistoryError {
-  const advice = line === lastLine && line > 1 ? " Without this line, the rest can be judged." : "";
+  const advice = line === lastLine && line > 1 ? " If you delete this line, the rest can be checked." : "";
   return new HistoryError(
-    `Line ${line}: what begins there has no end: the file was cut off, or a bracket or quotation mark is missing.${advice}`,
+    `Line ${line}: unterminated value: the file is truncated, or a bracket or quotation mark is missing.${advice}`,
   );
 }

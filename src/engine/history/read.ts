@@ -11,6 +11,7 @@ import {
 } from "./objects.ts";
 import { maxDepth, readEdn, tooDeep } from "./edn.ts";
 import { isLog, readJepsen, readLog, valueIn, type RecordedHistory } from "./jepsen.ts";
+import { formatList } from "../../text/index.ts";
 
 /**
  * Reads a history: our own format, Jepsen's operations in EDN or JSON, or a log in which Jepsen has printed them, such as
@@ -24,7 +25,7 @@ export function readHistory(text: string, own?: AnySpecification): RecordedHisto
   const entries = entriesOf(text);
   if (entries.length === 0) {
     throw new HistoryError(
-      "The file holds no operation such as {:process 0, :type :invoke, :f :read, :value nil}.",
+      "The file contains no operations. Expected something like {:process 0, :type :invoke, :f :read, :value nil}.",
     );
   }
   if (!isOwn(entries[0]!)) return readJepsen(entries, own);
@@ -69,7 +70,7 @@ const isOwn = ({ value }: Entry): boolean =>
  */
 export function nothingToJudge({ calls, failed, isOwn }: RecordedHistory): string | null {
   if (calls.length === 0) {
-    return failed === 0 ? "the history has no call" : `all ${failed} calls of the history failed`;
+    return failed === 0 ? "the history has no calls" : `all ${failed} calls of the history failed`;
   }
   const returned = calls.filter(({ returnedAt }) => returnedAt !== null);
   if (returned.length === 0) return "no call of the history has returned";
@@ -121,7 +122,7 @@ function piecesOf(text: string, firstLine: number): readonly Piece[] {
     if (found === "[" || found === "{") depth++;
     if (found === "]" || found === "}") depth--;
     if (depth > maxDepth) throw tooDeep(line);
-    if (depth < 0) throw wrongLine(line, `there is a "${found}" too many`);
+    if (depth < 0) throw wrongLine(line, `unmatched "${found}"`);
     if (begin < 0 || depth > 0) continue;
     pieces.push({ text: text.slice(begin, at), line: beginLine });
     begin = -1;
@@ -135,7 +136,7 @@ function valueOf({ text, line }: Piece): unknown {
     return JSON.parse(text, exact);
   } catch (error) {
     if (!(error instanceof SyntaxError)) throw error;
-    throw wrongLine(line, `it is no JSON: ${error.message.replace(/\.$/, "")}`, error);
+    throw wrongLine(line, `invalid JSON: ${error.message.replace(/\.$/, "")}`, error);
   }
 }
 
@@ -172,13 +173,13 @@ function readOwnFormat(
   const header = Object(first!.value) as Partial<Header>;
   const object = objectNames.find((name) => name === header.object);
   if (object === undefined && header.format === "paxoslab-history" && typeof header.object === "string") {
-    const advice = "add --spec with the file of the protocol, or with a specification";
-    throw wrongLine(first!.line, `these are calls of ${JSON.stringify(header.object)}: ${advice}`);
+    const advice = "add --spec with the protocol's file or a specification";
+    throw wrongLine(first!.line, `this history uses the custom object ${JSON.stringify(header.object)}: ${advice}`);
   }
   if (object === undefined) {
     throw wrongLine(
       first!.line,
-      `the first value must name the object, as in {"object":"register"}; there are ${objectNames.join(", ")}`,
+      `the first value must name the object, as in {"object":"register"}; expected one of ${objectNames.join(", ")}`,
     );
   }
   return { object, calls: rest.map((entry) => callIn(entry, object)) };
@@ -203,11 +204,11 @@ function requireKnown(operation: unknown, object: ObjectName, line: number): voi
   const fields = new Map(Object.entries(fieldsOf[object])).get(String(kind));
   if (fields === undefined) {
     const kinds = Object.keys(fieldsOf[object]).join(", ");
-    throw wrongLine(line, `a call needs an \`operation\` of a ${object}; its \`kind\` is one of ${kinds}`);
+    throw wrongLine(line, `a call needs an \`operation\` of a ${object}; its \`kind\` must be one of ${kinds}`);
   }
   const missing = fields.filter((field) => !(field in Object(operation)));
   if (missing.length > 0)
-    throw wrongLine(line, `the operation ${String(kind)} has no ${missing.join(", no ")}`);
+    throw wrongLine(line, `the operation ${String(kind)} has no ${formatList(missing, "or")}`);
 }
 
 /** What each operation needs besides its kind. */

@@ -20,7 +20,7 @@ export function transactionsIn(operations: readonly Recorded[]): Omit<Judged, "o
         result.length === steps.length &&
         result.every(([kind, key], nth) => kind === steps[nth]![0] && key === steps[nth]![1]);
       if (!isSame)
-        throw wrongLine(end.line, `the transaction that ends there has other steps than on line ${line}`);
+        throw wrongLine(end.line, `the completed transaction has different steps from its invocation on line ${line}`);
       return [{ operation: { steps }, result }];
     },
   };
@@ -42,12 +42,12 @@ function stepsIn(value: unknown, line: number): readonly TransactionStep[] {
   if (!isTransaction(value))
     throw wrongLine(
       line,
-      `a transaction is a list such as [[:append 1 2] [:r 3 nil]], and here ${textOf(value)}`,
+      `a transaction must be a list such as [[:append 1 2] [:r 3 nil]]; got ${textOf(value)}`,
     );
   return value.map(([name, key, held]) => {
     const kind = stepKinds.get(nameIn(name));
     if (kind === undefined)
-      throw wrongLine(line, `a transaction can :append, :r (read) and :w (write), and not ${textOf(name)}`);
+      throw wrongLine(line, `a step of a transaction must be :append, :r (read) or :w (write); got ${textOf(name)}`);
     // An empty list is as good as none.
     return [kind, textOf(key), Array.isArray(held) && held.length === 0 && kind !== "append" ? null : held];
   });

@@ -102,7 +102,7 @@ function raised({ observer: node, rule, findings }: Alarm): readonly TimedEntry[
 function cleared({ observer: node, raisedAt, clearedAt: at, rule, why }: Alarm): readonly TimedEntry[] {
   if (at === null) return [];
   const lasted = at - raisedAt;
-  const msg = `alarm over (${rule}) after ${formatDuration(lasted)}: ${why}`;
+  const msg = `alarm cleared (${rule}) after ${formatDuration(lasted)}: ${why === "it no longer asks" ? "the node has stopped sending requests" : "the rule is satisfied again"}`;
   return [{ at, node, entry: { severity: "info", event: "alarm over", rule, took: lasted / 1_000, msg } }];
 }
 
@@ -135,7 +135,7 @@ class LogFormatter<V extends Vocabulary> {
         return this.#resignation(event.node, "stepped down", event.at);
       case "start":
         if (!this.#crashed.delete(event.node)) return [];
-        return [{ severity: "info", event: "restart", msg: "starts again after a crash" }];
+        return [{ severity: "info", event: "restart", msg: "restarts after a crash" }];
       case "crash":
         this.#crashed.add(event.node);
         return [
@@ -143,19 +143,19 @@ class LogFormatter<V extends Vocabulary> {
           { severity: "error", event: "crash", msg: "crashes" },
         ];
       case "pause":
-        return [{ severity: "warn", event: "pause", msg: "stands still" }];
+        return [{ severity: "warn", event: "pause", msg: "pauses" }];
       case "resume":
-        return [{ severity: "info", event: "resume", msg: "goes on" }];
+        return [{ severity: "info", event: "resume", msg: "resumes" }];
       case "drop": {
         const msg = `its ${this.#lens.kind(event.message)} to node ${event.to} is lost (${event.why})`;
         return [{ severity: "debug", event: "message lost", msg }];
       }
       case "partition":
-        return [{ severity: "warn", event: "partition", msg: `splits: ${event.label}` }];
+        return [{ severity: "warn", event: "partition", msg: `is partitioned: ${event.label}` }];
       case "cut":
-        return [{ severity: "warn", event: "cut", msg: `carries nothing one way: ${event.label}` }];
+        return [{ severity: "warn", event: "cut", msg: `is cut in one direction: ${event.label}` }];
       case "heal":
-        return [{ severity: "info", event: "heal", msg: `is mended: ${event.label}` }];
+        return [{ severity: "info", event: "heal", msg: `heals: ${event.label}` }];
       case "timer":
       case "persist":
       case "cancel-timer":
@@ -175,7 +175,7 @@ class LogFormatter<V extends Vocabulary> {
       msg: `is ${turn} for ${say(proposal)}`,
     };
     if (gaveUp === null) return [asked];
-    const msg = `the client gives up ${say(gaveUp)}, which nobody has answered`;
+    const msg = `the client abandons ${say(gaveUp)}, which was never answered`;
     return [{ severity: "warn", event: "given up", ...nameOf(gaveUp), msg }, asked];
   }
 

@@ -58,7 +58,7 @@ export class Meter<V extends Vocabulary> {
   #cause: V["timer"] | null = null;
 
   constructor(lens: MonitoringLens<V>, { window = milliseconds(50) }: MeterOptions = {}) {
-    if (!(window >= 1)) throw new RangeError(`window is a duration of at least 1 µs; got ${window}.`);
+    if (!(window >= 1)) throw new RangeError(`window must be a duration of at least 1 µs; got ${window}.`);
     this.#lens = lens;
     this.#answers = new Answers(window);
   }

@@ -62,10 +62,10 @@ export function quorumDistance(
 }
 
 function inWords(distance: QuorumDistance, least: number): string {
-  if (least > 0) return `${least} more may fall silent`;
-  if (least === 0) return "one more silent, and a quorum is lost";
+  if (least > 0) return `${least} more may fail`;
+  if (least === 0) return "one more failure would lose the quorum";
   const phase = distance.phase2 < 0 ? (distance.phase1 < 0 ? "" : "phase-2 ") : "phase-1 ";
-  return `no ${phase}quorum, ${-least} must come back`;
+  return `no ${phase}quorum, ${-least} must recover`;
 }
 
 /**
@@ -97,8 +97,7 @@ export function distanceFromQuorum(responsive: NodeSet, quorums: QuorumSystem): 
   }
   if (acceptors.length > mostAcceptors) {
     throw new RangeError(
-      `The distance from a quorum is computed for up to ${mostAcceptors} acceptors, or for quorums that are a matter ` +
-        `of counting; "${name}" has ${acceptors.length} acceptors.`,
+      `The distance from a quorum can be computed only for size-based quorums or for at most ${mostAcceptors} acceptors; ` + `"${name}" has ${acceptors.length} acceptors.`,
     );
   }
   const silent = acceptors.filter((node) => !responsive.includes(node));

@@ -288,6 +288,6 @@ function requireSpan(protocol: string, timer: string, { min, max }: TimerSpan): 
   if (Number.isInteger(min) && Number.isInteger(max) && 0 <= min && min <= max) return;
   throw new RangeError(
     `${protocol} sets the timer ${JSON.stringify(timer)} to run from ${min} to ${max}; ` +
-      `a timer runs for whole microseconds, from min to max.`,
+      `min and max must be whole microseconds with 0 <= min <= max.`,
   );
 }

@@ -111,7 +111,7 @@ export function requireSoundNetwork(network: Network): void {
   requireSoundLink(network);
   for (const { from, to, link } of network.spells ?? []) {
     requireSoundLink(link);
-    if (!(from < to)) throw new RangeError(`A spell of network.spells ends at ${to}, not after ${from}.`);
+    if (!(from < to)) throw new RangeError(`A period in network.spells ends at ${to}, which is not after its start at ${from}.`);
   }
 }
 
@@ -120,7 +120,7 @@ export function requireSoundLink(link: Partial<Link>): void {
   for (const setting of ["loss", "duplication"] as const) {
     const probability = link[setting] ?? 0;
     if (!(probability >= 0 && probability <= 1)) {
-      throw new RangeError(`network.${setting} is a probability from 0 to 1; got ${probability}.`);
+      throw new RangeError(`network.${setting} must be a probability from 0 to 1; got ${probability}.`);
     }
   }
   const { latency } = link;
@@ -131,11 +131,11 @@ export function requireSoundLink(link: Partial<Link>): void {
       throw new RangeError(`network.latency.${setting} must not be negative; got ${value}.`);
     }
     if (setting !== "sigma" && !Number.isInteger(value)) {
-      throw new RangeError(`network.latency.${setting} is in whole microseconds; got ${value}.`);
+      throw new RangeError(`network.latency.${setting} must be in whole microseconds; got ${value}.`);
     }
   }
   if (latency.kind === "uniform" && latency.min > latency.max) {
-    throw new RangeError(`network.latency: min ${latency.min} is above max ${latency.max}.`);
+    throw new RangeError(`network.latency: min ${latency.min} is greater than max ${latency.max}.`);
   }
 }
 

@@ -165,7 +165,7 @@ class Playing<V extends Vocabulary> implements Environment<V> {
       }
       case "timer":
         if (!host.expireTimerNow(action.timer))
-          refuse(`the timer ${JSON.stringify(action.timer)} does not run there`);
+          refuse(`the timer ${JSON.stringify(action.timer)} is not running at that node`);
         return cluster.handle(host, action);
       case "request":
         return cluster.handle(host, action);
@@ -226,5 +226,5 @@ function actor<V extends Vocabulary>(
 }
 
 function missing<V extends Vocabulary>({ from, to, message }: InFlight<V>, names: readonly string[]): string {
-  return `no message "${inWords(message)}" is on its way from ${names[from]} to ${names[to]}`;
+  return `no message "${inWords(message)}" is in flight from ${names[from]} to ${names[to]}`;
 }

@@ -96,7 +96,7 @@ export class PropertyViolation extends Error {
       `${property} is violated: ${problem} ` +
         (seed === null
           ? `(after ${events} events; the same script replays it.)`
-          : `(seed ${seed}, after ${events} events, at ${formatDuration(at)}; the same set-up and seed replay it.)`),
+          : `(seed ${seed}, after ${events} events, at ${formatDuration(at)}; the same setup and seed replay it.)`),
     );
     this.violation = violation;
   }

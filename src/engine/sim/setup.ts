@@ -71,14 +71,9 @@ export interface Setup<V extends Vocabulary> {
   readonly onStep?: (step: StepTaken<V>) => void;
 }
 
-/** The noun for nodes in sentences. Those with names such as Kurla are wards, as in the course. */
-export function nounFor(nodes: number | readonly string[]): string {
-  return typeof nodes !== "number" && nodes.every((name) => /^[A-Z][a-z]/.test(name)) ? "wards" : "nodes";
-}
-
 export function namesOf(nodes: number | readonly string[]): readonly string[] {
   if (typeof nodes !== "number") {
-    if (nodes.length === 0) throw new RangeError("setup.nodes names no node; a run needs at least one.");
+    if (nodes.length === 0) throw new RangeError("setup.nodes is empty; a run needs at least one node.");
     return nodes;
   }
   if (!Number.isInteger(nodes) || nodes < 1) {
@@ -97,7 +92,7 @@ export function requireSound<V extends Vocabulary>(setup: Setup<V>): void {
     for (const scheduled of setup.schedule) requireSoundAction<V>(scheduled, count);
   }
   for (const { node, nth = 1 } of setup.crashBefore ?? []) {
-    requireNodes("A crashBefore", [node], count);
+    requireNodes("A crashBefore rule", [node], count);
     if (!Number.isInteger(nth) || nth < 1) {
       throw new RangeError(`crashBefore.nth counts matching effects from 1; got ${nth}.`);
     }
@@ -105,10 +100,10 @@ export function requireSound<V extends Vocabulary>(setup: Setup<V>): void {
   for (const { from, to, nth = 1, delay = 0 } of setup.messageFaults ?? []) {
     requireNodes("A message fault", [from, to], count);
     if (!Number.isInteger(nth) || nth < 1) {
-      throw new RangeError(`messageFaults.nth counts equal messages from 1; got ${nth}.`);
+      throw new RangeError(`messageFaults.nth counts identical messages from 1; got ${nth}.`);
     }
     if (!Number.isInteger(delay) || delay < 0) {
-      throw new RangeError(`messageFaults.delay is in whole microseconds from 0 on; got ${delay}.`);
+      throw new RangeError(`messageFaults.delay must be a non-negative whole number of microseconds; got ${delay}.`);
     }
   }
   requireSoundClocks(setup.clockRates ?? [], count);
@@ -119,7 +114,7 @@ export function requireSound<V extends Vocabulary>(setup: Setup<V>): void {
 /** @throws RangeError if the action is invalid for this number of nodes. */
 export function requireSoundAction<V extends Vocabulary>({ at, action }: Scheduled<V>, nodes: number): void {
   if (!Number.isInteger(at) || at < 0) {
-    throw new RangeError(`A ${action.kind} is scheduled at ${at}; times are whole microseconds from 0 on.`);
+    throw new RangeError(`A ${action.kind} is scheduled at ${at}; a time must be a non-negative whole number of microseconds.`);
   }
   requireNodes(`A ${action.kind}`, nodesIn(action), nodes);
   if (action.kind === "partition") requireDisjoint(action.label, action.groups);
@@ -128,7 +123,7 @@ export function requireSoundAction<V extends Vocabulary>({ at, action }: Schedul
 function requireNodes(what: string, nodes: readonly number[], count: number): void {
   for (const node of nodes) {
     if (!Number.isInteger(node) || node < 0 || node >= count) {
-      throw new RangeError(`${what} names node ${node}; the nodes are 0 to ${count - 1}.`);
+      throw new RangeError(`${what} refers to node ${node}; the nodes are 0 to ${count - 1}.`);
     }
   }
 }
@@ -146,7 +141,7 @@ function requireDisjoint(label: string, groups: readonly (readonly number[])[]):
 function requireSoundClocks(rates: readonly number[], count: number): void {
   for (const rate of rates) {
     if (!(rate > 0 && rate < Infinity)) {
-      throw new RangeError(`A clock rate must be a number above 0 (1 runs true); got ${rate}.`);
+      throw new RangeError(`A clock rate must be a positive number (1 is an exact clock); got ${rate}.`);
     }
   }
   if (rates.length > count) {

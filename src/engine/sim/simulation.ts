@@ -30,7 +30,7 @@ import { ProgressGuard, usualStepLimit, type Progress } from "./progress/guard.t
 import { outlookFor } from "./progress/outlook.ts";
 import { RequestQueues } from "./request-queues.ts";
 import { report, type Ending, type Run } from "./run.ts";
-import { namesOf, nounFor, requireSoundAction, type Setup } from "./setup.ts";
+import { namesOf, requireSoundAction, type Setup } from "./setup.ts";
 import { asPending, CountedRules, scheduleOrder, Timetable } from "./timetable.ts";
 import type { Decided } from "./trace.ts";
 import { Partitions, Transport } from "./transport.ts";
@@ -107,11 +107,11 @@ export class Simulation<V extends Vocabulary> implements Environment<V> {
 
   /** What the guard needs to tell whether more can be decided. */
   #progress(): Progress<V> {
-    const { protocol, nodes, untilTime = Infinity, untilSteps = null, repairedBy = Infinity } = this.#setup;
+    const { protocol, untilTime = Infinity, untilSteps = null, repairedBy = Infinity } = this.#setup;
     const cluster = this.#cluster;
     return {
       cluster,
-      naming: { names: this.#names, noun: nounFor(nodes) },
+      names: this.#names,
       untilTime,
       untilSteps: untilSteps === Infinity ? null : untilSteps,
       isInTrouble: () =>
@@ -262,7 +262,7 @@ export class Simulation<V extends Vocabulary> implements Environment<V> {
       requireSoundAction(scheduled, this.#names.length);
       if (scheduled.at < decided.at) {
         throw new RangeError(
-          `setup.clients answers an event at ${decided.at} with something at ${scheduled.at}, which is past.`,
+          `setup.clients responds to a decision at ${decided.at} with an action at ${scheduled.at}, which is in the past.`,
         );
       }
       this.#eventQueue.push(asPending(scheduled, this.#order++));

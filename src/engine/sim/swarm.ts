@@ -76,7 +76,7 @@ function explain<V extends Vocabulary>(system: Swarm<V>, storm: Storm<V>): Storm
     (smaller) => system.shouldStopShrinking?.() !== true && runStorm(system, smaller).violation !== null,
   );
   const run = runStorm({ ...system, trace: "full" }, shrunk);
-  if (run.violation === null) throw new Error("A shrunk storm fails by construction.");
+  if (run.violation === null) throw new Error("Internal error: the shrunk fault schedule no longer fails.");
   return { storm, shrunk, run, violation: run.violation };
 }
 

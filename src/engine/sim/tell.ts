@@ -125,7 +125,7 @@ class Teller<V extends Vocabulary> {
         return `${occasion ?? `A client asks ${name} ${this.#phrases.wish(event.request, this.#name)}`}${about}.`;
       }
       case "timer":
-        return `${possessive(this.#name(event.node))} ${event.timer} timer rings${did}.`;
+        return `${possessive(this.#name(event.node))} ${event.timer} timer fires${did}.`;
       case "start":
         return this.#start(event, deeds);
       default:
@@ -137,7 +137,7 @@ class Teller<V extends Vocabulary> {
     const name = this.#name(node);
     if (this.#crashed.has(node)) {
       const disk = persisted === null ? "finds its disk empty" : "reads its disk";
-      return `${name} starts again: it ${formatList([disk, ...deeds])}.`;
+      return `${name} restarts: it ${formatList([disk, ...deeds])}.`;
     }
     return deeds.length === 0 ? null : `${name} starts and ${formatList(deeds)}.`;
   }
@@ -153,15 +153,15 @@ class Teller<V extends Vocabulary> {
         return `${capital(letter)} from ${this.#name(event.node)} to ${this.#name(event.to)} is lost${because[event.why]}.`;
       }
       case "pause":
-        return `${this.#name(event.node)} stands still.`;
+        return `${this.#name(event.node)} pauses.`;
       case "resume":
-        return `${this.#name(event.node)} goes on.`;
+        return `${this.#name(event.node)} resumes.`;
       case "partition":
-        return `The network splits (${event.label}): ${event.groups.map(list).join(" | ")}.`;
+        return `The network is partitioned (${event.label}): ${event.groups.map(list).join(" | ")}.`;
       case "cut":
-        return `Nothing gets from ${list(event.from)} to ${list(event.to)} any more (${event.label}).`;
+        return `Messages from ${list(event.from)} no longer reach ${list(event.to)} (${event.label}).`;
       case "heal":
-        return `The network is mended (${event.label}).`;
+        return `The network heals (${event.label}).`;
     }
   }
 
@@ -217,8 +217,8 @@ function isEffect<V extends Vocabulary>(event: TraceEvent<V>): event is EffectEv
 
 const because: Record<Extract<FaultEvent, { kind: "drop" }>["why"], string> = {
   loss: "",
-  partition: ": the network is split",
-  crashed: ": nobody is there",
+  partition: ": the network is partitioned",
+  crashed: ": the receiver is down",
 };
 
 const possessive = (name: string): string => (name.endsWith("s") ? `${name}’` : `${name}’s`);
@@ -263,23 +263,23 @@ function lineOf<V extends Vocabulary>(
     case "decide":
       return `${name(event.node)} decides: ${inWords(event.decision)}`;
     case "timer":
-      return `${name(event.node)}: the ${event.timer} timer rings`;
+      return `${name(event.node)}: the ${event.timer} timer fires`;
     case "crash":
       return `${name(event.node)} crashes`;
     case "start":
-      return `${name(event.node)} starts again, ${event.persisted === null ? "with an empty disk" : "and reads its disk"}`;
+      return `${name(event.node)} restarts ${event.persisted === null ? "with an empty disk" : "and reads its disk"}`;
     case "pause":
-      return `${name(event.node)} stands still`;
+      return `${name(event.node)} pauses`;
     case "resume":
-      return `${name(event.node)} goes on`;
+      return `${name(event.node)} resumes`;
     case "partition":
       return `${event.label}: ${event.groups.map(list).join(" | ")}`;
     case "cut":
-      return `${event.label}: nothing gets from ${list(event.from)} to ${list(event.to)}`;
+      return `${event.label}: messages from ${list(event.from)} no longer reach ${list(event.to)}`;
     case "heal":
-      return `${event.label} is mended`;
+      return `${event.label} heals`;
     case "send":
-      return isLast ? `${name(event.node)} says: ${inWords(event.message)}` : null;
+      return isLast ? `${name(event.node)} sends: ${inWords(event.message)}` : null;
     case "persist":
     case "set-timer":
     case "cancel-timer":
@@ -287,4 +287,4 @@ function lineOf<V extends Vocabulary>(
   }
 }
 
-const dropped = { loss: "lost", partition: "cut off", crashed: "nobody there" } as const;
+const dropped = { loss: "lost", partition: "partitioned", crashed: "receiver down" } as const;

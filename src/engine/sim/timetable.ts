@@ -44,8 +44,8 @@ export class Timetable<V extends Vocabulary> {
     requireSoundAction(entry, this.#nodes);
     if (at < this.#last) {
       throw new RangeError(
-        `A ${action.kind} at ${at} is scheduled after something at ${this.#last}; ` +
-          `a schedule that is not an array has to come in order of time.`,
+        `A ${action.kind} at ${at} is scheduled after an entry at ${this.#last}; ` +
+          `a schedule that is not an array must be in chronological order.`,
       );
     }
     this.#last = at;

@@ -44,7 +44,7 @@ export function costs<V extends Vocabulary>({ handle, send, persist, perByte }: 
 function requireSoundWork(work: Duration, node: NodeId): void {
   if (Number.isInteger(work) && work >= 0) return;
   throw new RangeError(
-    `setup.work says that a step of node ${node} takes ${work}; work takes whole microseconds from 0 on.`,
+    `setup.work returned ${work} for a step of node ${node}; it must return a non-negative whole number of microseconds.`,
   );
 }
 

@@ -21,10 +21,10 @@ export function experimentOn({ protocol, requests = [], ...model }: Model<Vocabu
     parameters: { loss: [0, 0.05, 0.1, 0.2] },
     measures: {
       wait: { title: "mean time to answer", unit: "ms" },
-      answered: { title: "runs in which every client had an answer", unit: "%", isYesOrNo: true },
+      answered: { title: "runs in which every client got an answer", unit: "%", isYesOrNo: true },
     },
     seeds: 100,
-    refuses: ({ loss }) => (loss >= 0 && loss <= 1 ? null : `loss is a share from 0 to 1; got ${loss}.`),
+    refuses: ({ loss }) => (loss >= 0 && loss <= 1 ? null : `loss must be a probability from 0 to 1; got ${loss}.`),
     run({ loss }, seed) {
       const { decisions } = simulate({
         protocol,

@@ -81,7 +81,7 @@ function requireModel(exported: unknown, module: Exported, path: string): assert
   const meant = Object.keys(module).find((name) => nearest(name, ["protocol"]) !== null);
   const hint = meant === undefined ? "" : ` (it exports \`${meant}\`)`;
   throw new FileError(
-    `${path} exports no protocol${hint}: export \`protocol\` and \`nodes\`, or a model as its default.`,
+    `${path} exports no protocol${hint}: export \`protocol\` and \`nodes\`, or a model as the default export.`,
   );
 }
 
@@ -136,7 +136,7 @@ export function built(builder: Builder, setup: ClusterSetup, path: string): Prot
   }
   if (isProtocol(protocol)) return protocol;
   throw new FileError(
-    `\`protocol({ nodes, service, timing })\` in ${path} returns no protocol: that is an object with \`name\`, \`initial\` and \`step\`.`,
+    `\`protocol({ nodes, service, timing })\` in ${path} must return a protocol: an object with \`name\`, \`initial\` and \`step\`.`,
   );
 }
 

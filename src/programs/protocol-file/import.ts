@@ -81,7 +81,7 @@ const longestLoad = 60_000;
 
 async function overdue(): Promise<never> {
   await sleep(longestLoad, undefined, { ref: false });
-  throw new Error(`after ${longestLoad / 1000} seconds it still awaits something at its top level`);
+  throw new Error(`its top-level await has not finished after ${longestLoad / 1000} seconds`);
 }
 
 /** Distinguishes the modules of each further copy. */

@@ -50,13 +50,13 @@ export function serversOf(model: Model<Vocabulary>, path: string): Servers {
   const { requests = [] } = model;
   if (requests.length === 0 || (plan === null && !requests.every(({ request }) => isExecute(request)))) {
     throw new FileError(
-      `${path} has no clients that a cluster could take the place of: add them by \`withClients\`, as \`paxoslab new protocol\` does.`,
+      `${path} has no clients for the cluster to run: add them with \`withClients\`, as \`paxoslab new protocol\` does.`,
     );
   }
   const judges = judgesOf(model);
   if (judges === null) {
     throw new FileError(
-      `Nothing in ${path} says which answers are right: a cluster needs \`linearizability\` among the \`properties\`.`,
+      `${path} does not specify which answers are correct: a cluster needs \`linearizability\` among the \`properties\`.`,
     );
   }
   return plan === null ? executing(model, judges) : called(model, plan, judges);

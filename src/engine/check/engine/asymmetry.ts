@@ -66,7 +66,7 @@ export class Asymmetry<V extends Vocabulary> {
     if ("judges" in unguarded) {
       return new SymmetryError(
         `"${name}" does not support model.symmetry for nodes ${this.#swapped(swap)}, because the checker cannot rename ` +
-          "the calls that it remembers. Leave the clients out of the symmetry.",
+          "the calls in its memory. Leave the clients out of the symmetry.",
       );
     }
     const remembers = (id: number): string => `remembers ${shown(observers.memories(id)[at])}`;
@@ -83,7 +83,7 @@ export class Asymmetry<V extends Vocabulary> {
       shown(Array.from(ids, (id) => this.#parts.hosts.view(id).state));
     return new SymmetryError(
       `The checker cannot confirm model.symmetry: ${who} gives one answer when the nodes are in the states ${states(hosts)}, ` +
-        `and another when they have changed places, in ${states(image)}. ${advice}`,
+        `and another when they are permuted, in ${states(image)}. ${advice}`,
     );
   }
 

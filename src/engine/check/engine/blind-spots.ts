@@ -63,12 +63,12 @@ function checkProperty<V extends Vocabulary>(
   const kinds = [...filtered].sort().join(", ");
   return [
     ...(stride > 1
-      ? [`"${name}" needs no event that its \`watches\` or \`sees\` hides, which was only sampled`]
+      ? [`"${name}" does not need the events that its \`watches\` or \`sees\` hides (checked on a sample only)`]
       : []),
     ...(kinds === ""
       ? []
       : [
-          `"${name}" is meant to miss the events that its \`watches\` hides (${kinds}), although \`observe\` would react to them`,
+          `"${name}" is meant to ignore the events that its \`watches\` hides (${kinds}), although \`observe\` would react to them`,
         ]),
   ];
 }
@@ -113,7 +113,7 @@ function requireFilter<V extends Vocabulary>(
   const reaction = `\`observe\` ${next === failure ? "fails on" : "changes"} the memory ${shown(memory)}`;
   if (isWatched(property, event)) {
     throw new ModelFault(
-      `\`sees\` of "${property.name}" says no to ${shown(event)} at node ${node}, but ${reaction} for it; let \`sees\` say yes to it.`,
+      `\`sees\` of "${property.name}" returns false for ${shown(event)} at node ${node}, but ${reaction} for it; make \`sees\` return true for this event.`,
     );
   }
   const unknown = { ...event, kind: "unknown" } as unknown as Observation<V>;

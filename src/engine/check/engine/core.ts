@@ -117,7 +117,7 @@ function instantiate(
     (found ??= imports()[name]!)(a, b);
   const all = new Proxy({}, { get: (_, name: string) => late(name) });
   const outOfMemory = (): never => {
-    throw new OutOfMemoryError("The search gets no more memory.");
+    throw new OutOfMemoryError("The search has run out of memory.");
   };
   const given = { env: { memory }, memory: { outOfMemory }, tables: all, successors: all, sink: all };
   return new WebAssembly.Instance(module, given).exports as unknown as CoreCalls;

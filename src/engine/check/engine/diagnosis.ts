@@ -24,14 +24,14 @@ export function gapsIn<V extends Vocabulary>(
 ): readonly string[] {
   if (asksNothing(model)) {
     return [
-      "Nothing was asked: the model has neither `properties` nor `invariants` nor `eventually` nor `sometimes`.",
+      "Nothing was checked: the model has no `properties`, `invariants`, `eventually` or `sometimes`.",
     ];
   }
   if (states === 1) {
     const why =
       outside > 0
-        ? `\`${model.within ? "within" : "constraint"}\` ("${(model.within ?? constraintOf(model))!.name}") cuts off every one`
-        : "there is no request, no timer and no message";
+        ? `\`${model.within ? "within" : "constraint"}\` ("${(model.within ?? constraintOf(model))!.name}") excludes every step`
+        : "there are no requests, timers or messages";
     return [`No step was ever taken: ${why}.`];
   }
   return [
@@ -50,10 +50,10 @@ function unasked<V extends Vocabulary>(model: GuardedModel<V>, { budgets }: Part
   const { requests = [], requestOrder, within } = model;
   const reason =
     requestOrder === "one at a time"
-      ? "; the one before it is never answered by a decision"
+      ? "; the previous request is never answered by a decision"
       : within === undefined
         ? ""
-        : `; \`within\` ("${within.name}") cuts it off`;
+        : `; \`within\` ("${within.name}") excludes it`;
   return budgets.neverSubmitted.map((position) => {
     const { node, request } = requests[position]!;
     return `The request ${shown(request)} to node ${node} was never submitted${reason}.`;
@@ -65,7 +65,7 @@ function faultsUnseen<V extends Vocabulary>(model: GuardedModel<V>, { events }: 
   const { loss, duplication } = faultsOf(model);
   const isSilent = events.link.every((link) => link < 0);
   return loss + duplication > 0 && isSilent
-    ? ["No message was ever lost or came twice, though `network` allows it: none is ever sent."]
+    ? ["No message was ever lost or duplicated, although `network` allows it, because no message is ever sent."]
     : [];
 }
 
@@ -97,7 +97,7 @@ export function growthIn<V extends Vocabulary>(
   const rows: readonly (readonly [owner: string, values: readonly unknown[]])[] = [
     ...namesOf(model).map((name, node) => [name, states[node]!] as const),
     ...observers.everyMemory.map(
-      (values, index) => [`what "${model.properties![index]!.name}" remembers`, values] as const,
+      (values, index) => [`the memory of "${model.properties![index]!.name}"`, values] as const,
     ),
     ["the messages", messages],
   ];
@@ -160,8 +160,7 @@ function networkGrowth(inFlight: readonly number[]): string | null {
   const grown = growingField(inFlight);
   if (grown === null || new Set(inFlight).size < manyNumbers) return null;
   return (
-    `The messages in flight keep growing: there were ${grown.size.toLocaleString("en")}. ` +
-    'If the protocol sends again whenever a timer rings, choose `network: { kind: "set" }`: it keeps one copy of each message.'
+    `The number of messages in flight keeps growing: it has reached ${grown.size.toLocaleString("en")}. ` + 'If the protocol retransmits whenever a timer fires, use `network: { kind: "set" }`, which keeps one copy of each message.'
   );
 }
 

@@ -72,7 +72,7 @@ export function checkPremises<V extends Vocabulary>(
   const assumptions: readonly (readonly [applies: boolean, clause: string])[] = [
     [
       time === undefined && parts.stepper.hasLooked && !parts.stepper.readsClock,
-      "`step`, which reads `context.now`, does the same at all times, which was only sampled",
+      "`step`, which reads `context.now`, behaves the same at all times (checked on a sample only)",
     ],
     [
       (space.report() as { offTick?: unknown }).offTick !== undefined,
@@ -80,7 +80,7 @@ export function checkPremises<V extends Vocabulary>(
     ],
     [
       isUnconfirmed && needsDigests,
-      "the model has not changed since an earlier version of paxoslab saved the search, which could be checked only in part",
+      "the model has not changed since an earlier version of paxoslab saved the search (checked only in part)",
     ],
   ];
   return [...blindSpots, ...assumptions.flatMap(([applies, clause]) => (applies ? [clause] : []))];
@@ -101,8 +101,7 @@ function repeatObservations<V extends Vocabulary>(
       const next = entries[at + 2]!;
       if (next < 0 || equalsCopy(property.observe(values[entries[at]!], node, event), values[next])) continue;
       throw new ModelFault(
-        `The property "${property.name}", shown ${shown(event)} at node ${node} twice, remembers two different things: ` +
-          "what it remembers must depend on memory, node and event alone.",
+        `The property "${property.name}" is not deterministic: it observed ${shown(event)} at node ${node} twice and returned different memories. ` + "`observe` must depend on its arguments alone.",
       );
     }
   }

@@ -92,7 +92,7 @@ export class QuotientSpace<V extends Vocabulary> extends Filter implements Space
         (found) => found.how === step.how && found.what === step.what,
       );
       if (next === null)
-        throw new SymmetryError("A run cannot be taken again with its nodes in their places.");
+        throw new SymmetryError("Cannot map a run of the symmetry-reduced search back to the original nodes.");
       vector = next.vector;
     }
     return this.#inner.script(real);

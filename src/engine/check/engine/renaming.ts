@@ -60,7 +60,7 @@ export class Renaming<V extends Vocabulary> {
       if (image !== undefined && free.delete(image)) return image;
       throw new RangeError(
         `With model.symmetry, node ${node} gets ${shown(request)}, so node ${wanted.node} must get ${shown(wanted.request)}` +
-          `${requestOrder === "any" ? "" : " at the same place in its list"}: add that request, or leave symmetry out.`,
+          `${requestOrder === "any" ? "" : " at the same position in its list"}: add that request, or leave symmetry out.`,
       );
     });
   }

@@ -145,11 +145,11 @@ export function restore<V extends Vocabulary>(
     tables.hosts.every((host, id) => hosts.id(host) === id) &&
     hasLocals(parts, tables.locals) &&
     tables.budgets.every((budget, id) => budgets.idOf(budget) === id);
-  if (!isSame || !answersAlike(parts, tables)) throw changedIn("what the protocol does");
+  if (!isSame || !answersAlike(parts, tables)) throw changedIn("the protocol's behaviour");
   for (const id of tables.afterRequests) budgets.afterRequests.add(id);
   if (!observers.learnAgain(tables.lessons as unknown as Lessons<V>)) throw changedIn("a property");
   if (digests !== undefined && digestOfSights(parts, tables.asked) !== digests.sights)
-    throw changedIn("what the properties see of the protocol");
+    throw changedIn("what the properties observe of the protocol");
 }
 
 /**
@@ -202,4 +202,4 @@ function answersAlike<V extends Vocabulary>({ steps }: Parts<V>, { asked, answer
 }
 
 const changedIn = (what: string): ChangedModelError =>
-  new ChangedModelError(`${what} has changed since the search was saved; begin a new search.`);
+  new ChangedModelError(`${what} has changed since the search was saved; start a new search.`);

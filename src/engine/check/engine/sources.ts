@@ -60,8 +60,8 @@ export function sourcesOf<V extends Vocabulary>(
   return [
     source("all messages in flight", { messages: true }),
     ...[...kinds].map(ofKind),
-    source("the requests and faults that are left", { budget: true }),
-    ...(model.properties ?? []).map(({ name }, memory) => source(`what "${name}" remembers`, { memory })),
+    source("the remaining requests and faults", { budget: true }),
+    ...(model.properties ?? []).map(({ name }, memory) => source(`the memory of "${name}"`, { memory })),
     ...aspects.varied.map((aspect) => source(aspects.name(aspect), { aspects: [aspect] })),
   ]
     .filter(({ times }) => times >= least)
@@ -168,8 +168,7 @@ function unansweredKinds<V extends Vocabulary>(
 }
 
 const fewerMessages = (kind: string): string =>
-  `No node answers ${kind}, yet every subset of these messages that has arrived is a state of its own. ` +
-  "Send them to one node instead of all, or to a separate node that only receives and is listed in `listeners`.";
+  `No node replies to ${kind}, yet every subset of these messages that has been delivered is a separate state. ` + "Send them to one node instead of all, or to a separate node that only receives and is listed in `listeners`.";
 
 /** What a node consists of: its disk, its timers, and each field of its state. */
 class Aspects<V extends Vocabulary> {

@@ -57,7 +57,7 @@ export class StateStore {
   /** A successor of the last state that was taken. It is stored if it is new, at the latest when the core settles. */
   offer(vector: Int32Array, length: number, how: number, what: number): void {
     if (length > longestVector)
-      throw new RangeError("A state has more than 4,000 messages in flight; bound them by `within`.");
+      throw new RangeError("A state has more than 4,000 messages in flight; bound them with `within`.");
     this.#core.write(vector, length, this.#calls.beginState(length) >>> 2);
     this.#calls.endState(how, what, 0);
   }

@@ -89,14 +89,13 @@ export class Stepper<V extends Vocabulary> {
     this.#initial[node] ??= this.#initialOf(this.#protocol, node);
     if (id === this.#initial[node]) return id;
     throw new ModelFault(
-      `\`initial\` of ${this.#protocol.name} gives node ${node} one state at first and another one later; ` +
-        "it must depend on the node alone.",
+      `\`initial\` of ${this.#protocol.name} returns different states for node ${node} on different calls; ` + "it must depend on the node alone.",
     );
   }
 
   #initialOf(protocol: Protocol<V>, node: NodeId): number {
     const blame = (what: string, cause?: unknown): never => {
-      throw new ModelFault(`\`initial\` of ${protocol.name}, asked for the state of node ${node}, ${what}.`, {
+      throw new ModelFault(`\`initial\` of ${protocol.name}, called for node ${node}, ${what}.`, {
         cause,
       });
     };
@@ -108,7 +107,7 @@ export class Stepper<V extends Vocabulary> {
     } catch (error) {
       if (error instanceof ModelFault) throw error;
       if (!(error instanceof PlainDataError)) return blame(`throws ${thrown(error)}`, error);
-      return blame(`returns what is no plain data: it holds ${error.message}`, error);
+      return blame(`must return plain data, but its result contains ${error.message}`, error);
     }
   }
 
@@ -206,7 +205,7 @@ export class Stepper<V extends Vocabulary> {
           protocol,
           question,
           "returns garbage",
-          `a step may have up to ${mostOutcomes} outcomes.`,
+          `a step may have at most ${mostOutcomes} outcomes.`,
         );
       picks = this.#addOutcome(outcomes, picks, question.node, question.now, (context) => {
         this.#calls++;
@@ -238,13 +237,11 @@ export class Stepper<V extends Vocabulary> {
   }
 }
 
-const twice = "asked twice, it gave two answers.";
+const twice = "two identical calls returned different results.";
 const order =
-  "its answer depends on the order in which the fields of an object were written, and data has no such order; " +
-  "sort the keys before going through them.";
+  "its result depends on the order of an object's keys, which the checker does not preserve; " + "sort the keys before iterating over them.";
 const memory =
-  "asked again later, it gave another answer: it depends on something outside of its state and input that other " +
-  "steps have changed.";
+  "the same call returned a different result later, so it depends on something outside its state and input that other " + "steps have changed.";
 
 const isSame = (a: readonly Next[], b: readonly Next[]): boolean =>
   a.length === b.length &&

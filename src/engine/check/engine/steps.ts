@@ -239,12 +239,12 @@ function requireMayChoose<V extends Vocabulary>(model: Model<V>, node: NodeId, i
   };
   if (input.kind === "start" && input.persisted === null)
     refuse(
-      "in its first start, but a search begins in one state: set a timer there, and choose when it rings",
+      "when it first starts, but a search needs a single initial state: set a timer at the start, and choose when it fires",
     );
-  if (model.listeners?.includes(node) === true) refuse("and is one of model.listeners: take it out of them");
+  if (model.listeners?.includes(node) === true) refuse("but is listed in model.listeners: remove it from that list");
   if (input.kind === "message" && model.network?.kind === "set" && model.eventually !== undefined)
     refuse(
-      "on a message, which in a network of kind set arrives again and again: for eventually, take another network",
+      'on a message, which a network of kind "set" delivers repeatedly: to check `eventually`, use another kind of network',
     );
 }
 

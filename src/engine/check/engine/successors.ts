@@ -131,7 +131,7 @@ export class Successors<V extends Vocabulary> {
       refuseListener(node, sends) {
         const what = sends === 1 ? "sends a message" : "sets a timer";
         throw new RangeError(
-          `Node ${node} is one of model.listeners, but ${what}; leave it out of the list.`,
+          `Node ${node} is listed in model.listeners but ${what}; remove it from the list.`,
         );
       },
     };

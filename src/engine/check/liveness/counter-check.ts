@@ -46,14 +46,14 @@ export class CounterCheck<V extends Vocabulary> {
   }
 
   get assumptions(): readonly string[] {
-    return [`the height of the \`counters\` (${this.#names}) never matters, which was only sampled`];
+    return [`only the differences between the \`counters\` (${this.#names}) matter (checked on a sample only)`];
   }
 
   /** The same property, with predicates that throw a ModelFault if their answer depends on the height. */
   checked({ name, holds, whenever }: Eventually<V>): Eventually<V> {
     return {
       name,
-      holds: this.#checked(`the eventually "${name}"`, holds),
+      holds: this.#checked(`the \`eventually\` property "${name}"`, holds),
       ...(whenever && { whenever: this.#checked(`\`whenever\` of "${name}"`, whenever) }),
     };
   }
@@ -76,7 +76,7 @@ export class CounterCheck<V extends Vocabulary> {
         canonicalText(this.#resultOf(self, from, on, outcome)) === expected;
       if (!matches(higher, onHigher))
         this.#refuse(
-          `node ${self} does something else`,
+          `node ${self} behaves differently`,
           by,
           `on ${shown(input)} in the state ${shown(state)}`,
         );
@@ -108,7 +108,7 @@ export class CounterCheck<V extends Vocabulary> {
       const answer = predicate(state);
       for (const by of ++calls <= statesAtAllHeights ? heights : [heights[calls % heights.length]!]) {
         if (predicate(this.#raisedView(state, by)) !== answer)
-          this.#refuse(`${who} gives another answer`, by, `with the nodes ${shown(state.nodes)}`);
+          this.#refuse(`${who} returns a different result`, by, `with the nodes ${shown(state.nodes)}`);
       }
       return answer;
     };
@@ -140,7 +140,7 @@ export class CounterCheck<V extends Vocabulary> {
             raised(event, this.#keys, by),
           );
           if (!sameText(higher, raised(next, this.#keys, by)))
-            this.#refuse(`"${property.name}" remembers something else`, by, `on ${shown(event)}`);
+            this.#refuse(`"${property.name}" returns a different memory`, by, `on ${shown(event)}`);
         }
       }
     }
@@ -148,7 +148,7 @@ export class CounterCheck<V extends Vocabulary> {
 
   #refuse(what: string, by: number, where: string): never {
     throw new ModelFault(
-      `\`counters\` (${this.#names}) must only be compared and counted up, but ${what} when all of them are ` +
+      `\`counters\` (${this.#names}) must only be compared and incremented, but ${what} when all of them are ` +
         `${by === 1 ? "one" : by.toLocaleString("en")} higher, ${where}.`,
     );
   }

@@ -86,7 +86,7 @@ function nearest(
       if (verdict === "open" && !before.has(targets[edge]!)) before.set(targets[edge]!, [state, edge]);
     }
   }
-  throw new Error("A fair part of the state graph does not hold together.");
+  throw new Error("Internal error: a fair component of the state graph is not strongly connected.");
 }
 
 function pathTo(

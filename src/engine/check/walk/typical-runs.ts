@@ -84,7 +84,7 @@ function kindOf<V extends Vocabulary>(cursor: Cursor<V>, { how, what }: Numbered
     case stepKind.drop:
       return "a message is lost";
     case stepKind.duplicate:
-      return "a message comes twice";
+      return "a message is duplicated";
     default:
       return kindOfEvent(cursor, what) ?? "a restart";
   }

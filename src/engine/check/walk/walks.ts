@@ -58,7 +58,7 @@ export class Walks<V extends Vocabulary> {
   constructor(model: Model<V>, seed: number) {
     requireValid(model, {});
     if (model.time !== undefined) {
-      throw new RangeError("Random walks know no time: search the model, or play random storms (--random).");
+      throw new RangeError("Random walks do not support `time`: search the model, or use randomised fault runs (--random).");
     }
     this.#model = guarded(model);
     this.#seed = seed;

@@ -2,23 +2,17 @@ import { type Explanation, type Cause } from "../trace.ts";
 import type { Participation, NodeId } from "../../../protocols/core/index.ts";
 import type { Obstacle, Outlook, Shortage } from "./outlook.ts";
 import { isTooSlow, type Pace } from "./trial-run.ts";
-
-/** Names for the nodes of a run, for sentences. */
-export interface Naming {
-  readonly names: readonly string[];
-  /** `wards` or `nodes`. */
-  readonly noun: string;
-}
+import { pluralise } from "../../../text/index.ts";
 
 export function explainShortage(
   { need, left, because }: Shortage,
   outlook: Outlook,
-  naming: Naming,
+  names: readonly string[],
   hasDecided: boolean,
 ): Explanation {
   const tell = because === "absent" ? absenceInWords : separationInWords;
   return {
-    text: `Nothing ${hasDecided ? "more " : ""}can be decided: ${tell(need, left, outlook, naming)}.`,
+    text: `Nothing ${hasDecided ? "more " : ""}can be decided: ${tell(need, left, outlook, names)}.`,
     cause: because === "absent" ? "nodes" : "network",
     left,
     needed: need.count ?? null,
@@ -36,30 +30,30 @@ export interface Repetition {
 /** Enough nodes are up and connected, but nothing is decided. */
 export function explainRepetition(
   outlook: Outlook,
-  { names, noun }: Naming,
+  names: readonly string[],
   { pace, hasDecided, isAsked }: Repetition,
 ): Explanation {
   const left = names.flatMap((_, node) => (outlook.absent.has(node) ? [] : [node]));
   const about = (cause: Cause, text: string): Explanation => ({ text, cause, left, needed: null });
-  if (!isAsked) return about("idle", `Nobody asks for anything more: the ${noun} only keep in touch.`);
+  if (!isAsked) return about("idle", "No requests are left: the nodes only exchange background messages.");
   const nothing = `Nothing ${hasDecided ? "more " : ""}can be decided`;
   if (pace !== null && isTooSlow(pace)) {
-    return about("latency", `${nothing}: messages take longer than the ${noun} wait for an answer.`);
+    return about("latency", `${nothing}: messages take longer than the nodes' timeouts.`);
   }
-  const alive = `${left.length} of ${names.length} ${noun} ${isOrAre(left.length)} alive`;
-  const rest = pace === null ? "nobody tries again" : "they repeat the same steps for ever";
+  const alive = `${left.length} of ${names.length} nodes ${isOrAre(left.length)} alive`;
+  const rest = pace === null ? "no node retries" : "they repeat the same steps forever";
   if (left.length < names.length) return about("nodes", `${nothing}: ${alive}, and ${rest}.`);
   const obstacles = obstaclesAmong(left, outlook);
   if (obstacles.length > 0)
     return about("network", `${nothing}: ${obstaclesInWords(obstacles)}, and ${rest}.`);
-  const advice = " Let them wait for random times before they try again.";
-  return about("repetition", `${nothing}: all ${noun} are alive, but ${rest}.${hasDecided ? "" : advice}`);
+  const advice = " Add a randomised backoff before they retry.";
+  return about("repetition", `${nothing}: all nodes are alive, but ${rest}.${hasDecided ? "" : advice}`);
 }
 
 export function explainStepLimit(steps: number): Explanation {
   return {
     text:
-      `The run was stopped after ${steps.toLocaleString("en")} steps, with more to come. ` +
+      `The run was stopped after ${steps.toLocaleString("en")} steps, with events still pending. ` +
       `Set untilTime to end it earlier, or untilSteps to see more of it.`,
     cause: "step limit",
     left: [],
@@ -71,36 +65,36 @@ function absenceInWords(
   need: Participation,
   left: readonly NodeId[],
   { absent }: Outlook,
-  naming: Naming,
+  names: readonly string[],
 ): string {
   const { of, role } = need;
   const missing = of.filter((node) => absent.has(node));
   const [first] = missing;
   const paused = missing.filter((node) => absent.get(node) === "paused").length;
   if (of.length === 1 && first !== undefined) {
-    const fate = paused > 0 ? "stands still for good" : "has crashed for good";
-    return `${naming.names[first]}${role === undefined ? "" : `, the ${role},`} ${fate}`;
+    const fate = paused > 0 ? "is paused permanently" : "has crashed permanently";
+    return `${names[first]}${role === undefined ? "" : `, the ${role},`} ${fate}`;
   }
   const state = paused === 0 ? "alive" : paused === missing.length ? "running" : "alive and running";
-  return `${share(left, of, naming)} ${isOrAre(left.length)} ${state}, ${needInWords(need, left, naming)}`;
+  return `${share(left, of)} ${isOrAre(left.length)} ${state}, ${needInWords(need, left, names)}`;
 }
 
 function separationInWords(
   need: Participation,
   left: readonly NodeId[],
   outlook: Outlook,
-  naming: Naming,
+  names: readonly string[],
 ): string {
   const { of, role } = need;
   const obstacles = obstaclesAmong([...new Set([...left, ...of])], outlook);
   const cause = obstaclesInWords(obstacles);
   const [only] = of;
   if (of.length === 1 && only !== undefined) {
-    return `nobody reaches ${naming.names[only]}${role === undefined ? "" : `, the ${role}`}: ${cause}`;
+    return `no node can reach ${names[only]}${role === undefined ? "" : `, the ${role}`}: ${cause}`;
   }
-  const most = left.length === 1 ? `none of ${of.length} ${naming.noun} reaches another` : null;
-  const together = `at most ${share(left, of, naming)} reach each other`;
-  return `${most ?? together}, ${needInWords(need, left, naming)} (${cause})`;
+  const most = left.length === 1 ? `none of the ${of.length} nodes can reach another` : null;
+  const together = `at most ${share(left, of)} can reach each other`;
+  return `${most ?? together}, ${needInWords(need, left, names)} (${cause})`;
 }
 
 function obstaclesAmong(nodes: readonly NodeId[], { absent, obstacle }: Outlook): readonly Obstacle[] {
@@ -115,21 +109,21 @@ function obstaclesAmong(nodes: readonly NodeId[], { absent, obstacle }: Outlook)
 function obstaclesInWords(obstacles: readonly Obstacle[]): string {
   const labels = new Set(obstacles.flatMap((one) => (one.kind === "partition" ? [one.label] : [])));
   const loses = obstacles.some(({ kind }) => kind === "loss");
-  const split = labels.size === 0 ? [] : [`nothing ends “${[...labels].join("”, “")}”`];
+  const split = labels.size === 0 ? [] : [`“${[...labels].join("”, “")}” never ${pluralise(labels.size, "heals", "heal")}`];
   return [...split, ...(loses ? ["the network loses every message"] : [])].join(", and ");
 }
 
-function needInWords({ of, count, role }: Participation, left: readonly NodeId[], { names }: Naming): string {
+function needInWords({ of, count, role }: Participation, left: readonly NodeId[], names: readonly string[]): string {
   const purpose = role?.startsWith("phase") ? ` in ${role}` : role === undefined ? "" : ` as ${role}`;
   if (count === undefined) {
     const who = left.length === 0 ? "" : ` (${left.map((node) => names[node]).join(", ")})`;
-    return `which is no quorum${purpose}${who}`;
+    return `which is not a quorum${purpose}${who}`;
   }
-  if (count === of.length && count > 2) return `all ${count} are needed${purpose}`;
-  return `${count} ${isOrAre(count)} needed${purpose}`;
+  if (count === of.length && count > 2) return `but all ${count} are needed${purpose}`;
+  return `but ${count} ${isOrAre(count)} needed${purpose}`;
 }
 
-const share = (left: readonly NodeId[], of: readonly NodeId[], { noun }: Naming): string =>
-  `${left.length} of ${of.length} ${noun}`;
+const share = (left: readonly NodeId[], of: readonly NodeId[]): string =>
+  `${left.length} of ${of.length} nodes`;
 
-const isOrAre = (count: number): string => (count === 1 ? "is" : "are");
+const isOrAre = (count: number): string => pluralise(count, "is", "are");

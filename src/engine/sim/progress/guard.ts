@@ -8,7 +8,7 @@ import {
 import type { Pending, PendingInput } from "../event-queue.ts";
 import type { Ending } from "../run.ts";
 import type { Cluster, Snapshot } from "../cluster.ts";
-import { type Naming, explainRepetition, explainShortage, explainStepLimit } from "./explanation.ts";
+import {  explainRepetition, explainShortage, explainStepLimit } from "./explanation.ts";
 import type { Explanation } from "../trace.ts";
 import { shortageOf, type Outlook, type Shortage } from "./outlook.ts";
 import { isTooSlow, TrialRun, type Pace, type Timing, type TrialStart } from "./trial-run.ts";
@@ -16,7 +16,7 @@ import { isTooSlow, TrialRun, type Pace, type Timing, type TrialStart } from "./
 /** The parts of a simulation that the guard reads. */
 export interface Progress<V extends Vocabulary> {
   readonly cluster: Cluster<V>;
-  readonly naming: Naming;
+  readonly names: readonly string[];
   readonly untilTime: Time;
   /** Null if the set-up does not set it. */
   readonly untilSteps: number | null;
@@ -75,7 +75,7 @@ export class ProgressGuard<V extends Vocabulary> {
   /** Why a run with this ending made no progress; null if it did, or if the reason is unknown. */
   explain(ended: Ending): Explanation | null {
     if (this.#explanation !== null || ended === "violation") return this.#explanation;
-    const { cluster, naming, untilSteps } = this.#run;
+    const { cluster, names, untilSteps } = this.#run;
     if (ended === "step limit" && untilSteps === null) return explainStepLimit(usualStepLimit);
     if (!this.#run.isInTrouble()) return null;
     const isDone = cluster.hosts.every(({ isUp, hasDecided }) => hasDecided || !isUp);
@@ -89,18 +89,18 @@ export class ProgressGuard<V extends Vocabulary> {
     const shortage = this.#shortage(outlook);
     const hasDecided = cluster.decisionCount > 0;
     if (ended === "quiet") {
-      if (shortage !== null) return explainShortage(shortage, outlook, naming, hasDecided);
+      if (shortage !== null) return explainShortage(shortage, outlook, names, hasDecided);
       return hasDecided || outlook.absent.size === 0
         ? null
-        : explainRepetition(outlook, naming, { pace: null, hasDecided, isAsked: true });
+        : explainRepetition(outlook, names, { pace: null, hasDecided, isAsked: true });
     }
     if (shortage === null) return null;
     const pace = this.#trialPace(pending, rest, outlook, shortage);
-    return pace === null ? null : explainShortage(shortage, outlook, naming, hasDecided);
+    return pace === null ? null : explainShortage(shortage, outlook, names, hasDecided);
   }
 
   #judge(since: number): Explanation | null {
-    const { cluster, naming, untilTime, untilSteps } = this.#run;
+    const { cluster, names, untilTime, untilSteps } = this.#run;
     const isBounded = untilTime < Infinity || untilSteps !== null;
     if (since < (isBounded ? patience.bounded : 0)) return null;
     if (since < this.#patience(null) && !this.#run.isInTrouble()) return null;
@@ -123,8 +123,8 @@ export class ProgressGuard<V extends Vocabulary> {
       return null;
     const hasDecided = cluster.decisionCount > 0;
     return shortage === null
-      ? explainRepetition(outlook, naming, { pace, hasDecided, isAsked: cluster.hasOpenRequest })
-      : explainShortage(shortage, outlook, naming, hasDecided);
+      ? explainRepetition(outlook, names, { pace, hasDecided, isAsked: cluster.hasOpenRequest })
+      : explainShortage(shortage, outlook, names, hasDecided);
   }
 
   /** After how many steps without progress to end the run: more if the set-up has a limit of its own. */

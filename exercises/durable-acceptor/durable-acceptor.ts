@@ -7,7 +7,7 @@ import type {
   Prepare,
 } from "paxoslab/protocols/single-decree";
 
-/** Your acceptor. Its decisions and answers are right. But it writes the wrong data to disk, at the wrong moment. */
+/** Your acceptor. Its replies are correct, but it writes the wrong data to disk, and at the wrong moment. */
 export function durableAcceptor<V>(): AcceptorRole<V> {
   return { initial: { promised: null, accepted: null }, onPrepare, onAccept };
 }
@@ -16,7 +16,7 @@ export function durableAcceptor<V>(): AcceptorRole<V> {
 function onPrepare<V>(state: AcceptorState<V>, from: NodeId, { ballot }: Prepare): AcceptorTransition<V> {
   if (isTooLate(ballot, state)) return refuse(state, from, ballot);
   const next: AcceptorState<V> = { ...state, promised: ballot };
-  // TODO: what must be on disk, and before which effect? What if you have made this promise already?
+  // TODO: What must be on disk, and before which effect? What if you have already made this promise?
   return {
     state: next,
     effects: [
@@ -35,7 +35,7 @@ function onAccept<V>(
 ): AcceptorTransition<V> {
   if (isTooLate(ballot, state)) return refuse(state, from, ballot);
   const next: AcceptorState<V> = { promised: ballot, accepted: { ballot, value } };
-  // TODO: the same questions.
+  // TODO: What must be on disk before the first learner hears of it? What if this accept is a duplicate?
   return {
     state: next,
     effects: [
@@ -51,7 +51,7 @@ function isTooLate<V>(ballot: Ballot, { promised }: AcceptorState<V>): boolean {
 
 /** Tells the proposer which promise its ballot must exceed. */
 function refuse<V>(state: AcceptorState<V>, to: NodeId, ballot: Ballot): AcceptorTransition<V> {
-  // TODO: a write takes some milliseconds. Is this one needed?
+  // TODO: A write takes milliseconds. Is this one needed?
   return {
     state,
     effects: [

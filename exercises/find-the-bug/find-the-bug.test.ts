@@ -1,23 +1,28 @@
+import { assertPasses } from "paxoslab/study";
 import { replay, replayText, type SuspectName } from "paxoslab/systems/find-the-bug";
-import { describe, expect, it } from "vitest";
+import { expect, test } from "vitest";
 import { acceptor, disk, proposer } from "#exercise/find-the-bug/find-the-bug.ts";
 
-/** Fails with the run so far, what each ward knows, and what can happen next. */
-function expectBroken(name: SuspectName, schedule: string): void {
+/** A failure shows the run so far, the state of each acceptor, and the steps that are possible next. */
+function expectTwoValues(name: SuspectName, schedule: string): void {
   const run = replay(name, schedule);
   expect(run.broken !== null, `\n${replayText(run)}\n`).toBe(true);
 }
 
-describe("your run breaks", () => {
-  it("the first implementation: an acceptor", () => {
-    expectBroken("acceptor", acceptor());
-  });
-
-  it("the second: an acceptor and its disk", () => {
-    expectBroken("disk", disk());
-  });
-
-  it("the third: a proposer", () => {
-    expectBroken("proposer", proposer());
-  });
+test("the first implementation, an acceptor, chooses two values", () => {
+  expectTwoValues("acceptor", acceptor());
 });
+
+test("the second implementation, an acceptor and its disk, chooses two values", () => {
+  expectTwoValues("disk", disk());
+});
+
+test("the third implementation, a proposer, chooses two values", () => {
+  expectTwoValues("proposer", proposer());
+});
+
+test(
+  "passes the judge",
+  () => assertPasses("#exercise/find-the-bug/find-the-bug.ts", import.meta.url),
+  120_000,
+);

@@ -1,19 +1,19 @@
-/** A run that breaks the first implementation, a step on each line. */
+/** A run in which the first implementation chooses two values, with one step per line. */
 export function acceptor(): string {
   return `
     ask Bandra
     deliver prepare from Bandra to Bandra
-    # TODO: go on. The test says what can happen next.
+    # TODO: Continue. The test lists the steps that are possible next.
   `;
 }
 
-/** A run that breaks the second one. One ward may crash, once. */
+/** The same for the second implementation. One node may crash, once. */
 export function disk(): string {
   return `
   `;
 }
 
-/** A run that breaks the third one. */
+/** The same for the third implementation. */
 export function proposer(): string {
   return `
   `;

@@ -8,7 +8,7 @@ import type {
   ProposerTransition,
 } from "paxoslab/protocols/single-decree";
 
-/** Your proposer. It does not wait for a quorum, and always proposes its own value. The tests show what is wrong with it. */
+/** Your proposer. So far it does not wait for a quorum, always proposes its own value, and reuses its ballot. */
 export function proposerRole<V>(): ProposerRole<V> {
   return {
     initial: { highest: null, task: null, phase: { kind: "idle" } },
@@ -20,19 +20,19 @@ export function proposerRole<V>(): ProposerRole<V> {
   };
 }
 
-/** A client asks for `value`. A proposer that has a task already ignores it. */
+/** A client asks for `value` to be chosen. A proposer that already has a task ignores the request. */
 function onPropose<V>(state: ProposerState<V>, value: V, context: ProposerContext): ProposerTransition<V> {
   if (state.task !== null) return unchanged(state);
   return begin(state, { value, attempt: 1 }, context);
 }
 
-/** Phase 1a: opens a ballot for the task and asks every acceptor for a promise. */
+/** Phase 1a: starts a ballot for the task, and asks every acceptor for a promise. */
 function begin<V>(
   state: ProposerState<V>,
   task: { readonly value: V; readonly attempt: number },
   { self, quorums, retry }: ProposerContext,
 ): ProposerTransition<V> {
-  // TODO: is this ballot higher than all that you have seen? Would you remember it after a crash?
+  // TODO: Is this ballot higher than every ballot that you know of? Would you remember it after a crash?
   const ballot: Ballot = { round: 1, node: self };
   return {
     state: { ...state, task, phase: { kind: "preparing", ballot, promises: [], highestAccepted: null } },
@@ -43,7 +43,7 @@ function begin<V>(
   };
 }
 
-/** Phase 1b: the acceptor `from` has promised. After enough promises, phase 2a begins. */
+/** The acceptor `from` has sent a promise. Once a quorum has promised, phase 2a begins. */
 function onPromise<V>(
   state: ProposerState<V>,
   _from: NodeId,
@@ -52,7 +52,7 @@ function onPromise<V>(
 ): ProposerTransition<V> {
   const { phase, task } = state;
   if (phase.kind !== "preparing" || task === null) return unchanged(state);
-  // TODO: which ballot is this promise for? How many do you need? And may you send your own value?
+  // TODO: Which ballot is this promise for? How many promises do you need? May you propose your own value?
   const { ballot } = phase;
   return {
     state: { ...state, phase: { kind: "accepting", ballot, value: task.value } },
@@ -60,24 +60,24 @@ function onPromise<V>(
   };
 }
 
-/** An acceptor has refused `ballot`, because it has promised a higher one: `promised`. */
+/** An acceptor has refused `ballot`, because it has promised the higher ballot `promised`. */
 function onNack<V>(
   state: ProposerState<V>,
   _message: Nack,
   _context: ProposerContext,
 ): ProposerTransition<V> {
-  // TODO: how high must your next ballot be? When do you try again?
+  // TODO: How high must your next ballot be? When do you try again?
   return unchanged(state);
 }
 
-/** The `retry` timer rings: no decision so far. */
+/** The `retry` timer has fired before a value was learned. */
 function onRetry<V>(state: ProposerState<V>, context: ProposerContext): ProposerTransition<V> {
   const { task } = state;
   if (task === null) return unchanged(state);
   return begin(state, { ...task, attempt: task.attempt + 1 }, context);
 }
 
-/** The node has learned what is chosen, so the task is done. (This function is right.) */
+/** The node has learned the chosen value, so the task is done. */
 function onLearned<V>(state: ProposerState<V>): ProposerTransition<V> {
   if (state.task === null) return unchanged(state);
   return {

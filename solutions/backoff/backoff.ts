@@ -2,24 +2,23 @@ import type { Duration, TimerSpan } from "paxoslab/core";
 
 /** What a proposer knows when its ballot has been refused. */
 export interface Refusal {
-  /** The number of ballots that it has led for this value: 1 at the first refusal, then 2, 3, … */
+  /** The number of ballots that it has started for this value, from 1. */
   readonly attempt: number;
-  /** The expected time of one phase without interruption. It may be wrong. */
+  /** The expected duration of one uninterrupted phase, in microseconds. The estimate may be wrong. */
   readonly roundTrip: Duration;
-  /** The longest allowed waiting time. */
+  /** The longest wait allowed, in microseconds. */
   readonly cap: Duration;
 }
 
-/** 2^30 round trips are more than any cap; and far below the numbers that a double can no longer count one by one. */
+/** Keeps the power of 2 finite. Even with a round trip of 1 µs, the range grows to more than a quarter of an hour. */
 const mostDoublings = 30;
 
 /**
- * Why it is right: rivals that follow it draw from the same span, but not the same number, so however often they
- * have kept step, they fall out of step with a chance that does not shrink. The span grows until it has room for
- * all of them, whatever the network takes, and the cap bounds it. It starts at one round trip, so that a duel of
- * two, the usual case, is over about as soon as it can be.
+ * Randomised exponential backoff. Rivals draw independently from the same range, so each attempt has a chance of separating
+ * them, and the range doubles until it has room for all of them or reaches the cap. It starts at one round trip, so that the
+ * usual duel of two ends quickly.
  *
- * It is right *with probability one*, which is as much as can be had: some run of dice keeps any duel going.
+ * Duels end with probability 1, but not in every run: some sequence of random waits keeps any duel going.
  */
 export function backoff({ attempt, roundTrip, cap }: Refusal): TimerSpan {
   const ceiling = roundTrip * 2 ** Math.min(attempt - 1, mostDoublings);

@@ -8,9 +8,8 @@ import type {
 } from "paxoslab/protocols/single-decree";
 
 /**
- * Why it is right: wherever in a step the power fails, everything said so far is true of the disk. And the disk
- * always holds the whole of what memory holds, so a restart changes nothing that anybody could have relied on.
- * Nothing is written that the disk knows already: that would cost time, and buy nothing.
+ * Invariant: whenever a message is sent, the disk holds the whole state. A restart therefore loses nothing that another node
+ * relies on, and a step that leaves the state unchanged needs no write.
  */
 export function durableAcceptor<V>(): AcceptorRole<V> {
   return { initial: { promised: null, accepted: null }, onPrepare, onAccept };
@@ -24,7 +23,7 @@ function onPrepare<V>(state: AcceptorState<V>, from: NodeId, { ballot }: Prepare
     to: from,
     message: { kind: "promise" as const, ballot, accepted: state.accepted },
   };
-  // The same prepare again: its promise was written when it was first made.
+  // The promise for a duplicate prepare is already on disk.
   const isRepeated = state.promised !== null && sameBallot(ballot, state.promised);
   return {
     state: next,
@@ -39,18 +38,19 @@ function onAccept<V>(
   learners: readonly NodeId[],
 ): AcceptorTransition<V> {
   if (isTooLate(ballot, state)) return refuse(state, from, ballot);
-  const news = broadcast(learners, { kind: "accepted" as const, ballot, value });
-  // The same accept again: a ballot has one value, so it is the vote that is on disk already.
-  if (state.accepted !== null && sameBallot(ballot, state.accepted.ballot)) return { state, effects: news };
+  const announcements = broadcast(learners, { kind: "accepted" as const, ballot, value });
+  // A ballot has only one value, so the proposal of a duplicate accept is already on disk.
+  if (state.accepted !== null && sameBallot(ballot, state.accepted.ballot))
+    return { state, effects: announcements };
   const next: AcceptorState<V> = { promised: ballot, accepted: { ballot, value } };
-  return { state: next, effects: [{ kind: "persist", value: next }, ...news] };
+  return { state: next, effects: [{ kind: "persist", value: next }, ...announcements] };
 }
 
 function isTooLate<V>(ballot: Ballot, { promised }: AcceptorState<V>): boolean {
   return promised !== null && compareBallots(ballot, promised) < 0;
 }
 
-/** Changes nothing, so there is nothing to write. */
+/** A refusal changes nothing, so there is nothing to write. */
 function refuse<V>(state: AcceptorState<V>, to: NodeId, ballot: Ballot): AcceptorTransition<V> {
   const promised = state.promised ?? ballot;
   return { state, effects: [{ kind: "send", to, message: { kind: "nack", ballot, promised } }] };

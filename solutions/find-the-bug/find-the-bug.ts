@@ -1,4 +1,4 @@
-/** Its acceptor accepts at ballot 1:1 and still lets ballot 1:0 replace the vote. Ballot 1:2 then hears of the wrong one. */
+/** Accepting does not raise the promise, so ballot 1:0 replaces the proposal of 1:1, and ballot 1:2 hears of the wrong value. */
 export function acceptor(): string {
   return `
     ask Bandra
@@ -26,7 +26,7 @@ export function acceptor(): string {
   `;
 }
 
-/** It writes down the state before the promise. So Andheri forgets its promise in a crash. */
+/** The acceptor persists its state from before the promise, so Andheri forgets that promise in a crash. */
 export function disk(): string {
   return `
     ask Bandra
@@ -50,7 +50,7 @@ export function disk(): string {
   `;
 }
 
-/** Promises for ballot 1:0 count for ballot 2:0. They do not report what was accepted between the two. */
+/** Promises for ballot 1:0 are counted for ballot 2:0, although they cannot report what was accepted in between. */
 export function proposer(): string {
   return `
     ask Bandra

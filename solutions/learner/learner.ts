@@ -2,9 +2,8 @@ import { sameBallot, withNode, type NodeId, type QuorumSystem } from "paxoslab/c
 import type { Accepted, Chosen, LearnerRole, LearnerState } from "paxoslab/protocols/single-decree";
 
 /**
- * Why it is right: it learns a value only when a phase-2 quorum of different acceptors has accepted it at one
- * and the same ballot, which is what "chosen" means. A ballot never has two values, so its acceptors can be
- * gathered by ballot alone; and a set of nodes counts a doubled message once.
+ * Learns a value only when a phase-2 quorum of distinct acceptors has accepted it at one ballot, which is the definition of
+ * "chosen". A ballot has only one value, so votes can be grouped by ballot alone, and a set counts a duplicate once.
  */
 export function learnerRole<V>(): LearnerRole<V> {
   return { initial: { votes: [], learned: null }, onAccepted, onChosen };

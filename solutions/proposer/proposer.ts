@@ -19,10 +19,9 @@ import type {
 } from "paxoslab/protocols/single-decree";
 
 /**
- * Why it is right: it never leads one ballot twice, not even after a crash, so a ballot has one value. And
- * that value is the one of the highest proposal that a whole phase-1 quorum reports. If some value was
- * chosen at a lower ballot, its quorum shares an acceptor with this one, and by induction every
- * proposal from that ballot up to here carries the chosen value; so the highest reported one does.
+ * No ballot is used twice, even after a crash, so each ballot has one value: that of the highest-numbered proposal which a
+ * phase-1 quorum reports. If a value was chosen at a lower ballot, its quorum shares an acceptor with this one. By induction,
+ * every proposal since that ballot has the chosen value, and so does the highest one reported.
  */
 export function proposerRole<V>(): ProposerRole<V> {
   return {
@@ -82,7 +81,7 @@ function onPromise<V>(
   };
 }
 
-/** The higher of two reported proposals; most reports are empty. */
+/** The higher-numbered of two reported proposals, either of which may be absent. */
 function higher<V>(a: AcceptedProposal<V> | null, b: AcceptedProposal<V> | null): AcceptedProposal<V> | null {
   if (a === null || b === null) return a ?? b;
   return compareBallots(b.ballot, a.ballot) > 0 ? b : a;
@@ -95,7 +94,7 @@ function onNack<V>(
 ): ProposerTransition<V> {
   const { phase, task } = state;
   const informed = { ...state, highest: highestBallot(state.highest, promised) };
-  // A late nack of an earlier ballot teaches what is about, but the present ballot may still succeed.
+  // A late nack for an earlier ballot raises `highest`, but the current ballot may still succeed.
   if (task === null || phase.kind === "idle" || !sameBallot(phase.ballot, ballot)) {
     return { state: informed, effects: [] };
   }

@@ -38,23 +38,23 @@ const entries: CatalogueEntry[] = [
     load: () => import("./exercises/quorum/judge.ts"),
   }),
   entry("acceptor", "The acceptor", "02-single-decree", 25, ["ballots"], {
-    task: "the memory of Paxos: what to promise, accept, refuse and write down",
+    task: "the memory of Paxos: what to promise, accept, refuse and persist",
     load: () => import("./exercises/acceptor/judge.ts"),
   }),
   entry("proposer", "The proposer", "02-single-decree", 30, ["ballots", "quorum"], {
-    task: "lead a ballot through both phases, and adopt what must be adopted",
+    task: "lead a ballot through both phases, and adopt a value that may have been chosen",
     load: () => import("./exercises/proposer/judge.ts"),
   }),
   entry("learner", "The learner", "02-single-decree", 15, ["quorum"], {
-    task: "tell from votes when a value is chosen",
+    task: "detect from the acceptors' votes that a value is chosen",
     load: () => import("./exercises/learner/judge.ts"),
   }),
   entry("durable-acceptor", "The acceptor and its disk", "03-failures", 15, ["acceptor"], {
-    task: "what must be on disk, and before what",
+    task: "what must reach stable storage before each reply",
     load: () => import("./exercises/durable-acceptor/judge.ts"),
   }),
-  entry("backoff", "Stepping back", "04b-how-long-to-wait", 15, ["proposer"], {
-    task: "how long to wait after a refusal, so that duels end",
+  entry("backoff", "Backoff", "04b-how-long-to-wait", 15, ["proposer"], {
+    task: "how long to wait after a nack, so that duelling proposers make progress",
     load: () => import("./exercises/backoff/judge.ts"),
   }),
   entry("leader", "The new leader", "05-multi-paxos", 30, ["proposer"], {
@@ -118,7 +118,7 @@ const entries: CatalogueEntry[] = [
     load: () => import("./exercises/ledger/judge.ts"),
   }),
   entry("find-the-bug", "Find the bug", "12-notes-on-trial", 45, ["acceptor", "proposer"], {
-    task: "write the run that breaks it, for each of three implementations that look right",
+    task: "write a counterexample for each of three plausible implementations of Paxos",
     load: () => import("./exercises/find-the-bug/judge.ts"),
   }),
   entry("capstone", "The capstone", "13-capstone", 25, ["leader", "replica"], {

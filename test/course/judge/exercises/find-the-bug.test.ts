@@ -12,7 +12,7 @@ const complaintAbout = (disk: string): string | null => {
   return complaint(cases.find(({ name }) => name.includes("its disk"))!.outcome);
 };
 
-it("who breaks nothing hears how many plans are chosen", () => {
+it("an incomplete schedule is told how many values have been chosen", () => {
   expect(complaintAbout("ask Bandra")).toMatchInlineSnapshot(
     `"After 1 step, no plan is chosen, and it takes two. What can happen next: “ask Kurla”, “ask Andheri”, “deliver prepare from Bandra to Bandra”, “deliver prepare from Bandra to Kurla”, “deliver prepare from Bandra to Andheri”, “timer Bandra”, “crash Bandra”, “crash Kurla”, “crash Andheri”."`,
   );

@@ -19,11 +19,11 @@ interface Own extends State {
 }
 
 export const planted = acceptors({
-  "tells nine learners at most": {
+  "sends accepted to at most nine learners": {
     onAccept: (state, from, message, learners) =>
       reference.onAccept(state, from, message, learners.slice(0, 9)),
   },
-  "keeps nodes in 7 bits: 226 is 98": {
+  "stores node ids in 7 bits, so that 226 becomes 98": {
     onPrepare: (state, from, message) =>
       isBelow(message.ballot, state.promised)
         ? { state, effects: [nack(from, message.ballot, state.promised!)] }
@@ -32,7 +32,7 @@ export const planted = acceptors({
 });
 
 export const contrived = acceptors({
-  "reports the vote that it had when it was last asked": {
+  "reports the proposal that it held at the previous prepare": {
     onPrepare(state: Own, from, message) {
       const { state: next, effects } = reference.onPrepare(
         { ...state, accepted: state.report ?? null },
@@ -43,7 +43,7 @@ export const contrived = acceptors({
       return { state: after, effects: writes(() => after)(effects) };
     },
   },
-  "forgets its vote when it is asked for a third promise": {
+  "forgets its accepted proposal at the third prepare": {
     onPrepare(state: Own, from, message) {
       const asked = (state.asked ?? 0) + 1;
       const { state: next, effects } = reference.onPrepare(

@@ -36,14 +36,14 @@ export const planted = learners({
       return reference.onAccepted({ ...state, votes: [...others, ...same] }, from, message, quorums);
     },
   },
-  "makes one number of a ballot, ten for a round": byKey(({ round, node }) => 10 * round + node),
-  "makes one number of a ballot, a hundred for a round": byKey(({ round, node }) => 100 * round + node),
-  "makes one number of a ballot, a thousand for a round": byKey(({ round, node }) => 1_000 * round + node),
-  "takes a number of 8 bits for a set of acceptors": setOf((node) => node % 8),
-  "takes a number of 32 bits for a set of acceptors": setOf((node) => node % 32),
+  "groups votes by 10 × round + node": byKey(({ round, node }) => 10 * round + node),
+  "groups votes by 100 × round + node": byKey(({ round, node }) => 100 * round + node),
+  "groups votes by 1000 × round + node": byKey(({ round, node }) => 1_000 * round + node),
+  "stores a set of acceptors in 8 bits": setOf((node) => node % 8),
+  "stores a set of acceptors in 32 bits": setOf((node) => node % 32),
   "keeps the votes of eight ballots at most": keepingLast(8),
   "keeps the votes of sixteen ballots at most": keepingLast(16),
-  "listens to the first four ballots only": {
+  "tracks only the first four ballots": {
     onAccepted(state, from, message, quorums) {
       const next = reference.onAccepted(state, from, message, quorums);
       return next.votes.length > 4 ? state : next;
@@ -56,7 +56,7 @@ export const planted = learners({
       return { ...next, votes };
     },
   },
-  "starts again when it hears the same acceptor again": {
+  "discards its votes when one is duplicated": {
     onAccepted(state, from, message, quorums) {
       const isRepeated = state.votes.some(
         ({ ballot, acceptors }) => sameBallot(ballot, message.ballot) && acceptors.includes(from),
@@ -69,7 +69,7 @@ export const planted = learners({
 });
 
 export const contrived = learners({
-  "learns the plan that was accepted first, when anything is chosen": {
+  "learns the value of the lowest ballot when any ballot is chosen": {
     onAccepted(state, from, message, quorums) {
       const next = reference.onAccepted(state, from, message, quorums);
       const [first] = state.votes;
@@ -83,7 +83,7 @@ export const contrived = learners({
       return learning(state, next, first === undefined ? {} : { ballot: first.ballot });
     },
   },
-  "takes another learner’s word for one acceptance": {
+  "counts a chosen message as a single vote": {
     onChosen: (state, { ballot, value }) =>
       state.learned === null
         ? { ...state, votes: [...state.votes, { ballot, value, acceptors: [0] }] }
@@ -99,7 +99,7 @@ export const contrived = learners({
       return state.isTold === true ? reference.onChosen(state, message) : told;
     },
   },
-  "takes what it has learned at a ballot of node 0 for nothing": {
+  "treats a decision at a ballot of node 0 as no decision": {
     onChosen: (state, message) =>
       reference.onChosen(state.learned?.ballot.node ? state : { ...state, learned: null }, message),
   },

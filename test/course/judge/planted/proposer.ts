@@ -20,33 +20,33 @@ const forgetting = (isLost: (before: Report, now: Report) => boolean): Partial<t
   wiping((before, now) => before !== null && now !== null && isLost(before, now));
 
 export const planted = proposers({
-  "adds up round and node of reported ballots, ten for a round": adopting((a, b) =>
+  "compares reported ballots as 10 × round + node": adopting((a, b) =>
     10 * b.ballot.round + b.ballot.node > 10 * a.ballot.round + a.ballot.node ? b : a,
   ),
-  "reads the reports of five acceptors at most": reading(
+  "reads at most five reports": reading(
     (_, phase) => phase.kind === "preparing" && phase.promises.length < 5,
   ),
-  "makes one number of a reported ballot, a hundred for a round": forgetting(
+  "compares reported ballots as 100 × round + node": forgetting(
     (before, now) => hundreds(now) > hundreds(before),
   ),
-  "asks ten acceptors at most": whenPreparing((effects, { quorums }) =>
+  "sends its prepare to at most ten acceptors": whenPreparing((effects, { quorums }) =>
     effects.filter((effect) => effect.kind !== "send" || quorums.acceptors.indexOf(effect.to) < 10),
   ),
 });
 
 export const contrived = proposers({
-  "takes a report for the higher only if it is rounds higher, not one": adopting((a, b) => {
+  "overlooks a report that is exactly one round higher": adopting((a, b) => {
     const isHigher = compareBallots(b.ballot, a.ballot) > 0 && b.ballot.round !== a.ballot.round + 1;
     return isHigher ? b : a;
   }),
   "waits from its third attempt on as if it were the third": counting(3),
-  "forgets its task when something is chosen, and goes on with its ballot": {
+  "drops its task when a value is learned, but continues its ballot": {
     onLearned: (state) => {
       const { state: next, effects } = reference.onLearned(state);
       return { state: { ...next, phase: state.phase }, effects };
     },
   },
-  "goes into the round that refused it if its own number is higher, and forgets a second refusal": {
+  "reuses the round of a nack where its id is higher, but ignores a second nack in that round": {
     onNack(state, message, context) {
       const step = reference.onNack(state, message, context);
       const isSameRound = state.highest?.round === message.promised.round;
@@ -54,7 +54,7 @@ export const contrived = proposers({
     },
     ...inLowestRound,
   },
-  "asks for its own plan first, and for the adopted one when promises come late": {
+  "proposes its own value, and then the value of a late promise": {
     onPromise(state, from, message, context) {
       const { phase } = state;
       const isLate = phase.kind === "accepting" && sameBallot(phase.ballot, message.ballot);
@@ -69,6 +69,6 @@ export const contrived = proposers({
     },
   },
   "replaces a report of node 0 by any other": forgetting(({ ballot }) => ballot.node === 0),
-  "replaces a report of an empty plan by any other": forgetting(({ value }) => value === ""),
+  "replaces a report of the empty string by any other": forgetting(({ value }) => value === ""),
   "waits from its tenth attempt on as if it were the tenth": counting(10),
 });

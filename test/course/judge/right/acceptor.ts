@@ -109,28 +109,28 @@ const always = (step: Step): Effects => [
 /** Correct solutions that differ from the reference. */
 export const variants: readonly NamedSolution<AcceptorModule>[] = [
   ...acceptors({
-    "accepts only at the very ballot it promised, as in “The Part-Time Parliament”": {
+    "accepts only at the promised ballot, as in “The Part-Time Parliament”": {
       onAccept: (state, from, message, learners) =>
         isRepeated(state, message)
           ? reference.onAccept(state, from, message, learners)
           : { state, effects: [nack(from, message.ballot, state.promised ?? message.ballot)] },
     },
-    "never says that it refuses": {
+    "sends no nacks": {
       onPrepare: (state, from, message) => withoutNacks(reference.onPrepare(state, from, message)),
       onAccept: (state, from, message, learners) =>
         withoutNacks(reference.onAccept(state, from, message, learners)),
     },
-    "ignores a prepare that comes again": {
+    "ignores a duplicate prepare": {
       onPrepare: (state, from, message) =>
         isRepeated(state, message) ? { state, effects: [] } : reference.onPrepare(state, from, message),
     },
-    "refuses a prepare that comes again": {
+    "refuses a duplicate prepare": {
       onPrepare: (state, from, message) =>
         isRepeated(state, message)
           ? { state, effects: [nack(from, message.ballot, message.ballot)] }
           : reference.onPrepare(state, from, message),
     },
-    "tells those whose ballot is overtaken": {
+    "sends a nack to the proposer whose ballot is preempted": {
       onPrepare(state, from, message) {
         const step = reference.onPrepare(state, from, message);
         const { promised } = state;
@@ -139,7 +139,7 @@ export const variants: readonly NamedSolution<AcceptorModule>[] = [
           : saying(step, (effects) => [...effects, nack(promised.node, promised, message.ballot)]);
       },
     },
-    "writes at every step, needed or not": {
+    "persists in every step": {
       onPrepare(state, from, message) {
         const step = reference.onPrepare(state, from, message);
         return { ...step, effects: always(step) };
@@ -149,7 +149,7 @@ export const variants: readonly NamedSolution<AcceptorModule>[] = [
         return { ...step, effects: always(step) };
       },
     },
-    "writes everything twice before it speaks": {
+    "persists twice before it replies": {
       onPrepare: (state, from, message) =>
         saying(reference.onPrepare(state, from, message), (effects) => [
           ...effects.filter(isPersist),
@@ -177,17 +177,20 @@ export const variants: readonly NamedSolution<AcceptorModule>[] = [
             ]);
       },
     },
-    "remembers who asked last": keeping<{ lastAskedBy: NodeId | null }>({ lastAskedBy: null }, (_, from) => ({
-      lastAskedBy: from,
-    })),
-    "counts what it is asked": keeping({ asked: 0 }, ({ asked }) => ({ asked: asked + 1 })),
-    "keeps a list of all who ever asked": keeping<{ callers: readonly NodeId[] }>(
+    "records the sender of the last request": keeping<{ lastAskedBy: NodeId | null }>(
+      { lastAskedBy: null },
+      (_, from) => ({
+        lastAskedBy: from,
+      }),
+    ),
+    "counts its requests": keeping({ asked: 0 }, ({ asked }) => ({ asked: asked + 1 })),
+    "records the senders of all requests": keeping<{ callers: readonly NodeId[] }>(
       { callers: [] },
       ({ callers }, from) => ({
         callers: [...callers, from],
       }),
     ),
-    "says more than it is asked in a promise, and keeps more than it needs of a vote": {
+    "adds fields to its promises and to its accepted proposal": {
       onPrepare: (state, from, message) =>
         reporting(
           reference.onPrepare(state, from, message),
@@ -198,7 +201,7 @@ export const variants: readonly NamedSolution<AcceptorModule>[] = [
           next === state ? state : { ...next, accepted: { ...next.accepted!, from } as State["accepted"] },
         ),
     },
-    "takes the ballot of its vote for a promise, without writing it twice": {
+    "treats its accepted ballot as promised, without storing it twice": {
       onPrepare: (state, from, message) =>
         remembering(reference.onPrepare(bound(state), from, message), (next) =>
           next.promised === bound(state).promised ? state : next,
@@ -209,7 +212,7 @@ export const variants: readonly NamedSolution<AcceptorModule>[] = [
           promised: state.promised,
         })),
     },
-    "decides by a field of its own": {
+    "keeps its promise in a custom field": {
       initial: { ...reference.initial, floor: null } as Floored,
       onPrepare: (state, from, message) =>
         floored(reference.onPrepare({ ...state, promised: (state as Floored).floor }, from, message)),
@@ -218,7 +221,7 @@ export const variants: readonly NamedSolution<AcceptorModule>[] = [
           reference.onAccept({ ...state, promised: (state as Floored).floor }, from, message, learners),
         ),
     },
-    "takes requests only from the node that leads the ballot": {
+    "answers only the owner of a ballot": {
       onPrepare: (state, from, message) =>
         from === message.ballot.node ? reference.onPrepare(state, from, message) : { state, effects: [] },
       onAccept: (state, from, message, learners) =>
@@ -226,13 +229,13 @@ export const variants: readonly NamedSolution<AcceptorModule>[] = [
           ? reference.onAccept(state, from, message, learners)
           : { state, effects: [] },
     },
-    "tells learners again of the vote that it has, though it has promised a higher ballot since": {
+    "announces its accepted proposal again after promising a higher ballot": {
       onAccept: (state, from, message, learners) =>
         state.accepted !== null && compareBallots(state.accepted.ballot, message.ballot) === 0
           ? { state, effects: broadcast(learners, { kind: "accepted" as const, ...state.accepted }) }
           : reference.onAccept(state, from, message, learners),
     },
-    "says who it is when it has accepted": {
+    "adds its id to accepted messages": {
       onAccept: (state, from, message, learners) =>
         saying(reference.onAccept(state, from, message, learners), (effects) =>
           effects.map((effect) =>
@@ -242,7 +245,7 @@ export const variants: readonly NamedSolution<AcceptorModule>[] = [
           ),
         ),
     },
-    "tells the old leader first, and then writes and promises": {
+    "sends a nack to the preempted proposer before it persists and promises": {
       onPrepare(state, from, message) {
         const step = reference.onPrepare(state, from, message);
         const { promised } = state;
@@ -254,7 +257,7 @@ export const variants: readonly NamedSolution<AcceptorModule>[] = [
   }),
   inPapersWords,
   ...acceptors({
-    "writes its fields in another order": {
+    "stores its fields in another order": {
       onPrepare: (state, from, message) =>
         remembering(reference.onPrepare(state, from, message), ({ promised, accepted }) => ({
           accepted,

@@ -32,9 +32,9 @@ const keeping = <Own extends object>(initial: Own, next: (own: Own, from: NodeId
 
 /** Correct solutions that differ from the reference. */
 export const variants = learners({
-  "counts what it hears": keeping({ heard: 0 }, ({ heard }) => ({ heard: heard + 1 })),
+  "counts its messages": keeping({ heard: 0 }, ({ heard }) => ({ heard: heard + 1 })),
   "remembers whom it heard last": keeping<{ last: NodeId | null }>({ last: null }, (_, last) => ({ last })),
-  "keeps a text for each vote, and no list of ballots": {
+  "stores each vote as a string": {
     onAccepted(state: Texts, from, { ballot, value }, quorums) {
       if (state.learned !== null) return state;
       const text = `${ballot.round}.${ballot.node}`;
@@ -61,7 +61,7 @@ export const variants = learners({
       return next;
     },
   },
-  "says of what it has learned from whom it has it": {
+  "adds the source to its decision": {
     onChosen(state, message) {
       const source = { source: "another learner" };
       const next = reference.onChosen(state, message);
@@ -81,7 +81,7 @@ export const variants = learners({
       return { ...state, votes: [...state.votes, { ballot, value, acceptors: [from] }] };
     },
   },
-  "writes down every letter by itself, and counts them each time": {
+  "stores every message, and recounts them each time": {
     onAccepted(state, from, { ballot, value }, quorums) {
       if (state.learned !== null) return state;
       const votes = [...state.votes, { ballot, value, acceptors: [from] }];
@@ -106,7 +106,7 @@ export const variants = learners({
       return next;
     },
   },
-  "keeps its notebook when it has learned": {
+  "keeps its votes after it has learned": {
     onAccepted(state, from, message, quorums) {
       const next = reference.onAccepted(state, from, message, quorums);
       return next.learned === null ? next : { ...next, votes: state.votes };
@@ -124,7 +124,7 @@ export const variants = learners({
       };
     },
   },
-  "throws its notebook away when it has learned": {
+  "discards its votes after it has learned": {
     onAccepted(state, from, message, quorums) {
       const next = reference.onAccepted(state, from, message, quorums);
       return next.learned === null ? next : { ...next, votes: [] };

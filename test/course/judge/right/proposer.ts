@@ -13,7 +13,6 @@ import type {
   ProposerRole,
   ProposerState,
 } from "../../../../src/protocols/single-decree/index.ts";
-import type { State } from "../../../../src/course/judge/exercises/proposer/inputs.ts";
 import {
   inLowestRound,
   proposers,
@@ -23,6 +22,7 @@ import {
   writingRound,
   type Effects,
   type Role,
+  type State,
   type Step,
 } from "../../../../src/course/judge/exercises/proposer/mutants/common.ts";
 
@@ -143,8 +143,8 @@ export const variants = proposers({
       return reference.onRetry({ ...state, highest }, context);
     },
   },
-  "notes every promise, and keeps its state in fields of its own": ownShape,
-  "counts what happens to it": keeping({ happened: 0 }, ({ happened }) => ({ happened: happened + 1 })),
+  "stores every promise, in custom fields": ownShape,
+  "counts its inputs": keeping({ happened: 0 }, ({ happened }) => ({ happened: happened + 1 })),
   "remembers the last value that was reported to it": {
     onPromise(state, from, message, context) {
       const step = reference.onPromise(state, from, message, context);
@@ -153,15 +153,15 @@ export const variants = proposers({
         : { ...step, state: withMore(step.state, { reported: message.accepted }) };
     },
   },
-  "writes what a refusal tells it, too": {
+  "also persists the ballot that a nack names": {
     onNack(state, message, context) {
       const step = reference.onNack(state, message, context);
       const { highest } = step.state;
       return withEffects(step, (effects) => [{ kind: "persist", value: { highest } }, ...effects]);
     },
   },
-  "writes that it has led ten rounds more than it has": writingRound((round) => round + 10),
-  "says in its prepare what it would like to propose": whenPreparing((effects, _, state) =>
+  "persists a ballot ten rounds above the one that it uses": writingRound((round) => round + 10),
+  "adds its value to its prepares": whenPreparing((effects, _, state) =>
     effects.map((effect) =>
       effect.kind === "send" && effect.message.kind === "prepare"
         ? { ...effect, message: withMore(effect.message, { wish: state.task?.value }) }
@@ -174,8 +174,8 @@ export const variants = proposers({
       effect.kind === "set-timer" ? [{ kind: "cancel-timer", timer: "retry" }, effect] : [effect],
     ),
   ),
-  "goes into the highest round that it knows if its own number is higher there": inLowestRound,
-  "keeps a plan that it has adopted as its own": {
+  "stays in the highest known round if its own id is higher": inLowestRound,
+  "keeps an adopted value as its own": {
     onPromise(state, from, message, context) {
       const step = reference.onPromise(state, from, message, context);
       const { phase, task } = step.state;
@@ -184,7 +184,7 @@ export const variants = proposers({
         : step;
     },
   },
-  "asks to accept once more before it opens the next ballot": {
+  "repeats its accept before it starts the next ballot": {
     onRetry(state, context) {
       const step = reference.onRetry(state, context);
       const { phase, task } = state;
@@ -196,7 +196,7 @@ export const variants = proposers({
       ]);
     },
   },
-  "asks everybody twice to accept": {
+  "sends every accept twice": {
     onPromise: (state, from, message, context) =>
       withEffects(reference.onPromise(state, from, message, context), (effects) => [...effects, ...effects]),
   },
@@ -229,7 +229,7 @@ export const variants = proposers({
         : unchanged(state);
     },
   },
-  "goes by the rounds of refusals alone": {
+  "compares nacks by round only": {
     onNack(state, message, context) {
       const step = reference.onNack(state, message, context);
       const { highest } = step.state;

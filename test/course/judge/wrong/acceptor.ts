@@ -57,7 +57,7 @@ export const tries: readonly WrongTry<AcceptorModule>[] = [
     causes: ["never lets a late proposal replace a higher one"],
   },
   {
-    name: "answers, and then writes",
+    name: "replies, and then persists",
     module: acceptor({
       onPrepare(state, from, { ballot }) {
         const step = refusal(state, from, ballot) ?? promise(from, ballot, state.accepted);
@@ -67,7 +67,7 @@ export const tries: readonly WrongTry<AcceptorModule>[] = [
     causes: ["persists its state before it replies"],
   },
   {
-    name: "compares an accept with its last vote only, and does not check prepares",
+    name: "compares an accept with its accepted ballot only, and does not check prepares",
     module: acceptor({
       onPrepare: (state, from, { ballot }) => promise(from, ballot, state.accepted),
       onAccept: (state, _, { ballot, value }, learners) =>
@@ -78,7 +78,7 @@ export const tries: readonly WrongTry<AcceptorModule>[] = [
     causes: ["refuses a prepare below its promise", "refuses an accept below its promise"],
   },
   {
-    name: "forgets its vote when it promises, and refuses the ballot that it has promised",
+    name: "forgets its accepted proposal when it promises",
     module: acceptor({
       onPrepare: (state, from, { ballot }) => refusal(state, from, ballot) ?? promise(from, ballot, null),
     }),

@@ -1,15 +1,15 @@
 import { ceiling, type BackoffModule } from "../../../../src/course/judge/exercises/backoff/mutants.ts";
 import type { WrongTry } from "./tries.ts";
 
-const usable = "returns a time range that a timer can use, within the cap";
-const ends = "ends every duel if each message takes exactly the same time";
-const endsIfSlow = "ends duels if a phase takes twenty times as long as expected";
+const usable = "returns a valid range within the cap, for every attempt";
+const ends = "ends every duel when latency is constant";
+const endsIfSlow = "ends every duel when a phase takes twenty times as long as expected";
 
 export const tries: readonly WrongTry<BackoffModule>[] = [
   {
     name: "draws from four round trips, however often it is refused",
     module: { backoff: ({ roundTrip, cap }) => ({ min: 0, max: Math.min(cap, 4 * roundTrip) }) },
-    causes: [ends],
+    causes: [ends, endsIfSlow],
   },
   {
     name: "does not round, and caps nothing",
@@ -19,7 +19,7 @@ export const tries: readonly WrongTry<BackoffModule>[] = [
     causes: [usable],
   },
   {
-    name: "neither caps the wait nor leaves room for chance",
+    name: "neither caps nor randomises the wait",
     module: {
       backoff({ attempt, roundTrip }) {
         const wait = roundTrip * 2 ** Math.min(attempt, 30);

@@ -35,7 +35,7 @@ export const tries: readonly WrongTry<LearnerModule>[] = [
         learned: null,
       };
     }),
-    causes: ["does not add up votes of different ballots, even for the same plan"],
+    causes: ["does not add up the votes of different ballots, even for the same value"],
   },
   {
     name: "keeps only the votes of the latest ballot",
@@ -47,7 +47,7 @@ export const tries: readonly WrongTry<LearnerModule>[] = [
       if (quorums.isPhase2Quorum(acceptors)) return { votes: [], learned: { ballot, value } };
       return { votes: [{ ballot, value, acceptors }], learned: null };
     }),
-    causes: ["keeps the votes of each ballot apart when they arrive mixed"],
+    causes: ["keeps the votes of every ballot when they arrive interleaved"],
   },
   {
     name: "learns again and again",
@@ -57,7 +57,7 @@ export const tries: readonly WrongTry<LearnerModule>[] = [
       const votes = [...state.votes.filter((one) => one !== before), { ballot, value, acceptors }];
       return { votes, learned: quorums.isPhase2Quorum(acceptors) ? { ballot, value } : state.learned };
     }),
-    causes: ["keeps what it has learned, whatever arrives later"],
+    causes: ["never changes its decision when more votes arrive"],
   },
   {
     name: "counts to half of the acceptors",
@@ -71,6 +71,9 @@ export const tries: readonly WrongTry<LearnerModule>[] = [
         learned: null,
       };
     }),
-    causes: ["learns a value as soon as a phase-2 quorum has accepted it at one ballot"],
+    causes: [
+      "learns a value as soon as a phase-2 quorum has accepted it at one ballot",
+      "learns nothing before a phase-2 quorum has accepted",
+    ],
   },
 ];

@@ -97,17 +97,17 @@ export const tries: readonly WrongTry<ProposerModule>[] = [
   {
     name: "keeps the last report instead of the highest",
     module: proposer({ onPromise: onPromise({ keep: (known, heard) => heard ?? known }) }),
-    causes: ["proposes the reported value with the highest ballot"],
+    causes: ["proposes the value of the highest-numbered proposal that is reported"],
   },
   {
     name: "always proposes its own value",
     module: proposer({ onPromise: onPromise({ keep: () => null }) }),
-    causes: ["proposes the reported value with the highest ballot"],
+    causes: ["proposes the value of the highest-numbered proposal that is reported"],
   },
   {
     name: "counts promises for any ballot",
     module: proposer({ onPromise: onPromise({ isMine: () => true }) }),
-    causes: ["counts only promises for its present ballot"],
+    causes: ["counts only promises for its current ballot"],
   },
   {
     name: "gives a Set to the quorum system",
@@ -116,7 +116,10 @@ export const tries: readonly WrongTry<ProposerModule>[] = [
         isEnough: (promises, { quorums }) => quorums.isPhase1Quorum(new Set(promises) as never),
       }),
     }),
-    causes: ["sends no accept before a phase-1 quorum has promised"],
+    causes: [
+      "sends no accept before a phase-1 quorum has promised",
+      "sends its accept to every acceptor once, with its own value if none is reported",
+    ],
   },
   {
     name: "needs more than half, whatever the quorums are",
@@ -125,7 +128,10 @@ export const tries: readonly WrongTry<ProposerModule>[] = [
         isEnough: (promises, { quorums }) => promises.length > quorums.acceptors.length / 2,
       }),
     }),
-    causes: ["sends no accept before a phase-1 quorum has promised"],
+    causes: [
+      "sends no accept before a phase-1 quorum has promised",
+      "sends its accept to every acceptor once, with its own value if none is reported",
+    ],
   },
   {
     name: "needs one promise more",
@@ -134,23 +140,20 @@ export const tries: readonly WrongTry<ProposerModule>[] = [
         isEnough: (promises, { quorums }) => quorums.isPhase1Quorum(promises.slice(1)),
       }),
     }),
-    causes: ["sends accept to all, once, with its own plan if nothing is reported"],
+    causes: ["sends its accept to every acceptor once, with its own value if none is reported"],
   },
   {
-    name: "writes nothing when it begins",
+    name: "persists nothing when it starts a ballot",
     module: proposer(beginning(false)),
-    causes: ["writes its ballot to disk before it sends anything"],
+    causes: ["persists its ballot before it sends the prepare"],
   },
   {
-    name: "writes the ballot before its own",
+    name: "persists the previous ballot",
     module: proposer(beginning(true)),
-    causes: [
-      "writes its ballot to disk before it sends anything",
-      "never leads a ballot twice, neither when it tries again nor after a crash",
-    ],
+    causes: ["persists its ballot before it sends the prepare"],
   },
   {
-    name: "takes every refusal for one of its present ballot, and tries again at once",
+    name: "treats every nack as current, and retries immediately",
     module: proposer({
       onNack: (state, { promised }) => ({
         state: { ...state, highest: highestBallot(state.highest, promised), phase: { kind: "idle" } },
@@ -158,16 +161,13 @@ export const tries: readonly WrongTry<ProposerModule>[] = [
       }),
     }),
     causes: [
-      "stops when its ballot is refused, in each phase",
-      "continues after a late refusal of an old ballot, but remembers the number",
+      "abandons a refused ballot and backs off, in either phase",
+      "carries on after a late nack for an earlier ballot",
     ],
   },
   {
-    name: "does nothing at a refusal, as in the stub",
+    name: "ignores nacks, as the stub does",
     module: proposer({ onNack: (state) => unchanged(state) }),
-    causes: [
-      "stops when its ballot is refused, in each phase",
-      "continues after a late refusal of an old ballot, but remembers the number",
-    ],
+    causes: ["abandons a refused ballot and backs off, in either phase"],
   },
 ];

@@ -32,7 +32,7 @@ export const cells: readonly EditableCell[] = [
     judgedBy: ["value-to-propose-check"],
     replace: "return own; // ← fix me: the report with the highest ballot counts",
     praise: /valueToPropose: right/,
-    untouched: /The reported plan may be chosen already/,
+    untouched: /The reported value may already be chosen/,
     solution: `let highest: Report = null;
       for (const report of reports) {
         if (report === null) continue;

@@ -9,9 +9,9 @@ export const cells: readonly EditableCell[] = [
     untouched: /ends every duel/,
     solution: "return { min: 0, max: wait };",
     mistakes: [
-      { code: "return { min: wait, max: 2 * wait };", seen: /more than the cap/ },
-      { code: "return { min: 0, max: roundTrip };", seen: /more than the cap/ },
-      { code: "return { min: 0, max: cap };", seen: /nobody to wait for/ },
+      { code: "return { min: wait, max: 2 * wait };", seen: /exceeds the cap/ },
+      { code: "return { min: 0, max: roundTrip };", seen: /exceeds the cap/ },
+      { code: "return { min: 0, max: cap };", seen: /rival crashes/ },
       { code: "return { min: wait / 2, max: wait };", seen: /whole microseconds/ },
     ],
   },

@@ -1,6 +1,6 @@
-/** Runs of Paxos with three of the solution's acceptors, in search of one in which two values are chosen. */
-import fc from "fast-check";
-import { isAbove, sameBallot, sameData } from "../../../../protocols/core/index.ts";
+/** Runs of Paxos with the solution's acceptors, in search of one in which two values are chosen. */
+import * as fc from "fast-check";
+import { isAbove, nodes, sameBallot, sameData } from "../../../../protocols/core/index.ts";
 import { singleDecreePhrases, type AcceptorRole } from "../../../../protocols/single-decree/index.ts";
 import { separateRoles, type SeparateRoles } from "../../../../protocols/single-decree/model.ts";
 import type { Run } from "../../exercise.ts";
@@ -10,10 +10,10 @@ import { modelCheck } from "../../model-check.ts";
 import type { Trial } from "../../trial.ts";
 import { crashPoint, labels, Node, type Labels } from "./histories.ts";
 import type { Proposal } from "./monitor.ts";
+import { withPlayableRun } from "./playable.ts";
 import type { AcceptorCalls } from "./port.ts";
 
 const names = ["A", "B", "C"];
-const quorum = 2;
 
 /** One phase of one ballot. Its message reaches the acceptors in `to`, and is lost on the way to the others. */
 interface Phase {
@@ -25,6 +25,8 @@ interface Phase {
 }
 
 interface Schedule {
+  /** A is the only acceptor, and receives every message. */
+  readonly isAlone?: true;
   readonly family: number;
   readonly phases: readonly Phase[];
 }
@@ -54,7 +56,7 @@ function schedules(crashAfter: fc.Arbitrary<number | null>): fc.Arbitrary<Schedu
 }
 
 /** Every run of four ballots in order in which an accept reaches one or both of the acceptors that promised, up to symmetry. */
-function orderlySchedules(): readonly Schedule[] {
+function orderlySchedules(crashAfter: number | null): readonly Schedule[] {
   const attempts = pairs.flatMap((pair) => [pair, [pair[0]!], [pair[1]!]].map((to) => [pair, to] as const));
   const choices = [attempts.slice(0, 2), attempts, attempts, pairs.map((pair) => [pair, pair] as const)];
   const runs = choices.reduce<readonly (readonly Phase[])[]>(
@@ -62,8 +64,8 @@ function orderlySchedules(): readonly Schedule[] {
       starts.flatMap((start) =>
         options.map(([promisers, accepters]): readonly Phase[] => [
           ...start,
-          { kind: "prepare", ballot, to: promisers, crashAfter: null },
-          { kind: "accept", ballot, to: accepters, crashAfter: null },
+          { kind: "prepare", ballot, to: promisers, crashAfter },
+          { kind: "accept", ballot, to: accepters, crashAfter },
         ]),
       ),
     [[]],
@@ -71,12 +73,59 @@ function orderlySchedules(): readonly Schedule[] {
   return runs.map((phases) => ({ family: 0, phases }));
 }
 
+/**
+ * Runs in which acceptor A is the only link between two quorums, so that agreement depends on what it reports or refuses. A word
+ * such as `a0:AB` is a phase (prepare or accept), the rank of its ballot in the run, and the acceptors that it reaches.
+ */
+const criticalRuns = [
+  "p0:AB a0:AB p1:AC a1:AC",
+  "p0:AB a0:AB p1:A p1:AC a1:AC",
+  "p0:AB p1:AC a0:AB a0:AB a1:AC",
+  "p1:AC p0:AB a0:AB a1:AC",
+  "p0:AB p1:AC p0:AB a0:AB a1:AC",
+  // An accept overtakes its prepare, and a late or an earlier proposal competes with it.
+  "p0:AB p1:BC a1:AC a0:A p2:AB a2:AB",
+  "p0:BC p1:BC a1:AC p0:A a0:A p2:AB a2:AB",
+  "p0:AB a0:A p1:BC a1:AC p2:AB a2:AB",
+  // A has accepted a proposal when it has to refuse another, twice.
+  "p0:AB a0:A p1:BC p2:AC a1:AB a1:AB a2:AC",
+  // A late accept repeats the chosen value at a lower ballot.
+  "p0:AB p1:BC a1:B p2:AC a2:AC a0:A p3:AB a3:AB",
+];
+
+/** The ascending sequences of `length` positions below `limit`. */
+const ascending = (length: number, limit: number): readonly (readonly number[])[] =>
+  length === 0
+    ? [[]]
+    : nodes(5)
+        .slice(0, limit)
+        .flatMap((last) => ascending(length - 1, last).map((start) => [...start, last]));
+
+/** Each critical run, with every choice of ballots from every family. */
+function criticalSchedules(crashAfter: number | null): readonly Schedule[] {
+  const runs = criticalRuns.flatMap((run) => {
+    const words = run.split(" ");
+    return ascending(new Set(words.map((word) => word[1])).size, 5).map((ballots) =>
+      words.map((word): Phase => ({
+        kind: word.startsWith("p") ? "prepare" : "accept",
+        ballot: ballots[Number(word[1])]!,
+        to: Array.from(word.slice(3), (name) => names.indexOf(name)),
+        crashAfter,
+      })),
+    );
+  });
+  return nodes(4).flatMap((family) => runs.map((phases) => ({ family, phases })));
+}
+
 /** The proposers and the learner follow the protocol, so only the acceptors can be to blame. */
 function play(module: AcceptorCalls, schedule: Schedule, trial: Trial, families: Labels): void {
-  const acceptors = names.map((name) => new Node(module, trial, name));
+  const { isAlone = false } = schedule;
+  const quorum = isAlone ? 1 : 2;
+  const acceptors = (isAlone ? ["A"] : names).map((name) => new Node(module, trial, name));
   const proposals = new Map<number, Proposal>();
   let chosen: Proposal | null = null;
-  for (const { kind, ballot: index, to, crashAfter } of schedule.phases) {
+  for (const { kind, ballot: index, to: recipients, crashAfter } of schedule.phases) {
+    const to = isAlone ? [0] : recipients;
     const proposal = kind === "accept" ? proposals.get(index) : families[schedule.family]!.proposals[index];
     if (proposal === undefined) continue;
     const { ballot } = proposal;
@@ -108,7 +157,7 @@ function play(module: AcceptorCalls, schedule: Schedule, trial: Trial, families:
     trial.note(() => `A majority has accepted ${proposalText(proposal)}, so it is chosen.`);
     const first: Proposal = (chosen ??= proposal);
     const agrees = trial.invariant("agreement", first.value === proposal.value, () => ({
-      sentence: `With three of your acceptors, two different values are chosen: ${proposalText(first)} and ${proposalText(proposal)}.`,
+      sentence: `With ${isAlone ? "your acceptor as the only one" : "three of your acceptors"}, two different values are chosen: ${proposalText(first)} and ${proposalText(proposal)}.`,
       expected: "at most one value is chosen",
     }));
     if (!agrees) return;
@@ -116,13 +165,13 @@ function play(module: AcceptorCalls, schedule: Schedule, trial: Trial, families:
 }
 
 const runs = (
-  crashAfter: fc.Arbitrary<number | null>,
+  inputs: fc.Arbitrary<Schedule>,
   count: number,
   examples: readonly Schedule[] = [],
 ): Run<AcceptorCalls> =>
   generated<AcceptorCalls, Schedule, Labels>({
     labels,
-    inputs: schedules(crashAfter),
+    inputs,
     examples,
     count,
     play,
@@ -140,17 +189,41 @@ const everyRun =
 /** The smallest model also shows that a value can be chosen at all. Detecting its dead messages might not end if the state counts messages. */
 const smallest = everyRun({ acceptors: 1, proposers: 2, ballots: 2 }, "kept");
 
+const calmRuns = ifSuspect(
+  runs(schedules(fc.constant(null)), 800, [...criticalSchedules(null), ...orderlySchedules(null)]),
+);
+
 export const agreement = allOf(
   ifSuspect(everyRun({ acceptors: 3, proposers: 2, ballots: 3, acceptorsAre: "alike" })),
   smallest,
-  ifSuspect(runs(fc.constant(null), 800, orderlySchedules())),
+  calmRuns,
 );
 
-export const agreementWithCrashes = allOf(
-  ifSuspect(everyRun({ acceptors: 3, proposers: 2, ballots: 2, crashes: 1 })),
-  runs(crashPoint(2), 30),
-  ifSuspect(runs(crashPoint(2), 800)),
+const crashing = schedules(crashPoint(2));
+
+export const agreementWithCrashes = withPlayableRun(
+  allOf(
+    runs(crashing, 30),
+    ifSuspect(
+      runs(crashing, 800, [
+        ...criticalSchedules(Infinity),
+        ...criticalSchedules(1),
+        ...orderlySchedules(Infinity),
+      ]),
+    ),
+  ),
+  everyRun({ acceptors: 3, proposers: 2, ballots: 2, crashes: 1 }),
 );
+
+const alone = crashing.map((schedule): Schedule => ({ ...schedule, isAlone: true }));
+
+export const agreementOfOne = withPlayableRun(
+  allOf(runs(alone, 30), ifSuspect(runs(alone, 400))),
+  everyRun({ acceptors: 1, proposers: 2, ballots: 2, crashes: 2 }, "kept"),
+);
+
+/** For an exercise that has no separate check of runs without crashes. */
+export const agreementOfThree = allOf(agreementWithCrashes, calmRuns);
 
 const roleOf = (module: AcceptorCalls): AcceptorRole<string> => ({
   initial: module.initial(),

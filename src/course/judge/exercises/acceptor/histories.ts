@@ -1,6 +1,6 @@
 /** Histories of requests to one acceptor, with and without crashes. */
-import fc from "fast-check";
-import type { NodeId, Random } from "../../../../protocols/core/index.ts";
+import * as fc from "fast-check";
+import { sameData, type NodeId, type Random } from "../../../../protocols/core/index.ts";
 import type { AcceptorState } from "../../../../protocols/single-decree/index.ts";
 import { generated } from "../../generated.ts";
 import { ballotFamilies, valueLabels } from "../../labels.ts";
@@ -28,7 +28,7 @@ export class Node {
   receive(
     { kind, proposal, learners }: Request,
     crashAfter: number | null,
-  ): { sent: readonly Sent[]; isComplete: boolean } {
+  ): { sent: readonly Sent[]; isComplete: boolean; writes: number; isDiskChanged: boolean } {
     const { ballot } = proposal;
     const { state, effects } =
       kind === "prepare"
@@ -36,14 +36,17 @@ export class Node {
         : this.#module.onAccept(this.#memory, ballot.node, proposal, learners);
     const done = effects.slice(0, crashAfter ?? effects.length);
     const isComplete = done.length === effects.length;
-    this.#disk = done.findLast((effect) => effect.kind === "persist")?.value ?? this.#disk;
+    const writes = done.filter((effect) => effect.kind === "persist");
+    const isDiskChanged = writes.some(({ value }) => !sameData(value, this.#disk));
+    this.#disk = writes.at(-1)?.value ?? this.#disk;
     this.#memory = crashAfter === null ? state : this.#disk;
     if (crashAfter !== null)
       this.#trial.note(
         () =>
           `${this.#name} crashes after ${isComplete ? "this step" : `effect ${done.length} of ${effects.length}`}, and restarts from its disk.`,
       );
-    return { sent: done.filter((effect) => effect.kind === "send"), isComplete };
+    const sent = done.filter((effect) => effect.kind === "send");
+    return { sent, isComplete, writes: writes.length, isDiskChanged };
   }
 }
 
@@ -72,7 +75,7 @@ export function labels(random: Random): Labels {
 }
 
 /** `family` and `ballot` are positions in the {@link Labels}. */
-interface History {
+export interface History {
   readonly family: number;
   readonly steps: readonly {
     readonly kind: Request["kind"];
@@ -90,7 +93,7 @@ export const crashPoint = (oneIn: number): fc.Arbitrary<number | null> =>
   );
 
 /** Sorting by ballot plus a random lag gives mostly ascending ballots. In a uniform order, nearly every request would be refused. */
-const historyWith = (crashAfter: fc.Arbitrary<number | null>): fc.Arbitrary<History> =>
+export const historyWith = (crashAfter: fc.Arbitrary<number | null>): fc.Arbitrary<History> =>
   fc.record({
     family: fc.nat(3),
     steps: fc
@@ -109,22 +112,37 @@ const historyWith = (crashAfter: fc.Arbitrary<number | null>): fc.Arbitrary<Hist
       .map((steps) => steps.toSorted((a, b) => a.ballot + a.lag - (b.ballot + b.lag))),
   });
 
-/** Plays a history up to its first violation, and returns whether there was none. */
-function play(
+/** Plays a history up to its first violation, and returns whether there was none. `observe` sees each step that kept the contract. */
+export function play(
   module: AcceptorCalls,
   history: History,
   trial: Trial,
   families: Labels,
   report: Report,
+  observe?: (request: Request, step: ReturnType<Node["receive"]>) => void,
 ): boolean {
   const { proposals, learners } = families[history.family]!;
   const node = new Node(module, trial);
   const monitor = new Monitor(report);
   return history.steps.every(({ kind, ballot, crashAfter = null }) => {
     const request = { kind, proposal: proposals[ballot]!, learners };
-    const { sent, isComplete } = node.receive(request, crashAfter);
-    return monitor.observe(request, sent, isComplete);
+    const step = node.receive(request, crashAfter);
+    const holds = monitor.observe(request, step.sent, step.isComplete);
+    if (holds) observe?.(request, step);
+    return holds;
   });
+}
+
+/** A history that also fails without its crashes shows a mistake in the protocol, and says nothing about the disk. */
+export function passesWithoutCrashes(
+  module: AcceptorCalls,
+  history: History,
+  trial: Trial,
+  families: Labels,
+): boolean {
+  const steps = history.steps.map(({ kind, ballot }) => ({ kind, ballot }));
+  const silent: Report = { check: (_, holds) => holds, covers() {} };
+  return trial.probe(() => play(module, { ...history, steps }, trial, families, silent));
 }
 
 export const withoutCrashes = generated<AcceptorCalls, History, Labels>({
@@ -141,10 +159,7 @@ export const withCrashes = generated<AcceptorCalls, History, Labels>({
   count: 200,
   faults: { initial: "durable", onPrepare: "durable", onAccept: "durable" },
   play(module, history, trial, chosen) {
-    // A history that also fails without its crashes is another check's business.
-    const calm = { ...history, steps: history.steps.map(({ kind, ballot }) => ({ kind, ballot })) };
-    if (!trial.probe(() => play(module, calm, trial, chosen, { check: (_, holds) => holds, covers() {} })))
-      return;
+    if (!passesWithoutCrashes(module, history, trial, chosen)) return;
     const crashes = history.steps.slice(0, -1).some(({ crashAfter }) => crashAfter !== null);
     play(module, history, trial, chosen, {
       check(rule, holds, explain) {

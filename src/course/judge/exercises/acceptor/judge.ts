@@ -114,12 +114,12 @@ export const exercise = exerciseWithPort(port, {
     mayAccept: {
       ...agreesIf("onAccept"),
       examples: [
-        [[ballotOf(3, 3), ballotOf(3, 3)], true, "This is the ballot that it has promised."],
-        [[ballotOf(3, 3), ballotOf(2, 4)], false, "It has promised to accept nothing below 3:3."],
+        [[ballotOf(3, 3), ballotOf(3, 3)], true, "This is the ballot that the acceptor has promised."],
+        [[ballotOf(3, 3), ballotOf(2, 4)], false, "The acceptor has promised to accept nothing below 3:3."],
         [[ballotOf(3, 3), ballotOf(3, 1)], false, sameRound],
         [[ballotOf(10, 0), ballotOf(9, 0)], false, "Round 9 is lower than round 10."],
         [[ballotOf(3, 3), ballotOf(4, 1)], true, "A higher ballot breaks no promise."],
-        [[null, ballotOf(3, 3)], true, "It has promised nothing."],
+        [[null, ballotOf(3, 3)], true, "The acceptor has not made any promise yet."],
       ],
     },
   },

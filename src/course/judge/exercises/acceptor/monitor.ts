@@ -71,7 +71,8 @@ export class Monitor {
         ? this.#onPrepare(request, replies, isLate, isComplete)
         : this.#onAccept(request, replies, isLate, isComplete);
     if (!isComplete && !isLate) this.#interrupted.push(request);
-    return holds && sent.every((one) => this.#isValidNack(request, one));
+    const isGranted = replies.length > 0 && !isLate;
+    return holds && sent.every((one) => this.#isValidNack(request, one, isGranted));
   }
 
   /** Every ballot that the acceptor may regard as promised. */
@@ -182,11 +183,17 @@ export class Monitor {
   }
 
   /** A nack is optional, but one that is sent must be true, and must go to the owner of the refused ballot. */
-  #isValidNack({ kind, proposal }: Request, { to, message }: Sent): boolean {
+  #isValidNack({ kind, proposal }: Request, { to, message }: Sent, isGranted: boolean): boolean {
     if (message.kind !== "nack") return true;
     const { ballot, promised } = message;
     const bounds = this.#bounds;
     const isOfRequest = sameBallot(ballot, proposal.ballot);
+    if (isOfRequest && isGranted)
+      return this.#report.check(kind === "prepare" ? "promises" : "accepts", false, () => ({
+        sentence: `The acceptor grants the ${kind} for ${ballotText(ballot)}, but also sends a nack for it.`,
+        expected: "no nack for a request that is granted",
+        why: "A proposer abandons its ballot when it receives a nack for it, so the ballot is wasted.",
+      }));
     const isTrue =
       (this.#promised === null && sameBallot(promised, ballot)) ||
       (bounds.some((bound) => sameBallot(bound, promised)) && !isAbove(this.#promised ?? promised, promised));

@@ -1,260 +1,120 @@
+import * as fc from "fast-check";
 import { number, object } from "valibot";
-import {
-  formatDuration,
-  milliseconds,
-  sameData,
-  seconds,
-  type Duration,
-  type Random,
-  type TimerSpan,
-} from "../../../../protocols/core/index.ts";
-import { singleDecreePhrases } from "../../../../protocols/single-decree/index.ts";
-import { tell } from "../../../../engine/sim/index.ts";
-import {
-  competingProposers,
-  phaseDuration,
-  retryWithRandomDelay,
-  type DuelStrategy,
-} from "../../../scenarios/duels/strategies.ts";
-import { bmcDuel, type DuelOptions } from "../../../scenarios/duels/duel.ts";
-import {
-  exerciseOfFunctions,
-  type FailingRun,
-  type Finding,
-  type OldRun as Run,
-  type Problem,
-} from "../../exercise.ts";
-import { firstFinding } from "../../cases.ts";
+import { milliseconds, nodes, type TimerSpan } from "../../../../protocols/core/index.ts";
+import { exerciseOfFunctions } from "../../exercise.ts";
+import { generated } from "../../generated.ts";
+import { endsOnSlowNetwork, endsWithConstantLatency, isQuick } from "./duels.ts";
 import { mutants, type BackoffModule, type Refusal } from "./mutants.ts";
+
+const settings: readonly Omit<Refusal, "attempt">[] = [
+  { roundTrip: 20_000, cap: 1_280_000 },
+  // Odd numbers leave fractions when they are divided.
+  { roundTrip: 333, cap: 12_347 },
+  // The cap may be less than one round trip.
+  { roundTrip: 20_003, cap: 1_009 },
+  // An hour has more microseconds than 31 bits can count.
+  { roundTrip: 3_000_000, cap: 3_600_000_000 },
+];
+
+const attempts = [
+  ...nodes(12).map((nth) => nth + 1),
+  20,
+  31,
+  32,
+  33,
+  53,
+  60,
+  63,
+  64,
+  65,
+  101,
+  1_024,
+  1_025,
+  2_000,
+];
+
+/** The position after the last of the settings is the one that the seed chooses. */
+const ranges = generated<BackoffModule, { setting: number; attempt: number }, typeof settings>({
+  labels(random) {
+    const roundTrip = 20_000 * random.integer(2, 99);
+    return [...settings, { roundTrip, cap: 64 * roundTrip }];
+  },
+  examples: nodes(settings.length).flatMap((setting) => attempts.map((attempt) => ({ setting, attempt }))),
+  inputs: fc.record({ setting: fc.nat(settings.length), attempt: fc.integer({ min: 1, max: 70 }) }),
+  count: 100,
+  faults: { backoff: "range" },
+  play(module, { setting, attempt }, trial, chosen) {
+    const { roundTrip, cap } = chosen[setting]!;
+    const range = module.backoff({ attempt, roundTrip, cap });
+    const problem = problemOf(range, cap);
+    trial.check("range", problem === null, () => ({
+      sentence: `After attempt ${attempt}, with a round trip of ${roundTrip} µs and a cap of ${cap} µs, the range is ${range.min} to ${range.max} µs, ${problem}.`,
+      expected: `any whole numbers with 0 ≤ min ≤ max ≤ ${cap}`,
+    }));
+  },
+});
+
+function problemOf({ min, max }: TimerSpan, cap: number): string | null {
+  if (!Number.isInteger(min) || !Number.isInteger(max)) return "but a timer needs whole microseconds";
+  if (min < 0 || max < 0) return "but a wait cannot be negative";
+  if (max < min) return "so its minimum is above its maximum";
+  return max > cap ? "which exceeds the cap" : null;
+}
 
 export const exercise = exerciseOfFunctions<BackoffModule>("backoff", {
   answers: { backoff: object({ min: number(), max: number() }) },
   cases: [
-    // Checks that the span is valid for a timer and within the cap, for any attempt.
     {
-      name: "returns a time range that a timer can use, within the cap",
+      name: "returns a valid range within the cap, for every attempt",
       points: 2,
       hint: 3,
-      why: "A duel can last for any number of ballots, and the last refusal needs a timer like the first. Nobody waits longer than the cap.",
-      run(module, random) {
-        const settings = [
-          { roundTrip: random.integer(200, 999), cap: random.integer(1_000, 40_000) },
-          { roundTrip: random.integer(15_000, 40_000), cap: random.integer(1_000_000, 9_000_000) },
-          // The cap may be less than a single round trip.
-          { roundTrip: random.integer(15_001, 40_001), cap: random.integer(1_001, 9_001) },
-          // An hour has more microseconds than 32 bits can count.
-          { roundTrip: 3_000_000, cap: 3_600_000_000 },
-        ];
-        const attempts = [1, 2, 3, 4, 5, 10, 20, 31, 32, 33, 60, 64, 65, 101, 1_100];
-        const refusals = settings.flatMap((setting) => attempts.map((attempt) => ({ attempt, ...setting })));
-        const wrong = refusals.map((refusal) => wrongSpan(module, refusal));
-        return wrong.find((found) => found !== null) ?? null;
-      },
+      why: "A duel can last for any number of ballots, and each nack needs a wait that the timer accepts and the cap allows.",
+      run: ranges("range"),
     },
-    // Duels that must end. (*Paxos Made Simple*, section 2.4, begins with one that does not.)
     {
-      name: "ends every duel if each message takes exactly the same time",
+      name: "ends every duel when latency is constant",
       points: 3,
       hint: 1,
-      why: "Proposers with the same rule, who begin together, stay together unless the rule makes them different. Nothing unsafe happens, but it never ends.",
-      run: onDuels((module, random) => {
-        const roundTrip = milliseconds(2) + random.integer(-99, 99);
-        for (const { proposers, cap } of tightCaps) {
-          for (let gap = 2.5; gap < 20; gap += 3) {
-            const apart = milliseconds(gap) + random.integer(-99, 99);
-            const strategy = followers(module, { roundTrip, cap });
-            const duel = { seed: seedOf(random), proposers, apart, strategy, untilTime: seconds(40) };
-            if (timeOf(duel) === Infinity) return endless(duel, cap);
-          }
-        }
-        return null;
+      why: "Proposers that follow the same rule stay in step unless randomness separates them. Such a livelock is safe, but no value is ever chosen.",
+      run: endsWithConstantLatency,
+    },
+    {
+      name: "ends every duel when a phase takes twenty times as long as expected",
+      points: 2,
+      hint: 2,
+      why: "A proposer is not told that the network has become slow, so its waits have to adapt to the real latency by themselves.",
+      run: endsOnSlowNetwork,
+    },
+    {
+      name: "ends half of the duels within twice the median time of the reference",
+      points: 2,
+      hint: 2,
+      why: "A proposer that retries too early preempts the others again, and one that retries too late leaves the system idle.",
+      run: isQuick({
+        "With 2 proposers": { proposers: 2, jitter: 0.1 },
+        "With 3 proposers": { proposers: 3, jitter: 0.1 },
+        "With 5 proposers": { proposers: 5, jitter: 0.1 },
       }),
     },
     {
-      name: "ends duels if a phase takes twenty times as long as expected",
-      points: 2,
-      hint: 2,
-      why: "Nobody tells a proposer that the network has become slow. If its waiting times do not grow, they are always too short.",
-      run: onDuels((module, random) => {
-        const setting = { roundTrip: phaseDuration / 20, cap: 64 * phaseDuration };
-        for (const [proposers, duels] of [
-          [2, 40],
-          [5, 15],
-        ] as const) {
-          const strategy = followers(module, setting);
-          for (let nth = 0; nth < duels; nth++) {
-            const duel = { seed: seedOf(random), proposers, jitter: 0.1, strategy, untilTime: seconds(10) };
-            const time = timeOf(duel);
-            if (time <= seconds(2)) continue;
-            return {
-              sentence: `It thinks that a phase takes 1 ms; it takes 20. ${proposers} rivals needed ${time === Infinity ? "more than 10 s" : formatDuration(time)} to get anything chosen.`,
-              counterexample: beginning(duel, milliseconds(200)),
-            };
-          }
-        }
-        return null;
-      }),
-    },
-    // The duels must also end soon.
-    {
-      name: "ends half of the duels within twice the time of the reference",
-      points: 2,
-      hint: 2,
-      why: "A proposer that returns too early interrupts the others again. One that returns too late has wasted the time.",
-      run: onDuels((module, random) =>
-        firstFinding([2, 3, 5], (proposers) => {
-          const both = medians(module, random, { proposers, jitter: 0.1 });
-          return tooLate(
-            both,
-            `${proposers} rivals`,
-            "Is the first wait too long, or does it take too many?",
-          );
-        }),
-      ),
-    },
-    {
-      name: "is as quick if the other proposer dies",
+      name: "recovers as quickly when the other proposer crashes",
       points: 1,
       hint: 2,
-      why: "Bandra waits so that Kurla can finish, but Kurla has crashed. If Bandra waits too long, nothing happens in the meantime.",
-      run: onDuels((module, random) => {
-        const deaths = [{ node: 1, at: milliseconds(20) }];
-        const both = medians(module, random, { apart: milliseconds(15), deaths });
-        return tooLate(both, "The other one dies", "There is nobody to wait for.");
+      why: "A proposer backs off so that its rival can finish. If the rival has crashed, the whole wait is lost time.",
+      run: isQuick({
+        "When the rival crashes after preempting the first proposer": {
+          apart: milliseconds(15),
+          deaths: [{ node: 1, at: milliseconds(20) }],
+        },
       }),
     },
   ],
   mutants,
-  repairs: [
-    { backoff: (span, _, { cap }) => usable(span, cap) },
-    { backoff: ({ max }) => ({ min: 0, max }) },
-    { backoff: (span, wanted, { cap }) => (sameData(span, usable(span, cap)) ? asLong(span, wanted) : span) },
-  ],
   lessonFunctions: {
     stepBack: {
-      build: (
-        stepBack: (attempt: number, roundTrip: number, cap: number) => ReturnType<BackoffModule["backoff"]>,
-      ) => ({ backoff: ({ attempt, roundTrip, cap }) => stepBack(attempt, roundTrip, cap) }),
+      build: (stepBack: (attempt: number, roundTrip: number, cap: number) => TimerSpan) => ({
+        backoff: ({ attempt, roundTrip, cap }) => stepBack(attempt, roundTrip, cap),
+      }),
     },
   },
 });
-
-/** The nearest span that a timer accepts, within the cap. */
-function usable({ min, max }: TimerSpan, cap: Duration): TimerSpan {
-  const within = (time: Duration): Duration => Math.floor(Math.min(cap, Math.max(0, time)));
-  return { min: Math.min(within(min), within(max)), max: within(max) };
-}
-
-/** A span that ends when the other one does, with the same share of chance in it. */
-const asLong = ({ min, max }: TimerSpan, other: TimerSpan): TimerSpan => ({
-  min: max === 0 ? 0 : Math.floor((min / max) * other.max),
-  max: other.max,
-});
-
-/** The rule returned a span that no timer accepts, so there is no duel to test. */
-class UnfitSpan extends Error {
-  override readonly name = "UnfitSpan";
-}
-
-/**
- * Proposers that all follow the rule. They wait three phases for an answer, and never longer than the cap,
- * whatever the rule returns.
- */
-function followers({ backoff }: BackoffModule, setting: Omit<Refusal, "attempt">): DuelStrategy {
-  const patience = { min: 3 * phaseDuration, max: 3 * phaseDuration };
-  return competingProposers({
-    patience: () => patience,
-    backoff(attempt) {
-      const span = backoff({ attempt, ...setting });
-      const wrong = unfit(span);
-      if (wrong === null)
-        return { min: Math.min(span.min, setting.cap), max: Math.min(span.max, setting.cap) };
-      throw new UnfitSpan(`After refusal ${attempt} it waits from ${span.min} to ${span.max} µs: ${wrong}.`);
-    },
-  });
-}
-
-/** A case with duels. */
-function onDuels(run: Run<BackoffModule>): Run<BackoffModule> {
-  return (module, random): Problem => {
-    try {
-      return run(module, random);
-    } catch (error) {
-      if (error instanceof UnfitSpan) return error.message;
-      throw error;
-    }
-  };
-}
-
-/** The duration of a duel; infinite if it did not end in time. */
-const timeOf = (options: Partial<DuelOptions>): Duration =>
-  bmcDuel.run({ trace: "off", ...options }).summary.timeToDecide ?? Infinity;
-
-/** Enough to see the first refusals. */
-const toldSteps = 30;
-
-/** The beginning of a duel that does not end. */
-function beginning(options: Partial<DuelOptions>, untilTime: Duration): FailingRun {
-  const { trace } = bmcDuel.run({ ...options, untilTime, trace: "full" });
-  const story = tell(trace, singleDecreePhrases).map(({ text }) => text);
-  return { property: "duels end", story: story.slice(0, toldSteps), trace, isBeginning: true };
-}
-
-function wrongSpan(module: BackoffModule, refusal: Refusal): string | null {
-  const { min, max } = module.backoff(refusal);
-  const { attempt, roundTrip, cap } = refusal;
-  const told = `After refusal ${attempt} (a round trip of ${roundTrip} µs, a cap of ${cap} µs) it waits from ${min} to ${max} µs`;
-  const wrong = unfit({ min, max });
-  if (wrong !== null) return `${told}: ${wrong}.`;
-  return max <= cap ? null : `${told}: that is more than the cap, ${formatDuration(cap)}.`;
-}
-
-/** The fault of a span, as the end of a sentence; null if it is valid. */
-function unfit({ min, max }: { readonly min: number; readonly max: number }): string | null {
-  if (!Number.isSafeInteger(min) || !Number.isSafeInteger(max)) return "a timer runs for whole microseconds";
-  if (min < 0) return "nobody can wait for less than nothing";
-  return max < min ? "the shortest wait is longer than the longest" : null;
-}
-
-const usual = { roundTrip: phaseDuration, cap: 64 * phaseDuration };
-
-const duelsEach = 60;
-
-/** The median times of the same duels with the solution's rule and with the reference's. */
-function medians(
-  module: BackoffModule,
-  random: Random,
-  night: Partial<DuelOptions>,
-): readonly [Duration, Duration] {
-  const seeds = Array.from({ length: duelsEach }, () => random.integer(1, 1_000_000));
-  const median = (strategy: DuelOptions["strategy"]): Duration => {
-    const times = seeds.map((seed) => timeOf({ ...night, seed, strategy, untilTime: seconds(10) }));
-    return times.sort((a, b) => a - b)[duelsEach / 2] ?? Infinity;
-  };
-  return [median(followers(module, usual)), median(retryWithRandomDelay(usual.roundTrip, usual.cap))];
-}
-
-function tooLate([yours, reference]: readonly [Duration, Duration], who: string, hint: string): Problem {
-  if (yours <= 2 * reference) return null;
-  const time = yours === Infinity ? "more than 10 s" : formatDuration(yours);
-  return `${who}: half of the duels need ${time} with your rule, and ${formatDuration(reference)} with the reference. ${hint}`;
-}
-
-/** With such small caps, some duels never end unless the waits are random. */
-const tightCaps = [
-  { proposers: 2, cap: milliseconds(10) },
-  { proposers: 3, cap: milliseconds(15) },
-  { proposers: 4, cap: milliseconds(20) },
-];
-
-const seedOf = (random: Random): number => random.integer(1, 1_000_000);
-
-function endless(
-  duel: Parameters<typeof beginning>[0] & { readonly proposers: number; readonly apart: number },
-  cap: Duration,
-): Finding {
-  return {
-    sentence: `${duel.proposers} rivals who propose ${formatDuration(duel.apart)} apart, and all follow the rule, still refuse each other after 40 seconds. The cap is ${formatDuration(cap)}. What could make their waits differ, also when they have reached the cap?`,
-    counterexample: beginning(duel, milliseconds(150)),
-  };
-}

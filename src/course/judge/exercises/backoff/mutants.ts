@@ -15,7 +15,7 @@ export interface BackoffModule {
 export const ceiling = ({ attempt, roundTrip, cap }: Refusal): Duration =>
   Math.floor(Math.min(cap, roundTrip * 2 ** Math.min(attempt - 1, 30)));
 
-const reference: BackoffModule = { backoff: (refusal) => ({ min: 0, max: ceiling(refusal) }) };
+export const reference: BackoffModule = { backoff: (refusal) => ({ min: 0, max: ceiling(refusal) }) };
 
 /** Solutions by their names. Each has one function. */
 export const rules = (
@@ -25,42 +25,40 @@ export const rules = (
 
 const exactly = (span: Duration): TimerSpan => ({ min: span, max: span });
 
-/** Wrong ideas about back-off, the most common ones first. */
+/** Common mistakes. */
 export const mutants = rules({
-  "still does what the stub does: it doubles the wait, for everybody alike, without end": ({
-    attempt,
-    roundTrip,
-  }) => exactly(roundTrip * 2 ** attempt),
-  "doubles the wait up to the cap, without dice": (refusal) => exactly(ceiling(refusal)),
-  "tries again at once": () => exactly(0),
+  "doubles its wait without a cap or randomness, as the stub does": ({ attempt, roundTrip }) =>
+    exactly(roundTrip * 2 ** attempt),
+  "doubles the wait up to the cap, without randomness": (refusal) => exactly(ceiling(refusal)),
+  "retries immediately": () => exactly(0),
   "always waits for one round trip": ({ roundTrip, cap }) => exactly(Math.min(roundTrip, cap)),
-  "always waits as long as it may": ({ cap }) => exactly(cap),
-  "doubles the wait, and lets dice add a hair's breadth": (refusal) => {
+  "always waits for the full cap": ({ cap }) => exactly(cap),
+  "doubles the wait, with only microseconds of randomness": (refusal) => {
     const max = ceiling(refusal);
     return { min: Math.max(0, max - 20), max };
   },
-  "rolls dice from 0 to one round trip, however often it is refused": ({ roundTrip, cap }) => ({
+  "draws from 0 to one round trip at every attempt": ({ roundTrip, cap }) => ({
     min: 0,
     max: Math.min(roundTrip, cap),
   }),
-  "rolls dice from 0 to the cap from the beginning": ({ cap }) => ({ min: 0, max: cap }),
-  "waits from 0.1 to 1 second and doubles both, whatever a phase takes": ({ attempt, cap }) => ({
+  "draws from 0 to the cap from the first attempt": ({ cap }) => ({ min: 0, max: cap }),
+  "starts with 0.1 to 1 second, whatever the round trip": ({ attempt, cap }) => ({
     min: Math.min(cap / 2, milliseconds(100) * 2 ** Math.min(attempt - 1, 20)),
     max: Math.min(cap, seconds(1) * 2 ** Math.min(attempt - 1, 20)),
   }),
-  "presses the shortest wait against the cap": ({ attempt, roundTrip, cap }) => {
+  "lets min reach the cap, where no randomness is left": ({ attempt, roundTrip, cap }) => {
     const wait = roundTrip * 2 ** Math.min(attempt - 1, 30);
     return { min: Math.floor(Math.min(cap, wait)), max: Math.floor(Math.min(cap, 2 * wait)) };
   },
-  "caps nothing": ({ attempt, roundTrip }) => ({
+  "ignores the cap": ({ attempt, roundTrip }) => ({
     min: 0,
     max: roundTrip * 2 ** Math.min(attempt - 1, 30),
   }),
-  "shifts 1 to the left, which is negative at 31 and 1 again at 32": ({ attempt, roundTrip, cap }) => ({
+  "computes the power with a shift, which overflows at attempt 31": ({ attempt, roundTrip, cap }) => ({
     min: 0,
     max: Math.min(cap, roundTrip * (1 << attempt)),
   }),
-  "rounds with “| 0”, which has room for 31 bits": ({ attempt, roundTrip, cap }) => ({
+  "rounds with “| 0”, which overflows at 31 bits": ({ attempt, roundTrip, cap }) => ({
     min: 0,
     max: Math.min(cap, roundTrip * 2 ** Math.min(attempt - 1, 30)) | 0,
   }),
@@ -72,7 +70,7 @@ export const mutants = rules({
     min: 0,
     max: Math.floor(Math.min(cap, (8 * roundTrip) / 2 ** Math.min(attempt, 30))),
   }),
-  "starts again with short waits after four refusals": (refusal) => ({
+  "returns to short waits after every four attempts": (refusal) => ({
     min: 0,
     max: ceiling({ ...refusal, attempt: 1 + ((refusal.attempt - 1) % 4) }),
   }),

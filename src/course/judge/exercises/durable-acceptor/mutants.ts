@@ -58,56 +58,58 @@ const stub: Partial<Role> = {
   ),
 };
 
-/** Wrong ideas about disks, the most common ones first. */
+/** Mistakes in the use of the disk. */
 const diskMutants = durable({
-  "still does what the stub does": stub,
-  "speaks before it writes": always(writesLast),
-  "promises before it writes": whenPreparing(writesLast),
-  "writes after the first learner has heard": whenAccepting((effects) => {
+  "still makes all the mistakes of the stub": stub,
+  "replies before it persists": always(writesLast),
+  "sends a promise before it persists": whenPreparing(writesLast),
+  "persists after the first accepted message": whenAccepting((effects) => {
     const [write, first, ...rest] = effects;
     return write?.kind === "persist" && first !== undefined ? [first, write, ...rest] : effects;
   }),
-  "writes its promise nowhere": whenPreparing(writesNothing),
-  "writes its vote nowhere": whenAccepting(writesNothing),
-  "writes the promise, and forgets the vote of before": whenPreparing(
+  "does not persist its promise": whenPreparing(writesNothing),
+  "does not persist the proposal that it accepts": whenAccepting(writesNothing),
+  "persists a promise without the proposal that it has accepted": whenPreparing(
     writes((value) => ({ ...value, accepted: null })),
   ),
-  "writes the vote, and not the promise": whenAccepting(writes((value) => ({ ...value, promised: null }))),
-  "writes what it knew before the step": always((effects, before) => writes(() => before)(effects)),
-  "raises the promise by a vote in memory only": whenAccepting((effects, { promised }) =>
+  "persists an accepted proposal without the promise": whenAccepting(
+    writes((value) => ({ ...value, promised: null })),
+  ),
+  "persists its old state instead of the new one": always((effects, before) => writes(() => before)(effects)),
+  "raises its promise in memory but not on disk when it accepts": whenAccepting((effects, { promised }) =>
     writes((value) => ({ ...value, promised }))(effects),
   ),
-  "thinks that a promised vote is on disk already": whenAccepting((effects, { promised }, state) =>
-    promised !== null && state.promised !== null && sameBallot(promised, state.promised)
-      ? writesNothing(effects)
-      : effects,
+  "does not persist a proposal whose ballot it has already promised": whenAccepting(
+    (effects, { promised }, state) =>
+      promised !== null && state.promised !== null && sameBallot(promised, state.promised)
+        ? writesNothing(effects)
+        : effects,
   ),
-  "does not write a value that it has accepted before, at a lower ballot": whenAccepting(
+  "persists an accepted proposal only if its value has changed": whenAccepting(
     (effects, { accepted }, state) =>
       accepted?.value === state.accepted?.value ? writesNothing(effects) : effects,
   ),
-  "takes ballots of the same round for the same one, and writes no second promise": whenPreparing(
-    (effects, { promised }, state) =>
-      promised?.round === state.promised?.round ? writesNothing(effects) : effects,
+  "persists only one promise per round": whenPreparing((effects, { promised }, state) =>
+    promised?.round === state.promised?.round ? writesNothing(effects) : effects,
   ),
-  "takes an empty plan for none": {
+  "ignores a proposal whose value is the empty string": {
     onAccept: (state, from, message, learners) =>
       message.value === "" ? { state, effects: [] } : reference.onAccept(state, from, message, learners),
   },
-  "writes one vote a round, for any leader": whenAccepting((effects, { accepted }, state) =>
+  "persists only one accepted proposal per round": whenAccepting((effects, { accepted }, state) =>
     accepted?.ballot.round === state.accepted?.ballot.round ? writesNothing(effects) : effects,
   ),
-  "writes the first vote only": whenAccepting((effects, { accepted }) =>
+  "persists only the first proposal that it accepts": whenAccepting((effects, { accepted }) =>
     accepted === null ? effects : writesNothing(effects),
   ),
-  "writes at every step, needed or not": always((effects, _, after) => writesFirst(effects, after)),
-  "writes when it refuses": always((effects, _, after) =>
+  "persists in every step": always((effects, _, after) => writesFirst(effects, after)),
+  "persists when it refuses": always((effects, _, after) =>
     effects.some(isNack) ? writesFirst(effects, after) : effects,
   ),
-  "writes its vote again when it is asked again": whenAccepting((effects, _, after) =>
+  "persists again when an accept is duplicated": whenAccepting((effects, _, after) =>
     effects.some(isNack) ? effects : writesFirst(effects, after),
   ),
-  "writes once for each learner": whenAccepting((effects, _, state) =>
+  "persists once for each learner": whenAccepting((effects, _, state) =>
     effects.flatMap((effect): Effects =>
       effect.kind === "send" &&
       effect.message.kind === "accepted" &&
@@ -116,7 +118,7 @@ const diskMutants = durable({
         : [effect],
     ),
   ),
-  "accepts whatever it is asked to accept, and writes it down": {
+  "accepts and persists every proposal, whatever it has promised": {
     onAccept: (state, from, message, learners) =>
       reference.onAccept({ ...state, promised: null }, from, message, learners),
   },
@@ -126,7 +128,7 @@ const diskMutants = durable({
 export const sparing = ({ name, module }: NamedSolution<AcceptorModule>): NamedSolution<DurableModule> => {
   const role = module.acceptorRole();
   const spare = (before: State, { state, effects }: Step): Step => {
-    // Some have no field of the contract.
+    // A custom state may have neither of these fields.
     const known = (whole: State): unknown => {
       const { promised, accepted } = whole;
       return promised === undefined ? whole : [promised, accepted?.ballot, accepted?.value];

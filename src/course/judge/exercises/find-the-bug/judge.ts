@@ -9,13 +9,15 @@ const schedule = pipe(array(pipe(string(), maxLength(1_000))), maxLength(5_000))
 export const exercise = exerciseWithPort(port, {
   answers: { acceptor: schedule, disk: schedule, proposer: schedule },
   cases: [
-    // A schedule that breaks an implementation passes, whichever way it does so.
+    // Any schedule that violates safety passes, however it does so.
     breaks("acceptor", "the first implementation, an acceptor", 4, 2),
-    breaks("disk", "the second, an acceptor and its disk", 3, 3),
-    breaks("proposer", "the third, a proposer", 3, 4),
+    breaks("disk", "the second implementation, an acceptor and its disk", 3, 3),
+    breaks("proposer", "the third implementation, a proposer", 3, 4),
   ],
-  // Other planted bugs would hold the right schedules, which every page that judges would then publish as plain text.
-  mutants: [{ name: "hands in nothing", module: { acceptor: () => "", disk: () => "", proposer: () => "" } }],
+  // Any other planted bug would contain correct schedules, which the web UI would then ship as plain text.
+  mutants: [
+    { name: "returns empty schedules", module: { acceptor: () => "", disk: () => "", proposer: () => "" } },
+  ],
 });
 
 function breaks(name: SuspectName, words: string, points: number, hint: number): Case<ScheduleCalls> {
@@ -23,7 +25,7 @@ function breaks(name: SuspectName, words: string, points: number, hint: number):
     name: `breaks ${words}`,
     points,
     hint,
-    why: "One possible run in which two values are chosen is enough to prove that the code is wrong. But every step must be possible.",
+    why: "A single run in which two values are chosen proves that the code is wrong, provided that each of its steps is possible.",
     run(schedules) {
       const run = replay(name, schedules[name]().join("\n"));
       return run.broken === null ? whatIsMissing(run) : null;
@@ -31,12 +33,12 @@ function breaks(name: SuspectName, words: string, points: number, hint: number):
   };
 }
 
-/** Why the run breaks nothing, and how it can go on. */
-function whatIsMissing({ script, impossible, chosen: [plan], next }: Replay): string {
+/** Explains why the schedule is not a counterexample yet, and lists the steps that can follow. */
+function whatIsMissing({ script, impossible, chosen: [value], next }: Replay): string {
   const end =
-    plan === undefined
-      ? "no plan is chosen, and it takes two"
-      : `only one plan is chosen, and it takes two: a majority has accepted “${plan}”`;
+    value === undefined
+      ? "no value has been chosen, and a counterexample needs two"
+      : `only “${value}” has been chosen, and a counterexample needs a second value`;
   const lines = next.filter((line) => !line.endsWith("to the clerk")).map((line) => `“${line}”`);
   return `${impossible ?? `After ${count(script.length, "step")}, ${end}.`} What can happen next: ${lines.join(", ")}.`;
 }

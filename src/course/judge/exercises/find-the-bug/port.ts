@@ -4,7 +4,7 @@ import type { Port } from "../../port.ts";
 /** For each implementation, the schedule of a run that breaks it. */
 export type Schedules = Readonly<Record<SuspectName, () => string>>;
 
-/** The schedules as lists of lines. The judge plays them; the sandbox only says them. */
+/** The schedules as lists of lines. The sandbox only returns them, and the judge replays them. */
 export type ScheduleCalls = Readonly<Record<SuspectName, () => readonly string[]>>;
 
 export const port: Port<Schedules, ScheduleCalls> = {
@@ -18,6 +18,6 @@ export const port: Port<Schedules, ScheduleCalls> = {
   provides: {},
 };
 
-/** An answer has no control characters, so the lines go one by one, without tabs. */
+/** An answer may not contain control characters, so line breaks and tabs are removed here. */
 const linesIn = (schedule: unknown): unknown =>
   typeof schedule === "string" ? schedule.split(/\r?\n/).map((line) => line.replaceAll("\t", " ")) : schedule;

@@ -69,7 +69,7 @@ export const byKey = (key: (ballot: Ballot) => unknown): Partial<Role> => ({
   },
 });
 
-/** Does not listen to some acceptances. */
+/** Ignores some votes. */
 const ignoring = (
   isIgnored: (message: Parameters<Role["onAccepted"]>[2], state: State) => boolean,
 ): Partial<Role> => ({
@@ -77,33 +77,33 @@ const ignoring = (
     isIgnored(message, state) ? state : reference.onAccepted(state, from, message, quorums),
 });
 
-/** Wrong ideas about learners, the most common ones first. */
+/** Common mistakes. */
 export const mutants = learners({
   ...inPlaceOf("onAccepted", {
-    "still does what the stub does: it believes the first acceptance": ({ votes }, _, { ballot, value }) => ({
+    "takes every vote for a decision, as the stub does": ({ votes }, _, { ballot, value }) => ({
       votes,
       learned: { ballot, value },
     }),
-    "counts letters, not acceptors": (state, from, message, quorums) => {
+    "counts messages instead of acceptors": (state, from, message, quorums) => {
       const before = state.votes.find(({ ballot }) => sameBallot(ballot, message.ballot));
       const known = before?.acceptors ?? [];
       const absent = quorums.acceptors.find((node) => !known.includes(node));
       return reference.onAccepted(state, known.includes(from) ? (absent ?? from) : from, message, quorums);
     },
-    "adds up acceptances of one plan at different ballots": (state, from, message, quorums) => {
+    "adds up the votes for one value across ballots": (state, from, message, quorums) => {
       const next = reference.onAccepted(state, from, { ...message, ballot: nowhere }, quorums);
       return learning(state, next, { ballot: message.ballot });
     },
-    "adds up all acceptances, whatever was accepted": (state, from, message, quorums) => {
+    "adds up all votes, whatever their ballots and values": (state, from, message, quorums) => {
       const next = reference.onAccepted(state, from, { ...message, ballot: nowhere, value: "" }, quorums);
       return learning(state, next, { ballot: message.ballot, value: message.value });
     },
   }),
-  "counts a majority, whatever the quorums are": asking(
+  "waits for a majority, whatever the quorum system": asking(
     (members, { acceptors }) => 2 * members.length > acceptors.length,
   ),
-  "asks for a phase-1 quorum": asking((members, quorums) => quorums.isPhase1Quorum(members)),
-  "is content with one acceptor too few": asking((members, quorums) =>
+  "waits for a phase-1 quorum": asking((members, quorums) => quorums.isPhase1Quorum(members)),
+  "learns one vote short of a quorum": asking((members, quorums) =>
     quorums.acceptors.some(
       (node) => quorums.isPhase2Quorum([...members, node].sort((a, b) => a - b)) && !members.includes(node),
     ),
@@ -113,11 +113,11 @@ export const mutants = learners({
     (_, vote, ballot) => !isAbove(ballot, vote.ballot),
   ),
   "forgets the votes of every other ballot": keeping((_, vote, ballot) => sameBallot(ballot, vote.ballot)),
-  "does not listen to ballots below the highest it has heard of": ignoring((message, { votes }) =>
+  "ignores votes below the highest ballot that it has seen": ignoring((message, { votes }) =>
     votes.some(({ ballot }) => isAbove(ballot, message.ballot)),
   ),
   ...inPlaceOf("onAccepted", {
-    "takes votes of one round for votes of one ballot": (state, from, message, quorums) => {
+    "groups votes by round only": (state, from, message, quorums) => {
       const before = state.votes.find(({ ballot }) => ballot.round === message.ballot.round);
       return before === undefined
         ? reference.onAccepted(state, from, message, quorums)
@@ -128,7 +128,7 @@ export const mutants = learners({
             quorums,
           );
     },
-    "keeps votes under round and node in one text: 1 and 11 are 11 and 1": (
+    "concatenates round and node as a key, so that 1:11 and 11:1 collide": (
       state,
       from,
       message,
@@ -150,7 +150,7 @@ export const mutants = learners({
       const next = reference.onAccepted({ ...state, learned: null }, from, message, quorums);
       return next.learned === null ? { ...next, learned: state.learned } : next;
     },
-    "forgets what it has learned when it hears of something else": (state, from, message, quorums) =>
+    "forgets its decision when a vote for another ballot arrives": (state, from, message, quorums) =>
       reference.onAccepted(
         state.learned !== null && !sameBallot(state.learned.ballot, message.ballot)
           ? { votes: [], learned: null }
@@ -160,13 +160,13 @@ export const mutants = learners({
         quorums,
       ),
   }),
-  "believes the last learner that tells it": {
+  "overwrites its decision with every chosen message": {
     onChosen: (_, { ballot, value }) => ({ votes: [], learned: { ballot, value } }),
   },
-  "does not listen to other learners": { onChosen: (state) => state },
-  "keeps one vote of each acceptor: the last": withoutEarlier(() => true),
-  "keeps one vote of each acceptor: the highest": withoutEarlier((before, now) => isAbove(now, before)),
-  "learns a plan when a quorum has been heard, whatever it accepted": {
+  "ignores chosen messages": { onChosen: (state) => state },
+  "keeps only the latest vote of each acceptor": withoutEarlier(() => true),
+  "keeps only the highest vote of each acceptor": withoutEarlier((before, now) => isAbove(now, before)),
+  "learns once a quorum has voted, whatever it voted for": {
     onAccepted(state, from, message, quorums) {
       const heard = new Set([...state.votes.flatMap(({ acceptors }) => acceptors), from]);
       const { ballot, value } = message;
@@ -176,14 +176,14 @@ export const mutants = learners({
     },
   },
   ...inPlaceOf("onChosen", {
-    "believes another learner only if it has heard nothing itself": (state, message) =>
+    "ignores a chosen message once it has received a vote": (state, message) =>
       state.votes.length === 0 ? reference.onChosen(state, message) : state,
   }),
-  "takes votes for ballots of one node for votes of one ballot": byKey(({ node }) => node),
-  "does not listen to votes for another plan than the first that it hears of": ignoring(
-    (message, { votes }) => votes.some(({ value }) => value !== message.value),
+  "groups votes by the node of their ballot only": byKey(({ node }) => node),
+  "ignores votes for any value but the first that it sees": ignoring((message, { votes }) =>
+    votes.some(({ value }) => value !== message.value),
   ),
-  "learns once more from a higher ballot": {
+  "replaces its decision when a vote for a higher ballot arrives": {
     onAccepted(state, from, message, quorums) {
       const isHigher = state.learned !== null && isAbove(message.ballot, state.learned.ballot);
       return isHigher
@@ -191,10 +191,12 @@ export const mutants = learners({
         : reference.onAccepted(state, from, message, quorums);
     },
   },
-  "reads ballots as decimal numbers: 1.1 is 1.10": byKey(({ round, node }) => Number(`${round}.${node}`)),
-  "takes an empty plan for none": ignoring(({ value }) => !value),
-  "takes an empty plan that it is told for none": {
+  "reads ballots as decimal numbers, so that 1:1 and 1:10 collide": byKey(({ round, node }) =>
+    Number(`${round}.${node}`),
+  ),
+  "ignores a vote whose value is falsy": ignoring(({ value }) => !value),
+  "ignores a chosen message whose value is falsy": {
     onChosen: (state, message) => (message.value ? reference.onChosen(state, message) : state),
   },
-  "takes round 0 for no round": ignoring(({ ballot }) => !ballot.round),
+  "ignores votes in round 0": ignoring(({ ballot }) => !ballot.round),
 });

@@ -1,6 +1,7 @@
 import type { NodeId } from "../../../../protocols/core/index.ts";
 import type { Decision, LearnerRole, LearnerState } from "../../../../protocols/single-decree/index.ts";
 import { onceFor, quorumSystem, type Port, type QuorumSpec } from "../../port.ts";
+import type { CallSources } from "../../transcript.ts";
 
 export interface LearnerModule {
   readonly learnerRole: () => LearnerRole<string>;
@@ -13,6 +14,15 @@ export interface LearnerCalls {
   onAccepted(state: State, from: NodeId, accepted: Decision<string>, quorums: QuorumSpec): State;
   onChosen(state: State, chosen: Decision<string>): State;
 }
+
+/** Each history declares `quorumSystem` before its first call. */
+export const sources: CallSources<LearnerCalls> = {
+  initial: () => "learnerRole().initial",
+  onAccepted: (source, state, from, proposal) =>
+    `learnerRole().onAccepted(${source(state)}, ${from}, ${source({ kind: "accepted", ...proposal })}, quorumSystem)`,
+  onChosen: (source, state, decision) =>
+    `learnerRole().onChosen(${source(state)}, ${source({ kind: "chosen", ...decision })})`,
+};
 
 const yourRole = onceFor(({ learnerRole }: LearnerModule) => learnerRole());
 

@@ -2,22 +2,23 @@ import type { AcceptedProposal } from "../../../../protocols/single-decree/index
 import { ballotOf } from "../../../scenarios/learner-functions.ts";
 import { proposerState, proposerTransition } from "../../shapes.ts";
 import { exerciseWithPort, functionsOfRole } from "../../exercise.ts";
-import { acceptCases } from "./cases/accept.ts";
-import { nackCases } from "./cases/nack.ts";
-import { prepareCases } from "./cases/prepare.ts";
-import { runCases } from "./cases/runs.ts";
+import { allOf, ifSuspect } from "../../generated.ts";
+import { withPlayableRun } from "../acceptor/playable.ts";
+import { everyRun } from "./every-run.ts";
 import { commonMutants } from "./mutants/common.ts";
 import { publishedMutants } from "./mutants/published.ts";
-import { port, type ProposerModule } from "./port.ts";
+import { port, sources, type ProposerModule } from "./port.ts";
+import { manyRuns, runs } from "./runs.ts";
 
 type Reported = AcceptedProposal<string> | null;
 
-const voteFor = (value: string, round: number, node: number) => ({ ballot: ballotOf(round, node), value });
+const proposalOf = (value: string, round: number, node: number) => ({ ballot: ballotOf(round, node), value });
 
-const highestCounts = "Of several reports, that of the highest ballot counts.";
+const highestCounts = "Of several reports, the one with the highest ballot counts.";
 
 export const exercise = exerciseWithPort(port, {
-  harm: "two plans can be chosen",
+  harm: "two different values are chosen",
+  sources,
   answers: {
     initial: proposerState,
     onPropose: proposerTransition,
@@ -26,7 +27,120 @@ export const exercise = exerciseWithPort(port, {
     onRetry: proposerTransition,
     onLearned: proposerTransition,
   },
-  cases: [...prepareCases, ...acceptCases, ...nackCases, ...runCases],
+  cases: [
+    {
+      name: "uses only ballots that carry its own id",
+      points: 2,
+      hint: 1,
+      why: "If two proposers can use the same ballot, that ballot can carry two different values.",
+      run: runs("ballot"),
+    },
+    {
+      name: "sends its prepare to every acceptor",
+      points: 1,
+      hint: { none: "The stub already does this." },
+      why: "The proposer cannot know which acceptors are reachable, and one that is not asked cannot be part of its quorum.",
+      run: runs("prepare"),
+    },
+    {
+      name: "persists its ballot before it sends the prepare",
+      points: 2,
+      hint: 1,
+      why: "A proposer that forgets a ballot in a crash may use it again, for a different value.",
+      run: runs("persist"),
+    },
+    {
+      name: "keeps a timeout running while it waits for replies",
+      points: 1,
+      hint: { none: "The stub already does this." },
+      why: "Messages can be lost. Without the timer that the retry policy prescribes, the proposer may wait for ever or interrupt itself.",
+      run: runs("timer"),
+    },
+    {
+      name: "never reuses a ballot, after a timeout or after a crash",
+      points: 2,
+      hint: 1,
+      why: "Acceptors and learners rely on each ballot having at most one value. Always moving to a higher ballot guarantees that.",
+      run: runs("new ballot"),
+    },
+    {
+      name: "sends no accept before a phase-1 quorum has promised",
+      points: 1,
+      hint: 2,
+      why: "The acceptors that have not answered may already have chosen a value, and the proposer would not know it.",
+      run: runs("quorum"),
+    },
+    {
+      name: "counts acceptors, not messages",
+      points: 1,
+      hint: 2,
+      why: "The network can duplicate a promise, and a duplicate says nothing about the other acceptors.",
+      run: runs("duplicate promise"),
+    },
+    {
+      name: "counts only promises for its current ballot",
+      points: 2,
+      hint: 2,
+      why: "An acceptor that promised an earlier ballot may have accepted another proposal since then.",
+      run: runs("stale promise"),
+    },
+    {
+      name: "sends its accept to every acceptor once, with its own value if none is reported",
+      points: 2,
+      hint: 3,
+      why: "Phase 2 is a single request for the promised ballot. It goes to every acceptor, because those that promised may be unreachable by now.",
+      run: runs("accept"),
+    },
+    {
+      name: "proposes the value of the highest-numbered proposal that is reported",
+      points: 4,
+      hint: 3,
+      why: "If a value has been chosen at a lower ballot, it is the value of this report, and no other value may be proposed.",
+      run: runs("value"),
+    },
+    {
+      name: "abandons a refused ballot and backs off, in either phase",
+      points: 2,
+      hint: 4,
+      why: "Another proposer has a higher ballot. Backing off gives it time to finish, instead of starting a duel.",
+      run: runs("nack"),
+    },
+    {
+      name: "starts its next ballot above every ballot that a nack has named",
+      points: 2,
+      hint: 4,
+      why: "A nack tells the proposer how high its next ballot has to be. A lower one is refused again.",
+      run: runs("above nack"),
+    },
+    {
+      name: "carries on after a late nack for an earlier ballot",
+      points: 2,
+      hint: 4,
+      why: "A nack can arrive long after its ballot was abandoned, and says nothing about whether the current ballot will succeed.",
+      run: runs("late nack"),
+    },
+    {
+      name: "works on one task at a time, and stops when a value is learned",
+      points: 1,
+      hint: { none: "The stub already does this." },
+      why: "A second task would displace the first, and ballots after the decision only make work for the acceptors.",
+      run: runs("task"),
+    },
+    {
+      name: "never lets two values be chosen when it competes with other proposers",
+      points: 3,
+      isRun: true,
+      why: "This is what the rules of both phases are for: once a value is chosen, every later proposal must have the same value.",
+      run: withPlayableRun(allOf(runs("agreement"), ifSuspect(manyRuns("agreement"))), everyRun),
+    },
+    {
+      name: "never lets two values be chosen after a restart, or when replies to earlier ballots arrive",
+      points: 2,
+      isRun: true,
+      why: "Agreement has to hold however long messages are delayed, and whenever a proposer crashes.",
+      run: allOf(runs("agreement across ballots"), ifSuspect(manyRuns("agreement across ballots"))),
+    },
+  ],
   mutants: [...commonMutants, ...publishedMutants],
   lessonFunctions: {
     ...functionsOfRole<ProposerModule>("proposerRole", [
@@ -63,12 +177,12 @@ export const exercise = exerciseWithPort(port, {
         },
       }),
       examples: [
-        [["drains", [null, voteFor("pumps", 1, 1)]], "pumps", "The reported plan may be chosen already."],
-        [["drains", [voteFor("pumps", 1, 1), voteFor("a park", 2, 0)]], "a park", highestCounts],
-        [["drains", [voteFor("a park", 2, 0), voteFor("pumps", 1, 1)]], "a park", highestCounts],
-        [["drains", [voteFor("pumps", 2, 1), voteFor("a park", 2, 0)]], "pumps", highestCounts],
-        [["drains", [voteFor("a park", 2, 0), voteFor("pumps", 2, 1)]], "pumps", highestCounts],
-        [["drains", [null, null]], "drains", "Nobody reports a plan, so it may propose its own."],
+        [["drains", [null, proposalOf("pumps", 1, 1)]], "pumps", "The reported value may already be chosen."],
+        [["drains", [proposalOf("pumps", 1, 1), proposalOf("a park", 2, 0)]], "a park", highestCounts],
+        [["drains", [proposalOf("a park", 2, 0), proposalOf("pumps", 1, 1)]], "a park", highestCounts],
+        [["drains", [proposalOf("pumps", 2, 1), proposalOf("a park", 2, 0)]], "pumps", highestCounts],
+        [["drains", [proposalOf("a park", 2, 0), proposalOf("pumps", 2, 1)]], "pumps", highestCounts],
+        [["drains", [null, null]], "drains", "No promise reports a value, so the proposer may use its own."],
       ],
     },
   },

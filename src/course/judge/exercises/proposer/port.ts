@@ -8,6 +8,8 @@ import {
   type ProposerTransition,
 } from "../../../../protocols/single-decree/index.ts";
 import { onceFor, quorumSystem, type Port, type QuorumSpec } from "../../port.ts";
+import type { CallSources } from "../../transcript.ts";
+import { quorumsSource } from "./quorums.ts";
 
 export interface ProposerModule {
   readonly proposerRole: () => ProposerRole<string>;
@@ -23,12 +25,12 @@ export interface Situation {
   readonly retry: { readonly roundTrip: Duration; readonly cap: Duration };
 }
 
-export interface Report {
+interface Report {
   readonly ballot: Ballot;
   readonly accepted: AcceptedProposal<string> | null;
 }
 
-export interface Refusal {
+interface Refusal {
   readonly ballot: Ballot;
   readonly promised: Ballot;
 }
@@ -47,6 +49,26 @@ const contextOf = ({ self, quorums, retry }: Situation): ProposerContext => ({
   quorums: quorumSystem(quorums),
   retry: randomisedBackoff(retry),
 });
+
+/** Declares the context for the printed calls. A solution cannot import the retry policy, so it is spelled out. */
+export function contextSource({ self, quorums, retry: { roundTrip, cap } }: Situation): string {
+  const ceiling = `Math.min(${roundTrip} * 2 ** n, ${cap})`;
+  const patience = `(n: number) => ({ min: ${2 * roundTrip}, max: ${2 * roundTrip} + ${ceiling} })`;
+  const backoff = `(n: number) => ({ min: 0, max: ${ceiling} })`;
+  return `const context${self} = { self: ${self}, quorums: ${quorumsSource(quorums)}, retry: { patience: ${patience}, backoff: ${backoff} } };`;
+}
+
+export const sources: CallSources<ProposerCalls> = {
+  initial: () => "proposerRole().initial",
+  onPropose: (source, state, value, { self }) =>
+    `proposerRole().onPropose(${source(state)}, ${source(value)}, context${self})`,
+  onPromise: (source, state, from, report, { self }) =>
+    `proposerRole().onPromise(${source(state)}, ${from}, ${source({ kind: "promise", ...report })}, context${self})`,
+  onNack: (source, state, refusal, { self }) =>
+    `proposerRole().onNack(${source(state)}, ${source({ kind: "nack", ...refusal })}, context${self})`,
+  onRetry: (source, state, { self }) => `proposerRole().onRetry(${source(state)}, context${self})`,
+  onLearned: (source, state) => `proposerRole().onLearned(${source(state)})`,
+};
 
 const yourRole = onceFor(({ proposerRole }: ProposerModule) => proposerRole());
 

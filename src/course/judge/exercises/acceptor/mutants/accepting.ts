@@ -32,7 +32,7 @@ export const saying = (step: Step, change: (effects: Effects) => Effects): Step 
 
 type Change = (effects: Effects, before: State, after: State) => Effects;
 
-/** Acceptors that do something else than this one when they are asked for a promise, or for a vote. */
+/** Builds variations of a role that change the effects of one of its handlers. */
 export function changesOf(role: Role) {
   const changed = (before: State, { state, effects }: Step, change: Change): Step => ({
     state,
@@ -73,7 +73,7 @@ export const isNack = (effect: Effect): boolean => effect.kind === "send" && eff
 
 export const isPersist = ({ kind }: Effect): boolean => kind === "persist";
 
-/** Wrong ideas about votes. */
+/** Mistakes in phase 2. */
 export const accepting = acceptors({
   ...inPlaceOf("onAccept", {
     "accepts without raising its promise": (state, from, message, learners) =>
@@ -81,47 +81,42 @@ export const accepting = acceptors({
         ...next,
         promised: state.promised,
       })),
-    "accepts whatever it is asked to accept": (state, from, message, learners) =>
+    "accepts every proposal, whatever it has promised": (state, from, message, learners) =>
       reference.onAccept({ ...state, promised: null }, from, message, learners),
-    "refuses a late proposal, and accepts it all the same": (state, from, message, learners) => {
+    "sends a nack for a late proposal, but then accepts it": (state, from, message, learners) => {
       const refusal = reference.onAccept(state, from, message, learners).effects.filter(isNack);
       const step = reference.onAccept({ ...state, promised: null }, from, message, learners);
-      return saying(step, ([write, ...news]) => [write!, ...refusal, ...news]);
+      return saying(step, ([write, ...sends]) => [write!, ...refusal, ...sends]);
     },
-    "refuses a late proposal, and remembers it as accepted": (state, from, message, learners) => {
+    "refuses a late proposal, but records it as accepted": (state, from, message, learners) => {
       const step = reference.onAccept(state, from, message, learners);
       if (!step.effects.some(isNack)) return step;
       const { ballot, value } = message;
       const next: State = { ...state, accepted: { ballot, value } };
       return { state: next, effects: [{ kind: "persist", value: next }, ...step.effects] };
     },
-    "remembers the first proposal it accepted, not the last": (state, from, message, learners) =>
+    "keeps the first proposal that it accepted instead of the highest": (state, from, message, learners) =>
       remembering(reference.onAccept(state, from, message, learners), (next) => ({
         ...next,
         accepted: state.accepted ?? next.accepted,
       })),
-    "never votes again once it has voted": (state, from, message, learners) =>
+    "never accepts a second proposal": (state, from, message, learners) =>
       state.accepted === null ? reference.onAccept(state, from, message, learners) : { state, effects: [] },
-    "votes at once for the value that it voted for before": (state, from, message, learners) =>
+    "accepts its previous value again instead of the proposed one": (state, from, message, learners) =>
       reference.onAccept(
         state,
         from,
         { ...message, value: state.accepted?.value ?? message.value },
         learners,
       ),
-    "accepts late proposals of the value that it has accepted": (state, from, message, learners) =>
+    "accepts a late proposal if it has already accepted the same value": (state, from, message, learners) =>
       reference.onAccept(
         state.accepted?.value === message.value ? { ...state, promised: null } : state,
         from,
         message,
         learners,
       ),
-    "tells learners of the ballot that it had promised, not of the one it votes at": (
-      state,
-      from,
-      message,
-      learners,
-    ) =>
+    "announces its promised ballot instead of the accepted one": (state, from, message, learners) =>
       saying(reference.onAccept(state, from, message, learners), (effects) =>
         effects.map((effect): Effect =>
           effect.kind === "send" && effect.message.kind === "accepted"
@@ -129,18 +124,18 @@ export const accepting = acceptors({
             : effect,
         ),
       ),
-    "tells the proposer that it accepted, and no learner": (state, from, message, learners) =>
+    "sends accepted to the proposer instead of the learners": (state, from, message, learners) =>
       reference.onAccept(state, from, message, learners.length === 0 ? learners : [from]),
-    "tells one learner only": (state, from, message, learners) =>
+    "sends accepted to the first learner only": (state, from, message, learners) =>
       reference.onAccept(state, from, message, learners.slice(0, 1)),
-    "takes an empty plan for none": (state, from, message, learners) =>
+    "ignores a proposal whose value is falsy": (state, from, message, learners) =>
       message.value ? reference.onAccept(state, from, message, learners) : { state, effects: [] },
-    "takes a vote for null for none": (state, from, message, learners) =>
+    "forgets an accepted proposal whose value is null": (state, from, message, learners) =>
       remembering(reference.onAccept(state, from, message, learners), (next) => ({
         ...next,
         accepted: next.accepted?.value === null ? null : next.accepted,
       })),
-    "tells learners what it refuses, too": (state, from, message, learners) => {
+    "sends accepted even for a proposal that it refuses": (state, from, message, learners) => {
       const step = reference.onAccept(state, from, message, learners);
       const { ballot, value } = message;
       return step.effects.some(isNack)
@@ -171,19 +166,21 @@ export const writes =
       effect.kind === "persist" ? { ...effect, value: change(effect.value) } : effect,
     );
 
-/** Wrong ideas about the state in memory and on disk. */
+/** Mistakes in the use of the disk. */
 export const writing = acceptors({
-  "speaks before it writes": { ...whenPreparing(writesLast), ...whenAccepting(writesLast) },
-  "writes its promise nowhere": whenPreparing(writesNothing),
-  "writes its acceptance nowhere": whenAccepting(writesNothing),
-  "writes a vote only if it is for another value than the last": {
+  "replies before it persists": { ...whenPreparing(writesLast), ...whenAccepting(writesLast) },
+  "does not persist its promise": whenPreparing(writesNothing),
+  "does not persist the proposal that it accepts": whenAccepting(writesNothing),
+  "persists an accepted proposal only if its value has changed": {
     onAccept: (state, from, message, learners) =>
       saying(reference.onAccept(state, from, message, learners), (effects) =>
         state.accepted?.value === message.value ? writesNothing(effects) : effects,
       ),
   },
-  "writes a promise without the vote of before": whenPreparing(
+  "persists a promise without the proposal that it has accepted": whenPreparing(
     writes((value) => ({ ...value, accepted: null })),
   ),
-  "writes what it knew before it promised": whenPreparing((effects, before) => writes(() => before)(effects)),
+  "persists its old state when it promises": whenPreparing((effects, before) =>
+    writes(() => before)(effects),
+  ),
 });

@@ -26,63 +26,65 @@ const telling = (
     })),
 });
 
-/** Reports no vote under this condition. */
+/** Reports no accepted proposal under this condition. */
 const concealing = (isConcealed: (promise: Promised, before: State) => boolean): Partial<typeof reference> =>
   telling((promise, before) => (isConcealed(promise, before) ? { accepted: null } : {}));
 
-/** Wrong ideas about the content and the receivers of promises. */
+/** Mistakes in phase 1. */
 export const promising = acceptors({
   "promises without reporting what it accepted": concealing(() => true),
-  "reports what it accepted as if it had been at the promised ballot": telling(({ ballot, accepted }) => ({
+  "reports its accepted value with the ballot of the new prepare": telling(({ ballot, accepted }) => ({
     accepted: accepted && { ...accepted, ballot },
   })),
-  "reports what it accepted as if it had been at the ballot promised before": telling(
+  "reports its accepted value with the ballot of its previous promise": telling(
     ({ accepted }, { promised }) =>
       accepted && promised ? { accepted: { ...accepted, ballot: promised } } : {},
   ),
-  "keeps a vote from the node that it voted for": concealing(
+  "does not report a proposal to the node that proposed it": concealing(
     ({ ballot, accepted }) => accepted?.ballot.node === ballot.node,
   ),
-  "reports its vote only to those that it has promised before": concealing(({ ballot }, { promised }) =>
+  "reports its accepted proposal only when a prepare is duplicated": concealing(({ ballot }, { promised }) =>
     isAbove(ballot, promised),
   ),
-  "says which ballot it had promised before, not the new one": telling(({ ballot }, { promised }) => ({
+  "puts its previous ballot into a promise instead of the new one": telling(({ ballot }, { promised }) => ({
     ballot: promised ?? ballot,
   })),
   ...inPlaceOf("onPrepare", {
-    "promises whatever it is asked to promise": (state, from, message) =>
+    "promises every ballot, even a lower one": (state, from, message) =>
       reference.onPrepare({ ...state, promised: null }, from, message),
-    "promises what is lower, and refuses what is higher": (state, from, message) =>
+    "promises lower ballots and refuses higher ones": (state, from, message) =>
       state.promised !== null && isAbove(message.ballot, state.promised)
         ? { state, effects: [nack(from, message.ballot, state.promised)] }
         : reference.onPrepare({ ...state, promised: null }, from, message),
-    "refuses a lower ballot, and takes it for its promise all the same": (state, from, message) => ({
+    "refuses a lower ballot, but lowers its promise to it": (state, from, message) => ({
       ...reference.onPrepare(state, from, message),
       state: { ...state, promised: message.ballot },
     }),
-    "promises nobody else once it has voted": (state, from, message) =>
+    "ignores the prepares of other nodes once it has accepted a proposal": (state, from, message) =>
       state.accepted !== null && state.accepted.ballot.node !== message.ballot.node
         ? { state, effects: [] }
         : reference.onPrepare(state, from, message),
-    "names the refused ballot as the one that it has promised": (state, from, message) => {
+    "names the refused ballot as the promised one in a nack": (state, from, message) => {
       const step = reference.onPrepare(state, from, message);
       return step.effects.some(isNack)
         ? { state, effects: [nack(from, message.ballot, message.ballot)] }
         : step;
     },
   }),
-  "compares rounds only, so that ballots of one round are the same to it": {
+  "compares ballots by round only": {
     onPrepare: (state, from, message) => reference.onPrepare(sameRound(state, message), from, message),
     onAccept: (state, from, message, learners) =>
       reference.onAccept(sameRound(state, message), from, message, learners),
   },
-  "takes a vote in round 0 for none": concealing(({ accepted }) => !accepted?.ballot.round),
+  "does not report a proposal that was accepted in round 0": concealing(
+    ({ accepted }) => !accepted?.ballot.round,
+  ),
   ...inPlaceOf("onPrepare", {
-    "compares nodes first, and rounds only between ballots of one node": (state, from, message) =>
+    "compares ballots by node before round": (state, from, message) =>
       state.promised !== null && message.ballot.node > state.promised.node
         ? reference.onPrepare({ ...state, promised: null }, from, message)
         : reference.onPrepare(state, from, message),
-    "compares ballots as text: 9 is more than 10": (state, from, message) => {
+    "compares ballots as strings, so that 9 is above 10": (state, from, message) => {
       const { promised } = state;
       const isLowerAsText =
         promised !== null &&
@@ -92,7 +94,7 @@ export const promising = acceptors({
         : reference.onPrepare({ ...state, promised: null }, from, message);
     },
   }),
-  "takes a promise to node 0 for none": {
+  "treats a promise to node 0 as no promise": {
     onPrepare: (state, from, message) => reference.onPrepare(withoutZero(state), from, message),
     onAccept: (state, from, message, learners) =>
       reference.onAccept(withoutZero(state), from, message, learners),
@@ -134,21 +136,21 @@ const boundBy = (
   };
 };
 
-/** Mistakes in published code: votes and promises are mixed up, or a zero is taken for nothing. */
+/** Mistakes in published code: the accepted and the promised ballot are confused, or 0 is treated as absent. */
 export const published = acceptors({
-  "accepts what is above its last vote, whatever it has promised": boundBy(
+  "compares an accept with its accepted ballot instead of its promise": boundBy(
     ({ accepted }) => accepted?.ballot ?? null,
     ["onAccept"],
   ),
-  "promises what is above its last vote, whatever it has promised": boundBy(
+  "compares a prepare with its accepted ballot instead of its promise": boundBy(
     ({ accepted }) => accepted?.ballot ?? null,
     ["onPrepare"],
   ),
-  "takes a promise in round 0 for none": boundBy(
+  "treats a promise in round 0 as no promise": boundBy(
     ({ promised }) => (promised?.round === 0 ? null : promised),
     ["onPrepare", "onAccept"],
   ),
-  "stamps its vote with each ballot that it promises": {
+  "overwrites the ballot of its accepted proposal when it promises": {
     onPrepare(state, from, message) {
       const step = reference.onPrepare(state, from, message);
       if (state.accepted === null || step.effects.some(isNack)) return step;
@@ -157,13 +159,13 @@ export const published = acceptors({
     },
   },
   ...inPlaceOf("onAccept", {
-    "votes once in each round": (state, from, message, learners) => {
+    "accepts only one proposal per round": (state, from, message, learners) => {
       const { accepted } = state;
       const isRival =
         accepted?.ballot.round === message.ballot.round && !sameBallot(accepted.ballot, message.ballot);
       return isRival ? { state, effects: [] } : reference.onAccept(state, from, message, learners);
     },
-    "goes back to the ballot of its last vote when it has refused another": (
+    "lowers its promise to its accepted ballot when it refuses an accept": (
       state,
       from,
       message,
@@ -175,7 +177,7 @@ export const published = acceptors({
         : step;
     },
   }),
-  "tells the leader that it has promised of each refusal, and not the one that it refuses": {
+  "sends its nacks to the owner of the promised ballot": {
     ...whenPreparing(toPromised),
     ...whenAccepting(toPromised),
   },

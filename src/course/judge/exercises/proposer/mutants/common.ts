@@ -50,7 +50,7 @@ export function whenPreparing(
   };
 }
 
-/** Writes a ballot of another round to disk than it leads. */
+/** Persists a different round from the one that it uses. */
 export const writingRound = (change: (round: number) => number): Partial<Role> =>
   whenPreparing((effects) =>
     effects.map((effect) => {
@@ -124,6 +124,7 @@ export const adopting = (prefers: (before: Report, after: Report) => Report): Pa
     if (phase.kind !== "preparing" || phase.highestAccepted === null || message.accepted === null) {
       return reference.onPromise(state, from, message, context);
     }
+    if (phase.promises.includes(from) || !sameBallot(phase.ballot, message.ballot)) return unchanged(state);
     const counts = prefers(phase.highestAccepted, message.accepted);
     const blank = { ...state, phase: { ...phase, highestAccepted: null } };
     return reference.onPromise(blank, from, { ...message, accepted: counts }, context);
@@ -140,25 +141,23 @@ const withQuorums = (
     }),
 });
 
-/** Wrong ideas about proposers, the most common ones first. */
+/** Common mistakes. */
 export const commonMutants = proposers({
-  "still does what the stub does": stub,
-  "insists on its own plan": {
+  "still makes all the mistakes of the stub": stub,
+  "always proposes its own value, whatever is reported": {
     onPromise: (state, from, message, context) =>
       reference.onPromise(state, from, { ...message, accepted: null }, context),
   },
-  "adopts the first plan that is reported": adopting((before) => before),
-  "adopts the last plan that is reported": adopting((_, after) => after),
-  "adopts the plan of the lowest ballot": adopting((a, b) =>
+  "adopts the first value that is reported": adopting((before) => before),
+  "adopts the last value that is reported": adopting((_, after) => after),
+  "adopts the value of the lowest reported ballot": adopting((a, b) =>
     compareBallots(a.ballot, b.ballot) < 0 ? a : b,
   ),
-  "adopts the plan of the highest round, and forgets the node": adopting((a, b) =>
-    b.ballot.round > a.ballot.round ? b : a,
-  ),
-  "compares reported ballots as text": adopting((a, b) =>
+  "compares reported ballots by round only": adopting((a, b) => (b.ballot.round > a.ballot.round ? b : a)),
+  "compares reported ballots as strings": adopting((a, b) =>
     compareData(`${a.ballot.round}_${a.ballot.node}`, `${b.ballot.round}_${b.ballot.node}`) > 0 ? a : b,
   ),
-  "looks whether it has a quorum before it reads the last report": {
+  "ignores the report of the promise that completes the quorum": {
     onPromise(state, from, message, context) {
       const step = reference.onPromise(state, from, message, context);
       return step.state.phase.kind === "accepting" && state.phase.kind === "preparing"
@@ -166,21 +165,21 @@ export const commonMutants = proposers({
         : step;
     },
   },
-  "is content with one promise too few": withQuorums((quorums) => ({
+  "starts phase 2 one promise short of a quorum": withQuorums((quorums) => ({
     isPhase1Quorum: (members) =>
       quorums.acceptors.some((node) => quorums.isPhase1Quorum(withNode(members, node))),
   })),
-  "counts a majority, whatever the quorums are": withQuorums(({ acceptors }) => ({
+  "waits for a majority, whatever the quorum system": withQuorums(({ acceptors }) => ({
     isPhase1Quorum: (members) => 2 * members.length > acceptors.length,
   })),
-  "asks for a phase-2 quorum of promises": withQuorums((quorums) => ({
+  "waits for a phase-2 quorum of promises": withQuorums((quorums) => ({
     isPhase1Quorum: (members) => quorums.isPhase2Quorum(members),
   })),
   "waits for the promises of all acceptors": withQuorums(({ acceptors }) => ({
     isPhase1Quorum: (members) => members.length === acceptors.length,
   })),
   ...inPlaceOf("onPromise", {
-    "counts promises, not acceptors": (state, from, message, context) => {
+    "counts promise messages instead of acceptors": (state, from, message, context) => {
       const { quorums } = context;
       const { phase } = state;
       const absent = quorums.acceptors.find(
@@ -192,14 +191,14 @@ export const commonMutants = proposers({
       const ballot = state.phase.kind === "preparing" ? state.phase.ballot : message.ballot;
       return reference.onPromise(state, from, { ...message, ballot }, context);
     },
-    "asks only those to accept who promised": (state, from, message, context) => {
+    "sends its accept only to the acceptors that promised": (state, from, message, context) => {
       const { phase } = state;
       const asked = phase.kind === "preparing" ? [...phase.promises, from] : [];
       return withEffects(reference.onPromise(state, from, message, context), (effects) =>
         effects.filter((effect) => effect.kind !== "send" || asked.includes(effect.to)),
       );
     },
-    "asks once more to accept when a promise comes late": (state, from, message, context) => {
+    "sends another accept when a promise arrives late": (state, from, message, context) => {
       const { phase } = state;
       if (phase.kind !== "accepting" || !sameBallot(phase.ballot, message.ballot)) {
         return reference.onPromise(state, from, message, context);
@@ -208,10 +207,10 @@ export const commonMutants = proposers({
       return { state, effects: broadcast([from], { kind: "accept" as const, ballot, value }) };
     },
   }),
-  "begins with round 1, whatever it has seen": {
+  "starts every task in round 1": {
     onPropose: (state, value, context) => reference.onPropose({ ...state, highest: null }, value, context),
   },
-  "tries the same ballot again": {
+  "reuses its ballot after a timeout": {
     onRetry(state, context) {
       const { phase } = state;
       if (phase.kind === "idle") return reference.onRetry(state, context);
@@ -219,33 +218,31 @@ export const commonMutants = proposers({
       return reference.onRetry({ ...state, highest: { round: round - 1, node } }, context);
     },
   },
-  "leads ballots in the name of node 0": {
+  "puts node 0 into its ballots instead of its own id": {
     onPropose: (state, value, context) => reference.onPropose(state, value, { ...context, self: 0 }),
     onRetry: (state, context) => reference.onRetry(state, { ...context, self: 0 }),
   },
-  "does not write down which ballot it leads": whenPreparing((effects) =>
-    effects.filter(({ kind }) => kind !== "persist"),
-  ),
-  "prepares before it has written": whenPreparing((effects) => [
+  "does not persist its ballot": whenPreparing((effects) => effects.filter(({ kind }) => kind !== "persist")),
+  "sends its prepare before it persists": whenPreparing((effects) => [
     ...effects.filter(({ kind }) => kind !== "persist"),
     ...effects.filter(({ kind }) => kind === "persist"),
   ]),
-  "asks only a majority for promises": whenPreparing((effects, { quorums }) =>
+  "sends its prepare to a majority only": whenPreparing((effects, { quorums }) =>
     effects.filter(
       (effect) =>
         effect.kind !== "send" || 2 * quorums.acceptors.indexOf(effect.to) <= quorums.acceptors.length,
     ),
   ),
-  "sets no timer, so that a lost answer stops it": whenPreparing((effects) =>
+  "sets no timer when it starts a ballot": whenPreparing((effects) =>
     effects.filter(({ kind }) => kind !== "set-timer"),
   ),
   ...inPlaceOf("onRetry", {
-    "forgets how often it has tried": (state, context) =>
+    "does not count its attempts": (state, context) =>
       reference.onRetry(
         state.task === null ? state : { ...state, task: { ...state.task, attempt: 0 } },
         context,
       ),
-    "skips phase 1 when it tries again": (state, context) => {
+    "skips phase 1 when it retries": (state, context) => {
       const { state: next, effects } = reference.onRetry(state, context);
       if (next.phase.kind !== "preparing" || next.task === null) return { state: next, effects };
       const { ballot } = next.phase;
@@ -260,33 +257,33 @@ export const commonMutants = proposers({
     },
   }),
   ...inPlaceOf("onNack", {
-    "does not listen to refusals": (state) => unchanged(state),
-    "steps back, and forgets what it was refused for": (state, message, context) => {
+    "ignores nacks": (state) => unchanged(state),
+    "backs off, but forgets the ballot that the nack names": (state, message, context) => {
       const step = reference.onNack(state, message, context);
       return { ...step, state: { ...step.state, highest: state.highest } };
     },
-    "takes what the last refusal named for the highest ballot there is": (state, message, context) => {
+    "overwrites its highest ballot with that of the latest nack": (state, message, context) => {
       const step = reference.onNack(state, message, context);
       return { ...step, state: { ...step.state, highest: message.promised } };
     },
-    "gives its ballot up when a refusal of an earlier one arrives": (state, message, context) =>
+    "abandons its ballot after a nack for an earlier one": (state, message, context) =>
       reference.onNack(
         state,
         state.phase.kind === "idle" ? message : { ...message, ballot: state.phase.ballot },
         context,
       ),
-    "tries again at once when it is refused": (state, message, context) => {
+    "retries immediately after a nack": (state, message, context) => {
       const step = reference.onNack(state, message, context);
       return step.effects.length === 0 ? step : reference.onRetry(step.state, context);
     },
   }),
-  "forgets its highest ballot when something is chosen": {
+  "forgets its highest ballot when a value is learned": {
     onLearned: (state) => {
       const { state: next, effects } = reference.onLearned(state);
       return { state: { ...next, highest: null }, effects };
     },
   },
-  "lets its timer run when something is chosen": {
+  "leaves its timer running when a value is learned": {
     onLearned: (state) => ({ ...reference.onLearned(state), effects: [] }),
   },
   "takes a second task before the first is done": {

@@ -55,7 +55,7 @@ export const wiping = (
 
 /** Mistakes from published code and from the papers' warnings. */
 export const publishedMutants = proposers({
-  "adopts the plan that is reported most often": {
+  "adopts the value that is reported most often": {
     onPromise(state: Tallied, from, message, context) {
       const { phase } = state;
       const isOld = phase.kind !== "preparing" || !sameBallot(phase.ballot, message.ballot);
@@ -68,12 +68,14 @@ export const publishedMutants = proposers({
       return { ...step, state: next };
     },
   },
-  "forgets what was reported when the next promise reports nothing": wiping((_, now) => now === null),
-  "adopts only what it has proposed itself": reading(({ ballot }, _, { self }) => ballot.node === self),
-  "asks to accept the adopted plan at the ballot at which it was accepted": acceptingAt(
+  "forgets earlier reports when a promise reports nothing": wiping((_, now) => now === null),
+  "adopts only values from its own earlier ballots": reading(
+    ({ ballot }, _, { self }) => ballot.node === self,
+  ),
+  "sends an adopted value with its old ballot": acceptingAt(
     ({ ballot, accepted }) => accepted?.ballot ?? ballot,
   ),
-  "keeps the promises of its last ballot when it opens the next": {
+  "carries promises over to its next ballot": {
     onRetry(state, context) {
       const { state: next, effects } = reference.onRetry(state, context);
       if (state.phase.kind !== "preparing" || next.phase.kind !== "preparing")
@@ -81,7 +83,7 @@ export const publishedMutants = proposers({
       return { state: { ...next, phase: { ...next.phase, promises: state.phase.promises } }, effects };
     },
   },
-  "counts itself among those who promised, without asking itself": {
+  "counts its own node as having promised": {
     onPromise: (state, from, message, context) => {
       const { phase } = state;
       return reference.onPromise(
@@ -97,15 +99,15 @@ export const publishedMutants = proposers({
     },
   },
   ...inPlaceOf("onNack", {
-    "takes a refusal for an answer, and counts it as a promise": (state, { ballot, promised }, context) =>
+    "counts a nack as a promise": (state, { ballot, promised }, context) =>
       reference.onPromise(state, promised.node, { kind: "promise", ballot, accepted: null }, context),
-    "goes to the round that refused it, and not above it": (state, message, context) => {
+    "retries in the round that the nack names, instead of above it": (state, message, context) => {
       const { promised } = message;
       const lower = { ...promised, round: promised.round - 1 };
       return reference.onNack(state, { ...message, promised: lower }, context);
     },
   }),
-  "leads the ballot on its disk once more when it comes back": {
+  "reuses the ballot on its disk after a restart": {
     onPropose: (state, value, context) =>
       reference.onPropose(
         state.task === null && state.highest !== null
@@ -115,21 +117,21 @@ export const publishedMutants = proposers({
         context,
       ),
   },
-  "writes the ballot that it led before, not the one it opens": writingRound((round) => round - 1),
+  "persists its previous ballot instead of the new one": writingRound((round) => round - 1),
   // The usual cause is `accepted.value || value`.
-  "takes an empty plan for none": reading(({ value }) => value !== ""),
-  "replaces a plan that it has proposed itself": reading(({ ballot }, _, { self }) => ballot.node !== self),
-  "asks to accept at the highest ballot that it knows of": acceptingAt(
+  "ignores a report whose value is the empty string": reading(({ value }) => value !== ""),
+  "ignores reports of its own earlier proposals": reading(({ ballot }, _, { self }) => ballot.node !== self),
+  "sends its accept with the highest ballot that it knows of": acceptingAt(
     ({ ballot }, { highest }) => highest ?? ballot,
   ),
-  "steps back in the first phase only": {
+  "ignores nacks in phase 2": {
     onNack: (state, message, context) =>
       state.phase.kind === "accepting" ? unchanged(state) : reference.onNack(state, message, context),
   },
-  // A zero or an empty plan is taken for nothing, or only the beginning of a list counts.
-  "takes a plan that was accepted at a ballot of node 0 for none": reading(({ ballot }) => ballot.node !== 0),
-  "takes a plan that was accepted in round 0 for none": reading(({ ballot }) => ballot.round !== 0),
-  "takes an empty task for none": {
+  // A falsy number or value is treated as absent.
+  "ignores a report whose ballot belongs to node 0": reading(({ ballot }) => ballot.node !== 0),
+  "ignores a report from round 0": reading(({ ballot }) => ballot.round !== 0),
+  "treats a task with a falsy value as no task": {
     onPropose: (state, value, context) =>
       state.task?.value ? unchanged(state) : reference.onPropose({ ...state, task: null }, value, context),
   },

@@ -1,0 +1,3 @@
+export const equivalent = {};
+
+export const allowed = {};

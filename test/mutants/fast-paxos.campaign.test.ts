@@ -134,7 +134,7 @@ describe.each(mutants)("planted bug: $name", ({ world, shortest }) => {
 });
 
 describe.each(rightVariants)("unusual or not, but right: $name", ({ world }) => {
-  it("keeps every property, whatever the order of events", ({ annotate }) => {
+  it("satisfies every property, whatever the order of events", ({ annotate }) => {
     const report = explore(fastPaxosModel(world));
     expect(report).toMatchObject({ ended: "exhausted", violation: null });
     expect(vacuous(report)).toEqual([]);

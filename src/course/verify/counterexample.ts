@@ -76,7 +76,8 @@ export function counterexample<V extends Vocabulary>(
   const run = muted(() => playIn(model, violation.script, violation.loop));
   if (run.violation?.property !== violation.property) {
     throw new ModelFault(
-      `The checker found a violation of "${violation.property}" that the simulator does not reproduce from the same script. Either the ` + "model's functions are not deterministic, or checker and simulator disagree, which is a bug in paxoslab.",
+      `The checker found a violation of "${violation.property}" that the simulator does not reproduce from the same script. Either the ` +
+        "model's functions are not deterministic, or checker and simulator disagree, which is a bug in paxoslab.",
     );
   }
   const story = tellWithDuplicates(run.trace, phrases);

@@ -64,7 +64,9 @@ export function leftToSearch({ eventually = [] }: AskedOfEndlessRuns, invariants
         ]),
     ...(untested.length === 0
       ? []
-      : [`Randomised fault runs cannot evaluate the global state, so these invariants were not checked: ${names(untested)}.`]),
+      : [
+          `Randomised fault runs cannot evaluate the global state, so these invariants were not checked: ${names(untested)}.`,
+        ]),
   ];
 }
 
@@ -106,7 +108,8 @@ export const doubtsAbout = ({ properties, unseen, gaps, steps, silent = [] }: Ra
   ...(silent.length === 0
     ? []
     : [
-        `Every run ended before these timers fired: ${silent.map((timer) => `“${timer}”`).join(", ")}. ` + "Use shorter timeouts to test what follows.",
+        `Every run ended before these timers fired: ${silent.map((timer) => `“${timer}”`).join(", ")}. ` +
+          "Use shorter timeouts to test what follows.",
       ]),
   ...(unseen.length === 0 ? [] : [`Expected but never reached: ${unseen.join("; ")}.`]),
   ...gaps,

@@ -35,11 +35,15 @@ export function parseRecording(text: string): Recording {
   }
   const { format, version, paxoslab, subject, script, loop } = (data ?? {}) as Partial<Recording>;
   if (format !== "paxoslab-counterexample") {
-    throw new RecordingError(`The file lacks "format": "paxoslab-counterexample", which verify --save writes.`);
+    throw new RecordingError(
+      `The file lacks "format": "paxoslab-counterexample", which verify --save writes.`,
+    );
   }
   const advice = typeof paxoslab === "string" ? ` Update to paxoslab ${paxoslab}, which wrote it.` : "";
   if (version !== 1)
-    throw new RecordingError(`The file has version ${String(version)}; this program reads version 1.${advice}`);
+    throw new RecordingError(
+      `The file has version ${String(version)}; this program reads version 1.${advice}`,
+    );
   if (!Array.isArray(script) || script.some((action) => typeof action?.kind !== "string")) {
     throw new RecordingError(`"script" must be a list of actions.`);
   }
@@ -47,8 +51,7 @@ export function parseRecording(text: string): Recording {
     const [found, limit] = [script.length, maxActions].map((count) => count.toLocaleString("en"));
     throw new RecordingError(`"script" has ${found} actions, and the limit is ${limit}.`);
   }
-  for (const [index, action] of script.entries())
-    requireFields(action, `Action ${index + 1} of "script"`);
+  for (const [index, action] of script.entries()) requireFields(action, `Action ${index + 1} of "script"`);
   if (loop !== undefined && !(Number.isInteger(loop?.from) && loop.from >= 0 && loop.from < script.length)) {
     throw new RecordingError(`"loop.from" must be the index of the action at which the cycle begins.`);
   }

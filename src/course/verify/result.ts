@@ -54,7 +54,8 @@ export function outcomeOf({
 }): Exclude<Outcome, { readonly kind: "not decided" }> {
   if (violation !== null) return { kind: "violated", property: violation.property };
   if (ended === "exhausted") return { kind: "held" };
-  if (ended === "violation") throw new Error("Internal error: the search ended with a violation but did not report one.");
+  if (ended === "violation")
+    throw new Error("Internal error: the search ended with a violation but did not report one.");
   return { kind: "bound reached", bound: ended };
 }
 
@@ -224,9 +225,7 @@ export function effort<V extends Vocabulary>(
   const { states, generated, depth, handlerCalls, bytes, outside, deadMessages } = report;
   const beyond = outside === 0 ? "" : `; ${formatCount(outside, "step")} not taken, out of bounds`;
   const uncounted =
-    deadMessages === "kept"
-      ? ""
-      : " States omit messages that can no longer affect their receiver.";
+    deadMessages === "kept" ? "" : " States omit messages that can no longer affect their receiver.";
   return (
     `${formatCount(states, "unique state")} of ${generated.toLocaleString("en")} generated, depth ${depth}, in ` +
     `${formatSeconds(seconds)}${states < fewStates ? "" : ` (${statesPerSecond.toLocaleString("en")} per second)`}, ` +
@@ -239,8 +238,7 @@ export function specificationText(
   { states, generated, depth, ended, violation }: MessageSetReport<unknown>,
   seconds: number,
 ): string {
-  const held =
-    "Held: every reachable state of the specification satisfies every property.";
+  const held = "Held: every reachable state of the specification satisfies every property.";
   return [
     ...(violation === null
       ? [ended === "exhausted" ? held : "No violation so far, but a bound was reached."]

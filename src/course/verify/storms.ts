@@ -62,7 +62,9 @@ export function anyStormTest<V extends Vocabulary>(test: StormTest<V>): AnyStorm
 export function asStorms<V extends Vocabulary>(model: Model<V>): StormProfile<V> {
   const { crashes, timers } = model;
   if (timers === "when quiet") {
-    throw new SettingError('Randomised fault runs do not support `timers: "when quiet"`; remove that setting, or search the model instead.');
+    throw new SettingError(
+      'Randomised fault runs do not support `timers: "when quiet"`; remove that setting, or search the model instead.',
+    );
   }
   const mayCrash = crashes !== undefined && crashes.most > 0;
   return {

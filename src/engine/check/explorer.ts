@@ -38,7 +38,9 @@ export function explorer<V extends Vocabulary>(
   requireValid(model, limits);
   const asksEventually = (model.eventually?.length ?? 0) > 0;
   if (saved !== undefined && model.time !== undefined) {
-    throw new ChangedModelError("`time` has been added to the model since the search was saved; start a new search.");
+    throw new ChangedModelError(
+      "`time` has been added to the model since the search was saved; start a new search.",
+    );
   }
   if (saved !== undefined && asksEventually) {
     throw new ChangedModelError(

@@ -59,8 +59,7 @@ function problemInList(
   const maker = classOf(list);
   if (maker !== null) return `a ${maker}`;
   // Extra fields of an array add keys, and holes remove them.
-  if (Reflect.ownKeys(list).length !== list.length + 1)
-    return "an array with holes or named properties";
+  if (Reflect.ownKeys(list).length !== list.length + 1) return "an array with holes or named properties";
   for (let index = 0; index < list.length; index++) {
     trail.push(String(index));
     const problem = problemIn(list[index], trail, known);

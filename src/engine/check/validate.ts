@@ -61,7 +61,8 @@ function problemOfListeners<V extends Vocabulary>(model: Model<V>): string | nul
   if (crashing !== undefined)
     return `Node ${crashing} is listed in model.listeners, so it cannot also be in crashes.nodes.`;
   const asked = requests.find(({ node }) => listeners.includes(node));
-  if (asked !== undefined) return `Node ${asked.node} is listed in model.listeners, so it cannot receive requests.`;
+  if (asked !== undefined)
+    return `Node ${asked.node} is listed in model.listeners, so it cannot receive requests.`;
   const looksAtStates = [model.eventually, invariants, constraint].some((part) => part !== undefined);
   if (!looksAtStates && !sometimes.some((entry) => "state" in entry)) return null;
   return "With model.listeners the checker stores only partial states, so it cannot be combined with `eventually`, `invariants`, `constraint` or a `sometimes` on states.";

@@ -162,14 +162,20 @@ const queues: Omit<Judged, "object"> = {
     const { f, end } = recorded;
     const queue = { ...keyOf(recorded), queue: "" };
     if (f === "enqueue" && recorded.value === null)
-      throw wrongLine(recorded.line, "nil cannot be enqueued, because a dequeue returns nil for an empty queue");
+      throw wrongLine(
+        recorded.line,
+        "nil cannot be enqueued, because a dequeue returns nil for an empty queue",
+      );
     if (f === "enqueue")
       return [{ operation: { kind: f, ...queue, item: valueOf(recorded) }, ...resultOf(recorded) }];
     const operation = { kind: "dequeue", ...queue };
     if (f === "dequeue") return [{ operation, ...resultOf(recorded) }];
     // A drain takes one item after the other, until there is none. How many it took before it was lost is unknown.
     if (end === null)
-      throw wrongLine(recorded.line, "a drain without an :ok cannot be checked, because the items that it removed are unknown");
+      throw wrongLine(
+        recorded.line,
+        "a drain without an :ok cannot be checked, because the items that it removed are unknown",
+      );
     const items = elementsOf(readIn(f, end));
     if (items === null) throw wrongLine(end.line, `a drain must return a list; got ${textOf(end.value)}`);
     const results = [...items, null];

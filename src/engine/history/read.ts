@@ -174,7 +174,10 @@ function readOwnFormat(
   const object = objectNames.find((name) => name === header.object);
   if (object === undefined && header.format === "paxoslab-history" && typeof header.object === "string") {
     const advice = "add --spec with the protocol's file or a specification";
-    throw wrongLine(first!.line, `this history uses the custom object ${JSON.stringify(header.object)}: ${advice}`);
+    throw wrongLine(
+      first!.line,
+      `this history uses the custom object ${JSON.stringify(header.object)}: ${advice}`,
+    );
   }
   if (object === undefined) {
     throw wrongLine(
@@ -204,7 +207,10 @@ function requireKnown(operation: unknown, object: ObjectName, line: number): voi
   const fields = new Map(Object.entries(fieldsOf[object])).get(String(kind));
   if (fields === undefined) {
     const kinds = Object.keys(fieldsOf[object]).join(", ");
-    throw wrongLine(line, `a call needs an \`operation\` of a ${object}; its \`kind\` must be one of ${kinds}`);
+    throw wrongLine(
+      line,
+      `a call needs an \`operation\` of a ${object}; its \`kind\` must be one of ${kinds}`,
+    );
   }
   const missing = fields.filter((field) => !(field in Object(operation)));
   if (missing.length > 0)

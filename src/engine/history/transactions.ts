@@ -20,7 +20,10 @@ export function transactionsIn(operations: readonly Recorded[]): Omit<Judged, "o
         result.length === steps.length &&
         result.every(([kind, key], nth) => kind === steps[nth]![0] && key === steps[nth]![1]);
       if (!isSame)
-        throw wrongLine(end.line, `the completed transaction has different steps from its invocation on line ${line}`);
+        throw wrongLine(
+          end.line,
+          `the completed transaction has different steps from its invocation on line ${line}`,
+        );
       return [{ operation: { steps }, result }];
     },
   };
@@ -47,7 +50,10 @@ function stepsIn(value: unknown, line: number): readonly TransactionStep[] {
   return value.map(([name, key, held]) => {
     const kind = stepKinds.get(nameIn(name));
     if (kind === undefined)
-      throw wrongLine(line, `a step of a transaction must be :append, :r (read) or :w (write); got ${textOf(name)}`);
+      throw wrongLine(
+        line,
+        `a step of a transaction must be :append, :r (read) or :w (write); got ${textOf(name)}`,
+      );
     // An empty list is as good as none.
     return [kind, textOf(key), Array.isArray(held) && held.length === 0 && kind !== "append" ? null : held];
   });

@@ -97,7 +97,8 @@ export function distanceFromQuorum(responsive: NodeSet, quorums: QuorumSystem): 
   }
   if (acceptors.length > mostAcceptors) {
     throw new RangeError(
-      `The distance from a quorum can be computed only for size-based quorums or for at most ${mostAcceptors} acceptors; ` + `"${name}" has ${acceptors.length} acceptors.`,
+      `The distance from a quorum can be computed only for size-based quorums or for at most ${mostAcceptors} acceptors; ` +
+        `"${name}" has ${acceptors.length} acceptors.`,
     );
   }
   const silent = acceptors.filter((node) => !responsive.includes(node));

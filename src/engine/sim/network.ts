@@ -111,7 +111,10 @@ export function requireSoundNetwork(network: Network): void {
   requireSoundLink(network);
   for (const { from, to, link } of network.spells ?? []) {
     requireSoundLink(link);
-    if (!(from < to)) throw new RangeError(`A period in network.spells ends at ${to}, which is not after its start at ${from}.`);
+    if (!(from < to))
+      throw new RangeError(
+        `A period in network.spells ends at ${to}, which is not after its start at ${from}.`,
+      );
   }
 }
 

@@ -103,7 +103,9 @@ export function requireSound<V extends Vocabulary>(setup: Setup<V>): void {
       throw new RangeError(`messageFaults.nth counts identical messages from 1; got ${nth}.`);
     }
     if (!Number.isInteger(delay) || delay < 0) {
-      throw new RangeError(`messageFaults.delay must be a non-negative whole number of microseconds; got ${delay}.`);
+      throw new RangeError(
+        `messageFaults.delay must be a non-negative whole number of microseconds; got ${delay}.`,
+      );
     }
   }
   requireSoundClocks(setup.clockRates ?? [], count);
@@ -114,7 +116,9 @@ export function requireSound<V extends Vocabulary>(setup: Setup<V>): void {
 /** @throws RangeError if the action is invalid for this number of nodes. */
 export function requireSoundAction<V extends Vocabulary>({ at, action }: Scheduled<V>, nodes: number): void {
   if (!Number.isInteger(at) || at < 0) {
-    throw new RangeError(`A ${action.kind} is scheduled at ${at}; a time must be a non-negative whole number of microseconds.`);
+    throw new RangeError(
+      `A ${action.kind} is scheduled at ${at}; a time must be a non-negative whole number of microseconds.`,
+    );
   }
   requireNodes(`A ${action.kind}`, nodesIn(action), nodes);
   if (action.kind === "partition") requireDisjoint(action.label, action.groups);

@@ -24,7 +24,8 @@ export function experimentOn({ protocol, requests = [], ...model }: Model<Vocabu
       answered: { title: "runs in which every client got an answer", unit: "%", isYesOrNo: true },
     },
     seeds: 100,
-    refuses: ({ loss }) => (loss >= 0 && loss <= 1 ? null : `loss must be a probability from 0 to 1; got ${loss}.`),
+    refuses: ({ loss }) =>
+      loss >= 0 && loss <= 1 ? null : `loss must be a probability from 0 to 1; got ${loss}.`,
     run({ loss }, seed) {
       const { decisions } = simulate({
         protocol,

@@ -73,5 +73,5 @@ it("a lost message looks like any other until the learner has answered", () => {
   const seenIn = ({ situations }: typeof calm) => situations.find(({ seen }) => seen)!.seen;
   expect(seenIn(flooded)).toEqual(seenIn(calm));
   const losses = flooded.situations.flatMap(({ moves }) => moves.flatMap(({ loss }) => loss ?? []));
-  expect(losses[0]).toMatchInlineSnapshot(`"The message to Andheri is lost: the network is split."`);
+  expect(losses[0]).toMatchInlineSnapshot(`"The message to Andheri is lost: the network is partitioned."`);
 });

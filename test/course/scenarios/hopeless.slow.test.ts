@@ -20,27 +20,27 @@ it.each<[string, () => Outcome, string]>([
   [
     "a coordinator that dies for good",
     () => bmcCommit.run({ untilTime: minutes(60) }).run,
-    "Bandra, the coordinator, has crashed for good",
+    "Bandra, the coordinator, has crashed permanently",
   ],
   [
     "a coordinator that dies, among the naive ways to vote",
     () => naiveTwoPhaseCommit.run().run,
-    "Bandra, the coordinator, has crashed for good",
+    "Bandra, the coordinator, has crashed permanently",
   ],
   [
     "a duel that goes round in circles",
     () => bmcDuel.run({ strategy: retryImmediately, apart: milliseconds(10.5), untilTime: minutes(600) }).run,
-    "all wards are alive, but they repeat the same steps for ever",
+    "all nodes are alive, but they repeat the same steps forever",
   ],
   [
     "a meeting in which no message arrives",
     () => bmcMeeting.run({ loss: 1 }).run,
-    "none of 227 wards reaches another, 114 are needed (the network loses every message)",
+    "none of the 227 nodes can reach another, but 114 are needed (the network loses every message)",
   ],
   [
     "a log of two that has lost one, with clients who go on asking",
     () => leaderCrash.run({ nodes: 2, restartAt: null, endsAt: minutes(5) }).run,
-    "1 of 2 nodes is alive, 2 are needed",
+    "1 of 2 nodes is alive, but 2 are needed",
   ],
   [
     "three liars' worth of crashes",
@@ -50,7 +50,7 @@ it.each<[string, () => Outcome, string]>([
         happenings: noQuorum,
         untilTime: minutes(60),
       }).run,
-    "1 of 4 wards is alive, 3 are needed",
+    "1 of 4 nodes is alive, but 3 are needed",
   ],
 ])("%s: the run ends soon, and says why", (_, play, why) => {
   const { steps, explanation } = play();

@@ -84,7 +84,7 @@ describe("two-phase commit", () => {
 
   test("a return before the beginning of time is refused", () => {
     expect(() => naiveTwoPhaseCommit.run({ returnsAt: -1 })).toThrowErrorMatchingInlineSnapshot(
-      `[RangeError: A restart is scheduled at -1; times are whole microseconds from 0 on.]`,
+      `[RangeError: A restart is scheduled at -1; a time must be a non-negative whole number of microseconds.]`,
     );
   });
 });

@@ -137,7 +137,7 @@ describe("a run played again", () => {
     const run = playIn({ ...model, protocol: asksFirst }, script);
     expect(run.violation).toBeNull();
     expect(run.impossible).toMatchInlineSnapshot(
-      `"Action 2 of the script (duplicate) is not possible: no message "“tick”" is on its way from node 0 to node 1."`,
+      `"Action 2 of the script (duplicate) is not possible: no message "“tick”" is in flight from node 0 to node 1."`,
     );
     expect(playIn(model, script)).toMatchObject({
       impossible: null,

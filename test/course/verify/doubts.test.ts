@@ -12,7 +12,7 @@ it("random runs prove something only if something was asked, and something happe
   `);
   expect(doubtsAbout({ ...fine, steps: 0 })).toMatchInlineSnapshot(`
     [
-      "No step was ever taken: there is no request, no timer and no message.",
+      "No step was ever taken: there are no requests, timers or messages.",
     ]
   `);
   expect(doubtsAbout({ ...fine, silent: ["suspect"] })).toMatchInlineSnapshot(`

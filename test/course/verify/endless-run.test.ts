@@ -48,7 +48,7 @@ describe("a client that is passed on for ever", async () => {
         "┌▶ 3. Kurla receives “please” from Bandra; it sends “please” → Bandra.",
         "└─ 4. Bandra receives “please” from Kurla; it sends “please” → Kurla.",
         "",
-        "Then again from step 3, for ever.",
+        "The run then repeats from step 3 forever.",
       ]
     `);
   });

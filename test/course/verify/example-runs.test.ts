@@ -14,9 +14,9 @@ it("typical runs say after which step a property has learned something, and what
     `"store receives write (lease 2) from Bandra; it writes to disk and decides (lease 2, writer 2)."`,
   );
   expect(write.notes[0]).toMatchInlineSnapshot(
-    `"a newer holder's write is the last word: true; it remembers (lease 2, writer 2)"`,
+    `"a newer holder's write is the last word: true; its memory is (lease 2, writer 2)"`,
   );
-  expect(write.notes[1]).toMatchInlineSnapshot(`"seen for the first time: somebody writes"`);
+  expect(write.notes[1]).toMatchInlineSnapshot(`"reached for the first time: somebody writes"`);
   expect(end).toHaveLength(1);
 });
 
@@ -24,7 +24,7 @@ it("they tell the calls of clients, and how often each kind of step was taken", 
   const examples = exampleRuns(registerModel(null), { runs: 1 });
   const text = exampleText(examples);
   expect(text).toMatch(
-    /At its end:\n {2}linearizability \(register\): true; this order explains .*\n {4}Kurla: write 200 \(steps/,
+    /At the end:\n {2}linearizability \(register\): true; this order explains .*\n {4}Kurla: write 200 \(steps/,
   );
   expect(text).toContain("  200  message stored\n");
 });
@@ -40,7 +40,7 @@ it("as HTML, they say beside each step what is true of each property, and why", 
     /<td rowspan="(\d+)" class="true"><span class="property">[^<]+<\/span><strong>✓ true<\/strong>: ([^<]*)/g;
   const truths = [...html.matchAll(cell)];
   expect(truths[0]![2]).toBe("no call has been answered");
-  expect(truths.at(-1)![2]).toMatch(/^this order explains the answers: .*Kurla&#39;s write 200/);
+  expect(truths.at(-1)![2]).toMatch(/^a valid linearization is: .*Kurla&#39;s write 200/);
   const rows = [...html.matchAll(/<tr><td>\d*<\/td>/g)];
   expect(truths.reduce((sum, [, span]) => sum + Number(span), 0)).toBe(rows.length);
 });
@@ -69,7 +69,7 @@ it("what had to happen has happened, also when it is over again", () => {
     ],
   };
   const [run] = exampleRuns(lamp, { runs: 1 }).runs;
-  expect(run!.beginning).toMatchObject([{ verdict: "true", why: "nothing has called for it yet" }]);
+  expect(run!.beginning).toMatchObject([{ verdict: "true", why: "it has not been triggered yet" }]);
   expect(run!.steps.map(({ truths }) => truths[0]!.verdict)).toEqual(["open", "true", "true"]);
   expect(run!.end).toMatchInlineSnapshot(`
     [

@@ -27,5 +27,5 @@ function model(): Model {
 
 it("finds code that keeps the order of its first questions, by asking copies in other orders", async () => {
   const again = (): Promise<Model["protocol"]> => Promise.resolve(model().protocol);
-  await expect(verify(model(), { again })).rejects.toThrow("asked again later, it gave another answer");
+  await expect(verify(model(), { again })).rejects.toThrow("the same call returned a different result later");
 });

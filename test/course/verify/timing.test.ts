@@ -131,11 +131,11 @@ describe("a protocol that depends on its clock", () => {
     const broken = await verify(model(protocol));
     expect(broken.outcome).toEqual({ kind: "not decided", property: "one at a time" });
     expect(resultText(broken)).toMatch(
-      /^Not decided: a run of 3 steps breaks "one at a time" in shift: two work\./,
+      /^Not decided: a run of 3 steps violates "one at a time" in shift: two work\./,
     );
     const quiet = await verify({ ...model(protocol), timers: "off" });
     expect(quiet.outcome).toEqual({ kind: "not decided" });
-    expect(resultText(quiet)).toMatch(/^Not decided: nothing is wrong in \d+ states of shift/);
+    expect(resultText(quiet)).toMatch(/^Not decided: no violation in \d+ states of shift/);
   });
 
   it("neither holds nor does not hold in a test", async () => {

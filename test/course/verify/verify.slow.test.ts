@@ -33,7 +33,7 @@ describe("a verdict", () => {
     expect(verdict.bounds).toContain("no crashes");
     const [headline] = textOf(verdict).split("\n");
     expect(headline).toMatchInlineSnapshot(
-      `"Held: a register on single-decree Paxos keeps every property in all 265 states there are within these bounds."`,
+      `"Held: a register on single-decree Paxos satisfies every property in all 265 states within these bounds."`,
     );
   });
 
@@ -58,8 +58,8 @@ describe("a verdict", () => {
   it("says that a bound was reached, and never that what was not seen held", async () => {
     const verdict = await verify(modelNamed("single-decree"), { states: 1_000 });
     expect(verdict.outcome).toEqual({ kind: "bound reached", bound: "state limit" });
-    expect(textOf(verdict)).toMatch(/^Nothing wrong so far in 1,\d\d\d states/);
-    expect(textOf(verdict)).toMatch(/\d+ states found and not looked at yet: more and more/);
+    expect(textOf(verdict)).toMatch(/^No violation so far in 1,\d\d\d states/);
+    expect(textOf(verdict)).toMatch(/\d+ states found but not yet explored: more and more/);
   });
 
   it("says that a search comes to its end if fewer and fewer states wait", async () => {
@@ -77,7 +77,7 @@ describe("a verdict", () => {
     const report = { ...verdict.report, omissionProbability: 1 / 30_100 };
     expect(headline(verdict)).not.toContain("overlooked");
     expect(headline({ ...verdict, report })).toMatchInlineSnapshot(
-      `"Held: a register on single-decree Paxos keeps every property in all 265 states there are within these bounds, unless the search overlooked some: memory ran short, and it went on with a fingerprint of each state. The chance is at most 1 in 30,000."`,
+      `"Held: a register on single-decree Paxos satisfies every property in all 265 states within these bounds, unless the search missed some: it ran short of memory and continued with state fingerprints. The probability of a miss is at most 1 in 30,000."`,
     );
   });
 
@@ -85,8 +85,8 @@ describe("a verdict", () => {
     const model = modelNamed("single-decree");
     const verdict = await verify({ ...model, requests: [] });
     expect(verdict.vacuous).toContain("a value is learned");
-    expect(textOf(verdict)).toMatch(/^Held, vacuously: .* in the only state there is within these bounds\./);
-    expect(textOf(verdict)).toContain("VACUOUS: never seen, although it ought to be: a value is learned");
+    expect(textOf(verdict)).toMatch(/^Held, vacuously: .* in the only reachable state within these bounds\./);
+    expect(textOf(verdict)).toContain("VACUOUS: expected but never reached: a value is learned");
     const [verdictAndWarning = ""] = htmlOf(verdict).split("<details>");
     expect(verdictAndWarning, "what is vacuous must not look green").toContain("VACUOUS");
     expect(verdictAndWarning).toContain("data-vacuous");

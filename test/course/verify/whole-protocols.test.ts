@@ -24,6 +24,6 @@ describe("whole protocols in random storms", () => {
 it("an unknown name is refused with the names there are", () => {
   expect(() => subjectNamed("nonsense", {})).toThrow(SettingError);
   expect(() => subjectNamed("nonsense", {})).toThrowErrorMatchingInlineSnapshot(
-    `[SettingError: There is no model called nonsense; there are single-decree, multi-paxos, raft, viewstamped-replication, zab, fast-paxos, pbft, hotstuff, naive-first-come, naive-majority, two-phase-commit, paxos-commit, register-paxos, message-set-paxos, duel, patient-duel, election, patient-election.]`,
+    `[SettingError: Unknown model nonsense; expected one of single-decree, multi-paxos, raft, viewstamped-replication, zab, fast-paxos, pbft, hotstuff, naive-first-come, naive-majority, two-phase-commit, paxos-commit, register-paxos, message-set-paxos, duel, patient-duel, election, patient-election.]`,
   );
 });

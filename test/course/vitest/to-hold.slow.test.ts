@@ -22,8 +22,8 @@ it("can be turned round", async () => {
 });
 
 it.each([
-  ["not all was seen", right, { states: 2 }, "the limit on states was reached"],
-  ["nothing was asked", pinger({ sometimes: [] }), {}, "Vacuous: nothing was asked"],
+  ["not all was seen", right, { states: 2 }, "the state limit was reached"],
+  ["nothing was asked", pinger({ sometimes: [] }), {}, "Vacuous: no property"],
 ])("fails, turned round or not, if %s", async (_, model, bounds, sentence) => {
   await expect(expect(model).toHold(bounds)).rejects.toThrow(sentence);
   await expect(expect(model).not.toHold(bounds)).rejects.toThrow(sentence);

@@ -82,7 +82,7 @@ describe("paxoslab cluster run", () => {
         cwd: folder,
         encoding: "utf8",
       });
-    expect(judged().stderr).toContain('these are calls of "counter": add --spec');
+    expect(judged().stderr).toContain('this history uses the custom object "counter": add --spec');
     expect(judged("--spec", "counter.js").stdout).toMatch(
       /^Linearizable: an order explains all .* of counter/,
     );

@@ -23,7 +23,7 @@ describeLab("things to turn in a lesson", (visit) => {
   test("three of five wards crash by a slider, and the page says why nobody decided", async () => {
     await says("5 decisions");
     await cell().getByLabel("wards down").fill("3");
-    await says("Nobody decided: 2 of 5 wards are alive, 3 are needed.");
+    await says("Nobody decided: 2 of 5 nodes are alive, but 3 are needed.");
     await says("0 decisions");
     await asItWas();
   });

@@ -57,8 +57,8 @@ describe.concurrent("paxoslab verify", () => {
 
   it("random walks that find nothing say how often something came about", async () => {
     const { out, code } = await verify(["single-decree", "--walk", "500"]);
-    expect(out).toMatch(/^Nothing wrong in 500 random walks .* evidence and no proof/);
-    expect(out).toMatch(/Seen in how many of them: a value is learned, \d+/);
+    expect(out).toMatch(/^No violation in 500 random walks .* evidence and no proof/);
+    expect(out).toMatch(/Runs in which each `sometimes` property held: a value is learned, \d+/);
     expect(code).toBe(0);
   });
 
@@ -157,7 +157,7 @@ describe.concurrent("paxoslab verify", () => {
 
   it("bound reached: exit code 3", async () => {
     const { code, out } = await verify(["single-decree", "--max-states", "1000"]);
-    expect(out).toContain("the limit on states was reached");
+    expect(out).toContain("the state limit was reached");
     expect(code).toBe(3);
   });
 
@@ -197,7 +197,7 @@ describe.concurrent("paxoslab verify", () => {
         process.kill(pid, "SIGINT");
       }, 20);
     });
-    expect(out).toMatch(/^Nothing wrong so far in [\d,]+ states of endless/);
+    expect(out).toMatch(/^No violation so far in [\d,]+ states of endless/);
     expect(code).toBe(130);
   });
 
@@ -259,7 +259,7 @@ describe.concurrent("a file of the user’s own", () => {
        export const sometimes = [{ name: "all have heard", state: ({ nodes }) => nodes.every(({ state }) => state?.heard) }];`,
     );
     const { out, code } = await verify(["own.ts"]);
-    expect(out).toContain("Held: gossip keeps every property in all 3 states");
+    expect(out).toContain("Held: gossip satisfies every property in all 3 states");
     expect(code).toBe(0);
   });
 

@@ -11,7 +11,7 @@ const crossed: ClientLens<Pinger, { kind: "read" }, string> = (client, event) =>
 
 test.each<readonly [string, object, string]>([
   ["nothing is asked", { sometimes: [] }, "Nothing was asked"],
-  ["no step is possible", { requests: [] }, "there is no request, no timer and no message"],
+  ["no step is possible", { requests: [] }, "there are no requests, timers or messages"],
   [
     "within allows nothing",
     { within: { name: "few", message: () => false } },
@@ -20,7 +20,7 @@ test.each<readonly [string, object, string]>([
   [
     "a property sees nothing to judge",
     { properties: [linearizability(register("done"), crossed as never)] },
-    '"linearizability (register)" had nothing to judge: it saw no call that was answered.',
+    '"linearizability (register)" had nothing to check: it saw no call that was answered.',
   ],
   [
     "what a property watches never happens",
@@ -29,7 +29,7 @@ test.each<readonly [string, object, string]>([
         { name: "no writes", initial: 0, watches: ["persist"], observe: () => 1, violation: () => null },
       ],
     },
-    '"no writes" had nothing to judge: it watches persist, which never happened.',
+    '"no writes" had nothing to check: it watches persist, which never happened.',
   ],
   [
     "a request is cut off",
@@ -91,7 +91,7 @@ test("a search without end says that the network fills up", () => {
     ],
   }));
   expect(explore(resending, { states: 500 }).growth).toMatchInlineSnapshot(
-    `"The messages in flight keep growing: there were 499. If the protocol sends again whenever a timer rings, choose \`network: { kind: "set" }\`: it keeps one copy of each message."`,
+    `"The number of messages in flight keeps growing: it has reached 499. If the protocol sends again whenever a timer rings, choose \`network: { kind: "set" }\`: it keeps one copy of each message."`,
   );
   expect(explore({ ...resending, network: { kind: "set" } }).ended).toBe("exhausted");
 });

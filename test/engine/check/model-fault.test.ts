@@ -61,10 +61,7 @@ test.each<readonly [object, string]>([
   ],
   [{ sometimes: [{ name: "seen", event: fails }] }, 'The sometimes "seen" cannot look at'],
   [{ eventually: [{ name: "done", holds: fails }] }, 'The eventually "done" cannot look at a state'],
-  [
-    { protocol: { ...pinger().protocol, initial: fails } },
-    "`initial` of ping, asked for the state of node 0, throws",
-  ],
+  [{ protocol: { ...pinger().protocol, initial: fails } }, "`initial` of ping, called for node 0, throws"],
   [
     { protocol: { ...pinger().protocol, initial: () => calls++ } },
     "one state at first and another one later",

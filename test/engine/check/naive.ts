@@ -121,7 +121,7 @@ class Naive<V extends Vocabulary> implements Explorer<V> {
     }
     for (const { name, holds, whenever } of this.#model.eventually ?? []) {
       if (whenever !== undefined || holds(found.state) || !isAtRest(this.#model, found.state)) continue;
-      const problem = `a run comes to rest, and "${name}" has not happened`;
+      const problem = `the system becomes quiescent, and "${name}" has not happened`;
       this.#violate({ kind: "eventually", property: name, problem, script: scriptTo(found) });
     }
   }

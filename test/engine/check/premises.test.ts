@@ -109,7 +109,7 @@ describe("`watches` and `sees`", () => {
   test("an `observe` that relies on `watches` to select its events still works, and the verdict says so", async () => {
     const counts = property((value) => Number(value) + 1, { watches: ["decide"] });
     expect(headline(await verify(counter(2, { properties: [counts] }, writesLate)))).toMatchInlineSnapshot(
-      `"Held: a sketch keeps every property in all 3 states there are within these bounds, assuming that "watchful" is meant to miss the events that its \`watches\` hides (persist, set-timer, start, timer), although \`observe\` would react to them."`,
+      `"Held: a sketch satisfies every property in all 3 states within these bounds, assuming that "watchful" is meant to ignore the events that its \`watches\` hides (persist, set-timer, start, timer), although \`observe\` would react to them."`,
     );
   });
 

@@ -5,15 +5,15 @@ import { pinger, type Answer } from "./pinger.ts";
 const become = (state: unknown): unknown => ({ state, effects: [] });
 
 test.each<readonly [string, Answer]>([
-  ["reads the clock of the machine (Date.now)", () => become(Date.now() > 0)],
-  ["reads the clock of the machine (new Date())", () => become(new Date().getTime() > 0)],
-  ["reads the clock of the machine (performance.now)", () => become(performance.now() > 0)],
-  ["reads the clock of the machine (process.hrtime.bigint)", () => become(process.hrtime.bigint() > 0n)],
+  ["reads the system clock (Date.now)", () => become(Date.now() > 0)],
+  ["reads the system clock (new Date())", () => become(new Date().getTime() > 0)],
+  ["reads the system clock (performance.now)", () => become(performance.now() > 0)],
+  ["reads the system clock (process.hrtime.bigint)", () => become(process.hrtime.bigint() > 0n)],
   ["draws a random number (Math.random)", () => become(Math.random() > 2)],
   ["draws a random number (crypto.randomUUID)", () => become(crypto.randomUUID().length)],
-  ["reads the environment variables of the process", () => become(process.env["HOME"] === "nowhere")],
+  ["reads environment variables", () => become(process.env["HOME"] === "nowhere")],
   ["formats a time by the settings", () => become(new Intl.DateTimeFormat("en").format(0).length)],
-  ["starts something that goes on after it (setTimeout)", () => become(clearTimeout(setTimeout(() => 0, 0)))],
+  ["starts asynchronous work (setTimeout)", () => become(clearTimeout(setTimeout(() => 0, 0)))],
 ])("a step that %s is found out, even if it always answers the same", (deed, answer) => {
   expect(() => explore(pinger({}, answer))).toThrow(StepFault);
   expect(() => explore(pinger({}, answer))).toThrow(deed);
@@ -53,7 +53,7 @@ test("memory outside of the state shows when the same is asked at the end", () =
     return { state, effects: heard.size === 2 ? [{ kind: "decide", decision: "both" }] : [] };
   };
   const model = pinger({ nodes: 3, protocol: { ...protocol, step } });
-  expect(() => explore(model)).toThrow("asked again later, it gave another answer");
+  expect(() => explore(model)).toThrow("the same call returned a different result later");
 });
 
 test("code that keeps its first answer for ever is found out by a second copy of it", () => {
@@ -66,7 +66,7 @@ test("code that keeps its first answer for ever is found out by a second copy of
   };
   const search = explorer(copy());
   while (search.advance(100));
-  expect(() => search.askAgain!(copy().protocol)).toThrow("asked again later, it gave another answer");
+  expect(() => search.askAgain!(copy().protocol)).toThrow("the same call returned a different result later");
 });
 
 test("the order in which fields were written is no part of data", () => {

@@ -71,7 +71,7 @@ test("a changed model is refused, wherever the change is", () => {
   expect(resume(changed({ nodes: 3 }))).toThrow("`nodes` of the model has changed");
   expect(resume(changed({ crashes: { most: 1 } }))).toThrow(ChangedModelError);
   expect(resume(changed({}, (state) => ({ state, effects: [] })))).toThrowErrorMatchingInlineSnapshot(
-    `[ChangedModelError: what the protocol does has changed since the search was saved; begin a new search.]`,
+    `[ChangedModelError: the protocol's behaviour has changed since the search was saved; start a new search.]`,
   );
   const other = { ...neverDecides, observe: (): unknown => 1 };
   expect(resume(changed({ properties: [other] }))).toThrow("a property has changed");

@@ -47,7 +47,7 @@ describe("acceptors that may change places", () => {
 
   test("are named in the bounds of the verdict", () => {
     expect(boundsOf(separateRoles(alike)).at(-1)).toMatchInlineSnapshot(
-      `"states that differ only by Bandra, Kurla, Andheri having changed places count as one"`,
+      `"states that differ only by a permutation of Bandra, Kurla, Andheri count as one"`,
     );
   });
 

@@ -40,9 +40,9 @@ it("knows on which line each item of a list begins", () => {
 });
 
 it.each([
-  ["{:a 1}\n{:b", "Line 2: what begins there has no end: the file was cut off"],
-  ['{:a 1}\n{:b "x', "Line 2: what begins there has no end"],
-  ["[{:a 1}\n {:b 2}", "Line 1: what begins there has no end"],
+  ["{:a 1}\n{:b", "Line 2: unterminated value: the file is truncated"],
+  ['{:a 1}\n{:b "x', "Line 2: unterminated value"],
+  ["[{:a 1}\n {:b 2}", "Line 1: unterminated value"],
   ["[{:a 1}\n {:b 2]", 'Line 2: "]" closes what "{" began on line 2'],
   ["{:a 1}}", 'Line 1: there is a "}" too many'],
   ["{:a 1 :b}", "Line 1: the map that begins there has a key without a value (:b)"],

@@ -78,7 +78,7 @@ it.each<[string, readonly string[], right: string, wrong: string]>([
 });
 
 it.each([
-  [["0 invoke jump 1"], "Line 1: the operation jump is unknown; there are read, write, cas"],
+  [["0 invoke jump 1"], "Line 1: unknown operation jump; expected one of read, write, cas"],
   [["0 invoke enqueue 1", "1 invoke acquire"], "Line 2: no object has acquire together with enqueue."],
   [["0 invoke drain"], "Line 1: a drain that has no :ok cannot be judged"],
 ])("what no object does is named, with what to do: %j", (lines, words) => {

@@ -116,8 +116,8 @@ INFO  jepsen.util - 1	:ok	:read	3`;
     [edn("3").replaceAll(":ok", ":fail"), "all 2 calls of the history failed"],
     [edn("3").replaceAll(":ok", ":info"), "no call of the history has returned"],
     [edn("3").split("\n").slice(0, 3).join("\n"), "no call of the history has read anything"],
-    ["{:process :nemesis, :type :info, :f :kill}", "the history has no call"],
-    ['{"object":"register"}', "the history has no call"],
+    ["{:process :nemesis, :type :info, :f :kill}", "the history has no calls"],
+    ['{"object":"register"}', "the history has no calls"],
     [edn("3"), null],
   ])("proves something only if a result could be wrong: %j", (text, why) => {
     expect(nothingToJudge(readHistory(text))).toBe(why);
@@ -141,7 +141,7 @@ INFO  jepsen.util - 1	:ok	:read	3`;
     ["", "The file is empty."],
     ["; nothing but a note", "The file holds no operation"],
     ["hello", "Line 1: hello is no operation such as {:process 0"],
-    ['{:process 0, :type :invoke, :f :read, :value "x}', "Line 1: what begins there has no end"],
+    ['{:process 0, :type :invoke, :f :read, :value "x}', "Line 1: unterminated value"],
     ["{:process 0, :type :invoke, :f :jump, :value 1}", "Line 1: the operation jump is unknown"],
     ["\n{:process 0, :type :ok, :f :read, :value 1}", "Line 2: process 0 has not invoked anything."],
     ['{"object":"tree"}', "Line 1: the first value must name the object"],
@@ -181,8 +181,8 @@ INFO  jepsen.util - 1	:ok	:read	3`;
       "{:process 0, :type :invoke, :f :read}\n{:process 0, :type :ok, :f :write, :value 1}",
       "Line 2: process 0 has invoked read, and here ends write.",
     ],
-    [`${edn("3")}\n{:process 1, :type :inv`, "Line 7: what begins there has no end: the file was cut off"],
-    ['{"process":0,"type":"invoke","f":"read"}\n{"process":0,"ty', "Line 2: what begins there has no end"],
+    [`${edn("3")}\n{:process 1, :type :inv`, "Line 7: unterminated value: the file is truncated"],
+    ['{"process":0,"type":"invoke","f":"read"}\n{"process":0,"ty', "Line 2: unterminated value"],
   ])("that is none says where and why: %j", (text, words) => {
     expect(() => readHistory(text)).toThrow(words);
   });

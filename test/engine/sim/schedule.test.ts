@@ -46,7 +46,7 @@ it("a client cannot ask before it has been answered", () => {
   expect(() =>
     play({ schedule: question, clients: ({ at }) => [ask(at - 1, 0)] }),
   ).toThrowErrorMatchingInlineSnapshot(
-    `[RangeError: A request is scheduled at -1; times are whole microseconds from 0 on.]`,
+    `[RangeError: A request is scheduled at -1; a time must be a non-negative whole number of microseconds.]`,
   );
   expect(() =>
     play({ schedule: [ask(9, 0, decide("x"))], clients: () => [ask(3, 0)] }),

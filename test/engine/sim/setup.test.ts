@@ -42,7 +42,7 @@ describe("a set-up that makes no sense is refused in one sentence", () => {
       { ...network({ link: () => ({ loss: 2 }) }), schedule: [ask(0, 0, send(1, "hello"))] },
     ],
     [
-      "A crash is scheduled at -5; times are whole microseconds from 0 on.",
+      "A crash is scheduled at -5; a time must be a non-negative whole number of microseconds.",
       { schedule: [at(-5, { kind: "crash", node: 0 })] },
     ],
     ["A crash names node 7; the nodes are 0 to 1.", { schedule: [at(5, { kind: "crash", node: 7 })] }],
@@ -171,7 +171,7 @@ describe("a run that breaks a property", () => {
   it("throws with the seed in its message, if asked to", () => {
     expect(() => requireHeld(run)).toThrow(PropertyViolation);
     expect(() => requireHeld(run)).toThrowErrorMatchingInlineSnapshot(
-      `[PropertyViolation: agreement is violated: node 1 decided "roads" after "drains" had been decided (seed 1, after 6 events, at 50 µs; the same set-up and seed replay it.)]`,
+      `[PropertyViolation: agreement is violated: node 1 decided "roads" after "drains" had been decided (seed 1, after 6 events, at 50 µs; the same setup and seed replay it.)]`,
     );
   });
 

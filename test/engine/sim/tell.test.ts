@@ -55,10 +55,12 @@ describe("telling a run", () => {
       at(milliseconds(300), { kind: "heal", label: "the flood" }),
     ]);
     expect(lines).toContain("Bandra crashes.");
-    expect(lines).toContain("The prepare for ballot 1:0 from Andheri to Bandra is lost: nobody is there.");
-    expect(lines).toContain("Bandra starts again: it finds its disk empty.");
-    expect(lines).toContain("The network splits (the flood): Andheri | Bandra and Colaba.");
-    expect(lines).toContain("The network is mended (the flood).");
+    expect(lines).toContain(
+      "The prepare for ballot 1:0 from Andheri to Bandra is lost: the receiver is down.",
+    );
+    expect(lines).toContain("Bandra restarts: it finds its disk empty.");
+    expect(lines).toContain("The network is partitioned (the flood): Andheri | Bandra and Colaba.");
+    expect(lines).toContain("The network heals (the flood).");
   });
 
   it("tells of every message of a step, also after one that is lost on the way", () => {
@@ -146,8 +148,8 @@ it("a trace is told as what happened to whom, in words", () => {
     "   20 ms  Bandra → Bandra: accept (ballot 1:0, value “drains”)",
     "   20 ms  Bandra → Bandra: accepted (ballot 1:0, value “drains”)",
     "   25 ms  Kurla crashes",
-    "   30 ms  Bandra ⇥ Kurla: accept (ballot 1:0, value “drains”) (nobody there)",
-    "   30 ms  Bandra ⇥ Kurla: accepted (ballot 1:0, value “drains”) (nobody there)",
+    "   30 ms  Bandra ⇥ Kurla: accept (ballot 1:0, value “drains”) (receiver down)",
+    "   30 ms  Bandra ⇥ Kurla: accepted (ballot 1:0, value “drains”) (receiver down)",
   ]);
 });
 

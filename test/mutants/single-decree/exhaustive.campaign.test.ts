@@ -50,7 +50,7 @@ describe.each(rightVariants)("unusual but right: $name", (variant) => {
     { quorums: trio, ballots: 2 },
     { quorums: easyToAccept, ballots: 2, crashes: 1 },
     { quorums: easyToPrepare, ballots: 2, crashes: 1 },
-  ])("keeps every property in all that can happen with $quorums.name, ballots: $ballots", (bounds) => {
+  ])("satisfies every property in all that can happen with $quorums.name, ballots: $ballots", (bounds) => {
     const { report } = searched(variant.name, bounds, smallModel(variant, bounds));
     expect(report).toMatchObject({ ended: "exhausted", violation: null });
     expect(vacuous(report)).toEqual([]);

@@ -47,7 +47,7 @@ describe("the results in a lesson", () => {
     const table = { "text/html": "<table></table>", "text/plain": "table" };
     const verdict = {
       "text/html": "<div><style></style>Held</div>",
-      "text/plain": "Held.\n\nLooked at: 3 nodes, in 2 s",
+      "text/plain": "Held.\n\nBounds: 3 nodes, in 2 s",
     };
     const { cells } = drawn(ran(show(table), show(verdict), diagram("Kurla")));
     const digest = expect.stringMatching(/^[0-9a-f]{8}$/) as string;

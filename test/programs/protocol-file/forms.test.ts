@@ -141,7 +141,7 @@ it.each([
   [
     "no-clients.mjs",
     `export default { protocol: { name: "idle", initial: () => 0, step: (state) => ({ state, effects: [] }) }, nodes: 2 };`,
-    "has no clients that a cluster could take the place of",
+    "has no clients for the cluster to run",
   ],
   [
     "no-judge.mjs",

@@ -78,7 +78,7 @@ it("the first leader is dead: the next one shows that a quorum is ready for its 
       "Colaba receives the word of Dadar that it is ready for view 2, with no certificate from Dadar.",
       "Colaba receives the word of Andheri that it is ready for view 2, with no certificate from Andheri; it writes to disk and proposes block 2 (“drains”) after genesis, as a quorum is ready for view 2 → Andheri, Bandra, Dadar.",
       "Colaba receives the vote of Dadar for block 2 from Dadar; it writes to disk and is ready for view 3 and shows the certificate of block 2 → Dadar.",
-      "Colaba’s view timer rings; it is ready for view 5 and shows the certificate of block 3 → Bandra and passes on “drains” → Bandra.",
+      "Colaba’s view timer fires; it is ready for view 5 and shows the certificate of block 3 → Bandra and passes on “drains” → Bandra.",
     ]
   `);
 });

@@ -45,7 +45,7 @@ export class ByHand {
       (sent) => sent.from === from && sent.to === to && sent.message.kind === kind,
     );
     const letter = this.#inFlight[place];
-    if (letter === undefined) throw new Error(`No ${kind} is on its way from ${from} to ${to}.`);
+    if (letter === undefined) throw new Error(`No ${kind} is in flight from ${from} to ${to}.`);
     if (copy === "no copy") this.#inFlight.splice(place, 1);
     this.#take(to, { kind: "message", from, message: letter.message });
   }

@@ -63,7 +63,9 @@ function checkProperty<V extends Vocabulary>(
   const kinds = [...filtered].sort().join(", ");
   return [
     ...(stride > 1
-      ? [`"${name}" does not need the events that its \`watches\` or \`sees\` hides (checked on a sample only)`]
+      ? [
+          `"${name}" does not need the events that its \`watches\` or \`sees\` hides (checked on a sample only)`,
+        ]
       : []),
     ...(kinds === ""
       ? []

@@ -23,9 +23,7 @@ export function gapsIn<V extends Vocabulary>(
   { states, outside }: Happened,
 ): readonly string[] {
   if (asksNothing(model)) {
-    return [
-      "Nothing was checked: the model has no `properties`, `invariants`, `eventually` or `sometimes`.",
-    ];
+    return ["Nothing was checked: the model has no `properties`, `invariants`, `eventually` or `sometimes`."];
   }
   if (states === 1) {
     const why =
@@ -65,7 +63,9 @@ function faultsUnseen<V extends Vocabulary>(model: GuardedModel<V>, { events }: 
   const { loss, duplication } = faultsOf(model);
   const isSilent = events.link.every((link) => link < 0);
   return loss + duplication > 0 && isSilent
-    ? ["No message was ever lost or duplicated, although `network` allows it, because no message is ever sent."]
+    ? [
+        "No message was ever lost or duplicated, although `network` allows it, because no message is ever sent.",
+      ]
     : [];
 }
 
@@ -160,7 +160,8 @@ function networkGrowth(inFlight: readonly number[]): string | null {
   const grown = growingField(inFlight);
   if (grown === null || new Set(inFlight).size < manyNumbers) return null;
   return (
-    `The number of messages in flight keeps growing: it has reached ${grown.size.toLocaleString("en")}. ` + 'If the protocol retransmits whenever a timer fires, use `network: { kind: "set" }`, which keeps one copy of each message.'
+    `The number of messages in flight keeps growing: it has reached ${grown.size.toLocaleString("en")}. ` +
+    'If the protocol retransmits whenever a timer fires, use `network: { kind: "set" }`, which keeps one copy of each message.'
   );
 }
 

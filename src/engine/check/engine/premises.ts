@@ -101,7 +101,8 @@ function repeatObservations<V extends Vocabulary>(
       const next = entries[at + 2]!;
       if (next < 0 || equalsCopy(property.observe(values[entries[at]!], node, event), values[next])) continue;
       throw new ModelFault(
-        `The property "${property.name}" is not deterministic: it observed ${shown(event)} at node ${node} twice and returned different memories. ` + "`observe` must depend on its arguments alone.",
+        `The property "${property.name}" is not deterministic: it observed ${shown(event)} at node ${node} twice and returned different memories. ` +
+          "`observe` must depend on its arguments alone.",
       );
     }
   }

@@ -92,7 +92,9 @@ export class QuotientSpace<V extends Vocabulary> extends Filter implements Space
         (found) => found.how === step.how && found.what === step.what,
       );
       if (next === null)
-        throw new SymmetryError("Cannot map a run of the symmetry-reduced search back to the original nodes.");
+        throw new SymmetryError(
+          "Cannot map a run of the symmetry-reduced search back to the original nodes.",
+        );
       vector = next.vector;
     }
     return this.#inner.script(real);

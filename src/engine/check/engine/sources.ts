@@ -168,7 +168,8 @@ function unansweredKinds<V extends Vocabulary>(
 }
 
 const fewerMessages = (kind: string): string =>
-  `No node replies to ${kind}, yet every subset of these messages that has been delivered is a separate state. ` + "Send them to one node instead of all, or to a separate node that only receives and is listed in `listeners`.";
+  `No node replies to ${kind}, yet every subset of these messages that has been delivered is a separate state. ` +
+  "Send them to one node instead of all, or to a separate node that only receives and is listed in `listeners`.";
 
 /** What a node consists of: its disk, its timers, and each field of its state. */
 class Aspects<V extends Vocabulary> {

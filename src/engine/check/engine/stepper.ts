@@ -89,7 +89,8 @@ export class Stepper<V extends Vocabulary> {
     this.#initial[node] ??= this.#initialOf(this.#protocol, node);
     if (id === this.#initial[node]) return id;
     throw new ModelFault(
-      `\`initial\` of ${this.#protocol.name} returns different states for node ${node} on different calls; ` + "it must depend on the node alone.",
+      `\`initial\` of ${this.#protocol.name} returns different states for node ${node} on different calls; ` +
+        "it must depend on the node alone.",
     );
   }
 
@@ -239,9 +240,11 @@ export class Stepper<V extends Vocabulary> {
 
 const twice = "two identical calls returned different results.";
 const order =
-  "its result depends on the order of an object's keys, which the checker does not preserve; " + "sort the keys before iterating over them.";
+  "its result depends on the order of an object's keys, which the checker does not preserve; " +
+  "sort the keys before iterating over them.";
 const memory =
-  "the same call returned a different result later, so it depends on something outside its state and input that other " + "steps have changed.";
+  "the same call returned a different result later, so it depends on something outside its state and input that other " +
+  "steps have changed.";
 
 const isSame = (a: readonly Next[], b: readonly Next[]): boolean =>
   a.length === b.length &&

@@ -241,7 +241,8 @@ function requireMayChoose<V extends Vocabulary>(model: Model<V>, node: NodeId, i
     refuse(
       "when it first starts, but a search needs a single initial state: set a timer at the start, and choose when it fires",
     );
-  if (model.listeners?.includes(node) === true) refuse("but is listed in model.listeners: remove it from that list");
+  if (model.listeners?.includes(node) === true)
+    refuse("but is listed in model.listeners: remove it from that list");
   if (input.kind === "message" && model.network?.kind === "set" && model.eventually !== undefined)
     refuse(
       'on a message, which a network of kind "set" delivers repeatedly: to check `eventually`, use another kind of network',

@@ -46,7 +46,9 @@ export class CounterCheck<V extends Vocabulary> {
   }
 
   get assumptions(): readonly string[] {
-    return [`only the differences between the \`counters\` (${this.#names}) matter (checked on a sample only)`];
+    return [
+      `only the differences between the \`counters\` (${this.#names}) matter (checked on a sample only)`,
+    ];
   }
 
   /** The same property, with predicates that throw a ModelFault if their answer depends on the height. */

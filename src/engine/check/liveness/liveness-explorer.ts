@@ -162,7 +162,8 @@ function livenessOf<V extends Vocabulary>(model: Model<V>, graph: StateGraph<V>)
       const violation = violationOf(model, graph, property, lasso);
       return { violation, undecided, gaps, assumptions: counters?.assumptions ?? [] };
     }
-    if (!waiting.isEverDue) gaps.push(`"${property.name}" was never triggered: its \`whenever\` is never true.`);
+    if (!waiting.isEverDue)
+      gaps.push(`"${property.name}" was never triggered: its \`whenever\` is never true.`);
     if (waiting.states.some((state) => graph.isCut(state))) undecided.push(property.name);
   }
   if (graph.expanded < graph.size)

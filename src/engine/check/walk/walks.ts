@@ -58,7 +58,9 @@ export class Walks<V extends Vocabulary> {
   constructor(model: Model<V>, seed: number) {
     requireValid(model, {});
     if (model.time !== undefined) {
-      throw new RangeError("Random walks do not support `time`: search the model, or use randomised fault runs (--random).");
+      throw new RangeError(
+        "Random walks do not support `time`: search the model, or use randomised fault runs (--random).",
+      );
     }
     this.#model = guarded(model);
     this.#seed = seed;

@@ -109,11 +109,18 @@ function obstaclesAmong(nodes: readonly NodeId[], { absent, obstacle }: Outlook)
 function obstaclesInWords(obstacles: readonly Obstacle[]): string {
   const labels = new Set(obstacles.flatMap((one) => (one.kind === "partition" ? [one.label] : [])));
   const loses = obstacles.some(({ kind }) => kind === "loss");
-  const split = labels.size === 0 ? [] : [`“${[...labels].join("”, “")}” never ${pluralise(labels.size, "heals", "heal")}`];
+  const split =
+    labels.size === 0
+      ? []
+      : [`“${[...labels].join("”, “")}” never ${pluralise(labels.size, "heals", "heal")}`];
   return [...split, ...(loses ? ["the network loses every message"] : [])].join(", and ");
 }
 
-function needInWords({ of, count, role }: Participation, left: readonly NodeId[], names: readonly string[]): string {
+function needInWords(
+  { of, count, role }: Participation,
+  left: readonly NodeId[],
+  names: readonly string[],
+): string {
   const purpose = role?.startsWith("phase") ? ` in ${role}` : role === undefined ? "" : ` as ${role}`;
   if (count === undefined) {
     const who = left.length === 0 ? "" : ` (${left.map((node) => names[node]).join(", ")})`;

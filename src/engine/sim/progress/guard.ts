@@ -8,7 +8,7 @@ import {
 import type { Pending, PendingInput } from "../event-queue.ts";
 import type { Ending } from "../run.ts";
 import type { Cluster, Snapshot } from "../cluster.ts";
-import {  explainRepetition, explainShortage, explainStepLimit } from "./explanation.ts";
+import { explainRepetition, explainShortage, explainStepLimit } from "./explanation.ts";
 import type { Explanation } from "../trace.ts";
 import { shortageOf, type Outlook, type Shortage } from "./outlook.ts";
 import { isTooSlow, TrialRun, type Pace, type Timing, type TrialStart } from "./trial-run.ts";

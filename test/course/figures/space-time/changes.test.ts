@@ -48,6 +48,6 @@ it("leaves it to the run to explain why nobody decides", () => {
   ])!;
   expect(tellResult(trace, after, defaultLabels)).toBeNull();
   expect(spaceTime(after).outcome).toMatchInlineSnapshot(
-    `"Nobody decided: 1 of 3 wards is alive, 2 are needed."`,
+    `"Nobody decided: 1 of 3 nodes is alive, but 2 are needed."`,
   );
 });

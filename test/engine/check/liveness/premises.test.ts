@@ -152,7 +152,7 @@ describe("`counters`", () => {
 
   test("are tested on a sample of heights, and the verdict says so", async () => {
     expect(headline(await verify(rounds(() => false, ends)))).toMatchInlineSnapshot(
-      `"Violated: "done" may never happen, in a sketch after 1 step: a run goes in a circle for ever, and "done" never happens, assuming that the height of the \`counters\` (round) never matters, which was only sampled."`,
+      `"Violated: "done" may never happen, in a sketch after 1 step: the run repeats a cycle forever, and "done" never happens, assuming that the height of the \`counters\` (round) never matters (checked on a sample only)."`,
     );
   });
 

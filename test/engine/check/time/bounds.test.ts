@@ -19,7 +19,7 @@ test.each([
     { time: { tick }, eventually: [{ name: "x", holds: () => true }] },
     "leave out eventually",
   ],
-  ["timers that wait", { time: { tick }, timers: "when quiet" }, "timers ring when they are due"],
+  ["timers that wait", { time: { tick }, timers: "when quiet" }, "timers fire when they are due"],
   [
     "a message set that forgets",
     { time: { tick, delay: { max: 20 } }, network: { kind: "set" } },

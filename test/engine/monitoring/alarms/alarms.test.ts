@@ -41,15 +41,15 @@ it("nodes that do not answer in time are silent, and the alarm ends when one ans
     [
       [
         250,
-        "3 of 5 nodes answer: one more silent, and a quorum is lost",
+        "3 of 5 nodes answer: one more failure would lose the quorum",
       ],
       [
         400,
-        "2 of 5 nodes answer: no quorum, 1 must come back",
+        "2 of 5 nodes answer: no quorum, 1 must recover",
       ],
       [
         502,
-        "3 of 5 nodes answer: one more silent, and a quorum is lost",
+        "3 of 5 nodes answer: one more failure would lose the quorum",
       ],
     ]
   `);

@@ -36,7 +36,7 @@ it("tells a run from the leanest level to the fullest", () => {
     [
       "30 prepares ballot 1:0",
       "30 leads ballot 1:0",
-      "40 the client gives up proposal 1 of session 7, which nobody has answered",
+      "40 the client abandons proposal 1 of session 7, which was never answered",
       "40 ballot 1:0 is refused by node 4, which has promised 2:4",
       "40 no longer leads ballot 1:0, after 395 ms",
       "50 crashes",
@@ -93,9 +93,9 @@ it("alarms are told among the rest, in the order of time", () => {
   const lines = logRecords(trace, sketchLens, { level: "warn", alarms });
   expect(lines.map(({ time, level, msg }) => `${time} ${level} ${msg}`)).toMatchInlineSnapshot(`
     [
-      "150 40 alarm (distance from quorum): 3 of 5 nodes answer: one more silent, and a quorum is lost",
-      "150 50 alarm (distance from quorum): 2 of 5 nodes answer: no quorum, 1 must come back",
-      "210 40 the client gives up proposal 0 of session 7, which nobody has answered",
+      "150 40 alarm (distance from quorum): 3 of 5 nodes answer: one more failure would lose the quorum",
+      "150 50 alarm (distance from quorum): 2 of 5 nodes answer: no quorum, 1 must recover",
+      "210 40 the client abandons proposal 0 of session 7, which was never answered",
       "400 50 crashes",
     ]
   `);

@@ -46,17 +46,17 @@ describe("a run that cannot decide ends soon, and says why", () => {
     [
       "crashed",
       { schedule: [...all("crash", 0, 2, 3, 4), propose(0, 0)] },
-      "2 of 5 wards are alive, 3 are needed",
+      "2 of 5 nodes are alive, but 3 are needed",
     ],
     [
       "crashed in the middle of it",
       { schedule: [propose(0, 0), ...all("crash", milliseconds(3), 2, 3, 4)] },
-      "2 of 5 wards are alive, 3 are needed",
+      "2 of 5 nodes are alive, but 3 are needed",
     ],
     [
       "paused",
       { schedule: [...all("pause", 0, 2, 3, 4), propose(0, 0)] },
-      "2 of 5 wards are running, 3 are needed",
+      "2 of 5 nodes are running, but 3 are needed",
     ],
     [
       "cut off",
@@ -66,7 +66,7 @@ describe("a run that cannot decide ends soon, and says why", () => {
           propose(0, 0),
         ],
       },
-      "at most 2 of 5 wards reach each other, 3 are needed (nothing ends “flood”)",
+      "at most 2 of 5 nodes can reach each other, but 3 are needed (“flood” never heals)",
     ],
     [
       "deaf in one direction",
@@ -76,12 +76,12 @@ describe("a run that cannot decide ends soon, and says why", () => {
           propose(0, 0),
         ],
       },
-      "at most 2 of 5 wards reach each other, 3 are needed (nothing ends “cable”)",
+      "at most 2 of 5 nodes can reach each other, but 3 are needed (“cable” never heals)",
     ],
     [
       "losing every message",
       { network: { ...calmNetwork, loss: 1 }, schedule: [propose(0, 0)] },
-      "none of 5 wards reaches another, 3 are needed (the network loses every message)",
+      "none of the 5 nodes can reach another, but 3 are needed (the network loses every message)",
     ],
     [
       "slower than anybody waits",
@@ -89,7 +89,7 @@ describe("a run that cannot decide ends soon, and says why", () => {
         network: { ...calmNetwork, latency: { kind: "constant", latency: 1e15 } },
         schedule: [propose(0, 0)],
       },
-      "messages take longer than the wards wait for an answer",
+      "messages take longer than the nodes' timeouts",
     ],
   ])("%s", (_, setup, why) => {
     const stuck = run(setup);
@@ -104,7 +104,7 @@ describe("a run that cannot decide ends soon, and says why", () => {
     const proposal = propose(0, 0);
     const few = flexible(five, { phase1: 4, phase2: 2 });
     expect(run({ schedule: [...all("crash", 0, 3, 4), proposal] }, few).explanation).toMatchObject({
-      text: "Nothing can be decided: 3 of 5 wards are alive, 4 are needed in phase 1.",
+      text: "Nothing can be decided: 3 of 5 nodes are alive, but 4 are needed in phase 1.",
       cause: "nodes",
       left: [0, 1, 2],
       needed: 4,
@@ -123,7 +123,7 @@ describe("a run that cannot decide ends soon, and says why", () => {
     expect(
       run({ schedule: [...all("crash", 0, 2), proposal] }, listed).explanation!.text,
     ).toMatchInlineSnapshot(
-      `"Nothing can be decided: 4 of 5 wards are alive, which is no quorum in phase 1 (Bandra, Kurla, Dadar, Colaba)."`,
+      `"Nothing can be decided: 4 of 5 nodes are alive, which is not a quorum in phase 1 (Bandra, Kurla, Dadar, Colaba)."`,
     );
   });
 
@@ -132,7 +132,9 @@ describe("a run that cannot decide ends soon, and says why", () => {
       yield* all("crash", 0, 2, 3, 4);
       for (let nth = 0; ; nth++) yield propose(milliseconds(10 * nth), nth % 2, `plan ${nth}`);
     }
-    expect(run({ schedule: forEver() }).explanation!.text).toContain("2 of 5 wards are alive, 3 are needed");
+    expect(run({ schedule: forEver() }).explanation!.text).toContain(
+      "2 of 5 nodes are alive, but 3 are needed",
+    );
   });
 
   it("also when a limit of its own is far away", () => {
@@ -146,7 +148,7 @@ describe("a run that cannot decide ends soon, and says why", () => {
     const schedule = [...all("crash", 0, 2, 3, 4), propose(0, 0)];
     const short = run({ schedule, untilTime: milliseconds(60_000) });
     expect(short).toMatchObject({ ended: "time limit", endedAt: milliseconds(60_000) });
-    expect(short.explanation!.text).toContain("2 of 5 wards are alive, 3 are needed");
+    expect(short.explanation!.text).toContain("2 of 5 nodes are alive, but 3 are needed");
   });
 
   it("a duel in which everything is regular", () => {
@@ -163,7 +165,7 @@ describe("a run that cannot decide ends soon, and says why", () => {
     });
     expect(duel.explanation).toMatchObject({ cause: "repetition", needed: null });
     expect(duel.explanation!.text).toMatchInlineSnapshot(
-      `"Nothing can be decided: all wards are alive, but they repeat the same steps for ever. Let them wait for random times before they try again."`,
+      `"Nothing can be decided: all nodes are alive, but they repeat the same steps forever. Add a randomised backoff before they retry."`,
     );
   });
 });
@@ -214,7 +216,7 @@ describe("a protocol that says nothing of what it needs", () => {
     });
     expect(stuck.ended).toBe("no progress");
     expect(stuck.explanation!.text).toMatchInlineSnapshot(
-      `"Nothing can be decided: 4 of 5 nodes are alive, and they repeat the same steps for ever."`,
+      `"Nothing can be decided: 4 of 5 nodes are alive, and they repeat the same steps forever."`,
     );
   });
 

@@ -97,7 +97,7 @@ describe.each(Object.entries({ ...once, ...logs }))("%s with three of five wards
   it("ends soon, and says who is missing", () => {
     const stuck = run(subject, { 2: 0, 3: 0, 4: 0 }, [[1, 0]]);
     expect(stuck.explanation?.text).toBe(
-      `Nothing can be decided: 2 of 5 wards are alive, ${subject.needed} are needed.`,
+      `Nothing can be decided: 2 of 5 nodes are alive, but ${subject.needed} are needed.`,
     );
     expect(stuck.trace.events.length).toBeLessThan(1_000);
   });
@@ -111,7 +111,7 @@ describe.each(Object.entries(logs))("%s that loses its quorum in the middle of i
     ]);
     expect(stuck.decisions).not.toEqual([]);
     expect(stuck.explanation?.text).toBe(
-      `Nothing more can be decided: 2 of 5 wards are alive, ${subject.needed} are needed.`,
+      `Nothing more can be decided: 2 of 5 nodes are alive, but ${subject.needed} are needed.`,
     );
     expect(stuck.trace.events.length).toBeLessThan(10_000);
   });
@@ -120,7 +120,7 @@ describe.each(Object.entries(logs))("%s that loses its quorum in the middle of i
 it("two-phase commit names the coordinator that it cannot do without", () => {
   const commit = subject(twoPhaseCommit<string>({ coordinator: 0, participants: five, patience }), propose);
   expect(run(commit, { 0: 6 }, [[0, 0]]).explanation?.text).toMatchInlineSnapshot(
-    `"Nothing can be decided: Bandra, the coordinator, has crashed for good."`,
+    `"Nothing can be decided: Bandra, the coordinator, has crashed permanently."`,
   );
 });
 
@@ -133,7 +133,7 @@ it("the leaderless log, whose nodes announce what they propose, ends as well", (
   );
   expect(stuck.ended).toBe("no progress");
   expect(stuck.explanation?.text).toMatchInlineSnapshot(
-    `"Nothing more can be decided: 2 of 5 wards are alive, 3 are needed."`,
+    `"Nothing more can be decided: 2 of 5 nodes are alive, but 3 are needed."`,
   );
 });
 

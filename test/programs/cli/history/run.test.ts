@@ -125,7 +125,7 @@ describe("an initial value", () => {
     await expect(
       history(["0 invoke add 1", "0 ok add 1"], { initial: "0" }),
     ).rejects.toThrowErrorMatchingInlineSnapshot(
-      `[CliError: --initial is for registers, maps, and transactions that only read and write. This history is judged as a set.]`,
+      `[CliError: --initial is for registers, maps, and transactions that only read and write. This history is checked as a set.]`,
     );
   });
 });

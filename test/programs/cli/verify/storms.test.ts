@@ -65,7 +65,7 @@ test("the summary says how many calls were answered, and how many storms are no 
     "Nothing wrong in 20 random storms (seeds 1 to 20). That is evidence and no proof: a storm is one run of very many.
     Something was decided in 11 of them.
     Clients made 65 of 140 calls, and 50 were answered.
-    Not counted as evidence: 11 storms in which almost nothing happened."
+    Not counted as evidence: 11 runs in which almost nothing happened."
   `);
 });
 
@@ -73,7 +73,7 @@ describe("storms are vacuous", () => {
   test.each([1, 4, 7])("if none gets past call %i", async (ignores) => {
     const { outcome, text } = await storms(sevenCalls({ ignores }));
     expect(outcome).toBe("vacuous");
-    expect(text).toContain(`VACUOUS: Request ${ignores} of 7 at Bandra was not answered in any storm`);
+    expect(text).toContain(`VACUOUS: Request ${ignores} of 7 at Bandra was not answered in any run`);
   });
 
   test("if unordered calls are made and none is answered", async () => {
@@ -98,8 +98,8 @@ test("the summary names everything that storms do not check", async () => {
   expect(json).toMatchObject({ unchecked: ["an invariant", "a state", "progress"] });
   expect(text.split("\n").slice(-4)).toMatchInlineSnapshot(`
     [
-      "Only a search looks at runs that never end. In those, this was not checked: "progress".",
-      "Storms know no state of the whole system. This was not checked: "an invariant", "a state".",
+      "Only an exhaustive search covers infinite runs, so these liveness properties were not fully checked: "progress".",
+      "Randomised fault runs cannot evaluate the global state, so these invariants were not checked: "an invariant", "a state".",
       "Storms do not stop at the constraint "a bound".",
       "Step invariants do not compare the state before a crash with the state after it.",
     ]

@@ -74,11 +74,11 @@ const entries: CatalogueEntry[] = [
     load: () => import("./exercises/compaction/judge.ts"),
   }),
   entry("reconfiguration", "New members", "07-membership-and-reads", 30, ["leader"], {
-    task: "from which slot on a configuration counts, and whose promises it takes",
+    task: "when a new configuration takes effect, and whose promises a leader needs",
     load: () => import("./exercises/reconfiguration/judge.ts"),
   }),
   entry("lease", "The lease", "07b-reads", 30, ["leader"], {
-    task: "until when a leader may answer by itself, with clocks that drift",
+    task: "how long a leader may serve reads locally when clocks drift",
     load: () => import("./exercises/lease/judge.ts"),
   }),
   entry("fast-quorum", "Fast quorums", "08-fast-paxos", 25, ["quorum"], {
@@ -110,7 +110,7 @@ const entries: CatalogueEntry[] = [
     load: () => import("./exercises/commit-rule/judge.ts"),
   }),
   entry("lock-service", "The lock service", "11-in-the-wild", 20, ["lease"], {
-    task: "a lock with a token that survives a holder who falls asleep",
+    task: "fencing tokens that keep a paused lock holder from overwriting data",
     load: () => import("./exercises/lock-service/judge.ts"),
   }),
   entry("ledger", "The ledger", "11b-ledgers-and-chains", 35, ["replica"], {

@@ -62,15 +62,15 @@ const entries: CatalogueEntry[] = [
     load: () => import("./exercises/leader/judge.ts"),
   }),
   entry("replica", "The replica", "05-multi-paxos", 30, ["learner"], {
-    task: "apply a log in order, and each command once",
+    task: "execute a log in order, and each command only once",
     load: () => import("./exercises/replica/judge.ts"),
   }),
   entry("batcher", "The batcher", "06-throughput", 25, ["leader"], {
-    task: "what goes into the next slot, and what to do when another's batch is chosen",
+    task: "when to close a batch, and what to do when it loses its slot",
     load: () => import("./exercises/batcher/judge.ts"),
   }),
   entry("compaction", "Log compaction", "06b-what-to-forget", 15, ["leader"], {
-    task: "which entries of its log a ward may forget",
+    task: "which log entries a node may delete",
     load: () => import("./exercises/compaction/judge.ts"),
   }),
   entry("reconfiguration", "New members", "07-membership-and-reads", 30, ["leader"], {

@@ -86,7 +86,7 @@ const entries: CatalogueEntry[] = [
     load: () => import("./exercises/fast-quorum/judge.ts"),
   }),
   entry("fast-recovery", "After a collision", "08-fast-paxos", 30, ["fast-quorum", "proposer"], {
-    task: "which vote may have been chosen, and what a coordinator may pick",
+    task: "which value may have been chosen in a fast round, and which one the coordinator has to propose",
     load: () => import("./exercises/fast-recovery/judge.ts"),
   }),
   entry("byzantine-quorum", "Byzantine quorums", "09-byzantine", 20, ["quorum"], {
@@ -94,11 +94,11 @@ const entries: CatalogueEntry[] = [
     load: () => import("./exercises/byzantine-quorum/judge.ts"),
   }),
   entry("pbft-backup", "The backup", "09-byzantine", 35, ["byzantine-quorum"], {
-    task: "when a backup of PBFT goes along with its primary, and what it carries into a new view",
+    task: "what a PBFT backup accepts, when a request is prepared and committed, and how a new view is verified",
     load: () => import("./exercises/pbft-backup/judge.ts"),
   }),
   entry("lock-and-commit", "Lock and commit", "09b-hotstuff", 15, ["byzantine-quorum"], {
-    task: "at which certificate a replica locks a block, and at which it executes one",
+    task: "at which certificate a HotStuff replica locks on a block, and at which it executes it",
     load: () => import("./exercises/lock-and-commit/judge.ts"),
   }),
   entry("flexible-quorum", "Flexible quorums", "10b-quorums-and-commit", 25, ["quorum"], {
@@ -114,7 +114,7 @@ const entries: CatalogueEntry[] = [
     load: () => import("./exercises/lock-service/judge.ts"),
   }),
   entry("ledger", "The ledger", "11b-ledgers-and-chains", 35, ["replica"], {
-    task: "transfers between Paxos groups that neither lose nor make money",
+    task: "two-phase commit between Paxos groups, without losing or creating money",
     load: () => import("./exercises/ledger/judge.ts"),
   }),
   entry("find-the-bug", "Find the bug", "12-notes-on-trial", 45, ["acceptor", "proposer"], {

@@ -14,11 +14,11 @@ const complaintAbout = (disk: string): string | null => {
 
 it("an incomplete schedule is told how many values have been chosen", () => {
   expect(complaintAbout("ask Bandra")).toMatchInlineSnapshot(
-    `"After 1 step, no plan is chosen, and it takes two. What can happen next: “ask Kurla”, “ask Andheri”, “deliver prepare from Bandra to Bandra”, “deliver prepare from Bandra to Kurla”, “deliver prepare from Bandra to Andheri”, “timer Bandra”, “crash Bandra”, “crash Kurla”, “crash Andheri”."`,
+    `"After 1 step, no value has been chosen, and a counterexample needs two. What can happen next: “ask Kurla”, “ask Andheri”, “deliver prepare from Bandra to Bandra”, “deliver prepare from Bandra to Kurla”, “deliver prepare from Bandra to Andheri”, “timer Bandra”, “crash Bandra”, “crash Kurla”, “crash Andheri”."`,
   );
   const all = runs.disk.split("\n");
   expect(complaintAbout(all.slice(0, -1).join("\n"))).toMatchInlineSnapshot(
-    `"After 15 steps, only one plan is chosen, and it takes two: a majority has accepted “₹500 crore for the Bandra-Kurla drains”. What can happen next: “ask Andheri”, “deliver accept from Bandra to Kurla”, “deliver prepare from Bandra to Andheri”, “deliver accept from Kurla to Bandra”, “deliver accept from Kurla to Andheri”, “deliver prepare from Kurla to Bandra”, “timer Bandra”, “timer Kurla”."`,
+    `"After 15 steps, only “₹500 crore for the Bandra-Kurla drains” has been chosen, and a counterexample needs a second value. What can happen next: “ask Andheri”, “deliver accept from Bandra to Kurla”, “deliver prepare from Bandra to Andheri”, “deliver accept from Kurla to Bandra”, “deliver accept from Kurla to Andheri”, “deliver prepare from Kurla to Bandra”, “timer Bandra”, “timer Kurla”."`,
   );
   expect(complaintAbout(all.join("\n"))).toBeNull();
 });

@@ -7,7 +7,7 @@ import type { Run } from "../../exercise.ts";
 import { allOf, generated, ifSuspect } from "../../generated.ts";
 import { ballotText, proposalText } from "../../labels.ts";
 import { modelCheck } from "../../model-check.ts";
-import type { Trial } from "../../trial.ts";
+import { Trial } from "../../trial.ts";
 import { crashPoint, labels, Node, type Labels } from "./histories.ts";
 import type { Proposal } from "./monitor.ts";
 import { withPlayableRun } from "./playable.ts";
@@ -164,17 +164,27 @@ function play(module: AcceptorCalls, schedule: Schedule, trial: Trial, families:
   }
 }
 
+/** A run that chooses two values even without its crashes says nothing about the disk. */
+const playIfCrashesMatter: typeof play = (module, schedule, trial, families) => {
+  const phases = schedule.phases.map((phase) => ({ ...phase, crashAfter: null }));
+  const calm = new Trial(null);
+  trial.probe(() => play(module, { ...schedule, phases }, calm, families));
+  if (calm.violations.length === 0) play(module, schedule, trial, families);
+  else trial.covers("agreement");
+};
+
 const runs = (
   inputs: fc.Arbitrary<Schedule>,
   count: number,
   examples: readonly Schedule[] = [],
+  player = play,
 ): Run<AcceptorCalls> =>
   generated<AcceptorCalls, Schedule, Labels>({
     labels,
     inputs,
     examples,
     count,
-    play,
+    play: player,
     faults: { initial: "agreement", onPrepare: "agreement", onAccept: "agreement" },
   })("agreement");
 
@@ -205,11 +215,12 @@ export const agreementWithCrashes = withPlayableRun(
   allOf(
     runs(crashing, 30),
     ifSuspect(
-      runs(crashing, 800, [
-        ...criticalSchedules(Infinity),
-        ...criticalSchedules(1),
-        ...orderlySchedules(Infinity),
-      ]),
+      runs(
+        crashing,
+        800,
+        [...criticalSchedules(Infinity), ...criticalSchedules(1), ...orderlySchedules(Infinity)],
+        playIfCrashesMatter,
+      ),
     ),
   ),
   everyRun({ acceptors: 3, proposers: 2, ballots: 2, crashes: 1 }),

@@ -14,7 +14,7 @@ import { twoPhaseCommitFamily } from "./two-phase-commit/model.ts";
 import { viewstampedReplicationFamily } from "./viewstamped-replication/model.ts";
 import { zabFamily } from "./zab/model.ts";
 
-/** Everything that `paxoslab verify NAME` knows, in the order of its help and of docs/checker.md. */
+/** The models that `paxoslab verify NAME` accepts, in the order of its help and of docs/checker.md. */
 export const families: readonly Family[] = [
   singleDecreeFamily,
   multiPaxosFamily,
@@ -47,5 +47,5 @@ export function modelNamed(name: string, settings: Partial<Settings> = {}): AnyM
   const family = familyNamed(name);
   const subject = family?.subject(settle(family, settings));
   if (subject?.kind === "protocol") return subject.model;
-  throw new SettingError(`There is no protocol called ${name} to play.`);
+  throw new SettingError(`Unknown protocol: ${name}`);
 }

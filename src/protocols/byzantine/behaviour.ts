@@ -9,15 +9,15 @@ import {
 } from "../core/index.ts";
 
 /**
- * How a faulty node behaves, in place of its protocol.
+ * The behaviour of a Byzantine node, which rewrites the effects of its protocol.
  *
- * A faulty node may do anything (Lamport, Shostak and Pease, *The Byzantine Generals Problem*, 1982). Each behaviour is
- * one example, as plain data and a pure function, so that a run can be repeated, searched and shrunk. The network
- * decides when things happen, as for correct nodes.
+ * A faulty node may do anything (Lamport, Shostak and Pease, *The Byzantine Generals Problem*, 1982), and each behaviour
+ * is one example. It consists of plain data and a pure function, so that runs can be replayed, searched and shrunk.
+ * Timing remains under the control of the network, as it is for correct nodes.
  */
 export interface Behaviour<V extends Vocabulary, Memory = unknown> {
   readonly name: string;
-  /** The node's memory at the start, and after a crash. */
+  /** The behaviour's memory at the start and after a crash. */
   readonly initial: Memory;
   act(memory: Memory, honest: HonestStep<V>): Misdeed<V, Memory>;
 }
@@ -29,31 +29,32 @@ export interface HonestStep<V extends Vocabulary> {
   readonly effects: readonly Effect<V>[];
 }
 
+/** What a faulty node does in a step instead. */
 export interface Misdeed<V extends Vocabulary, Memory> {
-  /** The old reference if the memory has not changed. */
+  /** The same reference as before if the memory has not changed. */
   readonly memory: Memory;
   readonly effects: readonly Effect<V>[];
 }
 
 /**
- * How to lie in one protocol. A liar knows the last messages that it has got and sent, the latest last. It signs its
- * lies with its own key, because it has no other.
+ * The protocol-specific ways of falsifying a message. `known` holds the messages that the faulty node has recently
+ * received or sent, oldest first. It signs every lie with its own key, because it has no other.
  */
 export interface Lies<M> {
-  /** How many earlier messages a lie may use. */
+  /** The number of recent messages to keep in `known`. */
   readonly reach: number;
-  /** Another message in place of this one; null if there is no lie about it. */
+  /** A false replacement for this message, or null if there is none. */
   alternative(message: M, known: readonly M[], self: NodeId): M | null;
   /**
-   * The message in the name of `victim`; null if the message names no author, because the network then tells who
-   * has sent it.
+   * The message with `victim` as its claimed author. Null if messages name no author, because the network identifies the
+   * sender.
    */
   inNameOf(message: M, victim: NodeId, self: NodeId): M | null;
-  /** The message for a view, round or ballot that is higher by `by`; null if it has none. */
+  /** The message with its view, round or ballot raised by `by`, or null if it has none. */
   inRound(message: M, by: number, self: NodeId): M | null;
 }
 
-/** Lies only about messages of these kinds. */
+/** Restricts the lies to messages of these kinds. */
 export function onlyAbout<M extends { readonly kind: string }>(
   kinds: readonly M["kind"][],
   lies: Lies<M>,
@@ -67,7 +68,7 @@ export function onlyAbout<M extends { readonly kind: string }>(
   };
 }
 
-/** Lies only in this view, and not in the reports that precede it. */
+/** Restricts the false replacements to messages of this view, excluding the view-change messages that lead to it. */
 export function onlyInView<M extends { readonly kind: string }>(view: number, lies: Lies<M>): Lies<M> {
   const isAbout = (message: M): boolean =>
     "view" in message && message.view === view && message.kind !== "view-change";
@@ -77,10 +78,10 @@ export function onlyInView<M extends { readonly kind: string }>(view: number, li
   };
 }
 
-/** Which nodes misbehave, and how. */
+/** The behaviour of each faulty node. */
 export type Faulty<V extends Vocabulary> = Readonly<Record<NodeId, Behaviour<V>>>;
 
-/** A faulty node runs its protocol too, to know what it is expected to do. */
+/** A faulty node also runs the real protocol, to find out what it is expected to do. */
 interface FaultyState<V extends Vocabulary> {
   readonly inner: V["state"];
   readonly memory: unknown;
@@ -119,7 +120,7 @@ export function withFaulty<V extends Vocabulary>(protocol: Protocol<V>, faulty: 
   };
 }
 
-/** Whether a node with this state is one of the faulty. What it knows says nothing of what it will do. */
+/** Whether this is the state of a faulty node, whose behaviour cannot be inferred from its protocol state. */
 export function isFaultyState(state: unknown): boolean {
   return typeof state === "object" && state !== null && "inner" in state && "memory" in state;
 }
@@ -134,16 +135,17 @@ function transition<V extends Vocabulary>(
   return { state: isSame ? before : after, effects };
 }
 
+/** A message with its receiver. */
 export interface Letter<M> {
   readonly to: NodeId;
   readonly message: M;
 }
 
 /**
- * Sends all these messages when it starts, and nothing later.
+ * Sends all these messages at the start, and nothing afterwards.
  *
- * For the model checker, which chooses whether and when each message arrives. So it covers *every* behaviour of a
- * faulty node that sends no other messages.
+ * The model checker chooses whether and when each one arrives, so this covers *every* behaviour of a faulty node that
+ * sends no other messages.
  */
 export function sayingAll<V extends Vocabulary>(
   letters: readonly Letter<V["message"]>[],

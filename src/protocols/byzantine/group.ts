@@ -1,11 +1,11 @@
 import { QuorumError, sameData } from "../core/index.ts";
 
-/** The size of a group, of its quorums, and the number of its nodes that may be faulty. */
+/** The parameters of a Byzantine fault-tolerant group: its size, the faults that it tolerates, and its quorum size. */
 export interface Group {
   readonly nodes: number;
-  /** f: the most nodes that may be faulty. */
+  /** The maximum number of faulty nodes, f. */
   readonly faults: number;
-  /** The size of a quorum: two quorums have a correct node in common. */
+  /** The size of a quorum. Any two quorums have a correct node in common. */
   readonly quorum: number;
 }
 
@@ -23,31 +23,31 @@ export function byzantineGroup(nodes: number, faults = Math.floor((nodes - 1) / 
 }
 
 /**
- * Why the group is not safe or cannot make progress, or null.
+ * Explains why a group is unsafe or cannot make progress, or returns null.
  *
- * Safety: two quorums have more nodes in common than may be faulty (2q − n > f). Progress: the correct nodes are a
- * quorum (q ≤ n − f). Both need n > 3f. (Bracha and Toueg, *Asynchronous Consensus and Broadcast Protocols*, 1985;
- * Malkhi and Reiter, *Byzantine Quorum Systems*, 1998.)
+ * Safety requires that two quorums share more than f nodes (2q − n > f), and liveness that the correct nodes form a
+ * quorum (q ≤ n − f). Together they require n > 3f. (Bracha and Toueg, *Asynchronous Consensus and Broadcast Protocols*,
+ * 1985; Malkhi and Reiter, *Byzantine Quorum Systems*, 1998.)
  */
 export function whatIsWrong({ nodes, faults, quorum }: Group): string | null {
   if (2 * quorum - nodes <= faults) {
     return (
-      `Two quorums of ${quorum} among ${nodes} may have no more than ${Math.max(0, 2 * quorum - nodes)} in common, and ` +
-      `${faults} may be faulty: both could be told something else. ${needed(faults)}`
+      `Two quorums of ${quorum} among ${nodes} nodes may have only ${Math.max(0, 2 * quorum - nodes)} in common, and ` +
+      `${faults} may be faulty, so the two quorums could accept conflicting values. ${needed(faults)}`
     );
   }
   if (quorum > nodes - faults) {
-    return `With ${faults} of ${nodes} silent, ${nodes - faults} are left: no quorum of ${quorum}. ${needed(faults)}`;
+    return `With ${faults} of ${nodes} nodes silent, the remaining ${nodes - faults} cannot form a quorum of ${quorum}. ${needed(faults)}`;
   }
   return null;
 }
 
-/** f + 1: at least one of these nodes is correct. */
+/** f + 1, the smallest number of nodes that must include a correct one. */
 export const someCorrect = ({ faults }: Group): number => faults + 1;
 
-const needed = (faults: number): string => `With f = ${faults} it takes ${3 * faults + 1} nodes (3f + 1).`;
+const needed = (faults: number): string => `Tolerating f = ${faults} requires ${3 * faults + 1} nodes (3f + 1).`;
 
-/** What a client may believe: the result in f + 1 equal replies, because one of these replicas is correct. */
+/** The result that a client may accept: one that f + 1 replicas report, since at least one of them is correct. */
 export function believed<R>(
   replies: readonly { readonly result: R }[],
   group: Group,

@@ -3,10 +3,10 @@ import type { Message as Votes } from "../naive-votes/index.ts";
 import type { Message as Ballots } from "../single-decree/index.ts";
 import type { Behaviour, Lies, Misdeed } from "./behaviour.ts";
 
-/** The last messages that a liar has got and sent, the latest last. */
+/** The messages that a faulty node has recently received or sent, oldest first. */
 export type Known<V extends Vocabulary> = readonly V["message"][];
 
-/** With the messages of this step, and no more than `reach`; the same reference if none is new. */
+/** Adds the messages of this step and keeps the last `reach`. Returns the same array if none of them is new. */
 function withKnown<V extends Vocabulary>(
   known: Known<V>,
   reach: number,
@@ -25,7 +25,7 @@ export function lying<V extends Vocabulary>(lies: Lies<V["message"]>): Behaviour
   return liar("lies", (to, self) => (to === self ? "truth" : "lie"), lies);
 }
 
-/** Sends the truth to some nodes, and a lie to those listed. */
+/** Sends a lie to the listed nodes, and the truth to all others. */
 export function equivocating<V extends Vocabulary>(
   lies: Lies<V["message"]>,
   toldOtherwise: readonly NodeId[],
@@ -33,15 +33,15 @@ export function equivocating<V extends Vocabulary>(
   return liar("equivocates", (to) => (toldOtherwise.includes(to) ? "lie" : "truth"), lies);
 }
 
-/** One plan for several faulty nodes. */
+/** A conspiracy: the faulty nodes, and the nodes to which they all lie. */
 export interface Plan {
   readonly faulty: readonly NodeId[];
   readonly toldOtherwise: readonly NodeId[];
 }
 
 /**
- * Several faulty nodes send the same lie to the same nodes, and both versions to each other, so that each can confirm
- * what the others say.
+ * Several faulty nodes send the same lie to the same nodes. They send both versions to each other, so that each can
+ * corroborate the others.
  */
 export function colluding<V extends Vocabulary>(
   lies: Lies<V["message"]>,
@@ -86,7 +86,7 @@ function liar<V extends Vocabulary>(
 
 type Sends<V extends Vocabulary> = readonly Extract<Effect<V>, { readonly kind: "send" }>[];
 
-/** Receives messages and sends none, to nobody or not to some nodes. */
+/** Sends no messages at all or, if `towards` is given, none to those nodes. */
 export function silent<V extends Vocabulary>(towards?: readonly NodeId[]): Behaviour<V, null> {
   const hears = (node: NodeId): boolean => towards !== undefined && !towards.includes(node);
   return {
@@ -99,13 +99,13 @@ export function silent<V extends Vocabulary>(towards?: readonly NodeId[]): Behav
   };
 }
 
-/** The effects that are held back, by the input that caused them; oldest first. */
+/** The delayed messages, grouped by the input that caused them, oldest first. */
 type Held<V extends Vocabulary> = readonly Sends<V>[];
 
-/** Does everything, but only after this many further inputs. */
+/** Follows the protocol, but delays every message until this many further inputs have arrived. */
 export function slow<V extends Vocabulary>(inputs: number): Behaviour<V, Held<V>> {
   if (!Number.isInteger(inputs) || inputs < 1) {
-    throw new RangeError(`slow holds messages back for a whole number of inputs, at least 1; got ${inputs}.`);
+    throw new RangeError(`The argument of slow is a number of inputs, and must be a positive integer; got ${inputs}.`);
   }
   const none: Held<V> = Array.from({ length: inputs }, () => []);
   return {
@@ -122,10 +122,10 @@ export function slow<V extends Vocabulary>(inputs: number): Behaviour<V, Held<V>
 }
 
 /**
- * How to lie in single-decree Paxos: an acceptor reports nothing or another value, a proposer asks for another value.
- * Messages name no author, so nobody can be impersonated.
+ * The lies of single-decree Paxos: an acceptor hides its vote or reports another value, and a proposer proposes another
+ * value. Messages name no author, so no node can be impersonated.
  *
- * @param values - The values for the lies.
+ * @param values - the values to substitute.
  */
 export function paxosLies<T>(values: readonly T[]): Lies<Ballots<T>> {
   const other = (value: T): T | undefined => values.find((candidate) => !sameData(candidate, value));
@@ -154,7 +154,7 @@ export function paxosLies<T>(values: readonly T[]): Lies<Ballots<T>> {
   };
 }
 
-/** How to lie in the naive votes: another proposal, a vote for it, another result. */
+/** The lies of the naive voting protocols, which substitute another value in a proposal, a vote or a result. */
 export function voteLies<T>(values: readonly T[]): Lies<Votes<T>> {
   return {
     reach: 0,
@@ -167,7 +167,7 @@ export function voteLies<T>(values: readonly T[]): Lies<Votes<T>> {
   };
 }
 
-/** Sends each message in the names of other nodes as well. */
+/** Also sends a copy of each message in the name of each victim. */
 export function forging<V extends Vocabulary>(
   lies: Lies<V["message"]>,
   victims: readonly NodeId[],
@@ -177,12 +177,12 @@ export function forging<V extends Vocabulary>(
   );
 }
 
-/** Sends each message for a later view, round or ballot as well. */
+/** Also sends a copy of each message for a later view, round or ballot. */
 export function inWrongRound<V extends Vocabulary>(lies: Lies<V["message"]>, by = 1): Behaviour<V, null> {
   return adding("is in a wrong round", (message, self) => [lies.inRound(message, by, self)]);
 }
 
-/** Does everything, and sends more messages. */
+/** Follows the protocol, and sends extra messages along with each real one. */
 function adding<V extends Vocabulary>(
   name: string,
   besides: (message: V["message"], self: NodeId) => readonly (V["message"] | null)[],
@@ -211,24 +211,24 @@ function adding<V extends Vocabulary>(
 
 interface Repertoire<V extends Vocabulary> {
   readonly known: Known<V>;
-  /** Selects the next old message and its receiver. */
+  /** A counter that selects the next message to replay and its receiver. */
   readonly turn: number;
 }
 
-/** The number of messages that it keeps. */
+/** The number of messages that a replaying node remembers. */
 const reach = 32;
 
-/** Does everything, and sends an old message again at each input, its own or another node's. */
+/** Follows the protocol, and on every input also replays an old message that it has sent or received. */
 export function replaying<V extends Vocabulary>(to: readonly NodeId[]): Behaviour<V, Repertoire<V>> {
   return {
     name: "replays",
     initial: { known: [], turn: 0 },
-    act({ known, turn: result }, { self, input, effects }) {
-      const message = known[(result * 7) % Math.max(1, known.length)];
-      const receiver = to[result % to.length];
+    act({ known, turn }, { self, input, effects }) {
+      const message = known[(turn * 7) % Math.max(1, known.length)];
+      const receiver = to[turn % to.length];
       const isDue = message !== undefined && receiver !== undefined && receiver !== self;
       const again: readonly Effect<V>[] = isDue ? [{ kind: "send", to: receiver, message }] : [];
-      const next = (result + 1) % (reach * to.length);
+      const next = (turn + 1) % (reach * to.length);
       return {
         memory: { known: withKnown<V>(known, reach, input, effects), turn: next },
         effects: [...effects, ...again],

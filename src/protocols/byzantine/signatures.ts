@@ -1,17 +1,16 @@
 import murmurhash from "murmurhash";
 
-/** Proof of who has written a message: a number that nobody can guess without the key, or a real signature as text. */
+/** A signature: either a simulated one, which is a keyed hash, or a real one as a string. */
 export type Seal = number | string;
 
 /**
- * Simulated signatures. A seal is a keyed hash: it fits one content and one author, and any node can check it. No node
- * in the simulation seals for another, because a protocol seals only what its own node says, and a lie is sealed by the
- * liar. But the keys are no secret: this protects nothing outside the simulation. A cost model adds the size and time
- * of real signatures.
+ * A signature scheme. A simulated signature ("seal") is a keyed hash of the content and its author, which any node can
+ * verify. It cannot be forged within a simulation, because protocols and lies sign only with their own node's key. The
+ * keys are not secret, so it provides no real security. A cost model can add the size and time of real signatures.
  */
 export interface Authentication {
   readonly name: string;
-  /** The author's seal under a content. */
+  /** Signs the content with the author's key. */
   seal(author: string, content: object): Seal;
   isGenuine(author: string, content: object, seal: Seal): boolean;
 }
@@ -22,14 +21,14 @@ export const signatures: Authentication = {
   isGenuine: (author, content, seal) => keyedHash(author, content) === seal,
 };
 
-/** No signatures: every message is taken as genuine. */
+/** Disables signatures, so that every message is accepted as genuine. */
 export const unauthenticated: Authentication = {
   name: "not authenticated",
   seal: () => 0,
   isGenuine: () => true,
 };
 
-/** A short hash of some content, such as `1f3a90c2`; free of collisions as far as the simulation is concerned. */
+/** A 32-bit digest of some content, such as `1f3a90c2`. The simulation assumes that digests never collide. */
 export function digestOf(content: object): string {
   let digest = digests.get(content);
   if (digest === undefined) {
@@ -39,12 +38,12 @@ export function digestOf(content: object): string {
   return digest;
 }
 
-/** Batches and blocks never change, and every node asks for their digests again and again. */
+/** Digests are cached, because batches and blocks are immutable and every node hashes them repeatedly. */
 const digests = new WeakMap<object, string>();
 
 const lastSeals = new WeakMap<object, { author: string | null; seal: number }>();
 
-/** Says that this content never changes and will be checked again and again, so that its seal is worth keeping. */
+/** Enables caching of the signature of this content, which must be immutable. */
 export function keepsSeal<Content extends object>(content: Content): Content {
   lastSeals.set(content, { author: null, seal: 0 });
   return content;
@@ -61,7 +60,10 @@ function keyedHash(author: string, content: object): number {
   return seal;
 }
 
-/** `node 0`, `node 1` and so on, each made once: a run asks for these names at every signature. */
+/**
+ * Returns a function that gives the names `node 0`, `node 1` and so on. They are cached, because every signature needs
+ * one.
+ */
 export function numbered(kind: string): (number: number) => string {
   const names: string[] = [];
   return (number) => (names[number] ??= `${kind} ${number}`);
@@ -76,8 +78,8 @@ function keyOf(author: string): number {
 }
 
 /**
- * The MurmurHash3 (32 bits) of plain data, as JSON with sorted keys in UTF-8. A run in which nodes sign makes thousands of hashes,
- * so the text is written straight into bytes that are used again and again.
+ * The 32-bit MurmurHash3 of plain data, serialised as UTF-8 JSON with sorted keys. A run with signatures computes
+ * thousands of hashes, so the JSON is written directly into a reusable buffer.
  */
 export function hashOf(data: unknown, seed: number): number {
   length = 0;
@@ -108,7 +110,7 @@ function addValue(value: unknown): void {
   } else addLetters(JSON.stringify(value) ?? "null");
 }
 
-/** For letters that JSON writes as they are. */
+/** Appends ASCII characters that need no escaping. */
 function addLetters(letters: string): void {
   for (let place = 0; place < letters.length; place++) addByte(letters.charCodeAt(place));
 }
@@ -151,7 +153,7 @@ function addFields(data: object): void {
   addByte(125);
 }
 
-/** Messages have few fields, and then this takes a third of the time of `sort`. */
+/** Uses insertion sort, which takes a third of the time of `sort` for the few fields that a message has. */
 function sortedKeys(data: object): readonly string[] {
   const keys = Object.keys(data);
   if (keys.length > 16) return keys.sort();

@@ -8,8 +8,8 @@ export function sameData(a: unknown, b: unknown): boolean {
 }
 
 /**
- * An order among pieces of plain data, of no meaning but always the same: for sets that are kept as sorted lists,
- * so that equal sets are equal data. Zero exactly for those that {@link sameData} calls equal.
+ * An arbitrary but fixed total order on plain data. It lets a set be stored as a sorted array, so that equal sets are
+ * equal as data. Returns 0 exactly when {@link sameData} holds.
  */
 export function compareData(a: unknown, b: unknown): number {
   if (a === b) return 0;
@@ -51,7 +51,7 @@ const isBallot = (data: object): data is Ballot =>
   typeof data.round === "number" &&
   typeof data.node === "number";
 
-/** `Map.groupBy`, which Node 20 lacks: a notebook's own kernel may run on that. */
+/** A substitute for `Map.groupBy`, which is missing in Node 20, on which a notebook's kernel may run. */
 export function groupedBy<Item, Key>(items: Iterable<Item>, keyOf: (item: Item) => Key): Map<Key, Item[]> {
   const groups = new Map<Key, Item[]>();
   for (const item of items) {
@@ -63,10 +63,10 @@ export function groupedBy<Item, Key>(items: Iterable<Item>, keyOf: (item: Item) 
   return groups;
 }
 
-/** @throws RangeError if one of these settings is not a whole number of at least 1, or Infinity. */
+/** @throws RangeError unless every setting is a positive integer or Infinity. */
 export function requireCounts(settings: Readonly<Record<string, number>>): void {
   for (const [setting, value] of Object.entries(settings)) {
     if (value >= 1 && (Number.isInteger(value) || value === Infinity)) continue;
-    throw new RangeError(`${setting} must be a whole number of at least 1, or Infinity; got ${value}.`);
+    throw new RangeError(`${setting} must be a positive integer or Infinity; got ${value}.`);
   }
 }

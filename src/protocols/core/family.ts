@@ -3,17 +3,17 @@ import type { Model } from "./model.ts";
 import type { Phrasebook } from "./phrasebook.ts";
 import type { Vocabulary } from "./protocol.ts";
 
-/** Something to verify, with knobs: what `paxoslab verify NAME` and the lessons turn. */
+/** A built-in model with numeric parameters ("knobs"), which `paxoslab verify NAME` and the lessons can set. */
 export interface Family {
-  /** How it is called on the command line: `single-decree`. */
+  /** The name on the command line, such as `single-decree`. */
   readonly name: string;
   readonly title: string;
   readonly knobs: readonly Knob[];
-  /** @param settings one number for every knob. */
+  /** Builds the model or specification, given a value for every knob. */
   readonly subject: (settings: Settings) => FamilyMember;
 }
 
-/** A protocol with a name for `paxoslab verify`. `src/protocols/models.ts` lists them all. */
+/** Defines the family of a protocol's models. `src/protocols/models.ts` lists all families. */
 export function family<V extends Vocabulary>({
   model: modelWith,
   ...described
@@ -28,36 +28,37 @@ export function family<V extends Vocabulary>({
 }
 
 export type FamilyMember =
-  /** A protocol on a network. Its phrases are those of the model. */
+  /** A protocol that runs on a network, with the phrasebook of its model. */
   | {
       readonly kind: "protocol";
       readonly model: AnyModel;
       readonly phrases?: Partial<Phrasebook<Vocabulary>>;
     }
-  /** A specification with a set of messages, as Lamport writes them: searched, but not played or drawn. */
+  /** A specification over a set of messages, in Lamport's style. It can be checked, but not simulated or drawn. */
   | { readonly kind: "specification"; readonly spec: AnySpec };
 
-/** A model of any vocabulary. */
+/** A model of any protocol. */
 export type AnyModel = Model<Vocabulary>;
 
-/** Who asks for a model by its name does not know its vocabulary. */
+/** Erases the type parameter of a model, so that models can be looked up by name. */
 export function anyModel<V extends Vocabulary>(model: Model<V>): AnyModel {
   return model as unknown as AnyModel;
 }
 
-/** A specification of any processes and messages. */
+/** A specification with its type parameters erased. */
 export type AnySpec = MessageSetSpec<unknown, unknown>;
 
+/** A parameter of a family. `usual` is its default value, and `least` and `most` are its minimum and maximum. */
 export interface Knob {
   readonly name: KnobName;
-  /** What it sets, for the help. */
+  /** The description that `--help` shows. */
   readonly meaning: string;
   readonly usual: number;
   readonly least: number;
   readonly most: number;
 }
 
-/** All knobs there are, so that the same word means the same thing everywhere. */
+/** The knobs of all families. They share one list so that a flag means the same thing for every model. */
 export const knobNames = [
   "nodes",
   "faulty",
@@ -81,22 +82,22 @@ export class SettingError extends Error {
 }
 
 /**
- * A number for every knob: the one asked for, or the usual one.
+ * Validates the given settings and fills in the defaults for the others.
  *
- * @throws SettingError if the family lacks a knob that is asked for, or a number is out of its range.
+ * @throws SettingError if the family does not have one of the settings, or a value is out of range.
  */
 export function settle(family: Family, asked: Partial<Settings>): Settings {
   for (const name of knobNames) {
     if (asked[name] === undefined || family.knobs.some((knob) => knob.name === name)) continue;
     const known = family.knobs.map((knob) => `--${knob.name}`).join(", ");
-    throw new SettingError(`The model ${family.name} has no --${name}; it has ${known || "no settings"}.`);
+    throw new SettingError(`The model ${family.name} does not accept --${name}; it takes ${known || "no settings"}.`);
   }
   const settled = Object.fromEntries(knobNames.map((name) => [name, 0])) as Record<KnobName, number>;
   for (const { name, usual, least, most } of family.knobs) {
     const value = asked[name] ?? usual;
     if (!Number.isInteger(value) || value < least || value > most) {
       throw new SettingError(
-        `--${name} of ${family.name} is a whole number from ${least} to ${most}; got ${value}.`,
+        `--${name} of ${family.name} must be an integer from ${least} to ${most}; got ${value}.`,
       );
     }
     settled[name] = value;
@@ -104,5 +105,5 @@ export function settle(family: Family, asked: Partial<Settings>): Settings {
   return settled;
 }
 
-/** What the nodes of these models are called: five wards, few enough to draw every message. */
+/** The node names of the built-in models, taken from the wards in the course's story. */
 export const committee = ["Bandra", "Kurla", "Andheri", "Dadar", "Colaba"] as const;

@@ -1,18 +1,19 @@
 /**
- * An algorithm as Lamport specifies one in TLA+: processes with a little memory, and one set of all messages ever sent,
- * from which nothing is removed. Every process can read the whole set.
+ * An algorithm specified as Lamport does in TLA+: processes with local state, and a single set of all messages ever sent,
+ * which only grows and which every process can read.
  *
- * More abstract than a {@link Model}: no network, no receivers, and leaders need no processes. All of it is plain data.
+ * It is more abstract than a {@link Model}, since there is no network, messages have no receivers, and leaders need no
+ * process of their own. States and messages are plain data.
  */
 export interface MessageSetSpec<Process, Message> {
   readonly name: string;
-  /** The initial memory of each process. */
+  /** The initial state of each process. */
   readonly processes: readonly Process[];
-  /** The step of a process on a message of the set; null if there is none. */
+  /** The step that a process takes in response to a message in the set, or null if none is enabled. */
   react(process: Process, message: Message, index: number): Reaction<Process, Message> | null;
-  /** The messages that any process may send, given the set; each is a step. */
+  /** The messages that may be sent spontaneously, given the current set. Sending one is a step. */
   say(messages: readonly Message[]): readonly Message[];
-  /** Must hold for every reachable set. Returns the problem in one sentence, or null. */
+  /** Invariants of the message set. Each returns a one-sentence description of a violation, or null. */
   readonly properties: readonly {
     readonly name: string;
     violation(messages: readonly Message[]): string | null;

@@ -28,79 +28,81 @@ export type { SystemState, Span, Envelope, FaultsLeft, ClientRequest } from "./s
  */
 export interface Model<V extends Vocabulary> {
   readonly protocol: Protocol<V>;
-  /** How many nodes, or their names. All of them are up when the exploration begins. */
+  /** The number of nodes, or their names. All nodes are up in the initial state. */
   readonly nodes: number | readonly string[];
-  /** Each is submitted at most once, at any time when its node is up. */
+  /** The client requests. Each is submitted at most once, at any time when its node is up. */
   readonly requests?: readonly ClientRequest<V>[];
   /**
-   * By default in any order. `listed` keeps the listed order at each node. `one at a time` does too, and submits the
-   * next request only after the node's next decision, like a client that waits for its answer.
+   * By default, requests are submitted in any order. `listed` preserves the listed order at each node. `one at a time`
+   * also waits for the node's next decision before it submits another request, like a client that waits for its reply.
    */
   readonly requestOrder?: "any" | "listed" | "one at a time";
-  /** What must hold after every step. Their memories are part of the state. */
+  /** Safety properties, which are checked after every step. Their memories are part of the state. */
   readonly properties?: readonly Property<V>[];
   /**
-   * What must be true of every state, over all nodes at once: the invariants of TLA+, and what Stateright calls `always`. A
-   * function alone is called by its own text.
+   * Predicates that must hold in every global state, like invariants in TLA+ or `always` in Stateright. An unnamed
+   * function is reported by its source text.
    */
   readonly invariants?: readonly (NamedPredicate<V> | StatePredicate<V>)[];
-  /** What must be true of a node's states before and after each step, such as "no step lowers the term". A crash is not a step. */
+  /** Predicates on a node's state before and after each step, such as "no step lowers the term". A crash is not a step. */
   readonly stepInvariants?: readonly StepInvariant<V>[];
-  /** What must be seen at least once. Without it, the other properties may hold vacuously. */
+  /** Events or states that must be reachable. They guard against properties that hold only vacuously. */
   readonly sometimes?: readonly Sometimes<V>[];
-  /** What must happen, sooner or later, in every fair run. */
+  /** Liveness properties, which must be satisfied in every fair run. */
   readonly eventually?: readonly Eventually<V>[];
   /**
-   * How fair runs are to single actions, for `eventually`. By default `strong`: what can happen again and again does so again and
-   * again. `weak`: what can happen all the time from some moment on happens. `none`: it may never happen. In a network of kind `set`,
-   * `weak` messages are as `strong` ones.
+   * The fairness that `eventually` assumes for each action. With `strong`, the default, an action that is enabled
+   * infinitely often is taken infinitely often. With `weak`, an action that stays enabled is eventually taken. With
+   * `none`, it may never be taken. In a network of kind `set`, weak and strong fairness are the same for messages.
    */
   readonly fairness?: (action: FairAction<V>) => "strong" | "weak" | "none";
-  /** By default unordered, with neither loss nor duplication. */
+  /** By default, the network reorders messages but neither loses nor duplicates them. */
   readonly network?: NetworkModel;
   /**
-   * When timers ring. By default at `any moment`, which covers every duration. `when quiet`: only when no message is under
-   * way, as if all timeouts were longer than all delays (a synchronous network). `off`: never.
+   * When timers may fire. The default, `any moment`, covers every timeout. With `when quiet` they fire only while no
+   * message is in flight, as if every timeout exceeded every delay (a synchronous network). With `off` they never fire.
    */
   readonly timers?: "any moment" | "when quiet" | "off";
-  /** How exact clocks are and how long messages take. By default, anything may take any time. */
+  /** Bounds on clock drift and message delay. By default the system is fully asynchronous. */
   readonly time?: TimeBounds;
-  /** By default none. */
+  /** By default, no node crashes. */
   readonly crashes?: CrashModel;
   /**
-   * Nodes that only listen, such as learners: they send nothing, set no timers, get no requests and do not crash. The
-   * search delivers their messages last: after the first one, only messages to listeners are delivered, and the other
-   * nodes are forgotten.
+   * Passive nodes, such as learners, which send nothing, set no timers, receive no requests and never crash. The search
+   * delivers their messages last: after the first such delivery, it delivers only to listeners and discards the state of
+   * the other nodes. By default there are no listeners.
    *
-   * This is sound because no node depends on a listener: its steps can be moved to the end of any run. Only the order
-   * of observations changes, so a violation must not disappear if a listener decides later. That is true of agreement,
-   * validity and "learned implies chosen". If the checker cannot confirm it, it searches all orders instead. By default there are no listeners.
+   * This is sound because no node depends on a listener, whose steps can therefore be moved to the end of any run. Only
+   * the order of observations changes, so a violation must not disappear when a listener decides later. That is true of
+   * agreement, validity and "learned implies chosen". If the checker cannot confirm it, it searches all orders instead.
    */
   readonly listeners?: readonly NodeId[];
   /**
-   * Dead messages, which can change nothing at their receiver, are left out of states by default. This gives far fewer
-   * states and the same results (see engine/live-message-analysis.ts). `kept` leaves them in.
+   * A message is dead if it can no longer have any effect on its receiver. By default such messages are omitted from
+   * states, which gives the same results with far fewer states; `kept` retains them.
    *
-   * They are always kept where something might see them: on a fifo network, with a property that does not say what it
-   * {@link Property.watches}, with a predicate over states, or with timers that ring `when quiet`.
+   * They are always retained if something could observe them: a FIFO network, a property that does not declare what it
+   * {@link Property.watches}, a predicate on states, or timers that fire `when quiet`.
    */
   readonly deadMessages?: "left out" | "kept";
   /**
-   * The keys of numbers that are only compared with each other and counted up, such as the rounds of ballots. `eventually`
-   * then takes states as equal if all these numbers differ by the same amount: a duel with ever higher ballots is a circle,
-   * and `within` bounds how far they are apart. The checker tests this at a sample of heights, and the verdict says so.
+   * The keys of numbers that the protocol only compares and increments, such as the rounds of ballots. `eventually`
+   * treats two states as equal if all these numbers differ by the same offset, so that a duel with ever higher ballots
+   * becomes a cycle, and `within` then bounds the distance between them. The checker tests this assumption on a sample of
+   * offsets, and the verdict says so.
    */
   readonly counters?: readonly string[];
-  /** Interchangeable nodes; by default none. Properties must not tell them apart. */
+  /** Interchangeable nodes, for symmetry reduction. Properties must not distinguish between them. */
   readonly symmetry?: Symmetry;
-  /** The part of an infinite state space to explore. By default all of it. */
+  /** Restricts an infinite state space to a finite part. By default there is no restriction. */
   readonly within?: Constraint<V>;
   /**
-   * The states from which a run may go on, over all nodes at once: CONSTRAINT of TLC. The states just outside are still looked at.
-   * Only a run that stays inside can violate an `eventually`; one that leaves while it waits makes the result "bound reached".
+   * A predicate on the global states that the search may expand, like CONSTRAINT in TLC. The first states outside it are
+   * still checked. Only a run that stays inside can violate an `eventually`; if a run leaves with an obligation pending,
+   * the result is "bound reached".
    */
   readonly constraint?: NamedPredicate<V> | StatePredicate<V>;
-  /** How people say what happens in the protocol; what is left out is told as data. No verdict depends on it. */
+  /** The phrases with which runs are narrated; anything omitted is printed as data. No verdict depends on them. */
   readonly phrases?: Partial<Phrasebook<V>>;
 }
 
@@ -110,33 +112,31 @@ export interface Model<V extends Vocabulary> {
  * number of ticks after that.
  */
 export interface TimeBounds {
-  /** The step of time. All lengths of time should be multiples of it; the smaller it is, the more states there are. */
+  /** The granularity of time. All durations should be multiples of it, and a smaller tick means more states. */
   readonly tick: Duration;
   /**
-   * The clock drift: by which part of the time a clock may go wrong. With 0.1, what takes 100 ms by a clock takes 90 to 110 ms.
-   * By default 0. In a run, either all clocks are right, or each is as slow or as fast as this allows, from beginning to end.
+   * The maximum clock drift, as a fraction: with 0.1, an interval of 100 ms on a clock lasts 90 to 110 ms. The default is
+   * 0. Throughout a run, either all clocks are exact, or each runs at the slowest or the fastest rate allowed.
    */
   readonly drift?: number;
-  /** How long a message takes: by default a microsecond at least, and no time is the longest. */
+  /** The bounds on message delay. By default the minimum is one microsecond and there is no maximum. */
   readonly delay?: { readonly min?: Duration; readonly max?: Duration };
-  /** How long a process may stand still: its timers ring late by up to this, and messages wait. By default not at all. */
+  /** The longest process pause, by which timers may fire late and messages may wait. By default there are no pauses. */
   readonly pause?: Duration;
-  /**
-   * When a run ends. By default, a run of a protocol that looks at its clock ends after 50 ticks, and any other goes on for ever.
-   */
+  /** The time at which a run ends. The default is 50 ticks if the protocol reads its clock; otherwise there is no limit. */
   readonly until?: Time;
 }
 
 /** How the network of a {@link Model} may reorder, lose and duplicate messages. */
 export type NetworkModel =
   /**
-   * Messages arrive in any order. `loss` is how many the network may lose, `duplication` how many it may deliver twice;
-   * 0 by default, `Infinity` is allowed. Even then, no fair run repeats one message for ever.
+   * Messages arrive in any order. `loss` is the number that may be lost and `duplication` the number that may be
+   * delivered twice. Both default to 0 and may be `Infinity`, although no fair run repeats one message forever.
    *
-   * Only `eventually` needs loss. For all other properties, a lost message is the same as one that is still in flight.
+   * Only `eventually` needs loss, because to all other properties a lost message looks like one that is still in flight.
    */
   | { readonly kind: "unordered"; readonly loss?: number; readonly duplication?: number }
-  /** As before, but what one node sends to another arrives in the order in which it was sent. */
+  /** Like `unordered`, except that each link delivers its messages in the order in which they were sent. */
   | { readonly kind: "fifo"; readonly loss?: number; readonly duplication?: number }
   /**
    * Messages stay in the network and may be delivered any number of times: the message *set* of Lamport's
@@ -146,17 +146,17 @@ export type NetworkModel =
 
 /** The crashes that a {@link Model} allows: how many, of which nodes, and whether stable storage survives them. */
 export interface CrashModel {
-  /** The most crashes in a run, over all nodes. A crashed node may restart at any later time. */
+  /** The maximum number of crashes in a run, over all nodes. A crashed node may restart at any later time. */
   readonly most: number;
   /** The nodes that may crash; by default all. */
   readonly nodes?: readonly NodeId[];
-  /** Whether every crashed node restarts; only `eventually` can tell. By default it may stay down for ever. */
+  /** Whether a crashed node must restart, which matters only to `eventually`. By default it may stay down forever. */
   readonly restart?: "maybe never" | "sooner or later";
   /** By default the disk survives; `may be lost` lets a node also come back without it. */
   readonly disk?: "kept" | "may be lost";
   /**
-   * Where crashes may happen: also between any two effects of a step (the default), so that a message may leave before
-   * its reason is on disk; or only between steps.
+   * By default a crash may fall between any two effects of a step, which exposes a message that is sent before the state
+   * it relies on is persisted. `between steps` makes steps atomic.
    */
   readonly strikes?: "within steps" | "between steps";
 }
@@ -189,11 +189,11 @@ export type Sometimes<V extends Vocabulary> =
 export interface Eventually<V extends Vocabulary> {
   readonly name: string;
   readonly holds: (state: SystemState<V>) => boolean;
-  /** By default in every state: what should happen does so again and again, or stays. */
+  /** By default every state, so that `holds` must be true infinitely often. */
   readonly whenever?: (state: SystemState<V>) => boolean;
 }
 
-/** What a fair run does: a message arrives, a timer rings, a request is made, a node restarts. */
+/** An action to which fairness applies: a delivery, the expiry of a timer, a request or a restart. */
 export type FairAction<V extends Vocabulary> =
   | (Envelope<V> & { readonly kind: "deliver" })
   | { readonly kind: "timer"; readonly node: NodeId; readonly timer: V["timer"] }
@@ -205,7 +205,7 @@ export type FairAction<V extends Vocabulary> =
  * constraint, and reports how many it skipped.
  */
 export interface Constraint<V extends Vocabulary> {
-  /** For reports: "ballots up to round 3". */
+  /** Describes the bound in reports, as in "ballots up to round 3". */
   readonly name: string;
   readonly state?: (state: V["state"], node: NodeId) => boolean;
   readonly message?: (message: V["message"], from: NodeId, to: NodeId) => boolean;
@@ -217,12 +217,12 @@ export interface Constraint<V extends Vocabulary> {
  * five.
  */
 export interface Symmetry {
-  /** Two to five nodes. Each gets the same requests, but for the ids in them, and either all may crash or none. */
+  /** Two to five nodes. They must receive the same requests (up to node ids), and either all or none of them may crash. */
   readonly nodes: readonly NodeId[];
   /**
-   * The keys under which ids of these nodes stand: in states, messages, requests and disks, at any depth, and in what
-   * the properties remember. Under each is one id, a sorted set of ids, or null. Ids as the keys of a record or as
-   * positions in a list are not supported.
+   * The keys that hold ids of these nodes, at any depth in states, messages, requests, stable storage and the memories of
+   * properties. The value of such a key is an id, a sorted set of ids, or null. Ids that are used as record keys or array
+   * indices are not supported.
    */
   readonly idsUnder: readonly string[];
 }
@@ -239,7 +239,7 @@ export const invariantsOf = <V extends Vocabulary>({
 export const constraintOf = <V extends Vocabulary>({ constraint }: Model<V>): NamedPredicate<V> | null =>
   constraint === undefined ? null : named(constraint, "constraint");
 
-/** A function without a name is called by the expression that it returns, if that is short. */
+/** Names a bare predicate after its function name or, if that is short, the expression that it returns. */
 function named<V extends Vocabulary>(
   one: NamedPredicate<V> | StatePredicate<V>,
   otherwise: string,
@@ -255,11 +255,11 @@ function named<V extends Vocabulary>(
   return { name: hasName ? one.name : isShort ? text : otherwise, holds: one };
 }
 
-/** Whether this node is one of those that may crash. */
+/** Whether the model allows this node to crash. */
 export const mayCrash = ({ crashes }: Pick<Model<Vocabulary>, "crashes">, node: NodeId): boolean =>
   crashes !== undefined && crashes.nodes?.includes(node) !== false;
 
-/** The faults that a run of the model may have. */
+/** The fault budget at the start of a run. */
 export function faultsOf<V extends Vocabulary>({
   network,
   crashes,

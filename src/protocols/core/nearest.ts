@@ -1,9 +1,9 @@
-/** Further from a word than this is another word. */
+/** The largest edit distance at which a word still counts as a misspelling. */
 const mostEdits = 3;
 
 /**
- * The one of some right words that a wrong one was probably meant to be, or null. As commander does for flags: at most
- * three letters added, left out, changed or exchanged with their neighbour, and more right than wrong.
+ * Returns the candidate that a misspelt word most likely stands for, or null. As in commander's suggestions for flags, a
+ * match is at most three edits away, and the edits affect less than 60% of the longer word.
  */
 export function nearest(word: string, rightOnes: readonly string[]): string | null {
   const lower = word.toLowerCase();
@@ -19,7 +19,7 @@ export function nearest(word: string, rightOnes: readonly string[]): string | nu
   return best;
 }
 
-/** The optimal string alignment distance: of Damerau's edits, no letter takes part in two. */
+/** The optimal string alignment distance: the Damerau–Levenshtein distance with no character edited twice. */
 function editsBetween(a: string, b: string): number {
   const rows = [Array.from({ length: b.length + 1 }, (_, column) => column)];
   for (let row = 1; row <= a.length; row++) {

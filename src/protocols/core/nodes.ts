@@ -11,7 +11,7 @@ export type NodeId = number;
  */
 export function nodes(count: number): readonly NodeId[] {
   if (!Number.isInteger(count) || count < 1) {
-    throw new RangeError(`A system needs a whole number of nodes, at least 1; got ${count}.`);
+    throw new RangeError(`The number of nodes must be a positive integer; got ${count}.`);
   }
   const all: NodeId[] = [];
   for (let node = 0; node < count; node++) all.push(node);

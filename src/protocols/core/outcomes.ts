@@ -1,23 +1,23 @@
 import type { Chooser } from "./protocol.ts";
 
-/** One of the ways through the choices of a step. */
+/** One path through the nondeterministic choices of a step. */
 export interface Way<T> {
   readonly result: T;
-  /** The options that the step got, in order. */
+  /** The option that each call of `choose` returned, in order. */
   readonly chosen: readonly unknown[];
-  /** For each choice the position of its option, on the way to the next outcome; null after the last outcome. */
+  /** The option indices that lead to the next outcome, or null if this is the last one. */
   readonly next: readonly number[] | null;
 }
 
-/** The most outcomes of one step, and the most choices on the way to one. */
+/** The maximum number of outcomes of a step, and of choices within one outcome. */
 export const mostOutcomes = 1_024;
 
-/** Takes a step with the options at these positions, and after them with the first of each choice. */
+/** Runs a step whose first choices take the options at these indices, and whose later choices take the first option. */
 export function along<T>(picks: readonly number[], step: (choose: Chooser) => T): Way<T> {
   const chosen: unknown[] = [];
   let lastOpen = -1;
   const result = step((options) => {
-    if (chosen.length === mostOutcomes) throw new RangeError(`A step may choose up to ${mostOutcomes} times`);
+    if (chosen.length === mostOutcomes) throw new RangeError(`A step may call \`choose\` at most ${mostOutcomes} times`);
     const pick = picks[chosen.length] ?? 0;
     if (pick + 1 < options.length) lastOpen = chosen.length;
     chosen.push(options[pick]);
@@ -28,7 +28,10 @@ export function along<T>(picks: readonly number[], step: (choose: Chooser) => T)
   return { result, chosen, next };
 }
 
-/** The outcome of a step with this number, or its last one. They count from 0, and the last choice changes first. */
+/**
+ * Runs the outcome with this number, or the last one if there are fewer. They count from 0, and the last choice varies
+ * fastest.
+ */
 export function inOutcome<T>(outcome: number, step: (choose: Chooser) => T): Way<T> {
   let way = along([], step);
   for (let passed = 0; passed < outcome && way.next !== null; passed++) way = along(way.next, step);

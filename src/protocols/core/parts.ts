@@ -1,23 +1,23 @@
-/* What several protocols share and no paper describes. `paxoslab/core` does not export it. */
+/** Plumbing that several protocols share. It is not part of `paxoslab/core`. */
 import { inWords } from "./data.ts";
 import type { NodeId } from "./nodes.ts";
 import { meaningIn, type MessageMeaning, type MessageTable } from "./phrasebook.ts";
 import type { Effect, StepResult, Vocabulary } from "./protocol.ts";
 import type { Answer, Answered, ClientCommand, Execute } from "./service-host/index.ts";
 
-/** The settings with the id of a node. Made once for each node, so that no step has to copy them. */
+/** Adds a node's id to the shared settings. The result is cached per node, so that a step does not have to copy them. */
 export function perNode<Settings>(common: Settings): (self: NodeId) => Settings & { readonly self: NodeId } {
   const known: (Settings & { readonly self: NodeId })[] = [];
   return (self) => (known[self] ??= { ...common, self });
 }
 
-/** An effect other than a write: the whole step writes once, before the effects of its parts. */
+/** Any effect but `persist`. Handlers never persist: the enclosing step does so once, before all their effects. */
 export type ActionOf<V extends Vocabulary> = Exclude<Effect<V>, { readonly kind: "persist" }>;
 
-/** The result of one part of a step. */
+/** The result of one handler within a step. */
 export type PartOfStep<V extends Vocabulary> = StepResult<V["state"], ActionOf<V>>;
 
-/** The part of a lens for metrics that the table of messages gives. */
+/** The part of a monitoring lens that can be derived from a protocol's message table. */
 export function messageLens<M extends { readonly kind: string }>(table: MessageTable<M>) {
   return {
     kind: ({ kind }: M): M["kind"] => kind,
@@ -25,7 +25,7 @@ export function messageLens<M extends { readonly kind: string }>(table: MessageT
   };
 }
 
-/** The part of a lens for metrics that follows the commands of clients. */
+/** The part of a monitoring lens that matches client commands with their replies. */
 export const commandLens = {
   asked: ({ client, sequence }: Execute) => ({ session: client, sequence }),
   // oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- Lets a caller pass a literal with more fields.
@@ -36,7 +36,7 @@ export const commandLens = {
   },
 };
 
-/** For the properties of sessions: what clients ask and are told, if all their requests are commands. */
+/** The `SessionLens` of a protocol in which every request is a client command. */
 export function commandSessions<C, D extends { readonly kind: string }>() {
   return {
     asked: ({ client, sequence, command: operation }: Execute<C>) => ({ client, sequence, operation }),
@@ -54,7 +54,7 @@ export const commandsInWords = (commands: readonly ClientCommand[]): string =>
 export const answerInWords = ({ client, result }: Omit<Answer, "sequence">): string =>
   `answers client ${client}: ${inWords(result)}`;
 
-/** In a table of messages: a node passes the commands of its clients on to the leader. */
+/** The message table entry for a node that forwards its clients' commands to the leader. */
 export const forwarding: MessageMeaning<{ readonly commands: readonly ClientCommand[] }> = {
   noun: ({ commands }) => `the forwarded ${commandsInWords(commands)}`,
   verb: ({ commands }) => `forwards ${commandsInWords(commands)}`,

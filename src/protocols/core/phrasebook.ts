@@ -6,35 +6,36 @@ import { itemsFrom, type SparseArray } from "./sparse-array.ts";
 /** Describes a protocol's messages, requests and decisions in English, for narrated runs and the labels of figures. */
 export interface Phrasebook<V extends Vocabulary> {
   /**
-   * What a message is called: "request 1". Diagrams write it on the arrow, and sentences use it where there is no
-   * `letter` or `act`: "receives request 1", "sends request 1". Without it, diagrams label the data that they know.
+   * A short name for a message, such as "request 1". Diagrams put it on the arrow, and narration falls back on it
+   * ("receives request 1", "sends request 1") if `letter` or `act` is missing. By default, diagrams label the fields that
+   * they recognise.
    */
   readonly label?: (message: V["message"], name: Name) => string;
-  /** What arrives, with its article: "the prepare for ballot 1:0". */
+  /** A noun phrase for a message, with its article: "the prepare for ballot 1:0". */
   readonly letter: (message: V["message"], name: Name) => string;
-  /** What a node does by sending it: "promises ballot 1:0". An arrow and the receivers come right after. */
+  /** A verb phrase for sending a message: "promises ballot 1:0". The narration appends an arrow and the receivers. */
   readonly act: (message: V["message"], name: Name) => string;
-  /** What a client asks a node for: "to get “drains” chosen". */
+  /** Describes a request by completing "A client asks Kurla …": "to get “drains” chosen". */
   readonly wish: (request: V["request"], name: Name) => string;
-  /** In place of `wish`, for requests that no client makes, by their `kind`: "The water reaches Kurla". */
+  /** Replaces that sentence for a request that models an external event, by its `kind`: "The water reaches Kurla". */
   readonly occasion?: (kind: unknown, node: string) => string;
-  /** What a node does by deciding: "learns that “drains” is chosen". */
+  /** A verb phrase for a decision: "learns that “drains” is chosen". */
   readonly decision: (decision: V["decision"], name: Name) => string;
-  /** What a node knows, for the card beside a run. Without it, the card lists the data. */
+  /** Summarises a node's state for the card that is shown beside a run. By default the card lists the raw data. */
   readonly card?: CardWords<V["state"], V["persisted"]>;
 }
 
 export interface CardWords<State, Persisted> {
-  /** What is on its disk (null: it never wrote), by name: `promised` → `2.1`. */
+  /** Labelled lines for the stable storage, which is null before the first write: `promised` → `2:1`. */
   readonly disk: (disk: Persisted | null, name: Name) => Facts;
-  /** What it forgets in a crash. `role` says what it is doing: "waits for promises". */
+  /** Labelled lines for the volatile state. `role` says what the node is doing, such as "leader". */
   readonly memory: (state: State, name: Name) => Facts & { readonly role?: string };
 }
 
-/** Short lines, each with its name. */
+/** The lines of a state card, as a map from label to text. */
 export type Facts = Readonly<Record<string, string>>;
 
-/** What people call a node. */
+/** Returns the display name of a node. */
 export type Name = (node: NodeId) => string;
 
 /** Completes a partial {@link Phrasebook} with defaults that print the raw data. */
@@ -49,26 +50,29 @@ export function phrasebook<V extends Vocabulary>(phrases: Partial<Phrasebook<V>>
   };
 }
 
-/** What each kind of message means. Sentences, metrics and figures read this table. */
+/** Describes each kind of message of a protocol, for narration, metrics and figures. */
 export type MessageTable<M extends { readonly kind: string }> = {
   readonly [Kind in M["kind"]]: MessageMeaning<M & { readonly kind: Kind }>;
 };
 
 export interface MessageMeaning<M> {
   /**
-   * `phase1` elects a leader, `phase2` chooses a value, and `decision` spreads the news. Figures colour a message by its
-   * phase, and list the kinds in the order of the table.
+   * `phase1` elects a leader, `phase2` chooses a value, and `decision` announces the result. Figures colour a message by
+   * its phase, and list the kinds in the order of the table.
    */
   readonly phase?: "phase1" | "phase2" | "decision" | "refusal" | "other";
-  /** Alarms notice a node that answers no question. */
+  /** Whether the message is a request or a response, so that alarms can detect a node that never responds. */
   readonly part?: "question" | "answer";
-  /** What arrives, with its article. */
+  /** A noun phrase for the message, with its article. */
   readonly noun: (message: M, name: Name) => string;
-  /** What a node does by sending it. */
+  /** A verb phrase for sending the message. */
   readonly verb: (message: M, name: Name) => string;
 }
 
-/** A solution or a liar may send a kind that the table lacks: it is told as data. */
+/**
+ * Looks up a message in the table. An exercise solution or a Byzantine node may send an unknown kind, which is printed as
+ * data.
+ */
 export function meaningIn<M extends { readonly kind: string }>(
   table: MessageTable<M>,
   message: M,
@@ -86,7 +90,7 @@ export function phrasesOfMessages<M extends { readonly kind: string }>(
   };
 }
 
-/** Calls of clients and their replies have a number, as those of `withClients`: "call 2: read". */
+/** The default label. The numbered calls and replies of `withClients` get a short form, such as "call 2: read". */
 function messageInWords(message: unknown): string {
   const { kind, sequence, ...rest } = Object(message) as Readonly<Record<string, unknown>>;
   const key = kind === "call" ? "operation" : kind === "reply" ? "result" : null;
@@ -96,13 +100,13 @@ function messageInWords(message: unknown): string {
 
 const longest = 34;
 
-/** Data for a line of a card: no quotation marks, and no more than fits. */
+/** Formats data for a line of a state card, truncated to fit. A string is shown without quotation marks. */
 export function briefly(data: unknown): string {
   const text = typeof data === "string" ? data : inWords(data);
   return text.length <= longest ? text : `${text.slice(0, longest - 1)}…`;
 }
 
-/** The last entries of a log, a line each: `slot 3` → `drains`. */
+/** The card lines for the last entries of a log, such as `slot 3` → `drains`. */
 export function lastLines<T>(
   log: SparseArray<T>,
   what: string,

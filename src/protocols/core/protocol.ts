@@ -24,14 +24,14 @@ export interface Protocol<V extends Vocabulary> {
   readonly name: string;
   /** The state of a node that has not started yet. */
   initial(self: NodeId): V["state"];
-  /** What a node becomes and does on one input. The same state with no effects means nothing happened. */
+  /** Handles one input, and returns the node's next state and effects. To ignore the input, return {@link unchanged}. */
   step(state: V["state"], input: Input<V>, context: Context): Transition<V>;
   /**
-   * Who must take part in a decision, given the state of each node (null: it is down). A simulation that comes to
-   * nothing says so in these terms. A protocol need not have it.
+   * The quorums that progress requires, given each node's state (null if it is down). The simulator uses them to explain
+   * why a run has stalled.
    */
   needs?(states: readonly (V["state"] | null)[]): readonly Participation[];
-  /** How people say what happens in it: phrases for `V`, whichever type of protocol they are seen through. */
+  /** The phrases for narrated runs. They are typed with `never` so that they do not constrain the variance of `V`. */
   readonly phrases?: Partial<Phrasebook<never>>;
 }
 
@@ -40,7 +40,7 @@ export interface Protocol<V extends Vocabulary> {
  * or a client request.
  */
 export type Input<V extends Vocabulary> =
-  /** The process starts, for the first time (`persisted` is null) or after a crash (what its disk holds). */
+  /** The process starts, either for the first time (`persisted` is null) or after a crash, with its stable storage. */
   | { readonly kind: "start"; readonly persisted: V["persisted"] | null }
   | { readonly kind: "message"; readonly from: NodeId; readonly message: V["message"] }
   | { readonly kind: "timer"; readonly timer: V["timer"] }
@@ -51,10 +51,10 @@ export type Input<V extends Vocabulary> =
  * them, so put a `persist` before any `send` that relies on it.
  */
 export type Effect<V extends Vocabulary> =
-  /** Replace what the disk holds. */
+  /** Atomically replaces the contents of the node's stable storage. */
   | { readonly kind: "persist"; readonly value: V["persisted"] }
   | { readonly kind: "send"; readonly to: NodeId; readonly message: V["message"] }
-  /** Ask to be woken. Setting a timer that is running starts it again. */
+  /** Starts a timer, or restarts it if it is already running. */
   | { readonly kind: "set-timer"; readonly timer: V["timer"]; readonly after: TimerSpan }
   | { readonly kind: "cancel-timer"; readonly timer: V["timer"] }
   | { readonly kind: "decide"; readonly decision: V["decision"] };
@@ -73,11 +73,11 @@ export interface Context {
   readonly self: NodeId;
   /** The node's own clock, which may run slow or fast. */
   readonly now: Time;
-  /** Who decides for {@link choose}. Whoever runs the protocol sets it. */
+  /** Resolves the calls of {@link choose}. The simulator, model checker or cluster supplies it. */
   readonly choose?: Chooser | undefined;
 }
 
-/** Returns one of the options; there is at least one. */
+/** Returns one element of a non-empty list of options. */
 export type Chooser = <T>(options: readonly T[]) => T;
 
 /**
@@ -86,9 +86,9 @@ export type Chooser = <T>(options: readonly T[]) => T;
  */
 export function choose<const T>(context: Context, options: readonly T[]): T {
   if (typeof context?.choose !== "function")
-    throw new TypeError("`choose` takes the context that `step` was given, whole, and then the options");
+    throw new TypeError("Call `choose(context, options)` with the unmodified context that `step` received");
   if (!Array.isArray(options) || options.length === 0)
-    throw new RangeError("`choose` needs a list of at least one option");
+    throw new RangeError("`choose` needs an array with at least one option");
   return context.choose<T>(options);
 }
 
@@ -124,7 +124,7 @@ export interface StepResult<State, Action> {
   readonly effects: readonly Action[];
 }
 
-/** Runs the next part of a step on the state of the first, and joins their effects. */
+/** Runs the next handler on the state that the previous one produced, and concatenates their effects. */
 export function andThen<State, Action>(
   { state, effects }: StepResult<State, Action>,
   next: (state: State) => StepResult<State, Action>,
@@ -137,7 +137,7 @@ export function andThen<State, Action>(
   };
 }
 
-/** Adds effects at the end. */
+/** Appends effects to a result. */
 export function and<State, Action>(
   { state, effects }: StepResult<State, Action>,
   more: readonly Action[],
@@ -146,18 +146,17 @@ export function and<State, Action>(
 }
 
 /**
- * One thing that happens to a distributed system, named by what it is and not by when: with nothing
- * left to chance, a list of them is a run. The model checker writes such lists (its counterexamples),
- * and the simulator plays them.
+ * One event of a scripted run, such as a delivery or a crash. A list of actions determines a run completely, so the model
+ * checker reports counterexamples in this form and the simulator replays them.
  *
  * All nodes have started, in the order of their ids, before the first action.
  */
 export type ScriptAction<V extends Vocabulary> = Moment & Happening<V>;
 
-/** When it happens. Missing where only the order counts. */
+/** The time of an action, which is omitted if only the order matters. */
 interface Moment {
   readonly at?: Time;
-  /** What the clock of the node shows; by default the same. */
+  /** The reading of the node's own clock. By default it equals `at`. */
   readonly clock?: Time;
 }
 
@@ -172,13 +171,13 @@ type Happening<V extends Vocabulary> =
   | (Interruptible & {
       readonly kind: "restart";
       readonly node: NodeId;
-      /** Whether it finds its disk as it left it, or empty. */
+      /** Whether the node's stable storage has survived the crash. */
       readonly disk: "kept" | "lost";
     });
 
 export type Script<V extends Vocabulary> = readonly ScriptAction<V>[];
 
-/** A message on its way. Which of several equal ones is meant makes no difference, unless links keep order. */
+/** A message in flight. Equal messages are interchangeable, unless links are FIFO. */
 interface InFlight<V extends Vocabulary> {
   readonly from: NodeId;
   readonly to: NodeId;
@@ -186,8 +185,8 @@ interface InFlight<V extends Vocabulary> {
 }
 
 interface Interruptible {
-  /** The node crashes in the middle of this step: it does so many of its effects, and no more. */
+  /** Makes the node crash during this step, after it has performed this many effects. */
   readonly crashAfter?: number;
-  /** Of a step that calls {@link choose}: which of its outcomes it has. By default 0, the first option of each choice. */
+  /** Selects the outcome of a step that calls {@link choose}. The default, 0, takes the first option of every choice. */
   readonly outcome?: number;
 }

@@ -6,14 +6,14 @@ import type { NodeId, NodeSet } from "./nodes.ts";
  * that.
  */
 export interface QuorumSystem {
-  /** In words, for titles and messages: `majority, 3 of 5`. */
+  /** A description for titles and messages, such as `majority, 3 of 5`. */
   readonly name: string;
   readonly acceptors: readonly NodeId[];
-  /** How many acceptors are enough, if it is only their number that matters. */
+  /** The quorum sizes, if quorums are defined by size alone. */
   readonly sizes?: { readonly phase1: number; readonly phase2: number };
-  /** Are these acceptors enough to finish phase 1 (prepare → promise)? */
+  /** Whether promises from these acceptors complete phase 1. */
   isPhase1Quorum(members: NodeSet): boolean;
-  /** Are these acceptors enough to finish phase 2 (accept → accepted)? */
+  /** Whether acceptances from these acceptors complete phase 2. */
   isPhase2Quorum(members: NodeSet): boolean;
 }
 
@@ -54,13 +54,13 @@ export function flexible(
   for (const [phase, size] of [phase1, phase2].entries()) {
     if (!Number.isInteger(size) || size < 1 || size > acceptors.length) {
       throw new QuorumError(
-        `The size of phase-${phase + 1} quorums must be a whole number from 1 to ${acceptors.length}; got ${size}.`,
+        `The size of phase-${phase + 1} quorums must be an integer from 1 to ${acceptors.length}; got ${size}.`,
       );
     }
   }
   if (phase1 + phase2 <= acceptors.length) {
     throw new QuorumError(
-      `Phase-1 quorums of ${phase1} and phase-2 quorums of ${phase2} need not meet among ` +
+      `Phase-1 quorums of ${phase1} and phase-2 quorums of ${phase2} need not intersect among ` +
         `${acceptors.length} acceptors: their sizes must add up to at least ${acceptors.length + 1}.`,
     );
   }
@@ -89,7 +89,7 @@ export function explicit(quorums: {
     if (disjoint !== undefined) {
       throw new QuorumError(
         `Phase-1 quorum {${first.join(", ")}} and phase-2 quorum {${disjoint.join(", ")}} share no acceptor; ` +
-          `every pair must meet, or two values could be chosen.`,
+          `every such pair must intersect, or two values could be chosen.`,
       );
     }
   }
@@ -131,31 +131,30 @@ function requireMembers(
   }
   for (const quorum of quorums) {
     const stranger = quorum.find((node) => !acceptors.includes(node));
-    if (quorum.length === 0) throw new QuorumError(`A phase-${phase} quorum is empty; it can meet no other.`);
+    if (quorum.length === 0) throw new QuorumError(`A phase-${phase} quorum is empty, so it cannot intersect any other quorum.`);
     if (stranger !== undefined) {
       throw new QuorumError(
-        `Phase-${phase} quorum {${quorum.join(", ")}} has ${stranger}, which is no acceptor.`,
+        `Phase-${phase} quorum {${quorum.join(", ")}} contains node ${stranger}, which is not an acceptor.`,
       );
     }
   }
 }
 
 /**
- * Some of these nodes must be up and able to talk to each other before a protocol can decide anything more.
- *
- * It explains why a run makes no progress: "2 of 5 wards are alive, 3 are needed".
+ * A requirement for progress: enough of the nodes in `of` must be up and connected. The simulator uses it to explain a
+ * stalled run, for example by reporting that only 2 of 5 nodes are up where 3 are needed.
  */
 export interface Participation {
   readonly of: readonly NodeId[];
-  /** Whether these of the nodes are enough. */
+  /** Whether this subset of the nodes meets the requirement. */
   readonly isEnough: (members: NodeSet) => boolean;
-  /** How many are enough, if only their number matters. */
+  /** The number of nodes required, if only the number matters. */
   readonly count?: number;
-  /** What the nodes are needed as or for, if there is more to say: `the coordinator`, `phase 1`. */
+  /** The role or purpose for which the nodes are required, such as `coordinator` or `phase 1`. */
   readonly role?: string;
 }
 
-/** Any `count` of the nodes. */
+/** Requires any `count` of the given nodes. */
 export function needsAny(count: number, of: readonly NodeId[], role?: string): Participation {
   const isEnough = (members: NodeSet): boolean => members.length >= count;
   return { of, count, isEnough, ...(role === undefined ? {} : { role }) };
@@ -165,7 +164,7 @@ export function needsMajority(of: readonly NodeId[]): Participation {
   return needsAny(majoritySize(of.length), of);
 }
 
-/** A quorum for each phase; one need if both phases need the same number. */
+/** Requires a quorum for each phase. The two requirements are merged if the quorum sizes are equal. */
 export function needsQuorums(quorums: QuorumSystem): readonly Participation[] {
   const { acceptors: of, sizes } = quorums;
   if (sizes !== undefined && sizes.phase1 === sizes.phase2) return [needsAny(sizes.phase1, of)];

@@ -4,17 +4,17 @@ import { xoroshiro128plusFromState } from "pure-rand/generator/xoroshiro128plus"
 
 /** A seeded pseudo-random number generator. The same seed produces the same sequence on every machine. */
 export interface Random {
-  /** A whole number from `min` to `max`, both included. */
+  /** A uniform integer from `min` to `max` inclusive. */
   integer(min: number, max: number): number;
-  /** A number from 0 (included) to 1 (excluded). */
+  /** A uniform number in the interval [0, 1). */
   unit(): number;
-  /** True with the given probability; draws nothing when the answer is certain. */
+  /** Returns true with the given probability. It consumes no random number if the result is certain. */
   chance(probability: number): boolean;
-  /** One of the items, each as likely as the others. */
+  /** One of the items, chosen uniformly. */
   pick<T>(items: readonly T[]): T;
   /** A copy of the items in random order. */
   shuffle<T>(items: readonly T[]): T[];
-  /** Another source, independent of the later draws of this one. */
+  /** A new generator that is independent of this one's later draws. */
   fork(): Random;
 }
 
@@ -30,10 +30,10 @@ export interface Random {
 export function createRandom(seed: number, stream?: string): Random;
 export function createRandom(seed: number): Random;
 export function createRandom(seed: number, stream?: string): Random {
-  if (!Number.isInteger(seed)) throw new RangeError(`A seed is a whole number; got ${seed}.`);
-  // `seeds.map(createRandom)` passes an index, which names no stream.
+  if (!Number.isInteger(seed)) throw new RangeError(`A seed must be an integer; got ${seed}.`);
+  // `seeds.map(createRandom)` passes an index as the second argument, which must be ignored.
   const isNamed = typeof stream === "string" && stream !== "";
-  // Neighbouring seeds must not start with neighbouring draws, so the seed is spread by SplitMix32 first.
+  // SplitMix32 scrambles the seed, so that consecutive seeds do not produce similar first draws.
   const spread = splitMix32(isNamed ? splitMix32(seed)() ^ hashOf(stream) : seed);
   const generator = xoroshiro128plusFromState([spread(), spread(), spread(), spread()]);
   const integer = (min: number, max: number): number => {

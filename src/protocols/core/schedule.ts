@@ -23,9 +23,9 @@ export type Action<V extends Vocabulary> =
 /** Crashes, restarts, pauses or resumes a node. A crash loses volatile state, whereas a pause keeps it. */
 export type NodeFault =
   | { readonly kind: "crash"; readonly node: NodeId }
-  /** Start again a node that is down; `disk: "lost"` restarts it with an empty disk. */
+  /** Restarts a crashed node. With `disk: "lost"`, its stable storage is empty. */
   | { readonly kind: "restart"; readonly node: NodeId; readonly disk?: "kept" | "lost" }
-  /** The process stops and messages queue up, as in a long garbage collection. */
+  /** Suspends the process while messages queue up, as in a long garbage collection. */
   | { readonly kind: "pause"; readonly node: NodeId }
   | { readonly kind: "resume"; readonly node: NodeId };
 
@@ -33,19 +33,19 @@ export type NodeFault =
 export type NetworkFault =
   /** Nodes of different groups cannot reach each other; nodes in no group are not affected. */
   | { readonly kind: "partition"; readonly label: string; readonly groups: readonly (readonly NodeId[])[] }
-  /** One way only: nothing gets from `from` to `to`. */
+  /** Cuts the links from the nodes in `from` to those in `to`, in that direction only. */
   | {
       readonly kind: "cut";
       readonly label: string;
       readonly from: readonly NodeId[];
       readonly to: readonly NodeId[];
     }
-  /** Ends the partition or cut of that label. */
+  /** Heals the partition or cut with this label. */
   | { readonly kind: "heal"; readonly label: string };
 
 /**
- * A crash in the middle of a step: the node does the effects before the `nth` one that matches (counted from 1), but
- * neither that one nor any later one. This shows bugs in which a message leaves before its reason is on disk.
+ * A crash in the middle of a step, just before the `nth` matching effect (counted from 1). It exposes bugs in which a
+ * message is sent before the state that it relies on has been persisted.
  */
 export interface CrashBefore<V extends Vocabulary> {
   readonly node: NodeId;
@@ -53,14 +53,14 @@ export interface CrashBefore<V extends Vocabulary> {
   readonly nth?: number;
 }
 
-/** A single message that is lost or late, whatever the network does with the others. */
+/** Drops or delays one particular message, regardless of how the network treats the others. */
 export interface MessageFault<V extends Vocabulary> {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly message: V["message"];
-  /** Which of several equal messages from one node to the other, counted from 1. By default the first. */
+  /** Selects one of several equal messages on the link, counted from 1. The default is the first. */
   readonly nth?: number;
-  /** How much later than usual it arrives. Without it, the message is lost. */
+  /** The extra delay. If it is omitted, the message is dropped. */
   readonly delay?: Duration;
 }
 

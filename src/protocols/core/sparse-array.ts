@@ -12,14 +12,14 @@
  * itemAt(log, 0); // null
  */
 export interface SparseArray<T> {
-  /** How many levels lie above the leaves. */
+  /** The number of levels above the leaves. */
   readonly height: number;
   readonly root: Tree<T> | null;
 }
 
 type Tree<T> = Leaf<T> | Branch<T>;
 
-/** Null is a hole; neither list ends with one. */
+/** Invariant: null marks a hole, and neither `items` nor `trees` is empty or ends with a hole. */
 interface Leaf<T> {
   readonly items: readonly (T | null)[];
 }
@@ -52,7 +52,7 @@ export function itemAt<T>({ height, root }: SparseArray<T>, index: number): T | 
  */
 export function withItem<T>(array: SparseArray<T>, index: number, item: T): SparseArray<T> {
   if (!Number.isInteger(index) || index < 0 || index > highest) {
-    throw new RangeError(`An index is a whole number from 0 to 2^30; got ${index}.`);
+    throw new RangeError(`An index must be an integer from 0 to 2^30; got ${index}.`);
   }
   let { height, root } = array;
   while (index >= capacity(height)) {
@@ -68,7 +68,7 @@ export function withoutItem<T>(array: SparseArray<T>, index: number): SparseArra
   return lowered(array.height, pruned(array.root, array.height * bits, index));
 }
 
-/** The array with holes at all indices below this one. */
+/** Returns a copy of the array without the items below `index`. */
 export function fromIndex<T>(array: SparseArray<T>, index: number): SparseArray<T> {
   if (index <= 0 || array.root === null) return array;
   if (index >= capacity(array.height)) return emptyArray;
@@ -99,7 +99,7 @@ export function endOf<T>({ root }: SparseArray<T>): number {
   return end;
 }
 
-/** How many indices a tree of this height covers: worked out once, for this is asked at every turn. */
+/** The number of indices that a trie of each height covers, precomputed because every access needs it. */
 const capacities = Array.from({ length: 9 }, (_, height) => 2 ** ((height + 1) * bits));
 
 const capacity = (height: number): number => capacities[height]!;
@@ -154,7 +154,7 @@ function trimmed<T>(list: readonly (T | null)[]): readonly (T | null)[] {
   return length === list.length ? list : list.slice(0, length);
 }
 
-/** The array of this tree, as low as it can be. */
+/** Reduces a trie to its minimal height. */
 function lowered<T>(height: number, root: Tree<T> | null): SparseArray<T> {
   if (root === null) return emptyArray;
   if (!("trees" in root) || root.trees.length > 1) return { height, root };
@@ -183,10 +183,10 @@ function gather<T>(
   }
 }
 
-/** First come, first served; adding and taking cost the same however long it is. */
+/** An immutable FIFO queue, in which the cost of an operation hardly depends on the length. */
 export interface Queue<T> {
   readonly items: SparseArray<T>;
-  /** Where its first item stands, and where the next one will. */
+  /** The index of the first item, and the index after the last. */
   readonly head: number;
   readonly tail: number;
 }
@@ -199,7 +199,7 @@ export function enqueued<T>({ items, head, tail }: Queue<T>, item: T): Queue<T> 
   return { items: withItem(items, tail, item), head, tail: tail + 1 };
 }
 
-/** The first items, at most `most`, and the queue without them. */
+/** Removes up to `max` items from the front, and returns them with the rest of the queue. */
 export function dequeued<T>(
   queue: Queue<T>,
   most: number,
@@ -207,15 +207,15 @@ export function dequeued<T>(
   const { items, head, tail } = queue;
   const next = Math.min(tail, head + most);
   const taken = Array.from({ length: next - head }, (_, nth) => itemAt(items, head + nth)!);
-  // Starts at 0 again whenever it is empty, so that empty queues are equal.
+  // Resetting the indices of an empty queue makes all empty queues equal as data.
   return { taken, rest: next === tail ? emptyQueue : { items: fromIndex(items, next), head: next, tail } };
 }
 
-/** What one version of a sparse array has and another has not. */
+/** The changes between two versions of a sparse array. */
 export interface SparseDifference<T> {
-  /** Items that are new, or are other items now. */
+  /** The items that were added or replaced. */
   readonly set: readonly Indexed<T>[];
-  /** Where there is a hole now. */
+  /** The indices whose items were removed. */
   readonly gone: readonly number[];
 }
 
@@ -225,8 +225,8 @@ export function isSparseArray(data: object): data is SparseArray<unknown> {
 }
 
 /**
- * What has changed from one version to another. What they share is not looked at, so it costs as little as the
- * change itself, however long the arrays are.
+ * Compares two versions of an array. Shared subtrees are skipped, so the cost depends on the size of the change rather
+ * than on the length of the arrays.
  */
 export function sparseDifference<T>(before: SparseArray<T>, after: SparseArray<T>): SparseDifference<T> {
   const [old, young] = unshared(before, after);
@@ -239,7 +239,7 @@ export function sparseDifference<T>(before: SparseArray<T>, after: SparseArray<T
   return { set, gone: [...known.keys()] };
 }
 
-/** Both arrays with holes wherever they share a tree. */
+/** Removes the subtrees that the two arrays share. */
 function unshared<T>(
   before: SparseArray<T>,
   after: SparseArray<T>,

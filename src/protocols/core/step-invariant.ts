@@ -11,7 +11,7 @@ export interface StepInvariant<V extends Vocabulary> {
   readonly holds: (before: V["state"], after: V["state"], node: NodeId) => boolean;
 }
 
-/** The first of these that is not true of a step between the two states. */
+/** Returns the first invariant that the step from `before` to `after` violates, or null. */
 export function brokenByStep<V extends Vocabulary>(
   invariants: readonly StepInvariant<V>[] | undefined,
   node: NodeId,
@@ -27,7 +27,7 @@ export function brokenByStep<V extends Vocabulary>(
   };
 }
 
-/** A state in words, without the fields that the other one has too. */
+/** Formats the fields of `state` that differ from those of `other`. */
 function told(state: unknown, other: unknown): string {
   if (typeof state !== "object" || state === null || Array.isArray(state)) return inWords(state);
   const fields = Object.entries(state).filter(

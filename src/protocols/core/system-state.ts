@@ -1,4 +1,3 @@
-// Apart from model.ts, which passes these types on: a model is what goes into a search, and a state is what it finds.
 import type { NodeId } from "./nodes.ts";
 import type { Vocabulary } from "./protocol.ts";
 import type { Time } from "./time.ts";
@@ -10,36 +9,36 @@ import type { Time } from "./time.ts";
 export interface SystemState<V extends Vocabulary> {
   readonly nodes: readonly NodeView<V>[];
   /**
-   * Sorted by their data; on a fifo network, by sender and receiver and then in the order sent.
-   * Several equal messages are listed several times.
+   * The messages in flight, as a multiset. They are sorted by content or, on a FIFO network, by sender, receiver and
+   * order of sending.
    */
   readonly inFlight: readonly Envelope<V>[];
-  /** In the order of the model. */
+  /** The requests that have not been submitted yet, in the order in which the model lists them. */
   readonly requestsLeft: readonly ClientRequest<V>[];
-  /** With requests `one at a time`: the nodes that still have to answer, sorted. */
+  /** If requests are submitted `one at a time`, the sorted ids of the nodes that still owe a reply. */
   readonly awaited?: readonly NodeId[];
-  /** How many faults of each kind may still happen. */
+  /** The remaining fault budget. */
   readonly faultsLeft: FaultsLeft;
-  /** The memory of each property, in the order of the model. */
+  /** The memory of each property, in the order in which the model lists them. */
   readonly memories: readonly unknown[];
-  /** Only in a model with `time`. */
+  /** Present only if the model has `time`. */
   readonly time?: TimeState<V>;
 }
 
-/** What a run knows of time. All times are true ones, except those that clocks show. */
+/** The timing part of a global state. All times except `clocks` are real time. */
 export interface TimeState<V extends Vocabulary> {
   readonly now: Time;
-  /** What the clock of each node shows. */
+  /** The reading of each node's clock. */
   readonly clocks: readonly Time[];
-  /** How many true microseconds the clock of each node takes for a million of its own. */
+  /** The rate of each node's clock, in real microseconds per second on that clock. */
   readonly paces: readonly number[];
-  /** When the running timers ring. */
+  /** The interval in which each running timer fires. */
   readonly rings: readonly (Span & { readonly node: NodeId; readonly timer: V["timer"] })[];
-  /** When the messages in flight arrive. Of equal ones, the first to be sent comes first. */
+  /** The interval in which each message in flight arrives. Equal messages are listed in the order of sending. */
   readonly arrivals: readonly (Span & Envelope<V>)[];
 }
 
-/** The first and the last moment at which something may happen; null if there is no last one. */
+/** The interval in which an event may occur. `latest` is null if there is no deadline. */
 export interface Span {
   readonly earliest: Time;
   readonly latest: Time | null;
@@ -51,11 +50,11 @@ export interface Span {
  */
 export interface NodeView<V extends Vocabulary> {
   readonly isUp: boolean;
-  /** Null while it is down. */
+  /** Null while the node is down. */
   readonly state: V["state"] | null;
-  /** The content of its disk; null if empty. */
+  /** The contents of its stable storage, or null if that is empty. */
   readonly disk: V["persisted"] | null;
-  /** The timers that run, sorted by name. */
+  /** Its running timers, sorted by name. */
   readonly timers: readonly V["timer"][];
 }
 

@@ -31,15 +31,17 @@ export function formatDuration(duration: Duration): string {
 
 const trim = (value: number): string => value.toFixed(value < 10 ? 2 : 1).replace(/\.?0+$/, "");
 
-/** The times of a protocol whose nodes replace a silent leader. */
+/** The timeouts of a protocol whose nodes replace an unresponsive leader. */
 export interface LeaderTiming {
   /** The time between two heartbeats. By default 50 ms. */
   readonly heartbeat: Duration;
-  /** The minimum time that a node waits for a silent leader or the end of an election. By default 200 ms. */
+  /**
+   * The minimum election timeout: how long a node waits for a silent leader or an undecided election. By default 200 ms.
+   */
   readonly patience: Duration;
-  /** A random part of this span is added to `patience`, so that not all nodes campaign at once. By default 200 ms. */
+  /** The maximum random jitter that is added to `patience`, so that nodes do not campaign at once. By default 200 ms. */
   readonly spread: Duration;
-  /** The time after which a node submits unanswered requests again. By default 300 ms. */
+  /** The interval at which a node resubmits unanswered requests. By default 300 ms. */
   readonly retry: Duration;
 }
 

@@ -13,19 +13,18 @@ import {
 import { hasCollided, reportersIn, withVote } from "./rules.ts";
 import type { AcceptorState, Action, Durable, NodeSettings, NodeState, StepResult } from "./vocabulary.ts";
 
-/** Phase 1b: joins the round, and reports its last vote. */
+/** Phase 1b: the acceptor joins the round and reports its last vote. */
 export function onPhase1a(state: NodeState, from: NodeId, { round }: Phase1a): StepResult {
   const { rnd, vrnd, vval } = state.acceptor;
   if (rnd > round) return refuse(state, from);
   const report: Action = { kind: "send", to: from, message: { kind: "1b", round, vrnd, vval } };
-  // The network has duplicated the message: while the acceptor has not voted in this round, its answer
-  // stands.
+  // A duplicate phase 1a message is answered again, as long as the acceptor has not voted in this round.
   if (rnd === round) return vrnd === round ? unchanged(state) : { state, effects: [report] };
   const joined = withAcceptor(state, joining(state.acceptor, round));
   return { state: joined, effects: [persist(joined), report] };
 }
 
-/** Phase 2b: votes for the coordinator's value, or after *any* for the first proposal. */
+/** Phase 2b: votes for the coordinator's value or, after an *any* message, for the first proposal to arrive. */
 export function onPhase2a(
   state: NodeState,
   from: NodeId,
@@ -43,7 +42,7 @@ export function onPhase2a(
   return { state: open, effects: acceptor.rnd < round ? [persist(open)] : [] };
 }
 
-/** A proposal comes straight from the proposer. In an open fast round this saves one message delay. */
+/** Handles a proposal that comes directly from a proposer. In a fast round, this saves one message delay. */
 export function onProposal(state: NodeState, { value }: Proposal, settings: NodeSettings): StepResult {
   const { acceptor } = state;
   const { rnd, anyIn, proposal } = acceptor;
@@ -61,7 +60,7 @@ function vote(state: NodeState, round: Round, value: unknown, settings: NodeSett
   return { state: voted, effects: [persist(voted), ...broadcast(audience(round, settings), message)] };
 }
 
-/** The receivers of a vote: learners, and after a fast round the nodes that recover from a collision. */
+/** The receivers of a vote: the learners and, in a fast round, the nodes that recover from a collision. */
 function audience(round: Round, { learners, rounds, recovery, quorums }: NodeSettings): readonly NodeId[] {
   const others: readonly NodeId[] = !isFast(rounds, round)
     ? []
@@ -74,9 +73,9 @@ function audience(round: Round, { learners, rounds, recovery, quorums }: NodeSet
 }
 
 /**
- * Uncoordinated recovery (section 3.2): the acceptors themselves use the votes of the fast round as phase 1 of the
- * next. Where the rule leaves a choice, each takes the first value of the sorted list. If they have seen different
- * votes, they may collide again.
+ * Uncoordinated recovery (section 3.2): the acceptors themselves treat the votes of the fast round as phase 1 of the next
+ * round. If the rule leaves a choice, each takes the first value in sorted order. Acceptors that have seen different
+ * votes may collide again.
  */
 export function onPeerVote(
   state: NodeState,
@@ -103,7 +102,7 @@ export function onPeerVote(
   return vote(reached, next, picked.kind === "value" ? picked.value : others[0]!.vval, settings);
 }
 
-/** Of the earlier rounds only the last vote matters. */
+/** Moves the acceptor to this round, discarding the votes that it collected for the previous one. */
 function joining(acceptor: AcceptorState, round: Round): AcceptorState {
   return acceptor.rnd === round ? acceptor : { ...acceptor, rnd: round, others: [] };
 }
@@ -116,7 +115,7 @@ function withAcceptor(state: NodeState, acceptor: AcceptorState): NodeState {
   return { ...state, acceptor };
 }
 
-/** Rounds and votes must survive a crash. */
+/** Persists the rounds and the last vote, which must survive a crash. */
 export function persist({ acceptor: { rnd, vrnd, vval }, coordinator: { crnd } }: NodeState): Action {
   const value: Durable = { rnd, vrnd, vval, crnd };
   return { kind: "persist", value };

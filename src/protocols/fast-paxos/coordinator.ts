@@ -13,28 +13,28 @@ import {
 import { hasCollided, reportersIn, withVote } from "./rules.ts";
 import type { CoordinatorState, NodeSettings, NodeState, Phase, Report, StepResult } from "./vocabulary.ts";
 
-/** Phase 1a of its next round. */
+/** Phase 1a: begins this coordinator's next round. */
 export function beginRound(state: NodeState, settings: NodeSettings): StepResult {
   const { crnd, highest } = state.coordinator;
   const round = nextRoundOf(settings.rounds, settings.self, Math.max(crnd, highest, state.acceptor.rnd));
   const begun = withCoordinator(state, { crnd: round, phase: { kind: "asking", reports: [] } });
-  // On disk: after a crash the coordinator must not begin the round again, perhaps with another value.
+  // Persist `crnd`, so that after a crash the coordinator does not begin the same round again with another value.
   return {
     state: begun,
     effects: [persist(begun), ...broadcast(settings.quorums.acceptors, { kind: "1a" as const, round })],
   };
 }
 
-/** Nobody can have voted before round 1, so it needs no phase 1. */
+/** Round 1 needs no phase 1, because no acceptor can have voted before it. */
 export function openRoundOne(state: NodeState, settings: NodeSettings): StepResult {
   const result = enterPhase2(withCoordinator(state, { crnd: 1 }), [], settings);
-  // *Any* may be sent again after a crash. In a classic round the value could be another one.
+  // It is safe to resend *any* after a crash, whereas a classic round could then get a different value.
   return isFast(settings.rounds, 1)
     ? result
     : { state: result.state, effects: [persist(result.state), ...result.effects] };
 }
 
-/** Phase 2a, once a quorum has reported. */
+/** Counts a phase 1b message, and starts phase 2a once a quorum has reported. */
 export function onPhase1b(
   state: NodeState,
   from: NodeId,
@@ -53,8 +53,8 @@ export function onPhase1b(
 }
 
 /**
- * Phase 2a: the value that the reports require. If they require none: *any* in a fast round, a proposal in a classic
- * one.
+ * Phase 2a: sends the value that the reports require. If they require none, it sends *any* in a fast round and a proposed
+ * value in a classic one.
  */
 function enterPhase2(
   state: NodeState,
@@ -68,14 +68,14 @@ function enterPhase2(
       : rules.pick(reports, quorums, (round) => isFast(rounds, round));
   if (isFast(rounds, crnd) && rules.mayOpen(reports)) return sendPhase2a(state, null, quorums.acceptors);
   if (picked.kind === "value") return sendPhase2a(state, picked.value, quorums.acceptors);
-  // None of these votes can have been chosen, so any of their values will do.
+  // None of these votes can have chosen a value, so any of their values is safe.
   const voted = reports.find(({ vrnd }) => vrnd > noRound);
   const value = voted?.vval ?? proposal?.value;
   if (value === undefined) return { state: withPhase(state, { kind: "free" }), effects: [] };
   return sendPhase2a(state, value, quorums.acceptors);
 }
 
-/** @param value null for *any*. */
+/** @param value the value to vote for, or null for *any*. */
 function sendPhase2a(state: NodeState, value: unknown, acceptors: readonly NodeId[]): StepResult {
   const round = state.coordinator.crnd;
   const next: Phase = value === null ? { kind: "open", reports: [] } : { kind: "fixed" };
@@ -86,7 +86,7 @@ function sendPhase2a(state: NodeState, value: unknown, acceptors: readonly NodeI
   };
 }
 
-/** A classic round may have waited for this proposal. */
+/** Records the first proposal, and sends it at once if a classic round has been waiting for one. */
 export function proposeIfFree(state: NodeState, value: unknown, { quorums }: NodeSettings): StepResult {
   const { proposal, phase } = state.coordinator;
   if (proposal !== null) return unchanged(state);
@@ -94,7 +94,7 @@ export function proposeIfFree(state: NodeState, value: unknown, { quorums }: Nod
   return phase.kind === "free" ? sendPhase2a(heard, value, quorums.acceptors) : unchanged(heard);
 }
 
-/** Watches its fast round for a collision. */
+/** Counts the votes in the coordinator's fast round, to detect a collision. */
 export function onVote(
   state: NodeState,
   from: NodeId,
@@ -110,8 +110,8 @@ export function onVote(
 }
 
 /**
- * Coordinated recovery (section 3.2): a vote in round `i` serves as a 1b message for round `i + 1`. With a quorum of
- * votes the coordinator of both rounds goes on with phase 2 of `i + 1`.
+ * Coordinated recovery (section 3.2): a vote in round `i` serves as a phase 1b message for round `i + 1`. With a quorum
+ * of votes, the coordinator of both rounds proceeds directly to phase 2 of round `i + 1`.
  */
 export function recover(state: NodeState, reports: readonly Report[], settings: NodeSettings): StepResult {
   const next: Round | null = recoveryOf(settings.rounds, state.coordinator.crnd);

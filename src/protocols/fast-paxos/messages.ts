@@ -10,19 +10,19 @@ export type Message<V = unknown> =
   | Nack
   | Chosen<V>;
 
-/** A proposer's value, sent to coordinators and straight to the acceptors. */
+/** A proposer's value, which it sends to the coordinators and directly to the acceptors. */
 export interface Proposal<V = unknown> {
   readonly kind: "proposal";
   readonly value: V;
 }
 
-/** "I begin `round`; what have you voted for before?" */
+/** "Join `round`, and report your last vote." */
 export interface Phase1a {
   readonly kind: "1a";
   readonly round: Round;
 }
 
-/** "I vote in no round below `round` any more; my last vote was for `vval` in round `vrnd`" (0: I never voted). */
+/** "I will not vote below `round`. My last vote was for `vval` in round `vrnd`", which is 0 if it has never voted. */
 export interface Phase1b<V = unknown> extends LastVote<V> {
   readonly kind: "1b";
   readonly round: Round;
@@ -34,56 +34,56 @@ export interface LastVote<V = unknown> {
   readonly vval: V | null;
 }
 
-/** "Vote for this in `round`"; *any* lets each acceptor vote for the first proposal that reaches it. */
+/** "Vote for this value in `round`." An *any* message lets each acceptor vote for the first proposal that reaches it. */
 export interface Phase2a<V = unknown> {
   readonly kind: "2a";
   readonly round: Round;
   readonly ask: { readonly kind: "value"; readonly value: V } | { readonly kind: "any" };
 }
 
-/** "I have voted for this in `round`." To the learners, and to the nodes that recover from collisions. */
+/** "I have voted for this value in `round`." It is sent to the learners and to the nodes that recover from collisions. */
 export interface Phase2b<V = unknown> {
   readonly kind: "2b";
   readonly round: Round;
   readonly value: V;
 }
 
-/** "No: I have joined round `rnd`." Spares the coordinator a timeout; safety does not need it. */
+/** "I have already joined round `rnd`." It is not needed for safety, but spares the coordinator a timeout. */
 export interface Nack {
   readonly kind: "nack";
   readonly rnd: Round;
 }
 
-/** A learner's answer to a node that still tries. */
+/** A learner's response to a node that is still trying to get a value chosen. */
 export interface Chosen<V = unknown> {
   readonly kind: "chosen";
   readonly round: Round;
   readonly value: V;
 }
 
-/** What a client asks of a proposer. */
+/** A client's request to a proposer. */
 export interface Propose<V = unknown> {
   readonly kind: "propose";
   readonly value: V;
 }
 
-/** What a learner announces: a quorum has voted for `value` in `round`. */
+/** The decision of a learner: a quorum has voted for `value` in `round`. */
 export interface Decision<V = unknown> {
   readonly value: V;
   readonly round: Round;
 }
 
-/** Rounds are numbered from 1; 0 stands for "none yet". (*Fast Paxos*, section 2; there they are natural numbers too.) */
+/** Rounds are numbered from 1, and 0 means "none", as in section 2 of the paper. */
 export type Round = number;
 
 export const noRound: Round = 0;
 
 export type RoundKind = "fast" | "classic";
 
-/** The coordinators of the rounds, and which rounds are fast. All nodes must agree on it in advance, as on quorums. */
+/** Assigns a coordinator and a kind to every round. Like the quorums, it must be the same at all nodes. */
 export interface Rounds {
   readonly coordinators: readonly NodeId[];
-  /** The kinds of the rounds in a turn, all of which have the same coordinator. */
+  /** The kinds of the consecutive rounds that a coordinator owns before the next coordinator's turn. */
   readonly turn: readonly RoundKind[];
 }
 
@@ -105,8 +105,8 @@ export function nextRoundOf(rounds: Rounds, coordinator: NodeId, above: Round): 
 }
 
 /**
- * The round that can use the votes of this one as its phase 1: the next, if it has the same coordinator ("Collision
- * Recovery"). Otherwise null.
+ * The round that can use this round's votes as its phase 1 ("Collision Recovery"). That is the next round if it has the
+ * same coordinator, and otherwise there is none.
  */
 export function recoveryOf({ turn }: Rounds, round: Round): Round | null {
   return round % turn.length === 0 ? null : round + 1;

@@ -10,18 +10,18 @@ import type { Configuration, FastPaxos } from "./vocabulary.ts";
 
 export const fastPaxosFamily = family({
   name: "fast-paxos",
-  title: "Fast Paxos with coordinated recovery: a fast round, the classic one after it, and so on",
+  title: "Fast Paxos with coordinated recovery: fast and classic rounds alternate",
   knobs: [
     { name: "nodes", meaning: "acceptors", usual: 4, least: 1, most: 5 },
-    { name: "proposers", meaning: "nodes that propose, each something else", usual: 2, least: 1, most: 3 },
+    { name: "proposers", meaning: "proposers, each with a different value", usual: 2, least: 1, most: 3 },
     {
       name: "ballots",
-      meaning: "how many rounds there are; 1, 3 and 5 are fast",
+      meaning: "number of rounds; rounds 1, 3 and 5 are fast",
       usual: 2,
       least: 1,
       most: 6,
     },
-    { name: "crashes", meaning: "crashes in a run, each with a restart", usual: 0, least: 0, most: 3 },
+    { name: "crashes", meaning: "maximum crashes per run; nodes may restart", usual: 0, least: 0, most: 3 },
   ],
   model({ nodes: acceptors, proposers, ballots: rounds, crashes }) {
     const quorums = fastPaxosQuorums(nodes(acceptors));
@@ -32,31 +32,30 @@ export const fastPaxosFamily = family({
 type V = FastPaxos<string>;
 
 export interface FastBounds {
-  /** The correct quorums. With `configuration`, the nodes can use others. */
+  /** The quorums that the properties assume. `configuration` can make the nodes use different ones. */
   readonly quorums: FastQuorums;
   readonly configuration?: Partial<Configuration<string>>;
-  /** The last round of the search. The first is 1. */
+  /** The highest round that the search explores. */
   readonly rounds: number;
-  /** The number of proposers, each with a value of its own. By default 2. */
+  /** The number of proposers, each with a different value. By default 2. */
   readonly proposers?: number;
   readonly crashes?: number;
 }
 
-/** The proposed values, by proposer. */
+/** The value of each proposer. */
 export const fastPlans = ["drains", "roads", "lights"] as const;
 
-/** Of up to five acceptors, the coordinator, the proposers and the learner. */
 const proposerNames = ["Desai", "Patil", "Kulkarni"] as const;
 
 /**
- * Fast Paxos with separate nodes for acceptors, a coordinator, proposers and one learner, and all events up to
- * some round.
+ * A model of Fast Paxos up to a given round, with separate nodes for the acceptors, the coordinator, the proposers and
+ * one learner.
  *
- * Three things are left out, since every violation with them also happens without them:
+ * It omits three things, none of which can hide a violation:
  *
- * - A delayed *any* message in round 1: the proposals may be delayed instead.
- * - Refusals: they only make a coordinator continue sooner.
- * - The proposers' timers: they only repeat a proposal.
+ * - A delayed *any* message in round 1, since the proposals can be delayed instead.
+ * - Nacks, which only let a coordinator move on sooner.
+ * - The proposers' timers, which only repeat a proposal.
  */
 export function fastPaxosModel({
   quorums,
@@ -85,7 +84,7 @@ export function fastPaxosModel({
     properties: fastPaxosSafety(quorums, roundsOf(whole)),
     sometimes: expected(rounds),
     crashes: { most: crashes },
-    // A crash during a broadcast makes acceptors different, because only some of them get the message.
+    // A crash during a broadcast breaks the symmetry, because only some acceptors receive the message.
     ...(crashes === 0 && acceptors > 1
       ? { symmetry: { nodes: quorums.acceptors, idsUnder: ["nodes", "voters"] } }
       : {}),
@@ -117,7 +116,7 @@ function withoutDetours(configuration: Configuration<string>, coordinator: NodeI
   const isOpen = isFast(roundsOf(configuration), 1);
   const isKept = (effect: Effect<V>, self: NodeId): boolean => {
     if (effect.kind === "set-timer") return self === coordinator;
-    // The other effects of a step that refuses remain. The refusal itself may be in flight for ever.
+    // Dropping only the nack is safe, because it could have stayed in flight forever.
     if (effect.kind === "send" && effect.message.kind === "nack") return false;
     if (effect.kind !== "send" || effect.message.kind !== "2a") return true;
     return effect.message.round > 1 || effect.message.ask.kind !== "any";

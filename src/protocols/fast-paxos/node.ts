@@ -51,7 +51,7 @@ import type {
  * cost of larger quorums (Leslie Lamport, *Fast Paxos*, 2005; Distributed Computing 19, 2006).
  */
 export function fastPaxos<V>(configuration: Configuration<V>): Protocol<FastPaxos<V>>;
-// Here and in all steps, values are unknown: Fast Paxos compares them, and never looks into them.
+// Internally values have the type `unknown`, because Fast Paxos only compares them.
 export function fastPaxos(configuration: Configuration): Protocol<FastPaxos> {
   const common = settingsOf(configuration);
   const at = perNode(common);
@@ -65,7 +65,7 @@ export function fastPaxos(configuration: Configuration): Protocol<FastPaxos> {
   return markPure(protocol, configuration.rules);
 }
 
-/** A round can begin, and its votes can choose a value. */
+/** Progress requires a coordinator, a phase-1 quorum, and a quorum whose votes can choose a value. */
 function needsOf({ quorums, rounds }: Settings): readonly Participation[] {
   const { acceptors, sizes } = quorums;
   const isClassic = rounds.turn.includes("classic");
@@ -140,7 +140,7 @@ function start(fresh: NodeState, disk: Durable | null, settings: NodeSettings): 
   return ownsRoundOne && crnd === noRound ? openRoundOne(state, settings) : unchanged(state);
 }
 
-/** A proposer sends its value to coordinators and acceptors, and again when the timer fires. */
+/** Sends the proposer's value to the coordinators and acceptors, and sets the timer that repeats it. */
 function propose(state: NodeState, value: unknown, settings: NodeSettings): StepResult {
   const { quorums, rounds } = settings;
   const direct = rounds.turn.includes("fast") ? quorums.acceptors : [];
@@ -148,7 +148,7 @@ function propose(state: NodeState, value: unknown, settings: NodeSettings): Step
   return { state, effects: [...broadcast(to, { kind: "proposal" as const, value }), retryTimer(settings)] };
 }
 
-/** No outcome yet: the coordinator recovers, or begins a round above all that it knows of. */
+/** Handles a timeout. A coordinator recovers from a collision, or begins a round above all those that it knows of. */
 function onRetry(state: NodeState, settings: NodeSettings): StepResult {
   const { wish, learner, coordinator } = state;
   if (learner.learned !== null) return unchanged(state);
@@ -167,9 +167,7 @@ function retryTimer({ patience }: NodeSettings): Action {
   return { kind: "set-timer", timer: "retry", after: patience };
 }
 
-/**
- * Passes the message to the roles that it is for. A node that has learned the value answers the nodes that still try.
- */
+/** Dispatches a message to the roles that handle it. A node that has learned the value just reports it to the sender. */
 function onMessage(state: NodeState, from: NodeId, message: Message, settings: NodeSettings): StepResult {
   const { learned } = state.learner;
   if (learned !== null) return remind(state, from, message, learned);
@@ -207,7 +205,7 @@ function onProposalMessage(state: NodeState, value: unknown, settings: NodeSetti
   return { state: accepted.state, effects: [...coordinated.effects, ...accepted.effects, ...timer] };
 }
 
-/** A vote is for learners, for the round's coordinator and, with uncoordinated recovery, for acceptors. */
+/** Dispatches a vote to the learner, the round's coordinator and, with uncoordinated recovery, the acceptor. */
 function onVoteMessage(
   state: NodeState,
   from: NodeId,
@@ -236,7 +234,7 @@ function learn(state: NodeState, learner: LearnerState): StepResult {
   };
 }
 
-/** Counts votes until those of one round choose a value. */
+/** Counts a vote at the learner, which learns a value once the votes of one round have chosen it. */
 function countVote(
   state: LearnerState,
   from: NodeId,

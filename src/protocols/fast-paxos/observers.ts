@@ -10,10 +10,7 @@ export function fastPaxosSafety<V>(quorums: FastQuorums, rounds: Rounds): readon
   return [agreement(), validity(), oneValueChosen(lens), learnedIsChosen(lens)];
 }
 
-/**
- * The votes in messages and the values that they choose, for the properties of consensus. A round is a ballot without a
- * node.
- */
+/** The voting lens of Fast Paxos, for the consensus properties. It represents a round as a ballot without a node. */
 export function votesOf<V>(quorums: FastQuorums, rounds: Rounds) {
   return {
     voteIn: (message: Message<V>) =>

@@ -8,12 +8,12 @@ const fastPaxosMessages: MessageTable<Message> = {
     verb: ({ value }) => `proposes ${inWords(value)}`,
   },
   "1a": {
-    noun: ({ round }) => `the call to round ${round}`,
-    verb: ({ round }) => `calls round ${round}`,
+    noun: ({ round }) => `the phase 1a message for round ${round}`,
+    verb: ({ round }) => `begins round ${round}`,
   },
   "1b": {
     noun: (message) => `the report for round ${message.round} (${lastVote(message)})`,
-    verb: (message) => `joins round ${message.round} and reports (${lastVote(message)})`,
+    verb: (message) => `joins round ${message.round} (${lastVote(message)})`,
   },
   "2a": {
     noun: ({ ask, round }) =>
@@ -22,24 +22,24 @@ const fastPaxosMessages: MessageTable<Message> = {
         : `the request to vote for ${inWords(ask.value)} in round ${round}`,
     verb: ({ ask, round }) =>
       ask.kind === "any"
-        ? `lets vote for any proposal in round ${round}`
-        : `asks to vote for ${inWords(ask.value)} in round ${round}`,
+        ? `allows a vote for any proposal in round ${round}`
+        : `requests votes for ${inWords(ask.value)} in round ${round}`,
   },
   "2b": {
     noun: ({ value, round }) => `the vote for ${inWords(value)} in round ${round}`,
-    verb: ({ value, round }) => `votes for ${inWords(value)} in round ${round} and tells it`,
+    verb: ({ value, round }) => `votes for ${inWords(value)} in round ${round}`,
   },
   nack: {
-    noun: ({ rnd }) => `the refusal of all below round ${rnd}`,
-    verb: ({ rnd }) => `refuses all below round ${rnd}`,
+    noun: ({ rnd }) => `the refusal of rounds below ${rnd}`,
+    verb: ({ rnd }) => `refuses rounds below ${rnd}`,
   },
   chosen: {
-    noun: ({ value }) => `the news that ${inWords(value)} is chosen`,
-    verb: ({ value }) => `passes on that ${inWords(value)} is chosen`,
+    noun: ({ value }) => `the announcement that ${inWords(value)} is chosen`,
+    verb: ({ value }) => `announces that ${inWords(value)} is chosen`,
   },
 };
 
-/** Fast Paxos in sentences. */
+/** The phrasebook of Fast Paxos. */
 export const fastPaxosPhrases: Phrasebook<FastPaxos> = {
   ...phrasesOfMessages(fastPaxosMessages),
   wish: ({ value }) => `to get ${inWords(value)} chosen`,
@@ -55,7 +55,7 @@ export const fastPaxosPhrases: Phrasebook<FastPaxos> = {
       ...(acceptor.anyIn !== 0 && { "may vote for": `any proposal in round ${acceptor.anyIn}` }),
       ...(coordinator.phase.kind === "open" &&
         coordinator.phase.reports.length > 0 && {
-          "has heard": coordinator.phase.reports
+          "votes seen": coordinator.phase.reports
             .map(({ vval, nodes }) => `${nodes.length} for ${briefly(vval)}`)
             .join(", "),
         }),

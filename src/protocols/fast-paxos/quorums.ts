@@ -3,20 +3,20 @@ import { majoritySize, QuorumError, type NodeId, type NodeSet } from "../core/in
 /**
  * The quorums of fast and classic rounds.
  *
- * Safety needs two things: every phase-1 quorum meets every classic quorum, and every phase-1 quorum has an acceptor in
- * common with *every two* fast quorums (Lamport, *Fast Paxos*, the Quorum Requirement of section 3; with phase 1 told
- * apart: Howard, Charapko and Mortier, *Fast Flexible Paxos*, 2021).
+ * Safety requires that every phase-1 quorum intersects every classic quorum, and has an acceptor in common with *every
+ * two* fast quorums. This is the Quorum Requirement of *Fast Paxos*, section 3, with the separate phase-1 quorums of
+ * Howard, Charapko and Mortier, *Fast Flexible Paxos*, 2021.
  */
 export interface FastQuorums {
   readonly name: string;
   readonly acceptors: readonly NodeId[];
-  /** How many acceptors are enough, if it is only their number that matters. */
+  /** The quorum sizes, if quorums are defined by size alone. */
   readonly sizes?: FastSizes;
-  /** Are these enough to finish phase 1 of any round? */
+  /** Whether these acceptors can complete phase 1 of any round. */
   isPhase1Quorum(members: NodeSet): boolean;
-  /** Are their votes in one classic round enough to choose a value? */
+  /** Whether their votes in a classic round choose a value. */
   isClassicQuorum(members: NodeSet): boolean;
-  /** Are their votes for one value in one fast round enough to choose it? */
+  /** Whether their votes for a single value in a fast round choose it. */
   isFastQuorum(members: NodeSet): boolean;
 }
 
@@ -27,16 +27,16 @@ export interface FastSizes {
 }
 
 /**
- * Quorums by their sizes: `phase1 + classic > N` and `phase1 + 2 · fast > 2N`.
+ * Quorums defined by their sizes, which must satisfy `phase1 + classic > N` and `phase1 + 2 · fast > 2N`.
  *
- * @throws QuorumError saying which quorums could fail to meet.
+ * @throws QuorumError if they do not. The message says which quorums could fail to intersect.
  */
 export function fastFlexible(acceptors: readonly NodeId[], sizes: FastSizes): FastQuorums {
   const count = acceptors.length;
   for (const [kind, size] of Object.entries(sizes)) {
     if (!Number.isInteger(size) || size < 1 || size > count) {
       throw new QuorumError(
-        `The size of ${kind} quorums must be a whole number from 1 to ${count}; got ${size}.`,
+        `The size of ${kind} quorums must be an integer from 1 to ${count}; got ${size}.`,
       );
     }
   }
@@ -45,11 +45,11 @@ export function fastFlexible(acceptors: readonly NodeId[], sizes: FastSizes): Fa
   return uncheckedSizes(acceptors, sizes);
 }
 
-/** Why quorums of these sizes are not safe among `count` acceptors, or null. */
+/** Explains why quorums of these sizes are unsafe with `count` acceptors, or returns null if they are safe. */
 export function whatFails(count: number, { phase1, classic, fast }: FastSizes): string | null {
   if (phase1 + classic <= count) {
     return (
-      `A phase-1 quorum of ${phase1} and a classic quorum of ${classic} need not meet among ${count} acceptors: ` +
+      `A phase-1 quorum of ${phase1} and a classic quorum of ${classic} need not intersect among ${count} acceptors: ` +
       `their sizes must add up to at least ${count + 1}.`
     );
   }
@@ -71,12 +71,12 @@ export function fastPaxosQuorums(acceptors: readonly NodeId[]): FastQuorums {
   return fastFlexible(acceptors, { phase1: classic, classic, fast: leastFast(acceptors.length, classic) });
 }
 
-/** The size of the smallest safe fast quorum, given that of phase-1 quorums. */
+/** The smallest safe size of a fast quorum, given the size of a phase-1 quorum. */
 export function leastFast(count: number, phase1: number): number {
   return Math.floor((2 * count - phase1) / 2) + 1;
 }
 
-/** As {@link fastFlexible}, without a check: to see what goes wrong with quorums that do not meet. */
+/** Like {@link fastFlexible} but without validation, to demonstrate what goes wrong when quorums do not intersect. */
 export function uncheckedSizes(
   acceptors: readonly NodeId[],
   { phase1, classic, fast }: FastSizes,
@@ -100,9 +100,9 @@ export interface ListedQuorums {
 }
 
 /**
- * Quorums listed one by one. A superset of a listed quorum is a quorum too.
+ * A quorum system that lists its quorums. Any superset of a listed quorum is also a quorum.
  *
- * @throws QuorumError naming the two or three quorums that fail to meet, or a member that is no acceptor.
+ * @throws QuorumError if two or three quorums fail to intersect as required, or a member is not an acceptor.
  */
 export function fastExplicit({ acceptors, phase1, classic, fast }: ListedQuorums): FastQuorums {
   requireMembers(acceptors, { "phase-1": phase1, classic, fast });
@@ -141,9 +141,9 @@ function requireMembers(
     if (quorums.length === 0) throw new QuorumError(`List at least one ${kind} quorum.`);
     for (const quorum of quorums) {
       const stranger = quorum.find((node) => !acceptors.includes(node));
-      if (quorum.length === 0) throw new QuorumError(`A ${kind} quorum is empty; it can meet no other.`);
+      if (quorum.length === 0) throw new QuorumError(`A ${kind} quorum is empty, so it cannot intersect any other quorum.`);
       if (stranger !== undefined) {
-        throw new QuorumError(`The ${kind} quorum ${set(quorum)} has ${stranger}, which is no acceptor.`);
+        throw new QuorumError(`The ${kind} quorum ${set(quorum)} contains node ${stranger}, which is not an acceptor.`);
       }
     }
   }

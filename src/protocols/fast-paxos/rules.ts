@@ -9,9 +9,9 @@ export function soundRules(): Rules {
 }
 
 /**
- * Figure 2 of the paper. Of the last votes only those in the highest round `k` matter: if a value may
- * have been chosen below `k`, they are all for it. In a classic `k` they are for one value anyway; in a fast one there may
- * be several, and then only a value that satisfies O4 can have been chosen, or still be.
+ * Figure 2 of the paper. Only the votes in the highest reported round `k` matter, because if a value may have been chosen
+ * below `k`, they are all for that value. In a classic round they are for a single value anyway. In a fast round there
+ * may be several, and only one that satisfies O4 has been or might yet be chosen.
  */
 function pick(reports: readonly Report[], quorums: FastQuorums, isFast: (round: Round) => boolean): Pick {
   const k = Math.max(...reports.map(({ vrnd }) => vrnd));
@@ -24,11 +24,11 @@ function pick(reports: readonly Report[], quorums: FastQuorums, isFast: (round: 
 }
 
 /**
- * Observation O4 of the paper: a fast quorum may have voted for the value in round `k`. The largest candidate consists
- * of the acceptors that reported this vote and those that reported nothing.
+ * Observation O4 of the paper: whether a fast quorum may have voted for this value in round `k`. The largest candidate
+ * for such a quorum consists of the acceptors that reported this vote and those that have not reported.
  *
- * At most one value satisfies it: two such quorums and the phase-1 quorum have an acceptor in common, which has only
- * one vote.
+ * At most one value satisfies O4, because two such quorums and the phase-1 quorum share an acceptor, which votes only
+ * once.
  */
 function satisfiesO4(vote: Report, reports: readonly Report[], quorums: FastQuorums): boolean {
   const reporters = reportersIn(reports);
@@ -36,25 +36,25 @@ function satisfiesO4(vote: Report, reports: readonly Report[], quorums: FastQuor
   return quorums.isFastQuorum([...unheard, ...vote.nodes].sort((a, b) => a - b));
 }
 
-/** Whether these votes of one fast round leave no value that could still be chosen in it (a collision). */
+/** Whether these votes show a collision, meaning that no value can be chosen in their fast round any more. */
 export function hasCollided<V>(votes: readonly Report<V>[], quorums: FastQuorums): boolean {
   return votes.every((vote) => !satisfiesO4(vote, votes, quorums));
 }
 
 /**
- * Only if nobody has voted. After a collision in which nothing was chosen, *any* would be safe too, but the acceptors
- * could vote as before and collide for ever.
+ * *Any* is sent only if no acceptor has voted. It would also be safe after a collision in which nothing was chosen, but
+ * the acceptors could then vote as before and collide forever.
  */
 function mayOpen(reports: readonly Report[]): boolean {
   return reports.every(({ vrnd }) => vrnd === noRound);
 }
 
-/** One vote a round, and none in an earlier round. */
+/** An acceptor votes at most once per round, and never in a round below `rnd`. */
 function mayVote({ rnd, vrnd }: AcceptorState, round: Round): boolean {
   return rnd <= round && vrnd < round;
 }
 
-/** The whole quorum must have voted for the *same value*. */
+/** A value is chosen only if a whole quorum has voted for that *same value*. */
 function choose(
   votes: readonly Report[],
   quorums: FastQuorums,
@@ -66,7 +66,7 @@ function choose(
   return chosen === undefined ? null : { value: chosen.vval };
 }
 
-/** The list with this node's vote; the same reference if it was there already. */
+/** Adds a node's vote to the sorted list. Returns the same array if it already contains the vote. */
 export function withVote<V>(
   reports: readonly Report<V>[],
   node: NodeId,

@@ -2,7 +2,7 @@ import type { Effect, NodeId, NodeSet, TimerSpan, Transition } from "../core/ind
 import type { Decision, LastVote, Message, Propose, Round, Rounds } from "./messages.ts";
 import type { FastQuorums } from "./quorums.ts";
 
-/** The vocabulary of Fast Paxos over values of type `V`. */
+/** The protocol types of Fast Paxos for values of type `V`. */
 export interface FastPaxos<V = unknown> {
   readonly state: NodeState<V>;
   readonly message: Message<V>;
@@ -12,77 +12,77 @@ export interface FastPaxos<V = unknown> {
   readonly decision: Decision<V>;
 }
 
-/** A node may play several roles; each keeps its own state. */
+/** The state of a node, which has a separate part for each role that it may play. */
 export interface NodeState<V = unknown> {
-  /** The value that its client wants. */
+  /** The proposer's state: the value that its client has requested. */
   readonly wish: { readonly value: V } | null;
   readonly acceptor: AcceptorState<V>;
   readonly coordinator: CoordinatorState<V>;
   readonly learner: LearnerState<V>;
 }
 
-/** The acceptor, with the paper's names (section 2). */
+/** The state of an acceptor, with the variable names of the paper (section 2). */
 export interface AcceptorState<V = unknown> extends LastVote<V> {
-  /** The highest round it has taken part in. */
+  /** The highest round in which the acceptor has participated. */
   readonly rnd: Round;
-  /** The round in which it may vote for any proposal, or 0. Not on disk. */
+  /** The round for which it has received an *any* message, or 0. It is not persisted. */
   readonly anyIn: Round;
-  /** The first proposal since its last vote. Not on disk. */
+  /** The first proposal that it has received since its last vote. It is not persisted. */
   readonly proposal: { readonly value: V } | null;
-  /** With uncoordinated recovery: the votes of other acceptors in its round. Not on disk. */
+  /** The other acceptors' votes in its round, for uncoordinated recovery. They are not persisted. */
   readonly others: readonly Report<V>[];
 }
 
 export interface CoordinatorState<V = unknown> {
-  /** The highest round it has begun. */
+  /** The highest round that the coordinator has begun. */
   readonly crnd: Round;
-  /** The highest round that it knows of. */
+  /** The highest round that a nack has reported. */
   readonly highest: Round;
   readonly phase: Phase<V>;
-  /** The first proposal that it got. */
+  /** The first proposal that it has received. */
   readonly proposal: { readonly value: V } | null;
 }
 
 export type Phase<V = unknown> =
   | { readonly kind: "idle" }
-  /** Phase 1 of `crnd`. */
+  /** The coordinator is in phase 1 of round `crnd`. */
   | { readonly kind: "asking"; readonly reports: readonly Report<V>[] }
-  /** Phase 1 allows any value in `crnd`, a classic round, but there is no proposal yet. */
+  /** Phase 1 allows any value in the classic round `crnd`, but no proposal has arrived yet. */
   | { readonly kind: "free" }
-  /** The coordinator has sent *any* and got these votes. */
+  /** The coordinator has sent *any*, and has received these votes. */
   | { readonly kind: "open"; readonly reports: readonly Report<V>[] }
-  /** The coordinator has asked for one value. */
+  /** The coordinator has sent a phase 2a message with a specific value. */
   | { readonly kind: "fixed" };
 
-/** Acceptors whose last vote was this one. Lists of them are sorted, by round and then by value. */
+/** A vote, with the acceptors that have reported it as their last. Lists of reports are sorted by round, then value. */
 export interface Report<V = unknown> extends LastVote<V> {
   readonly nodes: NodeSet;
 }
 
 export interface LearnerState<V = unknown> {
-  /** The votes in all rounds; empty once a value is learned. */
+  /** The votes in all rounds. They are discarded once a value is learned. */
   readonly votes: readonly Report<V>[];
   readonly learned: Decision<V> | null;
 }
 
-/** What a node keeps on disk. */
+/** The state that a node keeps in stable storage. */
 export interface Durable<V = unknown> extends LastVote<V> {
   readonly rnd: Round;
   readonly crnd: Round;
 }
 
-/** What happens after a collision in a fast round ("Collision Recovery"). */
+/** How the protocol recovers from a collision in a fast round ("Collision Recovery" in the paper). */
 export type Recovery =
-  /** The coordinator uses the votes of the fast round as phase 1 of a classic one, and goes on with phase 2. */
+  /** The coordinator treats the votes of the fast round as phase 1 of a classic round, and proceeds to phase 2. */
   | "coordinated"
-  /** The acceptors send each other their votes, and each votes at once in the next round, which is fast too. */
+  /** The acceptors exchange their votes, and each votes immediately in the next round, which is also fast. */
   | "uncoordinated"
-  /** A timer fires, and a new round begins with phase 1. */
+  /** After a timeout, a new round begins with phase 1. */
   | "new round";
 
-/** The rules on which the safety of Fast Paxos depends. A student may write one, or a test may plant a bug in it. */
+/** The rules on which the safety of Fast Paxos depends, as functions that an exercise or a test can replace. */
 export interface Rules<V = unknown> {
-  /** Phase 2a, the paper's rule for picking a value: what a quorum's last votes allow in a new round. */
+  /** Phase 2a, the paper's rule for picking a value: which values a quorum's last votes allow in a new round. */
   readonly pick: (
     reports: readonly Report<V>[],
     quorums: FastQuorums,
@@ -92,7 +92,7 @@ export interface Rules<V = unknown> {
   readonly mayOpen: (reports: readonly Report<V>[]) => boolean;
   /** Phase 2b: whether an acceptor may vote in this round. */
   readonly mayVote: (acceptor: AcceptorState<V>, round: Round) => boolean;
-  /** Learning: the value that these votes of one round choose, or null. */
+  /** The value that these votes, all from one round, have chosen, or null. */
   readonly choose: (
     votes: readonly Report<V>[],
     quorums: FastQuorums,
@@ -101,24 +101,24 @@ export interface Rules<V = unknown> {
 }
 
 export type Pick<V = unknown> =
-  /** Only this value may have been chosen, or may yet be. */
+  /** This is the only value that has been or might yet be chosen in an earlier round. */
   | { readonly kind: "value"; readonly value: V }
-  /** No value has been chosen in an earlier round, or can be: any proposed value will do. */
+  /** No value has been or can be chosen in an earlier round, so any proposed value is safe. */
   | { readonly kind: "free" };
 
 export interface Configuration<V = unknown> {
   readonly quorums: FastQuorums;
-  /** Nodes that coordinate, in the order of their turns. By default the first acceptor only. */
+  /** The coordinators, in the order in which they take turns. By default, only the first acceptor. */
   readonly coordinators?: readonly NodeId[];
   /** The nodes to which acceptors send their votes. By default every acceptor. */
   readonly learners?: readonly NodeId[];
   /** By default `coordinated`. */
   readonly recovery?: Recovery;
-  /** `classic`: no round is fast, which is Paxos with the same messages. By default `fast`. */
+  /** With `classic` no round is fast, which gives classic Paxos with the same messages. By default `fast`. */
   readonly rounds?: "fast" | "classic";
-  /** How long a node waits for an outcome before it tries again. By default 200 to 800 ms. */
+  /** The timeout after which a node that has not learned the outcome retries. By default 200 to 800 ms. */
   readonly patience?: TimerSpan;
-  /** Other code for some of the rules: a student's, or one with a planted bug. */
+  /** Replacements for some of the rules, such as a student's solution or a planted bug. */
   readonly rules?: Partial<Rules<V>>;
 }
 
@@ -131,7 +131,7 @@ export interface Settings<V = unknown> {
   readonly rules: Rules<V>;
 }
 
-/** The settings, and the node that takes a step. */
+/** The settings, together with the id of the node that is taking a step. */
 export type NodeSettings = Settings & { readonly self: NodeId };
 
 export type StepResult<V = unknown> = Transition<FastPaxos<V>>;

@@ -10,36 +10,38 @@ import {
   type SparseArray,
 } from "../core/index.ts";
 
-/** Views are numbered from 1; in each one node leads. View 0 is that of the genesis block, which all have from the start. */
+/**
+ * Views are numbered from 1, and each has one leader. View 0 belongs to the genesis block, which every node starts with.
+ */
 export type View = number;
 
-/** The hash of a block, by which anybody can check it. */
+/** The hash that identifies a block. */
 export type Digest = string;
 
 /**
- * A node of the paper's tree (section 4.2), which calls so what is now called a block.
+ * A block, which the paper calls a node of the tree (section 4.2).
  *
- * Its parent is the block that `justify` certifies. Where the paper has blank nodes stand for views without a block
- * (section 5), here their number simply leaves a gap, see {@link isDirectParent}.
+ * Its parent is the block that `justify` certifies. The paper fills views without a block with dummy nodes (section 5),
+ * whereas here they simply leave a gap in the view numbers; see {@link isDirectParent}.
  */
 export interface Block<C = unknown> {
   readonly view: View;
-  /** The paper's `cmd`: what clients want. May be empty: a block also carries a certificate. */
+  /** The paper's `cmd`. It may be empty, because a block also serves to carry a QC. */
   readonly commands: readonly SealedRequest<C>[];
   readonly justify: QC;
 }
 
-/** A client's request under its seal: no leader can make up a command. */
+/** A request with its client's signature, which prevents a leader from fabricating commands. */
 export interface SealedRequest<C = unknown> extends ClientCommand<C> {
-  /** The node that the client asked, and that will answer it. */
+  /** The node that the client contacted, and that will reply to it. */
   readonly proxy: NodeId;
   readonly seal: Seal;
 }
 
 /**
- * A quorum certificate: a quorum has voted for this block, in its view.
+ * A quorum certificate, which proves that a quorum has voted for this block in its view.
  *
- * In place of a threshold signature it lists the votes, so that one can see whose they are.
+ * It lists the individual signatures instead of a threshold signature, so that runs show who voted.
  */
 export interface QC {
   readonly view: View;
@@ -48,7 +50,10 @@ export interface QC {
   readonly signatures: readonly Signature[];
 }
 
-/** A quorum was ready to enter this view. (In LibraBFT, State Machine Replication in the Libra Blockchain: timeout certificate.) */
+/**
+ * Proves that a quorum has sent new-view messages for this view. LibraBFT (*State Machine Replication in the Libra
+ * Blockchain*) calls it a timeout certificate.
+ */
 export interface ViewCertificate {
   readonly view: View;
   readonly signatures: readonly Signature[];
@@ -61,18 +66,18 @@ export interface Signature {
 
 export const genesisQC: QC = { view: 0, block: "genesis", signatures: [] };
 
-/** No view lies between them: no blank node, in the paper's words. */
+/** Whether the two blocks have consecutive views, so that the paper would have no dummy node between them. */
 export function isDirectParent<C>(parent: Block<C>, child: Block<C>): boolean {
   return child.view === parent.view + 1;
 }
 
-/** The descendants of the last committed block, by view. A view has several if its leader equivocates. */
+/** The descendants of the last committed block, indexed by view. A view has several blocks if its leader equivocates. */
 export interface Tree<C = unknown> {
   readonly root: BlockPosition;
   readonly blocks: SparseArray<readonly Block<C>[]>;
 }
 
-/** The place of a block, as its certificate names it. */
+/** A reference to a block, as a QC contains it. */
 export interface BlockPosition {
   readonly view: View;
   readonly block: Digest;
@@ -84,12 +89,12 @@ function placeOf({ view, block }: BlockPosition): BlockPosition {
   return { view, block };
 }
 
-/** The block in the tree; null for the root, and if it is not there. */
+/** Looks up a block. Returns null if it is the root or is not in the tree. */
 export function blockAt({ blocks }: Tree, { view, block }: BlockPosition): Block | null {
   return itemAt(blocks, view)?.find((candidate) => digestOf(candidate) === block) ?? null;
 }
 
-/** Whether the parent is in the tree. */
+/** Whether the referenced block is the root or is in the tree, so that a child can be attached to it. */
 export function isAttached(tree: Tree, place: BlockPosition): boolean {
   return isRoot(tree, place) || blockAt(tree, place) !== null;
 }
@@ -102,13 +107,13 @@ export function hasBlockOf({ blocks }: Tree, view: View): boolean {
   return itemAt(blocks, view) !== null;
 }
 
-/** The tree with a block whose parent is in it. */
+/** Adds a block whose parent is in the tree. */
 export function withBlock(tree: Tree, block: Block): Tree {
   const siblings = itemAt(tree.blocks, block.view) ?? [];
   return { ...tree, blocks: withItem(tree.blocks, block.view, [...siblings, block]) };
 }
 
-/** The blocks from the root (without it) to this block; null if it does not descend from the root. */
+/** The blocks from the root (exclusive) to this block, or null if it does not descend from the root. */
 export function branchTo(tree: Tree, place: BlockPosition): readonly Block[] | null {
   const branch: Block[] = [];
   let end: BlockPosition = place;
@@ -121,7 +126,7 @@ export function branchTo(tree: Tree, place: BlockPosition): readonly Block[] | n
   return branch.reverse();
 }
 
-/** Whether the other block is among the ancestors of a block with this parent. */
+/** Whether a block with this parent extends from `ancestor`. */
 export function extendsFrom(tree: Tree, parent: BlockPosition, ancestor: BlockPosition): boolean {
   let place: BlockPosition = parent;
   while (place.view > ancestor.view) {
@@ -132,13 +137,13 @@ export function extendsFrom(tree: Tree, parent: BlockPosition, ancestor: BlockPo
   return place.view === ancestor.view && place.block === ancestor.block;
 }
 
-/** The subtree of this block. */
+/** Prunes the tree so that this block becomes its root. */
 export function rootedAt(tree: Tree, block: Block): Tree {
   const root = { view: block.view, block: digestOf(block) };
   return { root, blocks: fromIndex(tree.blocks, block.view + 1) };
 }
 
-/** The highest certificate for a block of the tree, among those in its blocks and the given one. */
+/** The highest QC for a block in the tree, among the given QC and those that the blocks carry. */
 export function highestAttached(tree: Tree, more: QC): QC | null {
   const carried = itemsFrom(tree.blocks).flatMap(({ item }) => item.map(({ justify }) => justify));
   let highest: QC | null = null;

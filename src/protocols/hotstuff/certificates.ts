@@ -12,7 +12,7 @@ import {
 } from "./blocks.ts";
 import type { NewView, Reply, Vote } from "./messages.ts";
 
-/** What is needed to sign and to check signatures. */
+/** Everything that is needed to create and verify signatures and certificates. */
 export interface Notary extends Pen {
   readonly group: Group;
 }
@@ -23,7 +23,7 @@ export interface Pen {
 
 const nameOf = numbered("node");
 
-/** The statement with this node's signature. */
+/** Adds this node's signature to a statement. */
 function signed<Statement extends object>(
   self: NodeId,
   statement: Statement,
@@ -32,7 +32,7 @@ function signed<Statement extends object>(
   return { ...statement, signature: { signer: self, seal: authentication.seal(nameOf(self), statement) } };
 }
 
-/** Whether the signer belongs to the group and has signed this. */
+/** Whether the signer belongs to the group and has signed this statement. */
 function isGenuine(
   statement: object,
   { signer, seal }: Signature,
@@ -54,7 +54,7 @@ export const isGenuineVote = ({ view, block, signature }: Vote, notary: Notary):
 export const isGenuineNewView = ({ view, signature }: NewView, notary: Notary): boolean =>
   isGenuine(readyFor(view), signature, notary);
 
-/** Whether a quorum has signed it. Genesis needs no votes. */
+/** Whether a quorum has signed the QC. The genesis QC needs no signatures. */
 export function isGenuineQC(qc: QC, notary: Notary): boolean {
   if (qc.view === genesisQC.view) return qc.block === genesisQC.block;
   return isSignedByQuorum(voteFor(qc.view, qc.block), qc.signatures, notary);
@@ -76,7 +76,7 @@ const voteFor = (view: View, block: Digest) => ({ kind: "vote" as const, view, b
 
 const readyFor = (view: View) => ({ kind: "new-view" as const, view });
 
-/** The name under which a client seals. No node has its key. */
+/** The name with which a client signs. No node has its key. */
 const clientName = numbered("client");
 
 export function sealRequest<C>(
@@ -90,7 +90,7 @@ export function sealRequest<C>(
   return request;
 }
 
-/** Whether the client has sealed this request. */
+/** Whether the request has a valid signature from its client. */
 export function isGenuineRequest(request: SealedRequest, authentication: Authentication): boolean {
   let content = contents.get(request);
   if (content === undefined) {
@@ -100,7 +100,7 @@ export function isGenuineRequest(request: SealedRequest, authentication: Authent
   return authentication.isGenuine(clientName(request.client), content, request.seal);
 }
 
-/** A proxy sends the same request to everybody, again and again: what is sealed in it is kept, and so is its hash. */
+/** Caches the signed content of each request, and so its hash, because a proxy sends the same request many times. */
 const contents = new WeakMap<SealedRequest, object>();
 
 export function signedReply<R>(

@@ -7,7 +7,7 @@ import { pooled } from "./pool.ts";
 import { learn } from "./update.ts";
 import { send, type NodeSettings, type NodeState, type StepResult } from "./vocabulary.ts";
 
-/** A quorum of votes for one block makes a certificate, for which the next leader waits. */
+/** Counts a vote. A quorum of votes for one block forms a QC, which is passed on to the next leader. */
 export function onVote(state: NodeState, from: NodeId, vote: Vote, settings: NodeSettings): StepResult {
   const { self, group } = settings;
   const { view, block, signature } = vote;
@@ -30,7 +30,7 @@ function relay(state: NodeState, qc: QC, settings: NodeSettings): StepResult {
   return { state, effects: [send(next, signNewView(self, qc.view + 1, qc, settings))] };
 }
 
-/** A node is ready for a view that this one leads, or has fallen behind. */
+/** Handles a new-view message, whose sender is ready for a view that this node leads, or has fallen behind. */
 export function onNewView(
   state: NodeState,
   from: NodeId,
@@ -53,10 +53,9 @@ export function onNewView(
 }
 
 /**
- * Proposes a child of the block with the highest certificate, if this node leads a view that has begun.
+ * Proposes a child of the block with the highest QC, if this node leads a view that has begun.
  *
- * A view begins with a certificate of the view before, or with new-view messages of a quorum, among them one of the
- * last voter.
+ * A view begins with a QC from the previous view, or with new-view messages from a quorum.
  */
 export function lead(state: NodeState, settings: NodeSettings): StepResult {
   const { self, group } = settings;
@@ -70,7 +69,7 @@ export function lead(state: NodeState, settings: NodeSettings): StepResult {
   const message = { kind: "generic" as const, block, entry };
   return {
     state: { ...state, proposed: view },
-    // To itself first: then its own vote is on disk before others get the proposal.
+    // The leader sends to itself first, so that its own vote is persisted before the others receive the proposal.
     effects: [self, ...nodes(group.nodes).filter((node) => node !== self)].map((node) => send(node, message)),
   };
 }
@@ -95,7 +94,9 @@ function openingOf(state: NodeState, settings: NodeSettings): Opening | null {
   return null;
 }
 
-/** There are commands to order, or blocks that only another block can commit. Otherwise the chain rests. */
+/**
+ * Whether there are commands to order, or blocks that need another block to commit them. Otherwise the chain stays idle.
+ */
 function hasReason(state: NodeState): boolean {
   const unpublished = itemsFrom(state.log, state.published);
   return isNeedy(state) || unpublished.some(({ item }) => item.commands.length > 0);

@@ -5,20 +5,20 @@ import { genesisQC, type Block, type QC, type SealedRequest } from "./blocks.ts"
 import { signedReply, signNewView, signVote } from "./certificates.ts";
 import type { Message } from "./messages.ts";
 
-/** What a faulty leader can do to its block. */
+/** The ways in which a faulty leader can falsify its block. */
 export type BlockLie =
-  /** Another one with the same parent. */
+  /** A different block with the same parent. */
   | "another block"
-  /** A block that ignores the latest certificates; its new-view messages do so too. */
+  /** A block, and new-view messages, that ignore the latest QCs. */
   | "an old certificate"
-  /** A block with a certificate that the leader has forged. */
+  /** A block with a forged QC. */
   | "a made-up certificate"
-  /** A block with a command that its client has not sealed: the last known one, again. */
+  /** A block that repeats the last known command under a new sequence number, which its client has not signed. */
   | "a made-up command";
 
 const pen = { authentication: signatures };
 
-/** How to lie in HotStuff, in a group of this many nodes. */
+/** The lies of HotStuff, for a group of this many nodes. */
 export function hotStuffLies<C, R>(about: BlockLie, nodes: number): Lies<Message<C, R>> {
   return {
     reach: 64,
@@ -79,7 +79,7 @@ function commandsHeard<C, R>(known: readonly Message<C, R>[]): readonly SealedRe
 
 const onceMore = <C>(wish: SealedRequest<C>): SealedRequest<C> => ({ ...wish, sequence: wish.sequence + 1 });
 
-/** A certificate some steps below the highest that it remembers; the view decides how many. */
+/** A QC that is one to three steps below the highest that the node remembers, depending on the view. */
 function older<C, R>({ view, justify }: Block<C>, known: readonly Message<C, R>[]): QC {
   const heard = known.flatMap((message) => (message.kind === "generic" ? [message.block.justify] : []));
   const views = new Map([...heard, justify].map((qc) => [qc.view, qc]));
@@ -87,7 +87,7 @@ function older<C, R>({ view, justify }: Block<C>, known: readonly Message<C, R>[
   return highestFirst[1 + (view % 3)] ?? genesisQC;
 }
 
-/** A forged certificate for an old block: the names are right, but all seals are the liar's own. */
+/** Forges a QC for an old block. It names the right signers, but every signature is the faulty node's own. */
 function madeUp<C>({ view }: Block<C>, { block }: QC, self: NodeId, nodes: number): QC {
   const { seal } = signVote(self, view - 1, block, pen).signature;
   const votes = Array.from({ length: nodes }, (_, signer) => ({ signer, seal }));

@@ -1,7 +1,7 @@
 import type { Answered, ClientCommand, Execute, Executed } from "../core/index.ts";
 import type { Block, Digest, QC, SealedRequest, Signature, View, ViewCertificate } from "./blocks.ts";
 
-/** The messages of Chained HotStuff (Yin and others, section 5), and of catching up. */
+/** The messages of Chained HotStuff (Yin et al., section 5), and those with which a node catches up or serves clients. */
 export type Message<C = unknown, R = unknown> =
   | Generic<C>
   | Vote
@@ -12,15 +12,17 @@ export type Message<C = unknown, R = unknown> =
   | Forward<C>
   | Reply<R>;
 
-/** A leader's proposal. Its votes are the prepare votes of its own block and count for later phases of the blocks before. */
+/**
+ * A leader's proposal. Its votes are the prepare phase of its own block, and the later phases of that block's ancestors.
+ */
 export interface Generic<C = unknown> {
   readonly kind: "generic";
   readonly block: Block<C>;
-  /** The reason why its view has begun, if the view before has no certificate. */
+  /** The timeout certificate that began the view, if the previous view produced no QC. */
   readonly entry: ViewCertificate | null;
 }
 
-/** The paper's voteMsg with its partial signature, to the collector of votes. */
+/** The paper's voteMsg with its partial signature, which is sent to the node that collects the view's votes. */
 export interface Vote {
   readonly kind: "vote";
   readonly view: View;
@@ -28,31 +30,31 @@ export interface Vote {
   readonly signature: Signature;
 }
 
-/** "Lead view `view`; this is the highest certificate that I know." To that leader and to nobody else. */
+/** "I am ready for view `view`, and this is my highest QC." It is sent only to the leader of that view. */
 export interface NewView {
   readonly kind: "new-view";
   readonly view: View;
-  /** The paper's prepareQC, in the chained protocol genericQC. */
+  /** The paper's prepareQC, which the chained protocol calls genericQC. */
   readonly justify: QC;
   readonly signature: Signature;
 }
 
-/** Answers the new-view message of a node that is behind: the proof for a later view. */
+/** Answers the new-view message of a lagging node with the certificates that prove a later view. */
 export interface CatchUp {
   readonly kind: "catch-up";
   readonly justify: QC;
   readonly entry: ViewCertificate | null;
 }
 
-/** "Which blocks come from height `from` on?" */
+/** Asks for the blocks from height `from` onwards. */
 export interface Missing {
   readonly kind: "missing";
   readonly from: Height;
 }
 
 /**
- * A chain of blocks. `certificate` is for the last one, and each names its parent by a digest, so the chain proves
- * itself.
+ * A chain of blocks. `certificate` is the QC of the last one, and each names its parent's digest, so the chain is
+ * verifiable.
  */
 export interface Blocks<C = unknown> {
   readonly kind: "blocks";
@@ -60,13 +62,13 @@ export interface Blocks<C = unknown> {
   readonly certificate: QC;
 }
 
-/** Requests of one node's clients, for every replica to propose when it leads. */
+/** Client requests that a proxy sends to every replica, to be proposed by whichever leads next. */
 export interface Forward<C = unknown> {
   readonly kind: "forward";
   readonly commands: readonly SealedRequest<C>[];
 }
 
-/** To the client's proxy: this replica has executed the command. */
+/** A replica's result for an executed command, which it sends to the client's proxy. */
 export interface Reply<R = unknown> {
   readonly kind: "reply";
   readonly client: number;
@@ -75,10 +77,10 @@ export interface Reply<R = unknown> {
   readonly signature: Signature;
 }
 
-/** How many blocks lie between a block and genesis: its slot in the log. */
+/** The number of blocks between a block and the genesis block, which is its slot in the log. */
 export type Height = number;
 
-/** What a node announces. */
+/** The outputs of a node. */
 export type Decision<C = unknown, R = unknown> =
   /** The node has executed a committed block, after all its ancestors. */
   | {
@@ -86,7 +88,7 @@ export type Decision<C = unknown, R = unknown> =
       readonly slot: Height;
       readonly view: View;
       readonly commands: readonly ClientCommand<C>[];
-      /** The commands that were executed: not those that had been executed before. */
+      /** The commands that were executed, which excludes duplicates. */
       readonly executed: readonly Executed<C, R>[];
     }
   /** Enough replicas have reported the same result to a client of this node. */

@@ -18,17 +18,17 @@ import { hotStuffPhrases } from "./phrases.ts";
 import { logEventIn } from "./observers.ts";
 import type { HotStuff, Rules } from "./vocabulary.ts";
 
-/** Three consecutive blocks commit the first of them. */
+/** The offsets of a three-chain: three blocks in consecutive views commit the first of them. */
 const chain = nodes(3);
 
 export const hotStuffFamily = family({
   name: "hotstuff",
-  title: "Chained HotStuff, with a leader that lets two branches grow",
+  title: "Chained HotStuff, with a faulty leader that extends two conflicting branches",
   knobs: [
-    { name: "nodes", meaning: "replicas, the first of them the leader", usual: 4, least: 4, most: 5 },
+    { name: "nodes", meaning: "replicas; the first is the leader", usual: 4, least: 4, most: 5 },
     {
       name: "faulty",
-      meaning: "liars: the leader, then the last ones; 4 nodes tolerate one",
+      meaning: "faulty replicas, starting with the leader; 4 nodes tolerate one",
       usual: 1,
       least: 1,
       most: 2,
@@ -36,7 +36,7 @@ export const hotStuffFamily = family({
     {
       name: "ballots",
       meaning:
-        "how many views there are: one branch has blocks in the first three, the other in the last three",
+        "number of views; one branch uses the first three, the other the last three",
       usual: 6,
       least: 3,
       most: 9,
@@ -54,15 +54,14 @@ type V = Planning;
 export interface HotStuffBounds {
   /** The names of the nodes; the first leads all views. */
   readonly names: readonly string[];
-  /** The number of faulty nodes: the first node, and then the last ones. */
+  /** The number of faulty nodes. They are the leader and then those with the highest ids. */
   readonly liars: number;
   /**
-   * The branches that the leader starts at genesis. Each lists the views of its blocks; every block is the
-   * parent of the next.
+   * The branches that the leader builds on the genesis block. Each is the list of the views of its blocks, parent first.
    */
   readonly branches: readonly (readonly View[])[];
   readonly rules?: Partial<Rules>;
-  /** The blocks whose certificate the leader also sends before there is a later block. By default all. */
+  /** The blocks whose QC the leader also sends on its own, without a child block. By default all. */
   readonly shows?: "all" | "last";
 }
 
@@ -73,12 +72,12 @@ const plans: Service<readonly string[], string, string> = {
 };
 
 /**
- * Chained HotStuff with a faulty leader. It extends several branches at once, and sends everything that it can
- * say about their blocks to all nodes. The messages arrive in any order, any number of times, or never.
+ * A model of Chained HotStuff with a faulty leader, which extends several branches at once and sends every possible
+ * message about their blocks to all nodes. The messages arrive in any order, any number of times, or never.
  *
- * It cannot forge votes, so a certificate exists only when enough nodes have voted. The model does not check
- * that nodes verify signatures. A view begins when the faulty leader says so, which is more often than it
- * should, and no correct node leads. Only progress depends on that, not safety.
+ * The leader cannot forge votes, so a QC exists only once enough nodes have voted, but the model does not check that
+ * nodes verify signatures. A view begins whenever the faulty leader says so, and no correct node ever leads, which
+ * affects only liveness.
  */
 export function hotStuffModel(bounds: HotStuffBounds): Model<V> {
   const { names, liars, branches, rules = {}, shows = "all" } = bounds;
@@ -95,13 +94,12 @@ export function hotStuffModel(bounds: HotStuffBounds): Model<V> {
   return {
     protocol: underLiar(protocol, liarWith({ branches, correct, votes, shows })),
     nodes: names.slice(0, correct.length + 1),
-    // Each node reads the log in order. That distinguishes the nodes, but nothing depends on it.
+    // The property tracks no node individually, so it is compatible with the symmetry.
     properties: [among(correct, logAgreement<V>(logEventIn))],
     sometimes: branches.map((_, nth) => committed(`plan ${nth + 1}`, correct)),
-    // Every message may be sent again. So a state need not record which messages have arrived, only their
-    // effects.
+    // Any message may be redelivered, so a state need not record which ones have arrived, only their effects.
     network: { kind: "set" },
-    // No message leaves this network, so the search for messages without an effect would save nothing.
+    // No message ever leaves this network, so looking for dead messages would save nothing.
     deadMessages: "kept",
     timers: "off",
     symmetry: { nodes: correct, idsUnder: ["signer", "voters"] },
@@ -111,14 +109,14 @@ export function hotStuffModel(bounds: HotStuffBounds): Model<V> {
   };
 }
 
-/** Correct nodes send only votes to the faulty leader. Their writes stay: a run shows the locks on their disks. */
+/** Correct nodes send only their votes to the faulty leader. They still persist, so that a run shows their locks. */
 function underLiar(protocol: Protocol<V>, { hears }: Liar): Protocol<V> {
   const isKept = (effect: Effect<V>): boolean =>
     effect.kind === "send" ? effect.message.kind === "vote" : ["decide", "persist"].includes(effect.kind);
   return {
     name: `${protocol.name} with a lying leader`,
     phrases: hotStuffPhrases,
-    // The faulty node has another kind of state than the types say. Nothing reads it.
+    // The faulty node's state does not have the declared type, but no property reads it.
     initial: (self) => (self === liar ? ([] as Heard as unknown as V["state"]) : protocol.initial(self)),
     step(state, input, context) {
       if (context.self === liar) {
@@ -131,7 +129,7 @@ function underLiar(protocol: Protocol<V>, { hears }: Liar): Protocol<V> {
   };
 }
 
-/** Removes what only the view timer and a leader read. */
+/** Resets the fields that only the view timer and a leader read, so that more states are equal. */
 function essential(state: V["state"], before: V["state"]): V["state"] {
   if (state === before) return before;
   const { entry, genericQC } = state;
@@ -150,27 +148,21 @@ const committed = (plan: string, correct: readonly NodeId[]): Sometimes<V> => ({
 
 type Planning = HotStuff<readonly string[], string, string>;
 
-/** A faulty node that leads all views and lies. */
+/** The faulty node that leads every view. */
 const liar: NodeId = 0;
 
-/** The liar's plan, and the conditions for it. */
+/** The parameters of the faulty leader's attack. */
 interface Plot {
-  /**
-   * The branches that begin at genesis. Each lists the views of its blocks; every block is the parent of the
-   * next.
-   */
+  /** The branches that start at the genesis block. Each is the list of the views of its blocks, parent first. */
   readonly branches: readonly (readonly View[])[];
   readonly correct: readonly NodeId[];
-  /** The number of correct votes that make a certificate together with those of all liars. */
+  /** The number of correct votes that complete a QC, given that all faulty nodes vote. */
   readonly votes: number;
-  /**
-   * The blocks whose certificate it also sends without a later block: all, or only the last ones of the
-   * branches.
-   */
+  /** The blocks whose QC it also sends without a child block: all, or only the last of each branch. */
   readonly shows: "all" | "last";
 }
 
-/** For each block, the nodes that voted for it; null once it has a certificate. Sorted by block. */
+/** The nodes that have voted for each block, or null once it has a QC. Sorted by block. */
 type Heard = readonly { readonly block: string; readonly voters: NodeSet | null }[];
 
 interface Liar {
@@ -180,10 +172,7 @@ interface Liar {
   ) => { readonly heard: Heard; readonly effects: readonly Effect<V>[] };
 }
 
-/**
- * As soon as it can make a certificate, it sends all nodes every message that the certificate allows. Any of
- * them may arrive or not.
- */
+/** As soon as the faulty leader can form a QC, it sends all nodes every message that this QC allows. */
 function liarWith({ branches, correct, votes, shows }: Plot): Liar {
   const letters = branches.flatMap((views, nth) => lettersOf(branchOf(views, `plan ${nth + 1}`), shows));
   const sayWith = (certified: string): readonly Effect<V>[] =>
@@ -211,19 +200,19 @@ function liarWith({ branches, correct, votes, shows }: Plot): Liar {
 }
 
 interface Letter {
-  /** The block that needs a certificate first. */
+  /** The block that must have a QC before the message can be sent. */
   readonly after: string;
   readonly message: V["message"];
 }
 
-/** A certificate without signatures, so that a block has only one possible certificate. */
+/** A QC without signatures, so that each block has only one possible QC. */
 export const certificateOf = (block: Block): QC => ({
   view: block.view,
   block: digestOf(block),
   signatures: [],
 });
 
-/** The first block has a command, which distinguishes the branches. */
+/** Builds a branch. Only its first block has a command, which distinguishes it from the other branches. */
 function branchOf(views: readonly View[], command: string): readonly Block<string>[] {
   let justify = genesisQC;
   return views.map((view, nth) => {
@@ -234,10 +223,7 @@ function branchOf(views: readonly View[], command: string): readonly Block<strin
   });
 }
 
-/**
- * Each proposed block, whatever the views of its receivers are, and the branch up to it with its certificate,
- * for nodes that are behind.
- */
+/** The messages for a branch: the proposal of each block and, for lagging nodes, the chain up to that block with its QC. */
 function lettersOf(branch: readonly Block<string>[], shows: Plot["shows"]): readonly Letter[] {
   return branch.flatMap((block, nth) => {
     const { view, justify } = block;

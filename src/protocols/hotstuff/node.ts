@@ -57,7 +57,7 @@ import {
  * PODC 2019 (Algorithms 3 to 5).
  */
 export function hotStuff<S, C, R>(configuration: Configuration<S, C, R>): Protocol<HotStuff<S, C, R>>;
-// Here and in all steps, the service's states, commands and results are unknown: HotStuff never looks into them.
+// Internally the state machine's types are `unknown`, because HotStuff never inspects its states, commands or results.
 export function hotStuff(configuration: Configuration): Protocol<HotStuff> {
   const common = settingsOf(configuration);
   const at = perNode(common);
@@ -88,7 +88,7 @@ export function hotStuff(configuration: Configuration): Protocol<HotStuff> {
   return markPure(protocol, configuration.service, configuration.rules);
 }
 
-/** What must survive a crash is on disk before any message leaves: no vote can be forgotten. */
+/** Invariant: state is persisted before any message is sent, so a crash never makes a node forget a vote. */
 function step(state: NodeState, input: Input<HotStuff>, settings: NodeSettings): Transition<HotStuff> {
   const result = react(state, input, settings);
   const after = keepPace(state, concluded(state, result, input, settings), settings);
@@ -143,7 +143,10 @@ function onMessage(state: NodeState, from: NodeId, message: Message, settings: N
   }
 }
 
-/** After each input: votes for a proposal that waited for its ancestors, leads, or asks for blocks. */
+/**
+ * Runs after each input until nothing changes: votes for a buffered proposal and proposes as leader. Then fetches missing
+ * blocks.
+ */
 function concluded(
   before: NodeState,
   result: StepResult,
@@ -162,7 +165,7 @@ function concluded(
   return andThen(next, (state) => askForMissing(before, state, input.from));
 }
 
-/** Messages of the node to itself are handled in the same step. */
+/** Handles the messages that the node has sent to itself, within the same step. */
 function toItself(result: StepResult, settings: NodeSettings): StepResult {
   const { self } = settings;
   if (result.effects.length === 0) return result;
@@ -174,7 +177,7 @@ function toItself(result: StepResult, settings: NodeSettings): StepResult {
   return toItself(after, settings);
 }
 
-/** A proposal of the view's leader. Its certificates bring the replica into the view. */
+/** Handles the leader's proposal, whose certificates bring the replica into its view. */
 function onGeneric(state: NodeState, from: NodeId, message: Generic, settings: NodeSettings): StepResult {
   const { block, entry } = message;
   if (from !== leaderOf(block.view, settings) || !isWellFormed(block, entry, settings))
@@ -186,7 +189,7 @@ function onGeneric(state: NodeState, from: NodeId, message: Generic, settings: N
   });
 }
 
-/** Whether its certificates allow the proposal, and clients have sealed its commands. */
+/** Whether the proposal's certificates justify its view, and clients have signed its commands. */
 function isWellFormed(
   { view, justify, commands }: Block,
   entry: ViewCertificate | null,
@@ -199,12 +202,12 @@ function isWellFormed(
   return isFounded && commands.every((wish) => rules.isAsked(wish, settings.authentication));
 }
 
-/** Too late for a vote, but later blocks may have it as an ancestor. */
+/** Whether to store a block that is too late for a vote, because later blocks may descend from it. */
 function isOfUse({ view, justify }: Block, { tree }: NodeState): boolean {
   return view > tree.root.view && isAttached(tree, justify) && !hasBlockOf(tree, view);
 }
 
-/** Votes for the proposal of its view once all its ancestors are here: the lock depends on them. */
+/** Votes for the current view's proposal once all its ancestors have arrived, since `safeNode` depends on them. */
 function consider(state: NodeState, settings: NodeSettings): StepResult {
   const { pending, tree } = state;
   if (pending === null) return unchanged(state);
@@ -223,8 +226,8 @@ function consider(state: NodeState, settings: NodeSettings): StepResult {
 }
 
 /**
- * Each node is also a proxy for its clients: it passes on their sealed requests. As the leader changes with every view,
- * all replicas get them. A proxy trusts no single replica, not even its own.
+ * Each node also acts as a proxy for its clients. It sends their signed requests to all replicas, because the leader
+ * changes with every view, and it trusts no single replica, not even its own.
  */
 function onExecute(state: NodeState, command: Execute, settings: NodeSettings): StepResult {
   const { waiting } = state;
@@ -238,7 +241,7 @@ function onExecute(state: NodeState, command: Execute, settings: NodeSettings): 
   };
 }
 
-/** A replica keeps the requests for its next turn as leader, or replies if they are executed already. */
+/** Adds the requests to the replica's pool, or replies to them if they have already been executed. */
 function onForward(state: NodeState, { commands }: Forward, settings: NodeSettings): StepResult {
   let { pool } = state;
   const genuine = commands.filter((request) => settings.rules.isAsked(request, settings.authentication));
@@ -249,7 +252,7 @@ function onForward(state: NodeState, { commands }: Forward, settings: NodeSettin
   };
 }
 
-/** A client believes a result that enough replicas report, so that one of them is correct. */
+/** A client accepts a result once enough replicas have reported it for one of them to be correct. */
 function onReply(state: NodeState, reply: Reply, settings: NodeSettings): StepResult {
   const { client, sequence, signature } = reply;
   const { rules, group } = settings;
@@ -268,7 +271,7 @@ function onReply(state: NodeState, reply: Reply, settings: NodeSettings): StepRe
   };
 }
 
-/** Messages may be lost: sends the requests again. */
+/** Resends the unanswered requests, in case they were lost. */
 function onRetry(state: NodeState, settings: NodeSettings): StepResult {
   const requests = itemsFrom(state.waiting).map(({ item: { wish } }) => wish);
   if (requests.length === 0) return unchanged(state);

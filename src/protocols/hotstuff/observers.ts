@@ -17,17 +17,17 @@ import type { Decision, Message } from "./messages.ts";
 import { hotStuffMessages } from "./phrases.ts";
 import type { HotStuff } from "./vocabulary.ts";
 
-/** A node's announcements as log events, for the properties of replicated logs. A height is a slot. */
+/** Maps a decision to a log event, for the properties of replicated logs. A block's height is its slot. */
 export function logEventIn<C, R>(decision: Decision<C, R>) {
   if (decision.kind === "answered") return null;
   const { kind, slot, view, commands, executed } = decision;
   return { kind, slot, executed, entry: { view, commands, executed } };
 }
 
-/** What clients ask and are told. */
+/** The session lens of HotStuff, which extracts the commands of clients and their results. */
 export const sessionsOf = <C, R>() => commandSessions<C, Decision<C, R>>();
 
-/** The requests of clients and the commands that nodes execute. */
+/** The lens for `onlyAskedExecuted`, which extracts the commands that clients submit and that nodes execute. */
 export function askedAndExecuted<C, R>() {
   return {
     asked: sessionsOf<C, R>().asked,
@@ -36,12 +36,12 @@ export function askedAndExecuted<C, R>() {
 }
 
 interface Executed {
-  /** By height, the commands that the first node executed there. */
+  /** The commands that were first executed at each height, by any node. */
   readonly chain: SparseArray<readonly unknown[]>;
   readonly problem: string | null;
 }
 
-/** Log agreement in the words of blocks: no two nodes execute different commands at one height. */
+/** Log agreement in terms of blocks: no two nodes execute different commands at the same height. */
 export function sameBlocks<S, C, R>(): Property<HotStuff<S, C, R>, Executed> {
   return {
     name: "all execute the same blocks",
@@ -58,17 +58,16 @@ export function sameBlocks<S, C, R>(): Property<HotStuff<S, C, R>, Executed> {
         (list) => list.map((command) => inWords(command)).join(" and ") || "nothing",
       );
       const place = slot === 0 ? "first" : `as number ${slot + 1}`;
-      return { ...memory, problem: `node ${node} executes ${own} ${place}, and another one ${other}` };
+      return { ...memory, problem: `node ${node} executes ${own} ${place}, but another node executes ${other}` };
     },
     violation: ({ problem }) => problem,
   };
 }
 
 /**
- * Chained HotStuff for metrics and alarms: views stand for ballots. Leaders change with every view, and none of them
- * campaigns.
+ * The monitoring lens of Chained HotStuff, which reports views as ballots. Leaders rotate, so none of them campaigns.
  *
- * @param tenure - As configured: the number of views that a leader has.
+ * @param tenure - the number of consecutive views that each leader holds, as in the protocol's options.
  */
 export function hotStuffMonitoring<C, R>(group: Group, tenure = 1) {
   type Said = Message<C, R>;
@@ -79,7 +78,7 @@ export function hotStuffMonitoring<C, R>(group: Group, tenure = 1) {
     ...messageLens(hotStuffMessages),
     campaign: () => null,
     leads: (message: Said) => (message.kind === "generic" ? ballotOf(message.block.view) : null),
-    // Leaders have this timer too.
+    // Leaders run this timer too.
     isFollowersTimer: () => false,
     isRepeat: ({ kind }: Said, timer: "view" | "retry") => timer === "retry" || kind === "forward",
     vote: (message: Said) => {

@@ -12,11 +12,11 @@ import {
 } from "./vocabulary.ts";
 
 /**
- * The pacemaker (section 6) brings correct nodes together in a view with a correct leader for long enough. Only
- * progress depends on it, never safety.
+ * The node's current view. The pacemaker (section 6) keeps correct nodes in the same view, under a correct leader, for
+ * long enough to make progress. Safety never depends on it.
  *
- * A node enters a view only by a certificate: for a block of the view before, or of a quorum that is ready for the
- * view. So a node that is ahead can prove it, and no node moves on alone.
+ * A node enters a view only with a certificate: either a QC from the previous view or a timeout certificate. A node that
+ * is ahead can therefore prove it, and no node advances on its own.
  */
 export function viewOf({ genericQC, entry }: NodeState): View {
   return Math.max(genericQC.view + 1, entry?.view ?? 0);
@@ -26,7 +26,7 @@ export function enter(state: NodeState, entry: ViewCertificate): NodeState {
   return entry.view > viewOf(state) ? { ...state, entry } : state;
 }
 
-/** The nodes lead in turn. */
+/** Leadership rotates round robin. */
 export function leaderOf(view: View, { group, tenure }: NodeSettings): NodeId {
   return Math.floor(view / tenure) % group.nodes;
 }
@@ -37,8 +37,8 @@ export function collectorOf(view: View, settings: NodeSettings): NodeId {
 }
 
 /**
- * The view took too long: tells the leader of a later one that this node is ready for it. Each further timeout goes to
- * the next leader, and after the last to the first again, so that every leader hears from all nodes that are ready.
+ * On a view timeout, sends a new-view message to the leader of a later view. Each further timeout addresses the next
+ * leader, cycling through all of them, so that every leader eventually hears from every node that is ready.
  */
 export function onViewTimer(state: NodeState, settings: NodeSettings): StepResult {
   if (!isNeedy(state)) return unchanged(state);
@@ -64,21 +64,21 @@ export function onViewTimer(state: NodeState, settings: NodeSettings): StepResul
 }
 
 /**
- * The next leader first, even if it is the one that fails. Otherwise a faulty leader could keep its certificate to
- * itself, and the same correct node would never lead.
+ * Starts with the very next view, even if its leader is the one that is failing. Otherwise a faulty leader could withhold
+ * its QC, and the same correct node would never get to lead.
  */
 function nextView(state: NodeState, { group, tenure }: NodeSettings): View {
   return viewOf(state) + 1 + (state.pacemaker.timeouts % (group.nodes * tenure));
 }
 
-/** Whether it waits for anything. If not, its timers do not run. */
+/** Whether the node has commands or blocks that are waiting to commit. If not, its view timer is stopped. */
 export function isNeedy({ pool, tree, genericQC }: NodeState): boolean {
   return !isEmpty(pool) || !isSettled(tree, genericQC);
 }
 
 /**
- * Whether the chain may rest: a certificate that ends a three-chain after all commands proves to every node that these
- * are committed. (This node may know it by another certificate, but others would wait for ever.)
+ * Whether the chain may stay idle, because the highest QC completes a three-chain after the last command and so proves to
+ * every node that all commands are committed. Another QC might convince this node, but would leave the others waiting.
  */
 function isSettled(tree: Tree, genericQC: QC): boolean {
   const branch = branchTo(tree, genericQC);
@@ -91,7 +91,7 @@ function isSettled(tree: Tree, genericQC: QC): boolean {
   );
 }
 
-/** At the end of a step: a new view gets its full time. */
+/** Restarts or cancels the view timer at the end of a step, so that each new view gets its full timeout. */
 export function keepPace(before: NodeState, result: StepResult, settings: NodeSettings): StepResult {
   const { state, effects } = result;
   if (state === before) return result;

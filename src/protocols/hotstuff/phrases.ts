@@ -1,3 +1,4 @@
+import { formatCount } from "../../text/index.ts";
 import {
   inWords,
   phrasesOfMessages,
@@ -13,8 +14,8 @@ import type { HotStuff } from "./vocabulary.ts";
 export const hotStuffMessages: MessageTable<Message> = {
   forward: {
     phase: "other",
-    noun: (message) => `the wish for ${commands(message.commands)}`,
-    verb: (message) => `passes on ${commands(message.commands)}`,
+    noun: (message) => `the request for ${commands(message.commands)}`,
+    verb: (message) => `forwards ${commands(message.commands)}`,
   },
   generic: {
     phase: "phase2",
@@ -31,8 +32,8 @@ export const hotStuffMessages: MessageTable<Message> = {
   "new-view": {
     phase: "phase1",
     noun: ({ signature, view, justify }, name) =>
-      `the word of ${name(signature.signer)} that it is ready for view ${view}, with ${certificate(justify)}`,
-    verb: ({ view, justify }) => `is ready for view ${view} and shows ${certificate(justify)}`,
+      `the new-view message of ${name(signature.signer)} for view ${view}, with ${certificate(justify)}`,
+    verb: ({ view, justify }) => `sends a new-view message for view ${view} with ${certificate(justify)}`,
   },
   reply: {
     phase: "decision",
@@ -41,22 +42,22 @@ export const hotStuffMessages: MessageTable<Message> = {
     verb: answerInWords,
   },
   "catch-up": {
-    noun: (message) => `the proof of how far others are: ${proof(message)}`,
-    verb: (message) => `proves how far others are: ${proof(message)}`,
+    noun: (message) => `the catch-up message with ${proof(message)}`,
+    verb: (message) => `sends a catch-up message with ${proof(message)}`,
   },
   missing: {
     part: "question",
-    noun: ({ from }) => `the question for the blocks from height ${from} on`,
-    verb: ({ from }) => `asks for the blocks from height ${from} on`,
+    noun: ({ from }) => `the request for the blocks from height ${from} onwards`,
+    verb: ({ from }) => `asks for the blocks from height ${from} onwards`,
   },
   blocks: {
     part: "answer",
-    noun: ({ blocks }) => `the blocks it lacks: ${list(blocks.map(block))}`,
-    verb: ({ blocks }) => `sends ${list(blocks.map(block))}`,
+    noun: ({ blocks }) => `the missing blocks (${list(blocks.map(block), "blocks")})`,
+    verb: ({ blocks }) => `sends ${list(blocks.map(block), "blocks")}`,
   },
 };
 
-/** HotStuff in sentences. */
+/** The phrasebook of HotStuff. */
 export const hotStuffPhrases: Phrasebook<HotStuff> = {
   label,
   ...phrasesOfMessages(hotStuffMessages),
@@ -70,15 +71,15 @@ export const hotStuffPhrases: Phrasebook<HotStuff> = {
         disk === null || disk.genericQC.view === genesisQC.view ? "none" : block(disk.genericQC),
     }),
     memory(state) {
-      // The lying leader of the model has a state of another kind.
+      // The faulty leader in the model has a different kind of state.
       if (!("replica" in state)) return { role: "lies" };
       const { next } = state.replica;
-      return { executed: next === 0 ? "nothing" : next === 1 ? "1 block" : `${next} blocks` };
+      return { executed: next === 0 ? "nothing" : formatCount(next, "block") };
     },
   },
 };
 
-/** On arrows. */
+/** The label of a message's arrow in a diagram. */
 function label(message: Message): string {
   switch (message.kind) {
     case "generic": {
@@ -101,11 +102,11 @@ function decision(decision: Decision): string {
     case "applied":
       return `executes ${block(decision)} (${commands(decision.executed)})`;
     case "answered":
-      return `has client ${decision.client} believe ${inWords(decision.result)}`;
+      return `accepts the result ${inWords(decision.result)} for client ${decision.client}`;
   }
 }
 
-/** A block is named by its view. */
+/** A block is named after its view. */
 const block = ({ view }: { readonly view: number }): string => `block ${view}`;
 
 const described = ({ view, commands: list, justify }: Block): string =>
@@ -115,12 +116,12 @@ const certificate = (qc: QC): string =>
   qc.view === genesisQC.view ? "no certificate" : `the certificate of block ${qc.view}`;
 
 const because = (entry: ViewCertificate | null): string =>
-  entry === null ? "" : `, as a quorum is ready for view ${entry.view}`;
+  entry === null ? "" : `, because a quorum is ready for view ${entry.view}`;
 
 const proof = ({ justify, entry }: CatchUp): string => certificate(justify) + because(entry);
 
 const commands = (all: readonly ClientCommand[]): string =>
-  all.length === 0 ? "no commands" : list(all.map(({ command }) => inWords(command)));
+  all.length === 0 ? "no commands" : list(all.map(({ command }) => inWords(command)), "commands");
 
-const list = (items: readonly string[]): string =>
-  items.length > 3 ? `${items.length} of them` : items.join(", ");
+const list = (items: readonly string[], noun: string): string =>
+  items.length > 3 ? `${items.length} ${noun}` : items.join(", ");

@@ -9,10 +9,10 @@ import {
 } from "../core/index.ts";
 import type { SealedRequest } from "./blocks.ts";
 
-/** The requests that are not executed, oldest first; of each client only the last. */
+/** The mempool: the latest unexecuted request of each client, oldest first. */
 export interface Pool<C = unknown> {
   readonly commands: SparseArray<SealedRequest<C>>;
-  /** By client, the place of its command. */
+  /** The index in `commands` of each client's request. */
   readonly places: SparseArray<number>;
   readonly end: number;
 }
@@ -25,8 +25,8 @@ export const pooled = ({ commands }: Pool): readonly SealedRequest[] =>
   itemsFrom(commands).map(({ item }) => item);
 
 /**
- * The pool with this command, unless it is executed or its client has sent a later one. If the client has sent it to
- * another node, that one becomes its proxy.
+ * Adds a request, unless it has been executed or its client has sent a later one. If the client has retried it at another
+ * node, that node becomes its proxy.
  */
 export function withCommand(pool: Pool, command: SealedRequest, sessions: Sessions): Pool {
   const { client, sequence } = command;
@@ -49,7 +49,7 @@ export function requestOf({ commands, places }: Pool, client: number): SealedReq
   return place === null ? null : itemAt(commands, place);
 }
 
-/** The pool without the requests of these clients that are executed. */
+/** Removes the requests of these commands' clients that have been executed. */
 export function withoutExecuted(pool: Pool, commands: readonly SealedRequest[], sessions: Sessions): Pool {
   let rest = pool;
   for (const { client } of commands) {
@@ -61,7 +61,7 @@ export function withoutExecuted(pool: Pool, commands: readonly SealedRequest[], 
   return rest;
 }
 
-/** An empty pool starts again from 0, so that empty pools are equal data. */
+/** Resetting the indices of an empty pool makes all empty pools equal as data. */
 function without({ commands, places, end }: Pool, client: number, place: number): Pool {
   const rest = withoutItem(commands, place);
   return rest.root === null ? emptyPool : { commands: rest, places: withoutItem(places, client), end };

@@ -14,25 +14,27 @@ export const soundRules: Rules = {
   believed,
 };
 
-/** One vote a view, and none in an earlier view: `b.height > vheight` (Algorithm 4). */
+/** A node votes at most once per view, and never in an earlier one: `b.height > vheight` (Algorithm 4). */
 function mayVote({ vheight }: Pick<Durable, "vheight">, { view }: Block): boolean {
   return view > vheight;
 }
 
 /**
- * The safety rule: the block extends the locked one. Or the liveness rule: its certificate is higher, so a quorum has
- * voted for another branch later, and the locked block was not committed.
+ * The safety rule accepts a block that extends the locked one. The liveness rule accepts a block with a higher QC than
+ * the lock, since a quorum has then voted for another branch later, so the locked block cannot have been committed.
  */
 function safeNode({ justify }: Block, lockedQC: QC, tree: Tree): boolean {
   return extendsFrom(tree, justify, lockedQC) || justify.view > lockedQC.view;
 }
 
-/** A two-chain: b′ has a certificate, and so has its child b″ that carries it (Algorithm 4; Algorithm 3 asks for direct parents). */
+/**
+ * A two-chain locks b′, whose QC is carried by its certified child b″ (Algorithm 4; Algorithm 3 requires direct parents).
+ */
 function locks({ b2 }: Chain): QC | null {
   return b2.justify;
 }
 
-/** A three-chain of direct parents commits its first block, and all before that (Algorithm 4). */
+/** A three-chain of direct parents commits its first block and all of that block's ancestors (Algorithm 4). */
 function commits({ b2, b1, b0 }: Chain): Block | null {
   return b1 !== null && b0 !== null && isDirectParent(b1, b2) && isDirectParent(b0, b1) ? b0 : null;
 }

@@ -3,12 +3,16 @@ import { milliseconds } from "../core/index.ts";
 import { soundRules } from "./rules.ts";
 import type { Configuration, NodeSettings } from "./vocabulary.ts";
 
-/** @throws RangeError for a number that makes no sense. */
+/**
+ * Fills in the defaults.
+ *
+ * @throws RangeError for an invalid option.
+ */
 export function settingsOf(configuration: Configuration): Omit<NodeSettings, "self"> {
   const { group, service, batch = 64, tenure = 1, votesTo = "leader" } = configuration;
   for (const [setting, value] of Object.entries({ batch, tenure })) {
     if (value >= 1 && Number.isInteger(value)) continue;
-    throw new RangeError(`${setting} must be a whole number of at least 1; got ${value}.`);
+    throw new RangeError(`${setting} must be a positive integer; got ${value}.`);
   }
   const usual = { timeout: milliseconds(150), doublings: 4, retry: milliseconds(300) };
   return {

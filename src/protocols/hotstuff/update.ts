@@ -33,7 +33,7 @@ import {
   type StepResult,
 } from "./vocabulary.ts";
 
-/** Adds a block whose parent is in the tree, and learns from its certificate. */
+/** Adds a block whose parent is in the tree, and processes the QC that it carries. */
 export function attach(state: NodeState, block: Block, settings: NodeSettings): StepResult {
   if (blockAt(state.tree, { view: block.view, block: digestOf(block) }) !== null) return unchanged(state);
   const attached = { ...state, tree: withBlock(state.tree, block) };
@@ -45,8 +45,8 @@ export function attach(state: NodeState, block: Block, settings: NodeSettings): 
 }
 
 /**
- * The procedure `update` of Algorithm 4. One certificate ends a different phase for each block of its chain: prepare
- * for b″, pre-commit for b′, which becomes locked, and commit for b.
+ * The procedure `update` of Algorithm 4. A single QC completes a different phase for each block in its chain: prepare for
+ * b″, pre-commit for b′, which becomes locked, and commit for b.
  */
 export function learn(state: NodeState, qc: QC, settings: NodeSettings): StepResult {
   const { rules } = settings;
@@ -65,7 +65,7 @@ export function learn(state: NodeState, qc: QC, settings: NodeSettings): StepRes
   return last === null ? unchanged(learned) : commit(learned, last, settings);
 }
 
-/** Executes the block after its ancestors, and replies to the clients' proxies. */
+/** The procedure `onCommit` of Algorithm 4: executes the block after its ancestors, and replies to the clients' proxies. */
 function commit(state: NodeState, last: Block, settings: NodeSettings): StepResult {
   const branch = branchTo(state.tree, { view: last.view, block: digestOf(last) });
   if (branch === null) return unchanged(state);
@@ -98,14 +98,14 @@ function apply(state: NodeState, block: Block, { service }: NodeSettings): StepR
   return { state: applied, effects: [{ kind: "decide", decision }] };
 }
 
-/** The node that the client asked, and the one that it has asked since. */
+/** The proxy that is named in the request and, if the client has since retried at another node, that one too. */
 function proxiesOf(request: SealedRequest, pool: Pool): readonly NodeId[] {
   const latest = requestOf(pool, request.client);
   const hasMoved = latest?.sequence === request.sequence && latest.proxy !== request.proxy;
   return hasMoved ? [request.proxy, latest.proxy] : [request.proxy];
 }
 
-/** The result, if this was the client's last executed command. */
+/** Replies with the result of this request, if it is the client's last executed command. */
 export function replyTo(
   { client, sequence }: SealedRequest,
   proxy: NodeId,
@@ -117,7 +117,7 @@ export function replyTo(
   return [send(proxy, signedReply(settings.self, { client, ...session }, settings))];
 }
 
-/** After a crash: executes the committed blocks again. */
+/** Executes the committed blocks again after a crash. */
 export function replay(state: NodeState, settings: NodeSettings): StepResult {
   let result: StepResult = unchanged(state);
   for (const { item } of itemsFrom(state.log))
@@ -125,17 +125,17 @@ export function replay(state: NodeState, settings: NodeSettings): StepResult {
   return result;
 }
 
-/** The most blocks in one message. */
+/** The maximum number of blocks in one message. */
 const portion = 64;
 
-/** Another node proves that it is in a later view. */
+/** Handles the certificates with which another node proves that it is in a later view. */
 export function onCatchUp(state: NodeState, { justify, entry }: CatchUp, settings: NodeSettings): StepResult {
   const { rules } = settings;
   const entered = entry !== null && rules.isEntered(entry, settings) ? enter(state, entry) : state;
   return rules.isCertified(justify, settings) ? learn(entered, justify, settings) : unchanged(entered);
 }
 
-/** Asks for missing blocks after a certificate for one of them, or after only some of them have come. */
+/** Asks for missing blocks if the highest QC refers to a block that is still not connected to the tree. */
 export function askForMissing(before: NodeState, state: NodeState, from: NodeId): StepResult {
   const { genericQC, tree, replica } = state;
   const isNews = genericQC !== before.genericQC || tree !== before.tree;
@@ -155,7 +155,7 @@ export function onMissing(state: NodeState, to: NodeId, { from }: Missing): Step
   return { state, effects: [send(to, { kind: "blocks", blocks, certificate })] };
 }
 
-/** Digests lead from the certificate down to the first block, so no block can be forged. */
+/** Attaches fetched blocks. Digests link the QC back to the first block, so none of them can be forged. */
 export function onBlocks(
   state: NodeState,
   { blocks, certificate }: Blocks,

@@ -7,7 +7,7 @@ import type { Notary } from "./certificates.ts";
 import type { Decision, Generic, Height, Message, NewView, Reply, Request, Vote } from "./messages.ts";
 import type { Pool } from "./pool.ts";
 
-/** The vocabulary of Chained HotStuff for a service with states `S`, commands `C` and results `R`. */
+/** The protocol types of Chained HotStuff for a state machine with states `S`, commands `C` and results `R`. */
 export interface HotStuff<S = unknown, C = unknown, R = unknown> {
   readonly state: NodeState<S, C, R>;
   readonly message: Message<C, R>;
@@ -18,44 +18,47 @@ export interface HotStuff<S = unknown, C = unknown, R = unknown> {
 }
 
 export interface NodeState<S = unknown, C = unknown, R = unknown> extends Durable<C> {
-  /** The certificate that brought it into its view, if the view before has none. */
+  /** The timeout certificate with which the node entered its view, if the previous view produced no QC. */
   readonly entry: ViewCertificate | null;
-  /** The service after the committed blocks. */
+  /** The state machine after the committed blocks. */
   readonly replica: Replica<S, R>;
-  /** Every node that has the blocks of this one knows that those below this height are committed. */
+  /** Any node that has this node's blocks can tell that those below this height are committed. */
   readonly published: Height;
   /** The last view in which it made a proposal. */
   readonly proposed: View;
-  /** The proposal of its view, while an ancestor is missing. */
+  /** The proposal for the current view, while one of its ancestors is missing. */
   readonly pending: Generic<C> | null;
-  /** For its turns as leader, by node: the last vote and the last new-view message. */
+  /** The latest vote and the latest new-view message from each node, which it collects as leader. */
   readonly votes: SparseArray<Vote>;
   readonly newViews: SparseArray<NewView>;
   readonly pacemaker: Pacemaker;
-  /** For its turns as leader: requests of all clients. */
+  /** The mempool: the unexecuted requests of all clients, which it proposes when it leads. */
   readonly pool: Pool<C>;
-  /** As a proxy, by client: the requests that are not answered. */
+  /** The requests for which it is collecting replies as a proxy, indexed by client. */
   readonly waiting: SparseArray<Waiting<C, R>>;
 }
 
-/** What a node keeps on disk. */
+/** The state that a node keeps in stable storage. */
 export interface Durable<C = unknown> {
-  /** The view of the last block that it voted for. (`vheight` in Algorithm 4, where blank nodes make views heights.) */
+  /**
+   * The view of the last block for which it voted. This is `vheight` in Algorithm 4, where dummy nodes make heights equal
+   * views.
+   */
   readonly vheight: View;
-  /** The highest certificate that it knows. */
+  /** The highest quorum certificate (QC) that it knows. */
   readonly genericQC: QC;
-  /** The certificate at the bottom of the highest two-chain: the node votes for no conflicting block. */
+  /** The QC of the locked block, which starts the highest two-chain. `safeNode` checks proposals against it. */
   readonly lockedQC: QC;
-  /** Blocks that are not committed, each with all its ancestors. */
+  /** The uncommitted blocks, each with all its ancestors. */
   readonly tree: Tree<C>;
-  /** Committed blocks, by height. */
+  /** The committed blocks, indexed by height. */
   readonly log: SparseArray<Block<C>>;
 }
 
 export interface Pacemaker {
-  /** Timeouts since it entered its view. */
+  /** The number of timeouts since the node entered its view. */
   readonly timeouts: number;
-  /** The timeout doubles this many times: one more after each timeout, one less after a successful view. */
+  /** The exponent of the timeout, which rises by one after each timeout and falls by one after a successful view. */
   readonly backoff: number;
 }
 
@@ -66,31 +69,31 @@ export interface Replica<S = unknown, R = unknown> extends ServiceCopy<S, R> {
 
 export interface Waiting<C = unknown, R = unknown> {
   readonly wish: SealedRequest<C>;
-  /** One of each replica, sorted by signer. */
+  /** At most one per replica, sorted by signer. */
   readonly replies: readonly Reply<R>[];
 }
 
-/** The rules on which the safety of HotStuff depends. A student may write one, or a test may plant a bug in it. */
+/** The rules on which the safety of HotStuff depends, as functions that an exercise or a test can replace. */
 export interface Rules {
   /** Whether a node in the block's view may vote for it, given its last vote. */
   readonly mayVote: (node: Pick<Durable, "vheight">, block: Block) => boolean;
   /** The paper's predicate safeNode: whether the node's lock allows a vote for the block. */
   readonly safeNode: (block: Block, lockedQC: QC, tree: Tree) => boolean;
-  /** The block on which this chain locks a node, or null. */
+  /** The QC on which this chain locks a node, or null. */
   readonly locks: (chain: Chain) => QC | null;
-  /** The last committed block of this chain, or null. */
+  /** The latest block that this chain commits, or null. */
   readonly commits: (chain: Chain) => Block | null;
   readonly isCertified: (qc: QC, notary: Notary) => boolean;
   readonly isEntered: (entry: ViewCertificate, notary: Notary) => boolean;
-  /** Whether a client has asked for this. */
+  /** Whether the request has a valid signature from its client. */
   readonly isAsked: (request: SealedRequest, authentication: Authentication) => boolean;
-  /** What a client may believe, given replies to one request of it, one of each replica; null if nothing yet. */
+  /** The result that a client may accept, given at most one reply per replica, or null if it must wait for more. */
   readonly believed: <R>(replies: readonly Reply<R>[], group: Group) => { readonly result: R } | null;
 }
 
 /**
- * A block that has a certificate, its parent and its grandparent, in the paper's notation b″, b′ and b. Each of them has a
- * certificate. Null: committed already, or genesis.
+ * A certified block, its parent and its grandparent, which the paper calls b″, b′ and b. An ancestor is null if it is
+ * already committed or is the genesis block.
  */
 export interface Chain {
   readonly b2: Block;
@@ -99,36 +102,36 @@ export interface Chain {
 }
 
 export interface Configuration<S = unknown, C = unknown, R = unknown> {
-  /** The nodes 0 to n − 1 and the size of their quorums: see `byzantineGroup`. */
+  /** The replicas 0 to n − 1 and their quorum size; see `byzantineGroup`. */
   readonly group: Group;
   readonly service: Service<S, C, R>;
   readonly timing?: Partial<Timing>;
-  /** The most commands in a block. By default 64. */
+  /** The maximum number of commands in a block. By default 64. */
   readonly batch?: number;
-  /** The number of views in a row that a node leads. By default one. */
+  /** The number of consecutive views that each leader holds. By default 1. */
   readonly tenure?: number;
   /**
-   * The collector of votes: the view's leader, who passes the certificate on to the next one (Algorithm 3; the
-   * default), or the next leader itself, which saves one message delay of three. But then a commit takes four correct
-   * leaders in a row, which a group of four with a faulty one never has.
+   * The node that collects the votes. By default it is the view's leader, which passes the QC on to the next leader
+   * (Algorithm 3). Sending votes straight to the next leader saves one of three message delays, but a commit then needs
+   * four consecutive correct leaders, which a group of four with one faulty node never has.
    */
   readonly votesTo?: "leader" | "next leader";
   /** By default simulated signatures. */
   readonly authentication?: Authentication;
-  /** Other code for some of the rules: a student's, or one with a planted bug. */
+  /** Replacements for some of the rules, such as a student's solution or a planted bug. */
   readonly rules?: Partial<Rules>;
 }
 
 export interface Timing {
-  /** The first timeout of a view. By default 150 ms. */
+  /** The initial view timeout. By default 150 ms. */
   readonly timeout: Duration;
-  /** How often the timeout doubles at most. By default 4 times. */
+  /** The maximum number of times that the timeout doubles. By default 4. */
   readonly doublings: number;
-  /** How often a node sends its clients' requests again. By default every 300 ms. */
+  /** The interval at which a node resends its clients' requests. By default 300 ms. */
   readonly retry: Duration;
 }
 
-/** The configuration with every default filled in, and the node that takes a step. */
+/** The options with all defaults filled in, together with the id of the node that is taking a step. */
 export type NodeSettings<S = unknown, C = unknown, R = unknown> = Required<
   Omit<Configuration<S, C, R>, "timing" | "rules">
 > & {

@@ -5,7 +5,7 @@ import type { Memory } from "./parts.ts";
 import type { MessageOf, NodeSettings } from "./settings.ts";
 import type { Disk, LogNode, LogStepResult } from "./vocabulary.ts";
 
-/** Phase 1b: the acceptor answers for the candidate's slot, and its promise holds for all slots after it. */
+/** Phase 1b: the acceptor responds for the candidate's slot, and its promise also covers all later slots. */
 export function onPrepare(
   node: LogNode,
   from: NodeId,
@@ -31,7 +31,7 @@ export function onAccept(
   return inSlot(node, slot, step, [], settings);
 }
 
-/** A step of the acceptor in one slot, as a step of the whole node. Its effects keep their order. */
+/** Lifts a step of the single-decree acceptor in one slot to a step of the node, preserving the order of its effects. */
 function inSlot(
   node: LogNode,
   slot: Slot,
@@ -57,12 +57,14 @@ function inSlot(
   return { state: { ...node, ...joints.withAcceptor(node, slot, state), disk }, effects: done };
 }
 
-/** The disk keeps what the other parts have written, and takes along what is known to be chosen. */
+/** Merges the acceptor's state into the stable storage, and saves the known chosen values with the same write. */
 function written(disk: Disk, memory: Memory, { history }: LogNode): Disk {
   return { ...disk, ...memory, chosen: history };
 }
 
-/** The leader's functions look at the log, and at the first slot that is not applied. */
+/**
+ * Casts a node to the Multi-Paxos state. This is safe because the leader's functions read only `log` and `replica.next`.
+ */
 export function asNodeState(node: LogNode): NodeState<never, unknown, never> {
   return node as object as NodeState<never, unknown, never>;
 }

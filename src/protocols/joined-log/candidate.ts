@@ -14,7 +14,7 @@ import { proposeInSlots } from "./leader.ts";
 import { campaignTimer, contextOf, timerAfter, type MessageOf, type NodeSettings } from "./settings.ts";
 import type { LogNode, LogStepResult } from "./vocabulary.ts";
 
-/** Nothing was heard of a leader: the proposer tries to lead a ballot, in the first open slot and all after it. */
+/** Handles an election timeout: the proposer starts phase 1 for the first open slot and all later ones. */
 export function onCampaignTimer(node: LogNode, settings: NodeSettings): LogStepResult {
   const { proposer, leader } = settings.parts;
   const context = contextOf(settings);
@@ -54,7 +54,7 @@ export function onNack(node: LogNode, message: MessageOf<"nack">, settings: Node
   return { state: { ...result.state, leading: null }, effects: [...result.effects, campaignTimer(settings)] };
 }
 
-/** A step of the proposer as a step of the whole node. When it has won its ballot, the node leads. */
+/** Lifts a step of the single-decree proposer to a step of the node, which becomes the leader once phase 1 succeeds. */
 function ofProposer(
   node: LogNode,
   { state: proposer, effects }: ProposerTransition<Value>,
@@ -71,7 +71,7 @@ function ofProposer(
     } else if (effect.kind === "send" && effect.message.kind === "prepare" && state.campaign !== null) {
       done.push({ kind: "send", to: effect.to, message: { ...effect.message, slot: state.campaign.slot } });
     } else if (effect.kind === "send" && effect.message.kind === "accept" && state.campaign !== null) {
-      // The proposer sends this to every acceptor; the leader does so for all slots at once.
+      // The proposer's accept request signals that phase 1 is complete. The leader then sends its own for all slots.
       const { ballot, value } = effect.message;
       const result = lead(state, ballot, value, settings);
       state = result.state;

@@ -1,4 +1,7 @@
-/* In the order in which to read it: vocabulary; parts, and the joints where they meet; acceptor, candidate, leader; node. */
+/**
+ * Read the files in this order: vocabulary, parts (the roles and the glue between them), acceptor, candidate, leader,
+ * node.
+ */
 export { joinedLog, type JoinedConfiguration } from "./node.ts";
 export {
   type Parts,

@@ -19,10 +19,10 @@ import type { Slot, Value } from "../multi-paxos/index.ts";
 import { campaignTimer, timerAfter, type MessageOf, type NodeSettings, type Settings } from "./settings.ts";
 import type { Leading, LogNode, LogStepResult, ReplicaState } from "./vocabulary.ts";
 
-/** The most slots in one catch-up. */
+/** The maximum number of slots in one catch-up message. */
 const portion = 256;
 
-/** These values are chosen, from this slot on: the replica applies what it can, and answers its clients. */
+/** Passes the values chosen from this slot onwards to the replica, which applies what it can and replies to its clients. */
 function learn(node: LogNode, from: Slot, values: readonly Value[], settings: NodeSettings): LogStepResult {
   let result: LogStepResult = unchanged(node);
   for (const [nth, value] of values.entries()) {
@@ -39,12 +39,12 @@ function learnSlot(node: LogNode, slot: Slot, value: Value, { parts, service }: 
   };
 }
 
-/** The replica's own part of a node. */
+/** Extracts the replica's part of a node's state. */
 export function replicaOf({ replica, chosen, waiting }: ReplicaState): ReplicaState {
   return { replica, chosen, waiting };
 }
 
-/** The proposer wanted one thing only, to lead: once anything is chosen at its ballot, it has nothing left to propose. */
+/** Stops the proposer once the leader has learned a value, because its only purpose was to win phase 1. */
 function settled({ state, effects }: LogStepResult, { proposer }: Settings["parts"]): LogStepResult {
   if (state.leading === null || state.proposer.task === null) return { state, effects };
   const step = proposer.onLearned(state.proposer);
@@ -54,7 +54,7 @@ function settled({ state, effects }: LogStepResult, { proposer }: Settings["part
   };
 }
 
-/** The leader says that what it proposed there is chosen. A node that has not accepted it asks at the next heartbeat. */
+/** Learns that the leader's proposal in this slot is chosen. A node that has not accepted it asks at the next heartbeat. */
 export function onChosen(
   node: LogNode,
   { ballot, slot }: MessageOf<"chosen">,
@@ -65,7 +65,7 @@ export function onChosen(
   return learn(node, slot, [accepted.value], settings);
 }
 
-/** A sign of a leader: this node does not campaign, and asks for what it has missed. */
+/** Handles the leader's heartbeat: resets the election timer, and asks for any slots that this node has missed. */
 export function onHeartbeat(
   node: LogNode,
   from: NodeId,
@@ -84,7 +84,7 @@ export function onHeartbeat(
   return and(result, [{ kind: "send", to: from, message: { kind: "missing", from: replica.next } }]);
 }
 
-/** Another node leads this ballot. */
+/** Follows the leader of this ballot. */
 export function follow(node: LogNode, ballot: Ballot, settings: NodeSettings): LogStepResult {
   const proposer = settings.parts.proposer.onLearned(node.proposer).state;
   return {
@@ -113,17 +113,17 @@ export function onCatchUp(
 ): LogStepResult {
   const result = learn(node, from, values, settings);
   const { next } = result.state.replica;
-  // No progress: a duplicate, or an old answer.
+  // A duplicate or delayed response brings no progress, so do not ask again.
   if (next === node.replica.next || next >= chosenBelow) return result;
   return and(result, [{ kind: "send", to: sender, message: { kind: "missing", from: next } }]);
 }
 
-/** How many slots may be open before the first of them is chosen. */
+/** The maximum number of slots in flight. */
 const window = 8;
-/** The most commands in a slot. */
+/** The maximum number of commands in a slot. */
 const batch = 64;
 
-/** Phase 2a in the next slots, one for each value. */
+/** Phase 2a: proposes each value in the next free slot. */
 export function proposeInSlots(
   node: LogNode,
   before: Leading,
@@ -142,7 +142,7 @@ export function proposeInSlots(
   return { state: { ...node, leading: { ...before, votes, next } }, effects };
 }
 
-/** Commands of clients reach the leader. Those that find no open slot share the next one. */
+/** Queues client commands at the leader. While the window is full, they accumulate and share the next free slot. */
 export function enqueue(
   node: LogNode,
   commands: readonly ClientCommand[],
@@ -168,7 +168,7 @@ function proposeQueue(node: LogNode, settings: NodeSettings): LogStepResult {
   return proposeInSlots(node, after, [{ kind: "commands", commands }], settings);
 }
 
-/** The leader is the distinguished learner: with a phase-2 quorum of votes, the value of a slot is chosen. */
+/** Counts an acceptance at the leader, which is the distinguished learner. A phase-2 quorum chooses the slot's value. */
 export function onAccepted(
   node: LogNode,
   from: NodeId,
@@ -190,7 +190,7 @@ export function onAccepted(
   return andThen(told, (state) => proposeQueue(state, settings));
 }
 
-/** Tells the others that it leads, and sends again what was not answered since the last time. */
+/** Sends heartbeats, and retransmits the proposals that have gone unacknowledged since the previous heartbeat. */
 export function onHeartbeatTimer(node: LogNode, { quorums, timing, self }: NodeSettings): LogStepResult {
   const { leading, replica } = node;
   if (leading === null) return unchanged(node);

@@ -32,11 +32,11 @@ import type { Disk, JoinedLog, LogNode, LogStepResult, Message } from "./vocabul
 export type { JoinedConfiguration } from "./settings.ts";
 
 /**
- * A replicated log that is joined from the acceptor and the proposer of single-decree Paxos, a leader's agenda, and a
- * replica: the parts that the exercises of lessons 02 and 05 ask for. (Lamport, *Paxos Made Simple*, section 3.)
+ * A replicated log assembled from the parts that students write in lessons 02 and 05: the acceptor and proposer of
+ * single-decree Paxos, a new leader's choice of proposals, and a replica. (Lamport, *Paxos Made Simple*, section 3.)
  */
 export function joinedLog<S, C, R>(configuration: JoinedConfiguration<S, C, R>): Protocol<JoinedLog<S, C, R>>;
-// Here and in all steps, the service's states, commands and results are unknown: the log never looks into them.
+// Internally the state machine's types are `unknown`, because the log never inspects its states, commands or results.
 export function joinedLog(configuration: JoinedConfiguration): Protocol<JoinedLog> {
   const common = settingsOf(configuration);
   const at = perNode(common);
@@ -68,7 +68,7 @@ export function joinedLog(configuration: JoinedConfiguration): Protocol<JoinedLo
   return markPure(protocol, configuration.service, configuration.parts, configuration.joints);
 }
 
-/** The replica executes once more what is known to be chosen. */
+/** Recovers from a crash by replaying the values that are known to be chosen. */
 function restarted(fresh: LogNode, disk: Disk, { joints, parts, service }: NodeSettings): LogNode {
   const { promised, log, highest, replay } = joints.recovered(disk);
   let copy = parts.replica.initial(service);
@@ -96,7 +96,7 @@ function step(
   }
 }
 
-/** The client is answered at once, or its command goes to the leader. */
+/** Replies at once if the replica already has the result, and otherwise submits the command to the leader. */
 function onRequest(
   node: LogNode,
   { client, sequence, command }: JoinedLog["request"],
@@ -115,7 +115,7 @@ function onRequest(
   return and(submit(after, [asked], settings), [retryTimer(settings.timing.retry)]);
 }
 
-/** A message may be lost, or the leader. */
+/** Resubmits pending commands, in case a message was lost or the leader has failed. */
 function submitWaiting(node: LogNode, settings: NodeSettings): LogStepResult {
   const commands = waitingCommands(node.waiting);
   if (commands.length === 0) return unchanged(node);
@@ -160,7 +160,7 @@ function onMessage(node: LogNode, from: number, message: Message, settings: Node
   }
 }
 
-/** A leader that has promised a higher ballot leads no more. */
+/** A leader steps down when it has promised a higher ballot. */
 function deposed(before: LogNode, result: LogStepResult, settings: NodeSettings): LogStepResult {
   const { leading, promised } = result.state;
   if (leading === null || promised === null || !isAbove(promised, leading.ballot)) return result;

@@ -30,7 +30,7 @@ import {
 } from "../single-decree/index.ts";
 import type { Campaign, Disk, ReplicaState } from "./vocabulary.ts";
 
-/** The parts of which the log is joined, as the exercises of lessons 02 and 05 have them. */
+/** The roles from which the log is assembled, with the interfaces of the exercises in lessons 02 and 05. */
 export interface Parts<S = unknown, C = unknown, R = unknown> {
   readonly acceptor: AcceptorRole<Value<C>>;
   readonly proposer: ProposerRole<Value<C>>;
@@ -39,6 +39,7 @@ export interface Parts<S = unknown, C = unknown, R = unknown> {
 }
 
 export interface LeaderPart<C = unknown> {
+  /** The values that a new leader proposes from slot `from` onwards, given the promises and its clients' commands. */
   readonly agenda: (
     promises: readonly (readonly SlotProposal<C>[])[],
     from: Slot,
@@ -64,7 +65,7 @@ export interface ReplicaStep<S = unknown, C = unknown, R = unknown> {
   readonly answers: readonly Answer<R>[];
 }
 
-/** The course's own code for each part. */
+/** The course's reference implementation of each part. */
 export function courseParts<S, C, R>(): Parts<S, C, R> {
   const { asksFrom, reports } = soundRules<never, C, never>();
   return {
@@ -80,7 +81,7 @@ export function courseParts<S, C, R>(): Parts<S, C, R> {
   };
 }
 
-/** P2c in each slot that was reported, no-ops between them, then the clients' commands. */
+/** Applies P2c in each reported slot, fills the gaps with no-ops, and appends the clients' commands. */
 function agenda<C>(
   promises: readonly (readonly SlotProposal<C>[])[],
   from: Slot,
@@ -120,7 +121,7 @@ function onChosen<S, C, R>(
   }
 }
 
-/** Answers these clients if their sessions have come so far. */
+/** Replies to those of the clients whose pending command has been executed. */
 function answer<S, C, R>(
   before: ReplicaState<S, C, R>,
   clients: readonly { readonly client: number }[],
@@ -130,30 +131,30 @@ function answer<S, C, R>(
   return { state, answers };
 }
 
-/** What the acceptor of a node has to remember, for all slots. */
+/** The acceptor's persistent state for all slots. */
 export type Memory<C = unknown> = Pick<Disk<C>, "promised" | "log">;
 
-/** What a node takes from its disk after a crash. */
+/** The state that a node recovers from stable storage after a crash. */
 export interface Recovered<C = unknown> extends Memory<C> {
-  /** For the proposer: no ballot up to this one may be led again. */
+  /** The proposer must not reuse any ballot up to this one. */
   readonly highest: Ballot | null;
-  /** What the replica executes again: the values of the slots 0, 1, 2 and so on. */
+  /** The values of slots 0, 1, 2 and so on, which the replica executes again. */
   readonly replay: readonly Value<C>[];
 }
 
 /**
- * Where the parts meet: an acceptor and a proposer know one decision only, the log has one in each slot. The exercise
- * `capstone` asks for these functions.
+ * The glue between the parts, which adapts the single-decree acceptor and proposer to a log with one decision per slot.
+ * Students write these functions in the exercise `capstone`.
  */
 export interface Joints<C = unknown> {
-  /** What the acceptor is told before it answers about a slot. */
+  /** The state that the single-decree acceptor is given for a slot. */
   readonly acceptorAt: (memory: Memory<C>, slot: Slot) => AcceptorState<Value<C>>;
-  /** What the node remembers once its acceptor is in this state, in this slot. */
+  /** Stores the acceptor's new state for a slot in the node's memory. */
   readonly withAcceptor: (memory: Memory<C>, slot: Slot, state: AcceptorState<Value<C>>) => Memory<C>;
   /**
-   * What a new leader proposes, one value for each slot from the campaign's on.
+   * The values that a new leader proposes, one per slot, starting with the campaign's slot.
    *
-   * @param first - what its proposer proposes in the campaign's slot.
+   * @param first - the value that its proposer has picked for the campaign's slot.
    * @param own - the commands of its clients.
    */
   readonly proposals: (
@@ -169,7 +170,7 @@ export function soundJoints<C>(): Joints<C> {
   return { acceptorAt, withAcceptor, proposals, recovered };
 }
 
-/** One promise for all slots, one vote for each. */
+/** All slots share one promise, but each has its own accepted proposal. */
 function acceptorAt<C>({ promised, log }: Memory<C>, slot: Slot): AcceptorState<Value<C>> {
   return { promised, accepted: itemAt(log, slot) };
 }

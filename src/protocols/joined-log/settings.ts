@@ -12,11 +12,11 @@ import { courseParts, soundJoints, type Joints, type Parts } from "./parts.ts";
 import type { Message } from "./vocabulary.ts";
 
 export interface JoinedConfiguration<S = unknown, C = unknown, R = unknown> {
-  /** Every acceptor is a proposer and a replica, too. */
+  /** The acceptors and their quorums. Every acceptor is also a proposer and a replica. */
   readonly quorums: QuorumSystem;
   readonly service: Service<S, C, R>;
   readonly timing?: Partial<LeaderTiming>;
-  /** A student's parts. By default, the course's. */
+  /** A student's implementations of some parts. The others are the course's own. */
   readonly parts?: Partial<Parts<S, C, R>>;
   readonly joints?: Partial<Joints<C>>;
 }
@@ -27,7 +27,7 @@ export interface Settings extends Pick<JoinedConfiguration, "quorums" | "service
   readonly joints: Joints;
 }
 
-/** The settings, and the node that takes a step. */
+/** The settings, together with the id of the node that is taking a step. */
 export type NodeSettings = Settings & { readonly self: NodeId };
 
 export type MessageOf<Kind> = Extract<Message, { readonly kind: Kind }>;
@@ -43,7 +43,7 @@ export function settingsOf(configuration: JoinedConfiguration): Settings {
   };
 }
 
-/** What a proposer knows of the world. It waits a random time, so that not all nodes campaign at once. */
+/** The proposer's context. Its timeouts are randomised, so that nodes do not all campaign at once. */
 export function contextOf({ self, quorums, timing }: NodeSettings): ProposerContext {
   const wait = (): TimerSpan => silence(timing);
   return { self, quorums, retry: { patience: wait, backoff: wait } };
@@ -53,7 +53,7 @@ function silence({ patience, spread }: LeaderTiming): TimerSpan {
   return { min: patience, max: patience + spread };
 }
 
-/** No node campaigns as long as it hears of a leader. */
+/** Sets the election timer, which is restarted whenever the node hears from a leader. */
 export function campaignTimer({ timing }: NodeSettings) {
   return { kind: "set-timer", timer: "campaign", after: silence(timing) } as const;
 }

@@ -13,35 +13,35 @@ import type {
 import type { Proposal, Replica, Slot, SlotProposal, Value } from "../multi-paxos/index.ts";
 import type { ProposerState } from "../single-decree/index.ts";
 
-/** The vocabulary of a replicated log that is joined from separate roles. */
+/** The protocol types of a replicated log that is assembled from separately written roles. */
 export interface JoinedLog<S = unknown, C = unknown, R = unknown> {
   readonly state: LogNode<S, C, R>;
   readonly message: Message<C>;
   readonly request: Execute<C>;
   readonly persisted: Disk<C>;
-  /** "campaign" runs at every node that does not lead. */
+  /** The "campaign" timer is the election timer, which runs at every node but the leader. */
   readonly timer: "campaign" | "heartbeat" | "retry";
   readonly decision: Answered<R>;
 }
 
-/** What a node keeps on disk. */
+/** The state that a node keeps in stable storage. */
 export interface Disk<C = unknown> {
-  /** Of the acceptor, for all slots. */
+  /** The acceptor's promise, which applies to all slots. */
   readonly promised: Ballot | null;
-  /** Of the acceptor: by slot, the last proposal that it accepted. */
+  /** The last proposal that the acceptor has accepted in each slot. */
   readonly log: SparseArray<Proposal<C>>;
-  /** Of the proposer: the highest ballot that it has heard of. */
+  /** The highest ballot that the proposer has used or seen. */
   readonly highest: Ballot | null;
-  /** By slot, what is known to be chosen. */
+  /** The values that are known to be chosen, indexed by slot. */
   readonly chosen: SparseArray<Value<C>>;
 }
 
-/** What the replica of a node knows. */
+/** The state of a node's replica. */
 export interface ReplicaState<S = unknown, C = unknown, R = unknown> {
   readonly replica: Replica<S, R>;
-  /** By slot, what is chosen and cannot be applied yet. */
+  /** The chosen values that cannot be applied yet, indexed by slot. */
   readonly chosen: SparseArray<Value<C>>;
-  /** By client, what was asked here and is not answered. */
+  /** The commands that this node has received but not yet answered, indexed by client. */
   readonly waiting: SparseArray<ClientCommand<C>>;
 }
 
@@ -49,52 +49,52 @@ export interface LogNode<S = unknown, C = unknown, R = unknown> extends ReplicaS
   readonly promised: Ballot | null;
   readonly log: SparseArray<Proposal<C>>;
   readonly proposer: ProposerState<Value<C>>;
-  /** What its disk holds. */
+  /** A copy of the node's stable storage. */
   readonly disk: Disk<C>;
-  /** By slot, everything that is known to be chosen: for the disk, and for nodes that have missed it. */
+  /** Every value that is known to be chosen, indexed by slot. It is persisted, and used to help lagging nodes catch up. */
   readonly history: SparseArray<Value<C>>;
   readonly campaign: Campaign<C> | null;
   readonly leading: Leading<C> | null;
-  /** The node that led when this one last heard of a leader. */
+  /** The last leader that this node has heard from. */
   readonly leader: NodeId | null;
 }
 
-/** Phase 1. The proposer leads its ballot in the first open slot; the promises hold for all slots after it, too. */
+/** Phase 1. The proposer runs it for the first open slot, but the promises also cover all later slots. */
 export interface Campaign<C = unknown> {
   readonly slot: Slot;
   readonly promises: readonly Report<C>[];
 }
 
-/** What a node has accepted, as its promise says. */
+/** The accepted proposals that a node has reported in its promise. */
 export interface Report<C = unknown> {
   readonly node: NodeId;
   readonly accepted: readonly SlotProposal<C>[];
 }
 
-/** Phase 2, in many slots. */
+/** The state of a leader, which runs phase 2 in many slots at once. */
 export interface Leading<C = unknown> {
   readonly ballot: Ballot;
   /** The first slot without a proposal. */
   readonly next: Slot;
-  /** By slot, what is proposed and not known to be chosen, and who has accepted it. */
+  /** For each slot in flight, the proposed value and the acceptors that have accepted it. */
   readonly votes: SparseArray<{ readonly value: Value<C>; readonly acceptors: NodeSet }>;
   readonly queue: readonly ClientCommand<C>[];
-  /** The commands that have a slot, or wait for one. */
+  /** The commands that have been proposed or queued, for deduplication. */
   readonly logged: Logged;
-  /** What is unanswered below this slot is sent again. */
+  /** Unacknowledged proposals below this slot are retransmitted. */
   readonly sentBefore: Slot;
 }
 
 export type Message<C = unknown> =
-  /** "May I lead `ballot`, from `slot` on?" */
+  /** "Promise `ballot` for `slot` and all later slots." */
   | { readonly kind: "prepare"; readonly ballot: Ballot; readonly slot: Slot }
   | {
       readonly kind: "promise";
       readonly ballot: Ballot;
       readonly slot: Slot;
-      /** The acceptor's answer for `slot`. */
+      /** The proposal that the acceptor has accepted in `slot`. */
       readonly accepted: Proposal<C> | null;
-      /** What it has accepted from `slot` on. */
+      /** The proposals that it has accepted from `slot` onwards. */
       readonly reports: readonly SlotProposal<C>[];
     }
   | { readonly kind: "accept"; readonly ballot: Ballot; readonly slot: Slot; readonly value: Value<C> }

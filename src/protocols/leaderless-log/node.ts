@@ -26,10 +26,10 @@ import type {
 } from "./vocabulary.ts";
 
 /**
- * Closes a batch when it is full, or when one of its commands has waited for long enough; and what was not chosen goes back
- * to where it stood in the queue.
+ * The default policy. It closes a batch when that is full or one of its commands has waited for `delay`, and returns the
+ * commands of a batch that was not chosen to their original positions in the queue.
  *
- * A client whose command is under way waits, for if that one loses its slot, a later one must not have overtaken it.
+ * A client's next command waits while its previous one is in flight, so that it cannot overtake one that loses its slot.
  */
 export const soundBatching: Batching = { nextBatch, afterDecision };
 
@@ -47,10 +47,10 @@ function afterDecision(queue: readonly Command[], mine: Batch, chosen: Batch): r
 }
 
 /**
- * A replicated log without a leader: every node proposes batches of its clients' commands, and single-decree Paxos decides
- * whose batch each slot gets. A batch that loses its slot is proposed again.
+ * A replicated log without a leader. Every node proposes batches of its clients' commands, an instance of single-decree
+ * Paxos chooses one batch for each slot, and a batch that loses is proposed again.
  *
- * It needs more messages than Multi-Paxos, and proposers get in each other's way.
+ * It needs more messages than Multi-Paxos, and proposers contend for the same slots.
  */
 export function leaderlessLog(configuration: Configuration): Protocol<LeaderlessLog> {
   const { quorums, retry, batching = soundBatching, gapAfter = milliseconds(100) } = configuration;
@@ -94,7 +94,7 @@ function react(
   const { paxos } = settings;
   switch (input.kind) {
     case "start":
-      // The acceptors' state was on disk. The queue is lost.
+      // The acceptors' state was persisted, whereas the queue is lost.
       return itemsFrom(input.persisted ?? emptyArray).reduce(
         (sum, { index, item }) => stepSlot(paxos, sum, index, { kind: "start", persisted: item }, context),
         { state: { ...state, disk: input.persisted ?? emptyArray }, effects },
@@ -116,7 +116,7 @@ function react(
   }
 }
 
-/** Applies what is decided, slot by slot, and puts commands of this node that lost their slot back into its queue. */
+/** Applies the decided slots in order, and requeues this node's commands that lost their slot. */
 function apply(before: Progress, settings: Settings): Progress {
   let progress = before;
   for (;;) {
@@ -132,7 +132,7 @@ function applyNext({ state, effects }: Progress, batch: Batch, { batching }: Set
   const applied: Effect<LeaderlessLog> = { kind: "decide", decision: { kind: "applied", slot, batch } };
   const mine = itemAt(state.underWay, slot);
   if (mine === null) return { state: next, effects: [...effects, applied] };
-  // What comes over a network is never the same object that was sent.
+  // Pass a copy, as a network would, so that a policy cannot compare batches by reference.
   const queue = batching.afterDecision(state.queue, mine, structuredClone(batch));
   const settled: Effect<LeaderlessLog> = {
     kind: "decide",
@@ -148,7 +148,7 @@ function applyNext({ state, effects }: Progress, batch: Batch, { batching }: Set
 const answers = ({ commands }: Batch): readonly Effect<LeaderlessLog>[] =>
   commands.map((command) => ({ kind: "decide", decision: { kind: "answered", ...command } }));
 
-/** Proposes batches for as long as the policy closes any. */
+/** Proposes batches until the policy closes no more. */
 function close(before: Progress, context: Context, settings: Settings): Progress {
   let progress = before;
   for (;;) {
@@ -167,20 +167,20 @@ function close(before: Progress, context: Context, settings: Settings): Progress
 
 const isSame = (a: Command, b: Command): boolean => a.client === b.client && a.number === b.number;
 
-/** @throws RangeError for a batch that cannot be proposed. */
+/** @throws RangeError if the policy has returned an invalid batch. */
 function requireSound(commands: readonly Command[], { queue, underWay, size, window }: BatchingInput): void {
   if (underWay.length >= window) {
     throw new RangeError(
-      `nextBatch closes a batch although ${underWay.length} are under way, and the window is ${window}.`,
+      `nextBatch returned a batch although the window is full (${underWay.length} in flight, window ${window}).`,
     );
   }
   if (commands.length > size) {
-    throw new RangeError(`nextBatch puts ${commands.length} commands into a slot that takes ${size}.`);
+    throw new RangeError(`nextBatch returned ${commands.length} commands, but a slot holds at most ${size}.`);
   }
   const stranger = commands.find((command) => !queue.some((waiting) => isSame(waiting, command)));
   if (stranger !== undefined) {
     const { client, number } = stranger;
-    throw new RangeError(`nextBatch proposes command ${number} of client ${client}, which does not wait.`);
+    throw new RangeError(`nextBatch returned command ${number} of client ${client}, which is not in the queue.`);
   }
 }
 
@@ -210,7 +210,7 @@ function propose(
   );
 }
 
-/** The policy is asked again when the next command has waited for long enough. */
+/** Sets a timer to consult the policy again when the next command's delay expires. */
 function wake(progress: Progress, { now }: Context, { delay }: Settings): Progress {
   const { state, effects } = progress;
   const due = state.queue.map(({ askedAt }) => askedAt + delay).filter((time) => time > now);
@@ -223,7 +223,9 @@ function wake(progress: Progress, { now }: Context, { delay }: Settings): Progre
   };
 }
 
-/** A slot is decided, and one before it is not: news of it may be on the way, or nobody may ever propose there. */
+/**
+ * Starts the gap timer if a later slot is decided before the next one, whose decision may be in flight or may never come.
+ */
 function watchGap(progress: Progress, { gapAfter }: Settings): Progress {
   const { state, effects } = progress;
   if (state.isGapWatched || endOf(state.decided) <= state.next) return progress;
@@ -234,7 +236,7 @@ function watchGap(progress: Progress, { gapAfter }: Settings): Progress {
   };
 }
 
-/** Where nothing was ever accepted, an empty batch is chosen; elsewhere, Paxos brings to light what was. */
+/** Proposes an empty batch in each gap. Paxos then chooses either that or the batch that was accepted there earlier. */
 function fillGaps({ state, effects }: Progress, context: Context, settings: Settings): Progress {
   let progress: Progress = { state: { ...state, isGapWatched: false }, effects };
   for (let slot = state.next; slot < endOf(state.decided); slot++) {
@@ -244,13 +246,15 @@ function fillGaps({ state, effects }: Progress, context: Context, settings: Sett
   return progress;
 }
 
-/** A state with what has been done on the way to it. */
+/** A state, with the effects that have accumulated in this step. */
 interface Progress {
   readonly state: NodeState;
   readonly effects: readonly Effect<LeaderlessLog>[];
 }
 
-/** One step of one slot's Paxos: its messages and timers say which slot they belong to, and its disk is part of the node's. */
+/**
+ * Runs a step of one slot's Paxos instance, tagging its messages and timers with the slot and merging its stable storage.
+ */
 function stepSlot(
   paxos: Protocol<SingleDecree<Batch>>,
   { state, effects }: Progress,

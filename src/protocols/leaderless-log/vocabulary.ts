@@ -1,41 +1,44 @@
 import type { Duration, NodeId, QuorumSystem, SparseArray, Time } from "../core/index.ts";
 import type { Durable, Message, NodeState as PaxosNode, RetryPolicy } from "../single-decree/index.ts";
 
-/** A client numbers its commands upwards, and sends each to one node, once. */
+/** A client's command. A client numbers its commands in increasing order, and sends each once, to a single node. */
 export interface Command {
   readonly client: number;
   readonly number: number;
-  /** When its node got it. */
+  /** The time at which the node received it. */
   readonly askedAt: Time;
 }
 
-/** What a slot of the log holds: commands in order. An empty one fills a gap. */
+/** The value of a slot: a sequence of commands. An empty batch fills a gap. */
 export interface Batch {
-  /** The node that made it. */
+  /** The node that created the batch. */
   readonly desk: NodeId;
   readonly commands: readonly Command[];
 }
 
-/** What a node knows when it decides whether to close a batch. */
+/** The information from which a node decides whether to close a batch. */
 export interface BatchingInput {
-  /** The waiting commands, the oldest first. */
+  /** The waiting commands, oldest first. */
   readonly queue: readonly Command[];
-  /** The batches that this node has proposed and not applied. */
+  /** The batches in flight, which this node has proposed but not yet applied. */
   readonly underWay: readonly Batch[];
   readonly now: Time;
-  /** The most commands in a slot. */
+  /** The maximum number of commands in a slot. */
   readonly size: number;
   /** How long a command may wait for its batch to fill up. */
   readonly delay: Duration;
-  /** The most batches under way at once. */
+  /** The maximum number of batches in flight. */
   readonly window: number;
 }
 
-/** How a node batches its commands. A student may write it. */
+/** A batching policy, which an exercise can replace. */
 export interface Batching {
-  /** The next batch to propose; empty if it is too early, or too many are under way. Called until it is empty. */
+  /**
+   * The next batch to propose, or an empty one if it is too early or the window is full. It is called until it returns
+   * that.
+   */
   readonly nextBatch: (desk: BatchingInput) => readonly Command[];
-  /** The queue after the slot for which this node had proposed `mine` is decided. */
+  /** Updates the queue once the slot in which this node proposed `mine` has been decided. */
   readonly afterDecision: (queue: readonly Command[], mine: Batch, chosen: Batch) => readonly Command[];
 }
 
@@ -47,13 +50,13 @@ export interface Configuration {
   /** By default `soundBatching`. */
   readonly batching?: Batching;
   readonly retry?: RetryPolicy;
-  /** How long a gap may hold up the log before this node fills it. By default 100 ms. */
+  /** How long a gap may block the log before this node fills it. By default 100 ms. */
   readonly gapAfter?: Duration;
 }
 
 export type Slot = number;
 
-/** The vocabulary of the leaderless log. */
+/** The protocol types of the leaderless log. */
 export interface LeaderlessLog {
   readonly state: NodeState;
   readonly message: Message<Batch> & { readonly slot: Slot };
@@ -64,26 +67,26 @@ export interface LeaderlessLog {
 }
 
 export interface NodeState {
-  /** By slot, its node of single-decree Paxos. */
+  /** The state of this node's instance of single-decree Paxos for each slot. */
   readonly instances: SparseArray<PaxosNode<Batch>>;
   readonly disk: SparseArray<Durable<Batch>>;
-  /** By slot, what is decided and not applied. */
+  /** The batches that are decided but not yet applied, indexed by slot. */
   readonly decided: SparseArray<Batch>;
-  /** All slots before this one are applied. */
+  /** The next slot to apply. */
   readonly next: Slot;
   readonly queue: readonly Command[];
-  /** By slot, the batch that this node has proposed. */
+  /** The batches in flight that this node has proposed, indexed by slot. */
   readonly underWay: SparseArray<Batch>;
-  /** When the "wake" timer fires; null if it does not run. */
+  /** The time at which the "wake" timer fires, or null if it is stopped. */
   readonly wakeAt: Time | null;
   readonly isGapWatched: boolean;
 }
 
-/** What a node announces. */
+/** The outputs of a node. */
 export type Decision =
   | { readonly kind: "proposed"; readonly slot: Slot; readonly batch: Batch }
-  /** A slot for which it had proposed `mine` is decided, perhaps with another batch. */
+  /** A slot in which this node proposed `mine` has been decided, possibly in favour of another batch. */
   | { readonly kind: "settled"; readonly slot: Slot; readonly mine: Batch; readonly chosen: Batch }
   | { readonly kind: "applied"; readonly slot: Slot; readonly batch: Batch }
-  /** The answer to a client of this node. */
+  /** The reply to one of this node's clients. */
   | ({ readonly kind: "answered" } & Command);

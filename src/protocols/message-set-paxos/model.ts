@@ -6,8 +6,8 @@ export const messageSetPaxosFamily: Family = {
   title: "Paxos as Lamport specifies it in TLA+, with a set of messages",
   knobs: [
     { name: "nodes", meaning: "acceptors", usual: 3, least: 1, most: 5 },
-    { name: "ballots", meaning: "how many ballots there are, from 0", usual: 2, least: 1, most: 4 },
-    { name: "values", meaning: "how many values a leader may pick from", usual: 2, least: 1, most: 3 },
+    { name: "ballots", meaning: "number of ballots, counted from 0", usual: 2, least: 1, most: 4 },
+    { name: "values", meaning: "number of values that a leader may propose", usual: 2, least: 1, most: 3 },
   ],
   subject: ({ nodes: acceptors, ballots, values }) => ({
     kind: "specification",
@@ -39,18 +39,18 @@ interface Acceptor {
 }
 
 /**
- * Paxos as Lamport specifies it, with a set of messages. Leaders have no state: the leader of ballot `b` may
- * send its 2a when the set contains the 1b of a quorum.
+ * Paxos as Lamport specifies it, over a set of messages. Leaders have no state: the leader of ballot `b` may send its 2a
+ * message once the set contains 1b messages from a quorum.
  *
- * Published numbers of states: for 3 acceptors and 2 values, 3,921 with the ballots 0 and 1; 185,369 with 0, 1
- * and 2.
+ * With 3 acceptors and 2 values, the published state counts are 3,921 for ballots 0 and 1, and 185,369 for ballots 0 to
+ * 2.
  */
 export function messageSetPaxos(options: {
   readonly acceptors: number;
   readonly values: readonly string[];
   /** The highest ballot; the lowest is 0. */
   readonly highestBallot: number;
-  /** The number of 1b messages that a leader needs. The default is a majority; fewer break the protocol. */
+  /** The number of 1b messages that a leader needs. The default is a majority, and any fewer makes the protocol unsafe. */
   readonly phase1Quorum?: number;
 }): MessageSetSpec<Acceptor, Message> {
   const { acceptors, values, highestBallot } = options;
@@ -109,7 +109,7 @@ function safeValues(promises: readonly Promise[], values: readonly string[]): re
 }
 
 /**
- * All sets of `size` items. An acceptor sends one 1b for each ballot, so a set of messages is a set of
+ * All subsets with `size` items. An acceptor sends one 1b per ballot, so a set of messages corresponds to a set of
  * acceptors.
  */
 function subsetsOf<T>(items: readonly T[], size: number): readonly (readonly T[])[] {

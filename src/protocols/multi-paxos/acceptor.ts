@@ -20,7 +20,9 @@ import {
   type StepResult,
 } from "./vocabulary.ts";
 
-/** Phase 1b: one promise for all slots, with what was accepted from the candidate's first slot on. */
+/**
+ * Phase 1b: makes one promise for all slots, and reports the proposals accepted from the candidate's first slot onwards.
+ */
 export function onPrepare(
   state: NodeState,
   from: NodeId,
@@ -29,17 +31,17 @@ export function onPrepare(
 ): StepResult {
   const { promised } = state;
   if (promised !== null && isAbove(promised, ballot)) return refuse(state, from, ballot, promised);
-  // The network has duplicated the prepare: the promise stands, and can be repeated.
+  // A duplicate prepare request is answered with the same promise.
   if (!isAbove(ballot, promised)) return promise(state, from, ballot, slot, settings);
   if (settings.isSticky && settings.rules.isLoyal(state.role, from)) {
-    // A node that does not know that it is no longer a member would go on campaigning.
+    // A removed member would keep campaigning, so send it the chosen slots from which it learns of its removal.
     const isLost = !isMember(state, from, settings);
     return isLost ? onMissing(state, from, { kind: "missing", from: slot }) : unchanged(state);
   }
   return andThen(grant(state, ballot, settings), (state) => promise(state, from, ballot, slot, settings));
 }
 
-/** The leader that this node follows asks again for the sake of new members. Any other candidate may be elected now. */
+/** Raises the promise. Unless the request comes from the current leader, the node no longer has a leader. */
 function grant(state: NodeState, ballot: Ballot, settings: NodeSettings): StepResult {
   const granted: NodeState = { ...state, promised: ballot };
   if (isFollowing(state.role, ballot)) return unchanged(granted);
@@ -63,7 +65,7 @@ function promise(
   return { state, effects: [{ kind: "send", to, message }] };
 }
 
-/** Phase 2b: accepts, unless it has promised a higher ballot. */
+/** Phase 2b: accepts the proposal, unless the node has promised a higher ballot. */
 export function onAccept(
   state: NodeState,
   from: NodeId,
@@ -72,7 +74,7 @@ export function onAccept(
 ): StepResult {
   const { promised, replica } = state;
   if (promised !== null && isAbove(promised, ballot)) return refuse(state, from, ballot, promised);
-  // Below `next` this value is known to be chosen, and perhaps cut off.
+  // A slot below `next` is already known to be chosen, and may have been compacted.
   const log = slot < replica.next ? state.log : withItem(state.log, slot, { ballot, value });
   const accepted: NodeState = { ...state, promised: highestBallot(promised, ballot), log };
   const result: StepResult = {
@@ -94,11 +96,10 @@ export function isFollowing(role: Role, ballot: Ballot): boolean {
 }
 
 /**
- * A ballot no lower than any that this node has promised has a leader: the node follows it, and submits what clients wait
- * for.
+ * Follows the leader of a ballot that is at least as high as this node's promise, and resubmits pending requests to it.
  *
- * A node that went on leading a lower ballot would accept its own next proposal over what it has accepted at the higher
- * one.
+ * A leader must step down here, because otherwise its next proposal would overwrite what it accepted at the higher
+ * ballot.
  */
 export function follow(state: NodeState, leader: Ballot, settings: NodeSettings): StepResult {
   const follows: StepResult = {

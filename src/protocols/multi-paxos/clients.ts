@@ -17,8 +17,8 @@ import type { Reconfigure } from "./values.ts";
 import type { Action, NodeSettings, NodeState, StepResult } from "./vocabulary.ts";
 
 /**
- * A client may ask any node. The node submits the command to the leader, again if need be, and answers once it has applied
- * the command.
+ * Handles a client's command, which may arrive at any node. The node submits it to the leader, retrying as needed, and
+ * replies once it has applied the command.
  */
 export function onExecute(state: NodeState, request: Execute, settings: NodeSettings): StepResult {
   return onClientRequest<NodeState, unknown, unknown, Action>(state, request, {
@@ -29,7 +29,7 @@ export function onExecute(state: NodeState, request: Execute, settings: NodeSett
   });
 }
 
-/** Gets commands to the leader, if this node knows one. */
+/** Queues the commands if this node is the leader, and otherwise forwards them to the leader if it knows one. */
 function submit(state: NodeState, commands: readonly ClientCommand[], settings: NodeSettings): StepResult {
   const { role } = state;
   if (commands.length === 0) return unchanged(state);
@@ -38,38 +38,38 @@ function submit(state: NodeState, commands: readonly ClientCommand[], settings: 
   return { state, effects: [{ kind: "send", to: role.leader.node, message: { kind: "forward", commands } }] };
 }
 
-/** Submits all that clients wait for. A command that is logged twice is executed once. */
+/** Submits all pending commands and reconfigurations. A command that is logged twice is executed only once. */
 export function submitWaiting(state: NodeState, settings: NodeSettings): StepResult {
   const result = submit(state, waitingCommands(state.waiting), settings);
   return andThen(result, (state) => submitReconfigurations(state, settings));
 }
 
-/** Whether no client waits for this node. Its retry timer runs only while one does. */
+/** Whether the node has no pending requests, in which case its retry timer is stopped. */
 export function isIdle({ waiting, reads, wanted }: NodeState): boolean {
   return waiting.root === null && reads.root === null && wanted.root === null;
 }
 
 /**
- * An administrator asks for other members. Any node submits the request to the leader until a tenure of this number is in
- * the log. Several requests may wait for their turn.
+ * Handles an administrator's request to change the membership. The node keeps submitting it to the leader until a
+ * configuration with this number is in the log. Several requests may be pending at once.
  *
- * @throws QuorumError for a membership without quorums.
- * @throws RangeError for a number that is no number of a configuration, or if the window is infinite: then no
- * reconfiguration could come into force.
+ * @throws QuorumError for an invalid membership.
+ * @throws RangeError for an invalid configuration number, or if the window is infinite, in which case no reconfiguration
+ * could ever take effect.
  */
 export function onReconfigure(state: NodeState, request: Reconfigure, settings: NodeSettings): StepResult {
   if (settings.without.includes("membership")) {
-    throw new RangeError('Members cannot change here: this Multi-Paxos runs without "membership".');
+    throw new RangeError('Cannot reconfigure: "membership" is listed in the `without` option.');
   }
   if (settings.window === Infinity) {
     throw new RangeError(
-      "Members can change only from a window later on: set a window that is not Infinity.",
+      "A reconfiguration takes effect `window` slots after it is chosen, so window must not be Infinity.",
     );
   }
   const { number, membership } = request;
   if (!(Number.isInteger(number) && number > 0)) {
     throw new RangeError(
-      `Configurations are numbered 1, 2, … in the order in which they follow the initial one; got ${number}.`,
+      `The number of a reconfiguration must be a positive integer (the initial configuration is 0); got ${number}.`,
     );
   }
   settings.quorumsOf(membership);
@@ -79,7 +79,7 @@ export function onReconfigure(state: NodeState, request: Reconfigure, settings: 
   return isIdle(state) ? and(result, [retryTimer(settings.timing.retry)]) : result;
 }
 
-/** Passes the requests on to the leader, if this node knows one. */
+/** Submits the pending reconfigurations to the leader, if this node knows one. */
 function submitReconfigurations(state: NodeState, settings: NodeSettings): StepResult {
   const requests = itemsFrom(pending(state)).map(({ item }) => item);
   const { role } = state;
@@ -94,7 +94,7 @@ function submitReconfigurations(state: NodeState, settings: NodeSettings): StepR
   return { state, effects: requests.map((message) => ({ kind: "send" as const, to, message })) };
 }
 
-/** The leader proposes the reconfiguration when it is the next one. */
+/** The leader queues a reconfiguration, and proposes it once its predecessor has been applied. */
 export function onForwarded(state: NodeState, request: Reconfigure, settings: NodeSettings): StepResult {
   const { role, replica } = state;
   if (role.kind !== "leading" || request.number <= latest(replica).number) return unchanged(state);

@@ -46,7 +46,10 @@ import {
   type StepResult,
 } from "./vocabulary.ts";
 
-/** No leader has sent a heartbeat. The node waits for a random time, in which another may campaign, and then does so. */
+/**
+ * Handles an election timeout. A follower first waits a random time, in which another node may campaign, and then
+ * campaigns.
+ */
 export function onElectionTimer(state: NodeState, now: Time, settings: NodeSettings): StepResult {
   const { role } = state;
   if (role.kind === "leading") return unchanged(state);
@@ -60,7 +63,7 @@ export function onElectionTimer(state: NodeState, now: Time, settings: NodeSetti
   return campaign(state, now, settings);
 }
 
-/** Phase 1a. Its own promise is on disk before any other node gets the ballot, so no ballot is used twice. */
+/** Phase 1a. The node persists its own promise before it sends the ballot, so that it never uses a ballot twice. */
 function campaign(state: NodeState, now: Time, settings: NodeSettings): StepResult {
   const ballot = nextBallot(settings.self, state.promised);
   const role: Campaigning = { kind: "campaigning", ballot, promises: [settings.self], reported: state.log };
@@ -78,13 +81,13 @@ function campaign(state: NodeState, now: Time, settings: NodeSettings): StepResu
     : result;
 }
 
-/** Whether a quorum has promised. */
+/** Whether a phase-1 quorum of the current members has promised. */
 function isElected(state: NodeState, promises: NodeSet, settings: NodeSettings): boolean {
   const quorums = quorumsInForce(state, settings);
   return quorums.isPhase1Quorum(voters(promises, quorums, settings));
 }
 
-/** With promises from a quorum, it leads. What the promises report as chosen, it applies first. */
+/** Counts a promise, applies the slots that it reports as chosen, and becomes the leader once a quorum has promised. */
 export function onPromise(
   state: NodeState,
   from: NodeId,
@@ -112,8 +115,8 @@ export function onPromise(
 }
 
 /**
- * An acceptor has promised a higher ballot. If nobody leads at that ballot, a still higher one is needed. A node that led
- * until now tries soon, because the others may still follow it.
+ * Steps down because an acceptor has promised a higher ballot. If that ballot has no leader, a still higher one is
+ * needed, and a former leader campaigns again soon because the others may still be following it.
  */
 export function onNack(state: NodeState, { ballot, promised }: Nack, settings: NodeSettings): StepResult {
   const { role } = state;
@@ -128,8 +131,8 @@ export function onNack(state: NodeState, { ballot, promised }: Nack, settings: N
 }
 
 /**
- * A node that is not a member does not campaign. It asks the members for what it has missed, perhaps that it is a member
- * by now, and sends them what its clients wait for: one of them may lead.
+ * A non-member does not campaign. It asks the members for the slots that it has missed, which may show that it has been
+ * added, and forwards its pending requests to all of them in case one is the leader.
  */
 function askMembers(state: NodeState, settings: NodeSettings): StepResult {
   const members = others(state, settings);
@@ -143,8 +146,8 @@ function askMembers(state: NodeState, settings: NodeSettings): StepResult {
 }
 
 /**
- * A member of a later configuration promises while the leader leads. In slots where the leader has not proposed yet, the
- * report counts like those before the election.
+ * Handles a promise that a member of a later configuration sends to an established leader. In the slots where the leader
+ * has not proposed yet, its report counts like those received before the election.
  */
 function onLatePromise(
   state: NodeState,
@@ -155,7 +158,7 @@ function onLatePromise(
 ): StepResult {
   const { replica } = state;
   if (role.prepared === latest(replica).number || role.promises.includes(from)) return unchanged(state);
-  // That member has applied more than this leader: another node may lead.
+  // That member has applied more slots than this leader, so there may be another leader.
   if (snapshot !== null && snapshot.next > replica.next) {
     return andThen(stepDown(state, settings), (state) => install(state, snapshot));
   }
@@ -170,7 +173,7 @@ function onLatePromise(
   return drive({ ...state, role: { ...role, promises, reported, prepared, lease } }, settings);
 }
 
-/** For each slot, the proposal with the highest ballot. */
+/** Merges two reports, keeping the highest-numbered proposal for each slot. */
 function merged(reported: SparseArray<Proposal>, more: readonly SlotProposal[]): SparseArray<Proposal> {
   let highest = reported;
   for (const { slot, ballot, value } of more) {
@@ -181,10 +184,10 @@ function merged(reported: SparseArray<Proposal>, more: readonly SlotProposal[]):
 }
 
 /**
- * A leader sends heartbeats, and repeats what was not answered since the last one. A candidate repeats its prepare.
+ * A leader sends heartbeats and retransmits unacknowledged proposals, and a candidate retransmits its prepare request.
  *
- * A leader that no quorum answers steps down. If only the messages to it were lost, it would keep the others from electing
- * a leader that can work.
+ * A leader steps down if no quorum responds, because one that can send but not receive would otherwise prevent the others
+ * from electing a working leader.
  */
 export function onHeartbeatTimer(state: NodeState, now: Time, settings: NodeSettings): StepResult {
   const { role, replica } = state;
@@ -233,7 +236,7 @@ function unanswered(
   });
 }
 
-/** The leader is up. A node that has missed some slots asks for them. */
+/** Handles the leader's heartbeat. A node that has missed some chosen slots asks for them. */
 export function onHeartbeat(
   state: NodeState,
   from: NodeId,

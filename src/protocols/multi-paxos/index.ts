@@ -1,7 +1,6 @@
-/*
- * In the order in which to read it: messages, values and vocabulary; acceptor; election (phase 1); leader (phase 2);
- * learner; clients; node. Then what the papers add: members that change (members), reads that take no slot
- * (reads, lease).
+/**
+ * Read the files in this order: messages, values, vocabulary, acceptor, election (phase 1), leader (phase 2), learner,
+ * clients and node. The extensions are membership changes (members) and reads that bypass the log (reads, lease).
  */
 export type { ClientCommand, Execute, Executed, Session } from "../core/index.ts";
 export type {

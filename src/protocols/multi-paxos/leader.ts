@@ -1,3 +1,9 @@
+// Phase 2 at the leader. Every handler ends in `drive`, which applies the chosen slots and refills the window.
+//
+// Invariant: `inFlight[i]` is the proposal for slot `replica.next + i`, and a slot gets one value per ballot.
+// Invariant: the slots reported in phase 1 are proposed first. If the promises report A in slot 3 and B in slot 5, a
+// leader that has applied slots 0 to 2 proposes A, a no-op and B, and only then new commands.
+
 import {
   and,
   andThen,
@@ -46,7 +52,7 @@ import {
   type StepResult,
 } from "./vocabulary.ts";
 
-/** Elected: from here on phase 2 is enough, slot after slot, until another node is elected. */
+/** Becomes the leader. From now on each slot needs only phase 2, until another node is elected. */
 export function lead(
   state: NodeState,
   { ballot, promises, reported }: Campaigning,
@@ -98,7 +104,7 @@ export function heartbeats(
   });
 }
 
-/** Commands come from this node's clients, or from other nodes. */
+/** Queues commands from this node's clients, or those that another node has forwarded. */
 export function enqueue(
   state: NodeState,
   role: Leading,
@@ -109,7 +115,7 @@ export function enqueue(
   return next === state ? unchanged(state) : drive(next, settings);
 }
 
-/** With the commands in its queue, except those that it has queued before. */
+/** Adds the commands to the leader's queue, except for duplicates. */
 function admitted(state: NodeState, role: Leading, commands: readonly ClientCommand[]): NodeState {
   const { fresh, logged: seen } = withoutDuplicates(commands, role.seen, state.replica.sessions);
   if (fresh.length === 0) return state;
@@ -117,7 +123,7 @@ function admitted(state: NodeState, role: Leading, commands: readonly ClientComm
   return { ...state, role: { ...role, queue, seen } };
 }
 
-/** Phase 2b: the slot may be chosen now. */
+/** Counts an acceptance (phase 2b), after which the slot may be chosen. */
 export function onAccepted(
   state: NodeState,
   from: NodeId,
@@ -137,10 +143,10 @@ export function onAccepted(
   return drive({ ...state, role: { ...role, inFlight } }, settings);
 }
 
-/** Applies the slots that are chosen, proposes in the slots that this makes free, and tells the other nodes. */
+/** Applies the chosen slots, proposes in the slots that this frees in the window, and informs the other nodes. */
 export function drive(state: NodeState, settings: NodeSettings): StepResult {
   let result = andThen(commit(state, settings), (state) => propose(state, settings));
-  // With a quorum of one, what was proposed just now is chosen already.
+  // With a quorum of one, a proposal is chosen as soon as it is made.
   while (isFirstChosen(result.state, settings)) {
     result = andThen(result, (state) => commit(state, settings));
     result = andThen(result, (state) => propose(state, settings));
@@ -149,12 +155,14 @@ export function drive(state: NodeState, settings: NodeSettings): StepResult {
   return handOver(state, told, settings);
 }
 
-/** An accept message says as well how far slots are chosen. */
+/**
+ * Whether the step sends an accept request, which carries `chosenBelow` and so makes a separate announcement unnecessary.
+ */
 function sendsAccepts({ effects }: StepResult): boolean {
   return effects.some((effect) => effect.kind === "send" && effect.message.kind === "accept");
 }
 
-/** Tells the other nodes which slots are chosen, if the turn has brought any. */
+/** Announces the slots that were chosen in this step, if there are any. */
 function tellChosen(before: NodeState, result: StepResult, settings: NodeSettings): StepResult {
   const { role, replica } = result.state;
   if (role.kind !== "leading" || replica.next === before.replica.next) return result;
@@ -162,7 +170,7 @@ function tellChosen(before: NodeState, result: StepResult, settings: NodeSetting
   return and(result, broadcast(others(before, settings), message));
 }
 
-/** Slots may be chosen in any order. They are applied in the order of the log. */
+/** Applies the chosen slots in log order, although they may have been chosen in any order. */
 function commit(state: NodeState, settings: NodeSettings): StepResult {
   let result: StepResult = unchanged(state);
   while (isFirstChosen(result.state, settings)) {
@@ -180,10 +188,7 @@ function isFirstChosen(state: NodeState, settings: NodeSettings): boolean {
   return first !== undefined && quorumsInForce(state, settings).isPhase2Quorum(first.acceptors);
 }
 
-/**
- * Phase 2a, in as many slots as the window allows: first what phase 1 has reported, then what clients want. The leader is
- * the first to accept each proposal.
- */
+/** Phase 2a, in as many slots as the window allows. The leader accepts each proposal itself first. */
 function propose(state: NodeState, settings: NodeSettings): StepResult {
   if (state.role.kind !== "leading") return unchanged(state);
   const { replica } = state;
@@ -208,7 +213,7 @@ function propose(state: NodeState, settings: NodeSettings): StepResult {
   };
 }
 
-/** The value for the slot, and the leader without it; null if there is nothing to propose. */
+/** Picks the value for a slot and removes it from the leader's queue. Returns null if there is nothing to propose. */
 function chooseValue(
   role: Leading,
   slot: Slot,
@@ -223,7 +228,7 @@ function chooseValue(
   const isChanging = role.inFlight.some(({ value }) => value.kind === "reconfigure");
   const reconfiguration = itemAt(role.reconfigurations, latest(replica).number + 1);
   if (reconfiguration !== null && !isChanging) return { value: reconfiguration, role };
-  // A tenure to come does not wait for clients to fill the slots before it.
+  // Fill the slots before a pending configuration, with no-ops if need be, so that it takes effect promptly.
   const isUrgent = slot < latest(replica).from;
   const batch = nextBatch(role, isUrgent, settings);
   if (batch === null) return isUrgent ? { value: noOp, role } : null;
@@ -231,7 +236,7 @@ function chooseValue(
   return { value: { kind: "commands", commands }, role: { ...role, queue, reported: emptyArray } };
 }
 
-/** The commands for the next slot; null if there are none, or too few for now. */
+/** The commands for the next slot, or null if there are none or the batch should wait for more. */
 function nextBatch({ queue, held }: Leading, isUrgent: boolean, { batch }: NodeSettings) {
   const length = lengthOf(queue);
   if (length === 0) return null;
@@ -239,7 +244,7 @@ function nextBatch({ queue, held }: Leading, isUrgent: boolean, { batch }: NodeS
   return isEnough ? dequeued(queue, batch.size) : null;
 }
 
-/** Commands that are too few for a batch wait for more, but only for the delay. */
+/** Starts the batch timer when a partial batch begins to wait, and resets `held` when the queue is empty. */
 function hold(
   role: Leading,
   { batch: { delay } }: NodeSettings,
@@ -259,12 +264,12 @@ export function onBatchTimer(state: NodeState, settings: NodeSettings): StepResu
   return drive({ ...state, role: { ...role, held: "long enough" } }, settings);
 }
 
-/** A tenure may have been added, or have ended: the leader asks new members for their promise. */
+/** Updates the leader after a configuration has been added or has ended, and asks new members for their promises. */
 function onApplied(before: NodeState, state: NodeState, settings: NodeSettings): StepResult {
   const { role, replica } = state;
   if (role.kind !== "leading" || replica.tenures === before.replica.tenures) return unchanged(state);
   const prepared = preparedFor(state, role.promises, settings);
-  // A lease counts only the members in force.
+  // Only the current members count towards the lease.
   const lease = role.lease && leaseUnder(role.lease, quorumsInForce(state, settings), settings);
   const reconfigurations = fromIndex(role.reconfigurations, latest(replica).number + 1);
   const next: NodeState = { ...state, role: { ...role, prepared, lease, reconfigurations } };
@@ -273,8 +278,8 @@ function onApplied(before: NodeState, state: NodeState, settings: NodeSettings):
 }
 
 /**
- * When the members have changed, the leader tells the old ones what is chosen, even if it sends accepts to the others. It
- * steps down if it is no longer a member.
+ * After a membership change, the leader announces the chosen slots to the old members, which may not receive its accept
+ * requests. It then steps down if it is no longer a member.
  */
 function handOver(before: NodeState, result: StepResult, settings: NodeSettings): StepResult {
   const { role, replica } = result.state;

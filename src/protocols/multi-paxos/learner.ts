@@ -14,10 +14,10 @@ import type { CatchUp, Missing } from "./messages.ts";
 import { commandsIn, type Replica, type Slot, type SlotProposal } from "./values.ts";
 import type { NodeSettings, NodeState, StepResult } from "./vocabulary.ts";
 
-/** The most slots in one catch-up. */
+/** The maximum number of slots in one catch-up message. */
 const portion = 64;
 
-/** Applies what is chosen in this slot, and answers the clients that waited for it. */
+/** Applies the value chosen in this slot, and replies to the clients that are waiting for it. */
 export function apply(state: NodeState, slot: Slot, settings: NodeSettings): StepResult {
   const { rules, service } = settings;
   const { value } = itemAt(state.log, slot)!;
@@ -36,7 +36,7 @@ export function apply(state: NodeState, slot: Slot, settings: NodeSettings): Ste
   };
 }
 
-/** The leader says that all slots below `chosenBelow` are chosen: applies those that this node can apply. */
+/** Applies as many slots as it can, given that the leader reports all slots below `chosenBelow` as chosen. */
 export function learn(
   state: NodeState,
   ballot: Ballot,
@@ -51,7 +51,7 @@ export function learn(
   }
 }
 
-/** Another node knows that these proposals are chosen: applies them, in whatever order they come. */
+/** Applies proposals that another node knows to be chosen. They may be listed in any order. */
 export function learnChosen(
   state: NodeState,
   chosen: readonly SlotProposal[],
@@ -67,7 +67,7 @@ export function learnChosen(
   return result;
 }
 
-/** Another node lags behind: it gets some slots, or the whole state where the log has been cut. */
+/** Sends a lagging node some of the slots that it is missing, or a snapshot if they have been compacted. */
 export function onMissing(state: NodeState, from: NodeId, message: Missing): StepResult {
   const { next } = state.replica;
   if (message.from >= next) return unchanged(state);
@@ -86,7 +86,7 @@ export function onMissing(state: NodeState, from: NodeId, message: Missing): Ste
   };
 }
 
-/** Applies what it has missed, and asks for the rest. A leader has learned all that it needs in phase 1. */
+/** Applies the missed slots and asks for the rest. A leader ignores them, since it learned all it needs in phase 1. */
 export function onCatchUp(
   state: NodeState,
   from: NodeId,
@@ -96,14 +96,14 @@ export function onCatchUp(
   if (state.role.kind === "leading") return unchanged(state);
   const result = learnChosen(state, message.chosen, settings);
   const { next } = result.state.replica;
-  // No progress: the answer is a duplicate, or late. To ask again would double the messages.
+  // A duplicate or delayed response brings no progress, and asking again would multiply the messages.
   if (next === state.replica.next || next >= message.chosenBelow) return result;
   return and(result, [{ kind: "send", to: from, message: { kind: "missing", from: next } }]);
 }
 
 /**
- * Cuts the log where the snapshot before this one was taken: a node that is only a little behind then gets a few slots, not
- * the whole state.
+ * Takes a snapshot when one is due, and compacts the log up to the previous snapshot. Retaining the slots in between
+ * means that a node that is only slightly behind does not need the whole state.
  */
 function withSnapshot(state: NodeState, { snapshotEvery }: NodeSettings): NodeState {
   if (state.replica.next % snapshotEvery !== 0) return state;
@@ -111,11 +111,12 @@ function withSnapshot(state: NodeState, { snapshotEvery }: NodeSettings): NodeSt
   return { ...state, snapshot: state.replica, logStart, log: fromIndex(state.log, logStart) };
 }
 
+/** The snapshot to send if the log no longer reaches back to slot `from`, and otherwise null. */
 export function inPlaceOfLog({ logStart, replica }: NodeState, from: Slot): Replica | null {
   return from < logStart ? replica : null;
 }
 
-/** Takes over another node's state if it is further on, and drops its own log up to there. */
+/** Installs another node's snapshot if it is ahead of this replica, and discards the part of the log that it covers. */
 export function install(state: NodeState, replica: Replica): StepResult {
   const slot = replica.next;
   if (slot <= state.replica.next) return unchanged(state);

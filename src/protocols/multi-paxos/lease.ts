@@ -15,12 +15,12 @@ import type { Slot } from "./values.ts";
 import type { NodeSettings, Lease } from "./vocabulary.ts";
 
 /**
- * A leader's lease: as long as a phase-2 quorum refuses to promise anything to others, no other leader is elected, and
- * the leader can answer reads from its own replica.
+ * Creates a new leader's lease. As long as a phase-2 quorum refuses promises to other candidates, no other leader can be
+ * elected, so the leader can serve reads from its own replica.
  *
- * Heartbeats carry the time at which they were sent, and their answers bring it back. The lease is a part of the
- * leader's role: it ends when the leader steps down or restarts. (Gray and Cheriton, *Leases*, 1989; *Paxos Made Live*,
- * section 5.2; Ongaro's thesis, section 6.4.1.)
+ * Each heartbeat carries its send time, which the acknowledgement echoes. The lease is part of the leader's role, so it
+ * ends when the leader steps down or restarts. (Gray and Cheriton, *Leases*, 1989; *Paxos Made Live*, section 5.2;
+ * Ongaro's thesis, section 6.4.1.)
  */
 export function leaseOfElected(
   next: Slot,
@@ -34,12 +34,12 @@ export function leaseOfElected(
   return renewed(lease, settings.self, now, quorums, settings);
 }
 
-/** The lease after a promise has reported these proposals: they may be chosen, so the leader must apply them first. */
+/** Reported proposals may have been chosen, so the leader must apply their slots before it serves reads. */
 export function withReported(lease: Lease, reported: SparseArray<unknown>): Lease {
   return { ...lease, servesFrom: Math.max(lease.servesFrom, endOf(reported)) };
 }
 
-/** The lease after a node has answered the heartbeat sent at `since`. */
+/** Renews the lease after a node has acknowledged the heartbeat that was sent at `since`. */
 export function renewed(
   lease: Lease,
   node: NodeId,
@@ -47,12 +47,12 @@ export function renewed(
   quorums: QuorumSystem,
   settings: NodeSettings,
 ): Lease {
-  // The answer to a later heartbeat has come first.
+  // The acknowledgement of a later heartbeat has already arrived.
   if (since <= (itemAt(lease.loyalSince, node) ?? -1)) return lease;
   return leaseUnder({ ...lease, loyalSince: withItem(lease.loyalSince, node, since) }, quorums, settings);
 }
 
-/** The lease with these quorums, which are those in force. */
+/** Recomputes the expiry time for the current quorums. */
 export function leaseUnder(
   lease: Lease,
   quorums: QuorumSystem,
@@ -64,8 +64,8 @@ export function leaseUnder(
 }
 
 /**
- * The time since which a phase-2 quorum follows the leader. It meets every phase-1 quorum, so nobody can be elected
- * without it.
+ * The latest send time that a whole phase-2 quorum has acknowledged. Such a quorum intersects every phase-1 quorum, so no
+ * other leader can be elected without one of its members.
  */
 function quorumSince(loyalSince: SparseArray<Time>, quorums: QuorumSystem): Time | null {
   const latestFirst = itemsFrom(loyalSince).toSorted((one, other) => other.item - one.item);

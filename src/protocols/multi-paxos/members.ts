@@ -32,12 +32,12 @@ export function quorumsInForce({ replica }: NodeState, common: Settings): Quorum
   return quorumsAt(replica, replica.next, common);
 }
 
-/** The quorums of the tenure to which the slot belongs. */
+/** The quorums of the configuration (tenure) that governs this slot. */
 export function quorumsAt({ tenures }: Replica, slot: Slot, { rules, quorumsOf }: Settings): QuorumSystem {
   return quorumsOf(rules.governs(tenures, slot).membership);
 }
 
-/** The nodes among these whose votes count. */
+/** Those of the given nodes whose votes count. */
 export function voters(nodes: NodeSet, quorums: QuorumSystem, { rules }: NodeSettings): NodeSet {
   return nodes.filter((node) => rules.hasVote(node, quorums));
 }
@@ -46,7 +46,7 @@ export function isMember(state: NodeState, node: NodeId, settings: NodeSettings)
   return settings.rules.hasVote(node, quorumsInForce(state, settings));
 }
 
-/** The other members in this slot and all after it: those in force, and those to come. */
+/** The other members of the configuration that governs this slot, and of all later ones. */
 export function others(
   { replica: { next, tenures } }: NodeState,
   { quorumsOf, rules, self }: NodeSettings,
@@ -60,14 +60,14 @@ export function others(
   return members.filter((node) => node !== self);
 }
 
-/** The last tenure in the log: in force, or to come. */
+/** The latest configuration in the log, which may not have taken effect yet. */
 export function latest({ tenures }: Replica): Tenure {
   return tenures[tenures.length - 1]!;
 }
 
 /**
- * The receivers of a thrifty leader's proposals: just enough nodes for a phase-2 quorum, among those that have answered
- * lately; all if these are too few.
+ * The receivers of a thrifty leader's proposals: just enough recently responsive nodes to form a phase-2 quorum, or all
+ * nodes if too few have responded.
  */
 function fewest(quorums: QuorumSystem, responsive: NodeSet, { self }: NodeSettings): readonly NodeId[] {
   let quorum: NodeSet = [self];
@@ -78,16 +78,16 @@ function fewest(quorums: QuorumSystem, responsive: NodeSet, { self }: NodeSettin
   return (quorums.isPhase2Quorum(quorum) ? quorum : quorums.acceptors).filter((node) => node !== self);
 }
 
-/** Reconfigurations that this node was asked for, except those whose number is in the log. */
+/** The reconfigurations requested at this node whose numbers are not in the log yet. */
 export function pending({ wanted, replica }: NodeState): SparseArray<Reconfigure> {
   return fromIndex(wanted, latest(replica).number + 1);
 }
 
 /**
- * The replica with the tenures that follow from the value that it has just executed: one may be added, or be over.
+ * Updates the replica's configurations after it has executed a value, which may add one or end one.
  *
- * A reconfiguration counts only as the successor of the last tenure. Otherwise another one was faster, or it is a duplicate.
- * (As in *Viewstamped Replication Revisited*, 2012, section 7, by the epoch's number.)
+ * A reconfiguration counts only if it directly follows the latest configuration; otherwise it is a duplicate or has lost
+ * a race. (*Viewstamped Replication Revisited*, 2012, section 7, uses the epoch number in the same way.)
  */
 export function withTenures(replica: Replica, value: Value, { rules, window }: NodeSettings): Replica {
   let { tenures } = replica;
@@ -105,7 +105,7 @@ function isNext({ number }: Reconfigure, replica: Replica): boolean {
   return number === latest(replica).number + 1;
 }
 
-/** A tenure that has been added. */
+/** The decision that reports a newly added configuration, if there is one. */
 export function announce(before: Replica, after: Replica): readonly Action[] {
   const tenure = latest(after);
   if (tenure.number === latest(before).number) return [];
@@ -113,8 +113,8 @@ export function announce(before: Replica, after: Replica): readonly Action[] {
 }
 
 /**
- * The last tenure in whose slots a leader with these promises may propose. It must be a member of each tenure up to there,
- * because it is the first to accept what it proposes.
+ * The number of the last configuration in whose slots a leader with these promises may propose. The leader must be a
+ * member of every configuration up to that one, because it accepts its own proposals first.
  */
 export function preparedFor(
   { replica: { tenures } }: NodeState,
@@ -131,7 +131,7 @@ export function preparedFor(
   return unprepared === -1 ? tenures[tenures.length - 1]!.number : tenures[0]!.number + unprepared - 1;
 }
 
-/** Asks the members that have not promised yet. */
+/** Prepare requests for the members that have not promised yet. */
 export function prepares(
   state: NodeState,
   { ballot, promises }: { readonly ballot: Ballot; readonly promises: NodeSet },
@@ -141,7 +141,7 @@ export function prepares(
   return broadcast(silent, { kind: "prepare" as const, ballot, from: settings.rules.asksFrom(state) });
 }
 
-/** Leads or campaigns no more, and waits for another node to do so. */
+/** Stops leading or campaigning, and waits for another node to be elected. */
 export function stepDown(state: NodeState, settings: NodeSettings): StepResult {
   return {
     state: { ...state, role: { kind: "following", leader: null, isPatient: false } },
@@ -149,7 +149,7 @@ export function stepDown(state: NodeState, settings: NodeSettings): StepResult {
   };
 }
 
-/** The requests to accept these proposals. */
+/** The accept requests for these proposals. */
 export function accepts(
   proposals: readonly SlotProposal[],
   state: NodeState,

@@ -19,7 +19,7 @@ export type Message<S = unknown, C = unknown, R = unknown> =
   | ReadQuestion
   | ReadSlot;
 
-/** Phase 1a, once for all slots: "May I lead `ballot`? What have you accepted in slot `from` and above?" */
+/** Phase 1a, for all slots at once: "Promise `ballot`, and report what you have accepted from slot `from` onwards." */
 export interface Prepare {
   readonly kind: "prepare";
   readonly ballot: Ballot;
@@ -27,32 +27,32 @@ export interface Prepare {
   readonly from: Slot;
 }
 
-/** Phase 1b: "In no slot will I take part in anything below `ballot`; this is what I have accepted." */
+/** Phase 1b: "I will accept no proposal below `ballot` in any slot. These are the proposals that I have accepted." */
 export interface Promise<S = unknown, C = unknown, R = unknown> {
   readonly kind: "promise";
   readonly ballot: Ballot;
-  /** What it reports below this slot is chosen. */
+  /** The reported proposals below this slot are known to be chosen. */
   readonly chosenBelow: Slot;
   readonly accepted: readonly SlotProposal<C>[];
-  /** The state, if the log no longer reaches back to the slot in the prepare. */
+  /** A snapshot, if the log no longer reaches back to the slot in the prepare request. */
   readonly snapshot: Replica<S, R> | null;
 }
 
 /** Phase 2a: "Accept this value in this slot." */
 export interface Accept<C = unknown> extends SlotProposal<C> {
   readonly kind: "accept";
-  /** As in {@link Chosen}, which a busy leader need not send. */
+  /** Piggybacks {@link Chosen}, so that a busy leader need not send that message. */
   readonly chosenBelow: Slot;
 }
 
-/** Phase 2b, to the leader: it is the distinguished learner (section 2.3). */
+/** Phase 2b. It is sent only to the leader, which is the distinguished learner (section 2.3). */
 export interface Accepted {
   readonly kind: "accepted";
   readonly ballot: Ballot;
   readonly slot: Slot;
 }
 
-/** "No: I have promised a higher ballot." Answers a prepare, an accept and a heartbeat. */
+/** "I have promised a higher ballot." It rejects a prepare request, an accept request or a heartbeat. */
 export interface Nack {
   readonly kind: "nack";
   readonly ballot: Ballot;
@@ -60,8 +60,8 @@ export interface Nack {
 }
 
 /**
- * "All slots below `chosenBelow` are chosen." A node that has accepted a proposal of this ballot there knows the value:
- * a leader proposes only one value in a slot.
+ * "All slots below `chosenBelow` are chosen." A node that has accepted a proposal with this ballot in such a slot knows
+ * the chosen value, because a leader proposes only one value per slot.
  */
 export interface Chosen {
   readonly kind: "chosen";
@@ -69,106 +69,105 @@ export interface Chosen {
   readonly chosenBelow: Slot;
 }
 
-/** "I lead." */
+/** The leader's periodic sign of life. */
 export interface Heartbeat {
   readonly kind: "heartbeat";
   readonly ballot: Ballot;
   readonly chosenBelow: Slot;
-  /** By the leader's clock; null where there are no leases. */
+  /** The send time on the leader's clock, or null if leases are disabled. */
   readonly sentAt: Time | null;
 }
 
-/** Answers a heartbeat. A leader that gets no answers steps down. */
+/** Acknowledges a heartbeat. A leader that receives too few acknowledgements steps down. */
 export interface Alive {
   readonly kind: "alive";
   readonly ballot: Ballot;
-  /** As in the heartbeat. */
+  /** Echoes the heartbeat's `sentAt`. */
   readonly sentAt: Time | null;
 }
 
-/** "What is chosen in slot `from` and after it?" */
+/** Asks for the chosen entries from slot `from` onwards. */
 export interface Missing {
   readonly kind: "missing";
   readonly from: Slot;
 }
 
-/** Some of what a {@link Missing} asked for, in order. */
+/** Some of the entries that a {@link Missing} asked for, in order. */
 export interface CatchUp<C = unknown> {
   readonly kind: "catch-up";
   readonly chosen: readonly SlotProposal<C>[];
-  /** The sender knows all slots below this one. */
+  /** The sender has applied all slots below this one. */
   readonly chosenBelow: Slot;
 }
 
-/** Answers a {@link Missing} if the sender has cut off these slots. */
+/** Answers a {@link Missing} if the sender has compacted those slots. */
 export interface SnapshotTransfer<S = unknown, R = unknown> {
   readonly kind: "snapshot";
   readonly replica: Replica<S, R>;
 }
 
-/** Commands from the clients of another node, for the leader to propose. */
+/** Client commands that a follower forwards to the leader. */
 export interface Forward<C = unknown> {
   readonly kind: "forward";
   readonly commands: readonly ClientCommand<C>[];
 }
 
-/** What a node announces. */
+/** The outputs of a node. */
 export type Decision<S = unknown, C = unknown, R = unknown> =
-  /** The node has applied what was chosen in this slot, after all slots before. */
+  /** The node has applied the value chosen in this slot. Slots are applied in order. */
   | {
       readonly kind: "applied";
       readonly slot: Slot;
       readonly value: Value<C>;
-      /** The commands that were executed: not those that had been executed before. */
+      /** The commands that were executed, which excludes duplicates. */
       readonly executed: readonly Executed<C, R>[];
     }
-  /** The node has taken a state from its disk or another node, in which all slots before this one are applied. */
+  /** The node has restored a snapshot of all slots before this one, from its disk or from another node. */
   | { readonly kind: "restored"; readonly slot: Slot; readonly state: S }
-  /** The node has applied a reconfiguration: these will be the members from slot `from` on. */
+  /** The node has applied a reconfiguration, whose members take over from slot `from` onwards. */
   | ({ readonly kind: "reconfigured" } & Tenure)
   | Answered<R>
   | ReadDone<R>;
 
-/** What a client may ask of any node. */
+/** A request from a client or an administrator, which any node accepts. */
 export type Request<C = unknown> = Execute<C> | Read<C> | Reconfigure;
 
 /**
- * A command that changes nothing. A client numbers its reads and its other commands in one sequence, and may ask again,
- * at any node, until it is answered.
+ * A read-only command. A client numbers its reads and its other commands in one sequence, and may retry at any node.
  *
- * A read `by: "log"` is executed like any command, and so is one that changes something after all.
+ * A read `by: "log"` is executed like any other command, and so is a read that turns out to change the state.
  */
 export interface Read<C = unknown> extends ClientCommand<C> {
   readonly kind: "read";
   readonly by: "log" | ReadPath;
 }
 
-/** How to read without a slot in the log. */
+/** The ways of serving a read without a log entry. */
 export type ReadPath =
-  /** The leader answers at once while it has a lease. Depends on clocks. */
+  /** The leader answers immediately while it holds a lease. This depends on bounded clock drift. */
   | "lease"
-  /** Any node answers after it has asked a quorum. Does not depend on clocks. */
+  /** Any node answers after consulting a quorum. This does not depend on clocks. */
   | "quorum";
 
-/** Identifies a read, so that a late or duplicate answer does no harm. */
+/** Identifies a read, so that a delayed or duplicate response is harmless. */
 interface ReadName {
   readonly client: number;
   readonly sequence: number;
   readonly by: ReadPath;
 }
 
-/** "Up to which slot must I apply the log?" To the leader, or to all members. */
+/** Asks the leader, or all members, how far the log must be applied before a read can be answered. */
 export interface ReadQuestion extends ReadName {
   readonly kind: "read";
 }
 
-/** "All slots below `slot`." */
+/** The response to a {@link ReadQuestion}: all slots below `slot` must be applied. */
 export interface ReadSlot extends ReadName {
   readonly kind: "read-slot";
   readonly slot: Slot;
 }
 
-/** The answer to a read that took no slot. */
+/** The reply to a read that bypassed the log. */
 export interface ReadDone<R = unknown> extends ReadName {
   readonly kind: "read";
   /** The replica had applied all slots before this one. */

@@ -19,15 +19,15 @@ import { multiPaxos } from "./node.ts";
 import { multiPaxosPhrases } from "./phrases.ts";
 import type { Configuration, MultiPaxos, Role } from "./vocabulary.ts";
 
-/** Three wards with one ledger. There are as many commands as slots, and the leaders receive them in turn. */
+/** Three nodes replicate a ledger. There is one command per slot, and the leaders receive them in turn. */
 export const multiPaxosFamily = family({
   name: "multi-paxos",
-  title: "Multi-Paxos: three wards with one account book, slot by slot",
+  title: "Multi-Paxos: three nodes replicate a ledger",
   knobs: [
-    { name: "slots", meaning: "how long the log may grow", usual: 2, least: 1, most: 3 },
+    { name: "slots", meaning: "maximum length of the log", usual: 2, least: 1, most: 3 },
     { name: "proposers", meaning: "nodes that may lead", usual: 2, least: 1, most: 3 },
-    { name: "ballots", meaning: "how many ballots may be led", usual: 2, least: 1, most: 6 },
-    { name: "crashes", meaning: "crashes in a run, each with a restart", usual: 1, least: 0, most: 3 },
+    { name: "ballots", meaning: "number of ballots", usual: 2, least: 1, most: 6 },
+    { name: "crashes", meaning: "maximum crashes per run; nodes may restart", usual: 1, least: 0, most: 3 },
   ],
   model({ slots, proposers, ballots, crashes }) {
     const quorums = majority(nodes(3));
@@ -53,16 +53,16 @@ export const multiPaxosFamily = family({
   },
 });
 
-/** A model with few slots and few leaders, so that a search can try all orders of events. */
+/** Limits the number of slots and leaders, so that a search can cover every order of events. */
 export interface LogBounds<S, C, R> extends CommonBounds<C> {
-  /** For a complete search: one command in each slot, a window as long as the log, and no leader stickiness. */
+  /** To keep the search exhaustive, use one command per slot, a window as long as the log, and no leader stickiness. */
   readonly protocol: Protocol<MultiPaxos<S, C, R>>;
   readonly slots: number;
-  /** The ballots that may be led. */
+  /** The ballots with which nodes may campaign. */
   readonly ballots: readonly Ballot[];
   /**
-   * `essential` merges states that differ only in what cannot break the log (see `essence` below).
-   * There are a hundred times fewer, but they are not meant for readers. The default is all states.
+   * `essential` merges states that differ only in ways that cannot affect the log (see `reduceMultiPaxos` below). That
+   * gives a hundred times fewer states, but less readable runs. The default is `all`.
    */
   readonly states?: "all" | "essential" | "essential, nacks unsaid";
 }
@@ -97,7 +97,7 @@ export function multiPaxosModel<S, C, R>(bounds: LogBounds<S, C, R>): Model<Mult
   };
 }
 
-/** What is only needed for progress. */
+/** The kinds of messages that are needed only for liveness. */
 const helpful: readonly string[] = ["heartbeat", "alive", "missing", "forward"];
 
 function withoutHelp<S, C, R>(protocol: Protocol<MultiPaxos<S, C, R>>): Protocol<MultiPaxos<S, C, R>> {
@@ -114,7 +114,7 @@ function withoutHelp<S, C, R>(protocol: Protocol<MultiPaxos<S, C, R>>): Protocol
   };
 }
 
-/** What must have happened at least once in a complete search. */
+/** Events that an exhaustive search must reach, to show that the model is not vacuous. */
 function expected<S, C, R>({
   slots,
   asked,
@@ -136,19 +136,18 @@ function expected<S, C, R>({
 }
 
 /**
- * Multi-Paxos with far fewer states, for a model with these limits: no heartbeat, question or forwarded
- * command arrives, no node prefers its present leader, and nodes lead only these ballots. Each part that is
- * left out cannot hide a violation of the log:
+ * Reduces the state space of Multi-Paxos for a model without heartbeats, catch-up requests, forwarded commands or leader
+ * stickiness, in which nodes use only the listed ballots. None of the omissions can hide a violation of a log property:
  *
- * - *Nacks*, if `nacks` is "unsaid". A nack ends the role of a leader or candidate and raises its promise. The
- *   prepare of the higher ballot, which is in flight to the same node, does so too; it also sends a promise,
- *   which may be delayed for ever. Until one of them arrives, a leader that nobody accepts does nothing that
- *   others notice. (A leader that goes on after that prepare is found only with nacks.)
- * - *The leader that a follower knows, and its patience.* The first affects only forwarding and the preference
- *   for a leader. The second ends with the first ring of the election timer, which may come at any moment; the
- *   second ring starts a campaign. Here the first ring does so.
- * - *Election timers of nodes that would campaign at other ballots*: outside the bounds.
- * - *Answers to clients*: no property of logs reads them.
+ * - *Nacks*, if `nacks` is "unsaid". A nack makes a leader or candidate step down and raises its promise. So does the
+ *   prepare request for the higher ballot, which is in flight to the same node, and whose promise may be delayed forever.
+ *   Until one of them arrives, a leader whose proposals are rejected has no effect on the others. (A leader that wrongly
+ *   carries on after that prepare request is detected only with nacks.)
+ * - *The leader that a follower knows, and `isPatient`.* The former affects only forwarding and stickiness. The latter
+ *   ends when the election timer first fires, which may happen at any moment, and the second expiry starts a campaign.
+ *   Here the first expiry does so.
+ * - *The election timers of nodes that would campaign with other ballots* lead only to states outside the bounds.
+ * - *Replies to clients* are not read by any log property.
  */
 function essence<S, C, R>(
   protocol: Protocol<MultiPaxos<S, C, R>>,
@@ -169,7 +168,7 @@ function essence<S, C, R>(
 const plain = <C>(role: Role<C>): Role<C> =>
   role.kind === "following" ? { kind: "following", leader: null, isPatient: false } : role;
 
-/** A service whose whole state is the text of its commands, so that a counterexample can be read. */
+/** A state machine that concatenates its commands, which makes counterexamples easy to read. */
 const notes: Service<string, string, string> = {
   name: "notes",
   initial: "",
@@ -180,16 +179,16 @@ type Notes = MultiPaxos<string, string, string>;
 
 export interface ShortLog {
   readonly slots: number;
-  /** By default as many slots as the log has. */
+  /** By default equal to `slots`. */
   readonly window?: number;
   readonly crashes?: number;
-  /** Whether the members change: Dadar replaces Andheri. */
+  /** Whether the model includes a membership change, in which Dadar replaces Andheri. */
   readonly isDadarJoining?: boolean;
   /** Replaces some rules of the protocol. */
   readonly rules?: NonNullable<Configuration<string, string, string>["rules"]>;
 }
 
-/** A log of a few slots. Bandra and Kurla get one command each, and may lead one ballot each. */
+/** A log with a few slots, in which Bandra and Kurla each receive one command and may each campaign once. */
 export function shortLogModel({
   slots,
   window = slots,

@@ -51,7 +51,7 @@ import {
  */
 export function multiPaxos<S, C, R>(configuration: Configuration<S, C, R>): Protocol<MultiPaxos<S, C, R>>;
 
-// Here and in all steps, the service's states, commands and results are unknown: Multi-Paxos never looks into them.
+// Internally the state machine's types are `unknown`, because Multi-Paxos never inspects its states, commands or results.
 export function multiPaxos(configuration: Configuration): Protocol<MultiPaxos> {
   const common = settingsOf(configuration);
   const at = perNode(common);
@@ -78,9 +78,9 @@ export function multiPaxos(configuration: Configuration): Protocol<MultiPaxos> {
 }
 
 /**
- * The configuration with every default filled in.
+ * Fills in the defaults.
  *
- * @throws RangeError for a number outside its range.
+ * @throws RangeError for an invalid option.
  */
 function settingsOf(configuration: Configuration): Settings {
   const {
@@ -115,17 +115,17 @@ function requireSoundLeases(clockDrift: number | null, isSticky: boolean): void 
   if (clockDrift === null) return;
   if (!(clockDrift >= 0 && clockDrift < 1)) {
     throw new RangeError(
-      `clockDrift must be a fraction from 0 to below 1, or null for no leases; got ${clockDrift}.`,
+      `clockDrift must be at least 0 and less than 1, or null to disable leases; got ${clockDrift}.`,
     );
   }
   if (!isSticky) {
     throw new RangeError(
-      "Leases (clockDrift) rest on nodes that deny their promise to others: isSticky must not be false.",
+      "Leases (clockDrift) rely on leader stickiness, so isSticky must not be false.",
     );
   }
 }
 
-/** The quorums in force at the node that has applied the most. */
+/** The current quorums according to the node that has applied the most slots. */
 function quorumsKnownTo(states: readonly (NodeState | null)[], common: Settings): QuorumSystem {
   const furthest = states.reduce((one, other) =>
     (other?.replica.next ?? -1) > (one?.replica.next ?? -1) ? other : one,
@@ -133,7 +133,7 @@ function quorumsKnownTo(states: readonly (NodeState | null)[], common: Settings)
   return furthest === null ? common.quorums : quorumsInForce(furthest, common);
 }
 
-/** What must survive a crash is on disk before a message leaves that relies on it: no promise is forgotten. */
+/** Invariant: state is persisted before any message that relies on it is sent, so a crash never breaks a promise. */
 function step(
   state: NodeState,
   input: Input<MultiPaxos>,
@@ -153,19 +153,19 @@ function step(
   return { state: after.state, effects: [...early, persist(after.state), ...late] };
 }
 
-/** A proposal says nothing that the leader must remember after a crash: then, it proposes nothing at this ballot. */
+/** An accept request may be sent before the write, because after a crash the leader never proposes at this ballot again. */
 function isProposal(effect: Effect<MultiPaxos>): boolean {
   return effect.kind === "send" && effect.message.kind === "accept";
 }
 
-/** The whole record, as the simulator wants it. A real disk would write only the entry or the ballot that has changed. */
+/** Persists the whole state. A real implementation would write only the entry or ballot that has changed. */
 function persist({ promised, log, logStart, snapshot, replica }: NodeState): Effect<MultiPaxos> {
   return { kind: "persist", value: { promised, log, logStart, snapshot, chosenBelow: replica.next } };
 }
 
 /**
- * A node starts with its snapshot, and applies again what it knew to be chosen. Until the election timeout it promises
- * nothing: before a crash it may have followed a leader.
+ * A node restarts from its snapshot and replays the slots that it knew to be chosen. It makes no promises for one
+ * election timeout, because it may have been following a leader before the crash.
  */
 function restart(fresh: NodeState, disk: Durable | null, settings: NodeSettings): StepResult {
   const result = disk === null ? unchanged(fresh) : restored(fresh, disk, settings);
@@ -235,7 +235,7 @@ function onTimer(
   }
 }
 
-/** A message may be lost, or the leader. */
+/** Resubmits pending requests, in case a message was lost or the leader has failed. */
 function onRetryTimer(state: NodeState, settings: NodeSettings): StepResult {
   const open = state.wanted.root === null ? state : { ...state, wanted: pending(state) };
   if (isIdle(open)) return unchanged(open);
@@ -272,14 +272,14 @@ function onMessage(
     case "catch-up":
       return onCatchUp(state, from, message, settings);
     case "snapshot":
-      // A leader has learned all that it needs in phase 1.
+      // A leader has already learned everything that it needs in phase 1.
       return state.role.kind === "leading" ? unchanged(state) : install(state, message.replica);
     case "read":
       return onReadQuestion(state, from, message, now, settings);
     case "read-slot":
       return onReadSlot(state, from, message, settings);
     case "forward":
-      if (state.role.kind !== "leading") return unchanged(state); // The sender will ask again.
+      if (state.role.kind !== "leading") return unchanged(state); // The sender will retry.
       return enqueue(state, state.role, message.commands, settings);
     case "reconfigure":
       return onForwarded(state, message, settings);

@@ -5,7 +5,7 @@ import { multiPaxosMessages } from "./phrases.ts";
 import { commandsIn, type Reconfigure } from "./values.ts";
 import type { Durable, MultiPaxos } from "./vocabulary.ts";
 
-/** A node's announcements as log events, for the properties of replicated logs. */
+/** Maps a decision to a log event, for the properties of replicated logs. */
 export function logEventIn<S, C, R>(decision: Decision<S, C, R>) {
   switch (decision.kind) {
     case "applied": {
@@ -21,7 +21,7 @@ export function logEventIn<S, C, R>(decision: Decision<S, C, R>) {
   }
 }
 
-/** The requests and answers of clients. */
+/** The session lens of Multi-Paxos, which extracts the commands of clients and their results. */
 export function sessionsOf<S, C, R>() {
   return {
     asked(request: Request<C>) {
@@ -42,14 +42,14 @@ export function multiPaxosMonitoring<S, C, R>(quorums: QuorumSystem) {
     quorums,
     asked: (request: Pick<ClientCommand, "client" | "sequence"> | Reconfigure) =>
       "client" in request ? { session: request.client, sequence: request.sequence } : null,
-    // Every decision with a client is an answer.
+    // Every decision that names a client is a reply.
     settled: (decision: Decision<S, C, R>) =>
       "client" in decision ? { session: decision.client, sequence: decision.sequence } : null,
     ...messageLens(multiPaxosMessages),
     campaign: (message: Said) => (message.kind === "prepare" ? message.ballot : null),
     leads: (message: Said) =>
       message.kind === "heartbeat" || message.kind === "accept" ? message.ballot : null,
-    // A leader has cancelled it. A node that steps down sets it again.
+    // A leader cancels this timer, and sets it again when it steps down.
     isFollowersTimer: (timer: Timer) => timer === "election",
     isRepeat: ({ kind }: Said, timer: Timer) =>
       timer === "heartbeat"
@@ -68,7 +68,7 @@ function vote(message: Message) {
     : null;
 }
 
-/** The log on a node's disk, as figures show it. */
+/** Converts a node's persisted log for the figures. */
 export function logOnDisk<S, C, R>({ log, logStart: start }: Pick<Durable<S, C, R>, "log" | "logStart">) {
   const entries = itemsFrom(log, start).map(({ index: slot, item: { ballot, value } }) => {
     const other = value.kind === "reconfigure" ? { other: `members ${value.number}` } : {};

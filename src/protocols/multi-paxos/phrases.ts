@@ -19,7 +19,7 @@ export const multiPaxosMessages: MessageTable<Message> = {
   prepare: {
     part: "question",
     noun: ({ ballot }) => `the prepare for ballot ${formatBallot(ballot)}`,
-    verb: ({ ballot, from }) => `prepares ballot ${formatBallot(ballot)} from slot ${from} on`,
+    verb: ({ ballot, from }) => `prepares ballot ${formatBallot(ballot)} from slot ${from} onwards`,
   },
   promise: {
     part: "answer",
@@ -32,11 +32,11 @@ export const multiPaxosMessages: MessageTable<Message> = {
     noun: ({ value, slot, ballot }, nameOf) =>
       `the request to accept ${content(value, nameOf)} in slot ${slot} at ballot ${formatBallot(ballot)}`,
     verb: ({ value, slot, ballot }, nameOf) =>
-      `asks to accept ${content(value, nameOf)} in slot ${slot} at ballot ${formatBallot(ballot)}`,
+      `proposes ${content(value, nameOf)} in slot ${slot} at ballot ${formatBallot(ballot)}`,
   },
   accepted: {
     part: "answer",
-    noun: ({ slot, ballot }) => `the news that slot ${slot} was accepted at ballot ${formatBallot(ballot)}`,
+    noun: ({ slot, ballot }) => `the acceptance of slot ${slot} at ballot ${formatBallot(ballot)}`,
     verb: ({ slot, ballot }) => `accepts slot ${slot} at ballot ${formatBallot(ballot)}`,
   },
   nack: {
@@ -46,51 +46,51 @@ export const multiPaxosMessages: MessageTable<Message> = {
       `refuses ballot ${formatBallot(ballot)} (promised ${formatBallot(promised)})`,
   },
   chosen: {
-    noun: ({ chosenBelow }) => `the news that all slots before ${chosenBelow} are chosen`,
-    verb: ({ chosenBelow }) => `says that all slots before ${chosenBelow} are chosen`,
+    noun: ({ chosenBelow }) => `the announcement that all slots before ${chosenBelow} are chosen`,
+    verb: ({ chosenBelow }) => `announces that all slots before ${chosenBelow} are chosen`,
   },
   heartbeat: {
     part: "question",
-    noun: ({ ballot }) => `the heartbeat of ballot ${formatBallot(ballot)}`,
-    verb: ({ ballot }) => `says that ballot ${formatBallot(ballot)} has a living leader`,
+    noun: ({ ballot }) => `the heartbeat for ballot ${formatBallot(ballot)}`,
+    verb: ({ ballot }) => `sends a heartbeat for ballot ${formatBallot(ballot)}`,
   },
   alive: {
     part: "answer",
-    noun: ({ ballot }) => `the answer to a heartbeat of ballot ${formatBallot(ballot)}`,
-    verb: () => "answers the heartbeat",
+    noun: ({ ballot }) => `the heartbeat acknowledgement for ballot ${formatBallot(ballot)}`,
+    verb: () => "acknowledges the heartbeat",
   },
   missing: {
-    noun: ({ from }) => `the question what is chosen from slot ${from} on`,
-    verb: ({ from }) => `asks what is chosen from slot ${from} on`,
+    noun: ({ from }) => `the request for the chosen entries from slot ${from} onwards`,
+    verb: ({ from }) => `asks for the chosen entries from slot ${from} onwards`,
   },
   "catch-up": {
-    noun: ({ chosen }) => `the news of what is chosen in ${formatCount(chosen.length, "slot")}`,
-    verb: ({ chosen }) => `tells what is chosen in ${formatCount(chosen.length, "slot")}`,
+    noun: ({ chosen }) => `the chosen entries for ${formatCount(chosen.length, "slot")}`,
+    verb: ({ chosen }) => `sends the chosen entries for ${formatCount(chosen.length, "slot")}`,
   },
   snapshot: {
-    noun: ({ replica }) => `the snapshot before slot ${replica.next}`,
-    verb: ({ replica }) => `hands over a snapshot before slot ${replica.next}`,
+    noun: ({ replica }) => `the snapshot of the slots before ${replica.next}`,
+    verb: ({ replica }) => `sends a snapshot of the slots before ${replica.next}`,
   },
   forward: forwarding,
   read: {
     noun: ({ client, sequence, by }) =>
-      `the question which slots client ${client}'s read ${sequence} needs (by ${by})`,
+      `the ${by} check for client ${client}'s read ${sequence}`,
     verb: ({ client, sequence, by }) =>
       `asks which slots client ${client}'s read ${sequence} needs (by ${by})`,
   },
   reconfigure: {
-    noun: (message, nameOf) => `the wish for ${members(message, nameOf)}`,
-    verb: (message, nameOf) => `forwards the wish for ${members(message, nameOf)}`,
+    noun: (message, nameOf) => `the request for ${members(message, nameOf)}`,
+    verb: (message, nameOf) => `forwards the request for ${members(message, nameOf)}`,
   },
   "read-slot": {
     noun: ({ client, sequence, slot }) =>
-      `the news that client ${client}'s read ${sequence} needs all slots before ${slot}`,
+      `the answer that client ${client}'s read ${sequence} needs all slots before ${slot}`,
     verb: ({ client, sequence, slot }) =>
-      `says that client ${client}'s read ${sequence} needs all slots before ${slot}`,
+      `answers that client ${client}'s read ${sequence} needs all slots before ${slot}`,
   },
 };
 
-/** Multi-Paxos in sentences. */
+/** The phrasebook of Multi-Paxos. */
 export const multiPaxosPhrases: Phrasebook<MultiPaxos> = {
   ...phrasesOfMessages(multiPaxosMessages),
   wish,
@@ -122,7 +122,7 @@ function roleOf(role: Role, nameOf: Name): string {
   }
 }
 
-/** A value without its clients or its number: there is little room on a card. */
+/** Formats a value compactly for a state card, without its clients or configuration number. */
 const inSlot = (value: Value, nameOf: Name): string =>
   value.kind === "commands"
     ? value.commands.map(({ command }) => briefly(command)).join(", ")
@@ -133,7 +133,7 @@ const inSlot = (value: Value, nameOf: Name): string =>
 function wish(request: MultiPaxos["request"], nameOf: Name): string {
   switch (request.kind) {
     case "execute":
-      return `for ${commandInWords(request)}`;
+      return `to execute ${commandInWords(request)}`;
     case "read":
       return `to read ${commandInWords(request)} by ${request.by}`;
     case "reconfigure":
@@ -146,9 +146,9 @@ function decision(decision: Decision, nameOf: Name): string {
     case "applied":
       return `applies slot ${decision.slot} (${content(decision.value, nameOf)})`;
     case "restored":
-      return `takes over the state before slot ${decision.slot}`;
+      return `restores a snapshot of the slots before ${decision.slot}`;
     case "reconfigured":
-      return `knows that from slot ${decision.from} on ${formatMembership(decision.membership, nameOf)} are in charge`;
+      return `learns that the members are ${formatMembership(decision.membership, nameOf)} from slot ${decision.from} onwards`;
     case "answered":
       return answerInWords(decision);
     case "read":

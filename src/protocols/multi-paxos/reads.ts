@@ -20,10 +20,10 @@ import type { Slot } from "./values.ts";
 import type { Action, NodeSettings, NodeState, PendingRead, StepResult } from "./vocabulary.ts";
 
 /**
- * Reads that take no slot. The node learns from others up to which slot it must apply the log, applies it, and answers
- * from its own replica. It asks either a leader with a lease, or a quorum that meets every phase-2 quorum.
+ * Serves a read without a log entry. The node asks either the leader that holds the lease, or a quorum that intersects
+ * every phase-2 quorum, how far it must apply the log. Once it has applied that far, it answers from its own replica.
  *
- * @throws RangeError for a read by lease if there are no leases.
+ * @throws RangeError if the kind of read is disabled.
  */
 export function onRead(
   state: NodeState,
@@ -33,12 +33,12 @@ export function onRead(
 ): StepResult {
   if (by !== "log" && settings.without.includes("reads")) {
     throw new RangeError(
-      `Client ${client} reads by ${by}, but this Multi-Paxos runs without "reads": read by log.`,
+      `Client ${client} requested a ${by} read, but "reads" is listed in the \`without\` option. Use by: "log".`,
     );
   }
   if (by === "lease" && settings.clockDrift === null) {
     throw new RangeError(
-      `Client ${client} reads by lease where there are no leases: say in clockDrift how wrong a clock may be.`,
+      `Client ${client} requested a lease read, but leases are disabled. Set clockDrift to enable them.`,
     );
   }
   const session = itemAt(state.replica.sessions, client);
@@ -68,7 +68,7 @@ export function onReadSlot(
   return { state: { ...state, reads: withItem(state.reads, client, read) }, effects: [] };
 }
 
-/** After a step that has applied slots or renewed the lease, answers the reads that waited for it. */
+/** Answers the reads that have become ready because this step applied slots or renewed the lease. */
 export function answerReads(
   before: NodeState,
   result: StepResult,
@@ -88,8 +88,8 @@ export function answerReads(
 }
 
 /**
- * Asks again. A read by quorum may wait for a slot that an earlier leader has left unfinished, and that is chosen only
- * with the next command. Such a read becomes a command itself.
+ * Retries the pending reads. A quorum read may be waiting for a slot that an earlier leader left unfinished, and that
+ * will be chosen only along with the next command, so such a read is submitted as a command itself.
  */
 export function repeatReads(state: NodeState, settings: NodeSettings): StepResult {
   return itemsFrom(state.reads).reduce(
@@ -114,7 +114,7 @@ function answer(state: NodeState, read: PendingRead, settings: NodeSettings): St
   };
 }
 
-/** The read becomes a command, with its own number among those of its client. */
+/** Submits the read as an ordinary command, with the same sequence number. */
 function putInLog(
   state: NodeState,
   { client, sequence, command }: PendingRead,
@@ -137,7 +137,7 @@ function questions(state: NodeState, read: PendingRead, settings: NodeSettings):
   return broadcast(asked, { kind: "read" as const, client, sequence, by });
 }
 
-/** The slot below which everything that is chosen lies, as far as this node knows; null if it does not know enough. */
+/** A slot above every chosen slot as far as this node knows, or null if it cannot answer for this kind of read. */
 function reach(state: NodeState, by: ReadPath, now: Time, { rules }: NodeSettings): Slot | null {
   switch (by) {
     case "lease":
@@ -147,7 +147,7 @@ function reach(state: NodeState, by: ReadPath, now: Time, { rules }: NodeSetting
   }
 }
 
-/** The read with this node's own answer. */
+/** Adds this node's own response to a pending read. */
 function withOwn(state: NodeState, read: PendingRead, now: Time, settings: NodeSettings): PendingRead {
   if (isTold(state, read, settings)) return read;
   const slot = reach(state, read.by, now, settings);
@@ -161,8 +161,8 @@ function withTold(read: PendingRead, node: NodeId, slot: Slot, { rules }: NodeSe
 }
 
 /**
- * Whether the node knows up to which slot it must apply the log. It needs answers from a quorum of the members in
- * force, who may change while it waits.
+ * Whether the node has enough responses to know how far it must apply the log. A quorum read needs a quorum of the
+ * current members, who may change while it waits.
  */
 function isTold(state: NodeState, { by, told }: PendingRead, settings: NodeSettings): boolean {
   const quorums = quorumsInForce(state, settings);
@@ -178,7 +178,7 @@ function isReady(state: NodeState, read: PendingRead, settings: NodeSettings): b
   return isTold(state, read, settings) && settings.rules.mayAnswer(state, read);
 }
 
-/** Another node asks up to which slot it must apply the log. */
+/** Tells another node how far it must apply the log before it answers a read. */
 export function onReadQuestion(
   state: NodeState,
   from: NodeId,
@@ -187,7 +187,7 @@ export function onReadQuestion(
   settings: NodeSettings,
 ): StepResult {
   const slot = reach(state, by, now, settings);
-  if (slot === null) return unchanged(state); // No leader, or not sure of it. The sender will ask again.
+  if (slot === null) return unchanged(state); // It holds no valid lease. The sender will retry.
   return {
     state,
     effects: [{ kind: "send", to: from, message: { kind: "read-slot", client, sequence, by, slot } }],

@@ -31,12 +31,12 @@ export function soundRules(): Rules {
     adopts,
     appliesNext,
     execute,
-    // Changes of members.
+    // Membership changes.
     inForceFrom,
     governs,
     hasVote,
     isPrepared,
-    // Reads that take no slot.
+    // Reads that bypass the log.
     leaseFrom,
     leaseLength,
     mayServe,
@@ -45,20 +45,20 @@ export function soundRules(): Rules {
   };
 }
 
-/** The first slot that it has not applied: what it has accepted there may not be chosen. */
+/** The first slot that the candidate has not applied, since what it has accepted from there on may not be chosen. */
 function asksFrom({ replica }: NodeState): Slot {
   return replica.next;
 }
 
-/** All that it has accepted: each value may be chosen with its vote. */
+/** Every accepted proposal must be reported, because any of them may have been chosen with this acceptor's vote. */
 function reports({ log }: NodeState, from: Slot): readonly SlotProposal[] {
   return itemsFrom(log, from).map(({ index: slot, item }) => ({ slot, ...item }));
 }
 
 /**
- * Leader stickiness: no promise to other candidates for as long as the leader may be silent. A node that comes back from a
- * partition then does not disturb a working leader, and leases can rest on it.
- * (Ongaro's thesis, sections 4.2.3 and 6.4.1; Gray and Cheriton, *Leases*, 1989.)
+ * Leader stickiness: a node makes no promise to another candidate until its election timeout has passed. A node that
+ * returns from a partition therefore does not disrupt a working leader, and leases rely on this too. (Ongaro's thesis,
+ * sections 4.2.3 and 6.4.1; Gray and Cheriton, *Leases*, 1989.)
  */
 function isLoyal(role: Role, candidate: NodeId): boolean {
   if (role.kind === "leading") return true;
@@ -66,42 +66,42 @@ function isLoyal(role: Role, candidate: NodeId): boolean {
 }
 
 /**
- * P2c for each slot: the value of the highest-numbered proposal that a quorum has reported. If there is none, nothing
- * is chosen there, and a no-op fills the gap (section 3).
+ * P2c for each slot: the value of the highest-numbered proposal that the quorum has reported. If there is none, no value
+ * has been chosen in that slot, and a no-op fills the gap (section 3).
  */
 function adopts(reported: SparseArray<Proposal>, slot: Slot): Value | null {
   return itemAt(reported, slot)?.value ?? noOp;
 }
 
-/** The next slot, if this node has accepted a proposal of the leader's ballot there: that proposal was chosen. */
+/** The next slot can be applied if this node has accepted the leader's own proposal for it, which is the chosen one. */
 function appliesNext({ log, replica: { next } }: NodeState, ballot: Ballot, chosenBelow: Slot): Slot | null {
   if (next >= chosenBelow) return null;
   const accepted = itemAt(log, next);
   return accepted !== null && sameBallot(accepted.ballot, ballot) ? next : null;
 }
 
-/** The time at which the heartbeat was sent: how long it took to arrive, the leader cannot know. */
+/** The lease counts from the time of sending, because the leader cannot know how long the heartbeat took to arrive. */
 function leaseFrom(sentAt: Time): Time {
   return sentAt;
 }
 
 /**
- * Clocks run at rates from 1 − ε to 1 + ε, where ε is `clockDrift`. A node follows the leader until its own clock has
- * gone on by `patience`, which takes at least patience / (1 + ε). A slow leader's clock shows only (1 − ε) · patience /
- * (1 + ε) of it. (Gray and Cheriton, section 3.1, with the drift as a factor.)
+ * Clocks run at rates from 1 − ε to 1 + ε, where ε is `clockDrift`. A follower stays loyal until its own clock has
+ * advanced by `timeout`, which takes at least timeout / (1 + ε) of real time. In that time a slow leader's clock advances
+ * by only (1 − ε) · timeout / (1 + ε). (Gray and Cheriton, section 3.1, with the drift as a factor.)
  *
- * Clocks and timers count whole microseconds, so it is one less.
+ * One microsecond is subtracted because clocks and timers round to whole microseconds.
  */
 function leaseLength(patience: Duration, clockDrift: number): Duration {
   return Math.floor((patience * (1 - clockDrift)) / (1 + clockDrift)) - 1;
 }
 
 /**
- * During the lease nobody else is elected, so only this leader gets values chosen. Phase 1 has reported what was chosen
- * before. (*Paxos Made Live*, section 5.2; Ongaro's thesis, section 6.4.)
+ * No other leader can be elected during the lease, so only this one gets values chosen, and phase 1 has reported all
+ * earlier ones. (*Paxos Made Live*, section 5.2; Ongaro's thesis, section 6.4.)
  *
- * The leader must read the clock after the request came in. A pause between the reading and the answer does no harm:
- * the answer was right when the clock was read.
+ * The leader must read its clock after the request has arrived. A pause between that reading and the reply is harmless,
+ * because the result was current when the clock was read.
  */
 function mayServe({ role, replica }: NodeState, now: Time): boolean {
   if (role.kind !== "leading" || role.lease === null) return false;
@@ -110,23 +110,23 @@ function mayServe({ role, replica }: NodeState, now: Time): boolean {
 }
 
 /**
- * A phase-2 quorum had accepted what was chosen before the read, and one of its nodes is among those that answer.
- * (Charapko, Ailijiang and Demirbas, *Linearizable Quorum Reads in Paxos*, 2019, section 3.)
+ * Any value chosen before the read was accepted by a phase-2 quorum, at least one member of which is among the
+ * responders. (Charapko, Ailijiang and Demirbas, *Linearizable Quorum Reads in Paxos*, 2019, section 3.)
  */
 function readsUpTo(one: Slot, other: Slot): Slot {
   return Math.max(one, other);
 }
 
-/** Only once it has applied all of these slots, some of which may not be chosen yet. */
+/** The replica must have applied all reported slots, some of which may not be chosen yet. */
 function mayAnswer({ replica }: NodeState, { upTo }: PendingRead): boolean {
   return replica.next >= upTo;
 }
 
 /**
- * A whole window later. A leader proposes in a slot only after it has applied the log up to a window before it: so
- * every leader knows who decides that slot. A nearer slot may be proposed already, or even chosen, by a quorum that
- * does not meet the new ones. (Lamport's α, in *Reconfiguring a State Machine*, 2010; WINDOW in *Paxos Made Moderately
- * Complex*.)
+ * A configuration takes effect one window after it is chosen. A leader proposes in a slot only after it has applied the
+ * slot one window earlier, so it always knows which members govern the slot. Any nearer slot may already have been
+ * proposed, or even chosen, by a quorum that does not intersect the new ones. (Lamport's α, in *Reconfiguring a State
+ * Machine*, 2010; WINDOW in *Paxos Made Moderately Complex*.)
  */
 function inForceFrom(chosenIn: Slot, window: number): Slot {
   return chosenIn + window;
@@ -138,14 +138,15 @@ function governs(tenures: readonly Tenure[], slot: Slot): Tenure {
   return tenures[nth]!;
 }
 
-/** Only members: quorums with other nodes need not meet. */
+/** Only members count, because quorums that include other nodes need not intersect. */
 function hasVote(node: NodeId, { acceptors }: QuorumSystem): boolean {
   return acceptors.includes(node);
 }
 
 /**
- * Phase 1 needs a quorum of each slot's own members. Promises of earlier members are not enough: an earlier leader may
- * have had values accepted, even chosen, by the new members alone, and it can go on until these promise.
+ * Phase 1 needs a quorum of the members that govern each slot. Promises from the previous members are not enough, because
+ * an earlier leader may have had values accepted, or even chosen, by the new members alone, and can carry on until they
+ * promise.
  */
 function isPrepared(promises: NodeSet, quorums: QuorumSystem): boolean {
   return quorums.isPhase1Quorum(promises);

@@ -12,10 +12,10 @@ import {
   type ServiceCopy,
 } from "../core/index.ts";
 
-/** A place in the log, from 0. (Lamport's "instance".) */
+/** A position in the log, counted from 0. Lamport calls it an instance. */
 export type Slot = number;
 
-/** What the log holds in a slot. */
+/** The value of a slot. */
 export type Value<C = unknown> =
   /** Fills a gap that an earlier leader has left (*Paxos Made Simple*, section 3). */
   | { readonly kind: "no-op" }
@@ -23,10 +23,10 @@ export type Value<C = unknown> =
   | Reconfigure;
 
 /**
- * "Let these be the members, as configuration `number`." An administrator sends it to any node, the node to the leader,
- * and the leader puts it into the log.
+ * A request to make these nodes the members of configuration `number`. An administrator sends it to any node, which
+ * forwards it to the leader to be logged.
  *
- * It takes effect only if the last configuration is number - 1, so a duplicate does no harm.
+ * It takes effect only if the latest configuration is `number - 1`, which makes it idempotent.
  */
 export interface Reconfigure {
   readonly kind: "reconfigure";
@@ -50,15 +50,15 @@ export function commandsIn<C>(value: Value<C>): readonly ClientCommand<C>[] {
   return value.kind === "commands" ? value.commands : [];
 }
 
-/** A copy of the service after the first slots of the log. Kept for later, it is a snapshot. */
+/** The state machine after a prefix of the log has been applied. A snapshot is a saved replica. */
 export interface Replica<S = unknown, R = unknown> extends ServiceCopy<S, R> {
-  /** The slot to be applied next: all before it are. */
+  /** The next slot to apply. */
   readonly next: Slot;
-  /** The members from `next` on: the tenure in force, and those to come. */
+  /** The configuration that governs slot `next`, followed by those that have yet to take effect. */
   readonly tenures: readonly Tenure[];
 }
 
-/** The members that decide the slots from `from` on, until the next tenure begins. */
+/** A configuration: the members that govern the slots from `from` onwards, until the next one takes effect. */
 export interface Tenure {
   /** 0 for the initial members, then 1, 2, … */
   readonly number: number;
@@ -90,19 +90,19 @@ export function execute<S, C, R>(
   return { replica: { ...replica, ...after, next: replica.next + 1 }, executed };
 }
 
-/** The members, as plain data for the log, snapshots and messages. */
+/** A set of members and its kind of quorum, as plain data that can be logged and sent. */
 export type Membership =
-  /** The quorums of the configuration. */
+  /** The quorum system that was passed to `multiPaxos`. */
   | { readonly kind: "initial" }
   | { readonly kind: "majority"; readonly nodes: readonly NodeId[] }
-  /** Needs a majority of the old members and one of the new members (Ongaro's thesis, section 4.3). */
+  /** Joint consensus, which needs a majority of the old and of the new members (Ongaro's thesis, section 4.3). */
   | { readonly kind: "joint"; readonly old: readonly NodeId[]; readonly new: readonly NodeId[] };
 
-/** The quorums of a membership. */
+/** Returns the quorum system of a membership. */
 export type QuorumsOf = (membership: Membership) => QuorumSystem;
 
 /**
- * Makes each quorum system once.
+ * Creates a {@link QuorumsOf} that caches its results.
  *
  * @throws QuorumError for a membership without nodes, or with a node listed twice.
  */
@@ -125,7 +125,7 @@ function quorums(membership: Exclude<Membership, { readonly kind: "initial" }>):
   }
 }
 
-/** A quorum of one and a quorum of the other, in both phases. */
+/** The joint quorum system, which requires a quorum of each of the two systems in both phases. */
 function both(old: QuorumSystem, next: QuorumSystem): QuorumSystem {
   return {
     name: `${old.name}, and ${next.name}`,
@@ -145,11 +145,11 @@ export function union(one: readonly NodeId[], other: readonly NodeId[]): readonl
   return [...new Set([...one, ...other])];
 }
 
-/** For people: `{0, 1, 2}`, `{0, 1} with {2, 3}`, or with the names of the nodes. */
+/** Formats a membership as `{0, 1, 2}` or `{0, 1} with {2, 3}`, using node names if they are given. */
 export function formatMembership(membership: Membership, nameOf?: (node: NodeId) => string): string;
 export function formatMembership(membership: Membership): string;
 export function formatMembership(membership: Membership, nameOf?: (node: NodeId) => string): string {
-  // `memberships.map(formatMembership)` passes an index.
+  // `memberships.map(formatMembership)` passes an index as the second argument, which must be ignored.
   const name = (node: NodeId): string => (typeof nameOf === "function" ? nameOf(node) : `${node}`);
   const set = (nodes: readonly NodeId[]): string => `{${nodes.map(name).join(", ")}}`;
   switch (membership.kind) {
@@ -163,31 +163,31 @@ export function formatMembership(membership: Membership, nameOf?: (node: NodeId)
 }
 
 /**
- * In one step. Correct if a configuration takes effect a window later: each slot then has one configuration, which
- * every leader knows before it proposes there. (Lamport, Malkhi and Zhou, *Reconfiguring a State Machine*, 2010, the
- * algorithm Rα.)
+ * Changes the membership in a single step. This is correct if a configuration takes effect one window later, because each
+ * slot then has one configuration, which every leader knows before it proposes there. (Lamport, Malkhi and Zhou,
+ * *Reconfiguring a State Machine*, 2010, algorithm Rα.)
  *
- * Wrong if a configuration takes effect as soon as it is in a log, as in Raft: a majority of {0, 1, 2} need not meet
- * one of {2, 3, 4}, and for a while different nodes use different ones.
+ * It is unsafe if a configuration takes effect as soon as it is logged, as in Raft: a majority of {0, 1, 2} need not
+ * intersect one of {2, 3, 4}, and for a while different nodes use different configurations.
  */
 export function directly(to: readonly NodeId[]): readonly Membership[] {
   return [{ kind: "majority", nodes: to }];
 }
 
 /**
- * By way of a joint configuration, whose quorums meet those of the old and those of the new members. Needed for
- * arbitrary changes if configurations take effect at once (Ongaro's thesis, section 4.3). With a window it is correct
- * too, and takes a second one.
+ * Changes the membership through a joint configuration, whose quorums intersect both the old and the new ones. Arbitrary
+ * changes need this if configurations take effect immediately (Ongaro's thesis, section 4.3). It is also correct with a
+ * window, but then takes two windows.
  */
 export function jointly(from: readonly NodeId[], to: readonly NodeId[]): readonly Membership[] {
   return [{ kind: "joint", old: from, new: to }, ...directly(to)];
 }
 
 /**
- * One node at a time, adding before removing. Two majorities of such neighbours always meet, so it is correct even if
- * configurations take effect at once, provided that each waits until the one before is chosen, and a leader until an
- * entry of its own term is. (Ongaro's thesis, section 4.1, and his note of 2015 to the raft-dev list on the bug in
- * single-server changes.)
+ * Changes the membership one node at a time, adding before removing. Majorities of consecutive configurations always
+ * intersect, so this is correct even if configurations take effect immediately, provided that each change waits until the
+ * previous one is chosen and the leader has committed an entry of its own term. (Ongaro's thesis, section 4.1, and his
+ * 2015 post to the raft-dev list about the bug in single-server changes.)
  */
 export function oneByOne(from: readonly NodeId[], to: readonly NodeId[]): readonly Membership[] {
   const newcomers = to.filter((node) => !from.includes(node));

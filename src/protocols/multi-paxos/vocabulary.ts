@@ -42,20 +42,20 @@ export interface MultiPaxos<S = unknown, C = unknown, R = unknown> {
  * pending requests.
  */
 export interface NodeState<S = unknown, C = unknown, R = unknown> {
-  /** In no slot does it accept anything at a lower ballot than this one. */
+  /** The highest ballot that the node has promised, which applies to all slots. */
   readonly promised: Ballot | null;
-  /** By slot, the last proposal that it accepted; below `replica.next`, the proposal that was chosen. */
+  /** The last proposal accepted in each slot. Below `replica.next`, it is the chosen proposal. */
   readonly log: SparseArray<Proposal<C>>;
-  /** The first slot of the log: those before it were cut off. */
+  /** The first slot that has not been discarded by log compaction. */
   readonly logStart: Slot;
   readonly replica: Replica<S, R>;
-  /** The replica on disk. */
+  /** The replica as last saved to stable storage. */
   readonly snapshot: Replica<S, R>;
   readonly role: Role<C>;
   readonly waiting: Waiting<C>;
-  /** By client, the reads that take no slot and are not answered. */
+  /** The unanswered reads that bypass the log, indexed by client. */
   readonly reads: SparseArray<PendingRead<C>>;
-  /** By number, the reconfigurations that this node was asked for and that are not in the log. */
+  /** The reconfigurations requested at this node that are not in the log yet, indexed by number. */
   readonly wanted: SparseArray<Reconfigure>;
 }
 
@@ -63,48 +63,48 @@ export type Role<C = unknown> = Following | Campaigning<C> | Leading<C>;
 
 export interface Following {
   readonly kind: "following";
-  /** The ballot whose leader has sent something within the last election timeout. */
+  /** The ballot of the leader that the node has heard from within the last election timeout. */
   readonly leader: Ballot | null;
-  /** Whether it still waits for a leader, and promises nothing to other candidates. */
+  /** Whether the node is still within its election timeout, during which it refuses promises to other candidates. */
   readonly isPatient: boolean;
 }
 
-/** Phase 1. */
+/** A candidate in phase 1. */
 export interface Campaigning<C = unknown> {
   readonly kind: "campaigning";
   readonly ballot: Ballot;
   readonly promises: NodeSet;
-  /** By slot, the proposal with the highest ballot in the promises. */
+  /** The highest-numbered proposal that the promises have reported for each slot. */
   readonly reported: SparseArray<Proposal<C>>;
 }
 
-/** Phase 2, in many slots at once. */
+/** A leader, which runs phase 2 in many slots at once. */
 export interface Leading<C = unknown> {
   readonly kind: "leading";
   readonly ballot: Ballot;
-  /** New members promise while it leads. */
+  /** The nodes that have promised. New members are added while the node leads. */
   readonly promises: NodeSet;
-  /** The number of the last tenure in whose slots it may propose. */
+  /** The number of the last configuration (tenure) for which it has completed phase 1. */
   readonly prepared: number;
-  /** What the promises have reported: to be proposed before anything new. */
+  /** The proposals reported in phase 1, which must be proposed again before anything new. */
   readonly reported: SparseArray<Proposal<C>>;
-  /** By slot from `replica.next` on, what it has proposed and not applied; at most the window. */
+  /** The proposals that are not applied yet, one per slot from `replica.next` onwards. At most `window` of them. */
   readonly inFlight: readonly InFlight<C>[];
-  /** The slots below were proposed at least one heartbeat ago: what is unanswered there is sent again. */
+  /** The slots below this one were proposed at least one heartbeat ago, and are retransmitted if unacknowledged. */
   readonly sentBefore: Slot;
   readonly queue: Queue<ClientCommand<C>>;
-  /** Whether a queue that is too short for a batch waits for more commands. */
+  /** Whether a partial batch in the queue is being held back to wait for more commands. */
   readonly held: "no" | "until the timer rings" | "long enough";
-  /** The commands that have entered the queue under this ballot. */
+  /** The commands that have entered the queue under this ballot, for deduplication. */
   readonly seen: Logged;
-  /** By number, the reconfigurations to propose. */
+  /** The reconfigurations to propose, indexed by number. */
   readonly reconfigurations: SparseArray<Reconfigure>;
-  /** The nodes that have answered since the last time that a phase-2 quorum had, and the heartbeats since then. */
+  /** The nodes that have responded since the last successful quorum check, and the number of heartbeats since then. */
   readonly heard: NodeSet;
   readonly unheard: number;
-  /** The nodes that had answered when a phase-2 quorum last had. */
+  /** The nodes that had responded at the last successful quorum check. */
   readonly responsive: NodeSet;
-  /** Null without leases: states then hold no times, and the model checker can explore them. */
+  /** Null if leases are disabled. States then contain no times, which keeps them finite for the model checker. */
   readonly lease: Lease | null;
 }
 
@@ -118,46 +118,41 @@ export interface Durable<S = unknown, C = unknown, R = unknown> extends Pick<
   NodeState<S, C, R>,
   "promised" | "log" | "logStart" | "snapshot"
 > {
-  /** All slots below this one were chosen and known to be so. */
+  /** The node knew that all slots below this one were chosen. */
   readonly chosenBelow: Slot;
 }
 
 /** A read that this node has not answered yet. */
 export interface PendingRead<C = unknown> extends ClientCommand<C> {
   readonly by: ReadPath;
-  /** The nodes that have answered, and the slot up to which the log must be applied for them. */
+  /** The nodes that have responded, and the slot below which the log must be applied according to them. */
   readonly told: NodeSet;
   readonly upTo: Slot;
 }
 
-/** A leader's lease, by its own clock. */
+/** A leader's lease. All times are readings of the leader's own clock. */
 export interface Lease {
-  /** The leader must have applied all slots below this one, which its election has reported. */
+  /** The leader may serve reads only once it has applied all slots below this one, which phase 1 reported. */
   readonly servesFrom: Slot;
-  /** By node, when the last heartbeat that it answered was sent. */
+  /** For each node, the send time of the last heartbeat that it acknowledged. */
   readonly loyalSince: SparseArray<Time>;
-  /** When the lease ends; 0 before it has begun. */
+  /** The expiry time, or 0 before the lease has been acquired. */
   readonly until: Time;
 }
 
 /** The rules on which the safety of the log depends, as functions that an exercise or a test can replace. */
 export interface Rules<S = unknown, C = unknown, R = unknown> extends ReadRules<S, C, R>, MembershipRules {
-  /** Phase 1a: the first slot about which a candidate asks. */
+  /** Phase 1a: the first slot that a candidate's prepare request covers. */
   readonly asksFrom: (state: NodeState<S, C, R>) => Slot;
-  /** Phase 1b: what an acceptor reports of these slots. */
+  /** Phase 1b: the accepted proposals that an acceptor reports, from this slot onwards. */
   readonly reports: (state: NodeState<S, C, R>, from: Slot) => readonly SlotProposal<C>[];
-  /** Whether a node follows its leader, or leads, so that it must not promise this candidate anything now. */
+  /** Leader stickiness: whether a node in this role must refuse to promise this candidate. */
   readonly isLoyal: (role: Role<C>, candidate: NodeId) => boolean;
-  /**
-   * Phase 2a: what a new leader proposes in a slot in which a value may be chosen already; null delays the proposal.
-   */
+  /** Phase 2a: the value that a new leader proposes in a slot where one may already be chosen. Null delays the proposal. */
   readonly adopts: (reported: SparseArray<Proposal<C>>, slot: Slot) => Value<C> | null;
-  /**
-   * Learning: the slot to apply next, now that the leader says that all slots below `chosenBelow` are chosen; null if
-   * there is none.
-   */
+  /** The next slot to apply, or null, given that the leader reports all slots below `chosenBelow` as chosen. */
   readonly appliesNext: (state: NodeState<S, C, R>, ballot: Ballot, chosenBelow: Slot) => Slot | null;
-  /** Applies what is chosen in the next slot. */
+  /** Applies the value chosen for the next slot to the state machine. */
   readonly execute: (
     replica: Replica<S, R>,
     value: Value<C>,
@@ -165,29 +160,29 @@ export interface Rules<S = unknown, C = unknown, R = unknown> extends ReadRules<
   ) => Execution<S, C, R>;
 }
 
-/** The rules on which the reads that take no slot depend. */
+/** The rules for reads that bypass the log. */
 interface ReadRules<S = unknown, C = unknown, R = unknown> {
-  /** The time from which a node that has answered a heartbeat follows the leader, by the leader's clock. */
+  /** The time, on the leader's clock, from which an acknowledged heartbeat counts towards the lease. */
   readonly leaseFrom: (sentAt: Time, answeredAt: Time) => Time;
-  /** How long that node follows it at least, by the leader's clock, if it waits for `patience` by its own. */
+  /** The length of the lease on the leader's clock, if followers wait for `patience` on their own clocks. */
   readonly leaseLength: (patience: Duration, clockDrift: number) => Duration;
-  /** Whether this leader has applied everything that is chosen. */
+  /** Whether this leader can be sure that it has applied every chosen slot. */
   readonly mayServe: (state: NodeState<S, C, R>, now: Time) => boolean;
-  /** The slot up to which the log must be applied, given the answers of two nodes. */
+  /** Combines the responses of two nodes into the slot below which the log must be applied. */
   readonly readsUpTo: (one: Slot, other: Slot) => Slot;
-  /** Whether the replica is up to date for this read. */
+  /** Whether the replica is recent enough to answer this read. */
   readonly mayAnswer: (state: NodeState<S, C, R>, read: PendingRead<C>) => boolean;
 }
 
-/** The rules on which changes of members depend. */
+/** The rules for membership changes. */
 export interface MembershipRules {
-  /** The first slot of a tenure, given the slot in which it was chosen. */
+  /** The first slot that a configuration (tenure) governs, given the slot in which it was chosen. */
   readonly inForceFrom: (chosenIn: Slot, window: number) => Slot;
-  /** The tenure to which a slot belongs. */
+  /** The configuration that governs a slot. */
   readonly governs: (tenures: readonly Tenure[], slot: Slot) => Tenure;
-  /** Whose promises and acceptances count. */
+  /** Whether this node's promises and acceptances count. */
   readonly hasVote: (node: NodeId, quorums: QuorumSystem) => boolean;
-  /** Whether a leader may propose in the slots of a tenure, when it has these members' promises. */
+  /** Whether these promises from a configuration's members allow a leader to propose in its slots. */
   readonly isPrepared: (promises: NodeSet, quorums: QuorumSystem) => boolean;
 }
 
@@ -196,59 +191,53 @@ export interface MembershipRules {
  * snapshots and leases.
  */
 export interface Configuration<S = unknown, C = unknown, R = unknown> {
-  /** The initial members, each of them acceptor, learner and possible leader, and their quorums. */
+  /** The initial members and their quorums. Every member is an acceptor, a learner and a potential leader. */
   readonly quorums: QuorumSystem;
   readonly service: Service<S, C, R>;
   readonly timing?: Partial<Timing>;
-  /**
-   * How many slots may be proposed before the first of them is chosen. By default 16. (Lamport's α; WINDOW in *Paxos
-   * Made Moderately Complex*.)
-   */
+  /** The maximum number of slots in flight (Lamport's α; WINDOW in *Paxos Made Moderately Complex*). By default 16. */
   readonly window?: number;
-  /** By default a slot takes up to 64 commands, and does not wait for more. */
+  /** By default a slot holds up to 64 commands, and the leader does not wait to fill it. */
   readonly batch?: Partial<Batch>;
   /** The number of slots from one snapshot to the next. By default 1,000. */
   readonly snapshotEvery?: number;
-  /** Whether nodes that follow a leader refuse to promise others anything. By default they do. */
+  /** Leader stickiness: whether a node that has a leader refuses promises to other candidates. Enabled by default. */
   readonly isSticky?: boolean;
   /**
-   * Whether a leader sends its proposals only to a quorum at first, and to the others if there is no answer until the
-   * next heartbeat. By default it sends them to all. (Moraru, Andersen and Kaminsky, *There Is More Consensus in
-   * Egalitarian Parliaments*, 2013.)
+   * Whether a leader first sends proposals to a quorum only, and to the others only if they are unacknowledged at the
+   * next heartbeat. Disabled by default. (Moraru, Andersen and Kaminsky, *There Is More Consensus in Egalitarian
+   * Parliaments*, 2013.)
    */
   readonly isThrifty?: boolean;
   /**
-   * Whether a leader sends its proposals before it writes its own acceptance of them, so that its disk works at the same
-   * time as those of the others. By default it writes first. (Ongaro's thesis, section 10.2.1.)
+   * Whether a leader sends proposals before it persists its own acceptance, so that its disk write runs in parallel with
+   * those of the followers (Ongaro's thesis, section 10.2.1). Disabled by default.
    */
   readonly sendsFirst?: boolean;
   /**
-   * Leaders have leases, and the rates of clocks differ from 1 by this fraction at most. By default null: no leases,
-   * and nothing depends on clocks.
+   * Enables leader leases, on the assumption that clock rates differ from 1 by at most this fraction. With the default,
+   * null, there are no leases and nothing depends on clocks.
    */
   readonly clockDrift?: number | null;
-  /** Other code for some of the rules: a student's, or one with a planted bug. */
+  /** Replacements for some of the rules, such as a student's solution or a planted bug. */
   readonly rules?: Partial<Rules<S, C, R>>;
-  /**
-   * Chapters to leave out: "membership", "reads", "snapshots", "batching". By default none. Without any of them, what runs
-   * is the core alone.
-   */
+  /** Features to disable; by default none. If all four are listed, only the core protocol remains. */
   readonly without?: readonly Chapter[];
 }
 
-/** What is added to the core of the protocol. */
+/** An optional feature on top of the core protocol. */
 type Chapter = "membership" | "reads" | "snapshots" | "batching";
 
 export type Timing = LeaderTiming;
 
 export interface Batch {
-  /** The most commands in a slot. */
+  /** The maximum number of commands in a slot. */
   readonly size: number;
-  /** How long a smaller batch may wait for more commands; 0 proposes at once. */
+  /** How long a partial batch may wait for more commands. With 0, it is proposed immediately. */
   readonly delay: Duration;
 }
 
-/** The configuration with every default filled in. */
+/** The options, with all defaults filled in. */
 export type Settings<S = unknown, C = unknown, R = unknown> = Required<
   Omit<Configuration<S, C, R>, "timing" | "batch" | "rules">
 > & {
@@ -258,21 +247,19 @@ export type Settings<S = unknown, C = unknown, R = unknown> = Required<
   readonly rules: Rules<S, C, R>;
 };
 
-/** The settings, and the node that takes a step. */
+/** The settings, together with the id of the node that is taking a step. */
 export type NodeSettings = Settings & { readonly self: NodeId };
 
 export type StepResult<S = unknown, C = unknown, R = unknown> = PartOfStep<MultiPaxos<S, C, R>>;
 export type Action<S = unknown, C = unknown, R = unknown> = ActionOf<MultiPaxos<S, C, R>>;
 
-/** The election timer. It runs at every node that does not lead. */
+/** Sets the election timer, which runs at every node but the leader. */
 export function electionTimer(
-  waitsFor: /** As long as the other nodes refuse to promise anything to another candidate. */
+  waitsFor: /** The period during which the other followers also refuse promises to other candidates. */
     | "a sign of the leader"
-    /**
-     * All nodes that have lost the leader start to wait at the same time: a random wait keeps their campaigns apart.
-     */
+    /** A random delay. All followers notice a failed leader at about the same time, and should not all campaign at once. */
     | "its turn"
-    /** This node or another one campaigns. */
+    /** An election is in progress, with this node or another as the candidate. */
     | "an election's end",
   { timing: { patience, spread } }: NodeSettings,
 ): Action {

@@ -8,10 +8,10 @@ type V = NaiveVote<string>;
 
 const knobs: readonly Knob[] = [
   { name: "nodes", meaning: "voters", usual: 3, least: 2, most: 5 },
-  { name: "proposers", meaning: "how many of them propose", usual: 2, least: 1, most: 3 },
+  { name: "proposers", meaning: "voters that also propose", usual: 2, least: 1, most: 3 },
 ];
 
-/** The task of all naive votes: decide one of the proposed values. */
+/** A consensus model for a naive voting scheme, which must decide one of the proposed values. */
 function model(protocol: Model<V>["protocol"], { nodes: count, proposers }: Settings): Model<V> {
   return {
     protocol,
@@ -27,17 +27,17 @@ function model(protocol: Model<V>["protocol"], { nodes: count, proposers }: Sett
 
 export const firstComeFamily = family({
   name: "naive-first-come",
-  title: "Whoever hears of a proposal first goes with it",
+  title: "Naive consensus: each node decides the first proposal that it receives",
   knobs,
   model: (settings) => model(firstCome(nodes(settings.nodes)), settings),
 });
 
 export const plainMajorityFamily = family({
   name: "naive-majority",
-  title: "More than half of all votes decide; without a majority, ask again",
+  title: "Naive consensus: a majority vote, repeated if there is no majority",
   knobs: [
     ...knobs,
-    { name: "ballots", meaning: "how often a proposer may ask", usual: 2, least: 1, most: 4 },
+    { name: "ballots", meaning: "maximum rounds per proposer", usual: 2, least: 1, most: 4 },
   ],
   model(settings): Model<V> {
     const { ballots: rounds } = settings;

@@ -18,12 +18,12 @@ const naiveVoteMessages: MessageTable<Message<unknown>> = {
     verb: (message) => `votes for ${inWords(message.value)}${roundOf(message)}`,
   },
   result: {
-    noun: ({ value }) => `the news that ${inWords(value)} has won`,
+    noun: ({ value }) => `the announcement that ${inWords(value)} has won`,
     verb: ({ value }) => `announces ${inWords(value)}`,
   },
 };
 
-/** The failing votes of lesson 01 in sentences. */
+/** The phrasebook of the naive voting schemes. */
 export const naiveVotePhrases: Phrasebook<NaiveVote<unknown>> = {
   ...phrasesOfMessages(naiveVoteMessages),
   wish: ({ value }) => `for ${inWords(value)}`,
@@ -38,11 +38,11 @@ export const naiveVotePhrases: Phrasebook<NaiveVote<unknown>> = {
   },
 };
 
-/** Most votes have one round. */
+/** Omits round 1, because most polls have no other round. */
 const roundOf = ({ round }: Exclude<Message<unknown>, { readonly kind: "result" }>): string =>
   round === 1 ? "" : ` in round ${round}`;
 
-/** The repaired vote in sentences. */
+/** The phrasebook of the repaired vote. */
 export const repairedVotePhrases: Phrasebook<RepairedVote> = {
   label(message) {
     switch (message.kind) {

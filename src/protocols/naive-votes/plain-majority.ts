@@ -20,21 +20,21 @@ import { naiveVotePhrases, repairedVotePhrases } from "./phrases.ts";
 export interface PlainMajorityOptions<V = unknown> {
   readonly everyone: readonly NodeId[];
   /**
-   * Null: each node votes once, for good. Otherwise a proposer without a majority asks again after this time, and a
-   * node that knows no result may vote again.
+   * The timeout after which a proposer without a majority polls again, and undecided nodes may vote again. With null,
+   * each node votes only once.
    */
   readonly askAgainAfter: Duration | null;
-  /** How many votes decide. By default more than half. */
+  /** The number of votes that decide. By default, a majority. */
   readonly enough?: number;
   /** Whether a node that has voted for `earlier` may vote for `proposed` in a later round. By default it may. */
   readonly mayVote?: (earlier: V, proposed: V) => boolean;
 }
 
 /**
- * "Everybody votes for the first proposal that arrives; more than half of all votes decide."
+ * "Every node votes for the first proposal that it receives, and a majority decides."
  *
- * Majorities alone are not enough. If votes are final, a split vote or a few missing voters prevent any decision. If
- * nodes may vote again, a second majority may decide another value than the first.
+ * Majorities alone are not enough. If votes are final, a split vote or a few missing voters prevent any decision, and if
+ * nodes may vote again, a second majority may decide a different value.
  */
 export function plainMajority<V>(options: PlainMajorityOptions<V>): Protocol<NaiveVote<V>> {
   const initial: Poll<V> = { voted: null, polling: null, decided: null };
@@ -117,10 +117,10 @@ function onMessage<V>(
 }
 
 /**
- * "Everybody accepts the first proposal that arrives."
+ * "Every node decides the first proposal that it receives."
  *
- * One message and no waiting, and no agreement: two proposals made at once may arrive in a different order at different
- * nodes.
+ * This takes a single message delay but violates agreement, because concurrent proposals may reach different nodes in
+ * different orders.
  */
 export function firstCome<V>(everyone: readonly NodeId[]): Protocol<NaiveVote<V>> {
   const initial: Poll<V> = { voted: null, polling: null, decided: null };
@@ -147,22 +147,22 @@ export function firstCome<V>(everyone: readonly NodeId[]): Protocol<NaiveVote<V>
   };
 }
 
-/** What lesson 01 adds to a plain majority vote. Each rule that is missing has a run in which two plans win. */
+/** The rules that lesson 01 adds to a majority vote. Without any one of them, there is a run that decides two values. */
 export interface VotingRules {
   /**
-   * Rule 1. A proposer has asked more than half of the voters for their last votes. Which plan does it propose?
+   * Rule 1: the value that a proposer proposes after a majority has reported its last votes.
    *
-   * @param own the plan that it wants itself.
-   * @param reported the plan that somebody has voted for; null if nobody has.
+   * @param own the proposer's own value.
+   * @param reported the value of the reported vote that counts, or null if no voter has voted.
    */
   readonly planToPropose: (own: string, reported: string | null) => string;
-  /** Rule 2. Two people report votes for different plans. Does `vote` count, and not `other`? */
+  /** Rule 2: whether `vote` takes precedence over `other` when voters report different values. */
   readonly counts: (vote: Vote, other: Vote) => boolean;
-  /** Rule 3. May somebody who has answered in attempt `answered` still answer, or vote, in `attempt`? */
+  /** Rule 3: whether a voter that has responded in ballot `answered` may still respond or vote in ballot `attempt`. */
   readonly mayAnswer: (attempt: Ballot, answered: Ballot) => boolean;
 }
 
-/** The vote without any rule: a proposer insists on its plan, and everybody always answers. */
+/** None of the rules: a proposer insists on its own value, and voters always respond. */
 export const noRules: VotingRules = {
   planToPropose: (own) => own,
   counts: () => true,
@@ -178,9 +178,9 @@ export const allRules: VotingRules = {
 
 export interface RepairedVoteOptions {
   readonly everyone: readonly NodeId[];
-  /** What is left out is missing: see {@link noRules}. */
+  /** An omitted rule is not enforced; see {@link noRules}. */
   readonly rules?: Partial<VotingRules>;
-  /** After this time without a majority, a proposer begins another attempt. */
+  /** The timeout after which a proposer without a majority starts another attempt. */
   readonly askAgainAfter: Duration;
 }
 
@@ -190,7 +190,7 @@ interface Settings extends RepairedVoteOptions {
   readonly rules: VotingRules;
 }
 
-/** A majority vote in which a proposer first asks how people have voted, with the rules that it is given. */
+/** A majority vote in which a proposer first asks for the previous votes, and which follows the given rules. */
 export function repairedVote(options: RepairedVoteOptions): Protocol<RepairedVote> {
   const settings = { ...options, rules: { ...noRules, ...options.rules } };
   return {
@@ -257,7 +257,7 @@ function onReport(state: Voter, from: NodeId, vote: Vote | null, { everyone, rul
   const [first, ...others] = reports
     .toSorted((one, other) => one.from - other.from)
     .flatMap((one) => (one.vote === null ? [] : [one.vote]));
-  // The first one stays if it counts against the next.
+  // Keep the earlier report if it takes precedence over the later one.
   const counted = first && others.reduce((best, next) => (rules.counts(best, next) ? best : next), first);
   const plan = rules.planToPropose(mine.own, counted?.plan ?? null);
   return {

@@ -1,6 +1,6 @@
 import type { NodeSet, Ballot, NodeId } from "../core/index.ts";
 
-/** The vocabulary of the votes that seem obvious and fail (lesson 01). */
+/** The protocol types of the naive voting schemes of lesson 01, which look plausible but fail. */
 export interface NaiveVote<V> {
   readonly state: Poll<V>;
   readonly message: Message<V>;
@@ -16,14 +16,14 @@ export type Message<V> =
   | { readonly kind: "result"; readonly value: V };
 
 export interface Poll<V> {
-  /** The last vote this node gave. */
+  /** The last vote that this node has cast. */
   readonly voted: { readonly round: number; readonly value: V } | null;
-  /** The poll this node holds for its own proposal. */
+  /** The poll that this node is running for its own proposal. */
   readonly polling: { readonly round: number; readonly value: V; readonly votes: NodeSet } | null;
   readonly decided: { readonly value: V } | null;
 }
 
-/** A vote for a plan in one attempt. An attempt has a number of its own: a ballot. */
+/** A vote for a value (`plan`) in one attempt, which is identified by a ballot. */
 export interface Vote {
   readonly attempt: Ballot;
   readonly plan: string;
@@ -46,19 +46,19 @@ export interface RepairedVote {
 export interface Voter {
   /** The voter's last vote. */
   readonly vote: Vote | null;
-  /** The newest attempt in which it has answered. */
+  /** The highest ballot in which it has responded. */
   readonly answered: Ballot | null;
-  /** The voter's own attempt, if it has a plan. */
+  /** The voter's own attempt as a proposer, if it has a value to propose. */
   readonly mine: Attempt | null;
   readonly decided: string | null;
 }
 
 interface Attempt {
   readonly attempt: Ballot;
-  /** What it wants itself. */
+  /** The value that its client has requested. */
   readonly own: string;
   readonly reports: readonly { readonly from: NodeId; readonly vote: Vote | null }[];
-  /** What it asks votes for; null while it waits for reports. */
+  /** The value that it has put to the vote, or null while it waits for reports. */
   readonly proposed: string | null;
   readonly votes: NodeSet;
 }

@@ -12,7 +12,7 @@ import {
   type Vocabulary,
 } from "../core/index.ts";
 
-/** The vocabulary of a protocol whose messages travel in packets. */
+/** The protocol types of a protocol whose messages are batched into packets. */
 export interface Packed<V extends Vocabulary> {
   readonly state: PackedState<V>;
   readonly message: Packet<V["message"]>;
@@ -29,23 +29,24 @@ export interface Packet<M> {
 }
 
 export interface PackedState<V extends Vocabulary> {
-  /** The state of the protocol inside. */
+  /** The state of the wrapped protocol. */
   readonly inner: V["state"];
-  /** Messages that have not left yet. */
+  /** The messages that are waiting to be sent. */
   readonly outbox: readonly Letter<V["message"]>[];
 }
 
+/** A message with its receiver. */
 export interface Letter<M> {
   readonly to: NodeId;
   readonly message: M;
 }
 
 export interface Packing {
-  /** How long a message may wait for others to share its packet; 0 packs only the messages of one step. */
+  /** How long a message may wait for others to share its packet. With 0, only the messages of one step are batched. */
   readonly delay: Duration;
 }
 
-/** When it fires, packets leave. */
+/** The name of the timer that flushes the outbox. */
 const departure = "packets leave";
 
 export function isPacket(message: unknown): message is Packet<unknown> {
@@ -60,18 +61,17 @@ export function isPacket(message: unknown): message is Packet<unknown> {
 }
 
 /**
- * A protocol with fewer, larger packets: messages to one node share a packet, and the receiver handles them in
- * one step.
+ * Wraps a protocol so that messages to the same node share a packet, which the receiver handles in one step.
  *
- * To the protocol this is a slower network: messages leave later, never earlier, and a crash loses those that have not
- * left. So it keeps all its properties.
+ * The wrapped protocol keeps all its properties, because to it this looks like a slower network: messages are only ever
+ * sent later, and a crash loses those that are still in the outbox.
  *
- * @throws RangeError if the delay is not a whole number from 0 on.
+ * @throws RangeError unless the delay is a non-negative integer.
  */
 export function packed<V extends Vocabulary>(protocol: Protocol<V>, packing: Packing): Protocol<Packed<V>> {
   const { delay } = packing;
   if (!Number.isInteger(delay) || delay < 0) {
-    throw new RangeError(`packing.delay is in whole microseconds from 0 on; got ${delay}.`);
+    throw new RangeError(`packing.delay must be a non-negative integer number of microseconds; got ${delay}.`);
   }
   return {
     name: `${protocol.name}, in packets`,
@@ -122,14 +122,14 @@ function unpacked<V extends Vocabulary>(input: Input<Packed<V>>): readonly Input
 
 interface Sorted<V extends Vocabulary> {
   readonly done: readonly Effect<Packed<V>>[];
-  /** To the node itself, without delay. */
+  /** The node's messages to itself, which are sent without delay. */
   readonly own: readonly Letter<V["message"]>[];
   readonly letters: readonly Letter<V["message"]>[];
 }
 
 /**
- * Messages leave after all other effects, so after the write on which they depend. Only the last write is needed,
- * because each replaces the one before: the messages of a packet share one wait for the disk ("group commit").
+ * Separates messages from the other effects, so that they are sent after the write on which they depend. Each write
+ * replaces the previous one, so only the last is kept and all messages share a single disk write (group commit).
  */
 function sorted<V extends Vocabulary>(effects: readonly Effect<V>[], self: NodeId): Sorted<V> {
   const said = effects.filter((effect) => effect.kind === "send");
@@ -142,7 +142,7 @@ function sorted<V extends Vocabulary>(effects: readonly Effect<V>[], self: NodeI
   };
 }
 
-/** A packet for each receiver, in the order of their first messages. */
+/** Builds one packet per receiver, in the order of each receiver's first message. */
 function packets<V extends Vocabulary>(
   letters: readonly Letter<V["message"]>[],
 ): readonly { readonly kind: "send"; readonly to: NodeId; readonly message: Packet<V["message"]> }[] {
@@ -154,7 +154,7 @@ function packets<V extends Vocabulary>(
   }));
 }
 
-/** The phrases for a protocol whose messages travel in packets. */
+/** Adapts a protocol's phrasebook to packets. */
 export function packedPhrases<V extends Vocabulary>(phrases: Phrasebook<V>): Phrasebook<Packed<V>> {
   const { card, ...words } = phrases;
   return {

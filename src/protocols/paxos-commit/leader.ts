@@ -25,7 +25,7 @@ import {
   type StepResult,
 } from "./vocabulary.ts";
 
-/** A client asks for a commit: the leader asks all resource managers to prepare. */
+/** Handles a client's request to commit: the leader asks all resource managers to prepare. */
 export function begin<V>(
   state: NodeState<V>,
   self: NodeId,
@@ -42,7 +42,7 @@ export function begin<V>(
   };
 }
 
-/** Every leader counts what is accepted, so each knows the outcome as soon as it is settled. */
+/** Counts a phase 2b message. Every leader does so, and therefore learns the outcome as soon as it is determined. */
 export function onPhase2b<V>(
   state: NodeState<V>,
   from: NodeId,
@@ -61,7 +61,7 @@ export function onPhase2b<V>(
   return { state: hears, effects: leader.value === null ? [takeOverTimer(self, options)] : [] };
 }
 
-/** Commit if every resource manager is settled to be prepared, abort as soon as one is settled to have aborted. */
+/** The outcome is commit if every instance has chosen "prepared", and abort as soon as one has chosen "aborted". */
 function outcomeOf(
   tallies: readonly Tally[],
   { acceptors, resourceManagers }: PaxosCommitOptions,
@@ -89,7 +89,7 @@ function settle<V>(
   };
 }
 
-/** A resource manager asks for the outcome: the leader sends it, or looks for it. */
+/** Answers a resource manager's inquiry if the outcome is known, and otherwise prepares to take over. */
 export function onInquire<V>(
   state: NodeState<V>,
   from: NodeId,
@@ -104,7 +104,7 @@ export function onInquire<V>(
   return { state: withLeader(state, { value }), effects: [takeOverTimer(self, options)] };
 }
 
-/** Phase 1a, in all instances at once: a resource manager, or another leader, is slow or down. */
+/** Phase 1a for all instances at once, because a resource manager or the previous leader is slow or down. */
 export function takeOver<V>(state: NodeState<V>, self: NodeId, options: PaxosCommitOptions): StepResult<V> {
   const { leader, acceptor } = state;
   if (leader.outcome !== null || leader.value === null) return unchanged(state);
@@ -123,7 +123,7 @@ export function takeOver<V>(state: NodeState<V>, self: NodeId, options: PaxosCom
   };
 }
 
-/** Phase 2a: proposes again what may be settled. Where nothing is, the resource manager has aborted (section 4.2). */
+/** Phase 2a: proposes each vote that may have been chosen, and "aborted" in the other instances (section 4.2). */
 export function onPhase1b<V>(
   state: NodeState<V>,
   from: NodeId,
@@ -163,8 +163,8 @@ function merged(reported: readonly Accepted[], more: readonly Accepted[]): reado
 const isHigher = (a: Ballot | null, b: Ballot | null): boolean => a !== null && isAbove(a, b);
 
 /**
- * The tallies with this acceptance; the same reference if it was counted before. Sorted, so that equal sets are equal
- * data.
+ * Adds an acceptance to the tallies, which are sorted so that equal sets are equal as data. Returns the same array for a
+ * duplicate.
  */
 function counted(tallies: readonly Tally[], acceptor: NodeId, vote: Accepted): readonly Tally[] {
   const place = tallies.findIndex((tally) => compareVotes(tally, vote) >= 0);
@@ -184,7 +184,7 @@ function compareOwn(a: Ballot | null, b: Ballot | null): number {
   return compareBallots(a, b);
 }
 
-/** Each leader waits longer than the one before, so that they seldom compete. */
+/** Each leader has a longer timeout than its predecessor, so that leaders rarely compete. */
 export function takeOverTimer<V>(self: NodeId, { leaders, patience }: PaxosCommitOptions): Act<V> {
   const waits = 2 * (1 + leaders.indexOf(self));
   return {

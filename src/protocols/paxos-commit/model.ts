@@ -10,18 +10,18 @@ import { paxosCommitSafety } from "./observers.ts";
 
 export const paxosCommitFamily = family({
   name: "paxos-commit",
-  title: "Paxos Commit: all or nothing for two resource managers, whichever of the leaders dies",
+  title: "Paxos Commit: atomic commit for two resource managers, even if a leader crashes",
   knobs: [
     { name: "nodes", meaning: "acceptors", usual: 3, least: 1, most: 5 },
-    { name: "proposers", meaning: "leaders, the first of whom begins", usual: 2, least: 1, most: 3 },
+    { name: "proposers", meaning: "leaders; the first starts the commit", usual: 2, least: 1, most: 3 },
     {
       name: "ballots",
-      meaning: "how many ballots leaders may begin, besides the resource managers' own",
+      meaning: "number of ballots for leaders, besides the resource managers' own",
       usual: 2,
       least: 1,
       most: 6,
     },
-    { name: "crashes", meaning: "crashes in a run, each with a restart", usual: 1, least: 0, most: 3 },
+    { name: "crashes", meaning: "maximum crashes per run; nodes may restart", usual: 1, least: 0, most: 3 },
   ],
   model: ({ nodes: acceptors, proposers: leaders, ballots, crashes }) => ({
     ...paxosCommitModel({ acceptors, leaders, ballots, crashes }),
@@ -33,23 +33,24 @@ type V = PaxosCommit<string>;
 
 export interface PaxosCommitBounds {
   readonly acceptors: number;
-  /** The leaders, in the order in which they take over. The first receives the request to commit. */
+  /** The number of leaders. The first receives the request to commit, and the others take over in order. */
   readonly leaders: number;
-  /**
-   * The number of ballots besides those of the resource managers: the lowest ones that the leaders can have.
-   */
+  /** The number of ballots for leaders, counted from their lowest. The resource managers' own ballot is not included. */
   readonly ballots: number;
   readonly crashes?: number;
-  /** The resource managers, 0 or 1, that refuse to commit. By default none. */
+  /** The ids (0 or 1) of the resource managers that vote to abort. By default none. */
   readonly unwilling?: readonly NodeId[];
   /**
-   * By default `a clerk`: one more node learns the outcome in place of the leaders, which gives far fewer
-   * states (see `paxosCommitEssence` below).
+   * With the default, `a clerk`, a dedicated learner decides the outcome in place of the leaders, which gives far fewer
+   * states (see `reducePaxosCommit` below).
    */
   readonly learns?: "a clerk" | "leaders";
-  /** The variant with fewer messages. Needs leaders that learn the outcome, because nobody tells a clerk. */
+  /**
+   * Selects the variant with fewer messages, in which the leaders must learn because acceptors do not report to the
+   * clerk.
+   */
   readonly bundled?: boolean;
-  /** The protocol with a planted bug. */
+  /** Modifies the protocol, for example to plant a bug. */
   readonly change?: (protocol: Protocol<V>) => Protocol<V>;
 }
 
@@ -58,8 +59,8 @@ const resourceManagers: readonly NodeId[] = [0, 1];
 const value = "the fund";
 
 /**
- * Paxos Commit with separate nodes for two resource managers, acceptors and leaders, and all orders of events
- * up to some ballot.
+ * A model of Paxos Commit up to a given ballot, with separate nodes for two resource managers, the acceptors and the
+ * leaders.
  */
 export function paxosCommitModel(bounds: PaxosCommitBounds): Model<V> {
   const {
@@ -97,8 +98,8 @@ export function paxosCommitModel(bounds: PaxosCommitBounds): Model<V> {
     properties: paxosCommitSafety({ resourceManagers, acceptors }),
     sometimes: expected(bounds),
     crashes: { most: crashes, strikes: learns === "a clerk" ? "between steps" : "within steps" },
-    // A crash during a broadcast makes acceptors different, because only some of them get the message.
-    // With bundles, some acceptors get no votes.
+    // A crash during a broadcast breaks the symmetry, because only some acceptors receive the message. So does bundling,
+    // with which some acceptors receive no votes.
     ...(acceptors.length > 1 && !bundled && (crashes === 0 || learns === "a clerk")
       ? { symmetry: { nodes: acceptors, idsUnder: ["promises", "acceptors", "voters"] } }
       : {}),
@@ -111,7 +112,7 @@ export function paxosCommitModel(bounds: PaxosCommitBounds): Model<V> {
   };
 }
 
-/** What must have happened at least once in a complete search. */
+/** Events that an exhaustive search must reach, to show that the model is not vacuous. */
 function expected({ unwilling = [], ballots }: PaxosCommitBounds): readonly Sometimes<V>[] {
   const ends = (outcome: "commit" | "abort"): Sometimes<V> => ({
     name: `somebody learns: ${outcome}`,
@@ -131,20 +132,19 @@ function expected({ unwilling = [], ballots }: PaxosCommitBounds): readonly Some
 
 interface Apart {
   readonly leaders: readonly NodeId[];
-  /** One more leader, which only learns what the acceptors accept. */
+  /** An additional leader that acts only as a learner. */
   readonly clerk: NodeId;
   readonly value: string;
 }
 
 /**
- * Paxos Commit with far fewer states. Each part that is left out cannot hide two different outcomes:
+ * Reduces the state space of Paxos Commit. None of the changes can hide two different outcomes:
  *
- * - *Leaders learn the outcome and announce it.* Instead, a clerk learns and decides it. Announcements may be
- *   delayed for ever. A leader that knows the outcome, and a resource manager that has heard it, only do less
- *   than before. One clerk is enough, because the outcome is settled when it learns it.
- * - *Later leaders hear of the transaction.* Here they know it from the start, but need not use that before
- *   they would have heard of it.
- * - *Questions about the outcome*: their answer repeats an earlier message.
+ * - *Leaders do not learn or announce the outcome*; a dedicated learner decides it instead. Announcements may be delayed
+ *   forever, and a leader or resource manager that knows the outcome only does less than before. One learner is enough,
+ *   because the outcome is fixed by the time it is learned.
+ * - *Later leaders know of the transaction from the start*, but need not act before they would have heard of it.
+ * - *Inquiries about the outcome* are omitted, because their answers only repeat an earlier message.
  */
 function paxosCommitEssence(protocol: Protocol<V>, { leaders, clerk, value }: Apart): Protocol<V> {
   const isKept = (effect: Effect<V>): boolean => {

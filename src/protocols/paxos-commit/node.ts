@@ -96,7 +96,9 @@ function onMessage<V>(
   }
 }
 
-/** A resource manager that was prepared goes on waiting. A leader has lost what it had counted. */
+/**
+ * Recovers from a crash. A prepared resource manager resumes waiting for the outcome, and a leader has lost its tallies.
+ */
 function recover<V>(
   fresh: NodeState<V>,
   { rm, acceptor, highest, outcome }: Durable<V>,
@@ -125,7 +127,7 @@ function onPhase1a<V>(state: NodeState<V>, from: NodeId, ballot: Ballot): StepRe
   };
 }
 
-/** Phase 2b: accepts verdicts unless it has promised a higher ballot, and tells the leaders. */
+/** Phase 2b: accepts the votes unless it has promised a higher ballot, and informs the leaders. */
 function onPhase2a<V>(
   state: NodeState<V>,
   { ballot, value, verdicts }: Extract<Message<V>, { kind: "2a" }>,
@@ -147,7 +149,7 @@ function onPhase2a<V>(
   return { state: next, effects: [persist(next), ...reports] };
 }
 
-/** All votes in one message, once they settle the outcome. */
+/** Bundles all accepted votes into one message to the first leader, once they determine the outcome. */
 function bundle<V>(
   accepted: readonly Accepted[],
   value: V,
@@ -161,8 +163,8 @@ function bundle<V>(
 }
 
 /**
- * Votes by proposing its verdict in its own instance. Only this resource manager may propose in ballot null, so it
- * needs no phase 1 (section 4.2).
+ * A resource manager votes by proposing "prepared" or "aborted" in its own instance. No other node may propose in the
+ * null ballot, so it can skip phase 1 (section 4.2).
  */
 function onPrepare<V>(
   state: NodeState<V>,
@@ -177,7 +179,7 @@ function onPrepare<V>(
   const ballot: Act<V>[] = [
     ...broadcast(asked, { kind: "2a" as const, ballot: null, value, verdicts: [{ rm: self, verdict }] }),
   ];
-  // The first vote may have been lost.
+  // Resend the vote, which may have been lost.
   if (state.rm.kind === "prepared") return { state, effects: ballot };
   const rm: ResourceManager<V> =
     verdict === "prepared" ? { kind: "prepared", value } : { kind: "ended", outcome: "abort" };
@@ -208,7 +210,7 @@ function onOutcome<V>(
   };
 }
 
-/** Once prepared, it must wait for the outcome, which any leader can find out. */
+/** A prepared resource manager must wait for the outcome, so it asks the leaders, any of which can determine it. */
 function inquire<V>(state: NodeState<V>, options: PaxosCommitOptions): StepResult<V> {
   if (state.rm.kind !== "prepared") return unchanged(state);
   const question = { kind: "inquire" as const, value: state.rm.value };

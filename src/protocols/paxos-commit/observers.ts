@@ -24,9 +24,7 @@ export function paxosCommitSafety({ resourceManagers, acceptors }: Commit): read
   ];
 }
 
-/**
- * The instance of Paxos that decides the vote of this resource manager. Its own ballot comes before all others.
- */
+/** The voting lens for the instance that chooses this resource manager's vote. The RM's own ballot maps to round 0. */
 function instanceOf(rm: NodeId, acceptors: readonly NodeId[]): VotingLens<V> {
   return {
     voteIn(message) {
@@ -44,7 +42,10 @@ interface LearningMemory {
   readonly unfounded: string | null;
 }
 
-/** Other nodes learn "commit" only if all resource managers are prepared, and "abort" only if one is not. */
+/**
+ * A node learns "commit" only if every instance has chosen "prepared". A node other than a resource manager learns
+ * "abort" only if some instance has chosen "aborted".
+ */
 function learnedIsSettled(
   instances: readonly VotingLens<V>[],
   resourceManagers: readonly NodeId[],
@@ -67,7 +68,7 @@ function learnedIsSettled(
           : resourceManagers.includes(node) || instances.some((_, nth) => isSettled("aborted", nth));
       return isFounded ? memory : { ...memory, unfounded: `node ${node} learns ${outcome}` };
     },
-    violation: ({ unfounded }) => unfounded && `${unfounded}, though no quorum has accepted the votes for it`,
+    violation: ({ unfounded }) => unfounded && `${unfounded}, although no quorum has accepted the votes for that outcome`,
   };
 }
 
@@ -76,7 +77,7 @@ interface PreparedMemory {
   readonly early: NodeId | null;
 }
 
-/** Nobody commits before every resource manager has said that it is prepared. */
+/** No node commits before every resource manager has voted "prepared". */
 function commitsOnlyPrepared(resourceManagers: readonly NodeId[]): Property<V, PreparedMemory> {
   return {
     name: "commit only what all are prepared for",

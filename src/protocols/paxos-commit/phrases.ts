@@ -12,11 +12,11 @@ import type { Message, PaxosCommit, RmVerdict } from "./vocabulary.ts";
 const paxosCommitMessages: MessageTable<Message<unknown>> = {
   prepare: {
     noun: ({ value }) => `the request to prepare ${inWords(value)}`,
-    verb: ({ value }) => `asks to prepare ${inWords(value)}`,
+    verb: ({ value }) => `sends a request to prepare ${inWords(value)}`,
   },
   "1a": {
-    noun: ({ ballot }) => `the call to ballot ${formatBallot(ballot)}`,
-    verb: ({ ballot }) => `calls ballot ${formatBallot(ballot)}`,
+    noun: ({ ballot }) => `the phase 1a message for ballot ${formatBallot(ballot)}`,
+    verb: ({ ballot }) => `begins ballot ${formatBallot(ballot)}`,
   },
   "1b": {
     noun: ({ ballot, accepted }, name) =>
@@ -26,28 +26,28 @@ const paxosCommitMessages: MessageTable<Message<unknown>> = {
   },
   "2a": {
     noun: ({ verdicts, ballot }, name) => `the request to accept ${verdictsIn(verdicts, name)} ${at(ballot)}`,
-    verb: ({ verdicts, ballot }, name) => `asks to accept ${verdictsIn(verdicts, name)} ${at(ballot)}`,
+    verb: ({ verdicts, ballot }, name) => `proposes ${verdictsIn(verdicts, name)} ${at(ballot)}`,
   },
   "2b": {
     noun: ({ verdicts, ballot }, name) =>
-      `the news that ${verdictsIn(verdicts, name)} was accepted ${at(ballot)}`,
-    verb: ({ verdicts, ballot }, name) => `accepts ${verdictsIn(verdicts, name)} ${at(ballot)} and tells it`,
+      `the acceptance of ${verdictsIn(verdicts, name)} ${at(ballot)}`,
+    verb: ({ verdicts, ballot }, name) => `accepts ${verdictsIn(verdicts, name)} ${at(ballot)}`,
   },
   inquire: {
-    noun: () => "the question how it ended",
-    verb: () => "asks how it ended",
+    noun: () => "the inquiry about the outcome",
+    verb: () => "asks for the outcome",
   },
   commit: {
-    noun: () => `the order to commit`,
-    verb: () => `orders to commit`,
+    noun: () => "the decision to commit",
+    verb: () => "announces the decision to commit",
   },
   abort: {
-    noun: () => `the order to abort`,
-    verb: () => `orders to abort`,
+    noun: () => "the decision to abort",
+    verb: () => "announces the decision to abort",
   },
 };
 
-/** Paxos Commit in sentences. */
+/** The phrasebook of Paxos Commit. */
 export const paxosCommitPhrases: Phrasebook<PaxosCommit<unknown>> = {
   ...phrasesOfMessages(paxosCommitMessages),
   wish: ({ value }) => `to commit ${inWords(value)}`,
@@ -69,7 +69,7 @@ export const paxosCommitPhrases: Phrasebook<PaxosCommit<unknown>> = {
 };
 
 const at = (ballot: Ballot | null): string =>
-  ballot === null ? "at its own ballot" : `at ballot ${formatBallot(ballot)}`;
+  ballot === null ? "at the initial ballot" : `at ballot ${formatBallot(ballot)}`;
 
 const verdictsIn = (verdicts: readonly RmVerdict[], name: Name): string =>
   verdicts.length === 0

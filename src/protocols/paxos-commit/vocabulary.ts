@@ -1,8 +1,8 @@
 import type { Ballot, Duration, Effect, NodeId, NodeSet, Transition } from "../core/index.ts";
 
 /**
- * The vocabulary of Paxos Commit (Gray and Lamport, *Consensus on Transaction Commit*, 2006). Each resource manager has
- * an instance of Paxos that settles its vote, so that no single coordinator has to be up.
+ * The protocol types of Paxos Commit (Gray and Lamport, *Consensus on Transaction Commit*, 2006). A separate instance of
+ * Paxos chooses the vote of each resource manager (RM), so that no single coordinator has to stay up.
  */
 export interface PaxosCommit<V> {
   readonly state: NodeState<V>;
@@ -19,23 +19,26 @@ export type Outcome = "commit" | "abort";
 export type Verdict = "prepared" | "aborted";
 
 export type Message<V> =
-  /** From the leader: "Get ready to commit this." */
+  /** From the leader to the resource managers: "Prepare to commit this transaction." */
   | { readonly kind: "prepare"; readonly value: V }
-  /** "Accept these verdicts." In ballot null each resource manager proposes its own; above it a leader proposes for all. */
+  /**
+   * "Accept these votes." Each RM proposes its own in the null ballot (the paper's ballot 0), and a leader proposes for
+   * all RMs in higher ballots.
+   */
   | {
       readonly kind: "2a";
       readonly ballot: Ballot | null;
       readonly value: V;
       readonly verdicts: readonly RmVerdict[];
     }
-  /** "I have accepted them." To every leader. */
+  /** "I have accepted these votes." It is sent to every leader. */
   | {
       readonly kind: "2b";
       readonly ballot: Ballot | null;
       readonly value: V;
       readonly verdicts: readonly RmVerdict[];
     }
-  /** "I take over as leader of all instances; what has been accepted?" */
+  /** A new leader's prepare request, which covers all instances. */
   | { readonly kind: "1a"; readonly ballot: Ballot }
   | { readonly kind: "1b"; readonly ballot: Ballot; readonly accepted: readonly Accepted[] }
   /** A resource manager asks for the outcome. */
@@ -47,7 +50,7 @@ export interface RmVerdict {
   readonly verdict: Verdict;
 }
 
-/** The last verdict that an acceptor accepted for a resource manager; ballot null is the lowest. */
+/** The last vote that an acceptor has accepted for a resource manager. The null ballot is the lowest. */
 export interface Accepted extends RmVerdict {
   readonly ballot: Ballot | null;
 }
@@ -64,16 +67,16 @@ export type ResourceManager<V> =
   | { readonly kind: "ended"; readonly outcome: Outcome };
 
 export interface Acceptor {
-  /** The acceptor accepts nothing at a lower ballot than this one; null is the resource managers' own ballot. */
+  /** The highest ballot that the acceptor has promised. Null is the resource managers' own ballot. */
   readonly mbal: Ballot | null;
-  /** For all instances, sorted by resource manager. */
+  /** One element per instance, sorted by resource manager. */
   readonly accepted: readonly Accepted[];
 }
 
 export interface Leader<V> {
-  /** What is to be committed, if it knows. */
+  /** The transaction to commit, or null if the leader has not heard of it. */
   readonly value: V | null;
-  /** The highest ballot that it has used or heard of. */
+  /** The highest ballot that it has used or seen. */
   readonly highest: Ballot | null;
   readonly phase:
     | { readonly kind: "listening" }
@@ -81,10 +84,10 @@ export interface Leader<V> {
         readonly kind: "asking";
         readonly ballot: Ballot;
         readonly promises: NodeSet;
-        /** For each resource manager, the reported verdict at the highest ballot. */
+        /** For each resource manager, the reported vote with the highest ballot. */
         readonly reported: readonly Accepted[];
       };
-  /** The acceptors of each verdict; empty once the outcome is known. */
+  /** The acceptors that have accepted each vote. They are discarded once the outcome is known. */
   readonly tallies: readonly Tally[];
   readonly outcome: Outcome | null;
 }
@@ -93,7 +96,7 @@ export interface Tally extends Accepted {
   readonly acceptors: NodeSet;
 }
 
-/** What a node keeps on disk. */
+/** The state that a node keeps in stable storage. */
 export interface Durable<V> {
   readonly rm: ResourceManager<V>;
   readonly acceptor: Acceptor;
@@ -103,17 +106,17 @@ export interface Durable<V> {
 
 export interface PaxosCommitOptions {
   readonly resourceManagers: readonly NodeId[];
-  /** 2F + 1 acceptors tolerate F crashes; with one acceptor it is two-phase commit (section 5). */
+  /** 2F + 1 acceptors tolerate F crashes. With a single acceptor, the protocol is two-phase commit (section 5). */
   readonly acceptors: readonly NodeId[];
-  /** In the order in which they take over. The first one begins. */
+  /** The initial leader, followed by the others in the order in which they take over. */
   readonly leaders: readonly NodeId[];
   /** Resource managers that vote to abort. By default none. */
   readonly unwilling?: readonly NodeId[];
-  /** How long a resource manager waits for the outcome, and a leader before it takes over. */
+  /** The timeout after which a resource manager asks for the outcome. A leader takes over after a multiple of it. */
   readonly patience: Duration;
   /**
-   * Saves messages while nothing fails: resource managers vote to F + 1 acceptors only, and each of these sends all
-   * votes to the first leader in one message. Default: false.
+   * Saves messages in the failure-free case: resource managers send their votes to only F + 1 acceptors, each of which
+   * bundles all votes into one message to the first leader. Disabled by default.
    */
   readonly bundled?: boolean;
 }
@@ -121,7 +124,7 @@ export interface PaxosCommitOptions {
 export type StepResult<V> = Transition<PaxosCommit<V>>;
 export type Act<V> = Effect<PaxosCommit<V>>;
 
-/** All that must survive a crash, in one write. */
+/** Persists everything that must survive a crash, in a single write. */
 export function persist<V>({ rm, acceptor, leader }: NodeState<V>): Act<V> {
   const { highest, outcome, value } = leader;
   const kept: Durable<V> = {

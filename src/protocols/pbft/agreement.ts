@@ -23,7 +23,7 @@ import {
 import { isSoundPrePrepare } from "./verify.ts";
 import type { NodeSettings, NodeState, Replica, StepResult } from "./vocabulary.ts";
 
-/** Section 4.2: the primary orders the request. A backup passes it on, and starts its view-change timer. */
+/** Section 4.2: the primary orders a request, whereas a backup relays it and starts its view-change timer. */
 export function onRequest(state: NodeState, request: Request, settings: NodeSettings): StepResult {
   const { replica, pending } = state;
   if (!settings.keys.isGenuine(request)) return unchanged(state);
@@ -33,7 +33,7 @@ export function onRequest(state: NodeState, request: Request, settings: NodeSett
   const isNew = before?.timestamp !== request.timestamp;
   const noted = isNew ? { ...state, pending: withItem(pending, request.client, request) } : state;
   if (!replica.isActive) return { state: noted, effects: [] };
-  // Only once: a proxy that asks again asks the primary too.
+  // A request is relayed only once, because a proxy that retries also sends it to the primary.
   if (!isNew) return unchanged(state);
   if (isPrimary(replica, settings)) return order(inQueue(noted, request), settings);
   const to = primaryOf(replica.view, settings.group);
@@ -45,7 +45,7 @@ const inQueue = (state: NodeState, request: Request): NodeState => ({
   queue: enqueued(state.queue, request),
 });
 
-/** Gives sequence numbers to waiting requests, as far as the window allows. */
+/** Assigns sequence numbers to batches of queued requests, as far as the window allows. */
 export function order(state: NodeState, settings: NodeSettings): StepResult {
   let result: StepResult = unchanged(state);
   while (mayOrder(result.state, settings)) {
@@ -96,7 +96,7 @@ function prePrepare(state: NodeState, batch: Batch, settings: NodeSettings): Ste
   );
 }
 
-/** Section 4.2, at a backup: accept the pre-prepare and say so. */
+/** Section 4.2: a backup validates a pre-prepare, and accepts it if it is valid. */
 export function onPrePrepare(state: NodeState, message: PrePrepare, settings: NodeSettings): StepResult {
   const { replica } = state;
   const { sequence, digest, batch } = message;
@@ -109,7 +109,7 @@ export function onPrePrepare(state: NodeState, message: PrePrepare, settings: No
   return accept(state, message, settings);
 }
 
-/** A backup accepts a pre-prepare. */
+/** Logs a pre-prepare at a backup, and multicasts the matching prepare. */
 export function accept(state: NodeState, prePrepare: PrePrepare, settings: NodeSettings): StepResult {
   const { view, sequence, digest } = prePrepare;
   const prepare = settings.keys.sealed<Prepare>({
@@ -127,17 +127,17 @@ export function accept(state: NodeState, prePrepare: PrePrepare, settings: NodeS
   );
 }
 
-/** Counts prepares and commits, even before the pre-prepare has come. */
+/** Logs a prepare or commit, even if the pre-prepare has not arrived yet. */
 export function onVote(state: NodeState, message: Prepare | Commit, settings: NodeSettings): StepResult {
   const { replica } = state;
   const { view, sequence } = message;
   if (!isDue(replica, message, settings)) return heardOf(state, message, settings);
-  // The primary's prepare is its pre-prepare.
+  // The primary's pre-prepare stands in for its prepare.
   if (message.kind === "prepare" && message.replica === primaryOf(view, settings.group))
     return unchanged(state);
   const entry = entryAt(replica, sequence);
   const { counted } = settings.rules;
-  // A vote that is known need not be checked again.
+  // A duplicate vote is dropped before its signature is verified.
   if (message.kind === "prepare") {
     const prepares = counted(entry.prepares, message);
     if (prepares === entry.prepares || !settings.keys.isGenuine(message)) return unchanged(state);
@@ -148,7 +148,7 @@ export function onVote(state: NodeState, message: Prepare | Commit, settings: No
   return settle(withEntry(state, sequence, { commits }), sequence, settings);
 }
 
-/** Commits what has prepared, and executes what has committed. */
+/** Multicasts a commit if this sequence number has prepared, and executes whatever has committed. */
 export function settle(state: NodeState, sequence: SequenceNumber, settings: NodeSettings): StepResult {
   return inOrder(
     state,
@@ -180,7 +180,7 @@ interface Placed {
   readonly sequence: SequenceNumber;
 }
 
-/** Whether it belongs to the active view and lies between the water marks. */
+/** Whether the message belongs to the active view, and its sequence number lies between the water marks. */
 function isDue(
   { view, isActive, stable }: Replica,
   message: Placed,
@@ -189,7 +189,7 @@ function isDue(
   return isActive && message.view === view && rules.isInWindow(message.sequence, stable.sequence, logSize);
 }
 
-/** A message of a later view, or far ahead, shows that this replica has missed something. */
+/** Notes that this replica is lagging if the message is from a later view or above the high water mark. */
 function heardOf(state: NodeState, { view, sequence }: Placed, { logSize }: NodeSettings): StepResult {
   const { replica, isCurious } = state;
   const isBeyond = view > replica.view || sequence > replica.stable.sequence + logSize;

@@ -14,7 +14,7 @@ import { entryAt, toOthers, withEntry, withoutExecuted, withReplica } from "./re
 import { provesCommitted } from "./verify.ts";
 import type { Action, Entry, NodeSettings, NodeState, StepResult } from "./vocabulary.ts";
 
-/** Section 4.2: what has committed is executed, in the order of sequence numbers. */
+/** Section 4.2: executes the committed batches in the order of their sequence numbers. */
 export function executeReady(state: NodeState, settings: NodeSettings): StepResult {
   let result: StepResult = unchanged(state);
   for (;;) {
@@ -29,7 +29,7 @@ export function executeReady(state: NodeState, settings: NodeSettings): StepResu
   }
 }
 
-/** The proof that this batch may be executed; null if there is none yet. */
+/** The committed certificate for this entry, or null if it has not committed yet. */
 function proofOf(entry: Entry, { rules, group }: NodeSettings): Committed | null {
   const { committed, prePrepare, prepares, commits } = entry;
   if (committed !== null) return committed;
@@ -38,7 +38,7 @@ function proofOf(entry: Entry, { rules, group }: NodeSettings): Committed | null
   return { kind: "committed", prePrepare, commits: matching.slice(0, group.quorum) };
 }
 
-/** For a replica that has missed the votes. */
+/** Accepts a committed certificate from another replica, in place of votes that this one has missed. */
 export function onCommitted(state: NodeState, message: Committed, settings: NodeSettings): StepResult {
   const { current, stable } = state.replica;
   const { sequence } = message.prePrepare;
@@ -76,7 +76,7 @@ function execute(state: NodeState, batch: Batch, digest: string, settings: NodeS
   };
 }
 
-/** The reply to the client's last request, also when it asks again. */
+/** Builds the reply to a client's last executed request, which is also resent if the client retries. */
 export function reply(
   { replica: { view, current } }: NodeState,
   { client, timestamp, proxy }: Request,
@@ -89,7 +89,7 @@ export function reply(
   return [{ kind: "send", to: proxy, message }];
 }
 
-/** Section 4.3: every K sequence numbers. */
+/** Section 4.3: takes a checkpoint every K sequence numbers. */
 function takeCheckpoint(state: NodeState, settings: NodeSettings): StepResult {
   const { current, snapshots } = state.replica;
   if (current.sequence % settings.checkpointEvery !== 0) return unchanged(state);
@@ -122,7 +122,7 @@ export function onCheckpoint(state: NodeState, message: Checkpoint, settings: No
   return settings.keys.isGenuine(message) ? noteCheckpoint(state, message, settings) : unchanged(state);
 }
 
-/** Section 4.3: a quorum of matching checkpoints makes it stable. The log below is not needed any more. */
+/** Section 4.3: a checkpoint becomes stable with a quorum of matching messages, and the log below it is discarded. */
 function noteCheckpoint(state: NodeState, message: Checkpoint, { group }: NodeSettings): StepResult {
   const { checkpoints } = state.replica;
   const { sequence, digest, replica } = message;
@@ -135,7 +135,7 @@ function noteCheckpoint(state: NodeState, message: Checkpoint, { group }: NodeSe
   return { state: proof.length < group.quorum ? noted : withStable(noted, sequence, proof), effects: [] };
 }
 
-/** Raises the low water mark. A replica that is below it needs the state from others. */
+/** Raises the low water mark. A replica that has not executed that far then needs a state transfer. */
 export function withStable(
   state: NodeState,
   sequence: SequenceNumber,
@@ -151,7 +151,7 @@ export function withStable(
   });
 }
 
-/** Takes over a state for which a quorum vouches. */
+/** Installs a transferred state, if a quorum of checkpoint messages proves it. */
 export function onStateTransfer(
   state: NodeState,
   message: StateTransfer,

@@ -15,10 +15,10 @@ import {
   type ViewChange,
 } from "./messages.ts";
 
-/** How to lie in PBFT. The liar signs every lie with its own key, whatever author it names. */
+/** The lies of PBFT. The faulty node signs each with its own key, whichever author the message names. */
 export function pbftLies<S, C, R>(authentication: Authentication = signatures): Lies<Message<S, C, R>> {
   const keys = keysOf(authentication);
-  /** With the liar's seal, which is valid only if the message names the liar. */
+  /** The faulty node's signature is valid only if the message names that node as its author. */
   const sealedBy = <M extends Signed>(self: NodeId, message: M): M => {
     const { seal } = keys.sealed<Signed & { readonly replica: NodeId }>({ ...message, replica: self });
     return { ...message, seal };
@@ -29,7 +29,7 @@ export function pbftLies<S, C, R>(authentication: Authentication = signatures): 
     return sealedBy(self, { ...order, batch, digest: digestOfBatch(batch) });
   };
 
-  /** A certificate for another batch, with the liar's seal throughout. */
+  /** Forges a certificate for another batch, in which every signature is the faulty node's own. */
   const madeUp = (real: Prepared<C>, known: readonly Message<S, C, R>[], self: NodeId): Prepared<C> => {
     const prePrepare = withOtherBatch(real.prePrepare, known, self);
     const prepares = real.prepares.map((vote) => sealedBy(self, { ...vote, digest: prePrepare.digest }));
@@ -51,7 +51,7 @@ export function pbftLies<S, C, R>(authentication: Authentication = signatures): 
           return sealedBy(self, { ...message, digest: digestOfBatch([]) });
         case "reply":
           return sealedBy(self, { ...message, result: "a lie" as R });
-        // In every other view a valid certificate that omits something; otherwise one for another batch.
+        // Alternate by view between validly omitting the certificates and forging them for other batches.
         case "view-change": {
           const prepared = message.prepared.map((certificate) => madeUp(certificate, known, self));
           return sealedBy(self, { ...message, prepared: (message.view + self) % 2 === 1 ? [] : prepared });
@@ -62,7 +62,7 @@ export function pbftLies<S, C, R>(authentication: Authentication = signatures): 
         }
         case "state":
           return { ...message, snapshot: { ...message.snapshot, sessions: emptyArray } };
-        // Another client's request: only that client could seal it.
+        // Tamper with a request, although only its client could sign the result.
         case "request": {
           const operation = requestsIn(known).find(({ client }) => client !== message.client)?.operation;
           return sealedBy(self, { ...message, operation: operation ?? message.operation });
@@ -84,7 +84,7 @@ export function pbftLies<S, C, R>(authentication: Authentication = signatures): 
 
 type Sealable<S, C, R> = Extract<Message<S, C, R>, Signed>;
 
-/** Another batch that it has named for this number, or some other request that it knows; otherwise an empty batch. */
+/** A conflicting batch: one already ordered at this sequence number, else another known request, else the null request. */
 function otherBatch<S, C, R>(
   { view, sequence, digest }: PrePrepare<C>,
   known: readonly Message<S, C, R>[],
@@ -123,17 +123,17 @@ function requestsIn<S, C, R>(known: readonly Message<S, C, R>[]): readonly Reque
 
 const pens = keysOf(signatures);
 
-/** A request at node 0 by a client of its own; the client does not know that node 0 lies. */
+/** A correctly signed request from a client whose proxy is the faulty node 0. */
 const planRequest = (plan: string, client: number): Request<string> =>
   pens.sealed<Request<string>>({ kind: "request", operation: plan, timestamp: 0, client, proxy: 0 });
 
-/** The requests and sequence numbers of view 0 that liars may sign messages about. */
+/** The operations and sequence numbers in view 0 about which faulty nodes may sign messages. */
 interface Subjects {
   readonly plans: readonly string[];
   readonly sequences: readonly number[];
 }
 
-/** A pre-prepare for each plan at each sequence number. */
+/** A pre-prepare for each operation at each sequence number. */
 export function prePreparesFor({ plans, sequences }: Subjects): readonly PrePrepare<string>[] {
   return sequences.flatMap((sequence) =>
     plans.map((plan, client) => {
@@ -152,8 +152,8 @@ export function prePreparesFor({ plans, sequences }: Subjects): readonly PrePrep
 }
 
 /**
- * All messages that one liar can send to one replica in view 0: pre-prepares if it is the primary, else
- * prepares; and commits.
+ * Every message that a faulty node can send to a replica in view 0: commits, and pre-prepares if it is the primary or
+ * prepares if it is a backup.
  */
 export function messagesOf(
   liar: NodeId,
@@ -170,8 +170,8 @@ export function messagesOf(
 }
 
 /**
- * The receiver's own prepares, sent back to it, as any replica may do. They may arrive before the receiver
- * has sent them: a replica that counts its own vote once is not affected.
+ * The receiver's own prepares, which any replica may replay to it. They may arrive before the receiver has sent them,
+ * which is harmless as long as it counts its own vote only once.
  */
 export function echoesTo(to: NodeId, subjects: Subjects): readonly Letter<Prepare>[] {
   return prePreparesFor(subjects).map(({ view, sequence, digest }) => ({
@@ -180,7 +180,7 @@ export function echoesTo(to: NodeId, subjects: Subjects): readonly Letter<Prepar
   }));
 }
 
-/** A view change to view 1 that claims that nothing was prepared. */
+/** A view-change message for view 1 that claims that nothing has prepared. */
 export function emptyViewChange(liar: NodeId, to: NodeId): Letter<ViewChange<string>> {
   const message = pens.sealed<ViewChange<string>>({
     kind: "view-change",

@@ -2,8 +2,8 @@ import { digestOf, keepsSeal, numbered, type Authentication, type Seal } from ".
 import type { Answered, Execute, Executed, NodeId, Sessions } from "../core/index.ts";
 
 /**
- * The messages of PBFT (Castro and Liskov, *Practical Byzantine Fault Tolerance*, OSDI 1999), with the paper's names.
- * The author of a message has sealed it, so any node may pass it on as a proof.
+ * The messages of PBFT, with the names of the paper (Castro and Liskov, *Practical Byzantine Fault Tolerance*, OSDI
+ * 1999). They are signed by their authors (`seal`), so any node can relay one as proof.
  */
 export type Message<S = unknown, C = unknown, R = unknown> =
   | Request<C>
@@ -23,14 +23,14 @@ export type View = number;
 /** Sequence numbers count from 1. */
 export type SequenceNumber = number;
 
-/** From a client by way of its proxy: "Execute this operation." (Section 4.1.) */
+/** A client's request to execute an operation, sent through its proxy (section 4.1). */
 export interface Request<C = unknown> {
   readonly kind: "request";
   readonly operation: C;
-  /** A client numbers its requests upwards. */
+  /** Increases with each request of the client. */
   readonly timestamp: number;
   readonly client: number;
-  /** The node to which its replies go. */
+  /** The node to which replicas send their replies. */
   readonly proxy: NodeId;
   readonly seal: Seal;
 }
@@ -38,25 +38,26 @@ export interface Request<C = unknown> {
 /** From the primary: "In this view, this batch of requests has this sequence number." (Section 4.2.) */
 export interface PrePrepare<C = unknown> extends Ordering {
   readonly kind: "pre-prepare";
-  /** Not covered by the seal, but by the digest. Only a new view orders an empty batch, the null request. */
+  /** The signature covers it only through the digest. An empty batch is the null request, which only a new view orders. */
   readonly batch: Batch<C>;
 }
 
 export type Batch<C = unknown> = readonly Request<C>[];
 
-/** From each backup to all: "I have accepted that pre-prepare, and no other for this number." */
+/** From each backup to all: "I have accepted this pre-prepare, and no other for this sequence number." */
 export interface Prepare extends Ordering {
   readonly kind: "prepare";
 }
 
-/** From each replica to all: "A quorum has accepted it." */
+/** From each replica to all: "This batch has prepared at my replica." */
 export interface Commit extends Ordering {
   readonly kind: "commit";
 }
 
 /**
- * A pre-prepare and a quorum of matching commits: proof, in any view, that the batch may be executed. The papers have
- * no such message. Without it, a replica that has missed the votes may have to wait for a view change.
+ * A committed certificate: a pre-prepare and a quorum of matching commits, which prove in any view that the batch may be
+ * executed. The papers have no such message, but without it a replica that missed the votes may have to wait for a view
+ * change.
  */
 export interface Committed<C = unknown> {
   readonly kind: "committed";
@@ -67,52 +68,49 @@ export interface Committed<C = unknown> {
 interface Ordering {
   readonly view: View;
   readonly sequence: SequenceNumber;
-  /** Of the batch. */
+  /** The digest of the batch. */
   readonly digest: string;
   readonly replica: NodeId;
   readonly seal: Seal;
 }
 
-/** "I have executed everything up to this sequence number, and this is the state." (Section 4.3.) */
+/** "I have executed everything up to this sequence number, and this is the digest of my state." (Section 4.3.) */
 export interface Checkpoint {
   readonly kind: "checkpoint";
   readonly sequence: SequenceNumber;
-  /** Of the snapshot. */
+  /** The digest of the snapshot. */
   readonly digest: string;
   readonly replica: NodeId;
   readonly seal: Seal;
 }
 
-/** "Let us move to this view. This is what I have prepared." (Section 4.4.) */
+/** "Move to this view. These are the batches that have prepared at my replica." (Section 4.4.) */
 export interface ViewChange<C = unknown> {
   readonly kind: "view-change";
   readonly view: View;
-  /** The sender's last stable checkpoint, 0 before the first. */
+  /** The sequence number of the sender's last stable checkpoint, or 0 if there is none. */
   readonly stable: SequenceNumber;
-  /** C: a quorum of checkpoints that proves it. */
+  /** The paper's set C: the quorum of checkpoint messages that proves that checkpoint. */
   readonly checkpoints: readonly Checkpoint[];
-  /**
-   * P: the batches that have prepared at this replica above that checkpoint, with proof; at most one for each sequence
-   * number.
-   */
+  /** The paper's set P: the prepared certificates above that checkpoint, at most one per sequence number. */
   readonly prepared: readonly Prepared<C>[];
   readonly replica: NodeId;
   readonly seal: Seal;
 }
 
-/** A prepared certificate. Unlike the paper's, it includes the requests, so that nobody has to ask for them. */
+/** A prepared certificate. Unlike the paper's, it includes the requests, so that no replica has to fetch them. */
 export interface Prepared<C = unknown> {
   readonly prePrepare: PrePrepare<C>;
   readonly prepares: readonly Prepare[];
 }
 
-/** From the primary of the new view: "It begins, and orders these earlier batches." */
+/** The new primary's message that starts a view and reorders the batches carried over from earlier ones. */
 export interface NewView<C = unknown> {
   readonly kind: "new-view";
   readonly view: View;
-  /** V: a quorum of view changes. */
+  /** The paper's set V: a quorum of view-change messages. */
   readonly viewChanges: readonly ViewChange<C>[];
-  /** O: the pre-prepares that follow from V. Every replica can check them. */
+  /** The paper's set O: the pre-prepares that follow from V, which every replica can verify. */
   readonly prePrepares: readonly PrePrepare<C>[];
   readonly replica: NodeId;
   readonly seal: Seal;
@@ -129,8 +127,9 @@ export interface Reply<R = unknown> {
 }
 
 /**
- * "I am stuck, and this is my state." Other replicas send again what is missing. (Castro and Liskov, *Practical
- * Byzantine Fault Tolerance and Proactive Recovery*, TOCS 2002, section 5.2.) It claims nothing, so it needs no seal.
+ * A stalled replica's summary of its state, to which the others respond by retransmitting what it is missing. (Castro and
+ * Liskov, *Practical Byzantine Fault Tolerance and Proactive Recovery*, TOCS 2002, section 5.2.) It proves nothing, so it
+ * is not signed.
  */
 export interface Status {
   readonly kind: "status";
@@ -140,32 +139,32 @@ export interface Status {
   readonly stable: SequenceNumber;
 }
 
-/** A stable checkpoint with its proof, for a replica that is below it. */
+/** A stable checkpoint with its proof, for a replica that has fallen behind it. */
 export interface StateTransfer<S = unknown, R = unknown> {
   readonly kind: "state";
   readonly snapshot: Snapshot<S, R>;
   readonly proof: readonly Checkpoint[];
 }
 
-/** What a node announces. */
+/** The outputs of a node. */
 export type Decision<S = unknown, C = unknown, R = unknown> =
-  /** The node has executed the batch of this sequence number, after all earlier ones. */
+  /** The node has executed the batch with this sequence number. Batches are executed in order. */
   | {
       readonly kind: "executed";
       readonly sequence: SequenceNumber;
       readonly digest: string;
-      /** The requests that were executed: not those that had been executed before. */
+      /** The requests that were executed, which excludes duplicates. */
       readonly executed: readonly Executed<C, R>[];
     }
-  /** The node has taken a state from its disk or from others, in which everything up to this sequence number is executed. */
+  /** The node has restored the state after this sequence number, from its disk or by state transfer. */
   | { readonly kind: "restored"; readonly sequence: SequenceNumber; readonly state: S }
   /** Enough replicas have reported the same result to a client of this node. */
   | Answered<R>;
 
-/** What a client asks of the proxy at a node; its `sequence` is the paper's timestamp. */
+/** A client's request to its proxy. Its `sequence` is the paper's timestamp. */
 export type ClientRequest<C = unknown> = Execute<C>;
 
-/** The service after this sequence number, with its clients' last results. */
+/** The state machine after this sequence number, with each client's last result. */
 export interface Snapshot<S = unknown, R = unknown> {
   readonly sequence: SequenceNumber;
   readonly state: S;
@@ -179,15 +178,15 @@ export interface Ordered<C = unknown> {
   readonly batch: Batch<C>;
 }
 
-/** How messages are sealed and checked. */
+/** Signs and verifies messages. */
 export interface Keys {
-  /** The message with its author's seal. A protocol seals only for its own node and its clients. */
+  /** Signs a message with its author's key. A protocol signs only for its own node and that node's clients. */
   sealed<M extends Signed>(unsealed: Omit<M, "seal">): M;
-  /** Whether its author has sealed it. */
+  /** Whether the message has a valid signature from its author. */
   isGenuine(message: Signed): boolean;
 }
 
-/** Names its author, by number as a replica or as a client. */
+/** A signed message, whose author is either a replica or a client. */
 export type Signed = { readonly kind: string; readonly seal: Seal } & (
   | { readonly replica: number }
   | { readonly client: number }
@@ -207,11 +206,11 @@ export function keysOf(authentication: Authentication): Keys {
   };
 }
 
-/** A reply names both a client and a replica: the replica is the author. */
+/** The name of a message's author. A reply names both a client and a replica, of which the replica is the author. */
 export function authorOf(message: object): string {
   if ("replica" in message) return replicaName(message.replica as number);
   if ("client" in message) return clientName(message.client as number);
-  throw new TypeError(`The message ${JSON.stringify(message)} names nobody who could have sealed it.`);
+  throw new TypeError(`The message ${JSON.stringify(message)} has no author: a signed message needs a replica or client field.`);
 }
 
 const replicaName = numbered("replica");
@@ -219,7 +218,7 @@ const clientName = numbered("client");
 
 const contents = new WeakMap<object, object>();
 
-/** All but the seal itself and the batch, which is covered by its digest. */
+/** The signed part of a message: everything but the signature and the batch, which is covered by its digest. */
 function contentOf(message: object): object {
   if (!("seal" in message) && !("batch" in message)) return message;
   const known = contents.get(message);

@@ -19,28 +19,28 @@ import type { Pbft, Rules } from "./vocabulary.ts";
 import { echoesTo, emptyViewChange, messagesOf, prePreparesFor } from "./lies.ts";
 import { phrasesKnowing, requests } from "./phrases.ts";
 
-/** The requests of the clients to the primary. */
+/** The operations that clients request. */
 const plans = ["drains", "pumps", "lights"] as const;
 
 export const pbftFamily = family({
   name: "pbft",
-  title: "PBFT in one view, with a primary that may tell everybody something else",
+  title: "PBFT in a single view, with a primary that may equivocate",
   knobs: [
-    { name: "nodes", meaning: "replicas, the first of them the primary", usual: 4, least: 3, most: 5 },
+    { name: "nodes", meaning: "replicas; the first is the primary", usual: 4, least: 3, most: 5 },
     {
       name: "faulty",
-      meaning: "liars: the primary, then the last ones; 4 nodes tolerate one, 3 none",
+      meaning: "faulty replicas, starting with the primary; 4 nodes tolerate one, 3 none",
       usual: 1,
       least: 1,
       most: 2,
     },
-    { name: "values", meaning: "requests, one of them a batch", usual: 2, least: 1, most: 3 },
+    { name: "values", meaning: "requests, each in a separate batch", usual: 2, least: 1, most: 3 },
     { name: "slots", meaning: "sequence numbers", usual: 1, least: 1, most: 2 },
   ],
   model({ nodes, faulty, values, slots }) {
     if (nodes - faulty < 2) {
       throw new SettingError(
-        `With --faulty ${faulty} of --nodes ${nodes} nobody is left to agree with: two correct replicas are needed.`,
+        `--nodes ${nodes} with --faulty ${faulty} leaves fewer than two correct replicas, so agreement cannot be checked.`,
       );
     }
     return pbftModel({
@@ -52,7 +52,7 @@ export const pbftFamily = family({
   },
 });
 
-/** The corporation's resolutions, numbered in order; every ward has a copy. */
+/** A state machine that numbers the resolutions that it receives, as in the course's story. */
 export const resolutionBook: Service<readonly string[], string, string> = markPure({
   name: "book of resolutions",
   initial: [],
@@ -61,13 +61,13 @@ export const resolutionBook: Service<readonly string[], string, string> = markPu
 
 export type ResolutionPbft = Pbft<readonly string[], string, string>;
 
-/** PBFT in view 0 with faulty nodes, and what must happen at least once in a complete search. */
+/** A model of PBFT in view 0 with faulty nodes, in which each operation must be able to execute first. */
 export function pbftModel(bounds: AmongLiars): Model<ResolutionPbft> {
   const model = pbftAmongLiars(bounds);
   return { ...model, sometimes: bounds.plans.map((plan) => executed(plan, model.correct[0]!)) };
 }
 
-/** The primary chooses the order of the clients' requests. */
+/** The goal that this operation is executed first, which the primary's choice of order should make reachable. */
 const executed = (plan: string, at: number): Sometimes<ResolutionPbft> => ({
   name: `“${plan}” is executed first`,
   event: (node, event) =>
@@ -81,25 +81,25 @@ const executed = (plan: string, at: number): Sometimes<ResolutionPbft> => ({
 export interface AmongLiars {
   /** The names of the replicas; the first is the primary. */
   readonly names: readonly string[];
-  /** How many of them lie: the primary first, then the last ones. */
+  /** The number of faulty replicas. They are the primary and then those with the highest ids. */
   readonly liars: number;
   /** The operations that clients request. */
   readonly plans: readonly string[];
-  /** How many sequence numbers there are. */
+  /** The number of sequence numbers. */
   readonly numbers: number;
   /**
-   * 1 is view 0 alone. With 2, the timers of correct replicas may fire at any moment, and view 1 begins; the
-   * model ends there. Default: 1.
+   * With 1, the default, only view 0 is explored. With 2, the timers of correct replicas may fire at any moment, and the
+   * model ends when view 1 begins.
    */
   readonly views?: 1 | 2;
   /** The replicas whose timers may fire; by default all. */
   readonly impatient?: readonly NodeId[];
   readonly rules?: Partial<Rules<string>>;
-  /** Whether liars also return each replica's own prepares to it. Default: false. */
+  /** Whether faulty replicas also replay each replica's own prepares to it. By default they do not. */
   readonly echoes?: boolean;
-  /** Which messages the liars may send; by default all. */
+  /** Filters the messages that faulty replicas may send. By default all are allowed. */
   readonly said?: (letter: Letter<ResolutionPbft["message"]>) => boolean;
-  /** Which messages between correct replicas may arrive; all others are lost. By default all. */
+  /** Filters the messages between correct replicas; those that it rejects are lost. By default all arrive. */
   readonly arrives?: (letter: Letter<ResolutionPbft["message"]>) => boolean;
 }
 
@@ -108,11 +108,11 @@ interface Correct {
 }
 
 /**
- * A model of PBFT whose primary may send any message about the clients' requests to any replica, with further
- * liars that support it, in every order of events.
+ * A model of PBFT whose faulty primary may send any message about the clients' requests to any replica, with the support
+ * of the other faulty replicas.
  *
- * For one view the model is complete: the liars' messages arrive in any order or not at all. For two views,
- * liars claim that they have prepared nothing, and show no certificates of others.
+ * For one view the model is complete, since their messages arrive in any order or not at all. For two views, faulty
+ * replicas claim that nothing has prepared, and never present the certificates of others.
  */
 export function pbftAmongLiars({
   names,
@@ -172,9 +172,7 @@ function isBeginning({ kind, view }: Placed, views: number): boolean {
 
 type Placed = Extract<ResolutionPbft["message"], { readonly view: number }>;
 
-/**
- * Drops messages to liars and replies to clients, which cannot matter, and lets timers fire at any moment.
- */
+/** Drops messages to faulty replicas and replies to clients, which cannot matter, and lets timers fire at any moment. */
 function withoutIrrelevantMessages(
   protocol: Protocol<ResolutionPbft>,
   {
@@ -211,8 +209,8 @@ interface Memory {
 }
 
 /**
- * A new view keeps every executed request at its sequence number (section 4.5.1). Checks the new-view message
- * itself, so no replica has to continue in that view; assumes no checkpoints, so nothing is stable.
+ * A new view keeps every executed request at its sequence number (section 4.5.1). The property inspects the new-view
+ * message itself, so no replica has to continue in that view. It assumes that there are no stable checkpoints.
  */
 const carriedOver: Property<ResolutionPbft, Memory> = {
   name: "new views carry over what is executed",
@@ -235,7 +233,7 @@ const carriedOver: Property<ResolutionPbft, Memory> = {
         const ordered = prePrepares.find((prePrepare) => prePrepare.sequence === Number(sequence));
         if (ordered?.digest === digest) continue;
         const instead = ordered === undefined ? "nothing" : requests(ordered.batch);
-        return `view ${view} orders ${instead} as number ${sequence}, where ${plan} has been executed`;
+        return `view ${view} orders ${instead} at sequence number ${sequence}, where ${plan} has been executed`;
       }
     }
     return null;

@@ -38,14 +38,14 @@ import type {
 } from "./vocabulary.ts";
 
 /**
- * PBFT: a replicated service of 3f + 1 replicas, of which f may fail in any way.
+ * PBFT, which replicates a state machine on 3f + 1 replicas of which up to f may be Byzantine.
  *
- * Source: Miguel Castro and Barbara Liskov, *Practical Byzantine Fault Tolerance*, OSDI 1999; the variant with
+ * Source: Miguel Castro and Barbara Liskov, *Practical Byzantine Fault Tolerance*, OSDI 1999. This is the variant with
  * signatures (BFT-PK in *Practical Byzantine Fault Tolerance and Proactive Recovery*, TOCS 2002). Unlike in the papers,
- * replicas write their state to disk and recover it after a crash.
+ * replicas persist their state and recover it after a crash.
  */
 export function pbft<S, C, R>(configuration: Configuration<S, C, R>): Protocol<Pbft<S, C, R>>;
-// Here and in all steps, the service's states, operations and results are unknown: PBFT never looks into them.
+// Internally the state machine's types are `unknown`, because PBFT never inspects its states, operations or results.
 export function pbft(configuration: Configuration): Protocol<Pbft> {
   const common = settingsOf(configuration);
   const at = perNode(common);
@@ -65,7 +65,7 @@ function settingsOf(configuration: Configuration): Settings {
   const { logSize = 2 * checkpointEvery, window = 16, batchSize = 64 } = others;
   for (const [name, count] of Object.entries({ checkpointEvery, logSize, window, batchSize })) {
     if (!Number.isInteger(count) || count < 1) {
-      throw new RangeError(`${name} is a whole number, at least 1; got ${count}.`);
+      throw new RangeError(`${name} must be a positive integer; got ${count}.`);
     }
   }
   if (logSize < checkpointEvery) {
@@ -118,7 +118,7 @@ function blank({ service }: Settings): NodeState {
   };
 }
 
-/** The replica's state is on disk before any message leaves. */
+/** Invariant: the replica's state is persisted before any message is sent. */
 function step(before: NodeState, input: Input<Pbft>, settings: NodeSettings): Transition<Pbft> {
   const result = react(before, input, settings);
   if (result.state === before && result.effects.length === 0) return unchanged(before);
@@ -201,8 +201,8 @@ function onMessage(state: NodeState, from: NodeId, message: Message, settings: N
 }
 
 /**
- * Each node is also a proxy for its clients: it passes on their sealed requests, so a faulty node can make up nothing.
- * A proxy trusts no single replica, not even its own.
+ * Each node also acts as a proxy for its clients. Their requests are signed, so a faulty node cannot fabricate any, and
+ * the proxy trusts no single replica, not even its own.
  */
 function onClientRequest(
   state: NodeState,
@@ -224,7 +224,7 @@ function onClientRequest(
   };
 }
 
-/** Section 4.1: f + 1 replies with the same result, of different replicas. */
+/** Section 4.1: a client accepts a result once f + 1 different replicas have reported it. */
 function onReply(state: NodeState, reply: Reply, { keys, rules, group }: NodeSettings): StepResult {
   const { client, timestamp } = reply;
   const waiting = itemAt(state.outstanding, client);
@@ -247,7 +247,7 @@ function onReply(state: NodeState, reply: Reply, { keys, rules, group }: NodeSet
   };
 }
 
-/** No answer yet: ask all replicas. */
+/** Sends each unanswered request to all replicas. */
 function askAll({ outstanding }: NodeState, { group }: NodeSettings): readonly Action[] {
   return itemsFrom(outstanding).flatMap(({ item: { request } }) =>
     Array.from({ length: group.nodes }, (_, to): Action => ({ kind: "send", to, message: request })),

@@ -7,8 +7,7 @@ import { primaryOf } from "./replica.ts";
 import type { Pbft } from "./vocabulary.ts";
 
 /**
- * A node's announcements as log events, for the properties of replicated logs. Sequence numbers count from 1, slots
- * from 0.
+ * Maps a decision to a log event, for the properties of replicated logs. Sequence numbers count from 1, and slots from 0.
  */
 export function logEventIn<S, C, R>(decision: Decision<S, C, R>) {
   switch (decision.kind) {
@@ -23,10 +22,10 @@ export function logEventIn<S, C, R>(decision: Decision<S, C, R>) {
   }
 }
 
-/** What clients ask and are told. */
+/** The session lens of PBFT, which extracts the commands of clients and their results. */
 export const sessionsOf = <S, C, R>() => commandSessions<C, Decision<S, C, R>>();
 
-/** The requests of clients and the commands that nodes execute. */
+/** The lens for `onlyAskedExecuted`, which extracts the commands that clients submit and that nodes execute. */
 export function askedAndExecuted<S, C, R>() {
   return {
     asked: sessionsOf<S, C, R>().asked,
@@ -34,7 +33,7 @@ export function askedAndExecuted<S, C, R>() {
   };
 }
 
-/** PBFT for metrics and alarms: views stand for ballots, and commits are the votes. */
+/** The monitoring lens of PBFT, which reports views as ballots and commits as votes. */
 export function pbftMonitoring<S, C, R>(group: Group) {
   type Said = Message<S, C, R>;
   type Timer = Pbft<S, C, R>["timer"];
@@ -43,7 +42,7 @@ export function pbftMonitoring<S, C, R>(group: Group) {
     quorums: flexible(nodes(group.nodes), { phase1: group.quorum, phase2: group.quorum }),
     ...commandLens,
     ...messageLens(pbftMessages),
-    // The replicas ask for a view, and its primary answers: nobody campaigns for itself.
+    // No replica campaigns for itself, so the new-view message is the closest equivalent.
     campaign: (message: Said) => (message.kind === "new-view" ? ballotOf(message.view) : null),
     leads: (message: Said) =>
       message.kind === "new-view" || message.kind === "pre-prepare" ? ballotOf(message.view) : null,
@@ -62,7 +61,7 @@ export function pbftMonitoring<S, C, R>(group: Group) {
       }
     },
     votesSilently: true,
-    // A replica in a later view does not answer.
+    // A replica ignores messages from earlier views instead of rejecting them.
     refusal: () => null,
   };
 }

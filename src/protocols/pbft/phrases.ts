@@ -14,7 +14,7 @@ export const pbftMessages: MessageTable<Message> = {
   request: {
     phase: "other",
     noun: ({ client, operation }) => `the request of client ${client} for ${inWords(operation)}`,
-    verb: ({ client, operation }) => `passes on the request of client ${client} for ${inWords(operation)}`,
+    verb: ({ client, operation }) => `forwards the request of client ${client} for ${inWords(operation)}`,
   },
   "pre-prepare": {
     phase: "phase1",
@@ -32,7 +32,7 @@ export const pbftMessages: MessageTable<Message> = {
     phase: "phase2",
     part: "answer",
     noun: (message, name) => `the commit by ${name(message.replica)} for ${vote(message)}`,
-    verb: (message) => `commits to ${vote(message)}`,
+    verb: (message) => `sends a commit for ${vote(message)}`,
   },
   reply: {
     phase: "decision",
@@ -44,16 +44,16 @@ export const pbftMessages: MessageTable<Message> = {
     phase: "refusal",
     noun: (message, name) =>
       `the view change to view ${message.view} by ${name(message.replica)} (${claims(message)})`,
-    verb: (message) => `asks for view ${message.view} (${claims(message)})`,
+    verb: (message) => `requests a view change to view ${message.view} (${claims(message)})`,
   },
   "new-view": {
     phase: "decision",
-    noun: (message) => `the new view ${message.view} (${orders(message)})`,
+    noun: (message) => `the new-view message for view ${message.view} (${orders(message)})`,
     verb: (message) => `begins view ${message.view} (${orders(message)})`,
   },
   checkpoint: {
     phase: "other",
-    noun: ({ sequence, replica }, name) => `the checkpoint ${sequence} by ${name(replica)}`,
+    noun: ({ sequence, replica }, name) => `checkpoint ${sequence} by ${name(replica)}`,
     verb: ({ sequence }) => `takes checkpoint ${sequence}`,
   },
   committed: {
@@ -61,19 +61,19 @@ export const pbftMessages: MessageTable<Message> = {
     verb: ({ prePrepare }) => `proves that ${ordering(prePrepare)} has committed`,
   },
   status: {
-    noun: ({ executed, view }) => `the status: executed up to number ${executed}, in view ${view}`,
-    verb: ({ executed, view }) => `says that it has executed up to number ${executed}, in view ${view}`,
+    noun: ({ executed, view }) => `the status (view ${view}, executed up to number ${executed})`,
+    verb: ({ executed, view }) => `reports its status (view ${view}, executed up to number ${executed})`,
   },
   state: {
     noun: ({ snapshot }) => `the state after number ${snapshot.sequence}`,
-    verb: ({ snapshot }) => `hands over the state after number ${snapshot.sequence}`,
+    verb: ({ snapshot }) => `transfers the state after number ${snapshot.sequence}`,
   },
 };
 
-/** PBFT in sentences. They name the author of a message, because another node may pass it on. */
+/** The phrasebook of PBFT. It names the author of a message, because the sender may only be relaying it. */
 export const pbftPhrases: Phrasebook<Pbft> = {
   ...phrasesOfMessages(pbftMessages),
-  wish: (request) => `for ${commandInWords(request)}`,
+  wish: (request) => `to execute ${commandInWords(request)}`,
   decision,
   card: {
     disk: (disk) => ({
@@ -87,7 +87,7 @@ export const pbftPhrases: Phrasebook<Pbft> = {
   },
 };
 
-/** Votes have only a digest. These phrases name the requests instead, if one of the orders has that digest. */
+/** A phrasebook that shows a vote's requests instead of its digest, if one of the known pre-prepares has that digest. */
 export function phrasesKnowing(known: readonly PrePrepare[]): Phrasebook<Pbft> {
   const batches = new Map(known.map(({ digest, batch }) => [`, digest ${digest}`, ` (${requests(batch)})`]));
   const named = (text: string): string => text.replace(/, digest \w+/, (hex) => batches.get(hex) ?? hex);
@@ -98,7 +98,7 @@ export function phrasesKnowing(known: readonly PrePrepare[]): Phrasebook<Pbft> {
   };
 }
 
-/** How far a sequence number is. */
+/** Describes the progress of a log entry, for a state card. */
 function stageOf({ prePrepare, prepared, committed }: Entry): string {
   const batch = prePrepare === null ? "" : `${requests(prePrepare.batch)}: `;
   if (committed !== null) return `${batch}committed`;
@@ -110,19 +110,19 @@ function decision(decision: Decision): string {
   switch (decision.kind) {
     case "executed": {
       const commands = decision.executed.map(({ command }) => inWords(command));
-      return `executes number ${decision.sequence} (${list(commands, "nothing")})`;
+      return `executes number ${decision.sequence} (${list(commands, "requests", "nothing")})`;
     }
     case "restored":
-      return `takes over the state after number ${decision.sequence}`;
+      return `restores the state after number ${decision.sequence}`;
     case "answered":
-      return `has client ${decision.client} believe ${inWords(decision.result)}`;
+      return `accepts the result ${inWords(decision.result)} for client ${decision.client}`;
   }
 }
 
 const place = ({ view, sequence }: PrePrepare | Omit<Prepare, "kind">): string =>
   `number ${sequence} of view ${view}`;
 
-/** Votes have only the digest of the batch. */
+/** A vote contains only the digest of its batch. */
 const vote = (message: Omit<Prepare, "kind">): string => `${place(message)}, digest ${message.digest}`;
 
 const ordering = (message: PrePrepare): string => `${requests(message.batch)} as ${place(message)}`;
@@ -132,22 +132,22 @@ function claims({ stable, prepared }: ViewChange): string {
     ({ prePrepare }) => `${requests(prePrepare.batch)} prepared as ${place(prePrepare)}`,
   );
   const since = stable === 0 ? "" : `checkpoint ${stable}; `;
-  return since + list(numbers, "nothing prepared");
+  return since + list(numbers, "batches prepared", "nothing prepared");
 }
 
 const orders = ({ prePrepares }: NewView): string =>
   list(
     prePrepares.map(({ sequence, batch }) => `number ${sequence}: ${requests(batch)}`),
-    "nothing carried over",
+    "batches carried over", "nothing carried over",
   );
 
 export const requests = (batch: Batch): string =>
   list(
     batch.map(({ operation }) => inWords(operation)),
-    "the null request",
+    "requests", "the null request",
   );
 
-function list(items: readonly string[], none: string): string {
-  if (items.length > 3) return `${items.length} of them`;
+function list(items: readonly string[], noun: string, none: string): string {
+  if (items.length > 3) return `${items.length} ${noun}`;
   return items.length === 0 ? none : items.join(", ");
 }

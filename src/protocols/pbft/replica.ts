@@ -31,7 +31,7 @@ export function withReplica(state: NodeState, change: Partial<Replica>): NodeSta
   return { ...state, replica: { ...state.replica, ...change } };
 }
 
-/** To all replicas but this one. */
+/** Multicasts a message to all other replicas. */
 export function toOthers({ self, group }: NodeSettings, message: Message): readonly Action[] {
   const sends: Action[] = [];
   for (let to = 0; to < group.nodes; to++) {
@@ -40,7 +40,7 @@ export function toOthers({ self, group }: NodeSettings, message: Message): reado
   return sends;
 }
 
-/** One part of a step after the other. */
+/** Runs handlers in sequence, each on the state that the previous one produced. */
 export function inOrder(
   state: NodeState,
   ...parts: readonly ((state: NodeState) => StepResult)[]
@@ -50,7 +50,7 @@ export function inOrder(
   return result;
 }
 
-/** Whether this request, or a later one of its client, has been executed. */
+/** Whether this request, or a later one from its client, has been executed. */
 export function isExecuted(
   { sessions }: Snapshot,
   { client, timestamp }: { readonly client: number; readonly timestamp: number },
@@ -58,7 +58,7 @@ export function isExecuted(
   return (itemAt(sessions, client)?.sequence ?? -1) >= timestamp;
 }
 
-/** The requests that are not executed, after a step that may have executed some. */
+/** Removes the pending requests that have now been executed, checking the clients in a batch or all clients. */
 export function withoutExecuted(
   pending: SparseArray<Request>,
   batch: Batch | "all",

@@ -20,19 +20,19 @@ export function soundRules<C>(): Rules<C> {
   };
 }
 
-/** Section 4.2: none for this view and number with another digest. */
+/** Section 4.2: a backup must not have accepted a different digest for the same view and sequence number. */
 function mayAccept<C>({ prePrepare }: Entry<C>, { digest }: PrePrepare<C>): boolean {
   return prePrepare === null || prePrepare.digest === digest;
 }
 
-/** One vote each. */
+/** Each replica has one vote, so a second one is ignored. */
 function counted<Vote extends Voice>(votes: readonly Vote[], vote: Vote): readonly Vote[] {
   if (votes.some(({ replica }) => replica === vote.replica)) return votes;
   const place = votes.findIndex(({ replica }) => replica > vote.replica);
   return place === -1 ? [...votes, vote] : votes.toSpliced(place, 0, vote);
 }
 
-/** The pre-prepare and, with its sender, a quorum: 2f prepares of different backups that match it. */
+/** The pre-prepare and 2f matching prepares from different backups, which together with the primary form a quorum. */
 function isPrepared<C>({ prePrepare, prepares }: Shown<C, "prepares">, group: Group): boolean {
   const primary = primaryOf(prePrepare.view, group);
   const matching = prepares.filter(
@@ -41,7 +41,9 @@ function isPrepared<C>({ prePrepare, prepares }: Shown<C, "prepares">, group: Gr
   return matching.length >= group.quorum - 1;
 }
 
-/** A quorum: 2f + 1 commits of different replicas that match. Then a quorum will say so in any view change. */
+/**
+ * 2f + 1 matching commits from different replicas, which ensure that every view change will report the batch as prepared.
+ */
 function isCommitted<C>({ prePrepare, commits }: Shown<C, "commits">, group: Group): boolean {
   return commits.filter(({ digest }) => digest === prePrepare.digest).length >= group.quorum;
 }

@@ -5,10 +5,10 @@ import { entryAt, isPrimary, toOthers } from "./replica.ts";
 import { isAwaited } from "./view-change.ts";
 import type { Action, Alarm, NodeSettings, NodeState, Replica, StepResult } from "./vocabulary.ts";
 
-/** The most sequence numbers in one answer. */
+/** The maximum number of sequence numbers that one response to a status message covers. */
 const most = 8;
 
-/** Whether this replica waits for anything. */
+/** Whether this replica is waiting for anything, in which case its status timer runs. */
 function isWaiting({ replica, pending, isCurious }: NodeState): boolean {
   const { isActive, log, current, stable } = replica;
   return (
@@ -20,7 +20,7 @@ function isWaiting({ replica, pending, isCurious }: NodeState): boolean {
   );
 }
 
-/** Sends its status, and its view change if it is between views. */
+/** Multicasts the replica's status and, during a view change, its view-change message. */
 export function tellStatus(state: NodeState, settings: NodeSettings): StepResult {
   const { view, isActive, current, stable, viewChanges } = state.replica;
   const status: Status = {
@@ -37,7 +37,7 @@ export function tellStatus(state: NodeState, settings: NodeSettings): StepResult
   };
 }
 
-/** Sends again what the other replica may lack. That replica checks all of it. */
+/** Retransmits whatever the sender of a status message may be missing. The receiver verifies all of it. */
 export function onStatus(state: NodeState, from: NodeId, status: Status, settings: NodeSettings): StepResult {
   const { replica } = state;
   const messages = [
@@ -73,8 +73,8 @@ function checkpointNews({ snapshots }: Replica, status: Status, settings: NodeSe
 }
 
 /**
- * Batches that the other replica has not executed: with a proof if this one has executed them, otherwise the votes of
- * this view, also those of other replicas.
+ * The batches that the other replica has not executed: a committed certificate where this replica has one, and otherwise
+ * all the messages that it has logged in this view.
  */
 function orderings(replica: Replica, status: Status): News {
   const { view, isActive, log, stable } = replica;
@@ -90,7 +90,7 @@ function orderings(replica: Replica, status: Status): News {
   return news;
 }
 
-/** Sets the timers that the state needs, and stops the others. */
+/** Starts the timers that the new state requires, and cancels the others. */
 export function withTimers({ state, effects }: StepResult, settings: NodeSettings): StepResult {
   const { timing } = settings;
   const timers: Action[] = [];
@@ -117,8 +117,8 @@ export function withTimers({ state, effects }: StepResult, settings: NodeSetting
 }
 
 /**
- * The reason for the view-change timer; the same reference while it holds, because the timer must not start again when
- * another request comes or is executed (section 4.4).
+ * The reason for the view-change timer to run, or null. It returns the same reference while that reason lasts, because
+ * the timer must not restart when a different request arrives or is executed (section 4.4).
  */
 function dueAlarm(state: NodeState, settings: NodeSettings): Alarm | null {
   const { replica, pending, alarm } = state;
@@ -137,7 +137,7 @@ function dueAlarm(state: NodeState, settings: NodeSettings): Alarm | null {
 }
 
 function set(timer: "view change" | "retry" | "status", span: Duration): Action {
-  // A random part, so that replicas do not all act at the same time.
+  // Jitter keeps the replicas from all timing out at once.
   return { kind: "set-timer", timer, after: { min: span, max: Math.round(span * 1.25) } };
 }
 

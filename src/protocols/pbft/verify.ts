@@ -18,7 +18,7 @@ import {
 import { primaryOf } from "./replica.ts";
 import type { Verifier } from "./vocabulary.ts";
 
-/** Whether the primary of its view has sealed it, and clients have sealed all requests in its batch. */
+/** Whether the primary of its view has signed the pre-prepare, and clients have signed all requests in its batch. */
 export function isSoundPrePrepare<C>(message: PrePrepare<C>, { group, keys }: Verifier<C>): boolean {
   const { view, replica, digest, batch } = message;
   return (
@@ -29,7 +29,7 @@ export function isSoundPrePrepare<C>(message: PrePrepare<C>, { group, keys }: Ve
   );
 }
 
-/** Section 4.4: whether a view change is genuine and its proofs are valid. */
+/** Section 4.4: whether a view-change message is correctly signed and its proofs are valid. */
 export function isSoundViewChange<C>(message: ViewChange<C>, verifier: Verifier<C>): boolean {
   const { view, stable, checkpoints, prepared } = message;
   const numbers = new Set(prepared.map(({ prePrepare }) => prePrepare.sequence));
@@ -47,7 +47,7 @@ export function isSoundViewChange<C>(message: ViewChange<C>, verifier: Verifier<
   );
 }
 
-/** A pre-prepare and 2f matching prepares of different backups. */
+/** Whether this is a valid pre-prepare with 2f matching prepares from different backups. */
 function isSoundCertificate<C>({ prePrepare, prepares }: Prepared<C>, verifier: Verifier<C>): boolean {
   const { rules, group } = verifier;
   return (
@@ -57,7 +57,7 @@ function isSoundCertificate<C>({ prePrepare, prepares }: Prepared<C>, verifier: 
   );
 }
 
-/** A pre-prepare and commits of a quorum that match it. */
+/** Whether this is a valid pre-prepare with matching commits from a quorum. */
 export function provesCommitted<C>({ prePrepare, commits }: Committed<C>, verifier: Verifier<C>): boolean {
   const { rules, group } = verifier;
   return (
@@ -75,7 +75,7 @@ function isVoteFor<C>(
   return vote.view === view && vote.sequence === sequence && vote.digest === digest && keys.isGenuine(vote);
 }
 
-/** The beginning needs no proof. */
+/** Whether a quorum of matching checkpoint messages proves this checkpoint stable. The initial state needs no proof. */
 function provesStable<C>(
   sequence: number,
   proof: readonly Checkpoint[],
@@ -94,7 +94,7 @@ function provesStable<C>(
   );
 }
 
-/** Whether a quorum vouches for the state. */
+/** Whether a quorum of checkpoint messages proves the transferred state. */
 export function isSoundState<S, C, R>(
   { snapshot, proof }: StateTransfer<S, R>,
   verifier: Verifier<C>,
@@ -106,13 +106,13 @@ export function isSoundState<S, C, R>(
   );
 }
 
-/** Whether the primary of the view has sent it. */
+/** Whether the message's author is the primary of its view. */
 export const isOfPrimary = (
   { view, replica }: { readonly view: View; readonly replica: number },
   group: Group,
 ): boolean => replica === primaryOf(view, group);
 
-/** The last checkpoint that one of the view changes proves stable: min-s. */
+/** The latest stable checkpoint in these view-change messages, which is the paper's min-s. */
 export function latestStable<C>(viewChanges: readonly ViewChange<C>[]): {
   readonly sequence: SequenceNumber;
   readonly proof: readonly Checkpoint[];
@@ -123,11 +123,11 @@ export function latestStable<C>(viewChanges: readonly ViewChange<C>[]): {
 }
 
 /**
- * Section 4.4: for each sequence number after min-s, up to the highest that has prepared anywhere, the batch that prepared
- * there in the highest view; the null request where none has.
+ * Section 4.4: for each sequence number after min-s up to max-s, the highest that has prepared, selects the batch that
+ * prepared in the highest view, or the null request if none did.
  *
- * If a batch has been executed anywhere, it prepared at a quorum; that quorum and any quorum of view changes have a
- * correct replica in common, which says so.
+ * A batch that has been executed anywhere has prepared at a quorum. That quorum shares a correct replica with any quorum
+ * of view-change messages, and that replica reports the batch.
  */
 export function chosenBatches<C>(viewChanges: readonly ViewChange<C>[]): readonly Ordered<C>[] {
   const { sequence: low } = latestStable(viewChanges);
@@ -145,7 +145,10 @@ export function chosenBatches<C>(viewChanges: readonly ViewChange<C>[]): readonl
   });
 }
 
-/** Whether it has a quorum of valid view changes for this view, and the pre-prepares that follow from them. */
+/**
+ * Whether a new-view message has a quorum of valid view-change messages, and exactly the pre-prepares that follow from
+ * them.
+ */
 export function isJustified<C>(newView: NewView<C>, verifier: Verifier<C>): boolean {
   const { view, viewChanges, prePrepares } = newView;
   const { group, keys, rules } = verifier;

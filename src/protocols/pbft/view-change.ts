@@ -16,7 +16,7 @@ import { inOrder, isPrimary, primaryOf, toOthers, withEntry, withReplica } from 
 import { isOfPrimary, latestStable } from "./verify.ts";
 import type { Entry, NodeSettings, NodeState, Replica, StepResult } from "./vocabulary.ts";
 
-/** Section 4.4: asks for a view, and accepts nothing until it begins. */
+/** Section 4.4: multicasts a view-change message, and stops accepting normal-case messages until the new view begins. */
 export function askFor(state: NodeState, view: View, settings: NodeSettings): StepResult {
   const { stable, log } = state.replica;
   const message = settings.keys.sealed<ViewChange>({
@@ -48,10 +48,7 @@ export function onViewChange(state: NodeState, message: ViewChange, settings: No
   );
 }
 
-/**
- * Section 4.5.2: if f + 1 replicas ask for later views, at least one of them is correct: joins the lowest of these
- * views.
- */
+/** Section 4.5.2: if f + 1 replicas are changing to later views, at least one is correct, so this one joins the lowest. */
 function join(state: NodeState, settings: NodeSettings): StepResult {
   const { view, viewChanges } = state.replica;
   const later = viewChanges.filter((other) => other.view > view && other.replica !== settings.self);
@@ -65,7 +62,7 @@ function withViewChange(state: NodeState, message: ViewChange): NodeState {
   return withReplica(state, { viewChanges });
 }
 
-/** The primary of the view begins it, once it has a quorum of view changes with its own. */
+/** The new primary sends the new-view message once it has a quorum of view-change messages, including its own. */
 function beginIfPrimary(state: NodeState, settings: NodeSettings): StepResult {
   const { view, isActive, viewChanges } = state.replica;
   const { self, group, keys, rules } = settings;
@@ -101,7 +98,7 @@ export function onNewView(state: NodeState, message: NewView, settings: NodeSett
   return enter(state, message, settings);
 }
 
-/** The view begins: the batches of the past go through the three phases again. */
+/** Enters the new view, in which the batches that were carried over go through all three phases again. */
 function enter(state: NodeState, newView: NewView, settings: NodeSettings): StepResult {
   const { view, viewChanges, prePrepares } = newView;
   const { sequence: low, proof } = latestStable(viewChanges);
@@ -134,8 +131,8 @@ function takeUp(state: NodeState, prePrepare: PrePrepare, settings: NodeSettings
 }
 
 /**
- * Keeps only the certificates of earlier views, for later view changes. Above the last batch that the new view orders,
- * nothing was executed or can be.
+ * Keeps only the prepared certificates of earlier views, which later view changes need. Nothing above the last batch that
+ * the new view orders has been or can be executed.
  */
 function certificatesIn(log: SparseArray<Entry>, high: number): SparseArray<Entry> {
   let kept: SparseArray<Entry> = emptyArray;
@@ -152,7 +149,7 @@ function queueOf(pending: SparseArray<Request>): Queue<Request> {
   return queue;
 }
 
-/** The new primary may not know the waiting requests. */
+/** Relays the pending requests to the new primary, which may not have seen them. */
 function passOn(state: NodeState, settings: NodeSettings): StepResult {
   const to = primaryOf(state.replica.view, settings.group);
   if (to === settings.self) return unchanged(state);
@@ -162,7 +159,7 @@ function passOn(state: NodeState, settings: NodeSettings): StepResult {
   };
 }
 
-/** Section 4.5.2: a replica starts its timer for the new view only once a quorum asks for that view or a later one. */
+/** Section 4.5.2: a replica starts its timer for the new view only once a quorum has requested that view or a later one. */
 export function isAwaited({ view, isActive, viewChanges }: Replica, { group }: NodeSettings): boolean {
   return !isActive && viewChanges.filter((message) => message.view >= view).length >= group.quorum;
 }

@@ -24,7 +24,7 @@ import type {
   ViewChange,
 } from "./messages.ts";
 
-/** The vocabulary of PBFT for a service with states `S`, operations `C` and results `R`. */
+/** The protocol types of PBFT for a state machine with states `S`, operations `C` and results `R`. */
 export interface Pbft<S = unknown, C = unknown, R = unknown> {
   readonly state: NodeState<S, C, R>;
   readonly message: Message<S, C, R>;
@@ -34,66 +34,68 @@ export interface Pbft<S = unknown, C = unknown, R = unknown> {
   readonly decision: Decision<S, C, R>;
 }
 
-/** Each node is a replica, and a proxy for the clients that ask there. */
+/** The state of a node, which is both a replica and a proxy for the clients that contact it. */
 export interface NodeState<S = unknown, C = unknown, R = unknown> {
-  /** On disk before any message leaves. */
+  /** The replica's state, which is persisted before any message is sent. */
   readonly replica: Replica<S, C, R>;
-  /** By client, the last request that is not executed. */
+  /** The latest unexecuted request of each client. */
   readonly pending: SparseArray<Request<C>>;
-  /** At the primary: requests without a sequence number, and by client the last timestamp that has one. */
+  /**
+   * At the primary: the requests that await a sequence number, and each client's last timestamp that has been given one.
+   */
   readonly queue: Queue<Request<C>>;
   readonly assigned: SparseArray<number>;
-  /** The reason why the view-change timer runs. */
+  /** The reason why the view-change timer is running, or null if it is stopped. */
   readonly alarm: Alarm | null;
-  /** How often it has fired since the last execution: each time it runs twice as long. */
+  /** The number of view-change timeouts since the last execution. Each one doubles the timeout. */
   readonly attempts: number;
-  /** By client, the requests for which the proxy waits. */
+  /** The requests for which the proxy is collecting replies, indexed by client. */
   readonly outstanding: SparseArray<Outstanding<C, R>>;
-  /** Whether a message has shown that this replica has missed something. */
+  /** Whether a message has shown that this replica is lagging, so that it should send its status. */
   readonly isCurious: boolean;
   readonly isRetrying: boolean;
-  /** The last executed number when the status timer was set; null while the timer does not run. */
+  /** The last executed sequence number when the status timer was set, or null while that timer is stopped. */
   readonly watched: SequenceNumber | null;
 }
 
 export interface Replica<S = unknown, C = unknown, R = unknown> {
   readonly view: View;
-  /** False from its own view change until the new view begins. */
+  /** False from the time it sends a view-change message until the new view begins. */
   readonly isActive: boolean;
-  /** The message that began the view; null in view 0. */
+  /** The new-view message of the current view, or null in view 0. */
   readonly newView: NewView<C> | null;
-  /** By replica, its last view change for a later view, or for this one while it is not active. */
+  /** Each replica's latest view-change message for a later view, or for this view while it is not active. */
   readonly viewChanges: readonly ViewChange<C>[];
-  /** As primary: the last sequence number it has given in this view. */
+  /** At the primary, the last sequence number that it has assigned in this view. */
   readonly lastOrdered: SequenceNumber;
-  /** By sequence number, above the last stable checkpoint. */
+  /** The entries above the last stable checkpoint, indexed by sequence number. */
   readonly log: SparseArray<Entry<C>>;
-  /** The service after the last executed batch. */
+  /** The state machine after the last executed batch. */
   readonly current: Snapshot<S, R>;
-  /** The last stable checkpoint, which is the low water mark, and a quorum of checkpoints to prove it. */
+  /** The last stable checkpoint, which is the low water mark h, and the quorum of checkpoint messages that proves it. */
   readonly stable: { readonly sequence: SequenceNumber; readonly proof: readonly Checkpoint[] };
-  /** The replica's own checkpoints from the last stable one on. */
+  /** The replica's own checkpoints, from the last stable one onwards. */
   readonly snapshots: readonly Snapshot<S, R>[];
   /** The checkpoint messages of all replicas above the stable one. */
   readonly checkpoints: readonly Checkpoint[];
 }
 
-/** What is known of one sequence number, in the current view if nothing else is said. */
+/** The messages logged for one sequence number. They belong to the current view unless stated otherwise. */
 export interface Entry<C = unknown> {
   readonly prePrepare: PrePrepare<C> | null;
-  /** One of each sender at most, whatever the digest; sorted by sender. */
+  /** At most one per sender, whatever its digest, sorted by sender. */
   readonly prepares: readonly Prepare[];
   readonly commits: readonly Commit[];
-  /** The certificate of the last view in which it prepared here. */
+  /** The prepared certificate from the latest view in which this sequence number prepared at this replica. */
   readonly prepared: Prepared<C> | null;
-  /** The proof for its execution, of any view. */
+  /** The committed certificate, from any view. */
   readonly committed: Committed<C> | null;
 }
 
 export type Alarm =
-  /** A request has to be executed in this view. */
+  /** The backup is waiting for this request to be executed in this view. */
   | { readonly kind: "request"; readonly view: View; readonly client: number; readonly timestamp: number }
-  /** The primary has to begin this view. */
+  /** The replica is waiting for the primary's new-view message. */
   | { readonly kind: "new view"; readonly view: View };
 
 export interface Outstanding<C = unknown, R = unknown> {
@@ -101,41 +103,44 @@ export interface Outstanding<C = unknown, R = unknown> {
   readonly replies: readonly Reply<R>[];
 }
 
-/** The rules on which the safety of PBFT depends. A student may write one, or a test may plant a bug in it. */
+/** The rules on which the safety of PBFT depends, as functions that an exercise or a test can replace. */
 export interface Rules<C = unknown> {
-  /** Whether a backup may accept this pre-prepare, given what it has accepted for the same number. */
+  /** Whether a backup may accept this pre-prepare, given what it has accepted for the same sequence number. */
   readonly mayAccept: (entry: Entry<C>, message: PrePrepare<C>) => boolean;
-  /** The votes with this one counted. */
+  /** Adds a vote to a list of votes. */
   readonly counted: <Vote extends Voice>(votes: readonly Vote[], vote: Vote) => readonly Vote[];
-  /** prepared(m, v, n, i): here, or by a certificate that another shows. */
+  /** The paper's prepared(m, v, n, i), applied to this replica's log or to another replica's certificate. */
   readonly isPrepared: (shown: Shown<C, "prepares">, group: Group) => boolean;
-  /** Whether enough replicas have prepared it: here, or in another replica's proof. */
+  /** Whether a quorum has sent matching commits, in this replica's log or in another replica's certificate. */
   readonly isCommitted: (shown: Shown<C, "commits">, group: Group) => boolean;
-  /** committed-local(m, v, n, i): whether the batch may be executed, all before it being so. */
+  /** The paper's committed-local(m, v, n, i): whether the batch may be executed once its predecessors have been. */
   readonly mayExecute: (shown: Shown<C>, group: Group) => boolean;
-  /** O: the batches that a new view must order, given these view changes. */
+  /** The paper's set O: the batches that a new view must order, given these view-change messages. */
   readonly chosenBatches: (viewChanges: readonly ViewChange<C>[]) => readonly Ordered<C>[];
-  /** Whether a new view follows from the view changes in it. */
+  /** Whether a new-view message follows from the view-change messages that it contains. */
   readonly isJustified: (newView: NewView<C>, verifier: Verifier<C>) => boolean;
-  /** Whether a view change is genuine and its proofs are valid. */
+  /** Whether a view-change message is correctly signed and its proofs are valid. */
   readonly isSoundViewChange: (message: ViewChange<C>, verifier: Verifier<C>) => boolean;
-  /** Whether a quorum vouches for the state. */
+  /** Whether a quorum of checkpoint messages proves the transferred state. */
   readonly isSoundState: (message: StateTransfer, verifier: Verifier<C>) => boolean;
-  /** What a client may believe, given replies to one request of it; null if nothing yet. */
+  /** The result that a client may accept, given the replies to its request, or null if it must wait for more. */
   readonly believed: <R>(replies: readonly Reply<R>[], group: Group) => { readonly result: R } | null;
-  /** Between the water marks. */
+  /** Whether a sequence number lies between the low and high water marks. */
   readonly isInWindow: (sequence: SequenceNumber, low: SequenceNumber, logSize: number) => boolean;
 }
 
-/** A pre-prepare and the votes for its number, at most one of each sender, whatever their digest. */
+/**
+ * A candidate certificate: a pre-prepare and the votes for its sequence number, at most one per sender, whatever their
+ * digest.
+ */
 export type Shown<C = unknown, Votes extends "prepares" | "commits" = "prepares" | "commits"> = {
   readonly prePrepare: PrePrepare<C>;
 } & Pick<Entry<C>, Votes>;
 
-/** A vote, of which each replica has one. */
+/** A message that counts as a vote, of which each replica has one. */
 export type Voice = Prepare | Commit | Reply;
 
-/** What is needed to check what others claim. */
+/** Everything that is needed to verify another replica's messages and certificates. */
 export interface Verifier<C = unknown> {
   readonly group: Group;
   readonly keys: Keys;
@@ -148,31 +153,31 @@ export interface Configuration<S = unknown, C = unknown, R = unknown> {
   readonly group: Group;
   readonly service: Service<S, C, R>;
   readonly timing?: Partial<Timing>;
-  /** K: the sequence numbers from one checkpoint to the next. By default 100. */
+  /** The checkpoint period K, in sequence numbers. By default 100. */
   readonly checkpointEvery?: number;
-  /** L: how far sequence numbers may go above the last stable checkpoint. By default 2K. */
+  /** The distance L between the low and high water marks. By default 2K. */
   readonly logSize?: number;
-  /** The most batches under way at once, by default 16, and the most requests in a batch, by default 64. */
+  /** The maximum number of batches in flight (by default 16), and of requests in a batch (by default 64). */
   readonly window?: number;
   readonly batchSize?: number;
   /** By default messages are signed. */
   readonly authentication?: Authentication;
-  /** Other code for some of the rules: a student's, or one with a planted bug. */
+  /** Replacements for some of the rules, such as a student's solution or a planted bug. */
   readonly rules?: Partial<Rules<C>>;
 }
 
 export interface Timing {
-  /** How long a backup waits for a request to be executed, or for a new view, before it asks for the next. By default 200 ms. */
+  /** The view-change timeout: how long a backup waits for a request to execute or a view to begin. By default 200 ms. */
   readonly patience: Duration;
-  /** How often the wait doubles at most, once for each view without progress. By default 5 times. */
+  /** The maximum number of times that the timeout doubles, once per view without progress. By default 5. */
   readonly doublings: number;
-  /** How long a proxy waits for replies before it asks all replicas. By default 150 ms. */
+  /** How long a proxy waits for replies before it sends the request to all replicas. By default 150 ms. */
   readonly retry: Duration;
-  /** How often a replica that is stuck sends its status. By default every 60 ms. */
+  /** The interval at which a stalled replica sends its status. By default 60 ms. */
   readonly status: Duration;
 }
 
-/** The configuration with every default filled in. */
+/** The options, with all defaults filled in. */
 export type Settings<S = unknown, C = unknown, R = unknown> = Required<
   Omit<Configuration<S, C, R>, "timing" | "authentication" | "rules">
 > & {
@@ -181,7 +186,7 @@ export type Settings<S = unknown, C = unknown, R = unknown> = Required<
   readonly rules: Rules<C>;
 };
 
-/** The settings, and the node that takes a step. */
+/** The settings, together with the id of the node that is taking a step. */
 export interface NodeSettings<S = unknown, C = unknown, R = unknown> extends Settings<S, C, R> {
   readonly self: NodeId;
 }

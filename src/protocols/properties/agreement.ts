@@ -57,7 +57,7 @@ export function agreementOn<V extends Vocabulary>(
 }
 
 interface ValidityMemory {
-  /** Sorted: in which order they were proposed makes no difference to what may follow. */
+  /** The proposed values. They are sorted because the order of proposal is irrelevant, which saves states. */
   readonly proposed: readonly unknown[];
   readonly invented: { readonly node: NodeId; readonly value: unknown } | null;
 }
@@ -94,8 +94,8 @@ const isProposed = ({ proposed }: ValidityMemory, value: unknown): boolean =>
   proposed.some((other) => sameData(other, value));
 
 /**
- * A property of some nodes only: those that keep to the protocol. About what a faulty node says or decides nothing
- * can be promised; what its clients ask of it, though, has been asked.
+ * Restricts a property to the given correct nodes, since nothing can be guaranteed about what a Byzantine node sends or
+ * decides. Client requests still count at every node.
  */
 export function among<V extends Vocabulary, Memory>(
   nodes: readonly NodeId[],

@@ -17,18 +17,18 @@ import {
   withNode,
 } from "../core/index.ts";
 
-/** How to see a voting protocol in the messages of another one. */
+/** Maps a protocol's messages to the promises and votes of the abstract Voting algorithm. */
 export interface PromisingLens<V extends Vocabulary> extends Pick<VotingLens<V>, "voteIn"> {
   readonly quorums: QuorumSystem;
-  /** The ballot below which a node will not vote any more, once it has sent this message; or null. */
+  /** The ballot below which the sender promises not to vote, or null if the message is not a promise. */
   readonly promiseIn: (message: V["message"]) => Ballot | null;
 }
 
 interface VotingMemory {
   readonly tallies: Tallies;
-  /** By acceptor: the highest ballot it promised or voted in (Lamport's `maxBal`). Sorted by node. */
+  /** Lamport's `maxBal` for each acceptor: the highest ballot in which it has promised or voted. Sorted by node. */
   readonly heights: readonly Height[];
-  /** The vote that should not have been cast, and why. */
+  /** Describes the illegal vote, once one has been cast. */
   readonly fault: string | null;
 }
 
@@ -38,15 +38,15 @@ interface Height {
 }
 
 /**
- * Every vote is one that Lamport's abstract *Voting* algorithm allows; so the protocol refines it, and
- * inherits its proof. Everything else that a node does is, to that algorithm, either a promise or nothing.
+ * Checks that the protocol refines Lamport's abstract *Voting* algorithm, and so inherits its proof: every vote must be
+ * one that Voting allows, and every other step is either a promise or a stuttering step.
  *
- * An acceptor may vote for a value at a ballot only if it has neither promised nor voted higher, if nobody
- * has voted for another value there, and if some phase-1 quorum shows the value to be *safe*: all of the
- * quorum have reached the ballot, and the last of their earlier votes, if there is one, is for that value.
+ * An acceptor may vote for a value at a ballot only if it has neither promised nor voted at a higher ballot, no acceptor
+ * has voted for another value at this ballot, and some phase-1 quorum shows that the value is *safe*. That is the case if
+ * all members of the quorum have reached the ballot, and the highest of their earlier votes, if any, is for the value.
  *
- * Finds bugs long before two values are chosen: at the first vote that could lead there.
- * Source: Lamport, *Byzantizing Paxos by Refinement*, 2011, and its module Voting (actions IncreaseMaxBal, VoteFor).
+ * This detects a bug at the first unsafe vote, long before two values are chosen. Source: Lamport, *Byzantizing Paxos by
+ * Refinement*, 2011, and its module Voting (actions IncreaseMaxBal and VoteFor).
  */
 export function refinesVoting<V extends Vocabulary>(lens: PromisingLens<V>): Property<V, VotingMemory> {
   return {
@@ -72,7 +72,7 @@ function afterVote(
   tallies: Tallies,
   { quorums }: { readonly quorums: QuorumSystem },
 ): VotingMemory {
-  if (tallies === memory.tallies) return memory; // Said again; a vote counts once.
+  if (tallies === memory.tallies) return memory; // A repeated vote counts only once.
   const raised = withHeight({ ...memory, tallies }, node, vote.ballot);
   const why = whyNot(memory, node, vote, raised.heights, quorums);
   if (why === null) return raised;
@@ -83,7 +83,7 @@ function afterVote(
   };
 }
 
-/** Why the vote is not allowed (the enabling condition of VoteFor), or null. */
+/** Checks the enabling condition of VoteFor, and returns the reason why it fails, or null. */
 function whyNot(
   { tallies, heights: before }: VotingMemory,
   node: NodeId,
@@ -96,17 +96,17 @@ function whyNot(
     return `it has already reached ballot ${formatBallot(own.ballot)}`;
   }
   const rival = tallies.find((tally) => sameBallot(tally.ballot, ballot) && !sameData(tally.value, value));
-  if (rival !== undefined) return `others have voted for ${JSON.stringify(rival.value)} there`;
+  if (rival !== undefined) return `another acceptor has voted for ${JSON.stringify(rival.value)} at that ballot`;
   const reached = heights.filter((height) => !isAbove(ballot, height.ballot)).map(({ node }) => node);
   return isSafe({ ballot, value }, reached, tallies, quorums)
     ? null
-    : "no quorum shows that nothing else has been or might yet be chosen below it";
+    : "no quorum shows that the value is safe: another one may be chosen at a lower ballot";
 }
 
 /**
- * Whether some phase-1 quorum among those who have reached the ballot shows the value to be safe there
- * (ShowsSafeAt). A quorum shows it by a ballot `c`: none of it has voted between `c` and this ballot, and
- * at `c` one of it has voted for the value. Or none of it has ever voted.
+ * ShowsSafeAt: whether some phase-1 quorum of the acceptors that have reached the ballot shows that the value is safe.
+ * Either no member has voted at an earlier ballot, or there is a ballot `c` at which a member voted for the value and no
+ * member has voted between `c` and this ballot.
  */
 function isSafe(vote: Vote, reached: NodeSet, tallies: Tallies, quorums: QuorumSystem): boolean {
   const earlier = tallies.filter(({ ballot }) => compareBallots(ballot, vote.ballot) < 0);
@@ -122,7 +122,7 @@ function isSafe(vote: Vote, reached: NodeSet, tallies: Tallies, quorums: QuorumS
   });
 }
 
-/** A promise below what the acceptor has reached is nothing to the abstract algorithm. */
+/** IncreaseMaxBal. A promise that does not raise the acceptor's `maxBal` is a stuttering step. */
 function withHeight(memory: VotingMemory, node: NodeId, ballot: Ballot): VotingMemory {
   const { heights } = memory;
   const own = heights.find((height) => height.node === node);
@@ -131,33 +131,30 @@ function withHeight(memory: VotingMemory, node: NodeId, ballot: Ballot): VotingM
   return { ...memory, heights: [...others, { node, ballot }].sort((a, b) => a.node - b.node) };
 }
 
-/** One acceptor's acceptance of one proposal, as a message reveals it. */
+/** An acceptor's acceptance of a proposal. */
 export interface Vote {
   readonly ballot: Ballot;
   readonly value: unknown;
 }
 
-/** How to see the votes of a protocol: what a node votes for by sending this message, or null. */
+/** Extracts the votes from a protocol's messages. `voteIn` returns null for a message that is not a vote. */
 export interface VotingLens<V extends Vocabulary> {
   readonly voteIn: (message: V["message"]) => Vote | null;
-  /** Whether the votes of these for one value choose it at that ballot. */
+  /** Whether these voters are a quorum at this ballot. */
   readonly isChosenBy: (voters: NodeSet, ballot: Ballot) => boolean;
-  /** What the protocol calls a ballot. By default "ballot 2:1". */
+  /** Formats a ballot in the protocol's own terms. The default gives "ballot 2:1". */
   readonly ballotInWords?: (ballot: Ballot) => string;
 }
 
-/** The voters of one proposal so far. */
+/** A proposal, with the acceptors that have voted for it. */
 interface Tally extends Vote {
   readonly voters: NodeSet;
 }
 
-/**
- * All votes ever cast, a tally a proposal; sorted, for in which order they were cast makes no difference to
- * what may follow.
- */
+/** All votes cast so far, with one tally per proposal. They are sorted because the order of voting is irrelevant. */
 export type Tallies = readonly Tally[];
 
-/** The tallies after this event; the same ones if it was no vote, or one cast before. */
+/** Adds the vote in this event to the tallies. Returns the same array if the event is not a vote, or repeats one. */
 export function countVote<V extends Vocabulary>(
   tallies: Tallies,
   node: NodeId,
@@ -176,7 +173,7 @@ export function countVote<V extends Vocabulary>(
   return voters === found.voters ? tallies : tallies.with(index, { ...found, voters });
 }
 
-/** The proposals that enough have voted for. */
+/** The proposals for which a quorum has voted. */
 export function chosenIn<V extends Vocabulary>(
   tallies: Tallies,
   { isChosenBy }: Pick<VotingLens<V>, "isChosenBy">,
@@ -240,7 +237,7 @@ export function learnedIsChosen<V extends Deciding>(lens: VotingLens<V>): Proper
   };
 }
 
-/** The step in which each value is chosen first. */
+/** Finds the step in which each value first becomes chosen. */
 function choicesIn<V extends Vocabulary>(
   run: readonly StepSeen<V>[],
   lens: VotingLens<V>,

@@ -26,8 +26,12 @@ import {
   type ServerState,
   type StepResult,
 } from "./vocabulary.ts";
+import { commitIndexOf } from "./log.ts";
 
-/** Clients may ask any server. (In the paper, a server that does not lead tells the client who does: section 8.) */
+/**
+ * Clients may contact any server, which forwards their commands. In the paper it redirects the client instead
+ * (section 8).
+ */
 export function logAccess(settings: NodeSettings): LogAccess<ServerState, unknown, unknown, Action> {
   return {
     sessionsOf: ({ replica }) => replica.sessions,
@@ -37,7 +41,7 @@ export function logAccess(settings: NodeSettings): LogAccess<ServerState, unknow
   };
 }
 
-/** Gets commands to the leader, if this server knows one. */
+/** Appends the commands if this server is the leader, and otherwise forwards them to the leader if it knows one. */
 function submit(state: ServerState, commands: readonly ClientCommand[], settings: NodeSettings): StepResult {
   const { role } = state;
   if (role.kind === "leader") return appendCommands(state, role, commands, settings);
@@ -45,13 +49,13 @@ function submit(state: ServerState, commands: readonly ClientCommand[], settings
   return { state, effects: [{ kind: "send", to: role.leader, message: { kind: "forward", commands } }] };
 }
 
-/** Submits the commands and reads of clients, and the change of members. */
+/** Submits all pending commands, reads and membership changes. */
 export function submitAll(state: ServerState, settings: NodeSettings): StepResult {
   const result = andThen(submitWaiting(state, logAccess(settings)), (state) => submitWanted(state, settings));
   return andThen(result, (state) => submitReads(state, settings));
 }
 
-/** Asks the leader again for reads that have no index yet. */
+/** Asks the leader again about the reads that have no read index yet. */
 export function submitReads(state: ServerState, settings: NodeSettings): StepResult {
   return itemsFrom(state.reads)
     .filter(({ item }) => item.readIndex === null)
@@ -73,17 +77,17 @@ export function submitRead(
   return { state, effects: [{ kind: "send", to: role.leader, message: { kind: "read-index", ...name } }] };
 }
 
-/** A server wants to know up to where it must apply its log. Nobody answers if this one does not lead: it asks again. */
+/** Handles a request for a read index. A server that does not lead ignores it, and the sender retries. */
 export function onReadIndex(
   state: ServerState,
   { server, client, sequence }: ReadIndex,
   settings: NodeSettings,
 ): StepResult {
-  const { role, currentTerm: term, replica } = state;
+  const { role, currentTerm: term } = state;
   if (role.kind !== "leader" || !settings.rules.knowsCommitIndex(state)) return unchanged(state);
   const name: ReadName = { server, client, sequence };
   const known = role.confirming.find((other) => isSame(other, name));
-  const read = known ?? { ...name, readIndex: replica.lastApplied, confirmedBy: [settings.self] };
+  const read = known ?? { ...name, readIndex: commitIndexOf(state), confirmedBy: [settings.self] };
   const confirming = known === undefined ? [...role.confirming, read] : role.confirming;
   const isSure = settings.rules.isStillLeader(read.confirmedBy, membersOf(state));
   const asked = isSure
@@ -112,7 +116,7 @@ export function onConfirmReply(
   return tellIfConfirmed({ ...state, role: { ...role, confirming } }, read, settings);
 }
 
-/** With a majority, the leader tells the index to the server that was asked. */
+/** Once a majority has confirmed the leadership, sends the read index to the server that received the read. */
 function tellIfConfirmed(state: ServerState, read: Confirming, settings: NodeSettings): StepResult {
   const { role } = state;
   if (role.kind !== "leader" || !settings.rules.isStillLeader(read.confirmedBy, membersOf(state)))
@@ -125,7 +129,7 @@ function tellIfConfirmed(state: ServerState, read: Confirming, settings: NodeSet
   return { state: next, effects: [{ kind: "send", to: server, message }] };
 }
 
-/** The state with the answer of a leader to one of its reads. */
+/** Records the read index that the leader has supplied for a pending read. */
 export function withReadIndex(
   state: ServerState,
   { client, sequence }: ReadName,

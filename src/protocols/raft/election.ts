@@ -12,7 +12,7 @@ import type {
 } from "./messages.ts";
 import { electionTimer, type NodeSettings, type ServerState, type StepResult } from "./vocabulary.ts";
 
-/** No leader has been heard from, or the election has had no winner (section 5.2). */
+/** Handles an election timeout: the leader has been silent, or the election had no winner (section 5.2). */
 export function onElectionTimer(state: ServerState, settings: NodeSettings): StepResult {
   const { role } = state;
   if (role.kind === "leader") return unchanged(state);
@@ -27,8 +27,8 @@ export function onElectionTimer(state: ServerState, settings: NodeSettings): Ste
 }
 
 /**
- * Pre-vote (thesis, section 9.6): before a server begins a term, it asks whether a majority would vote for it. A server
- * that was cut off then comes back with the same term, and deposes nobody.
+ * Pre-vote (thesis, section 9.6): before a server starts a new term, it asks whether a majority would vote for it. A
+ * partitioned server therefore returns with its term unchanged, and does not depose the leader.
  */
 function askPreVotes(state: ServerState, settings: NodeSettings): StepResult {
   const { self } = settings;
@@ -43,7 +43,7 @@ function askPreVotes(state: ServerState, settings: NodeSettings): StepResult {
   };
 }
 
-/** Answers without a change of its own state. It would not vote while it hears from a leader. */
+/** Answers a pre-vote request without changing any state. A server that hears from a leader refuses. */
 export function onPreVote(
   state: ServerState,
   { nextTerm, candidateId, lastLogIndex, lastLogTerm }: PreVote,
@@ -64,7 +64,7 @@ export function onPreVote(
   return { state, effects: [{ kind: "send", to: candidateId, message }] };
 }
 
-/** With a majority the server begins the term, and asks for real votes. */
+/** Counts a pre-vote. With a majority, the server starts a real election. */
 export function onPreVoteReply(
   state: ServerState,
   from: NodeId,
@@ -80,7 +80,7 @@ export function onPreVoteReply(
     : unchanged({ ...state, role: { kind: "pre-candidate", votes } });
 }
 
-/** Begins a term and votes for itself. Both are on disk before the requests leave. */
+/** Starts an election: increments the term and votes for itself. Both are persisted before the requests are sent. */
 function campaign(
   state: ServerState,
   settings: NodeSettings,
@@ -113,7 +113,7 @@ function campaign(
     : result;
 }
 
-/** The receiver's part of RequestVote (figure 2). */
+/** The RequestVote RPC handler ("Receiver implementation" in figure 2). */
 export function onRequestVote(
   state: ServerState,
   { term, candidateId, lastLogIndex, lastLogTerm }: RequestVote,
@@ -137,7 +137,7 @@ export function onRequestVote(
   return and(result, [{ kind: "send", to: candidateId, message }]);
 }
 
-/** With the votes of a majority the candidate becomes the leader. */
+/** Counts a vote. With votes from a majority, the candidate becomes the leader. */
 export function onVote(
   state: ServerState,
   from: NodeId,
@@ -152,7 +152,7 @@ export function onVote(
   return isMajority(votes, membersOf(state)) ? becomeLeader(counted, settings) : unchanged(counted);
 }
 
-/** The server has heard of a higher term than its own: it becomes a follower in that term (section 5.1). */
+/** Adopts a higher term that the server has seen, and converts to follower (section 5.1). */
 export function enterTerm(state: ServerState, term: number, settings: NodeSettings): StepResult {
   const next: ServerState = {
     ...state,
@@ -160,17 +160,17 @@ export function enterTerm(state: ServerState, term: number, settings: NodeSettin
     votedFor: null,
     role: { kind: "follower", leader: null },
   };
-  // Followers and candidates have an election timer running already.
+  // Followers and candidates already have an election timer running.
   return state.role.kind === "leader"
     ? { state: next, effects: [electionTimer("election", settings)] }
     : unchanged(next);
 }
 
 /**
- * Leadership transfer (thesis, section 3.10). The leader takes no more commands, brings the log of its successor up to date,
- * and then tells it to begin an election at once.
+ * Leadership transfer (thesis, section 3.10). The leader stops accepting commands, brings its successor's log up to date,
+ * and then tells the successor to start an election immediately.
  *
- * It goes on as before if it still leads after an election timeout. An administrator may then ask again.
+ * If it still leads after an election timeout, it aborts the transfer, and the administrator may try again.
  */
 export function onTransfer(state: ServerState, request: Transfer, settings: NodeSettings): StepResult {
   const { role } = state;
@@ -179,7 +179,7 @@ export function onTransfer(state: ServerState, request: Transfer, settings: Node
   return beginTransfer(state, request, settings);
 }
 
-/** The leader's part. */
+/** Starts a leadership transfer, if this server is the leader and the target is another member. */
 export function beginTransfer(state: ServerState, { to }: Transfer, settings: NodeSettings): StepResult {
   const { role } = state;
   const isPossible = to !== settings.self && membersOf(state).includes(to);
@@ -188,7 +188,7 @@ export function beginTransfer(state: ServerState, { to }: Transfer, settings: No
   return handOver({ ...state, role: { ...role, successor } }, settings);
 }
 
-/** The successor does not wait for its election timer. The others vote although they hear from a leader. */
+/** The successor starts an election at once, in which the others vote even though they still hear from the leader. */
 export function onTimeoutNow(state: ServerState, { term }: TimeoutNow, settings: NodeSettings): StepResult {
   const isMeant = term === state.currentTerm && state.role.kind !== "leader" && mayLead(state, settings.self);
   return isMeant ? campaign(state, settings, "transfer") : unchanged(state);

@@ -9,7 +9,7 @@ import {
   type ClientCommand,
   type NodeId,
 } from "../core/index.ts";
-import { appended, lastIndex, type Content } from "./log.ts";
+import { commitIndexOf, appended, lastIndex, type Content } from "./log.ts";
 import { isMajority, membersOf, othersOf } from "./members.ts";
 import type { AppendEntriesReply, InstallSnapshotReply } from "./messages.ts";
 import {
@@ -31,7 +31,7 @@ import {
   type Successor,
 } from "./vocabulary.ts";
 
-/** The server has won the election (section 5.2). */
+/** Converts to leader after a won election, and sends the initial heartbeats (section 5.2). */
 export function becomeLeader(state: ServerState, settings: NodeSettings): StepResult {
   const { self, hasNoOp } = settings;
   const nextIndex = lastIndex(state.log) + 1;
@@ -59,19 +59,19 @@ export function appendEntry(state: ServerState, content: Content): ServerState {
   return { ...state, log: appended(state.log, { term: state.currentTerm, content }) };
 }
 
-/** Commands arrive from clients, here or through other servers. */
+/** Appends and replicates commands from this server's clients, or those that another server has forwarded. */
 export function appendCommands(
   state: ServerState,
   role: Leader,
   commands: readonly ClientCommand[],
   settings: NodeSettings,
 ): StepResult {
-  if (role.successor !== null) return unchanged(state); // The sender submits it again, to the next leader.
+  if (role.successor !== null) return unchanged(state); // The sender retries with the next leader.
   const next = withCommands(state, role, commands);
   return next === state ? unchanged(state) : advance(next, settings);
 }
 
-/** Appends the commands that are neither executed nor in the log since the term began. */
+/** Appends the commands that have been neither executed nor already appended in this term. */
 function withCommands(state: ServerState, role: Leader, commands: readonly ClientCommand[]): ServerState {
   const { fresh, logged: seen } = withoutDuplicates(commands, role.seen, state.replica.sessions);
   if (fresh.length === 0) return state;
@@ -79,7 +79,7 @@ function withCommands(state: ServerState, role: Leader, commands: readonly Clien
   return { ...next, role: { ...role, seen } };
 }
 
-/** A follower has answered: the leader may commit more entries, and send more. */
+/** Handles a follower's reply, which may allow the leader to commit and to send more entries. */
 export function onReply(
   state: ServerState,
   from: NodeId,
@@ -98,7 +98,7 @@ export function onReply(
   return advance({ ...state, role: { ...role, heard, followers } }, settings);
 }
 
-/** Commits and sends as much as possible. */
+/** Commits and replicates as far as possible, and then completes a pending leadership transfer or removal of the leader. */
 export function advance(state: ServerState, settings: NodeSettings): StepResult {
   const result = andThen(commit(state, settings), (state) => replicate(state, settings));
   const told = settings.tellsCommit ? withCommitIndex(result, settings) : result;
@@ -106,9 +106,9 @@ export function advance(state: ServerState, settings: NodeSettings): StepResult 
   return andThen(handed, (state) => retire(state, settings));
 }
 
-/** Advances the commitIndex as far as a majority has the log (figure 2, "rules for servers"). */
+/** Advances commitIndex to the highest index that a majority has stored (figure 2, "Rules for Servers"). */
 function commit(state: ServerState, settings: NodeSettings): StepResult {
-  const { role, log, replica, currentTerm } = state;
+  const { role, log, currentTerm } = state;
   const { rules, self } = settings;
   if (role.kind !== "leader") return unchanged(state);
   const matched = membersOf(state).map((node) => ({
@@ -118,17 +118,17 @@ function commit(state: ServerState, settings: NodeSettings): StepResult {
         ? lastIndex(log)
         : (role.followers.find((progress) => progress.node === node)?.matchIndex ?? 0),
   }));
-  const index = rules.agreedIndex(matched, self);
-  const isHigher = index > replica.lastApplied && rules.mayCommit(log, currentTerm, index);
-  return isHigher ? applyUpTo(state, index, settings) : unchanged(state);
+  const commitIndex = rules.agreedIndex(matched, self);
+  const isHigher = commitIndex > commitIndexOf(state) && rules.mayCommit(log, currentTerm, commitIndex);
+  return isHigher ? applyUpTo(state, commitIndex, settings) : unchanged(state);
 }
 
-/** Tells followers the commitIndex if it covers entries that they have and do not know to be committed. */
+/** Announces commitIndex to the followers that have committed entries but do not know it yet. */
 function withCommitIndex(result: StepResult, settings: NodeSettings): StepResult {
-  const { role, replica } = result.state;
+  const { role } = result.state;
   if (role.kind !== "leader") return result;
   const followers = role.followers.map((progress) => {
-    const told = Math.min(replica.lastApplied, progress.matchIndex);
+    const told = Math.min(commitIndexOf(result.state), progress.matchIndex);
     return progress.mode === "replicating" && told > progress.told ? { ...progress, told } : progress;
   });
   const untold = followers.filter((progress, nth) => progress !== role.followers[nth]);
@@ -137,7 +137,7 @@ function withCommitIndex(result: StepResult, settings: NodeSettings): StepResult
   return withHeartbeats(untold, { ...result, state }, settings);
 }
 
-/** Sends an empty appendEntries to each of these followers that gets no other message in this turn. */
+/** Sends an empty AppendEntries to each of these followers that gets no other message in this step. */
 function withHeartbeats(
   followers: readonly Progress[],
   result: StepResult,
@@ -151,7 +151,7 @@ function withHeartbeats(
   );
 }
 
-/** A leader that has been removed leads until the configuration without it is committed (thesis, section 4.2.2). */
+/** A removed leader steps down once the configuration without it has been committed (thesis, section 4.2.2). */
 function retire(state: ServerState, settings: NodeSettings): StepResult {
   const isOver = state.pending.length === 0 && !state.replica.members.includes(settings.self);
   return isOver && state.role.kind === "leader" ? stepDown(state, settings) : unchanged(state);
@@ -164,7 +164,7 @@ function stepDown(state: ServerState, settings: NodeSettings): StepResult {
   };
 }
 
-/** Tells the successor to begin, as soon as it has the whole log. */
+/** Sends TimeoutNow to the target of a leadership transfer, as soon as it has the whole log. */
 export function handOver(state: ServerState, settings: NodeSettings): StepResult {
   const { role, currentTerm: term, log } = state;
   if (role.kind !== "leader" || role.successor === null || role.successor.isTold) return unchanged(state);
@@ -179,9 +179,8 @@ export function handOver(state: ServerState, settings: NodeSettings): StepResult
 }
 
 /**
- * A leader sends heartbeats, and repeats what was not answered since the last heartbeat.
- *
- * It steps down if no majority answers, unless `checkQuorum` is off.
+ * Sends heartbeats, and retransmits whatever has gone unacknowledged since the previous heartbeat. With `checkQuorum`,
+ * the leader steps down if no majority has responded for an election timeout.
  */
 export function onHeartbeatTimer(state: ServerState, settings: NodeSettings): StepResult {
   const { role } = state;
@@ -203,13 +202,13 @@ export function onHeartbeatTimer(state: ServerState, settings: NodeSettings): St
   return { state: repeated.state, effects: [...heartbeats, ...repeated.effects, heartbeatTimer(settings)] };
 }
 
-/** A leader gives up a transfer that takes longer than an election timeout (thesis, section 3.10). */
+/** Aborts a leadership transfer that takes longer than an election timeout (thesis, section 3.10). */
 function stillAwaited(successor: Successor | null, most: number): Successor | null {
   if (successor === null || successor.heartbeats >= most) return null;
   return { ...successor, heartbeats: successor.heartbeats + 1 };
 }
 
-/** A message that was in flight at the last heartbeat and still is counts as lost. */
+/** Presumes that a message is lost if it has been in flight since the previous heartbeat, and goes back to probing. */
 function withoutLost(progress: Progress): Progress {
   const { inFlight, oldest, mode, nextIndex, matchIndex } = progress;
   const first = inFlight[0] ?? null;

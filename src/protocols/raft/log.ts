@@ -15,9 +15,9 @@ import {
   type SparseArray,
 } from "../core/index.ts";
 
-/** Which entry of a log: two entries with the same index and term are the same (the Log Matching Property). */
+/** Identifies a log entry. By the Log Matching Property, two entries with the same index and term are identical. */
 export interface Position {
-  /** From 1 on. */
+  /** The first entry has index 1. */
   readonly index: number;
   readonly term: number;
 }
@@ -29,16 +29,16 @@ export interface Entry<C = unknown> {
 }
 
 export type Content<C = unknown> =
-  /** The first entry of a leader (section 8). */
+  /** The entry with which a leader begins its term (section 8). */
   | { readonly kind: "no-op" }
   | (ClientCommand<C> & { readonly kind: "command" })
-  /** The members from this entry on, even before it is committed (thesis, section 4.1). */
+  /** A membership change, which takes effect as soon as it is appended (thesis, section 4.1). */
   | { readonly kind: "configuration"; readonly members: readonly NodeId[] };
 
-/** The entries after `base`. A snapshot replaces all entries up to `base`. */
+/** The entries after `base`, which is the last entry that log compaction has discarded. */
 export interface Log<C = unknown> {
   readonly base: Position;
-  /** By index. */
+  /** Indexed by log index. */
   readonly entries: SparseArray<Entry<C>>;
 }
 
@@ -53,12 +53,12 @@ export function lastOf(log: Log): Position {
   return { index, term: termAt(log, index)! };
 }
 
-/** Null if the log ends before the index, or was cut after it. */
+/** The term of the entry at this index, or null if the index is beyond the end of the log or before its base. */
 export function termAt({ base, entries }: Log, index: number): number | null {
   return index === base.index ? base.term : (itemAt(entries, index)?.term ?? null);
 }
 
-/** At most so many entries from this index on. */
+/** Up to `maxCount` entries, starting at this index. */
 export function entriesFrom<C>(log: Log<C>, index: number, most: number): readonly Entry<C>[] {
   const length = Math.max(0, Math.min(most, lastIndex(log) - index + 1));
   return Array.from({ length }, (_, nth) => itemAt(log.entries, index + nth)!);
@@ -68,19 +68,19 @@ export function appended<C>(log: Log<C>, entry: Entry<C>): Log<C> {
   return { ...log, entries: withItem(log.entries, lastIndex(log) + 1, entry) };
 }
 
-/** Without the entries from this index on. */
+/** Deletes the entry at this index and all that follow it. */
 export function truncated<C>(log: Log<C>, index: number): Log<C> {
   let { entries } = log;
   for (let last = lastIndex(log); last >= index; last--) entries = withoutItem(entries, last);
   return entries === log.entries ? log : { ...log, entries };
 }
 
-/** Without the entries up to this one, which a snapshot replaces. */
+/** Log compaction: discards the entries up to and including `base`, which a snapshot covers. */
 export function compacted<C>({ entries }: Log<C>, base: Position): Log<C> {
   return { base, entries: fromIndex(entries, base.index + 1) };
 }
 
-/** The first index with the same term as this index, by binary search: terms never decrease along a log. */
+/** The first index with the same term as this one. Binary search works because terms never decrease along a log. */
 export function firstOfTerm(log: Log, index: number): number {
   const term = termAt(log, index)!;
   let [before, at] = [log.base.index, index];
@@ -92,7 +92,7 @@ export function firstOfTerm(log: Log, index: number): number {
   return at;
 }
 
-/** The last index up to `most` whose term is at most this one. */
+/** The last index, up to `maxIndex`, whose term is at most `term`. */
 export function lastNotAbove(log: Log, term: number, most: number): number {
   let [at, after] = [log.base.index, Math.min(most, lastIndex(log)) + 1];
   while (after - at > 1) {
@@ -103,11 +103,14 @@ export function lastNotAbove(log: Log, term: number, most: number): number {
   return at;
 }
 
-/** The state after the entries up to `lastApplied`. A snapshot is a replica that was kept. */
+/**
+ * The state machine after the entries up to `lastApplied`. A snapshot is a saved replica, whose `lastApplied` and
+ * `lastTerm` are the paper's lastIncludedIndex and lastIncludedTerm.
+ */
 export interface Replica<S = unknown, R = unknown> extends ServiceCopy<S, R> {
-  /** Also the `commitIndex`: committed entries are applied at once. */
+  /** The index of the highest entry that has been applied. */
   readonly lastApplied: number;
-  /** The term of the entry there. */
+  /** The term of that entry. */
   readonly lastTerm: number;
   /** The last committed configuration. */
   readonly members: readonly NodeId[];
@@ -115,6 +118,14 @@ export interface Replica<S = unknown, R = unknown> extends ServiceCopy<S, R> {
 
 export function blank<S, C, R>(service: Service<S, C, R>, members: readonly NodeId[]): Replica<S, R> {
   return { lastApplied: 0, lastTerm: 0, ...initialCopy(service), members };
+}
+
+/**
+ * The paper's commitIndex. It needs no field of its own, because a server applies every entry in the step in which it
+ * learns that the entry is committed. Invariant: between steps, commitIndex equals lastApplied.
+ */
+export function commitIndexOf({ replica }: { readonly replica: Replica }): number {
+  return replica.lastApplied;
 }
 
 export function positionOf({ lastApplied, lastTerm }: Replica): Position {

@@ -2,12 +2,12 @@ import { itemAt, majoritySize, type NodeId, type NodeSet } from "../core/index.t
 import type { Entry, Log } from "./log.ts";
 import type { Configured, ServerState } from "./vocabulary.ts";
 
-/** The members by the last configuration in the log, committed or not (thesis, section 4.1). */
+/** The members according to the latest configuration in the log, whether or not it is committed (thesis, section 4.1). */
 export function membersOf({ pending, replica }: ServerState): readonly NodeId[] {
   return pending.at(-1)?.members ?? replica.members;
 }
 
-/** The members known to the most up-to-date of these servers; null if all are down. */
+/** The members according to the most up-to-date of these servers, or null if all are down. */
 export function latestMembers(states: readonly (ServerState | null)[]): readonly NodeId[] | null {
   const indexOf = (state: ServerState | null): number =>
     state === null ? -1 : (state.pending.at(-1)?.index ?? state.replica.lastApplied);
@@ -24,14 +24,14 @@ export function isMajority(nodes: NodeSet, members: readonly NodeId[]): boolean 
 }
 
 /**
- * Whether the server may campaign: it is a member, or it was one before a configuration that is not committed yet and may
- * need its help (thesis, section 4.2.2).
+ * Whether the server may campaign. It must be a member, or have been removed by a configuration that is still uncommitted
+ * and may need its help to commit (thesis, section 4.2.2).
  */
 export function mayLead({ pending, replica }: ServerState, self: NodeId): boolean {
   return [replica, ...pending].some(({ members }) => members.includes(self));
 }
 
-/** The uncommitted configurations in a log after the entries from `from` to `to` have been written. */
+/** Updates the list of uncommitted configurations after the entries `from` to `to` have been written. */
 export function pendingIn(
   { entries }: Log,
   before: readonly Configured[],

@@ -23,32 +23,32 @@ export type Message<S = unknown, C = unknown, R = unknown> =
   | Reconfigure
   | Transfer;
 
-/** The messages with a term. A server that sees a higher term than its own becomes a follower (section 5.1). */
+/** The messages that carry a term. A server that sees a higher term than its own becomes a follower (section 5.1). */
 export type Rpc<S = unknown, C = unknown, R = unknown> = Exclude<
   Message<S, C, R>,
   PreVote | ReadIndex | ReadIndexReply | Forward<C> | Reconfigure | Transfer
 >;
 
-/** The candidate's log ends with the entry at `lastLogIndex`. */
+/** A candidate's request for a vote (section 5.2), with the index and term of its last log entry. */
 export interface RequestVote {
   readonly kind: "request-vote";
   readonly term: number;
   readonly candidateId: NodeId;
   readonly lastLogIndex: number;
   readonly lastLogTerm: number;
-  /** The leader itself has asked for this election, so that servers vote although they hear from it. */
+  /** Set if the leader has asked for this election, so that servers vote even though they still hear from it. */
   readonly isTransfer?: true;
 }
 
 export interface RequestVoteReply {
   readonly kind: "request-vote-reply";
   readonly term: number;
-  /** The server that it answers. */
+  /** The candidate to which this replies. */
   readonly candidateId: NodeId;
   readonly voteGranted: boolean;
 }
 
-/** A RequestVote for a term that has not begun (thesis, section 9.6). */
+/** A RequestVote for a term that has not started yet (thesis, section 9.6). */
 export interface PreVote {
   readonly kind: "pre-vote";
   readonly nextTerm: number;
@@ -61,13 +61,13 @@ export interface PreVoteReply {
   readonly kind: "pre-vote-reply";
   readonly term: number;
   readonly nextTerm: number;
-  /** The server that it answers. */
+  /** The pre-candidate to which this replies. */
   readonly candidateId: NodeId;
   /** Whether the sender would vote for it. */
   readonly voteGranted: boolean;
 }
 
-/** The entries that follow `prevLogIndex` in the leader's log. Without entries it is a heartbeat. */
+/** Replicates the entries that follow `prevLogIndex` in the leader's log. With no entries, it is a heartbeat. */
 export interface AppendEntries<C = unknown> {
   readonly kind: "append-entries";
   readonly term: number;
@@ -81,14 +81,17 @@ export interface AppendEntries<C = unknown> {
 export interface AppendEntriesReply {
   readonly kind: "append-entries-reply";
   readonly term: number;
-  /** The server that it answers. */
+  /** The leader to which this replies. */
   readonly leaderId: NodeId;
   readonly outcome: Outcome;
 }
 
-/** Replies may get lost or overtake each other, so each one says which entries it is about. */
+/**
+ * The result of AppendEntries; the paper's `success` is true for `matched`. Replies may be lost or reordered, so each
+ * identifies the entries to which it refers.
+ */
 export type Outcome =
-  /** The follower has the leader's log up to this index on disk. */
+  /** The follower has persisted the leader's log up to this index. */
   | { readonly kind: "matched"; readonly matchIndex: number }
   | Conflict
   /** The follower is in a later term. */
@@ -98,13 +101,13 @@ export type Outcome =
 export interface Conflict {
   readonly kind: "conflict";
   readonly prevLogIndex: number;
-  /** The term of the follower's entry there; null if its log is too short. */
+  /** The term of the follower's entry at that index, or null if its log is too short. */
   readonly conflictTerm: number | null;
-  /** The first index of that term, or the one after the log's end (end of section 5.3). */
+  /** The first index of that term, or the index after the end of the log (end of section 5.3). */
   readonly conflictIndex: number;
 }
 
-/** Replaces entries that the leader has cut from its log. The paper sends it in chunks. */
+/** Sends a snapshot in place of entries that the leader has compacted. Unlike in the paper, it is not split into chunks. */
 export interface InstallSnapshot<S = unknown, R = unknown> {
   readonly kind: "install-snapshot";
   readonly term: number;
@@ -118,14 +121,14 @@ export interface InstallSnapshotReply {
   readonly matchIndex: number;
 }
 
-/** Identifies a read: the server that was asked, and which request of which client it is. */
+/** Identifies a read by the server that received it, its client and its sequence number. */
 export interface ReadName {
   readonly server: NodeId;
   readonly client: number;
   readonly sequence: number;
 }
 
-/** "Up to which index must I apply my log?" From the server that a client has asked, to the leader. */
+/** Asks the leader for a read index: the index that the sender must apply before it answers the read. */
 export interface ReadIndex extends ReadName {
   readonly kind: "read-index";
 }
@@ -135,7 +138,7 @@ export interface ReadIndexReply extends ReadName {
   readonly readIndex: number;
 }
 
-/** A heartbeat by which a leader finds out whether it still leads (thesis, section 6.4). */
+/** A heartbeat with which the leader confirms that it still leads, before a read is served (thesis, section 6.4). */
 export interface Confirm extends ReadName {
   readonly kind: "confirm";
   readonly term: number;
@@ -147,44 +150,41 @@ export interface ConfirmReply extends ReadName {
   readonly term: number;
 }
 
-/** "Begin an election at once." From a leader to its successor (thesis, section 3.10). */
+/** Tells the target of a leadership transfer to start an election immediately (thesis, section 3.10). */
 export interface TimeoutNow {
   readonly kind: "timeout-now";
   readonly term: number;
   readonly leaderId: NodeId;
 }
 
-/** Commands that clients gave to another server, for the leader to append to its log. */
+/** Client commands that a follower forwards to the leader. */
 export interface Forward<C = unknown> {
   readonly kind: "forward";
   readonly commands: readonly ClientCommand<C>[];
 }
 
-/** An administrator sends it to any server, and that server to the leader (AddServer and RemoveServer in the thesis). */
+/** A membership change (AddServer or RemoveServer in the thesis). Any server accepts it and forwards it to the leader. */
 export interface Reconfigure {
   readonly kind: "reconfigure";
   readonly change: "add" | "remove";
   readonly server: NodeId;
 }
 
-/** An administrator wants this server to lead. */
+/** An administrator's request to transfer leadership to the server `to`. */
 export interface Transfer {
   readonly kind: "transfer";
   readonly to: NodeId;
 }
 
-/**
- * A command that changes nothing, and takes no entry in the log. A client numbers its reads and its other commands in one
- * sequence.
- */
+/** A read-only command, which needs no log entry. A client numbers its reads and its other commands in one sequence. */
 export interface Read<C = unknown> extends ClientCommand<C> {
   readonly kind: "read";
 }
 
-/** Any server takes a request, whether it leads or not. */
+/** A request from a client or an administrator, which any server accepts. */
 export type Request<C = unknown> = Execute<C> | Read<C> | Reconfigure | Transfer;
 
-/** What a server reports. */
+/** The outputs of a server. */
 export type Decision<S = unknown, C = unknown, R = unknown> =
   /** The server has applied the entry at this index. Entries are applied in order. */
   | {
@@ -192,15 +192,15 @@ export type Decision<S = unknown, C = unknown, R = unknown> =
       readonly index: number;
       readonly term: number;
       readonly content: Content<C>;
-      /** Empty if the command was executed before. */
+      /** Empty if the command is a duplicate. */
       readonly executed: readonly Executed<C, R>[];
     }
   /** The server has restored a snapshot of all entries up to this index, from its disk or from the leader. */
   | { readonly kind: "restored"; readonly index: number; readonly state: S }
-  /** The entry that the server has just applied changed the members. */
+  /** The entry that the server has just applied has changed the membership. */
   | { readonly kind: "reconfigured"; readonly index: number; readonly members: readonly NodeId[] }
   | Answered<R>
-  /** The answer to a read, from a replica with the entries up to this index. */
+  /** The reply to a read, from a state machine that has applied the entries up to this index. */
   | {
       readonly kind: "read";
       readonly client: number;

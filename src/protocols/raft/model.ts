@@ -17,15 +17,15 @@ import { raft } from "./node.ts";
 import { raftPhrases } from "./phrases.ts";
 import type { Raft, Role, ServerState } from "./vocabulary.ts";
 
-/** Three wards with one ledger. The first leader receives a command, and each leader begins with a no-op. */
+/** Three servers replicate a ledger. Each leader begins with a no-op, and the first also receives a command. */
 export const raftFamily = family({
   name: "raft",
-  title: "Raft: three wards with one account book, entry by entry",
+  title: "Raft: three servers replicate a ledger",
   knobs: [
-    { name: "slots", meaning: "how long the log may grow", usual: 2, least: 1, most: 3 },
-    { name: "proposers", meaning: "nodes that may lead, in turn", usual: 2, least: 1, most: 3 },
-    { name: "ballots", meaning: "how many terms there are", usual: 2, least: 1, most: 6 },
-    { name: "crashes", meaning: "crashes in a run, each with a restart", usual: 1, least: 0, most: 3 },
+    { name: "slots", meaning: "maximum length of the log", usual: 2, least: 1, most: 3 },
+    { name: "proposers", meaning: "servers that take turns as candidate", usual: 2, least: 1, most: 3 },
+    { name: "ballots", meaning: "number of terms", usual: 2, least: 1, most: 6 },
+    { name: "crashes", meaning: "maximum crashes per run; nodes may restart", usual: 1, least: 0, most: 3 },
   ],
   model({ slots, proposers, ballots, crashes }) {
     const protocol = raft({
@@ -48,7 +48,7 @@ export const raftFamily = family({
   },
 });
 
-/** The servers of an election have no log, which a card would show. */
+/** The election models have no log, so they cannot use the state card, which shows one. */
 const { card: _, ...electionPhrases } = raftPhrases;
 
 const election = (name: string, title: string, timeouts: Timeouts): Family =>
@@ -57,7 +57,7 @@ const election = (name: string, title: string, timeouts: Timeouts): Family =>
     title,
     knobs: [
       { name: "nodes", meaning: "servers", usual: 3, least: 2, most: 5 },
-      { name: "ballots", meaning: "by how many terms servers may be apart", usual: 2, least: 1, most: 5 },
+      { name: "ballots", meaning: "maximum difference between the servers' terms", usual: 2, least: 1, most: 5 },
     ],
     model: ({ nodes: servers, ballots: terms }) => ({
       ...electionModel({ timeouts, servers, terms }),
@@ -65,24 +65,23 @@ const election = (name: string, title: string, timeouts: Timeouts): Family =>
     }),
   });
 
-/** An election may go on for ever without a leader; with enough patience it does not. */
+/** Split votes can prevent an election from ever finishing, unless the timeouts are long enough. */
 export const electionFamilies = [
-  election("election", "Raft: an election with timeouts that are too short", "too short"),
-  election("patient-election", "The same with timeouts that are long enough", "long enough"),
+  election("election", "Raft's leader election with timeouts that are too short", "too short"),
+  election("patient-election", "Raft's leader election with timeouts that are long enough", "long enough"),
 ] as const;
 
-/** A model with a short log and few terms, so that a search can try all orders of events. */
+/** Limits the log length and the number of terms, so that a search can cover every order of events. */
 export interface RaftBounds<S, C, R> extends CommonBounds<C> {
-  /** For each term, beginning with term 1, the servers that may be candidates. */
+  /** The servers that may be candidates in each term, starting with term 1. */
   readonly candidates: readonly (readonly NodeId[])[];
   /**
-   * For a complete search: one entry in each message, no leader stickiness, and no immediate announcement of
-   * commits.
+   * To keep the search exhaustive, use one entry per message, no leader stickiness and no immediate commit announcements.
    */
   readonly protocol: Protocol<Raft<S, C, R>>;
-  /** The longest log, including the no-op at the beginning of each term. */
+  /** The maximum length of the log, including the no-op at the start of each term. */
   readonly entries: number;
-  /** Election safety, besides the properties of every replicated log. */
+  /** Properties to check in addition to Election Safety and those of every replicated log. */
   readonly properties?: readonly Property<Raft<S, C, R>>[];
 }
 
@@ -107,7 +106,7 @@ export function raftModel<S, C, R>(bounds: RaftBounds<S, C, R>): Model<Raft<S, C
   };
 }
 
-/** What must have happened at least once in a complete search. */
+/** Events that an exhaustive search must reach, to show that the model is not vacuous. */
 function expected<S, C, R>({
   entries,
   candidates,
@@ -128,15 +127,14 @@ function expected<S, C, R>({
 }
 
 /**
- * Raft with far fewer states, for a model with these limits: no heartbeat or forwarded request
- * arrives, no server prefers its present leader, and only these servers are candidates. Each part that is left
- * out cannot hide a violation of the log:
+ * Reduces Raft's state space for a model without heartbeats, forwarded requests or leader stickiness, in which only the
+ * listed servers are candidates. None of the omissions can hide a violation of a log property:
  *
- * - *The leader that a follower knows.* It affects only forwarding and the preference for a leader.
- * - *Election timers of servers that may not begin the next term*: outside the bounds.
- * - *The servers that a leader has heard from, and the messages that it considers lost.* Only the heartbeat
- *   timer reads them, and it does not ring here. A repeated message is the same as one that was delayed.
- * - *Answers to clients*: no property of logs reads them.
+ * - *The leader that a follower knows* affects only forwarding and stickiness.
+ * - *The election timers of servers that may not start the next term* lead only to states outside the bounds.
+ * - *The leader's record of responsive servers and lost messages* is read only by the heartbeat timer, which never fires
+ *   here. A retransmitted message is equivalent to a delayed one.
+ * - *Replies to clients* are not read by any log property.
  */
 function raftEssence<S, C, R>(
   protocol: Protocol<Raft<S, C, R>>,
@@ -163,7 +161,7 @@ function plain(role: Role, self: NodeId): Role {
   }
 }
 
-/** Raft's election alone: its servers have empty logs, so this is all that they remember. */
+/** The protocol types of Raft's leader election on its own. Logs stay empty, so they are not part of the state. */
 interface Election {
   readonly state: Pick<Server, "currentTerm" | "votedFor" | "role">;
   readonly message: Whole["message"];
@@ -179,11 +177,11 @@ type Server = ServerState<LedgerState, LedgerCommand, LedgerResult>;
 export interface ElectionBounds {
   readonly timeouts: Timeouts;
   readonly servers: number;
-  /** By how many terms servers may be apart. */
+  /** The maximum difference between the terms of two servers. */
   readonly terms: number;
 }
 
-/** Servers that elect a leader, and the question whether there is ever one. */
+/** A liveness model of leader election, which checks whether a leader is eventually elected. */
 export function electionModel({ timeouts, servers, terms }: ElectionBounds): Model<Election> {
   return {
     protocol: electionOf(
@@ -205,7 +203,7 @@ export function electionModel({ timeouts, servers, terms }: ElectionBounds): Mod
   };
 }
 
-/** Nothing is written to the logs, so no server has to tell the others what is in its own. */
+/** Restricts Raft to its election. Since nothing is appended to the logs, only votes and election timers remain. */
 function electionOf(protocol: Protocol<Whole>): Protocol<Election> {
   const small = ({ currentTerm, votedFor, role }: Server): Election["state"] => ({
     currentTerm,

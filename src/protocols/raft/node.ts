@@ -58,7 +58,7 @@ import {
  * const protocol = raft({ members: nodes(3), service: keyValueStore, preVote: true });
  */
 export function raft<S, C, R>(configuration: Configuration<S, C, R>): Protocol<Raft<S, C, R>>;
-// Here and in all steps, the service's states, commands and results are unknown: Raft never looks into them.
+// Internally the state machine's types are `unknown`, because Raft never inspects its states, commands or results.
 export function raft(configuration: Configuration): Protocol<Raft> {
   const common = settingsOf(configuration);
   const at = perNode(common);
@@ -85,12 +85,16 @@ export function raft(configuration: Configuration): Protocol<Raft> {
   return markPure(protocol, configuration.service, configuration.rules);
 }
 
-/** @throws RangeError for a number that makes no sense. */
+/**
+ * Fills in the defaults.
+ *
+ * @throws RangeError for an invalid option.
+ */
 function settingsOf(configuration: Configuration): Settings {
   const { batchSize = 64, window = 16, snapshotEvery = 1_000, timing, rules } = configuration;
   requireCounts({ batchSize, window, snapshotEvery });
   if (configuration.members.length === 0)
-    throw new RangeError("members names no server; it takes at least one.");
+    throw new RangeError("members must list at least one server.");
   return {
     isSticky: true,
     preVote: false,
@@ -113,7 +117,10 @@ function settingsOf(configuration: Configuration): Settings {
   };
 }
 
-/** Writes to disk before the other effects of the step: no message may depend on a vote or entry that a crash could erase. */
+/**
+ * Invariant: the step persists before its other effects, so no message depends on a vote or entry that a crash could
+ * erase.
+ */
 function step(state: ServerState, input: Input<Raft>, settings: NodeSettings): Transition<Raft> {
   if (input.kind === "start") return restart(state, input.persisted, settings);
   const reaction = react(state, input, settings);
@@ -127,7 +134,7 @@ function step(state: ServerState, input: Input<Raft>, settings: NodeSettings): T
   return mustPersist ? { state: after.state, effects: [persist(after.state), ...after.effects] } : after;
 }
 
-/** The whole record. A real disk would write only the difference: the entry, the term or the vote. */
+/** Persists the whole state. A real implementation would write only the entry, term or vote that has changed. */
 function persist(state: ServerState): Effect<Raft> {
   const { currentTerm, votedFor, log, snapshot } = state;
   return { kind: "persist", value: { currentTerm, votedFor, log, snapshot } };
@@ -175,7 +182,7 @@ function onTimer(state: ServerState, timer: Raft["timer"], settings: NodeSetting
 function onMessage(state: ServerState, from: NodeId, message: Message, settings: NodeSettings): StepResult {
   switch (message.kind) {
     case "forward":
-      if (state.role.kind !== "leader") return unchanged(state); // The sender submits it again.
+      if (state.role.kind !== "leader") return unchanged(state); // The sender will retry.
       return appendCommands(state, state.role, message.commands, settings);
     case "reconfigure":
       return changeMembers(state, message, settings);
@@ -228,7 +235,7 @@ function onRpc(state: ServerState, from: NodeId, message: Rpc, settings: NodeSet
   }
 }
 
-/** A server starts with the state in its snapshot. A leader will tell it the commitIndex (figure 2). */
+/** A server restarts from its snapshot. commitIndex is volatile (figure 2), so it waits to hear that from the leader. */
 function restart(fresh: ServerState, disk: Durable | null, settings: NodeSettings): StepResult {
   const result = disk === null ? unchanged(fresh) : restored(fresh, disk);
   return and(result, [electionTimer("election", settings)]);
@@ -236,19 +243,19 @@ function restart(fresh: ServerState, disk: Durable | null, settings: NodeSetting
 
 function restored(fresh: ServerState, disk: Durable): StepResult {
   const { snapshot, log } = disk;
-  const { lastApplied: index, service } = snapshot;
-  const pending = pendingIn(log, [], { from: index + 1, to: lastIndex(log) });
+  const { lastApplied: lastIncludedIndex, service } = snapshot;
+  const pending = pendingIn(log, [], { from: lastIncludedIndex + 1, to: lastIndex(log) });
   return {
     state: { ...fresh, ...disk, replica: snapshot, pending },
-    effects: index === 0 ? [] : [{ kind: "decide", decision: { kind: "restored", index, state: service } }],
+    effects: lastIncludedIndex === 0 ? [] : [{ kind: "decide", decision: { kind: "restored", index: lastIncludedIndex, state: service } }],
   };
 }
 
 /**
- * The disk of a stopped server with a new configuration at the end of its log, which nobody has agreed to.
+ * Appends a new configuration to a stopped server's log, bypassing consensus.
  *
- * It is the last resort when a majority is lost for good. What only the lost servers had is lost. It is unsafe if one of
- * them ever comes back.
+ * This is the last resort when a majority has been lost permanently. Entries that only the lost servers had are gone, and
+ * the cluster is unsafe if one of those servers ever returns.
  */
 export function withForcedMembers<S, C, R>(
   disk: Durable<S, C, R>,

@@ -5,7 +5,7 @@ import type { Decision, Message, Request } from "./messages.ts";
 import { raftMessages } from "./phrases.ts";
 import type { Durable, Raft } from "./vocabulary.ts";
 
-/** What a server says of its copy of the log, in the terms of the properties of replicated logs. */
+/** Maps a decision to a log event, for the properties of replicated logs. */
 export function logEventIn<S, C, R>(decision: Decision<S, C, R>) {
   switch (decision.kind) {
     case "applied": {
@@ -13,7 +13,7 @@ export function logEventIn<S, C, R>(decision: Decision<S, C, R>) {
       return { kind, slot: index - 1, executed, entry: { term, content, executed } };
     }
     case "restored":
-      // Slots count from 0 and indices from 1, so the slots below this one are the entries up to it.
+      // Slots count from 0 and indices from 1, so the slots below this number are the entries up to and including it.
       return { kind: decision.kind, slot: decision.index };
     case "reconfigured":
     case "answered":
@@ -22,7 +22,7 @@ export function logEventIn<S, C, R>(decision: Decision<S, C, R>) {
   }
 }
 
-/** What clients ask and are told. */
+/** The session lens of Raft, which extracts the commands of clients and their results. */
 export function sessionsOf<S, C, R>() {
   return {
     asked(request: Request<C>) {
@@ -54,7 +54,7 @@ export function raftMonitoring<S, C, R>(quorums: QuorumSystem) {
       message.kind === "append-entries" || message.kind === "install-snapshot"
         ? { round: message.term, node: message.leaderId }
         : null,
-    // A leader has cancelled it. A leader that steps down sets it again.
+    // A leader cancels this timer, and sets it again when it steps down.
     isFollowersTimer: (timer: Timer) => timer === "election",
     isRepeat: (message: Said, timer: Timer) =>
       timer === "heartbeat"
@@ -63,7 +63,7 @@ export function raftMonitoring<S, C, R>(quorums: QuorumSystem) {
         : timer === "retry" && message.kind === "forward",
     vote,
     votesSilently: true,
-    // A server that does not vote says so, but not what stands in the way: it may be the candidate's log.
+    // A refused vote does not say why: the cause may be the candidate's log rather than a higher term.
     refusal: () => null,
   };
 }
@@ -79,10 +79,7 @@ function vote(message: Message) {
   return slot < 0 ? null : { phase: 2 as const, ballot: { round, node }, slot };
 }
 
-/**
- * The log on a server's disk, in the terms of the figures: slots count from 0 and indices from 1, and a ballot is a term
- * without a node.
- */
+/** Converts a server's persisted log for the figures, in which slots count from 0 and a term is a ballot without a node. */
 export function logOnDisk<S, C, R>({ log }: Pick<Durable<S, C, R>, "log">) {
   const entries = itemsFrom(log.entries).map(({ index, item: { term, content } }) => ({
     slot: index - 1,

@@ -1,3 +1,4 @@
+import { formatCount, formatList } from "../../text/index.ts";
 import {
   briefly,
   emptyArray,
@@ -17,25 +18,25 @@ export const raftMessages: MessageTable<Message> = {
     phase: "phase1",
     part: "question",
     noun: ({ term, lastLogIndex, lastLogTerm }) =>
-      `the requestVote for term ${term}, with ${last(lastLogIndex, lastLogTerm)}`,
+      `the RequestVote for term ${term}, with ${last(lastLogIndex, lastLogTerm)}`,
     verb: ({ term, lastLogIndex, lastLogTerm }) =>
-      `asks for votes for term ${term}, with ${last(lastLogIndex, lastLogTerm)}`,
+      `requests votes for term ${term}, with ${last(lastLogIndex, lastLogTerm)}`,
   },
   "request-vote-reply": {
     phase: "phase1",
     part: "answer",
     noun: ({ voteGranted, term }) =>
-      voteGranted ? `the vote for term ${term}` : `the refusal of a vote, in term ${term}`,
+      voteGranted ? `the vote for term ${term}` : `the refusal to vote in term ${term}`,
     verb: ({ voteGranted, term }) =>
-      voteGranted ? `votes in term ${term}` : `does not vote, in term ${term}`,
+      voteGranted ? `votes in term ${term}` : `refuses its vote in term ${term}`,
   },
   "append-entries": {
     phase: "phase2",
     part: "question",
-    noun: (message, name) => `the appendEntries of term ${message.term} (${addition(message, name)})`,
+    noun: (message, name) => `the AppendEntries for term ${message.term} (${addition(message, name)})`,
     verb: (message, name) =>
       message.entries.length === 0
-        ? `says that it leads term ${message.term}, with entries up to index ${message.leaderCommit} committed`
+        ? `sends a heartbeat for term ${message.term} (commit index ${message.leaderCommit})`
         : `appends ${addition(message, name)}`,
   },
   "append-entries-reply": {
@@ -49,63 +50,63 @@ export const raftMessages: MessageTable<Message> = {
     noun: ({ nextTerm, lastLogIndex, lastLogTerm }) =>
       `the pre-vote request for term ${nextTerm}, with ${last(lastLogIndex, lastLogTerm)}`,
     verb: ({ nextTerm, lastLogIndex, lastLogTerm }) =>
-      `asks who would vote for it in term ${nextTerm}, with ${last(lastLogIndex, lastLogTerm)}`,
+      `requests pre-votes for term ${nextTerm}, with ${last(lastLogIndex, lastLogTerm)}`,
   },
   "pre-vote-reply": {
     part: "answer",
     noun: ({ voteGranted, nextTerm }) =>
       `the ${voteGranted ? "pre-vote" : "refusal of a pre-vote"} for term ${nextTerm}`,
     verb: ({ voteGranted, nextTerm }) =>
-      `${voteGranted ? "would" : "would not"} vote for it in term ${nextTerm}`,
+      `${voteGranted ? "grants" : "refuses"} a pre-vote for term ${nextTerm}`,
   },
   "install-snapshot": {
     part: "question",
     noun: ({ snapshot }) => `the snapshot up to index ${snapshot.lastApplied}`,
-    verb: ({ snapshot }) => `hands over a snapshot up to index ${snapshot.lastApplied}`,
+    verb: ({ snapshot }) => `sends a snapshot up to index ${snapshot.lastApplied}`,
   },
   "install-snapshot-reply": {
     part: "answer",
-    noun: ({ matchIndex }) => `the answer that the snapshot up to index ${matchIndex} is there`,
-    verb: () => "answers that the snapshot is there",
+    noun: ({ matchIndex }) => `the acknowledgement of the snapshot up to index ${matchIndex}`,
+    verb: () => "acknowledges the snapshot",
   },
   forward: {
     noun: ({ commands }) => `the forwarded ${list(commands.map(commandInWords))}`,
     verb: ({ commands }) => `forwards ${list(commands.map(commandInWords))}`,
   },
   reconfigure: {
-    noun: (message, name) => `the wish to ${change(message, name)}`,
-    verb: (message, name) => `forwards the wish to ${change(message, name)}`,
+    noun: (message, name) => `the request to ${change(message, name)}`,
+    verb: (message, name) => `forwards the request to ${change(message, name)}`,
   },
   transfer: {
-    noun: ({ to }, name) => `the wish to let ${name(to)} lead`,
-    verb: ({ to }, name) => `forwards the wish to let ${name(to)} lead`,
+    noun: ({ to }, name) => `the request to transfer leadership to ${name(to)}`,
+    verb: ({ to }, name) => `forwards the request to transfer leadership to ${name(to)}`,
   },
   "timeout-now": {
-    noun: ({ term }) => `the order to begin an election after term ${term}`,
-    verb: () => "tells it to begin an election at once",
+    noun: ({ term }) => `the TimeoutNow for term ${term}`,
+    verb: () => "tells its successor to start an election now",
   },
   "read-index": {
-    noun: ({ client }) => `the question how far to read for client ${client}`,
-    verb: ({ client }) => `asks how far to read for client ${client}`,
+    noun: ({ client }) => `the read index request for client ${client}`,
+    verb: ({ client }) => `requests a read index for client ${client}`,
   },
   "read-index-reply": {
     noun: ({ client, readIndex }) =>
-      `the answer that a read of client ${client} needs the log up to index ${readIndex}`,
-    verb: ({ readIndex }) => `answers that the read needs the log up to index ${readIndex}`,
+      `read index ${readIndex} for client ${client}`,
+    verb: ({ readIndex }) => `answers with read index ${readIndex}`,
   },
   confirm: {
     part: "question",
-    noun: ({ term }) => `the question whether term ${term} lasts`,
-    verb: ({ term }) => `asks whether it still leads term ${term}`,
+    noun: ({ term }) => `the leadership check for term ${term}`,
+    verb: ({ term }) => `checks whether it still leads term ${term}`,
   },
   "confirm-reply": {
     part: "answer",
-    noun: ({ term }) => `the answer from term ${term}`,
+    noun: ({ term }) => `the answer to the leadership check (term ${term})`,
     verb: ({ term }) => `answers that it is in term ${term}`,
   },
 };
 
-/** Raft in sentences. */
+/** The phrasebook of Raft. */
 export const raftPhrases: Phrasebook<Raft> = {
   ...phrasesOfMessages(raftMessages),
   wish,
@@ -134,13 +135,15 @@ function roleOf(role: Role, name: Name): string {
     case "leader":
       return "leader";
     case "pre-candidate":
-      return "asks whether it would win";
+      return "pre-candidate";
     case "candidate":
-      return `candidate, has ${role.votes.length} ${role.votes.length === 1 ? "vote" : "votes"}`;
+      return `candidate, has ${formatCount(role.votes.length, "vote")}`;
   }
 }
 
-/** An entry without its client, and members by their initials if these differ: there is little room on a card. */
+/**
+ * Formats an entry compactly for a state card: without its client, and with the members' initials if those are distinct.
+ */
 function entry(it: Content, name: Name): string {
   if (it.kind !== "configuration") return it.kind === "command" ? briefly(it.command) : content(it, name);
   const initials = new Set(it.members.map((node) => name(node).charAt(0)));
@@ -150,13 +153,13 @@ function entry(it: Content, name: Name): string {
 function wish(request: Raft["request"], name: Name): string {
   switch (request.kind) {
     case "execute":
-      return `for ${commandInWords(request)}`;
+      return `to execute ${commandInWords(request)}`;
     case "read":
       return `to read ${commandInWords(request)}`;
     case "reconfigure":
       return `to ${change(request, name)}`;
     case "transfer":
-      return `to let ${name(request.to)} lead`;
+      return `to transfer leadership to ${name(request.to)}`;
   }
 }
 
@@ -165,9 +168,9 @@ function decision(decision: Decision, name: Name): string {
     case "applied":
       return `applies index ${decision.index} (${content(decision.content, name)})`;
     case "restored":
-      return `takes over the state up to index ${decision.index}`;
+      return `restores a snapshot up to index ${decision.index}`;
     case "reconfigured":
-      return `knows that the members are ${decision.members.map(name).join(", ")} from index ${decision.index} on`;
+      return `learns that the members are ${formatList(decision.members.map(name))} from index ${decision.index} onwards`;
     case "answered":
     case "read":
       return answerInWords(decision);
@@ -177,12 +180,12 @@ function decision(decision: Decision, name: Name): string {
 function addition(message: AppendEntries, name: Name): string {
   const { entries, leaderCommit } = message;
   return entries.length === 0
-    ? `no entries; committed up to index ${leaderCommit}`
+    ? `heartbeat, commit index ${leaderCommit}`
     : `${list(entries.map((entry) => described(entry, name)))} after ${previous(message)}`;
 }
 
 const previous = ({ prevLogIndex, prevLogTerm }: AppendEntries): string =>
-  prevLogIndex === 0 ? "the beginning" : `index ${prevLogIndex} of term ${prevLogTerm}`;
+  prevLogIndex === 0 ? "the start of the log" : `index ${prevLogIndex} of term ${prevLogTerm}`;
 
 const last = (index: number, term: number): string =>
   index === 0 ? "an empty log" : `a log that ends at index ${index} of term ${term}`;
@@ -196,7 +199,7 @@ function outcomeOf(outcome: Outcome): string {
         ? `its log ends before index ${outcome.conflictIndex}`
         : `its log has term ${outcome.conflictTerm} at index ${outcome.prevLogIndex}`;
     case "stale":
-      return "the leader's term is over";
+      return "the leader's term is stale";
   }
 }
 

@@ -21,8 +21,9 @@ import {
 } from "./vocabulary.ts";
 
 /**
- * Reads without an entry in the log (thesis, section 6.4). The leader notes its commitIndex, and a majority confirms that
- * it still leads. The server that was asked applies its log up to that index, and answers from its own replica.
+ * Serves a read without a log entry (ReadIndex: thesis, section 6.4). The leader records its commitIndex and confirms
+ * with a majority that it still leads. The server that received the read then applies its log up to that index, and
+ * answers from its own state machine.
  */
 export function onRead(
   state: ServerState,
@@ -40,7 +41,7 @@ export function onRead(
   return isIdle(state) ? and(result, [retryTimer(settings.timing.retry)]) : result;
 }
 
-/** A heartbeat that wants an answer. */
+/** Answers a leader's request to confirm its leadership, which also counts as a heartbeat. */
 export function onConfirm(
   state: ServerState,
   { term, leaderId, server, client, sequence }: Confirm,
@@ -57,7 +58,10 @@ export function onConfirm(
   return and(result, [{ kind: "send", to: leaderId, message }]);
 }
 
-/** After a step: a leader may know its commitIndex for the first time, and a replica may be up to date for a read. */
+/**
+ * Runs after each step, because a leader may now know its commitIndex, or the state machine may have reached a read
+ * index.
+ */
 export function serveReads(before: ServerState, state: ServerState, settings: NodeSettings): StepResult {
   const { knowsCommitIndex } = settings.rules;
   const isReady = state.role.kind === "leader" && knowsCommitIndex(state) && !knowsCommitIndex(before);
@@ -65,7 +69,7 @@ export function serveReads(before: ServerState, state: ServerState, settings: No
   return andThen(result, (state) => answerReads(state, settings));
 }
 
-/** Answers the reads for which the replica is up to date. */
+/** Answers the reads whose read index has been applied. */
 function answerReads(state: ServerState, settings: NodeSettings): StepResult {
   return itemsFrom(state.reads)
     .filter(({ item }) => item.readIndex !== null && settings.rules.mayAnswer(state.replica, item.readIndex))
@@ -75,7 +79,7 @@ function answerReads(state: ServerState, settings: NodeSettings): StepResult {
     );
 }
 
-/** A command that changes something after all goes into the log. */
+/** Answers a read. If the command turns out to change the state, it is submitted to the log instead. */
 function answer(
   state: ServerState,
   { client, sequence, command }: PendingRead,

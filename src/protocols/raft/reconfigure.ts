@@ -1,14 +1,14 @@
 import { and, retryTimer, unchanged, type NodeId } from "../core/index.ts";
 import { advance, appendEntry } from "./leader.ts";
-import { lastIndex } from "./log.ts";
+import { commitIndexOf, lastIndex } from "./log.ts";
 import { membersOf } from "./members.ts";
 import type { Reconfigure } from "./messages.ts";
 import { replicate, unknownProgress } from "./replication.ts";
 import { isIdle, type Leader, type NodeSettings, type ServerState, type StepResult } from "./vocabulary.ts";
 
 /**
- * Members change one at a time (thesis, section 4.1) and not by joint consensus (the paper's section 6). The majorities
- * before and after such a change always overlap.
+ * Handles a membership change. Servers are added or removed one at a time (thesis, section 4.1), rather than by joint
+ * consensus (section 6 of the paper), so that the majorities before and after a change always intersect.
  */
 export function onReconfigure(state: ServerState, request: Reconfigure, settings: NodeSettings): StepResult {
   const result = submitWanted({ ...state, wanted: request }, settings);
@@ -17,7 +17,7 @@ export function onReconfigure(state: ServerState, request: Reconfigure, settings
     : result;
 }
 
-/** Sends the requested change to the leader until it is committed. */
+/** Submits the requested change to the leader, unless it has already been committed. */
 export function submitWanted(state: ServerState, settings: NodeSettings): StepResult {
   const { wanted, role, replica } = state;
   if (wanted === null) return unchanged(state);
@@ -27,7 +27,7 @@ export function submitWanted(state: ServerState, settings: NodeSettings): StepRe
   return { state, effects: [{ kind: "send", to: role.leader, message: wanted }] };
 }
 
-/** The leader appends the new configuration, which puts it into force. If it may not yet, the request is repeated. */
+/** The leader appends the new configuration, which takes effect at once. If it is too early, the sender will retry. */
 export function changeMembers(state: ServerState, request: Reconfigure, settings: NodeSettings): StepResult {
   const { role, pending } = state;
   const members = changed(membersOf(state), request);
@@ -46,22 +46,22 @@ export function changeMembers(state: ServerState, request: Reconfigure, settings
   return advance(next, settings);
 }
 
-/** A learner gets the log, but does not count: it is no member. The request is repeated until it has caught up. */
+/** Starts replicating to a learner, which is not yet a member. The request is retried until the learner has caught up. */
 function withLearner(state: ServerState, role: Leader, server: NodeId, settings: NodeSettings): StepResult {
   if (role.followers.some(({ node }) => node === server)) return unchanged(state);
   const learner = unknownProgress(server, lastIndex(state.log));
   return replicate({ ...state, role: { ...role, followers: [...role.followers, learner] } }, settings);
 }
 
-/** Whether one message is enough to bring the server up to date. */
+/** Whether a single AppendEntries would bring the server up to commitIndex. */
 function hasCaughtUp(
-  { replica }: ServerState,
+  state: ServerState,
   { followers }: Leader,
   server: NodeId,
   { batchSize }: NodeSettings,
 ): boolean {
   const progress = followers.find(({ node }) => node === server);
-  return progress?.mode === "replicating" && progress.matchIndex + batchSize >= replica.lastApplied;
+  return progress?.mode === "replicating" && progress.matchIndex + batchSize >= commitIndexOf(state);
 }
 
 function followersAmong(
@@ -75,7 +75,7 @@ function followersAmong(
     .map((node) => followers.find((known) => known.node === node) ?? unknownProgress(node, nextIndex));
 }
 
-/** The members after the change; null if it changes nothing or would remove the last member. */
+/** The members after the change, or null if it has no effect or would remove the last member. */
 function changed(members: readonly NodeId[], { change, server }: Reconfigure): readonly NodeId[] | null {
   const isMember = members.includes(server);
   switch (change) {

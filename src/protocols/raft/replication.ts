@@ -1,9 +1,18 @@
+// Log replication (section 5.3): how the leader tracks each follower, and how committed entries are applied.
+//
+// The leader starts by *probing* a follower with one AppendEntries at a time, moving `nextIndex` back after each
+// conflict. Once the logs match, it switches to *replicating* and pipelines up to `window` messages. For example, if the
+// terms in the leader's log are 1 1 4 4 and those in the follower's are 1 1 2 2 2, a probe with prevLogIndex 4 fails with
+// conflictTerm 2 and conflictIndex 3. The leader has no entry of term 2, so it probes from index 3, which succeeds.
+//
+// Invariant: within a term, `matchIndex` never decreases and is less than `nextIndex`.
+
 import { answerClients, itemAt, unchanged, type NodeId } from "../core/index.ts";
-import { compacted, entriesFrom, lastIndex, lastNotAbove, positionOf, termAt, type Log } from "./log.ts";
+import { commitIndexOf, compacted, entriesFrom, lastIndex, lastNotAbove, positionOf, termAt, type Log } from "./log.ts";
 import type { AppendEntries, AppendEntriesReply, Conflict, InstallSnapshotReply } from "./messages.ts";
 import type { Action, NodeSettings, Progress, ServerState, StepResult } from "./vocabulary.ts";
 
-/** Sends every follower the entries that it lacks, as far as its window allows. */
+/** Sends every follower the entries that it is missing, as far as its window allows. */
 export function replicate(state: ServerState, settings: NodeSettings): StepResult {
   const { role } = state;
   if (role.kind !== "leader") return unchanged(state);
@@ -29,7 +38,8 @@ function replicateTo(state: ServerState, before: Progress, settings: NodeSetting
   const { node: to } = before;
   if (before.nextIndex <= log.base.index) {
     if (before.inFlight.length > 0) return { progress: before, effects: [] };
-    const progress: Progress = { ...before, mode: "probing", inFlight: [snapshot.lastApplied] };
+    const lastIncludedIndex = snapshot.lastApplied;
+    const progress: Progress = { ...before, mode: "probing", inFlight: [lastIncludedIndex] };
     const message = { kind: "install-snapshot" as const, term, leaderId, snapshot };
     return { progress, effects: [{ kind: "send", to, message }] };
   }
@@ -51,11 +61,12 @@ function replicateTo(state: ServerState, before: Progress, settings: NodeSetting
 }
 
 function appendEntries(
-  { log, currentTerm, replica }: ServerState,
+  state: ServerState,
   prevLogIndex: number,
   most: number,
   { self }: NodeSettings,
 ): AppendEntries {
+  const { log, currentTerm } = state;
   return {
     kind: "append-entries",
     term: currentTerm,
@@ -63,11 +74,11 @@ function appendEntries(
     prevLogIndex,
     prevLogTerm: termAt(log, prevLogIndex)!,
     entries: entriesFrom(log, prevLogIndex + 1, most),
-    leaderCommit: replica.lastApplied,
+    leaderCommit: commitIndexOf(state),
   };
 }
 
-/** A heartbeat, which also tells the commitIndex and probes a follower whose log is not known. */
+/** Builds a heartbeat, which also carries commitIndex and probes a follower whose log is not known to match. */
 export function emptyAppendEntries(
   state: ServerState,
   { node, mode, nextIndex, matchIndex }: Progress,
@@ -78,7 +89,7 @@ export function emptyAppendEntries(
   return { kind: "send", to: node, message };
 }
 
-/** The progress of a follower after its reply. */
+/** Updates a follower's progress from its reply. */
 export function progressAfter(
   progress: Progress,
   reply: AppendEntriesReply | InstallSnapshotReply,
@@ -96,14 +107,14 @@ export function progressAfter(
   }
 }
 
-/** Whether the leader has not acted on this conflict yet. */
+/** Whether this conflict answers the current probe, rather than an older message on which the leader has already acted. */
 function isOpen({ mode, nextIndex, matchIndex }: Progress, { prevLogIndex }: Conflict): boolean {
   return mode === "probing" ? prevLogIndex === nextIndex - 1 : prevLogIndex > matchIndex;
 }
 
 /**
- * Where to probe after a conflict. Skips a whole term at a time: to the end of the conflicting term in the leader's log, or,
- * if the leader has no such term, to the beginning of that term in the follower's log (end of section 5.3).
+ * The index from which to probe after a conflict. It skips a whole term at a time: to just after the conflicting term in
+ * the leader's log or, if the leader has no such term, to the start of that term in the follower's (end of section 5.3).
  */
 function probeIndexAfter(log: Log, { prevLogIndex, conflictTerm, conflictIndex }: Conflict): number {
   if (conflictTerm === null) return conflictIndex;
@@ -111,12 +122,12 @@ function probeIndexAfter(log: Log, { prevLogIndex, conflictTerm, conflictIndex }
   return termAt(log, index) === conflictTerm ? index + 1 : conflictIndex;
 }
 
-/** A new leader begins with the end of its own log (section 5.3). */
+/** The initial progress of a follower. A new leader starts probing at the end of its own log (section 5.3). */
 export function unknownProgress(node: NodeId, nextIndex: number): Progress {
   return { node, nextIndex, matchIndex: 0, mode: "probing", inFlight: [], told: 0, oldest: null };
 }
 
-/** The follower has the leader's log up to this index. */
+/** Records that the follower's log matches the leader's up to this index. */
 export function matchedUpTo(progress: Progress, index: number): Progress {
   const isOld = index <= progress.matchIndex && progress.mode === "replicating";
   if (isOld || index < progress.matchIndex) return progress;
@@ -131,15 +142,15 @@ export function matchedUpTo(progress: Progress, index: number): Progress {
   };
 }
 
-/** Sends again from this index on. */
+/** Goes back to probing from this index, and forgets the messages in flight. */
 export function probedFrom(progress: Progress, index: number): Progress {
   const nextIndex = Math.max(index, progress.matchIndex + 1);
   return { ...progress, nextIndex, mode: "probing", inFlight: [], oldest: null };
 }
 
-/** Applies the committed entries up to this index, and answers the clients that wait for them. */
-export function applyUpTo(state: ServerState, index: number, settings: NodeSettings): StepResult {
-  const last = Math.min(index, lastIndex(state.log));
+/** Applies the entries up to commitIndex to the state machine, and replies to the clients that are waiting for them. */
+export function applyUpTo(state: ServerState, commitIndex: number, settings: NodeSettings): StepResult {
+  const last = Math.min(commitIndex, lastIndex(state.log));
   if (last <= state.replica.lastApplied) return unchanged(state);
   let next = state;
   const effects: Action[] = [];
@@ -173,8 +184,8 @@ function apply(state: ServerState, settings: NodeSettings): StepResult {
 }
 
 /**
- * Takes a snapshot and cuts the log (section 7). The entries since the snapshot before stay, because a follower that is
- * only a little behind needs a few entries and not the whole state.
+ * Takes a snapshot and compacts the log (section 7). The entries since the previous snapshot are retained, so that a
+ * follower that is only slightly behind does not need the whole state.
  */
 function withSnapshot(state: ServerState): ServerState {
   const { log, snapshot, replica } = state;

@@ -31,24 +31,24 @@ export function soundRules(): Rules {
   };
 }
 
-/** A server votes once in a term, for the first candidate that asks (section 5.2). That candidate may ask again. */
+/** A server votes at most once per term, first come, first served (section 5.2). The same candidate may ask again. */
 function mayVoteFor(votedFor: NodeId | null, candidate: NodeId): boolean {
   return votedFor === null || votedFor === candidate;
 }
 
-/** The log with the later last term is more up to date; if the terms are equal, the longer log (section 5.4.1). */
+/** The log with the later last term is more up to date; if the terms are equal, the longer one is (section 5.4.1). */
 function isUpToDate(candidate: Position, voter: Position): boolean {
   return candidate.term === voter.term ? candidate.index >= voter.index : candidate.term > voter.term;
 }
 
-/** The entries that a snapshot replaces are committed, so the leader has the same ones (sections 5.3 and 7). */
+/** Compacted entries always pass the check, since they are committed and so match the leader's (sections 5.3 and 7). */
 function hasPrevious(log: Log, { index, term }: Position): boolean {
   return index <= log.base.index || termAt(log, index) === term;
 }
 
 /**
- * Removes entries only from a conflict on (section 5.3; step 3 of AppendEntries in figure 2). A message may be late: the
- * leader may have counted entries that the follower has added since.
+ * Deletes existing entries only from the first conflict onwards (section 5.3; step 3 of AppendEntries in figure 2). The
+ * message may be delayed, and the leader may already have counted entries that the follower appended after it was sent.
  */
 function merged(log: Log, prevLogIndex: number, entries: readonly Entry[]): Log {
   let next = log;
@@ -66,36 +66,39 @@ function agreedIndex(matched: readonly Matched[]): number {
 }
 
 /**
- * A leader counts copies only for entries of its own term; the entries before them are committed with them. An entry of an
- * earlier term can be on a majority and still be overwritten (section 5.4.2 and figure 8).
+ * A leader commits by counting replicas only for entries of its own term, and earlier entries are committed along with
+ * them. An entry from an earlier term can be stored on a majority and still be overwritten (section 5.4.2 and figure 8).
  */
 function mayCommit(log: Log, currentTerm: number, index: number): boolean {
   return termAt(log, index) === currentTerm;
 }
 
-/** Entries after the leader's last one may come from another leader and be removed later (figure 2). */
+/**
+ * Entries beyond the last new one may come from another leader and be deleted later (step 5 of AppendEntries in
+ * figure 2).
+ */
 function committedFor(leaderCommit: number, known: number): number {
   return Math.min(leaderCommit, known);
 }
 
 /**
- * One change at a time: only the majorities of configurations that differ by one server are sure to overlap (thesis,
- * section 4.1). And not before the leader has committed an entry of its own term: an earlier leader's change, which this log
- * lacks, could still be committed (Ongaro, *bug in single-server membership changes*, 2015).
+ * Only one change may be pending, because majorities are guaranteed to intersect only if the configurations differ by one
+ * server (thesis, section 4.1). The leader must also have committed an entry of its own term, since otherwise an earlier
+ * leader's change that this log lacks could still be committed (Ongaro, *bug in single-server membership changes*, 2015).
  */
 function mayReconfigure({ pending, replica, currentTerm }: ServerState): boolean {
   return pending.length === 0 && replica.lastTerm === currentTerm;
 }
 
 /**
- * A new leader has all committed entries, but does not know which ones they are until it has committed one of its own term
- * (thesis, section 6.4, step 1).
+ * A new leader has all committed entries, but does not know which they are until it has committed an entry of its own
+ * term (thesis, section 6.4, step 1).
  */
 function knowsCommitIndex({ replica, currentTerm }: ServerState): boolean {
   return replica.lastTerm === currentTerm;
 }
 
-/** Thesis, section 6.4, step 4. */
+/** The state machine must have advanced at least as far as the read index (thesis, section 6.4, step 4). */
 function mayAnswer({ lastApplied }: Replica, readIndex: number): boolean {
   return lastApplied >= readIndex;
 }

@@ -27,7 +27,7 @@ export interface Raft<S = unknown, C = unknown, R = unknown> {
 export interface Durable<S = unknown, C = unknown, R = unknown> {
   /** The latest term that the server has seen. */
   readonly currentTerm: number;
-  /** The candidate that got its vote in this term. */
+  /** The candidate that received its vote in the current term. */
   readonly votedFor: NodeId | null;
   readonly log: Log<C>;
   readonly snapshot: Replica<S, R>;
@@ -39,16 +39,17 @@ export interface Durable<S = unknown, C = unknown, R = unknown> {
  */
 export interface ServerState<S = unknown, C = unknown, R = unknown> extends Durable<S, C, R> {
   readonly replica: Replica<S, R>;
-  /** The configurations in the log that are not known to be committed. The last one is in force. */
+  /** The uncommitted configurations in the log. The last one is in effect. */
   readonly pending: readonly Configured[];
   readonly role: Role;
   readonly waiting: Waiting<C>;
-  /** The reads that clients have asked of this server, by client. */
+  /** The reads that this server has not answered yet, indexed by client. */
   readonly reads: SparseArray<PendingRead<C>>;
-  /** The requested change of members, until it is committed. */
+  /** The membership change that an administrator has requested, until it is committed. */
   readonly wanted: Reconfigure | null;
 }
 
+/** A configuration entry: the members of the cluster from this log index onwards. */
 export interface Configured {
   readonly index: number;
   readonly members: readonly NodeId[];
@@ -62,7 +63,7 @@ export interface Follower {
   readonly leader: NodeId | null;
 }
 
-/** Asks whether it would be elected. Only with {@link Configuration.preVote}. */
+/** A server in the pre-vote phase, which exists only with {@link Configuration.preVote}. */
 export interface PreCandidate {
   readonly kind: "pre-candidate";
   readonly votes: NodeSet;
@@ -75,89 +76,89 @@ export interface Candidate {
 
 export interface Leader {
   readonly kind: "leader";
-  /** All other members, and what is known of their logs. */
+  /** The replication progress of every other member. */
   readonly followers: readonly Progress[];
-  /** The commands that it has put into its log. */
+  /** The commands that it has appended in this term, for deduplication. */
   readonly seen: Logged;
-  /** The servers that have answered since a majority last had, and the heartbeats since then. */
+  /** The servers that have responded since the last successful quorum check, and the number of heartbeats since then. */
   readonly heard: NodeSet;
   readonly unheard: number;
-  /** The reads for which it makes sure that it still leads. */
+  /** The reads for which it is confirming its leadership. */
   readonly confirming: readonly Confirming[];
-  /** The server that shall lead next. Until then the leader takes no commands. */
+  /** The target of a leadership transfer, during which the leader accepts no commands. */
   readonly successor: Successor | null;
 }
 
 /** What a leader knows of a follower's log. */
 export interface Progress {
   readonly node: NodeId;
-  /** The entry to be sent next. */
+  /** The index of the next entry to send. */
   readonly nextIndex: number;
-  /** The follower is known to have the leader's log up to here. */
+  /** The index of the highest entry known to be replicated on the follower. */
   readonly matchIndex: number;
   /**
-   * `probing`: the leader does not know whether the logs agree before `nextIndex`. It sends one appendEntries at a time.
-   * `replicating`: the logs agree. The leader sends several appendEntries without waiting for answers.
+   * In `probing` mode the leader does not know whether the logs match before `nextIndex`, and sends one AppendEntries at
+   * a time. In `replicating` mode they match, and it pipelines several.
    */
   readonly mode: "probing" | "replicating";
-  /** The index of the last entry of each unanswered appendEntries or snapshot. */
+  /** The last index of each unacknowledged AppendEntries or InstallSnapshot. */
   readonly inFlight: readonly number[];
-  /** The commitIndex that the follower has been told. */
+  /** The highest commitIndex announced to the follower. Invariant: at most `matchIndex`. */
   readonly told: number;
-  /** The first of `inFlight` at the last heartbeat. If it is still the first at the next one, it counts as lost. */
+  /** The first element of `inFlight` at the last heartbeat. If it is still first at the next one, it is presumed lost. */
   readonly oldest: number | null;
 }
 
 export interface Successor {
   readonly node: NodeId;
-  /** The heartbeats since the transfer began. */
+  /** The number of heartbeats since the transfer began. */
   readonly heartbeats: number;
-  /** Whether it was told to begin an election. */
+  /** Whether TimeoutNow has been sent to it. */
   readonly isTold: boolean;
 }
 
-/** A read that a client has asked of this server. */
+/** A read that this server has not answered yet. */
 export interface PendingRead<C = unknown> extends ClientCommand<C> {
-  /** The server must apply its log up to here before it answers; null until a leader has said it. */
+  /** The index that the server must apply before it answers, or null until the leader has supplied it. */
   readonly readIndex: number | null;
 }
 
-/** A read for which a leader makes sure that it still leads. */
+/** A read for which the leader is confirming that it still leads. */
 export interface Confirming extends ReadName {
-  /** The commitIndex when the leader was asked. */
+  /** The commitIndex at the time when the leader received the read. */
   readonly readIndex: number;
   readonly confirmedBy: NodeSet;
 }
 
 /** The rules on which Raft's safety depends, as functions that an exercise or a test can replace. */
 export interface Rules<S = unknown, C = unknown, R = unknown> {
-  /** Whether a server with this vote in this term may vote for the candidate. */
+  /** Whether a server may vote for the candidate, given its vote in the current term. */
   readonly mayVoteFor: (votedFor: NodeId | null, candidate: NodeId) => boolean;
-  /** Whether the candidate's log is at least as up to date as the voter's, by their last entries. */
+  /** Whether the candidate's log is at least as up to date as the voter's, judging by their last entries. */
   readonly isUpToDate: (candidate: Position, voter: Position) => boolean;
-  /** The consistency check of appendEntries: whether the log contains the entry before the new ones. */
+  /** The consistency check of AppendEntries: whether the log contains the entry that precedes the new ones. */
   readonly hasPrevious: (log: Log<C>, previous: Position) => boolean;
-  /** The log with the leader's entries after that index. */
+  /** Merges the leader's entries, which follow `prevLogIndex`, into a follower's log. */
   readonly merged: (log: Log<C>, prevLogIndex: number, entries: readonly Entry<C>[]) => Log<C>;
   /**
-   * The highest index that a majority of the members has on disk.
+   * The highest index that a majority of the members has stored (N in figure 2).
    *
-   * @param matched - by member, the index up to which it has the leader's log. Contains the leader if it is a member.
+   * @param matched - the `matchIndex` of each member, including the leader if it is one.
    */
   readonly agreedIndex: (matched: readonly Matched[], leader: NodeId) => number;
-  /** Whether a leader may commit up to this index, which a majority has. */
+  /** Whether a leader may commit up to this index, which a majority has stored. */
   readonly mayCommit: (log: Log<C>, currentTerm: number, index: number) => boolean;
-  /** The index up to which a follower may apply its log. Its entries up to `known` are the leader's. */
+  /** A follower's new commitIndex, given that its log matches the leader's up to index `known`. */
   readonly committedFor: (leaderCommit: number, known: number, log: Log<C>) => number;
   /** Whether a leader may append another configuration to its log now. */
   readonly mayReconfigure: (state: ServerState<S, C, R>) => boolean;
-  /** Whether the leader's commitIndex covers everything that was committed before a read. */
+  /** Whether the leader's commitIndex is known to cover every committed entry, so that it can serve reads. */
   readonly knowsCommitIndex: (state: ServerState<S, C, R>) => boolean;
-  /** Whether a leader that these servers have confirmed still led when it was asked. */
+  /** Whether confirmations from these servers prove that the leader still led when it received a read. */
   readonly isStillLeader: (confirmedBy: NodeSet, members: readonly NodeId[]) => boolean;
-  /** Whether a replica may answer a read with this index. */
+  /** Whether the state machine is recent enough to answer a read with this read index. */
   readonly mayAnswer: (replica: Replica<S, R>, readIndex: number) => boolean;
-  /** Applies the next entry to a replica. */
+  /** Applies the next entry to the state machine. */
   readonly execute: (
     replica: Replica<S, R>,
     entry: Entry<C>,
@@ -175,60 +176,60 @@ export interface Matched {
  * batching, snapshots and extensions such as pre-vote.
  */
 export interface Configuration<S = unknown, C = unknown, R = unknown> {
-  /** The first members. Other servers may run and wait to be added. */
+  /** The initial members. Other servers may be running, waiting to be added. */
   readonly members: readonly NodeId[];
   readonly service: Service<S, C, R>;
   readonly timing?: Partial<Timing>;
-  /** The maximum number of entries in one appendEntries. By default 64. */
+  /** The maximum number of entries in one AppendEntries. By default 64. */
   readonly batchSize?: number;
-  /** The maximum number of unanswered appendEntries to one follower. By default 16. (Pipelining: thesis, section 10.2.1.) */
+  /** The maximum number of AppendEntries in flight to a follower (pipelining: thesis, section 10.2.1). By default 16. */
   readonly window?: number;
   /** The number of entries between two snapshots. By default 1,000. */
   readonly snapshotEvery?: number;
   /**
-   * Whether servers ignore requestVotes while they hear from a leader, so that a removed or disconnected server cannot
-   * depose it (thesis, section 4.2.3). By default they do.
+   * Leader stickiness: servers ignore RequestVote while they hear from a leader, so that a removed or disconnected server
+   * cannot depose it (thesis, section 4.2.3). Enabled by default.
    */
   readonly isSticky?: boolean;
   /**
-   * Whether a server asks if it would be elected, before it begins a term (thesis, section 9.6). By default it does not. Then
-   * a server that was cut off comes back with a higher term and deposes the leader.
+   * Whether a server checks that it could win before it starts a new term (thesis, section 9.6). Disabled by default, in
+   * which case a partitioned server returns with a higher term and deposes the leader.
    */
   readonly preVote?: boolean;
   /**
-   * Whether a leader steps down if no majority answers its heartbeats (thesis, section 6.2). By default it does. Otherwise a
-   * leader that can send but not receive keeps the others from electing a new one.
+   * Whether a leader steps down when no majority answers its heartbeats (thesis, section 6.2). Enabled by default, since
+   * otherwise a leader that can send but not receive prevents the others from electing a new one.
    */
   readonly checkQuorum?: boolean;
   /**
-   * Whether a leader begins its term with a no-op. By default it does. Otherwise it commits entries of earlier terms only
-   * with the next command.
+   * Whether a leader begins its term with a no-op. Enabled by default; without it, entries from earlier terms are
+   * committed only along with the next command.
    */
   readonly hasNoOp?: boolean;
   /**
-   * Whether a leader sends a new commitIndex at once. By default it does. Otherwise followers learn it with the next entries
-   * or heartbeat.
+   * Whether a leader announces a new commitIndex immediately. Enabled by default; without it, followers learn the index
+   * from the next entries or heartbeat.
    */
   readonly tellsCommit?: boolean;
   /**
-   * Whether a new server is a learner first: it gets the log, but has no vote until it has caught up (thesis, section
-   * 4.2.1). By default it has a vote at once.
+   * Whether a new server joins as a learner, which receives the log but has no vote until it has caught up (thesis,
+   * section 4.2.1). Disabled by default.
    */
   readonly learnsFirst?: boolean;
-  /** Replaces some of the rules, by the code of a student or with a planted bug. */
+  /** Replacements for some of the rules, such as a student's solution or a planted bug. */
   readonly rules?: Partial<Rules<S, C, R>>;
 }
 
 export interface Timing {
   /** The time between two heartbeats of a leader. By default 50 ms. */
   readonly heartbeat: Duration;
-  /** A server draws a random timeout from this span each time. By default 200 to 400 ms. */
+  /** The range from which a server draws each election timeout. By default 200 to 400 ms. */
   readonly electionTimeout: TimerSpan;
-  /** The time after which a server submits unanswered requests again. By default 300 ms. */
+  /** The interval at which a server resubmits unanswered requests. By default 300 ms. */
   readonly retry: Duration;
 }
 
-/** The configuration with all defaults. */
+/** The options, with all defaults filled in. */
 export type Settings<S = unknown, C = unknown, R = unknown> = Required<
   Omit<Configuration<S, C, R>, "timing" | "rules">
 > & {
@@ -236,7 +237,7 @@ export type Settings<S = unknown, C = unknown, R = unknown> = Required<
   readonly rules: Rules<S, C, R>;
 };
 
-/** The settings, and the server that takes a step. */
+/** The settings, together with the id of the server that is taking a step. */
 export type NodeSettings<S = unknown, C = unknown, R = unknown> = Settings<S, C, R> & {
   readonly self: NodeId;
 };
@@ -245,10 +246,10 @@ export type StepResult<S = unknown, C = unknown, R = unknown> = PartOfStep<Raft<
 export type Action<S = unknown, C = unknown, R = unknown> = ActionOf<Raft<S, C, R>>;
 
 /**
- * Runs at every server that does not lead. Its length depends on what the server waits for.
+ * Sets the election timer, which runs at every server but the leader.
  *
- * A sticky follower waits in two parts: first the minimum timeout, after which it may vote for another candidate, then the
- * random part.
+ * With leader stickiness a follower waits in two stages: first for the minimum timeout, after which it may vote for
+ * another candidate, and then for the random remainder.
  */
 export function electionTimer(
   waitsFor: "heartbeat" | "random delay" | "election",
@@ -267,7 +268,7 @@ export function heartbeatTimer({ timing: { heartbeat } }: Settings): Action {
   return { kind: "set-timer", timer: "heartbeat", after: { min: heartbeat, max: heartbeat } };
 }
 
-/** Whether the server waits for nothing. Then its retry timer does not run. */
+/** Whether the server has no pending requests, in which case its retry timer is stopped. */
 export function isIdle({ waiting, wanted, reads }: ServerState): boolean {
   return waiting.root === null && wanted === null && reads.root === null;
 }

@@ -12,7 +12,7 @@ import {
   type Transition,
 } from "../core/index.ts";
 
-/** Clients write and read one register. Three servers store it with single-decree Paxos. */
+/** The protocol types of a register that clients write and read, and that servers replicate with single-decree Paxos. */
 export interface RegisterPaxos {
   readonly state: Server | Client;
   readonly message: Message;
@@ -45,17 +45,17 @@ interface Accepted {
   readonly proposal: Proposal;
 }
 
-/** The state of one of the three servers. */
+/** The state of a server. */
 export interface Server {
   readonly ballot: Ballot;
   /**
-   * As leader: its proposal, the servers that have prepared with their last accepted proposals, and the servers
-   * that have accepted.
+   * The leader's state: its proposal, the promises with their last accepted proposals, and the servers that have
+   * accepted.
    */
   readonly proposal: Proposal | null;
   readonly prepares: readonly Prepared[];
   readonly accepts: NodeSet;
-  /** As acceptor. */
+  /** The acceptor's state: the last proposal that it has accepted. */
   readonly accepted: Accepted | null;
   readonly isDecided: boolean;
 }
@@ -76,7 +76,7 @@ export const newServer: Server = {
 
 type ServerStep = Transition<RegisterPaxos> & { readonly state: Server };
 
-/** A server handles messages to itself at once, without the network. */
+/** A step of a server. It handles its messages to itself directly, without the network. */
 export function serverStep(
   server: Server,
   input: Input<RegisterPaxos>,
@@ -194,9 +194,9 @@ function onAccepted(server: Server, from: NodeId, ballot: Ballot, peers: readonl
   };
 }
 
-/** A client that puts one value and, after the confirmation, gets it back from the next server. */
+/** A client that writes one value and, once that is acknowledged, reads the register from the next server. */
 export interface Client {
-  /** The number of the request it waits for. */
+  /** The id of the request whose reply it is waiting for. */
   readonly awaiting: number | null;
   readonly operations: number;
 }

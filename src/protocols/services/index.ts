@@ -5,10 +5,10 @@ import { markPure } from "../core/purity.ts";
 export type KeyValueCommand = { readonly key: string } & (
   | { readonly kind: "get" }
   | { readonly kind: "put"; readonly value: string }
-  /** Adds to the end of what is there, or puts it if nothing is. */
+  /** Appends to the key's value, or sets it if the key has none. */
   | { readonly kind: "append"; readonly value: string }
   | { readonly kind: "delete" }
-  /** Puts `value` if `expected` is there (null: if nothing is), and says whether it did. */
+  /** Sets `value` if the key holds `expected` (null for no value), and returns whether it did. */
   | { readonly kind: "cas"; readonly expected: string | null; readonly value: string }
 );
 
@@ -46,30 +46,31 @@ function without(state: KeyValueState, key: string): KeyValueState {
 }
 
 export type LedgerCommand =
-  /** The first entry of an account, with its opening balance: before it the account neither takes nor pays. */
+  /** Opens an account with an initial balance. Until then, the account can neither receive nor pay money. */
   | { readonly kind: "open"; readonly account: string; readonly amount: number }
   | { readonly kind: "deposit"; readonly account: string; readonly amount: number }
   | { readonly kind: "withdraw"; readonly account: string; readonly amount: number }
   | { readonly kind: "transfer"; readonly from: string; readonly to: string; readonly amount: number }
   | { readonly kind: "balance"; readonly account: string }
-  /** What all accounts hold together. */
+  /** Returns the sum of all balances. */
   | { readonly kind: "total" };
 
 /**
- * An opening and a deposit return "ok", a withdrawal and a transfer "paid"; each of them "refused" if it would overdraw
- * an account, open one twice, use one that is not open, or if the amount is no whole number above 0 (an account
- * may open with 0). A balance and the total return the amount, null for an account that is not open.
+ * Opening an account and depositing return "ok", and withdrawing and transferring return "paid". They return "refused"
+ * instead if they would overdraw an account, open one twice or use one that is not open, or if the amount is not a
+ * positive integer (an account may be opened with 0). `balance` and `total` return the amount, or null for an account
+ * that is not open.
  */
 export type LedgerResult = "ok" | "paid" | "refused" | number | null;
 
-/** The balance of each open account, in the smallest coin. */
+/** The balance of each open account, in the smallest unit of currency. */
 export type LedgerState = Readonly<Record<string, number>>;
 
 /**
- * The account book of the emergency fund, with an account for each ward.
+ * A ledger state machine. In the course's story it holds the emergency fund, with one account per ward.
  *
- * The opening balance is no setting: it is the command in log position 0, and every copy of the book begins with it.
- * (So it is with the logs that Megastore replicates: Baker and others, 2011.)
+ * Opening balances are commands at the start of the log rather than options, so that every replica begins with the same
+ * ones. (The logs that Megastore replicates work the same way: Baker et al., 2011.)
  */
 export const wardLedger: Service<LedgerState, LedgerCommand, LedgerResult> = markPure({
   name: "ward ledger",
@@ -95,7 +96,7 @@ export const wardLedger: Service<LedgerState, LedgerCommand, LedgerResult> = mar
   },
 });
 
-/** Commands for models. Whichever withdrawal comes second is refused. */
+/** Sample commands for the models. Whichever withdrawal is executed second is refused. */
 export const payments: readonly LedgerCommand[] = [
   { kind: "open", account: "Kurla", amount: 10 },
   { kind: "withdraw", account: "Kurla", amount: 6 },
@@ -106,7 +107,7 @@ export function totalOf(book: LedgerState): number {
   return Object.values(book).reduce((sum, balance) => sum + balance, 0);
 }
 
-/** By how much a command with this result makes the total grow. */
+/** The amount by which a command with this result changes the total balance. */
 export function growthBy(command: LedgerCommand, result: LedgerResult): number {
   if (result === "refused") return 0;
   if (command.kind === "open" || command.kind === "deposit") return command.amount;
@@ -117,7 +118,7 @@ const isOpen = (book: LedgerState, account: string): boolean => Object.hasOwn(bo
 
 const isAmount = (amount: number, least: number): boolean => Number.isSafeInteger(amount) && amount >= least;
 
-/** Money goes from one account to another; null stands for the world outside. */
+/** Moves money between two accounts. Null stands for the outside world, in a deposit or withdrawal. */
 function booked(
   book: LedgerState,
   from: string | null,

@@ -1,11 +1,15 @@
 import { isAbove, type Ballot, type NodeId } from "../core/index.ts";
 import type { Accept, AcceptedProposal, Prepare, RoleEffect, RoleTransition } from "./messages.ts";
 
-/** The acceptor (section 2.2). It must remember all of this across a crash. */
+/**
+ * The state of an acceptor (section 2.2), all of which is kept in stable storage.
+ *
+ * Invariant: if `accepted` is not null, its ballot is at most `promised`.
+ */
 export interface AcceptorState<V> {
-  /** The acceptor accepts nothing at a lower ballot than this one. */
+  /** The highest ballot that the acceptor has promised. It accepts no proposal with a lower one. */
   readonly promised: Ballot | null;
-  /** The last proposal it accepted: the one with the highest ballot. */
+  /** The highest-numbered proposal that it has accepted. */
   readonly accepted: AcceptedProposal<V> | null;
 }
 
@@ -28,18 +32,18 @@ export function acceptorRole<V>(): AcceptorRole<V> {
   return { initial: { promised: null, accepted: null }, onPrepare, onAccept };
 }
 
-/** Phase 1b: promises to accept nothing at a lower ballot, and reports what it has accepted. */
+/** Phase 1b: promises not to accept lower-numbered proposals, and reports the highest-numbered one that it has accepted. */
 function onPrepare<V>(state: AcceptorState<V>, from: NodeId, { ballot }: Prepare): AcceptorTransition<V> {
   if (isAbove(ballot, state.promised)) {
     const next = { ...state, promised: ballot };
     return { state: next, effects: [{ kind: "persist", value: next }, promise(next, from, ballot)] };
   }
-  // The network has duplicated the prepare: the promise stands, and can be repeated.
+  // A duplicate prepare request is answered with the same promise.
   if (!isAbove(state.promised!, ballot)) return { state, effects: [promise(state, from, ballot)] };
   return refuse(state, from, ballot);
 }
 
-/** Phase 2b: accepts, unless it has promised a higher ballot, and tells the learners. */
+/** Phase 2b: accepts the proposal unless it has promised a higher ballot (P1a), and informs the learners. */
 function onAccept<V>(
   state: AcceptorState<V>,
   from: NodeId,
@@ -47,8 +51,8 @@ function onAccept<V>(
   learners: readonly NodeId[],
 ): AcceptorTransition<V> {
   if (state.promised !== null && isAbove(state.promised, ballot)) return refuse(state, from, ballot);
-  // To accept is also to promise. Otherwise a prepare between the two ballots would get a promise that reports a value
-  // accepted above it.
+  // Accepting also raises the promise. Otherwise a prepare request numbered between the old promise and this ballot would
+  // be answered with a proposal whose ballot is higher than its own.
   const next: AcceptorState<V> = { promised: ballot, accepted: { ballot, value } };
   const accepted = learners.map((to): RoleEffect<AcceptorState<V>, V> => ({
     kind: "send",

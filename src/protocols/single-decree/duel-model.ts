@@ -11,34 +11,31 @@ const duel = (name: string, title: string, timeouts: Timeouts): Family =>
     name,
     title,
     knobs: [
-      { name: "ballots", meaning: "by how many rounds ballots may be apart", usual: 3, least: 2, most: 5 },
+      { name: "ballots", meaning: "maximum difference between ballot rounds", usual: 3, least: 2, most: 5 },
     ],
     model: ({ ballots: rounds }) => ({ ...duelModel({ timeouts, rounds }), phrases: singleDecreePhrases }),
   });
 
-/** Paxos may go on for ever without a result; with enough patience it does not. */
+/** Duelling proposers can prevent a decision forever, unless their timeouts are long enough. */
 export const duelFamilies = [
-  duel("duel", "Paxos: two proposers that interrupt each other", "too short"),
-  duel("patient-duel", "The same with timeouts that are long enough", "long enough"),
+  duel("duel", "Paxos with two duelling proposers and timeouts that are too short", "too short"),
+  duel("patient-duel", "Paxos with two proposers and timeouts that are long enough", "long enough"),
 ] as const;
 
 type V = SingleDecree<string>;
 
-/**
- * How long nodes wait before they try again, beside the time that an exchange of messages takes. Timeouts that are too short
- * for the network make duels; see lesson 04.
- */
+/** The length of the nodes' timeouts relative to a round trip. Timeouts that are too short cause duels (see lesson 04). */
 export type Timeouts = "too short" | "long enough";
 
 export interface DuelBounds {
   readonly timeouts: Timeouts;
-  /** By how many rounds ballots may be apart. */
+  /** The maximum difference between the rounds of two ballots. */
   readonly rounds: number;
 }
 
 const acceptor = 2;
 
-/** Two proposers and an acceptor, and the question whether a plan is ever chosen. */
+/** A liveness model with two proposers and one acceptor, which checks whether a value is eventually chosen. */
 export function duelModel({ timeouts, rounds }: DuelBounds): Model<V> {
   return {
     protocol: countedFromZero(
@@ -66,9 +63,8 @@ export function duelModel({ timeouts, rounds }: DuelBounds): Model<V> {
 }
 
 /**
- * Paxos without two things that would hide that a duel goes in a circle. Proposers count rounds from 0, and
- * not from nothing: so they do the same if all rounds are higher. And they do not count their attempts, which decide only
- * how long timers run.
+ * Makes a duel appear as a cycle of states. Proposers start from round 0 rather than from no ballot, so that their
+ * behaviour is unchanged when all rounds are shifted, and they do not count attempts, which affect only the timeouts.
  */
 function countedFromZero(protocol: Protocol<V>): Protocol<V> {
   return {

@@ -1,4 +1,4 @@
-// In the order in which to read them, beside Lamport's *Paxos Made Simple* (2001), section 2.
+// Read the files in this order, alongside section 2 of Lamport's *Paxos Made Simple* (2001).
 export type {
   Message,
   Propose,

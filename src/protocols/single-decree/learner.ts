@@ -10,9 +10,9 @@ import {
 } from "../core/index.ts";
 import type { Accepted, Chosen, Decision } from "./messages.ts";
 
-/** The learner: counts acceptances until a phase-2 quorum has accepted one proposal (section 2.3). */
+/** The state of a learner, which counts acceptances until a phase-2 quorum has accepted one proposal (section 2.3). */
 export interface LearnerState<V> {
-  /** Who has accepted what, in the order of ballots; empty once a value is learned. */
+  /** The acceptances so far, ordered by ballot. They are discarded once a value is learned. */
   readonly votes: readonly BallotVotes<V>[];
   readonly learned: Decision<V> | null;
 }
@@ -56,16 +56,17 @@ function onAccepted<V>(
   );
   const acceptors = withNode(before?.acceptors ?? [], from);
   if (acceptors === before?.acceptors) return state;
-  if (quorums.isPhase2Quorum(acceptors)) return { votes: [], learned: { value, ballot } };
+  const isChosen = quorums.isPhase2Quorum(acceptors);
+  if (isChosen) return { votes: [], learned: { value, ballot } };
   return { votes: withVotes(state.votes, before, { ballot, value, acceptors }), learned: null };
 }
 
-/** A distinguished learner has learned the value. */
+/** Learns the chosen value from a distinguished learner. */
 function onChosen<V>(state: LearnerState<V>, { ballot, value }: Chosen<V>): LearnerState<V> {
   return state.learned === null ? { votes: [], learned: { value, ballot } } : state;
 }
 
-/** Ordered by ballot, so that the same votes always make the same state: the model checker then visits it once. */
+/** Keeps the list ordered by ballot, so that the model checker sees one state whatever the order in which votes arrive. */
 function withVotes<V>(
   votes: readonly BallotVotes<V>[],
   before: BallotVotes<V> | undefined,

@@ -7,54 +7,54 @@ import type { Ballot, Effect } from "../core/index.ts";
  */
 export type Message<V> = Prepare | Promise<V> | Accept<V> | Accepted<V> | Chosen<V> | Nack;
 
-/** What a client asks of a proposer: "Try to get this value chosen." */
+/** A client's request to a proposer: "Try to get this value chosen." */
 export interface Propose<V> {
   readonly kind: "propose";
   readonly value: V;
 }
 
-/** Phase 1a: "May I lead ballot `ballot`? If so, what have you accepted before?" */
+/** Phase 1a, the prepare request: "Promise to accept no proposal below `ballot`, and report what you have accepted." */
 export interface Prepare {
   readonly kind: "prepare";
   readonly ballot: Ballot;
 }
 
-/** Phase 1b: "I will take part in nothing below `ballot`; the last I accepted is this." */
+/** Phase 1b: "I will accept no proposal below `ballot`. This is the highest-numbered one that I have accepted." */
 export interface Promise<V> {
   readonly kind: "promise";
   readonly ballot: Ballot;
   readonly accepted: AcceptedProposal<V> | null;
 }
 
-/** A value that one acceptor accepted, and the ballot at which it did. */
+/** A proposal that an acceptor has accepted: a value and its ballot. */
 export interface AcceptedProposal<V> {
   readonly ballot: Ballot;
   readonly value: V;
 }
 
-/** Phase 2a: "Accept this value at this ballot." */
+/** Phase 2a, the accept request: "Accept this value at this ballot." */
 export interface Accept<V> {
   readonly kind: "accept";
   readonly ballot: Ballot;
   readonly value: V;
 }
 
-/** Phase 2b: "I have accepted it." Sent to every learner. */
+/** Phase 2b: "I have accepted this proposal." It is sent to every distinguished learner. */
 export interface Accepted<V> {
   readonly kind: "accepted";
   readonly ballot: Ballot;
   readonly value: V;
 }
 
-/** What a learner announces: a quorum has accepted `value` at `ballot`. */
+/** The decision of a learner: a quorum has accepted `value` at `ballot`. */
 export interface Decision<V> {
   readonly value: V;
   readonly ballot: Ballot;
 }
 
 /**
- * "This value has been chosen." A distinguished learner tells the other nodes (section 2.3), so that 227 acceptors need
- * not each tell 227 learners.
+ * "This value has been chosen." A distinguished learner sends it to the other learners (section 2.3), which avoids a
+ * message from every acceptor to every learner.
  */
 export interface Chosen<V> {
   readonly kind: "chosen";
@@ -63,8 +63,7 @@ export interface Chosen<V> {
 }
 
 /**
- * "No: I have promised a higher ballot." Safety does not need it: it spares the proposer a timeout (section 2.2, at the
- * end).
+ * "I have promised a higher ballot." It is not needed for safety, but spares the proposer a timeout (end of section 2.2).
  */
 export interface Nack {
   readonly kind: "nack";
@@ -73,7 +72,7 @@ export interface Nack {
   readonly promised: Ballot;
 }
 
-/** One step of one role. It persists only its own part of the disk. */
+/** The result of a step of one role. A `persist` effect contains only that role's part of the stable storage. */
 export interface RoleTransition<State, Persisted, V> {
   readonly state: State;
   readonly effects: readonly RoleEffect<Persisted, V>[];

@@ -16,17 +16,17 @@ import type { Roles, SingleDecree } from "./vocabulary.ts";
 
 export const singleDecreeFamily = family({
   name: "single-decree",
-  title: "Single-decree Paxos, each role on nodes of its own",
+  title: "Single-decree Paxos, with separate nodes for each role",
   knobs: [
     { name: "nodes", meaning: "acceptors", usual: 3, least: 1, most: 5 },
-    { name: "proposers", meaning: "nodes that propose, each its own plan", usual: 2, least: 1, most: 4 },
-    { name: "ballots", meaning: "how many ballots there are", usual: 3, least: 1, most: 9 },
-    { name: "crashes", meaning: "crashes in a run, each with a restart", usual: 0, least: 0, most: 3 },
+    { name: "proposers", meaning: "proposers, each with a different value", usual: 2, least: 1, most: 4 },
+    { name: "ballots", meaning: "number of ballots", usual: 3, least: 1, most: 9 },
+    { name: "crashes", meaning: "maximum crashes per run; nodes may restart", usual: 0, least: 0, most: 3 },
     { name: "loss", meaning: "messages that may be lost", usual: 0, least: 0, most: 99 },
-    { name: "duplicate", meaning: "messages that may come twice", usual: 0, least: 0, most: 9 },
+    { name: "duplicate", meaning: "messages that may be duplicated", usual: 0, least: 0, most: 9 },
   ],
   model({ nodes: acceptors, ...bounds }) {
-    // A crash during a broadcast makes acceptors different, because only some of them get the message.
+    // A crash during a broadcast breaks the symmetry, because only some acceptors receive the message.
     const acceptorsAre = acceptors > 1 && bounds.crashes === 0 ? "alike" : "told apart";
     return {
       ...separateRoles({ ...bounds, acceptors, nacks: "unsaid", acceptorsAre }),
@@ -38,21 +38,21 @@ export const singleDecreeFamily = family({
 type V = SingleDecree<string>;
 
 export interface SingleDecreeBounds {
-  /** The number of acceptors, 3 to 5. Each of them is a learner too. */
+  /** The number of acceptors, from 3 to 5. Each is also a learner. */
   readonly nodes: number;
-  /** The number of proposers. Each proposes a value of its own. */
+  /** The number of proposers, each of which proposes a different value. */
   readonly proposers: number;
   /**
-   * The number of ballots: the lowest ones that the proposers can have. Two proposers with three ballots share
-   * 1.0, 1.1 and 2.0.
+   * The number of ballots, counted from the lowest that the proposers can use. With two proposers, the first three are
+   * 1:0, 1:1 and 2:0.
    */
   readonly ballots: number;
   readonly crashes?: number;
   readonly loss?: number;
   readonly duplicate?: number;
   /**
-   * Acceptors report only to one more node, which only learns. By default every acceptor learns, which takes
-   * many more states and shows no other way to choose two values.
+   * Adds a dedicated learner, the only node to which acceptors report. By default every acceptor is a learner, which
+   * takes many more states without revealing any other way to choose two values.
    */
   readonly clerk?: boolean;
 }
@@ -83,7 +83,7 @@ export function singleDecreeModel(bounds: SingleDecreeBounds, roles: Partial<Rol
   };
 }
 
-/** What must have happened at least once in a complete search. */
+/** Events that an exhaustive search must reach, to show that the model is not vacuous. */
 function expected({ ballots, proposers, crashes = 0 }: SingleDecreeBounds): readonly Sometimes<V>[] {
   const decided: Sometimes<V> = {
     name: "a value is decided",
@@ -105,8 +105,8 @@ function expected({ ballots, proposers, crashes = 0 }: SingleDecreeBounds): read
 }
 
 /**
- * Limits a search to the lowest ballots that these proposers can lead. Two proposers, 0 and 1, with three
- * ballots share 1.0, 1.1 and 2.0.
+ * Limits a search to the lowest `count` ballots of these proposers. For proposers 0 and 1, the lowest three are 1:0, 1:1
+ * and 2:0.
  */
 export function lowestBallots(
   most: number,
@@ -124,7 +124,7 @@ export function lowestBallots(
 
 const andheri = 2;
 
-/** The smallest Paxos: Andheri alone accepts and learns, and two more wards may propose. */
+/** The smallest instance of Paxos: Andheri is the only acceptor and learner, and the other two nodes may propose. */
 export function oneAcceptorModel(
   bounds: Omit<SingleDecreeBounds, "nodes" | "clerk">,
   roles: Partial<Roles<string>> = {},
@@ -139,28 +139,26 @@ export function oneAcceptorModel(
 
 export interface SeparateRoles {
   readonly acceptors: number;
-  /** The proposers. Each proposes a value of its own. */
+  /** The number of proposers, each of which proposes a different value. */
   readonly proposers: number;
-  /** The number of ballots: the lowest ones that the proposers can have. */
+  /** The number of ballots, counted from the lowest that the proposers can use. */
   readonly ballots: number;
   readonly crashes?: number;
-  /** The largest numbers of lost and of duplicated messages. By default none. */
+  /** The maximum numbers of lost and of duplicated messages. Both default to 0. */
   readonly loss?: number;
   readonly duplicate?: number;
   /**
-   * `unsaid` removes the nacks that acceptors send, which gives far fewer states. All other effects of such a
-   * step remain.
+   * `unsaid` suppresses the acceptors' nacks, while keeping the other effects of those steps, and gives far fewer states.
    *
-   * It hides no violation of safety, because a nack may be in flight for ever. But the search does not run the
-   * code that handles nacks.
+   * This hides no safety violation, because a nack may stay in flight forever, but it leaves the nack handler untested.
    */
   readonly nacks?: "said" | "unsaid";
   /**
-   * `alike` merges states that differ only in the order of the acceptors. The acceptors' code must not use its
-   * own id. It is refused with crashes, which may happen during a broadcast.
+   * `alike` applies symmetry reduction to the acceptors, whose code must then not depend on their ids. It cannot be
+   * combined with crashes, because a crash during a broadcast breaks the symmetry.
    */
   readonly acceptorsAre?: "told apart" | "alike";
-  /** By default majorities. */
+  /** By default, majorities. */
   readonly quorums?: QuorumSystem;
 }
 
@@ -191,7 +189,7 @@ export function separateRoles(
       learners: [learner],
       roles: { ...roles, acceptor: nacks === "said" ? acceptor : withoutNacks(acceptor) },
     }),
-    // Proposers are called by their number, because their ballots end in it.
+    // A proposer is named after its id, because that appears in its ballots.
     nodes: names.map((node) => {
       if (node < acceptors) return committee[node] ?? `acceptor ${node}`;
       return node === learner ? "the clerk" : `proposer ${node}`;
@@ -214,7 +212,7 @@ export function separateRoles(
       : {}),
     within: {
       name: nacks === "said" ? lowest.name : `${lowest.name}, refusals unsaid`,
-      // The leader of a ballot starts it. An answer of an acceptor must not put that step outside the bounds.
+      // Only proposers start ballots, so an acceptor's response must never put a step out of bounds.
       message: (message, from) => from < acceptors || lowest.message(message),
     },
   };

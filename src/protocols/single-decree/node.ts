@@ -58,7 +58,7 @@ export function singleDecree<V>(configuration: Configuration<V>): Protocol<Singl
 
 type Settings<V> = Required<Omit<Configuration<V>, "roles">> & Roles<V>;
 
-/** Passes the input to the role that it is for. */
+/** Dispatches an input to the role that handles it. */
 function step<V>(
   state: NodeState<V>,
   input: Input<SingleDecree<V>>,
@@ -108,13 +108,13 @@ function onMessage<V>(
   }
 }
 
-/** After a restart, only what was on disk is left. */
+/** Rebuilds the node's state from stable storage after a restart. */
 function restored<V>(fresh: NodeState<V>, disk: Durable<V> | null): NodeState<V> {
   if (disk === null) return fresh;
   return { ...fresh, acceptor: disk.acceptor, proposer: { ...fresh.proposer, ...disk.proposer } };
 }
 
-/** The node after a step of one role. A role persists its own part; the disk holds the parts of both. */
+/** Lifts a step of one role to a step of the node, merging what the role persists with the other role's stable storage. */
 function withRole<V, Role extends keyof Durable<V>>(
   state: NodeState<V>,
   role: Role,
@@ -130,7 +130,9 @@ function withRole<V, Role extends keyof Durable<V>>(
   };
 }
 
-/** A node that has just learned the value announces it, and stops proposing. */
+/**
+ * Updates the learner. When it first learns the value, the node decides, stops proposing and informs the other learners.
+ */
 function withLearner<V>(
   before: NodeState<V>,
   learner: LearnerState<V>,
@@ -148,7 +150,7 @@ function withLearner<V>(
   };
 }
 
-/** Which nodes learn from the acceptors, and which from those learners. */
+/** The distinguished learners, which hear from the acceptors, and the audience, which hears from those learners. */
 interface Learners {
   readonly learners: readonly NodeId[];
   readonly audience: readonly NodeId[];
@@ -157,22 +159,22 @@ interface Learners {
 type SendChosen<V> = readonly { readonly kind: "send"; readonly to: NodeId; readonly message: Chosen<V> }[];
 
 /**
- * A distinguished learner (section 2.3) that has just learned the value tells its audience, even if another learner told
- * it: during a partition, some nodes may reach only this one.
+ * A distinguished learner (section 2.3) announces the value to the audience. It does so even if it learned the value from
+ * another learner, because during a partition some nodes may be able to reach only this one.
  */
 function tellAudience<V>(
   decision: Decision<V>,
   self: NodeId,
-  { learners, audience }: Learners,
+  { learners: distinguishedLearners, audience }: Learners,
 ): SendChosen<V> {
-  if (!learners.includes(self)) return [];
+  if (!distinguishedLearners.includes(self)) return [];
   const others = audience.filter((node) => node !== self);
   return broadcast(others, { kind: "chosen" as const, ...decision });
 }
 
 /**
- * A later ballot shows that its proposer does not know the value: the message to it was lost. Without another one it
- * would try for ever.
+ * An acceptance at a higher ballot shows that its proposer missed the announcement. Repeats it, since that proposer would
+ * otherwise retry forever.
  */
 function tellAgain<V>(decision: Decision<V>, ballot: Ballot, { audience }: Learners): SendChosen<V> {
   if (!isAbove(ballot, decision.ballot) || !audience.includes(ballot.node)) return [];

@@ -14,12 +14,12 @@ export function singleDecreeSafety<V>(quorums: QuorumSystem): readonly Property<
   return [agreement(), validity(), oneValueChosen(lens), learnedIsChosen(lens)];
 }
 
-/** The vote in this message: only `accepted` is one. */
+/** The vote that an `accepted` message casts, or null for any other message. */
 export function voteIn<V>(message: Message<V>): { readonly ballot: Ballot; readonly value: V } | null {
   return message.kind === "accepted" ? { ballot: message.ballot, value: message.value } : null;
 }
 
-/** The ballot below which the sender of this message accepts nothing more, or null. */
+/** The ballot that a `promise` message promises, or null for any other message. */
 export function promiseIn<V>(message: Message<V>): Ballot | null {
   return message.kind === "promise" ? message.ballot : null;
 }
@@ -38,7 +38,7 @@ export function singleDecreeMonitoring<V>(quorums: QuorumSystem) {
     campaign: (message: Said) => (message.kind === "prepare" ? message.ballot : null),
     leads: () => null,
     isFollowersTimer: () => false,
-    // After a timeout a new ballot begins.
+    // Nothing is retransmitted, because a timeout starts a new ballot.
     isRepeat: () => false,
     vote,
     votesSilently: false,

@@ -23,17 +23,17 @@ export const singleDecreeMessages: MessageTable<Message<unknown>> = {
   accept: {
     part: "question",
     noun: ({ value, ballot }) => `the request to accept ${inWords(value)} at ballot ${formatBallot(ballot)}`,
-    verb: ({ value, ballot }) => `asks to accept ${inWords(value)} at ballot ${formatBallot(ballot)}`,
+    verb: ({ value, ballot }) => `proposes ${inWords(value)} at ballot ${formatBallot(ballot)}`,
   },
   accepted: {
     part: "answer",
     noun: ({ value, ballot }) =>
-      `the news that ${inWords(value)} was accepted at ballot ${formatBallot(ballot)}`,
+      `the acceptance of ${inWords(value)} at ballot ${formatBallot(ballot)}`,
     verb: ({ value, ballot }) => `accepts ${inWords(value)} at ballot ${formatBallot(ballot)}`,
   },
   chosen: {
-    noun: ({ value }) => `the news that ${inWords(value)} is chosen`,
-    verb: ({ value }) => `passes on that ${inWords(value)} is chosen`,
+    noun: ({ value }) => `the announcement that ${inWords(value)} is chosen`,
+    verb: ({ value }) => `announces that ${inWords(value)} is chosen`,
   },
   nack: {
     part: "answer",
@@ -43,7 +43,7 @@ export const singleDecreeMessages: MessageTable<Message<unknown>> = {
   },
 };
 
-/** Single-decree Paxos in sentences. */
+/** The phrasebook of single-decree Paxos. */
 export const singleDecreePhrases: Phrasebook<SingleDecree<unknown>> = {
   ...phrasesOfMessages(singleDecreeMessages),
   wish: ({ value }) => `to get ${inWords(value)} chosen`,

@@ -14,28 +14,28 @@ import {
 import type { AcceptedProposal, Nack, Promise, RoleTransition } from "./messages.ts";
 import type { RetryPolicy } from "./retry.ts";
 
-/** The proposer (section 2.2): tries ballot after ballot until its node learns that a value has been chosen. */
+/** The state of a proposer (section 2.2), which tries ever higher ballots until its node learns the chosen value. */
 export interface ProposerState<V> {
-  /** The highest ballot that it has used or heard of: its next one is higher. */
+  /** The highest ballot that it has used or seen. Its next ballot is higher. */
   readonly highest: Ballot | null;
-  /** The value that its client wants, and how many ballots it has tried for it. */
+  /** The value that its client has requested, and the number of ballots that it has tried so far. */
   readonly task: { readonly value: V; readonly attempt: number } | null;
   readonly phase: Phase<V>;
 }
 
 export type Phase<V> =
-  /** The proposer has nothing to propose, or waits until its timer fires. */
+  /** The proposer has nothing to propose, or is backing off until its timer fires. */
   | { readonly kind: "idle" }
   | {
       readonly kind: "preparing";
       readonly ballot: Ballot;
       readonly promises: NodeSet;
-      /** Of the proposals reported in the promises, the one with the highest ballot. */
+      /** The highest-numbered proposal that the promises have reported. */
       readonly highestAccepted: AcceptedProposal<V> | null;
     }
   | { readonly kind: "accepting"; readonly ballot: Ballot; readonly value: V };
 
-/** After a crash it must not use a ballot again, perhaps for another value. */
+/** What a proposer keeps in stable storage, so that after a crash it never reuses a ballot for a different value. */
 export interface DurableProposer {
   readonly highest: Ballot | null;
 }
@@ -53,7 +53,7 @@ export interface ProposerRole<V> {
   onNack(state: ProposerState<V>, message: Nack, context: ProposerContext): ProposerTransition<V>;
   /** The retry timer has fired. */
   onRetry(state: ProposerState<V>, context: ProposerContext): ProposerTransition<V>;
-  /** The proposer's node has learned what was chosen: there is nothing left to propose. */
+  /** The proposer's node has learned the chosen value, so there is nothing left to propose. */
   onLearned(state: ProposerState<V>): ProposerTransition<V>;
 }
 
@@ -76,12 +76,13 @@ function onPropose<V>(state: ProposerState<V>, value: V, context: ProposerContex
   return prepare({ ...state, task: { value, attempt: 0 } }, context);
 }
 
-/** Phase 1a: a ballot higher than all that it knows of, on disk before any acceptor gets it. */
+/** Phase 1a: picks a new proposal number, persists it, and sends a prepare request to the acceptors. */
 function prepare<V>(
   state: ProposerState<V>,
   { self, quorums, retry }: ProposerContext,
 ): ProposerTransition<V> {
   const ballot = nextBallot(self, state.highest);
+  const prepareRequest = { kind: "prepare" as const, ballot };
   const attempt = state.task!.attempt + 1;
   return {
     state: {
@@ -91,13 +92,13 @@ function prepare<V>(
     },
     effects: [
       { kind: "persist", value: { highest: ballot } },
-      ...broadcast(quorums.acceptors, { kind: "prepare" as const, ballot }),
+      ...broadcast(quorums.acceptors, prepareRequest),
       { kind: "set-timer", timer: "retry", after: retry.patience(attempt) },
     ],
   };
 }
 
-/** Phase 2a, once a quorum has promised. */
+/** Phase 2a: once a quorum has promised, sends an accept request to the acceptors. */
 function onPromise<V>(
   state: ProposerState<V>,
   from: NodeId,
@@ -112,17 +113,18 @@ function onPromise<V>(
   if (!quorums.isPhase1Quorum(promises)) {
     return { state: { ...state, phase: { ...phase, promises, highestAccepted } }, effects: [] };
   }
-  // P2c: the value of the highest-numbered proposal that was reported, for it may have been chosen. Its own value only if
-  // nobody in the quorum has accepted anything.
+  // P2c: propose the value of the highest-numbered proposal reported, because that value may have been chosen. The
+  // proposer is free to use its own value only if no acceptor in the quorum has accepted anything.
   const value = highestAccepted === null ? task!.value : highestAccepted.value;
   const { ballot } = phase;
+  const acceptRequest = { kind: "accept" as const, ballot, value };
   return {
     state: { ...state, phase: { kind: "accepting", ballot, value } },
-    effects: broadcast(quorums.acceptors, { kind: "accept" as const, ballot, value }),
+    effects: broadcast(quorums.acceptors, acceptRequest),
   };
 }
 
-/** Another proposer uses a higher ballot: waits for a while, then tries a ballot above it. */
+/** Another proposer has a higher ballot, so this one backs off and later retries above that ballot. */
 function onNack<V>(
   state: ProposerState<V>,
   message: Nack,

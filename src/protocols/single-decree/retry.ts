@@ -2,9 +2,9 @@ import { milliseconds, type Duration, type TimerSpan } from "../core/index.ts";
 
 /** A proposer's timeout and backoff for each attempt. They affect liveness but never safety. */
 export interface RetryPolicy {
-  /** How long to wait for an answer to attempt number `attempt` (1, 2, …) before trying again. */
+  /** The timeout of attempt number `attempt` (1, 2, …), after which the proposer tries again. */
   readonly patience: (attempt: number) => TimerSpan;
-  /** How long to wait after attempt number `attempt` was refused by a nack. */
+  /** How long to back off after attempt number `attempt` has been rejected with a nack. */
   readonly backoff: (attempt: number) => TimerSpan;
 }
 
@@ -28,20 +28,20 @@ export function randomisedBackoff(
   };
 }
 
-/** What a rule without dice needs: how long it waits after each refusal. */
+/** The parameters of a deterministic backoff policy. */
 export interface FixedRule {
-  /** What an undisturbed phase takes; an answer is waited for three times as long. By default 100 ms. */
+  /** The duration of an uncontended phase. The timeout is three times as long. By default 100 ms. */
   readonly roundTrip?: Duration;
-  /** The wait after the first refusal; 0 tries again at once. */
+  /** The backoff after the first nack. With 0, the proposer retries immediately. */
   readonly first: Duration;
 }
 
-/** One fixed wait after every refusal, first or hundredth. */
+/** Backs off for the same time after every nack. */
 export function fixedBackoff({ roundTrip, first }: FixedRule): RetryPolicy {
   return byRule(roundTrip, () => first);
 }
 
-/** Twice the wait after each further refusal, up to the cap; no dice. Without a cap it grows for ever. */
+/** Exponential backoff without jitter: the wait doubles after each nack, up to `cap`, which by default is unlimited. */
 export function doublingBackoff({
   roundTrip,
   first,

@@ -36,22 +36,22 @@ export interface Durable<V> {
  * roles.
  */
 export interface Configuration<V> {
-  /** The acceptors, and which sets of them are enough. */
+  /** The acceptors and their quorums. */
   readonly quorums: QuorumSystem;
-  /** The distinguished learners: every acceptor reports to each of them. By default, every acceptor. */
+  /** The distinguished learners (section 2.3), to which every acceptor reports. By default, all acceptors. */
   readonly learners?: readonly NodeId[];
   /**
-   * Nodes that a distinguished learner tells what was chosen. By default, none. A node that proposes should
-   * be a learner or in the audience: one that never learns the outcome never stops trying.
+   * The other learners, which a distinguished learner informs of the chosen value. By default there are none. Every
+   * proposer should be listed here or in `learners`, because it keeps retrying until it learns the outcome.
    */
   readonly audience?: readonly NodeId[];
   /** How long a proposer waits before it tries a higher ballot. By default {@link randomisedBackoff}. */
   readonly retry?: RetryPolicy;
-  /** Other code for a role: a student's, or one with a planted bug. By default, the code of this folder. */
+  /** Replacements for the standard roles, such as a student's solution or a role with a planted bug. */
   readonly roles?: Partial<Roles<V>>;
 }
 
-/** The code of the three roles. A student may write one of them; the others are those of this folder. */
+/** The implementations of the three roles. */
 export interface Roles<V> {
   readonly acceptor: AcceptorRole<V>;
   readonly proposer: ProposerRole<V>;

@@ -5,15 +5,15 @@ import { agreementOn } from "../properties/index.ts";
 import { twoPhaseCommit, type TwoPhaseCommit } from "./index.ts";
 
 /**
- * All participants end with the same outcome. A participant may ask again without end, so the messages are a
- * set.
+ * Checks that all participants reach the same outcome. The network is a message set, because inquiries can repeat
+ * forever.
  */
 export const twoPhaseCommitFamily = family({
   name: "two-phase-commit",
-  title: "Two-phase commit: all or nothing, as long as the coordinator lives",
+  title: "Two-phase commit: atomic, but blocks while the coordinator is down",
   knobs: [
-    { name: "nodes", meaning: "the coordinator and its participants", usual: 3, least: 2, most: 5 },
-    { name: "crashes", meaning: "crashes in a run, each with a restart", usual: 1, least: 0, most: 3 },
+    { name: "nodes", meaning: "nodes, including the coordinator", usual: 3, least: 2, most: 5 },
+    { name: "crashes", meaning: "maximum crashes per run; nodes may restart", usual: 1, least: 0, most: 3 },
   ],
   model({ nodes: count, crashes }): Model<TwoPhaseCommit<string>> {
     const [coordinator = 0, ...participants] = nodes(count);

@@ -15,7 +15,7 @@ import { twoPhaseCommitPhrases } from "./phrases.ts";
 export interface TwoPhaseCommitOptions {
   readonly coordinator: NodeId;
   readonly participants: readonly NodeId[];
-  /** How long the coordinator waits for votes, and a prepared participant for the outcome. */
+  /** The timeout with which the coordinator waits for votes, and a prepared participant for the outcome. */
   readonly patience: Duration;
 }
 
@@ -97,7 +97,7 @@ function countVote<V>(state: NodeState<V>, from: NodeId, options: TwoPhaseCommit
   return { state: { ...state, coordinator: { ...coordinator, votes } }, effects: [] };
 }
 
-/** A vote is missing: nobody can have committed yet, so the coordinator may abort. */
+/** A vote is missing. No participant can have committed yet, so the coordinator may abort. */
 function giveUp<V>(state: NodeState<V>, options: TwoPhaseCommitOptions): Step<V> {
   const { coordinator } = state;
   return coordinator.kind === "collecting"
@@ -148,7 +148,7 @@ function answer<V>(state: NodeState<V>, to: NodeId): Step<V> {
   return { state, effects: [{ kind: "send", to, message: { kind: outcome, value } }] };
 }
 
-/** After a crash: the outcome, if it was on disk. Otherwise abort, because nobody can have got "commit". */
+/** After a crash the coordinator resends its persisted outcome. If there is none it aborts, since no "commit" was sent. */
 function recover<V>(disk: NodeState<V>, self: NodeId, options: TwoPhaseCommitOptions): Step<V> {
   const { coordinator } = disk;
   const waiting = disk.participant.kind === "prepared" ? [waitForOutcome<V>(options)] : [];

@@ -1,30 +1,31 @@
+import { formatCount } from "../../text/index.ts";
 import { briefly, inWords, type MessageTable, type Phrasebook, phrasesOfMessages } from "../core/index.ts";
 import type { Participant, TwoPhaseCommit } from "./vocabulary.ts";
 
 const twoPhaseCommitMessages: MessageTable<TwoPhaseCommit<unknown>["message"]> = {
   prepare: {
-    noun: ({ value }) => `the question whether ${inWords(value)} can be done`,
-    verb: ({ value }) => `asks whether ${inWords(value)} can be done`,
+    noun: ({ value }) => `the request to prepare ${inWords(value)}`,
+    verb: ({ value }) => `sends a request to prepare ${inWords(value)}`,
   },
   "vote-yes": {
-    noun: () => "a yes",
+    noun: () => "a yes vote",
     verb: () => "votes yes",
   },
   inquire: {
-    noun: () => "the question how it ended",
-    verb: () => "asks how it ended",
+    noun: () => "the inquiry about the outcome",
+    verb: () => "asks for the outcome",
   },
   commit: {
-    noun: () => `the order to commit`,
-    verb: () => `orders to commit`,
+    noun: () => "the decision to commit",
+    verb: () => "announces the decision to commit",
   },
   abort: {
-    noun: () => `the order to abort`,
-    verb: () => `orders to abort`,
+    noun: () => "the decision to abort",
+    verb: () => "announces the decision to abort",
   },
 };
 
-/** Two-phase commit in sentences. */
+/** The phrasebook of two-phase commit. */
 export const twoPhaseCommitPhrases: Phrasebook<TwoPhaseCommit<unknown>> = {
   ...phrasesOfMessages(twoPhaseCommitMessages),
   wish: ({ value }) => `to commit ${inWords(value)}`,
@@ -32,7 +33,7 @@ export const twoPhaseCommitPhrases: Phrasebook<TwoPhaseCommit<unknown>> = {
   card: {
     disk: (disk) => ({ transaction: stageOf(disk?.participant ?? { kind: "working" }) }),
     memory: ({ coordinator }) => ({
-      role: coordinator.kind === "collecting" ? `coordinates, has ${coordinator.votes.length} yes` : "",
+      role: coordinator.kind === "collecting" ? `coordinator, has ${formatCount(coordinator.votes.length, "yes vote")}` : "",
     }),
   },
 };
@@ -40,7 +41,7 @@ export const twoPhaseCommitPhrases: Phrasebook<TwoPhaseCommit<unknown>> = {
 function stageOf(participant: Participant<unknown>): string {
   switch (participant.kind) {
     case "working":
-      return "free to say no";
+      return "has not voted";
     case "prepared":
       return `has voted yes to ${briefly(participant.value)}`;
     case "ended":

@@ -1,10 +1,11 @@
 import type { NodeSet } from "../core/index.ts";
 
 /**
- * Two-phase commit in the words of Jim Gray, "Notes on Data Base Operating Systems" (1978): a coordinator
- * asks all participants to prepare, and commits only if every one of them votes yes.
+ * The protocol types of two-phase commit (Jim Gray, "Notes on Data Base Operating Systems", 1978). A coordinator asks all
+ * participants to prepare, and commits only if every one of them votes yes.
  *
- * Its *prepare* is not Paxos's: here it carries the value, and a yes gives up the right to refuse it.
+ * Unlike the *prepare* of Paxos, this one carries the value, and a participant that votes yes gives up its right to
+ * abort.
  */
 export interface TwoPhaseCommit<V> {
   readonly state: NodeState<V>;

@@ -41,7 +41,7 @@ export function onPrepare(
   return andThen(answered, (state) => executeUpTo(state, commitNumber, settings));
 }
 
-/** A sign of a live primary, with its commit-number (section 4.1, steps 6 and 7). */
+/** Handles Commit, which carries the commit-number and serves as the primary's heartbeat (section 4.1, steps 6 and 7). */
 export function onCommit(
   state: ReplicaState,
   from: NodeId,
@@ -59,7 +59,7 @@ function prepareOk({ opNumber }: ReplicaState, view: ViewNumber, settings: NodeS
   return send(primaryOf(view, settings), { kind: "prepare-ok", view, opNumber });
 }
 
-/** The replica has the log of the view, and becomes a backup in it. */
+/** Enters normal status as a backup, once the replica has the log of the view. */
 export function becomeBackup(state: ReplicaState, settings: NodeSettings): StepResult {
   const status = { kind: "normal" as const, primary: null };
   const backup: StepResult = {
@@ -74,24 +74,25 @@ export function becomeBackup(state: ReplicaState, settings: NodeSettings): StepR
 }
 
 /**
- * State transfer (section 5.2): a replica that has missed operations, or a view change, asks another one for them. In its own
- * view it asks for everything after its last operation, in a later view for everything after its last committed one.
+ * State transfer (section 5.2): a replica that has missed operations or a view change asks another replica for them.
+ * Within its own view it asks for everything after its op-number, and in a later view for everything after its
+ * commit-number.
  *
- * In the paper, the replica drops its uncommitted operations and joins the later view before it asks. A dropped operation may
- * have been committed with its help, and would be lost if another view change began before the answer arrives. Here the
- * replica changes nothing until it has the answer.
+ * In the paper, the replica truncates its uncommitted operations and joins the later view before it asks. But a truncated
+ * operation may have been committed with its help, and would be lost if another view change began before the response
+ * arrived. Here the replica changes nothing until it has the response.
  */
 function askForState(state: ReplicaState, from: NodeId, view: ViewNumber): StepResult {
   if (view < state.view || state.status.kind === "recovering") return unchanged(state);
   return { state, effects: [send(from, { kind: "get-state", view, opNumber: sharedWith(state, view) })] };
 }
 
-/** The last operation up to which this log agrees with the logs of all replicas that are normal in the view. */
+/** The op-number up to which this log is known to match that of every replica in normal status in the given view. */
 function sharedWith({ status, view: mine, opNumber, application }: ReplicaState, view: ViewNumber): OpNumber {
   return status.kind === "normal" && view === mine ? opNumber : application.commitNumber;
 }
 
-/** Only a replica that is in normal status in the same view answers. */
+/** A replica responds to GetState only if it is in normal status in the same view. */
 export function onGetState(state: ReplicaState, from: NodeId, { view, opNumber }: GetState): StepResult {
   if (state.status.kind !== "normal" || state.view !== view) return unchanged(state);
   return {
@@ -114,7 +115,7 @@ export function onNewState(
   return andThen(adopt({ ...state, view }, history, settings), (state) => becomeBackup(state, settings));
 }
 
-/** Clients may ask any replica. (In the paper, they know the configuration and ask the primary themselves.) */
+/** Clients may contact any replica. In the paper, they know the configuration and contact the primary directly. */
 export function logAccess(settings: NodeSettings): LogAccess<ReplicaState, unknown, unknown, Action> {
   return {
     sessionsOf: ({ application }) => application.sessions,
@@ -124,7 +125,7 @@ export function logAccess(settings: NodeSettings): LogAccess<ReplicaState, unkno
   };
 }
 
-/** Gets commands to the primary, unless the view is changing. */
+/** Handles the commands at the primary, or forwards them to it. During a view change or recovery they wait for a retry. */
 function submit(state: ReplicaState, commands: readonly ClientCommand[], settings: NodeSettings): StepResult {
   const { status, view } = state;
   if (status.kind !== "normal") return unchanged(state);

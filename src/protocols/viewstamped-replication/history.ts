@@ -10,7 +10,10 @@ import {
 import type { History, OpNumber } from "./messages.ts";
 import type { NodeSettings, ReplicaState, StepResult } from "./vocabulary.ts";
 
-/** The log after this operation. If the log was cut later, the whole log and the application. */
+/**
+ * The part of the log after this operation. If some of that has been compacted, it returns the whole log and a
+ * checkpoint.
+ */
 export function historyAfter(
   { log, logStart, opNumber, application }: ReplicaState,
   after: OpNumber,
@@ -27,7 +30,7 @@ export function historyAfter(
   };
 }
 
-/** The whole log, with the application if it has been cut. */
+/** The whole log, with a checkpoint if it has been compacted. */
 export const wholeHistory = (state: ReplicaState): History => historyAfter(state, 0);
 
 /** Replaces the log, and executes the committed operations in it. */
@@ -37,7 +40,7 @@ export function adopt(state: ReplicaState, history: History, settings: NodeSetti
   return andThen(restored, (state) => executeUpTo(state, history.commitNumber, settings));
 }
 
-/** Keeps the first part of the own log if the other log begins later. */
+/** Combines the two logs, keeping the replica's own prefix if the received log starts later. */
 function mergedLog(
   mine: ReplicaState,
   { log: theirs, from, opNumber, application }: History,
@@ -50,7 +53,7 @@ function mergedLog(
   return { log, logStart: mine.logStart };
 }
 
-/** Executes the committed operations in the log, in order, and answers the clients that wait for them. */
+/** Executes the committed operations in order, and replies to the clients that are waiting for them. */
 export function executeUpTo(state: ReplicaState, commitNumber: OpNumber, settings: NodeSettings): StepResult {
   let result: StepResult = unchanged(state);
   const last = Math.min(commitNumber, state.opNumber);
@@ -79,15 +82,15 @@ function executeNext(
 }
 
 /**
- * The application replaces the first part of the log, as a checkpoint does (section 5.1). It need not be copied, because it is
- * never changed in place.
+ * Compacts the log, with the application state serving as the checkpoint (section 5.1). That state is immutable, so it
+ * need not be copied.
  */
 function withShortLog(state: ReplicaState, kept: number): ReplicaState {
   const logStart = Math.max(state.logStart, state.application.commitNumber - kept + 1);
   return { ...state, logStart, log: fromIndex(state.log, logStart) };
 }
 
-/** Restores another replica's application, if that has executed more operations. */
+/** Installs the checkpoint in a received history, if it is ahead of this replica. */
 function restore(state: ReplicaState, { application }: History): StepResult {
   if (application === null || application.commitNumber <= state.application.commitNumber)
     return unchanged(state);

@@ -3,7 +3,7 @@ import type { Answered, ClientCommand, Executed, ServiceCopy, SparseArray } from
 /** Views are numbered from 0. */
 export type ViewNumber = number;
 
-/** Operations are numbered from 1, in the order in which the log holds them. */
+/** Operations are numbered from 1, in log order. */
 export type OpNumber = number;
 
 /** The messages of *Viewstamped Replication Revisited*, in the order of its section 4. */
@@ -20,7 +20,7 @@ export type Message<S = unknown, C = unknown, R = unknown> =
   | GetState
   | NewState<S, C, R>;
 
-/** Commands that clients gave to another replica, for the primary to append to the log. */
+/** Client commands that a backup forwards to the primary. */
 export interface Request<C = unknown> {
   readonly kind: "request";
   readonly commands: readonly ClientCommand<C>[];
@@ -50,7 +50,7 @@ export interface Commit {
   readonly commitNumber: OpNumber;
 }
 
-/** The sender wants to change to this view. */
+/** The sender has started a view change to this view. */
 export interface StartViewChange {
   readonly kind: "start-view-change";
   readonly view: ViewNumber;
@@ -72,11 +72,11 @@ export interface StartView<S = unknown, C = unknown, R = unknown> {
   readonly history: History<S, C, R>;
 }
 
-/** A replica that restarts asks for the state of the group. */
+/** A restarted replica asks the others for their state. */
 export interface Recovery {
   readonly kind: "recovery";
   readonly nonce: number;
-  /** The view on the sender's disk. Not in the paper: see `start` in node.ts. */
+  /** The view-number that the sender has persisted. It is not in the paper; see `start` in node.ts. */
   readonly view: ViewNumber;
 }
 
@@ -101,35 +101,35 @@ export interface NewState<S = unknown, C = unknown, R = unknown> {
   readonly history: History<S, C, R>;
 }
 
-/** A log, or the part of it from an operation on. */
+/** A log, or a suffix of one. */
 export interface History<S = unknown, C = unknown, R = unknown> {
-  /** By op-number. */
+  /** Indexed by op-number. */
   readonly log: SparseArray<ClientCommand<C>>;
   /** The first operation in the log. */
   readonly from: OpNumber;
   /** The last operation in the log. */
   readonly opNumber: OpNumber;
   readonly commitNumber: OpNumber;
-  /** The application after the committed operations; null if the log is not cut. */
+  /** A checkpoint of the state after the committed operations, or null if `log` is sufficient. */
   readonly application: Application<S, R> | null;
 }
 
-/** The application after the committed operations. Its sessions are the paper's client-table (section 4). */
+/** The state machine after the committed operations. Its sessions are the paper's client-table (section 4). */
 export interface Application<S = unknown, R = unknown> extends ServiceCopy<S, R> {
   /** The last operation that this replica knows to be committed. It has executed all operations up to this one. */
   readonly commitNumber: OpNumber;
 }
 
-/** What a replica reports. */
+/** The outputs of a replica. */
 export type Decision<S = unknown, C = unknown, R = unknown> =
   /** The replica has executed this operation. Operations are executed in order. */
   | {
       readonly kind: "executed";
       readonly opNumber: OpNumber;
       readonly operation: ClientCommand<C>;
-      /** Empty if the operation was executed before. */
+      /** Empty if the operation is a duplicate. */
       readonly executed: readonly Executed<C, R>[];
     }
-  /** The replica has restored a state in which all operations up to this one are executed. */
+  /** The replica has restored a checkpoint of all operations up to this one. */
   | { readonly kind: "restored"; readonly opNumber: OpNumber; readonly state: S }
   | Answered<R>;

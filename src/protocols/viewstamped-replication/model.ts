@@ -8,17 +8,14 @@ import { replicationPhrases } from "./phrases.ts";
 import { viewstampedReplication } from "./node.ts";
 import type { Status, ViewstampedReplication } from "./vocabulary.ts";
 
-/**
- * Three wards with one ledger. Each of them may start a view change. The primary of each view receives one
- * command.
- */
+/** Three replicas hold a ledger. Any of them may start a view change, and the primaries receive the commands in turn. */
 export const viewstampedReplicationFamily = family({
   name: "viewstamped-replication",
-  title: "Viewstamped Replication: three wards with one account book, in memory",
+  title: "Viewstamped Replication: three replicas keep a ledger in memory",
   knobs: [
-    { name: "slots", meaning: "operations that clients ask for", usual: 1, least: 1, most: 3 },
-    { name: "ballots", meaning: "how many views there are", usual: 2, least: 1, most: 4 },
-    { name: "crashes", meaning: "crashes in a run, each with a restart", usual: 1, least: 0, most: 3 },
+    { name: "slots", meaning: "number of operations", usual: 1, least: 1, most: 3 },
+    { name: "ballots", meaning: "number of views", usual: 2, least: 1, most: 4 },
+    { name: "crashes", meaning: "maximum crashes per run; nodes may restart", usual: 1, least: 0, most: 3 },
   ],
   model({ slots, ballots, crashes }) {
     const model = replicationModel({
@@ -33,23 +30,20 @@ export const viewstampedReplicationFamily = family({
   },
 });
 
-/** A model with a short log and few views, so that a search can try all orders of events. */
+/** Limits the log length and the number of views, so that a search can cover every order of events. */
 export interface ReplicationBounds<S, C, R> extends CommonBounds<C> {
   readonly protocol: Protocol<ViewstampedReplication<S, C, R>>;
-  /** The last view. */
+  /** The highest view that the search explores. */
   readonly view: number;
-  /**
-   * The commands of client 0, client 1, …, and the replica that receives each of them once. It must be a
-   * primary at some time.
-   */
+  /** One command for each client, and the replica that receives it once. That replica must be the primary at some point. */
   readonly asked: readonly { readonly node: NodeId; readonly command: C }[];
-  /** The replicas that may suspect their primary. */
+  /** The replicas that may time out and start a view change. */
   readonly impatient: readonly NodeId[];
   /** The kinds of messages that never arrive. By default all kinds may arrive. */
   readonly lost?: readonly ViewstampedReplication<S, C, R>["message"]["kind"][];
 }
 
-/** Viewstamped Replication with all orders of events within these bounds. */
+/** A model of Viewstamped Replication within the given bounds. */
 export function replicationModel<S, C, R>(
   bounds: ReplicationBounds<S, C, R>,
 ): Model<ViewstampedReplication<S, C, R>> {
@@ -68,7 +62,7 @@ export function replicationModel<S, C, R>(
   };
 }
 
-/** What must have happened at least once in a complete search. */
+/** Events that an exhaustive search must reach, to show that the model is not vacuous. */
 function expected<S, C, R>({
   view,
   asked,
@@ -101,14 +95,14 @@ function expected<S, C, R>({
 }
 
 /**
- * The protocol with far fewer states, for a model without repeated or forwarded messages. Each part that
- * is left out cannot hide a violation of the log:
+ * Reduces the state space for a model without retransmitted or forwarded messages. None of the omissions can hide a
+ * violation of a log property:
  *
- * - *Other replicas that want a view*, after a replica has voted for it: it votes once.
- * - *The backups that have all committed operations*: a primary only asks which of them have more.
- * - *Timers of replicas that may not suspect their primary, or only in the last view*: outside the bounds.
- * - *Heartbeats, forwarded requests and answers to clients*: no property of logs reads them. A repeated message
- *   is the same as one that was delayed.
+ * - *The senders of StartViewChange* no longer matter once a replica has sent DoViewChange, which it does only once.
+ * - *Acknowledgements up to the commit-number* do not matter, since the primary only asks which backups have more.
+ * - *The timers of replicas that may not time out, or are in the last view,* lead only to states outside the bounds.
+ * - *Heartbeats, forwarded requests and replies to clients* are not read by any log property. A retransmitted message is
+ *   equivalent to a delayed one.
  */
 function replicationEssence<S, C, R>(
   protocol: Protocol<ViewstampedReplication<S, C, R>>,

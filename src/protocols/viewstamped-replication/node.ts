@@ -50,17 +50,19 @@ import {
 } from "./vocabulary.ts";
 
 /**
- * Viewstamped Replication: 2f + 1 replicas keep a log in memory. It is safe as long as at most f of them are down or
- * recovering at a time.
+ * Viewstamped Replication, in which 2f + 1 replicas keep a log in memory. The primary of each view orders the operations,
+ * a view change replaces the primary, and a recovering replica obtains its state from the others. It is safe as long as
+ * at most f replicas are down or recovering at a time.
  *
- * The primary of a view orders the operations. A view change replaces the primary. A recovering replica gets its state from
- * the others. Source: Liskov and Cowling, *Viewstamped Replication Revisited*, MIT-CSAIL-TR-2012-021. Reconfiguration
- * (section 7) and the optimisations of section 6 are left out. `start` and `askForState` say where it differs from the paper.
+ * Source: Liskov and Cowling, *Viewstamped Replication Revisited*, MIT-CSAIL-TR-2012-021. Reconfiguration (section 7) and
+ * the optimisations of section 6 are omitted. The comments on `start` and `requestStateTransfer` describe two deviations
+ * from the paper.
  */
 export function viewstampedReplication<S, C, R>(
   configuration: Configuration<S, C, R>,
 ): Protocol<Vocabulary<S, C, R>>;
-// Here and in all steps, the service's states, commands and results are unknown: the protocol never looks into them.
+// Internally the state machine's types are `unknown`, because the protocol never inspects its states, commands or
+// results.
 export function viewstampedReplication(configuration: Configuration): Protocol<Vocabulary> {
   const common = settingsOf(configuration);
   const at = perNode(common);
@@ -85,11 +87,15 @@ export function viewstampedReplication(configuration: Configuration): Protocol<V
   return markPure(protocol, configuration.service, configuration.rules);
 }
 
-/** @throws RangeError for a number that makes no sense. */
+/**
+ * Fills in the defaults.
+ *
+ * @throws RangeError for an invalid option.
+ */
 function settingsOf(configuration: Configuration): Settings {
   const { replicas, service, timing, checkpointEvery = 1_000, rules } = configuration;
   if (!Number.isInteger(replicas) || replicas < 3 || replicas % 2 === 0) {
-    throw new RangeError(`replicas must be 2f + 1 for some f of at least 1: 3, 5, 7, …; got ${replicas}.`);
+    throw new RangeError(`replicas must be an odd number of at least 3 (2f + 1); got ${replicas}.`);
   }
   requireCounts({ checkpointEvery });
   return {
@@ -102,7 +108,7 @@ function settingsOf(configuration: Configuration): Settings {
   };
 }
 
-/** The view-number and the number of recoveries are on disk before any message with them leaves. */
+/** Invariant: the view-number and the recovery count are persisted before any message that contains them is sent. */
 function step(
   before: ReplicaState,
   input: Input<Vocabulary>,
@@ -156,7 +162,7 @@ function onMessage(state: ReplicaState, from: NodeId, message: Message, settings
   const { status } = state;
   switch (message.kind) {
     case "request":
-      if (status.kind !== "normal" || status.primary === null) return unchanged(state); // The sender submits it again.
+      if (status.kind !== "normal" || status.primary === null) return unchanged(state); // The sender will retry.
       return onRequest(state, status.primary, message.commands, settings);
     case "prepare":
       return onPrepare(state, from, message, settings);
@@ -182,15 +188,15 @@ function onMessage(state: ReplicaState, from: NodeId, message: Message, settings
 }
 
 /**
- * A replica starts. The first time, it begins with view 0. After a crash it has lost its state: it takes part in nothing until
- * it has recovered the state from the others (section 4.3).
+ * Starts a replica, in view 0 if this is its first start. After a crash it has lost its state, and takes part in nothing
+ * until it has recovered that from the others (section 4.3).
  *
- * Two numbers must survive a crash. The first is the paper's nonce, here the number of recoveries. The second is the
- * view-number, which the paper does not store. Without it, operations can be lost: a replica votes for a view (DoViewChange),
- * crashes, recovers into the view before, and prepares operations there that the log in its vote lacks. (Michael, Ports,
- * Sharma and Szekeres, *Recovering Shared Objects Without Stable Storage*, 2017.) So the view-number is on disk before any
- * message of the view, as in the first version of the protocol (Oki and Liskov, 1988), and no replica recovers into an earlier
- * view. Normal operation writes nothing.
+ * Two numbers must survive a crash. One is the paper's nonce, for which the recovery count is used. The other is the
+ * view-number, which the paper does not store, and without which operations can be lost: a replica sends DoViewChange,
+ * crashes, recovers into the previous view, and prepares operations there that are missing from the log it sent.
+ * (Michael, Ports, Sharma and Szekeres, *Recovering Shared Objects Without Stable Storage*, 2017.) As in the original
+ * protocol (Oki and Liskov, 1988), the view-number is therefore persisted before any message of the view is sent, and no
+ * replica recovers into an earlier view. Normal operation never writes to disk.
  */
 function start(fresh: ReplicaState, disk: Durable | null, settings: NodeSettings): StepResult {
   if (disk === null) {
@@ -203,13 +209,13 @@ function start(fresh: ReplicaState, disk: Durable | null, settings: NodeSettings
   return sendRecovery({ ...fresh, view: disk.view, recoveries, status }, status, settings);
 }
 
-/** Asks all others for their state, and again until enough have answered. */
+/** Sends Recovery to all other replicas, and sets the timer that repeats it. */
 function sendRecovery(state: ReplicaState, { nonce }: Recovering, settings: NodeSettings): StepResult {
   const asks = sendToOthers({ kind: "recovery", nonce, view: state.view }, settings);
   return { state, effects: [...asks, heartbeatTimer(settings)] };
 }
 
-/** Only a replica in normal status answers (step 2). If the other one knows a later view, this one changes to that view. */
+/** Only a replica in normal status responds (step 2). If the sender knows of a later view, this replica changes to it. */
 function onRecovery(
   state: ReplicaState,
   from: NodeId,
@@ -224,7 +230,7 @@ function onRecovery(
   return { state, effects: [send(from, { kind: "recovery-response", view, nonce, history })] };
 }
 
-/** With enough answers, the replica takes the state of the latest view's primary (step 3). */
+/** With enough responses, the replica adopts the state of the primary of the latest view (step 3). */
 function onRecoveryResponse(
   state: ReplicaState,
   from: NodeId,

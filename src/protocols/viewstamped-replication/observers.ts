@@ -4,7 +4,7 @@ import type { Decision, Message, ViewNumber } from "./messages.ts";
 import { replicationMessages } from "./phrases.ts";
 import type { ViewstampedReplication } from "./vocabulary.ts";
 
-/** What a replica says of its log, in the terms of the properties of replicated logs, whose slots begin with 0. */
+/** Maps a decision to a log event, for the properties of replicated logs. Op-numbers count from 1, and slots from 0. */
 export function logEventIn<S, C, R>(decision: Decision<S, C, R>) {
   switch (decision.kind) {
     case "executed": {
@@ -18,10 +18,10 @@ export function logEventIn<S, C, R>(decision: Decision<S, C, R>) {
   }
 }
 
-/** What clients ask and are told. */
+/** The session lens of Viewstamped Replication, which extracts the commands of clients and their results. */
 export const sessionsOf = <S, C, R>() => commandSessions<C, Decision<S, C, R>>();
 
-/** What is watched of a running system, as Viewstamped Replication shows it: views stand for ballots. */
+/** The monitoring lens of Viewstamped Replication, which reports views as ballots. */
 export function replicationMonitoring<S, C, R>(replicas: number) {
   type Said = Message<S, C, R>;
   type Timer = ViewstampedReplication<S, C, R>["timer"];
@@ -41,7 +41,7 @@ export function replicationMonitoring<S, C, R>(replicas: number) {
           return null;
       }
     },
-    // A new primary has cancelled it.
+    // A new primary cancels this timer.
     isFollowersTimer: (timer: Timer) => timer === "view-change",
     isRepeat: ({ kind }: Said, timer: Timer) =>
       timer === "heartbeat" ? kind !== "commit" : timer === "retry" && kind === "request",
@@ -56,7 +56,7 @@ export function replicationMonitoring<S, C, R>(replicas: number) {
       }
     },
     votesSilently: true,
-    // Whoever is in a later view says nothing to one in an earlier.
+    // A replica ignores messages from earlier views instead of rejecting them.
     refusal: () => null,
   };
 }

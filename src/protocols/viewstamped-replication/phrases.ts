@@ -6,71 +6,71 @@ import type { ViewstampedReplication } from "./vocabulary.ts";
 export const replicationMessages: MessageTable<Message> = {
   "start-view-change": {
     phase: "phase1",
-    noun: ({ view }) => `the wish for view ${view} (StartViewChange)`,
-    verb: ({ view }) => `wants view ${view}`,
+    noun: ({ view }) => `the StartViewChange for view ${view}`,
+    verb: ({ view }) => `starts a view change to view ${view}`,
   },
   "do-view-change": {
     phase: "phase1",
     noun: ({ view, history, normalView }) =>
-      `the DoViewChange for view ${view} with ${extent(history)}, normal in view ${normalView}`,
+      `the DoViewChange for view ${view} with ${extent(history)}, last normal in view ${normalView}`,
     verb: ({ view, history, normalView }) =>
-      `sends its log for view ${view} (${extent(history)}, normal in view ${normalView})`,
+      `sends its log for view ${view} (${extent(history)}, last normal in view ${normalView})`,
   },
   "start-view": {
     phase: "decision",
     part: "question",
-    noun: ({ view, history }) => `the start of view ${view} with ${extent(history)}`,
+    noun: ({ view, history }) => `the StartView for view ${view} with ${extent(history)}`,
     verb: ({ view, history }) => `starts view ${view} with ${extent(history)}`,
   },
   prepare: {
     phase: "phase2",
     part: "question",
-    noun: ({ opNumber, view }) => `the Prepare of operation ${opNumber} in view ${view}`,
+    noun: ({ opNumber, view }) => `the Prepare for operation ${opNumber} in view ${view}`,
     verb: ({ operation, opNumber, view }) =>
-      `wants ${commandInWords(operation)} prepared as operation ${opNumber} of view ${view}`,
+      `prepares ${commandInWords(operation)} as operation ${opNumber} of view ${view}`,
   },
   "prepare-ok": {
     phase: "phase2",
     part: "answer",
     noun: ({ opNumber, view }) => `the PrepareOk up to operation ${opNumber} in view ${view}`,
-    verb: ({ opNumber, view }) => `has prepared all up to operation ${opNumber} of view ${view}`,
+    verb: ({ opNumber, view }) => `acknowledges the log up to operation ${opNumber} of view ${view}`,
   },
   commit: {
     phase: "decision",
     noun: ({ commitNumber, view }) => `the Commit up to operation ${commitNumber} in view ${view}`,
-    verb: ({ commitNumber }) => `says that all up to operation ${commitNumber} is committed`,
+    verb: ({ commitNumber }) => `announces commit-number ${commitNumber}`,
   },
   recovery: {
     phase: "other",
     part: "question",
-    noun: ({ nonce }) => `the question of one who recovers (nonce ${nonce})`,
-    verb: ({ nonce }) => `asks who they are (nonce ${nonce})`,
+    noun: ({ nonce }) => `the Recovery request (nonce ${nonce})`,
+    verb: ({ nonce }) => `requests the state for its recovery (nonce ${nonce})`,
   },
   "recovery-response": {
     phase: "other",
     part: "answer",
     noun: ({ nonce, view, history }) =>
-      `the answer to nonce ${nonce}: view ${view}${history === null ? "" : `, ${extent(history)}`}`,
+      `the RecoveryResponse for nonce ${nonce}: view ${view}${history === null ? "" : `, ${extent(history)}`}`,
     verb: ({ nonce, view, history }) =>
       `answers nonce ${nonce}: view ${view}${history === null ? "" : `, ${extent(history)}`}`,
   },
   request: forwarding,
   "get-state": {
     part: "question",
-    noun: ({ opNumber, view }) => `the question what follows operation ${opNumber} in view ${view}`,
-    verb: ({ opNumber, view }) => `asks what follows operation ${opNumber} in view ${view}`,
+    noun: ({ opNumber, view }) => `the GetState for the log after operation ${opNumber} in view ${view}`,
+    verb: ({ opNumber, view }) => `asks for the log after operation ${opNumber} in view ${view}`,
   },
   "new-state": {
     part: "answer",
-    noun: ({ history, view }) => `the news from operation ${history.from} on in view ${view}`,
-    verb: ({ history }) => `tells all from operation ${history.from} on`,
+    noun: ({ history, view }) => `the log from operation ${history.from} onwards in view ${view}`,
+    verb: ({ history }) => `sends the log from operation ${history.from} onwards`,
   },
 };
 
-/** Viewstamped Replication in sentences. */
+/** The phrasebook of Viewstamped Replication. */
 export const replicationPhrases: Phrasebook<ViewstampedReplication> = {
   ...phrasesOfMessages(replicationMessages),
-  wish: (request) => `for ${commandInWords(request)}`,
+  wish: (request) => `to execute ${commandInWords(request)}`,
   decision,
   card: {
     disk: (disk) => ({ view: `${disk?.view ?? 0}` }),
@@ -92,7 +92,7 @@ function decision(decision: Decision): string {
     case "executed":
       return `executes operation ${decision.opNumber} (${commandInWords(decision.operation)})`;
     case "restored":
-      return `takes over the state after operation ${decision.opNumber}`;
+      return `restores a checkpoint up to operation ${decision.opNumber}`;
     case "answered":
       return answerInWords(decision);
   }

@@ -25,7 +25,7 @@ import {
   type StepResult,
 } from "./vocabulary.ts";
 
-/** The maximum number of operations that a heartbeat repeats to one replica. It asks for the rest itself. */
+/** The maximum number of operations that are retransmitted to a backup at once. It obtains the rest by state transfer. */
 const mostRepeated = 16;
 
 /** The replica becomes the primary of its view. */
@@ -67,7 +67,7 @@ export function onRequest(
   return { state: { ...before, opNumber, log, status }, effects };
 }
 
-/** A backup has all operations up to this one (section 4.1, step 5). */
+/** Records that a backup has all operations up to this one (section 4.1, step 5). */
 export function onPrepareOk(
   state: ReplicaState,
   from: NodeId,
@@ -84,8 +84,8 @@ export function onPrepareOk(
 }
 
 /**
- * Executes the operations that a quorum has, and sends the commit-number at once, because backups have clients that wait. (In
- * the paper, only the primary answers clients, and backups learn the commit-number from the next Prepare.)
+ * Executes the operations that a quorum has prepared, and sends Commit immediately because backups have waiting clients
+ * too. In the paper only the primary replies to clients, so backups can learn the commit-number from the next Prepare.
  */
 function commit(state: ReplicaState, prepared: readonly OpNumber[], settings: NodeSettings): StepResult {
   const backups = prepared.filter((_, replica) => replica !== settings.self);
@@ -101,7 +101,7 @@ function sendCommit(state: ReplicaState, settings: NodeSettings): readonly Actio
   return sendToOthers({ kind: "commit", view, commitNumber }, settings);
 }
 
-/** The primary sends a heartbeat, and repeats operations that were not answered since the last one. */
+/** Sends Commit as a heartbeat, and retransmits the operations that have gone unacknowledged since the previous one. */
 export function onPrimaryHeartbeat(
   state: ReplicaState,
   primary: Primary,

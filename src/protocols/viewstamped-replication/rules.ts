@@ -7,30 +7,30 @@ export function soundRules(): Rules {
   return { takesPart, committed, mayVote, prefers, recovers, execute };
 }
 
-/** Only in its own view, and not during a view change: the log that it has sent to the new primary must stay complete. */
+/** A replica takes part only in its own view and in normal status, so that the log in its DoViewChange stays complete. */
 function takesPart({ status, view: mine }: ReplicaState, view: ViewNumber): boolean {
   return status.kind === "normal" && view === mine;
 }
 
-/** f backups and the primary are a quorum of f + 1. */
+/** f backups and the primary form a quorum of f + 1. */
 function committed(backups: readonly OpNumber[], failures: number): OpNumber {
   return backups.toSorted((a, b) => b - a)[failures - 1] ?? 0;
 }
 
-/** With f others, f + 1 replicas have left the old view before the new primary compares logs. */
+/** Together with f others, f + 1 replicas have left the old view before the new primary compares logs. */
 function mayVote(others: number, failures: number): boolean {
   return others >= failures;
 }
 
-/** The log with the latest normal view; if these are equal, the longer one. It contains all committed operations. */
+/** Prefers the log with the later normal view, and then the longer one. That log contains all committed operations. */
 function prefers(one: DoViewChange, other: DoViewChange): boolean {
   if (one.normalView !== other.normalView) return one.normalView > other.normalView;
   return one.history.opNumber > other.history.opNumber;
 }
 
 /**
- * Recovery takes f + 1 answers, and among them one from the primary of the latest view. That log contains all operations that the
- * replica has prepared. The view on disk counts as well (see `start` in node.ts).
+ * Recovery needs f + 1 responses, including one from the primary of the latest view, whose log contains every operation
+ * that this replica has prepared. The persisted view also counts towards the latest (see `start` in node.ts).
  */
 function recovers({ responses, failures, view: known }: RecoveryQuestion): RecoveryResponse | null {
   const answers = itemsFrom(responses).map(({ item }) => item);

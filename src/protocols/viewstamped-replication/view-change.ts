@@ -17,8 +17,8 @@ import {
 } from "./vocabulary.ts";
 
 /**
- * The primary is silent, or the view change makes no progress: the replica starts a change to the next view (section 4.2,
- * step 1). If too few others want the current view change, it continues that one instead.
+ * Starts a change to the next view, because the primary is silent or the view change has stalled (section 4.2, step 1).
+ * If too few other replicas have joined the current view change, the replica keeps waiting for that one instead.
  */
 export function onViewChangeTimer(state: ReplicaState, settings: NodeSettings): StepResult {
   const { status, view } = state;
@@ -50,7 +50,7 @@ export function startViewChange(state: ReplicaState, view: ViewNumber, settings:
   };
 }
 
-/** Another replica wants this view. This one joins the view change. */
+/** Handles StartViewChange, joining the view change if it is for a later view. */
 export function onStartViewChange(
   state: ReplicaState,
   from: NodeId,
@@ -71,7 +71,7 @@ function joinViewChange(state: ReplicaState, view: ViewNumber, settings: NodeSet
     : unchanged(state);
 }
 
-/** Once enough others want the view, the replica sends its log to the new primary (step 2), which may be itself. */
+/** Once enough others have joined, sends DoViewChange to the new primary (step 2), which may be this replica. */
 function vote(state: ReplicaState, settings: NodeSettings): StepResult {
   const { status, view } = state;
   if (status.kind !== "view-change" || status.hasVoted) return unchanged(state);
@@ -112,7 +112,7 @@ export function onDoViewChange(
   });
 }
 
-/** The view begins with the best log and the highest commit-number (step 4). */
+/** Starts the view with the most recent log and the highest commit-number (step 4). */
 function startView(state: ReplicaState, history: StartView["history"], settings: NodeSettings): StepResult {
   const begins = andThen(adopt(state, history, settings), (state) => ({
     state,
@@ -133,7 +133,7 @@ export function onStartView(
   return andThen(adopt({ ...state, view }, history, settings), (state) => becomeBackup(state, settings));
 }
 
-/** Repeats the messages of the view change, which may be lost. */
+/** Retransmits the messages of the view change, in case they were lost. */
 export function onViewChangeHeartbeat(
   state: ReplicaState,
   { hasVoted }: ViewChange,

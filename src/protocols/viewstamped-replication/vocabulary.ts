@@ -23,7 +23,7 @@ import type {
   ViewNumber,
 } from "./messages.ts";
 
-/** The vocabulary of Viewstamped Replication for a service with states `S`, commands `C` and results `R`. */
+/** The protocol types of Viewstamped Replication for a state machine with states `S`, commands `C` and results `R`. */
 export interface ViewstampedReplication<S = unknown, C = unknown, R = unknown> {
   readonly state: ReplicaState<S, C, R>;
   readonly message: Message<S, C, R>;
@@ -41,9 +41,9 @@ export interface ReplicaState<S = unknown, C = unknown, R = unknown> {
   readonly normalView: ViewNumber;
   /** The last operation in the log. */
   readonly opNumber: OpNumber;
-  /** By op-number. Operations after the commit-number may still be lost. */
+  /** Indexed by op-number. Operations after the commit-number may still be lost in a view change. */
   readonly log: SparseArray<ClientCommand<C>>;
-  /** The log has been cut before this operation. */
+  /** The first operation that has not been discarded by log compaction. */
   readonly logStart: OpNumber;
   readonly application: Application<S, R>;
   /** The number of restarts after a crash. */
@@ -63,23 +63,23 @@ export interface Normal {
 }
 
 export interface Primary {
-  /** The last operation that each replica is known to have. */
+  /** The last op-number that each replica has acknowledged. */
   readonly prepared: readonly OpNumber[];
-  /** The last operation at the last heartbeat. The primary repeats unanswered operations up to this one. */
+  /** The op-number at the last heartbeat. Unacknowledged operations up to it are retransmitted. */
   readonly sentBefore: OpNumber;
-  /** The commands in the log. */
+  /** The commands in the log, for deduplication. */
   readonly requested: Logged;
 }
 
 export interface ViewChange<S = unknown, C = unknown, R = unknown> {
   readonly kind: "view-change";
-  /** The other replicas that want this view. */
+  /** The other replicas that have sent StartViewChange for this view. */
   readonly startViewChanges: NodeSet;
-  /** Whether the replica has sent its log to the new primary. */
+  /** Whether this replica has sent DoViewChange. */
   readonly hasVoted: boolean;
-  /** At the new primary: the replicas that have sent their logs. */
+  /** At the new primary, the replicas that have sent DoViewChange. */
   readonly doViewChanges: NodeSet;
-  /** The best of these logs so far, and the highest commit-number in them. */
+  /** The DoViewChange with the most recent log so far, and the highest commit-number in any of them. */
   readonly best: DoViewChange<S, C, R> | null;
   readonly commitNumber: OpNumber;
 }
@@ -87,27 +87,27 @@ export interface ViewChange<S = unknown, C = unknown, R = unknown> {
 export interface Recovering<S = unknown, C = unknown, R = unknown> {
   readonly kind: "recovering";
   readonly nonce: number;
-  /** By replica. */
+  /** Indexed by replica. */
   readonly responses: SparseArray<RecoveryResponse<S, C, R>>;
 }
 
-/** What a replica keeps on disk: neither log nor state. See `start` in node.ts for the reasons. */
+/** The state that a replica keeps in stable storage, which does not include the log. See `start` in node.ts. */
 export interface Durable {
   readonly recoveries: number;
   readonly view: ViewNumber;
 }
 
-/** The decisions that make the protocol safe, each as a function that an exercise or a test can replace. */
+/** The rules on which the safety of the protocol depends, as functions that an exercise or a test can replace. */
 export interface Rules<S = unknown, C = unknown, R = unknown> {
   /** Whether a replica takes part in the normal operation of this view (section 4.1). */
   readonly takesPart: (state: ReplicaState<S, C, R>, view: ViewNumber) => boolean;
   /** The last operation that the primary may commit, given the last operation of each backup. */
   readonly committed: (backups: readonly OpNumber[], failures: number) => OpNumber;
-  /** Whether a replica may vote for a view, given how many others want it (section 4.2, step 2). */
+  /** Whether a replica may send DoViewChange, given how many others have sent StartViewChange (section 4.2, step 2). */
   readonly mayVote: (others: number, failures: number) => boolean;
-  /** Which of two logs a new primary prefers (section 4.2, step 3). */
+  /** Whether a new primary prefers the first log to the second (section 4.2, step 3). */
   readonly prefers: (one: DoViewChange<S, C, R>, other: DoViewChange<S, C, R>) => boolean;
-  /** The answer from which a replica recovers; null if there are not enough (section 4.3). */
+  /** The response from which a replica recovers, or null if it needs more responses (section 4.3). */
   readonly recovers: (asked: RecoveryQuestion<S, C, R>) => RecoveryResponse<S, C, R> | null;
   /** Executes the next operation. */
   readonly execute: (
@@ -118,10 +118,10 @@ export interface Rules<S = unknown, C = unknown, R = unknown> {
 }
 
 export interface RecoveryQuestion<S = unknown, C = unknown, R = unknown> {
-  /** By replica. */
+  /** Indexed by replica. */
   readonly responses: SparseArray<RecoveryResponse<S, C, R>>;
   readonly failures: number;
-  /** The view on the disk of the recovering replica. */
+  /** The view-number that the recovering replica has persisted. */
   readonly view: ViewNumber;
 }
 
@@ -130,15 +130,15 @@ export interface Configuration<S = unknown, C = unknown, R = unknown> {
   readonly replicas: number;
   readonly service: Service<S, C, R>;
   readonly timing?: Partial<Timing>;
-  /** The log is cut after this number of operations, and keeps as many for replicas that lag behind. By default 1,000. */
+  /** The number of operations between checkpoints. As many are retained for lagging replicas. By default 1,000. */
   readonly checkpointEvery?: number;
-  /** Replaces some of the rules, by the code of a student or with a planted bug. */
+  /** Replacements for some of the rules, such as a student's solution or a planted bug. */
   readonly rules?: Partial<Rules<S, C, R>>;
 }
 
 export type Timing = LeaderTiming;
 
-/** The configuration with all defaults. */
+/** The options, with all defaults filled in. */
 export interface Settings<S = unknown, C = unknown, R = unknown> {
   readonly replicas: number;
   /** The number of replicas that may fail: f. */
@@ -149,7 +149,7 @@ export interface Settings<S = unknown, C = unknown, R = unknown> {
   readonly rules: Rules<S, C, R>;
 }
 
-/** The settings, and the replica that takes a step. */
+/** The settings, together with the id of the replica that is taking a step. */
 export type NodeSettings = Settings & { readonly self: NodeId };
 
 export type StepResult<S = unknown, C = unknown, R = unknown> = PartOfStep<ViewstampedReplication<S, C, R>>;
@@ -172,12 +172,12 @@ export function send(to: NodeId, message: Message): Action {
   return { kind: "send", to, message };
 }
 
-/** Runs at backups and during a view change. It fires if the primary is silent, or the view change makes no progress. */
+/** Sets the timer that detects a silent primary or a stalled view change. */
 export function viewChangeTimer({ timing: { patience, spread } }: NodeSettings): Action {
   return { kind: "set-timer", timer: "view-change", after: { min: patience, max: patience + spread } };
 }
 
-/** Runs at every replica except backups. */
+/** Sets the heartbeat timer, which runs at the primary and during a view change or recovery. */
 export function heartbeatTimer({ timing: { heartbeat } }: NodeSettings): Action {
   return { kind: "set-timer", timer: "heartbeat", after: { min: heartbeat, max: heartbeat } };
 }

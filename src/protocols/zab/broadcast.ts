@@ -38,7 +38,7 @@ import {
   type StepResult,
 } from "./vocabulary.ts";
 
-/** The maximum number of proposals that a heartbeat repeats to one follower. */
+/** The maximum number of proposals that are retransmitted to a follower at once. */
 const mostRepeated = 64;
 
 /** Once a quorum has synchronised, the initial history of the epoch is committed and phase 3 begins. */
@@ -64,7 +64,7 @@ export function establish(state: ProcessState, role: Leading, settings: NodeSett
   return andThen(leads, (state) => propose(state, next, waitingCommands(state.waiting), settings));
 }
 
-/** Numbers the commands in the order in which they arrive, and proposes them. */
+/** Assigns zxids to the commands in their order of arrival, and proposes them. */
 export function propose(
   before: ProcessState,
   role: Leading,
@@ -93,8 +93,8 @@ function sendToFollowers({ synced }: Leading, settings: NodeSettings, message: M
 }
 
 /**
- * Phase 3: a follower accepts proposals in the order of their numbers. The paper assumes FIFO channels. Here a proposal that
- * arrives early waits for the ones before it.
+ * Phase 3: a follower accepts proposals in zxid order. The paper assumes FIFO channels; here, a proposal that arrives
+ * early is buffered until its predecessors have arrived.
  */
 export function onPropose(
   state: ProcessState,
@@ -134,7 +134,7 @@ function acceptInOrder(before: ProcessState, role: Following, epoch: Epoch): Pro
   }
 }
 
-/** A follower has synchronised, or has accepted a proposal. */
+/** Handles ACK-LD or ACK, with which a follower reports that it has synchronised or has accepted a proposal. */
 export function onAck(
   state: ProcessState,
   from: NodeId,
@@ -153,12 +153,12 @@ export function onAck(
   return before === null ? and(result, catchUp(result.state, next, from, length)) : result;
 }
 
-/** The length of the follower's history. The epoch began with `initial` transactions. */
+/** The length of the history that a follower acknowledges, given that the epoch began with `initial` transactions. */
 function lengthUpTo({ epoch, zxid }: Ack | AckLeader, initial: number): number {
   return zxid.epoch === epoch ? initial + zxid.counter : initial;
 }
 
-/** Delivers the transactions that a quorum has, and tells the followers. */
+/** Delivers the transactions that a quorum has acknowledged, and sends COMMIT to the followers. */
 function commit(state: ProcessState, role: Leading, settings: NodeSettings): StepResult {
   const lengths = role.synced.map((length) => length ?? 0).toSorted((a, b) => b - a);
   const committed = lengths[settings.quorum - 1] ?? 0;
@@ -170,7 +170,7 @@ function commit(state: ProcessState, role: Leading, settings: NodeSettings): Ste
   );
 }
 
-/** A quorum has the initial history (COMMIT-LD), or all transactions up to this one. */
+/** Handles COMMIT-LD or COMMIT: delivers all transactions up to this zxid. */
 export function onCommit(
   state: ProcessState,
   from: NodeId,
@@ -186,7 +186,7 @@ export function onCommit(
   return and(deliverUpTo(known, zxid, settings), [electionTimer(settings)]);
 }
 
-/** Tells a late follower what is committed, and what was proposed while it synchronised. */
+/** Sends a late follower the last committed zxid, and the proposals that were made while it was synchronising. */
 function catchUp(state: ProcessState, { epoch }: Leading, to: NodeId, length: number): readonly Action[] {
   return [
     send(to, { kind: "commit-ld", epoch, zxid: lastDelivered(state) }),
@@ -204,8 +204,8 @@ function proposals(state: ProcessState, to: NodeId, from: number, until: number)
 }
 
 /**
- * Repeats proposals that a live follower has not acknowledged since the last heartbeat. Sends the whole history if the log no
- * longer reaches back so far.
+ * Retransmits the proposals that a responsive follower has not acknowledged since the last heartbeat, or sends the whole
+ * history if they have been compacted.
  */
 export function unacknowledged(
   state: ProcessState,
@@ -224,7 +224,7 @@ const zxidBefore = ({ log }: ProcessState, place: number): Zxid => itemAt(log, p
 /** The last transaction that this process knows to be committed. */
 export const lastDelivered = (state: ProcessState): Zxid => zxidBefore(state, state.replica.delivered);
 
-/** Clients may ask any process, as in ZooKeeper. */
+/** Clients may contact any process, as in ZooKeeper. */
 export function logAccess(settings: NodeSettings): LogAccess<ProcessState, unknown, unknown, Action> {
   return {
     sessionsOf: ({ replica }) => replica.sessions,
@@ -234,7 +234,7 @@ export function logAccess(settings: NodeSettings): LogAccess<ProcessState, unkno
   };
 }
 
-/** Gets commands to the primary, if this process knows one. */
+/** Proposes the commands if this process is the primary, and otherwise forwards them to the primary if it knows one. */
 function submit(state: ProcessState, commands: readonly ClientCommand[], settings: NodeSettings): StepResult {
   const { role } = state;
   if (role.kind === "looking" || role.phase !== "broadcast") return unchanged(state);

@@ -27,9 +27,9 @@ import {
 } from "./vocabulary.ts";
 
 /**
- * Phase 0. The paper only assumes an oracle that eventually names the same live leader to a quorum. This election is like
- * ZooKeeper's fast leader election: each process votes for itself first, and then for the candidate with the most recent
- * history that it has heard of. Safety does not depend on it.
+ * Phase 0. The paper only assumes an oracle that eventually names the same live leader to a quorum, and safety does not
+ * depend on it. This election resembles ZooKeeper's fast leader election: each process first votes for itself, and then
+ * for the candidate with the most recent history that it has seen.
  */
 export function startElection(state: ProcessState, settings: NodeSettings): StepResult {
   return campaign(state, state.round + 1, candidate(state, settings.self), settings);
@@ -52,7 +52,10 @@ function campaign(state: ProcessState, round: number, vote: Candidate, settings:
   };
 }
 
-/** Another process looks for a leader. A leader need not answer: its pings reach that process. */
+/**
+ * Handles a vote from a process that is electing a leader. A leader need not respond, because its pings reach that
+ * process.
+ */
 export function onNotification(
   state: ProcessState,
   from: NodeId,
@@ -72,7 +75,7 @@ export function onNotification(
   return andThen(result, (state) => countVote(state, from, vote.node, settings));
 }
 
-/** Joins a later round, or tells the others about a better candidate in the same round. */
+/** Joins a later round, or announces a better candidate in the current round. */
 function revote(
   state: ProcessState,
   role: Looking,
@@ -155,14 +158,14 @@ function becomeLeader(state: ProcessState, settings: NodeSettings): StepResult {
   return andThen(elected, (state) => discover(state, settings));
 }
 
-/** Repeats the vote. */
+/** Retransmits the process's vote. */
 function onLookingHeartbeat(state: ProcessState, { vote }: Looking, settings: NodeSettings): StepResult {
   const { round } = state;
   const votes = sendToOthers({ kind: "notification", round, vote }, settings);
   return { state, effects: [...votes, heartbeatTimer(settings)] };
 }
 
-/** Repeats messages that may be lost. */
+/** Retransmits the messages of the current phase, in case they were lost. */
 export function onHeartbeatTimer(state: ProcessState, settings: NodeSettings): StepResult {
   const { role, accepted } = state;
   switch (role.kind) {
@@ -178,7 +181,7 @@ export function onHeartbeatTimer(state: ProcessState, settings: NodeSettings): S
   }
 }
 
-/** A leader gives up if it has not heard from a quorum for a while: the others may follow another leader already. */
+/** Sends pings. A leader steps down if no quorum has responded for a timeout, since the others may have a new leader. */
 function onLeaderHeartbeat(state: ProcessState, role: Leading, settings: NodeSettings): StepResult {
   const { patience, heartbeat } = settings.timing;
   const isHeard = role.heard.length >= settings.quorum;
@@ -193,7 +196,7 @@ function onLeaderHeartbeat(state: ProcessState, role: Leading, settings: NodeSet
   return and(pings, [...repeated, heartbeatTimer(settings)]);
 }
 
-/** A sign of a live leader. A process without a leader, or in another epoch, asks to follow it. */
+/** Handles a leader's ping. A process that has no leader, or is in a different epoch, asks to follow it. */
 export function onPing(state: ProcessState, from: NodeId, ping: Ping, settings: NodeSettings): StepResult {
   const { role, current } = state;
   const { epoch } = ping;

@@ -36,7 +36,7 @@ export function appended(state: ProcessState, transaction: Transaction): Process
   return { ...state, log: withItem(log, length, transaction), length: length + 1 };
 }
 
-/** Replaces the history, and the replica if the other one has delivered more. */
+/** Replaces the history, and also the replica if the history comes with one that has delivered more. */
 export function adopt(state: ProcessState, { log, from: logStart, length, replica }: History): StepResult {
   const adopted = { ...state, log, logStart, length };
   if (replica === null || replica.delivered <= state.replica.delivered) return unchanged(adopted);
@@ -51,7 +51,7 @@ export function adopt(state: ProcessState, { log, from: logStart, length, replic
   };
 }
 
-/** Delivers the committed transactions in the order of the history, and answers the clients that wait for them. */
+/** Delivers the committed transactions in order, and replies to the clients that are waiting for them. */
 export function deliverUpTo(state: ProcessState, committed: Zxid, settings: NodeSettings): StepResult {
   let result: StepResult = unchanged(state);
   for (;;) {
@@ -84,8 +84,8 @@ function deliver(
 }
 
 /**
- * Takes a snapshot and cuts the log. The last `kept` transactions stay, because a follower that is only a little behind
- * needs a few transactions and not the whole state.
+ * Takes a snapshot and compacts the log. The last `kept` transactions are retained, so that a follower that is only
+ * slightly behind does not need the whole state.
  */
 function withSnapshot(state: ProcessState, kept: number): ProcessState {
   const { replica } = state;

@@ -16,21 +16,21 @@ export type Message<S = unknown, C = unknown, R = unknown> =
   | Pong
   | Request<C>;
 
-/** Phase 0: a vote. */
+/** Phase 0: a vote in the leader election. */
 export interface Notification {
   readonly kind: "notification";
   readonly round: number;
   readonly vote: Candidate;
 }
 
-/** A process to vote for, and how recent its history is. */
+/** A candidate, with the epoch and last zxid that show how recent its history is. */
 export interface Candidate {
   readonly node: NodeId;
   readonly epoch: Epoch;
   readonly last: Zxid;
 }
 
-/** Phase 1, CEPOCH: a process wants to follow, and tells the last epoch that it has accepted. */
+/** Phase 1, CEPOCH: a prospective follower reports the last epoch that it has accepted. */
 export interface CurrentEpoch {
   readonly kind: "cepoch";
   readonly epoch: Epoch;
@@ -100,12 +100,12 @@ export interface Ping {
   readonly zxid: Zxid;
 }
 
-/** Answers a ping before the follower has a history to acknowledge. */
+/** Acknowledges a ping while the follower has no history to acknowledge yet. */
 export interface Pong {
   readonly kind: "pong";
 }
 
-/** Commands that clients gave to another process, for the primary to propose. */
+/** Client commands that a follower forwards to the primary. */
 export interface Request<C = unknown> {
   readonly kind: "request";
   readonly commands: readonly ClientCommand<C>[];
@@ -118,52 +118,52 @@ export interface Transaction<C = unknown> {
 
 /** The transactions that a process has accepted. */
 export interface History<S = unknown, C = unknown, R = unknown> {
-  /** By place, from 0. */
+  /** Indexed by position from 0. */
   readonly log: SparseArray<Transaction<C>>;
-  /** The log begins here. A replica stands for the transactions before. */
+  /** The first position in `log`. `replica` covers the transactions before it. */
   readonly from: number;
-  /** The place after the last transaction. */
+  /** The length of the history, including its compacted part. */
   readonly length: number;
-  /** Null if the log is complete. */
+  /** Null if the log has not been compacted. */
   readonly replica: Replica<S, R> | null;
 }
 
-/** The state after the delivered transactions. A snapshot is a replica that was kept. */
+/** The state machine after the delivered transactions. A snapshot is a saved replica. */
 export interface Replica<S = unknown, R = unknown> extends ServiceCopy<S, R> {
-  /** The number of delivered transactions, which is also the place of the next one. */
+  /** The number of delivered transactions, which is also the position of the next one. */
   readonly delivered: number;
 }
 
-/** What a process reports. */
+/** The outputs of a process. */
 export type Decision<S = unknown, C = unknown, R = unknown> =
   /** The process has delivered this transaction. Transactions are delivered in order. */
   | {
       readonly kind: "delivered";
       readonly place: number;
       readonly transaction: Transaction<C>;
-      /** Empty if the command was executed before. */
+      /** Empty if the command is a duplicate. */
       readonly executed: readonly Executed<C, R>[];
     }
-  /** The process has restored a state with so many delivered transactions, from its disk or from another process. */
+  /** The process has restored a snapshot of this many transactions, from its disk or from another process. */
   | { readonly kind: "restored"; readonly delivered: number; readonly state: S }
   | Answered<R>;
 
-/** Epochs are numbered from 1; 0 stands for none yet. */
+/** Epochs are numbered from 1, and 0 means "none". */
 export type Epoch = number;
 
-/** The name of a transaction: in its epoch's primary's order, it is the one of this number, from 1 (section III-B). */
+/** A transaction identifier: the epoch of the primary, and a counter that starts at 1 in each epoch (section III-B). */
 export interface Zxid {
   readonly epoch: Epoch;
   readonly counter: number;
 }
 
-/** Epochs first, then counters. */
+/** Orders zxids by epoch and then by counter. */
 export function compareZxids(a: Zxid, b: Zxid): number {
   return a.epoch === b.epoch ? a.counter - b.counter : a.epoch - b.epoch;
 }
 
-/** Before all transactions. */
+/** A zxid that is lower than that of any transaction. */
 export const noZxid: Zxid = { epoch: 0, counter: 0 };
 
-/** `2.1`: the first transaction of epoch 2. */
+/** Formats a zxid: `2.1` is the first transaction of epoch 2. */
 export const formatZxid = ({ epoch, counter }: Zxid): string => `${epoch}.${counter}`;

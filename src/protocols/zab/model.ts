@@ -9,18 +9,15 @@ import { zab } from "./node.ts";
 import { zabPhrases } from "./phrases.ts";
 import type { ProcessState, Role, Zab } from "./vocabulary.ts";
 
-/**
- * Three wards with one ledger. Each of them may start an election. They take turns as leader and as receiver of
- * commands.
- */
+/** Three processes replicate a ledger. Any of them may start an election, and the leaders receive the commands in turn. */
 export const zabFamily = family({
   name: "zab",
-  title: "Zab: three wards with one account book, transaction by transaction",
+  title: "Zab: three processes replicate a ledger",
   knobs: [
-    { name: "slots", meaning: "transactions that clients ask for", usual: 2, least: 1, most: 3 },
-    { name: "proposers", meaning: "nodes that may lead, in turn", usual: 2, least: 1, most: 3 },
-    { name: "ballots", meaning: "how many elections a node may take part in", usual: 2, least: 1, most: 4 },
-    { name: "crashes", meaning: "crashes in a run, each with a restart", usual: 0, least: 0, most: 3 },
+    { name: "slots", meaning: "number of transactions", usual: 2, least: 1, most: 3 },
+    { name: "proposers", meaning: "processes that take turns as leader", usual: 2, least: 1, most: 3 },
+    { name: "ballots", meaning: "number of election rounds", usual: 2, least: 1, most: 4 },
+    { name: "crashes", meaning: "maximum crashes per run; nodes may restart", usual: 0, least: 0, most: 3 },
   ],
   model({ slots, proposers, ballots, crashes }) {
     const model = zabModel({
@@ -37,21 +34,15 @@ export const zabFamily = family({
   },
 });
 
-/** A model with a short history and few rounds, so that a search can try all orders of events. */
+/** Limits the history and the number of elections, so that a search can cover every order of events. */
 export interface ZabBounds<S, C, R> extends CommonBounds<C>, Oracle {
-  /** Among three processes. */
+  /** An instance of Zab with three processes. */
   readonly protocol: Protocol<Zab<S, C, R>>;
-  /**
-   * The commands of client 0, client 1, …, and the process that receives each of them once. It must lead at
-   * some time.
-   */
+  /** One command for each client, and the process that receives it once. That process must lead at some point. */
   readonly asked: readonly { readonly node: NodeId; readonly command: C }[];
 }
 
-/**
- * Zab with all orders of events within these bounds. Messages may overtake each other here, though the paper's
- * channels keep their order.
- */
+/** A model of Zab within the given bounds. Its network may reorder messages, although the paper assumes FIFO channels. */
 export function zabModel<S, C, R>(bounds: ZabBounds<S, C, R>): Model<Zab<S, C, R>> {
   type V = Zab<S, C, R>;
   const { protocol, leaders } = bounds;
@@ -67,7 +58,7 @@ export function zabModel<S, C, R>(bounds: ZabBounds<S, C, R>): Model<Zab<S, C, R
   };
 }
 
-/** What must have happened at least once in a complete search. */
+/** Events that an exhaustive search must reach, to show that the model is not vacuous. */
 function expected<S, C, R>({ leaders, asked }: ZabBounds<S, C, R>): readonly Sometimes<Zab<S, C, R>>[] {
   type V = Zab<S, C, R>;
   const delivered: Sometimes<V> = {
@@ -90,25 +81,24 @@ function expected<S, C, R>({ leaders, asked }: ZabBounds<S, C, R>): readonly Som
 
 /** The leader oracle of phase 0. */
 interface Oracle {
-  /** For each round of election, beginning with round 1, the leader that it names. */
+  /** The leader that the oracle names in each election round, starting with round 1. */
   readonly leaders: readonly NodeId[];
-  /** The processes that may give up their leader, or as leader their followers. */
+  /** The processes that may time out, and so abandon their leader or step down. */
   readonly impatient: readonly NodeId[];
 }
 
 /**
- * Zab with far fewer states, for a model without repeated or forwarded messages. Each part that
- * is left out cannot hide a violation of the history:
+ * Reduces Zab's state space for a model without retransmitted or forwarded messages. None of the omissions can hide a
+ * violation of a log property:
  *
- * - *Elections.* The paper only needs an oracle that names some leader, and safety must not depend on its
- *   choice. Here a process that gives up its leader learns at once whom to follow in the next round. The oracle
- *   may name this process itself even if no other follows it, which is more than an election allows. A process
- *   that looks for a leader takes part in nothing.
- * - *Pings.* They commit as commits do, make processes follow as the oracle does, and let a leader without a
- *   quorum give up. Here it may give up at any moment.
- * - *The messages of a finished phase, the processes that a leader has heard from, and the messages that it
- *   considers lost.*
- * - *Forwarded requests and answers to clients*: no property of histories reads them.
+ * - *Elections.* The paper needs only an oracle that names some leader, and safety must not depend on its choice. Here a
+ *   process that times out learns at once whom to follow in the next round. The oracle may name the process itself even
+ *   if no other follows it, which is more than an election allows. A process without a leader takes part in nothing.
+ * - *Pings.* They commit like COMMIT, recruit followers like the oracle, and make a leader without a quorum step down,
+ *   which here it may do at any moment.
+ * - *The messages of a finished phase, and the leader's record of responsive processes and lost messages* are not read
+ *   again.
+ * - *Forwarded requests and replies to clients* are not read by any log property.
  */
 function zabEssence<S, C, R>(protocol: Protocol<Zab<S, C, R>>, oracle: Oracle): Protocol<Zab<S, C, R>> {
   type V = Zab<S, C, R>;
@@ -130,16 +120,13 @@ function zabEssence<S, C, R>(protocol: Protocol<Zab<S, C, R>>, oracle: Oracle): 
   );
 }
 
-/** An established leader gives up only after some silence. Here, one ring of its timer is enough. */
+/** Lets an established leader step down as soon as its election timer fires, rather than after several heartbeats. */
 function givingUp<S, C, R>(state: ProcessState<S, C, R>): ProcessState<S, C, R> {
   const { role } = state;
   return role.kind === "leading" ? { ...state, role: { ...role, phase: "discovery" } } : state;
 }
 
-/**
- * Another process votes for the same leader as the oracle. With the process's own vote, that is a quorum of
- * three.
- */
+/** The oracle's answer, as another process's vote for the leader. Together with the process's own, that is two of three. */
 function answerOf<S, C, R>(
   { leaders }: Oracle,
   { role, round }: ProcessState<S, C, R>,

@@ -28,15 +28,15 @@ import { soundRules } from "./rules.ts";
 import type { Configuration, NodeSettings, ProcessState, Settings, StepResult, Zab } from "./vocabulary.ts";
 
 /**
- * Zab: a primary broadcasts transactions to its followers. All processes deliver them in one order, which keeps the order in
- * which each primary proposed its own.
+ * Zab, in which a primary broadcasts transactions and all processes deliver them in a single order that preserves the
+ * order in which each primary proposed them. Its phases are election, discovery, synchronisation and broadcast.
  *
- * Phases: election, discovery, synchronisation, broadcast. Source: Junqueira, Reed and Serafini, *Zab: High-performance
- * broadcast for primary-backup systems*, DSN 2011. In the paper a primary broadcasts the change that a command has made. Here
- * it broadcasts the command, which has the same result in a deterministic service.
+ * Source: Junqueira, Reed and Serafini, *Zab: High-performance broadcast for primary-backup systems*, DSN 2011. In the
+ * paper the primary broadcasts the state change that a command causes. Here it broadcasts the command itself, which is
+ * equivalent for a deterministic state machine.
  */
 export function zab<S, C, R>(configuration: Configuration<S, C, R>): Protocol<Zab<S, C, R>>;
-// Here and in all steps, the service's states, commands and results are unknown: Zab never looks into them.
+// Internally the state machine's types are `unknown`, because Zab never inspects its states, commands or results.
 export function zab(configuration: Configuration): Protocol<Zab> {
   const common = settingsOf(configuration);
   const at = perNode(common);
@@ -64,11 +64,15 @@ export function zab(configuration: Configuration): Protocol<Zab> {
   return markPure(protocol, configuration.service, configuration.rules);
 }
 
-/** @throws RangeError for a number that makes no sense. */
+/**
+ * Fills in the defaults.
+ *
+ * @throws RangeError for an invalid option.
+ */
 function settingsOf(configuration: Configuration): Settings {
   const { processes, service, timing, snapshotEvery = 1_000, rules } = configuration;
   if (!Number.isInteger(processes) || processes < 2) {
-    throw new RangeError(`processes must be a whole number of at least 2; got ${processes}.`);
+    throw new RangeError(`processes must be an integer of at least 2; got ${processes}.`);
   }
   requireCounts({ snapshotEvery });
   return {
@@ -81,7 +85,7 @@ function settingsOf(configuration: Configuration): Settings {
   };
 }
 
-/** Writes to disk before the other effects of the step: no message may depend on something that a crash could erase. */
+/** Invariant: the step persists before its other effects, so no message depends on state that a crash could erase. */
 function step(before: ProcessState, input: Input<Zab>, settings: NodeSettings): Transition<Zab> {
   if (input.kind === "start") return start(before, input.persisted, settings);
   const { state, effects } = react(before, input, settings);
@@ -97,7 +101,7 @@ function persist({ accepted, current, log, logStart, length, snapshot }: Process
   return { kind: "persist", value: { accepted, current, log, logStart, length, snapshot } };
 }
 
-/** Starts with the snapshot and the history on disk. The next leader will tell how much of the history is committed. */
+/** Restarts from the persisted snapshot and history. The next leader reports how much of the history is committed. */
 function start(fresh: ProcessState, disk: Zab["persisted"] | null, settings: NodeSettings): StepResult {
   if (disk === null) return startElection(fresh, settings);
   const { delivered, service } = disk.snapshot;
@@ -124,7 +128,7 @@ function react(
   }
 }
 
-/** A leader notes which processes it has heard from. */
+/** Records that the leader has heard from this process, for its quorum check. */
 function heard(state: ProcessState, from: NodeId): ProcessState {
   const { role } = state;
   if (role.kind !== "leading" || role.heard.includes(from)) return state;
@@ -170,12 +174,12 @@ function onMessage(state: ProcessState, from: NodeId, message: Message, settings
     case "pong":
       return unchanged(state);
     case "request":
-      if (role.kind !== "leading" || role.phase !== "broadcast") return unchanged(state); // The sender submits it again.
+      if (role.kind !== "leading" || role.phase !== "broadcast") return unchanged(state); // The sender will retry.
       return propose(state, role, message.commands, settings);
   }
 }
 
-/** A process wants to follow this one. */
+/** Handles CEPOCH, which during an election also counts as a vote for the receiver. */
 function onFollowRequest(
   state: ProcessState,
   from: NodeId,

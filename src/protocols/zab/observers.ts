@@ -4,7 +4,7 @@ import type { Decision, Message } from "./messages.ts";
 import { zabMessages } from "./phrases.ts";
 import type { Durable, Zab } from "./vocabulary.ts";
 
-/** What a process says of its history, in the terms of the properties of replicated logs: places are slots. */
+/** Maps a decision to a log event, for the properties of replicated logs. A position in the history is a slot. */
 export function logEventIn<S, C, R>(decision: Decision<S, C, R>) {
   switch (decision.kind) {
     case "delivered": {
@@ -18,12 +18,12 @@ export function logEventIn<S, C, R>(decision: Decision<S, C, R>) {
   }
 }
 
-/** What clients ask and are told. */
+/** The session lens of Zab, which extracts the commands of clients and their results. */
 export const sessionsOf = <S, C, R>() => commandSessions<C, Decision<S, C, R>>();
 
 /**
- * What is watched of a running system, as Zab shows it: epochs stand for ballots. A message of an epoch does not name its
- * leader, so the ballot's node is 0: in an epoch there is one leader at most.
+ * The monitoring lens of Zab, which reports epochs as ballots. Messages do not name the leader of their epoch, so the
+ * ballot's node is always 0. That is unambiguous because an epoch has at most one leader.
  */
 export function zabMonitoring<S, C, R>(processes: number) {
   type Said = Message<S, C, R>;
@@ -34,12 +34,12 @@ export function zabMonitoring<S, C, R>(processes: number) {
     ...commandLens,
     ...messageLens(zabMessages),
     campaign: (message: Said) => (message.kind === "newepoch" ? ballotOf(message.epoch) : null),
-    // Before a quorum has synchronised it leads nothing.
+    // A process counts as the leader only once a quorum has synchronised with it.
     leads: (message: Said) =>
       message.kind === "commit-ld" || message.kind === "propose" || message.kind === "commit"
         ? ballotOf(message.epoch)
         : null,
-    // An established leader has cancelled it.
+    // An established leader cancels this timer.
     isFollowersTimer: (timer: Timer) => timer === "election",
     isRepeat: ({ kind }: Said, timer: Timer) =>
       timer === "heartbeat" ? kind !== "ping" : timer === "retry" && kind === "request",
@@ -58,7 +58,7 @@ export function zabMonitoring<S, C, R>(processes: number) {
   };
 }
 
-/** What a process's disk says of its history, as figures show it: a zxid stands where they have a ballot. */
+/** Converts a process's persisted history for the figures, with each zxid in the place of a ballot. */
 export function historyOnDisk<S, C, R>({ log, logStart: start }: Pick<Durable<S, C, R>, "log" | "logStart">) {
   const entries = itemsFrom(log, start).map(({ index: slot, item: { zxid, command } }) => ({
     slot,

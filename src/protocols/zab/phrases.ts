@@ -1,3 +1,4 @@
+import { formatCount } from "../../text/index.ts";
 import {
   briefly,
   emptyArray,
@@ -19,8 +20,8 @@ export const zabMessages: MessageTable<Message> = {
   cepoch: {
     phase: "phase1",
     part: "question",
-    noun: ({ epoch }) => `the wish to be led (accepted epoch ${epoch})`,
-    verb: ({ epoch }) => `asks to be led (accepted epoch ${epoch})`,
+    noun: ({ epoch }) => `the request to follow (accepted epoch ${epoch})`,
+    verb: ({ epoch }) => `asks to follow (accepted epoch ${epoch})`,
   },
   newepoch: {
     phase: "phase1",
@@ -32,7 +33,7 @@ export const zabMessages: MessageTable<Message> = {
     phase: "phase1",
     part: "answer",
     noun: ({ epoch, history }) => `the acknowledgement of epoch ${epoch}, with ${extent(history)}`,
-    verb: ({ epoch, history }) => `acknowledges epoch ${epoch} and tells ${extent(history)}`,
+    verb: ({ epoch, history }) => `acknowledges epoch ${epoch} and reports ${extent(history)}`,
   },
   newleader: {
     phase: "decision",
@@ -43,13 +44,13 @@ export const zabMessages: MessageTable<Message> = {
   "ack-ld": {
     phase: "decision",
     part: "answer",
-    noun: ({ epoch }) => `the news that it has the history of epoch ${epoch}`,
-    verb: ({ epoch }) => `has the history of epoch ${epoch}`,
+    noun: ({ epoch }) => `the acknowledgement of the history of epoch ${epoch}`,
+    verb: ({ epoch }) => `acknowledges the history of epoch ${epoch}`,
   },
   "commit-ld": {
     phase: "decision",
-    noun: ({ epoch }) => `the news that a quorum has the history of epoch ${epoch}`,
-    verb: ({ epoch }) => `says that a quorum has the history of epoch ${epoch}`,
+    noun: ({ epoch }) => `the commit of the history of epoch ${epoch}`,
+    verb: ({ epoch }) => `commits the history of epoch ${epoch}`,
   },
   propose: {
     phase: "phase2",
@@ -62,7 +63,7 @@ export const zabMessages: MessageTable<Message> = {
     phase: "phase2",
     part: "answer",
     noun: ({ zxid }) => `the acknowledgement up to ${formatZxid(zxid)}`,
-    verb: ({ zxid }) => `acknowledges all up to ${formatZxid(zxid)}`,
+    verb: ({ zxid }) => `acknowledges the transactions up to ${formatZxid(zxid)}`,
   },
   commit: {
     phase: "phase2",
@@ -71,9 +72,9 @@ export const zabMessages: MessageTable<Message> = {
   },
   ping: {
     part: "question",
-    noun: ({ epoch }) => (epoch === 0 ? "the sign of a prospective leader" : `the ping of epoch ${epoch}`),
+    noun: ({ epoch }) => (epoch === 0 ? "the ping of a prospective leader" : `the ping for epoch ${epoch}`),
     verb: ({ epoch }) =>
-      epoch === 0 ? "would like to lead" : `says that epoch ${epoch} has a living leader`,
+      epoch === 0 ? "announces itself as the prospective leader" : `sends a ping for epoch ${epoch}`,
   },
   pong: {
     part: "answer",
@@ -83,15 +84,15 @@ export const zabMessages: MessageTable<Message> = {
   request: forwarding,
 };
 
-/** Zab in sentences. */
+/** The phrasebook of Zab. */
 export const zabPhrases: Phrasebook<Zab> = {
   ...phrasesOfMessages(zabMessages),
-  wish: (request) => `for ${commandInWords(request)}`,
+  wish: (request) => `to execute ${commandInWords(request)}`,
   decision,
   card: {
     disk: (disk) => ({
       epoch: `${disk?.current ?? 0}`,
-      ...lastLines(disk?.log ?? emptyArray, "place", ({ command }) => briefly(command.command)),
+      ...lastLines(disk?.log ?? emptyArray, "entry", ({ command }) => briefly(command.command)),
     }),
     memory: ({ role, replica }, nameOf) => ({
       role:
@@ -110,11 +111,11 @@ function decision(decision: Decision): string {
     case "delivered":
       return `delivers ${formatZxid(decision.transaction.zxid)} (${commandInWords(decision.transaction.command)})`;
     case "restored":
-      return `takes over the state after ${decision.delivered} transaction${decision.delivered === 1 ? "" : "s"}`;
+      return `restores a snapshot of ${formatCount(decision.delivered, "transaction")}`;
     case "answered":
       return answerInWords(decision);
   }
 }
 
 const extent = ({ length }: History): string =>
-  length === 0 ? "an empty history" : `a history of ${length}`;
+  length === 0 ? "an empty history" : `a history of ${formatCount(length, "transaction")}`;

@@ -1,4 +1,4 @@
-/* Phases 1 and 2: discovery and synchronisation, by which a new leader recovers the history. */
+/** Phases 1 and 2, discovery and synchronisation, in which a new leader recovers the history. */
 import {
   and,
   andThen,
@@ -24,10 +24,10 @@ import {
 } from "./vocabulary.ts";
 
 /**
- * Phase 1, at the leader: a process wants to follow (CEPOCH). If it has accepted a later epoch than the leader's, it takes
- * another election; the result is null.
+ * Phase 1 at the leader: handles a prospective follower's CEPOCH. Returns null if the follower has accepted a later epoch
+ * than the leader's, in which case a new election is needed.
  *
- * A process that comes after the epoch has begun gets NEWEPOCH and NEWLEADER together (algorithm 3, last part).
+ * A process that joins after the epoch has begun receives NEWEPOCH and NEWLEADER together (algorithm 3, last part).
  */
 export function onCurrentEpoch(
   state: ProcessState,
@@ -45,7 +45,7 @@ export function onCurrentEpoch(
   return role.phase === "discovery" ? begins : and(begins, [send(from, newLeader(state))]);
 }
 
-/** Proposes an epoch once a quorum has sent its accepted epochs. The leader accepts it first. */
+/** Proposes a new epoch once a quorum has sent CEPOCH. The leader accepts that epoch first. */
 export function discover(state: ProcessState, settings: NodeSettings): StepResult {
   const { role } = state;
   if (role.kind !== "leading") return unchanged(state);
@@ -82,7 +82,7 @@ function ackEpoch(state: ProcessState): AckEpoch {
   return { kind: "ack-e", epoch: accepted.epoch, current, history: historyOf(state) };
 }
 
-/** The leader waits for a quorum of acknowledgements, and chooses the most recent history among them (ACK-E). */
+/** Handles ACK-E. Once a quorum has acknowledged the epoch, the leader selects the most recent of their histories. */
 export function onAckEpoch(
   state: ProcessState,
   from: NodeId,

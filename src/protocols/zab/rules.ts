@@ -33,32 +33,35 @@ export function soundRules(): Rules {
   };
 }
 
-/** Later than all of them, so that no two leaders get a quorum for the same epoch. */
+/** The new epoch is later than any that the quorum has accepted. */
 function nextEpoch(accepted: readonly Epoch[]): Epoch {
   return Math.max(...accepted) + 1;
 }
 
-/** A later epoch than all before, or the same one if its leader repeats the proposal. */
+/** A follower accepts only a later epoch, or a repeated proposal of the same epoch by the same leader. */
 function mayAccept(accepted: AcceptedEpoch, epoch: Epoch, leader: NodeId): boolean {
   return epoch > accepted.epoch || (epoch === accepted.epoch && leader === accepted.leader);
 }
 
-/** The history of the latest epoch; if the epochs are equal, the longer one. It contains all committed transactions. */
+/**
+ * Prefers the history with the later epoch, and then the one with the higher zxid. It contains all committed
+ * transactions.
+ */
 function prefers(one: AckEpoch, other: AckEpoch): boolean {
   if (one.current !== other.current) return one.current > other.current;
   return compareZxids(lastZxid(one.history), lastZxid(other.history)) > 0;
 }
 
 /**
- * The leader's history replaces the follower's. This removes transactions that a deposed leader proposed and no quorum has.
- * A follower that is synchronised with this leader already keeps its history, which may be longer than the one in a late
- * message.
+ * The leader's history replaces the follower's, which removes any transactions that a deposed leader proposed but did not
+ * commit. A follower that has already synchronised with this leader keeps its own history, which may be longer than the
+ * one in a delayed message.
  */
 function synchronised(state: ProcessState, epoch: Epoch, history: History): History | null {
   return state.current === epoch && history.length <= state.length ? null : history;
 }
 
-/** Only from the leader with which it has synchronised, and only in that epoch. */
+/** A follower accepts proposals only from the leader with which it has synchronised, and only in that epoch. */
 function takes({ role, current }: ProcessState, from: NodeId, { epoch }: Propose): boolean {
   return role.kind === "following" && role.phase === "broadcast" && role.leader === from && epoch === current;
 }

@@ -28,7 +28,7 @@ import type {
   Zxid,
 } from "./messages.ts";
 
-/** The vocabulary of Zab for a service with states `S`, commands `C` and results `R`. */
+/** The protocol types of Zab for a state machine with states `S`, commands `C` and results `R`. */
 export interface Zab<S = unknown, C = unknown, R = unknown> {
   readonly state: ProcessState<S, C, R>;
   readonly message: Message<S, C, R>;
@@ -43,14 +43,14 @@ export interface ProcessState<S = unknown, C = unknown, R = unknown> {
   readonly accepted: AcceptedEpoch;
   /** The last epoch for which it has acknowledged a NEWLEADER (f.a). */
   readonly current: Epoch;
-  /** The history, by place. */
+  /** The history (h in the paper), indexed by position from 0. */
   readonly log: SparseArray<Transaction<C>>;
-  /** The log has been cut before this place. */
+  /** The first position that has not been discarded by log compaction. */
   readonly logStart: number;
-  /** The place after the last transaction. */
+  /** The length of the history, including its compacted part. */
   readonly length: number;
   readonly replica: Replica<S, R>;
-  /** The replica that was last written to disk. */
+  /** The replica as last saved to stable storage. */
   readonly snapshot: Replica<S, R>;
   readonly role: Role<S, C, R>;
   /** The number of the election round. */
@@ -65,11 +65,11 @@ export interface AcceptedEpoch {
 
 export type Role<S = unknown, C = unknown, R = unknown> = Looking | Following<C> | Leading<S, C, R>;
 
-/** Phase 0: the process looks for a leader. */
+/** Phase 0: the process is electing a leader. */
 export interface Looking {
   readonly kind: "looking";
   readonly vote: Candidate;
-  /** The votes, by voter. */
+  /** The vote of each process. */
   readonly votes: SparseArray<NodeId>;
 }
 
@@ -77,7 +77,7 @@ export interface Following<C = unknown> {
   readonly kind: "following";
   readonly leader: NodeId;
   readonly phase: "discovery" | "broadcast";
-  /** Proposals that arrived before their predecessors, by counter. */
+  /** Proposals that have arrived before their predecessors, indexed by counter. */
   readonly early: SparseArray<Transaction<C>>;
   /** The last transaction that the leader has committed. */
   readonly committed: Zxid;
@@ -86,41 +86,41 @@ export interface Following<C = unknown> {
 export interface Leading<S = unknown, C = unknown, R = unknown> {
   readonly kind: "leading";
   readonly phase: "discovery" | "synchronisation" | "broadcast";
-  /** 0 until a quorum has sent its accepted epochs. */
+  /** The new epoch, or 0 until a quorum has sent CEPOCH. */
   readonly epoch: Epoch;
-  /** The accepted epochs, by process. */
+  /** The accepted epoch that each process has reported. */
   readonly epochs: SparseArray<Epoch>;
-  /** The processes that have acknowledged the epoch, and the most recent history among theirs. */
+  /** The processes that have sent ACK-E, and the one of those messages with the most recent history. */
   readonly acknowledged: NodeSet;
   readonly best: AckEpoch<S, C, R> | null;
   /** The length of the history with which the epoch began. */
   readonly initial: number;
-  /** By process, the length of the history that it has acknowledged; null if it has not synchronised. */
+  /** The length of the history that each process has acknowledged, or null if it has not synchronised. */
   readonly synced: readonly (number | null)[];
-  /** The length of the history at the last heartbeat. The leader repeats unacknowledged proposals before it. */
+  /** The length of the history at the last heartbeat. Unacknowledged proposals before it are retransmitted. */
   readonly sentBefore: number;
-  /** The commands in the history. */
+  /** The commands in the history, for deduplication. */
   readonly requested: Logged;
-  /** The processes heard from since a quorum last was, and the heartbeats since then. */
+  /** The processes that have responded since the last successful quorum check, and the number of heartbeats since then. */
   readonly heard: NodeSet;
   readonly unheard: number;
 }
 
-/** What a process keeps on disk. */
+/** The state that a process keeps in stable storage. */
 export type Durable<S = unknown, C = unknown, R = unknown> = Pick<
   ProcessState<S, C, R>,
   "accepted" | "current" | "log" | "logStart" | "length" | "snapshot"
 >;
 
-/** The decisions that make Zab safe, each as a function that an exercise or a test can replace. */
+/** The rules on which the safety of Zab depends, as functions that an exercise or a test can replace. */
 export interface Rules<S = unknown, C = unknown, R = unknown> {
   /** Phase 1: the epoch that a leader proposes, given the epochs that a quorum has accepted. */
   readonly nextEpoch: (accepted: readonly Epoch[]) => Epoch;
   /** Phase 1: whether a follower may acknowledge this epoch to this leader. */
   readonly mayAccept: (accepted: AcceptedEpoch, epoch: Epoch, leader: NodeId) => boolean;
-  /** Phase 1: which of two histories a leader prefers. */
+  /** Phase 1: whether the first history is more recent than the second. */
   readonly prefers: (one: AckEpoch<S, C, R>, other: AckEpoch<S, C, R>) => boolean;
-  /** Phase 2: the history of a follower after this NEWLEADER; null if it keeps its own. */
+  /** Phase 2: the history that a follower adopts from this NEWLEADER, or null if it keeps its own. */
   readonly synchronised: (
     state: ProcessState<S, C, R>,
     epoch: Epoch,
@@ -128,11 +128,11 @@ export interface Rules<S = unknown, C = unknown, R = unknown> {
   ) => History<S, C, R> | null;
   /** Phase 2: whether a leader may begin to broadcast, given how many processes have synchronised with it. */
   readonly mayBroadcast: (synchronised: number, quorum: number) => boolean;
-  /** Phase 3: whether a follower accepts a proposal, now or after the ones before it. */
+  /** Phase 3: whether a follower accepts a proposal, either now or once its predecessors have arrived. */
   readonly takes: (state: ProcessState<S, C, R>, from: NodeId, propose: Propose<C>) => boolean;
   /** Phase 3: whether an acknowledgement counts in this epoch. */
   readonly counts: (ack: Ack | AckLeader, epoch: Epoch) => boolean;
-  /** Phase 3: the place of the next transaction to deliver, given the last committed one; null if there is none. */
+  /** Phase 3: the position of the next transaction to deliver, given the last committed zxid, or null. */
   readonly deliversNext: (state: ProcessState<S, C, R>, committed: Zxid) => number | null;
   /** Executes the next transaction. */
   readonly execute: (
@@ -143,19 +143,19 @@ export interface Rules<S = unknown, C = unknown, R = unknown> {
 }
 
 export interface Configuration<S = unknown, C = unknown, R = unknown> {
-  /** The number of processes. More than half of them are a quorum. */
+  /** The number of processes. Any majority of them is a quorum. */
   readonly processes: number;
   readonly service: Service<S, C, R>;
   readonly timing?: Partial<Timing>;
   /** The number of transactions between two snapshots. By default 1,000. */
   readonly snapshotEvery?: number;
-  /** Replaces some of the rules, by the code of a student or with a planted bug. */
+  /** Replacements for some of the rules, such as a student's solution or a planted bug. */
   readonly rules?: Partial<Rules<S, C, R>>;
 }
 
 export type Timing = LeaderTiming;
 
-/** The configuration with all defaults. */
+/** The options, with all defaults filled in. */
 export interface Settings<S = unknown, C = unknown, R = unknown> {
   readonly processes: number;
   /** The size of a quorum. */
@@ -166,7 +166,7 @@ export interface Settings<S = unknown, C = unknown, R = unknown> {
   readonly rules: Rules<S, C, R>;
 }
 
-/** The settings, and the process that takes a step. */
+/** The settings, together with the id of the process that is taking a step. */
 export type NodeSettings = Settings & { readonly self: NodeId };
 
 export type StepResult<S = unknown, C = unknown, R = unknown> = PartOfStep<Zab<S, C, R>>;
@@ -184,12 +184,12 @@ export function send(to: NodeId, message: Message): Action {
   return { kind: "send", to, message };
 }
 
-/** Runs at every process except an established leader. It fires if no leader is heard from, or an election has no result. */
+/** Sets the election timer, which runs at every process except an established leader. */
 export function electionTimer({ timing: { patience, spread } }: NodeSettings): Action {
   return { kind: "set-timer", timer: "election", after: { min: patience, max: patience + spread } };
 }
 
-/** Runs at all processes. */
+/** Sets the heartbeat timer, which runs at every process. */
 export function heartbeatTimer({ timing: { heartbeat } }: NodeSettings): Action {
   return { kind: "set-timer", timer: "heartbeat", after: { min: heartbeat, max: heartbeat } };
 }

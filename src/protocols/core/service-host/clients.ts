@@ -3,7 +3,7 @@ import { itemAt, itemsFrom, withItem, withoutItem, type SparseArray } from "../s
 import type { Duration } from "../time.ts";
 import type { ClientCommand, Session, Sessions } from "./sessions.ts";
 
-/** What a client asks of a node, whether that leads or not. */
+/** A client's request to execute a command, which it may send to any node. */
 export interface Execute<C = unknown> extends ClientCommand<C> {
   readonly kind: "execute";
 }
@@ -15,12 +15,12 @@ export interface Answer<R = unknown> {
   readonly result: R;
 }
 
-/** A node announces the answer to a client that asked it. */
+/** The decision with which a node replies to one of its clients. */
 export interface Answered<R = unknown> extends Answer<R> {
   readonly kind: "answered";
 }
 
-/** The commands that clients asked of one node and that it has not answered, by client. Lost in a crash. */
+/** The commands that a node has received but not yet answered, indexed by client. They are lost in a crash. */
 export type Waiting<C = unknown> = SparseArray<ClientCommand<C>>;
 
 /** The state of a node with clients. */
@@ -33,19 +33,19 @@ interface AnswerEffect<R> {
   readonly decision: Answered<R>;
 }
 
-/** How the host reaches the log of a protocol. */
+/** The interface through which the client handlers in this file use a protocol's replicated log. */
 export interface LogAccess<State, C, R, Action> {
   readonly sessionsOf: (state: State) => Sessions<R>;
-  /** Sends commands to the leader, or appends them if this node leads. They may get lost: the node submits them again. */
+  /** Appends commands if this node is the leader, and otherwise forwards them. They may be lost, so the node retries. */
   readonly submit: (state: State, commands: readonly ClientCommand<C>[]) => StepResult<State, Action>;
-  /** Whether the node waits for nothing. The retry timer runs only while it waits. */
+  /** Whether the node has no pending requests. The retry timer runs only while it has some. */
   readonly isIdle: (state: State) => boolean;
   readonly retryTimer: Action;
 }
 
 /**
- * A client asks this node to execute a command. The node submits it to the log, and again whenever the retry timer
- * fires, until the command is executed: {@link answerClients} then answers.
+ * Handles a client's command. The node submits it to the log, and resubmits it whenever the retry timer fires, until it
+ * has been executed and {@link answerClients} sends the reply.
  */
 export function onExecute<State extends WithClients<C>, C, R, Action>(
   state: State,
@@ -56,13 +56,16 @@ export function onExecute<State extends WithClients<C>, C, R, Action>(
   if (session?.sequence === sequence) return { state, effects: [answerEffect(client, session)] };
   const known = itemAt(state.waiting, client);
   const latest = Math.max(session?.sequence ?? sequence, known?.sequence ?? sequence);
-  if (latest > sequence) return unchanged(state); // An old request that arrives late.
+  if (latest > sequence) return unchanged(state); // A delayed, outdated request.
   const asked = { client, sequence, command };
   const result = submit({ ...state, waiting: withItem(state.waiting, client, asked) }, [asked]);
   return isIdle(state) ? and(result, [retryTimer]) : result;
 }
 
-/** Submits again what clients wait for, as when the leader has changed. A command that is logged twice is executed once. */
+/**
+ * Resubmits all pending commands, for example after a leader change. A command that is logged twice is executed only
+ * once.
+ */
 export function submitWaiting<State extends WithClients<C>, C, Action>(
   state: State,
   { submit }: Pick<LogAccess<State, C, unknown, Action>, "submit">,
@@ -72,9 +75,9 @@ export function submitWaiting<State extends WithClients<C>, C, Action>(
 }
 
 /**
- * A message may be lost, or the leader: the node submits again what it waits for.
+ * Resubmits all pending commands, in case a message was lost or the leader has failed.
  *
- * @param submitAll - for a node that waits for more than the commands of clients.
+ * @param submitAll - replaces {@link submitWaiting} at a node that has other kinds of pending requests too.
  */
 export function onRetryTimer<State extends WithClients<C>, C, R, Action>(
   state: State,
@@ -86,8 +89,8 @@ export function onRetryTimer<State extends WithClients<C>, C, R, Action>(
 }
 
 /**
- * Answers the clients that wait for these commands and whose sessions have come so far; null stands for all clients, as
- * after a snapshot.
+ * Replies to those clients of the `executed` commands whose pending command is now in their session. If `executed` is
+ * null, as after a snapshot has been installed, all waiting clients are checked.
  */
 export function answerClients<State extends WithClients<unknown>, R>(
   state: State,
@@ -102,7 +105,7 @@ export function answerClients<State extends WithClients<unknown>, R>(
     const session = itemAt(sessions, client);
     if (asked === null || session === null || asked.sequence > session.sequence) continue;
     waiting = withoutItem(waiting, client);
-    // Otherwise the client has asked another node since, and was answered there.
+    // A higher sequence number means that the client has already had its reply from another node.
     if (asked.sequence === session.sequence) effects.push(answerEffect(client, session));
   }
   return waiting === state.waiting ? unchanged(state) : { state: { ...state, waiting }, effects };
@@ -116,10 +119,10 @@ export function waitingCommands<C>(waiting: Waiting<C>): readonly ClientCommand<
   return itemsFrom(waiting).map(({ item }) => item);
 }
 
-/** For a node that waits for its clients' commands only. */
+/** The `isIdle` of a node whose only pending requests are client commands. */
 export const hasNoClients = ({ waiting }: WithClients<unknown>): boolean => waiting.root === null;
 
-/** Runs while the node waits for something. */
+/** Sets the retry timer, which runs while the node has pending requests. */
 export function retryTimer(after: Duration) {
   return { kind: "set-timer", timer: "retry", after: { min: after, max: after } } as const;
 }

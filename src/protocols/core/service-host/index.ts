@@ -38,7 +38,7 @@ export {
   loggedIn,
 } from "./sessions.ts";
 
-/** @deprecated {@link onExecute} does what followed from it. */
+/** @deprecated Use {@link onExecute}, which acts on each of these cases itself. */
 export type Welcome<C, R> =
   | { readonly kind: "answered"; readonly answer: Answer<R> }
   | { readonly kind: "left" }

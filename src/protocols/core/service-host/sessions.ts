@@ -24,7 +24,7 @@ export interface Service<State = unknown, Command = unknown, Result = unknown> {
  * Kirsch and Amir, section 5.4).
  */
 export interface ClientCommand<C = unknown> {
-  /** Any whole number of its own. */
+  /** A non-negative integer that identifies the client. */
   readonly client: number;
   readonly sequence: number;
   readonly command: C;
@@ -35,34 +35,33 @@ export interface Executed<C = unknown, R = unknown> extends ClientCommand<C> {
   readonly result: R;
 }
 
-/** The last command executed for a client. */
+/** The sequence number and result of a client's last executed command. */
 export interface Session<R = unknown> {
   readonly sequence: number;
   readonly result: R;
 }
 
-/** By client. */
+/** The session table, indexed by client. */
 export type Sessions<R = unknown> = SparseArray<Session<R>>;
 
 /**
- * What the host keeps at each node: the state of the service and the sessions of its clients.
+ * A node's copy of the state machine, together with the session table.
  *
- * Both belong in a snapshot: without the sessions, a command that a client repeats would be executed twice.
+ * A snapshot must contain both, because without the sessions a retried command would be executed twice.
  */
 export interface ServiceCopy<S = unknown, R = unknown> {
   readonly service: S;
   readonly sessions: Sessions<R>;
 }
 
-/** The copy before any command. */
+/** The state before any command has been executed. */
 export function initialCopy<S, C, R>({ initial }: Service<S, C, R>): ServiceCopy<S, R> {
   return { service: initial, sessions: emptyArray };
 }
 
 /**
- * Executes the commands of one committed log entry.
- *
- * The log may hold a command twice, because a client or its node repeated it: only the first one is executed.
+ * Executes the commands of one committed log entry. Retries can put a command into the log twice, so the session table is
+ * used to deduplicate them.
  */
 export function executeOnce<S, C, R>(
   before: ServiceCopy<S, R>,
@@ -81,13 +80,13 @@ export function executeOnce<S, C, R>(
   return { service, sessions, executed };
 }
 
-/** By client, the sequence number of its last command that the leader has put into its log. */
+/** The sequence number of the last command that the leader has logged, indexed by client. */
 export type Logged = SparseArray<number>;
 
 /**
- * Of the commands that reach a leader, those that are neither executed nor in its log.
+ * Filters out the commands that have already been executed or logged by this leader.
  *
- * It spares the log most duplicates. Those that two leaders log are skipped when they are executed.
+ * This is only an optimisation: duplicates that two different leaders log are skipped on execution.
  */
 export function withoutDuplicates<C>(
   commands: readonly ClientCommand<C>[],
@@ -106,7 +105,7 @@ export function withoutDuplicates<C>(
   return { fresh, logged };
 }
 
-/** What a new leader finds in its log: the commands that are executed, and those after them. */
+/** Builds a new leader's {@link Logged} table from the sessions and from the unexecuted commands in its log. */
 export function loggedIn(sessions: Sessions, rest: readonly ClientCommand[]): Logged {
   let logged: Logged = emptyArray;
   for (const { index: client, item } of itemsFrom(sessions)) logged = withItem(logged, client, item.sequence);

@@ -13,12 +13,12 @@ import { mergeOrders, type LinearizationPoint } from "./task.ts";
 /** Limits on the search of {@link checkLinearizability}, which can take exponential time. */
 export interface LinearizabilityOptions {
   /**
-   * The largest number of steps, which are outcomes that the search asks of the specification. The default is 5
-   * million. A step takes about a microsecond, and 20 to 40 bytes if it reaches a new configuration. Reducing a
-   * counterexample may take as many steps again.
+   * The maximum number of steps, each of which applies one operation to the specification. The default is 5 million. A
+   * step takes about a microsecond, and 20 to 40 bytes if it reaches a new configuration. Minimising a counterexample may
+   * take as many steps again.
    */
   readonly maxSteps?: number;
-  /** Asked several times a second. If it returns false, the search ends without an answer. */
+  /** Polled several times a second. If it returns false, the search stops and the verdict is `unknown`. */
   readonly goOn?: () => boolean;
 }
 
@@ -32,7 +32,7 @@ export type LinearizabilityVerdict<Result> =
   | {
       readonly kind: "linearizable";
       readonly steps: number;
-      /** The proof: an order of all calls that took effect, with a moment for each. */
+      /** The witness: an order of all calls that took effect, with a linearization point for each. */
       readonly order: readonly LinearizationPoint[];
     }
   | {
@@ -40,11 +40,11 @@ export type LinearizabilityVerdict<Result> =
       readonly steps: number;
       readonly counterexample: Required<Counterexample<Result>>;
     }
-  /** The search reached its limit of steps, so the answer is unknown. */
+  /** The search was stopped before it found an answer. */
   | {
       readonly kind: "unknown";
       readonly steps: number;
-      /** The objects without an answer, as `partition` names them. All others are linearizable. */
+      /** The objects that remain undecided, as `partition` names them. All others are linearizable. */
       readonly undecided: readonly string[];
     };
 
@@ -77,9 +77,9 @@ export function checkLinearizability<State, Operation, Result>(
   }
 }
 
-/** The calls of clients in a run that is told in numbered steps, and whether an order explains them. */
+/** The clients' calls in a run, with the verdict on their linearizability. */
 export interface JudgedCalls {
-  /** In the order in which they were made. Their times are steps. */
+  /** The calls in order of invocation. Their times are step numbers. */
   readonly calls: History<unknown, unknown>;
   readonly verdict: LinearizabilityVerdict<unknown>;
   readonly nameOf: (client: number) => string;
@@ -96,11 +96,11 @@ export function judgedCalls<V extends Vocabulary, State, Operation, Result>(
     const call = lens(node, event);
     return call === null ? [] : [{ step, node, call }];
   });
-  // A client that has the number of a node is that node.
+  // A client whose id is that of its node is shown with the node's name.
   const nodeOf = new Map(seen.map(({ node, call }) => [call.client, node]));
   const calls = historyFrom(seen.map(({ call }) => call));
   const stepAt = (place: number): number => seen[place]!.step;
-  // Several events of one step have an order, so places are judged, and not steps.
+  // The events within a step are ordered too, so the check uses event indices rather than step numbers.
   const verdict = checkLinearizability(calls, specification);
   return {
     calls: calls.map((call): Call<Operation, Result> =>
@@ -118,7 +118,7 @@ export function judgedCalls<V extends Vocabulary, State, Operation, Result>(
   };
 }
 
-/** One line for each call: `Bandra: read → 100 (steps 17 to 25)`. */
+/** Formats one line per call, such as `Bandra: read → 100 (steps 17 to 25)`. */
 export function callLines({ calls, nameOf, describe }: JudgedCalls): readonly string[] {
   return calls.map((call) => {
     const { client, operation, invokedAt, returnedAt } = call;

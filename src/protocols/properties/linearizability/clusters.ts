@@ -1,33 +1,33 @@
 import { sameData } from "../../core/index.ts";
 import { canonicalKey, type Candidate, type Observed, type Shortcut } from "./specification.ts";
 
-/** What an operation does with an object that is a single value; nothing if it has no effect. */
+/** The value that an operation reads from a register and the value that it writes. Either or both may be absent. */
 export interface Access {
   readonly reads?: unknown;
   readonly writes?: unknown;
 }
 
-/** A value's write, and all that reads it. `next` is the compare-and-set that replaces it, if one does. */
+/** A write and all the reads of its value. `next` is the compare-and-set that replaces the value, if there is one. */
 interface Cluster {
   readonly write: Write;
   readonly reads: Candidate[];
   next: Candidate | null;
 }
 
-/** Null for the beginning, which has written the initial value. */
+/** Null stands for the implicit write of the initial value. */
 type Write = Candidate | null;
 type Accesses = ReadonlyMap<Candidate, Access>;
 type Clusters = ReadonlyMap<Write, Cluster>;
 
 /**
- * An order for an object that is read and overwritten, if each value that somebody has read was written once. Then it is known
- * which write a read has read from, and n log n steps are enough. (Gibbons and Korach, *Testing Shared Memories*, 1997.)
+ * Linearizes a register history in O(n log n) steps, provided that every value that is read was written only once, so
+ * that each read identifies its write. (Gibbons and Korach, *Testing Shared Memories*, 1997.)
  *
- * Such a *cluster* of a write and its reads has no other write in between. What has no result, and whose value nobody has
- * read, need not have happened.
+ * A write and its reads form a *cluster*, which no other write may interrupt. A pending write whose value is never read
+ * is assumed not to have happened.
  *
- * @param accessOf - null for operations that depend on the value in another way.
- * @param resultOf - what a read returns that finds this value, if that is not the value itself.
+ * @param accessOf - returns null for an operation that depends on the value in some other way.
+ * @param resultOf - the result of a read that finds this value. By default it is the value itself.
  */
 export function orderOfClusters(
   accessOf: (operation: unknown, observed: Observed<unknown>) => Access | null,
@@ -48,7 +48,7 @@ export function orderOfClusters(
     return chains === null ? "impossible" : (inOrder(chains) ?? "impossible");
   };
 
-  /** Tries what a read could have returned: the values that no later write has surely replaced. */
+  /** Tries each result that a required read could have had: every value that was not certainly overwritten before it. */
   const withSomeResult = (
     unknown: Candidate,
     tasks: readonly Candidate[],
@@ -79,7 +79,7 @@ export function orderOfClusters(
   return order;
 }
 
-/** By value, what may have written it. */
+/** The calls that may have written each value. */
 function writersIn(accesses: Accesses, initial: unknown): ReadonlyMap<unknown, readonly Write[]> {
   const writers = new Map<unknown, Write[]>([[canonicalKey(initial), [null]]]);
   for (const [task, access] of accesses) {
@@ -105,7 +105,7 @@ function clustersIn(
     clusters.set(write, cluster);
     return cluster;
   };
-  // The list grows: a write that somebody has read has happened, and may itself have read.
+  // The list grows during the loop: a write whose value was read has taken effect, and may itself have read a value.
   for (const task of happened) {
     const access = accesses.get(task)!;
     const isWrite = "writes" in access;
@@ -129,15 +129,15 @@ function clustersIn(
   return isImpossible ? "impossible" : clusters;
 }
 
-/** Operations that follow each other without a write of others in between. */
+/** Clusters that are linked by compare-and-set operations, and which no other write may therefore interrupt. */
 interface Chain {
   readonly tasks: readonly Candidate[];
-  /** The first return, and the last invocation. */
+  /** The earliest return and the latest invocation of its calls. */
   readonly until: number;
   readonly from: number;
 }
 
-/** A compare-and-set joins two clusters. Null if one must come before itself. */
+/** Links clusters into chains. Returns null if a chain contradicts real time or contains a cycle. */
 function chainsOf(clusters: Clusters): readonly Chain[] | null {
   const joined = new Set([...clusters.values()].map(({ next }) => next).filter((next) => next !== null));
   const chains: Chain[] = [];
@@ -154,14 +154,14 @@ function chainsOf(clusters: Clusters): readonly Chain[] | null {
     const until = write === null ? -Infinity : Math.min(...tasks.map((task) => task.until));
     chains.push({ tasks, until, from: tasks.reduce((last, { from }) => Math.max(last, from), -Infinity) });
   }
-  // What is in no chain goes in a circle.
+  // Any cluster that is not in a chain is part of a cycle.
   return count === clusters.size ? chains : null;
 }
 
 /**
- * One chain must precede another if some of it has returned before some of the other was invoked. An order exists if no two
- * must precede each other. For in a longer circle, the chain with the first return must precede all others, also the one
- * that must precede it.
+ * Orders the chains, or returns null. A chain must precede another if one of its calls returned before one of the other's
+ * was invoked. An order exists unless two chains must precede each other, because in a longer cycle the chain with the
+ * earliest return must precede all the others, including its own predecessor.
  */
 function inOrder(chains: readonly Chain[]): readonly Candidate[] | null {
   const byFrom = chains.toSorted((a, b) => a.from - b.from);
@@ -175,7 +175,7 @@ function inOrder(chains: readonly Chain[]): readonly Candidate[] | null {
     let next = byFrom[earliest]!;
     const returned = byUntil[first]!;
     if (next.from > returned.until) {
-      // Only the chain with the first return can be next, if no other returns before the last of it is invoked.
+      // Only the chain with the earliest return can come next, and only if no other returns before its last invocation.
       let second = first + 1;
       while (second < chains.length && placed.has(byUntil[second]!)) second++;
       if (second < chains.length && byUntil[second]!.until < returned.from) return null;
@@ -187,7 +187,7 @@ function inOrder(chains: readonly Chain[]): readonly Candidate[] | null {
   return order;
 }
 
-/** Whether each call of a group can take effect after all calls of the groups before it. */
+/** Whether real time allows every call in each group to take effect after all calls in the preceding groups. */
 export function canFollow(
   groups: readonly (readonly { readonly from: number; readonly until: number }[])[],
 ): boolean {

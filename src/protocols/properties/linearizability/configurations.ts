@@ -1,9 +1,7 @@
-// Apart from search.ts, its only user: this is a hash table, and knows nothing of calls.
-
 /**
- * The configurations that a search has visited, each a few whole numbers.
+ * The set of configurations that a search has visited. Each consists of a barrier, a state id and a bit set of calls.
  *
- * They stand in one Int32Array with open addressing. A configuration takes about 16 bytes, much less than an
+ * It is an open-addressing hash table in a single Int32Array, so a configuration takes about 16 bytes, far less than an
  * object.
  */
 export class ConfigurationSet {
@@ -12,7 +10,7 @@ export class ConfigurationSet {
   #mask: number;
   #size = 0;
 
-  /** @param words - how many 32-bit words of calls a configuration has. */
+  /** @param words - the number of 32-bit words in the bit set of a configuration. */
   constructor(words: number) {
     this.#width = words + 2;
     this.#mask = 255;
@@ -23,7 +21,7 @@ export class ConfigurationSet {
     return this.#size;
   }
 
-  /** Adds a configuration. Returns false if the set has it already. */
+  /** Adds a configuration. Returns false if it was already in the set. */
   add(barrier: number, state: number, calls: Int32Array): boolean {
     if (this.#size * 2 > this.#mask) this.#grow();
     const width = this.#width;
@@ -31,7 +29,7 @@ export class ConfigurationSet {
     let slot = hash(barrier, state, calls) & this.#mask;
     for (;;) {
       const at = slot * width;
-      // Barriers are stored from 1, so that 0 means an empty place.
+      // The barrier is stored plus one, so that 0 marks an empty slot.
       if (table[at] === 0) {
         table[at] = barrier + 1;
         table[at + 1] = state;

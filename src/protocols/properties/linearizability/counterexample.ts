@@ -1,3 +1,11 @@
+// Reduces a non-linearizable history to the call that is to blame and a few calls that contradict it.
+//
+// For example, if write(1) returns, then write(2) returns, and then a read returns 1, the read is blamed. The
+// counterexample keeps write(2), which had certainly overwritten the value, and names write(1) as the source of the
+// result.
+//
+// Invariant: calls are never removed, only made optional, so a violation in the reduced history is one in the original.
+
 import type { Part } from "./decide.ts";
 import { explain } from "./explanation.ts";
 import { lacking, minimal } from "./minimal.ts";
@@ -7,59 +15,63 @@ import type { AnySpecification } from "./specification.ts";
 import { asAnythingBut, asOptional, type Task } from "./task.ts";
 
 /**
- * The call that is wrong, and the few calls that contradict it.
+ * A call whose result cannot be linearized, and a few calls that contradict it.
  *
- * Every beginning of a linearizable history is linearizable. So there is a first return after which no order is left, and that
- * call is to blame. What returned later is no part of it.
+ * Every prefix of a linearizable history is linearizable, so there is a first return after which no linearization exists.
+ * That call is blamed, and later returns are ignored.
  *
- * The other calls are not removed, since that could cause a violation: a read whose write was removed. They
- * become *optional*: each may take effect within its interval with any result, or not at all. Even then no
- * order exists, so the whole history, which allows less, has none either. The part is locally minimal: if one
- * more of its calls becomes optional, an order exists.
+ * The other calls are not removed, since that could itself cause a violation, such as a read without its write. Instead
+ * they become *optional*, meaning that each may take effect within its interval with any result, or not at all. If no
+ * linearization exists even then, the original history has none either. The set of calls is locally minimal: making any
+ * one more of them optional would allow a linearization.
  *
- * Where this needs many calls, or too many steps, `needsOthers` is true, and the other calls keep their results.
+ * If this would need too many calls or steps, `needsOthers` is true and the other calls keep their results.
  */
 export interface Counterexample<Result> {
-  /** The object of these calls, as the specification's `partition` names it; "" without a partition. */
+  /** The object that the calls operate on, as the specification's `partition` names it, or "" without a partition. */
   readonly part: string;
-  /** The indexes of these calls in the history, sorted by invocation. */
+  /** The indices of these calls in the history, sorted by invocation. */
   readonly calls: readonly number[];
-  /** The call among them that returned last. Its result fits no order. */
+  /** The call among them that returned last, whose result fits no linearization. */
   readonly blamed: number;
   /**
-   * The results that this call could have returned instead; null if there are too many, or the search for them
-   * is too long.
+   * The results that this call could have returned instead, or null if there are too many or finding them takes too long.
    */
   readonly couldReturn: readonly Result[] | null;
-  /** The last few of the calls that would explain its result on their own, except those in `calls`. They are not part of the proof. */
+  /**
+   * The last few calls that would on their own explain its result, apart from those in `calls`. They are not part of the
+   * proof.
+   */
   readonly sources: readonly number[];
-  /** Whether these calls have an order if the results of the others do not count. */
+  /** Whether the violation also depends on the results of calls that are not listed. */
   readonly needsOthers?: boolean;
-  /** False if the limit of steps left calls in the part that may not be needed, or has kept the search from the call to blame. */
+  /** False if the step limit may have left unnecessary calls in the list, or prevented finding the first call to blame. */
   readonly isMinimal: boolean;
-  /** The counterexample in words. */
+  /** The counterexample in English. */
   readonly explanation: string;
 }
 
-/** The largest number of results to list. */
+/** The maximum numbers of alternative results and of sources to list. */
 const mostResults = 4;
 const mostSources = 3;
-/** A part with more calls says little. */
+/** A counterexample with more calls than this is not informative. */
 const mostCalls = 8;
-/** How many earlier calls may be those that contradict the call to blame, and how many of them say something. */
+/** For `findConflictingCalls`: how many nearby calls it examines, and how many it may report. */
 const mostSuspects = 16;
 const mostMissing = 2;
-/** The limit of steps for one question about a part. */
+/** The step limit for a single query. */
 const mostStepsForPart = 200_000;
 
-/** Looks for an order of some calls. It gives up after this many steps, and when all questions together have taken too many. */
+/**
+ * Checks whether some calls have a linearization. It gives up after `maxSteps`, or when the overall budget is exhausted.
+ */
 type Ask = (tasks: readonly Task[], most?: number) => Answer;
 
 /**
- * Reduces a part of a history that is not linearizable.
+ * Builds a counterexample for an object whose history is not linearizable.
  *
- * @param stuckAt - no order of all calls passes its return; undefined if the first such call is not known.
- * @param maxSteps - for all questions together.
+ * @param stuckAt - the call whose return the search could not get past, if that is known.
+ * @param maxSteps - the budget for all queries together.
  */
 export function cutDown(
   specification: AnySpecification,
@@ -69,7 +81,7 @@ export function cutDown(
 ): Required<Counterexample<unknown>> {
   let stepsLeft = maxSteps;
   const ask: Ask = (tasks, most = Infinity) => {
-    // The preparation of a search costs about one step for each task.
+    // Setting up a search costs about one step per task.
     stepsLeft -= tasks.length;
     if (stepsLeft <= 0) return "undecided";
     const search = searchFor(specification, part.name, tasks);
@@ -109,7 +121,7 @@ export function cutDown(
   };
 }
 
-/** The first call whose return leaves no order, and what was known of all calls by then. */
+/** Finds the first return after which no linearization exists, by binary search, and the history as it was at that time. */
 function firstWrong(
   tasks: readonly Task[],
   stuckAt: Task | undefined,
@@ -126,7 +138,7 @@ function firstWrong(
       .filter(({ from }) => from <= returns[last]!.until)
       .map((task) => (known.has(task) ? task : { ...asOptional(task), until: Infinity }));
   };
-  // The search for an order of all calls has passed the returns before this one, and mostly this is the one.
+  // The full search got past all earlier returns, so this one is usually the answer and is probed first.
   let low = returns.findIndex((task) => task.until === (stuckAt ?? task).until);
   let high = returns.length - 1;
   let isCertain = true;
@@ -140,9 +152,10 @@ function firstWrong(
 }
 
 /**
- * The fewest calls that have no order though all others are optional. Null if they are many, or it is too hard to find out.
+ * A minimal set of calls that has no linearization even if all others are optional. Returns null if the set is too large
+ * or too expensive to find.
  *
- * @param returned - the call to blame, and then the others that have returned, by how near they are.
+ * @param returned - the blamed call, followed by the other completed calls, nearest first.
  */
 function contradicting(tasks: readonly Task[], returned: readonly Task[], ask: Ask): readonly Task[] | null {
   let isDecided = true;
@@ -151,7 +164,7 @@ function contradicting(tasks: readonly Task[], returned: readonly Task[], ask: A
     isDecided = answer !== "undecided";
     return answer === "impossible";
   };
-  // Most violations need only a few calls before the one that fails.
+  // Most violations involve only a few calls before the blamed one.
   for (let window = 4; ; window *= 2) {
     const nearest = returned.slice(0, window);
     if (isDecided && nearest.length < returned.length && !isViolation(nearest)) continue;
@@ -160,13 +173,16 @@ function contradicting(tasks: readonly Task[], returned: readonly Task[], ask: A
   }
 }
 
-/** The fewest of the nearest calls without which there would be an order; none if they are many, or it is too hard to find out. */
+/**
+ * A minimal set of nearby calls without which a linearization would exist. It is empty if that is too large or too
+ * expensive to find.
+ */
 function without(tasks: readonly Task[], [, ...others]: readonly Task[], ask: Ask): readonly Task[] {
   const hasOrderWithout = (some: readonly Task[]): boolean => {
     const left = tasks.map((task) => (some.includes(task) ? asOptional(task) : task));
     return ask(left, mostStepsForPart) === "found";
   };
-  // Each call that may be absent makes the search wider.
+  // Each optional call widens the search, so start with a few.
   for (let window = 4; window <= mostSuspects; window *= 2) {
     const suspects = others.slice(0, window);
     if (suspects.length === 0 || !hasOrderWithout(suspects)) continue;
@@ -177,8 +193,8 @@ function without(tasks: readonly Task[], [, ...others]: readonly Task[], ask: As
 }
 
 /**
- * First the call itself, then the calls that returned before its invocation, which explain most, then the
- * concurrent ones.
+ * Orders the call itself first, then the calls that returned before its invocation, which explain most, then concurrent
+ * ones.
  */
 function nearestTo(call: Task) {
   const distance = (other: Task): number => (other === call ? 0 : other.until < call.from ? 1 : 2);
@@ -190,14 +206,14 @@ function withOptional(tasks: readonly Task[], required: readonly Task[]): readon
   return tasks.map((task) => (kept.has(task) ? task : asOptional(task)));
 }
 
-/** Results of this call that would be linearizable with all that was known when it returned, and whether there are no more. */
+/** Finds the results that the blamed call could have returned instead, and whether that list is complete. */
 function otherResults(
   specification: AnySpecification,
   part: string,
   tasks: readonly Task[],
   blamed: Task,
 ): { readonly results: readonly unknown[]; readonly areAll: boolean } {
-  // This needs results that no client has received.
+  // States must not be merged here, because they may differ in results that no client has received.
   const unmerged = { ...specification, telling: () => () => true };
   const results: unknown[] = [];
   for (;;) {

@@ -3,9 +3,9 @@ import { searchFor } from "./search.ts";
 import type { AnySpecification } from "./specification.ts";
 import { asObserved, type Task } from "./task.ts";
 
-/** The calls about one object. */
+/** The calls on one object. */
 export interface Part {
-  /** The name that the specification's `partition` gives it; "" without a partition. */
+  /** The name that the specification's `partition` gives the object, or "" without a partition. */
   readonly name: string;
   readonly tasks: readonly Task[];
 }
@@ -14,27 +14,27 @@ export type Decision =
   | {
       readonly kind: "linearizable";
       readonly steps: number;
-      /** For each part its tasks in the order in which they took effect. */
+      /** For each object, its tasks in the order in which they took effect. */
       readonly orders: readonly (readonly Task[])[];
     }
   | {
       readonly kind: "not linearizable";
       readonly steps: number;
       readonly part: Part;
-      /** No order of all calls passes its return; undefined if the first such call is not known. */
+      /** The call whose return the search could not get past, if that is known. */
       readonly stuckAt: Task | undefined;
     }
   | { readonly kind: "unknown"; readonly steps: number; readonly undecided: readonly string[] };
 
-/** The number of steps for each part in the first round. It doubles with each round, up to about a tenth of a second. */
+/** The number of steps that each object gets in the first round. It doubles each round, up to about a tenth of a second. */
 const firstSlice = 1_000;
 const largestSlice = 100_000;
 
 /**
- * Searches all parts in turn, a limited number of steps at a time, so that one difficult part does not hide a
- * violation in another.
+ * Searches all objects round robin, a limited number of steps at a time, so that one hard object cannot hide a violation
+ * in another.
  *
- * @param maxSteps - for all parts together.
+ * @param maxSteps - the budget for all objects together.
  */
 export function decide(
   parts: readonly Part[],

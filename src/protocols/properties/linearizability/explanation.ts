@@ -1,26 +1,26 @@
-// Apart from counterexample.ts, its only user: that file finds the calls, and this one has the words.
 import { describeOperation, describeResult, type AnySpecification } from "./specification.ts";
 import type { Task } from "./task.ts";
 
+/** The findings from which the explanation of a counterexample is written. */
 export interface Story {
   readonly calls: readonly Task[];
   readonly blamed: Task;
-  /** Calls that would explain its result on their own, in the order in which they take effect. */
+  /** The calls that would on their own explain the blamed result, in the order in which they take effect. */
   readonly sources: readonly Task[];
-  /** A call that took effect after the last source, and before the call to blame. */
+  /** A call that took effect after the last source and before the blamed call. */
   readonly supersededBy: Task | undefined;
-  /** What the call to blame could have returned, and whether that is all. */
+  /** The results that the blamed call could have returned, and whether that list is complete. */
   readonly results: readonly unknown[];
   readonly areAll: boolean;
-  /** The number of other calls to the object. */
+  /** The number of other calls on the object. */
   readonly others: number;
-  /** Whether the results of the other calls count too. */
+  /** Whether the violation also depends on the results of those calls. */
   readonly needsOthers: boolean;
 }
 
 /**
- * A counterexample in words: the call that fits no order, the calls that conflict with it, and the results that
- * would fit.
+ * Explains a counterexample: the blamed call, the calls that conflict with it, and the results that would have been
+ * valid.
  */
 export function explain(
   { calls, blamed, sources, supersededBy, results, areAll, others, needsOthers }: Story,
@@ -45,19 +45,19 @@ export function explain(
   const sentences = needsOthers
     ? [
         calls.length > 1 &&
-          `An order would explain it without ${calls.length === 2 ? "this call" : "these calls"}: ${list([...over, ...beside])}.`,
+          `The result would be valid without ${calls.length === 2 ? "this call" : "these calls"}: ${list([...over, ...beside])}.`,
         couldReturn,
-        `This follows from what all calls until then returned.`,
+        "This depends on the results of all calls up to that point.",
       ]
     : [
-        over.length > 0 && `Before it was invoked, this had returned: ${list(inOrder(over))}.`,
-        beside.length > 0 && `Open at the same time: ${list(beside)}.`,
+        over.length > 0 && `Completed before it was invoked: ${list(inOrder(over))}.`,
+        beside.length > 0 && `Concurrent with it: ${list(beside)}.`,
         supersededBy !== undefined &&
-          `Its result could come from ${list(sources.slice(-1))}${after}, but that call can only have taken effect before ${list([supersededBy])}.`,
+          `Its result could come from ${list(sources.slice(-1))}${after}, but that call must have taken effect before ${list([supersededBy])}.`,
         couldReturn,
         others > 0 && `The contradiction remains whether or not the other calls (${others}) took effect.`,
       ];
-  return [`No order explains what client ${blamed.client} got: ${what(blamed)}.`, ...sentences]
+  return [`No order of the calls explains client ${blamed.client}'s result: ${what(blamed)}.`, ...sentences]
     .filter(Boolean)
     .join(" ");
 }

@@ -12,23 +12,23 @@ export type History<Operation, Result> = readonly Call<Operation, Result>[];
 interface Invoked<Operation> {
   readonly client: number;
   readonly operation: Operation;
-  /** The time of the invocation. All clients use the same clock, in any unit. */
+  /** The time of the invocation, in any unit, on a clock that all clients share. */
   readonly invokedAt: number;
 }
 
-/** The call takes effect between its invocation and its return. */
+/** A completed call, which took effect between its invocation and its return. */
 export interface ReturnedCall<Operation, Result> extends Invoked<Operation> {
-  /** The time of the return. Two calls are concurrent if one returns when the other is invoked. */
+  /** The time of the return. A call that is invoked at exactly this time counts as concurrent. */
   readonly returnedAt: number;
   readonly result: Result;
 }
 
-/** The outcome is unknown: it may take effect at any time after its invocation, or never. */
+/** A call whose outcome is unknown. It may take effect at any time after its invocation, or never. */
 export interface PendingCall<Operation> extends Invoked<Operation> {
   readonly returnedAt: null;
 }
 
-/** A line of a log: the invocation or the return of a call. */
+/** An event in a log of calls: an invocation or a return. */
 export type HistoryEvent<Operation, Result> =
   | {
       readonly kind: "invoke";
@@ -38,14 +38,14 @@ export type HistoryEvent<Operation, Result> =
     }
   | { readonly kind: "return"; readonly client: number; readonly result: Result; readonly call?: CallId };
 
-/** Identifies the call, for protocols in which an answer may arrive late or twice. */
+/** Identifies a call, for protocols in which a reply may arrive late or twice. */
 export type CallId = number | string;
 
 /**
- * Converts a log into a history, sorted by invocation. The time of an event is its index in the log.
+ * Converts a log of events into a history, sorted by invocation. The time of an event is its index in the log.
  *
- * A client has one call at a time. If it makes another call before the answer, the result of the first stays
- * unknown. An answer without a waiting call is ignored.
+ * A client has one call outstanding, so if it makes another before the reply, the first remains pending. A return without
+ * a matching invocation is ignored.
  */
 export function historyFrom<Operation, Result>(
   events: Iterable<HistoryEvent<Operation, Result>>,
@@ -68,14 +68,14 @@ export function historyFrom<Operation, Result>(
   return calls;
 }
 
-/** @throws RangeError for a call with impossible times. */
+/** @throws RangeError if a call has invalid times. */
 export function validateHistory(history: History<unknown, unknown>): void {
   for (const [index, { client, invokedAt, returnedAt }] of history.entries()) {
     const isOrdered = returnedAt === null || returnedAt >= invokedAt;
     if (!Number.isFinite(invokedAt) || (returnedAt !== null && !Number.isFinite(returnedAt)) || !isOrdered) {
       throw new RangeError(
         `history[${index}], a call of client ${client}, lasts from ${invokedAt} to ${returnedAt}: ` +
-          "both must be finite numbers, the return not before the invocation, or the return null.",
+          "invokedAt must be a finite number, and returnedAt either null or a finite number that is not smaller.",
       );
     }
   }

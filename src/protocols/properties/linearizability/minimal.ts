@@ -1,15 +1,17 @@
 /**
- * Finds a minimal set of items for which a test holds: without any one of them, it fails.
+ * Finds a minimal subset of the items for which a test holds, meaning that the test fails if any one is removed.
  *
- * The test must hold for all items and be monotone: if it holds for a set, it holds for every larger one. Of
- * several minimal sets, this returns one with items near the front. (Junker, *QuickXplain*, 2004: about
- * k·log(n/k) tests to find k of n items.)
+ * The test must hold for the full set and be monotone. Among several minimal subsets, this prefers items near the front.
+ * (Junker, *QuickXplain*, 2004, which takes about k·log(n/k) tests to find k of n items.)
  */
 export function minimal<T>(items: readonly T[], holds: (chosen: readonly T[]) => boolean): readonly T[] {
   return items.length === 0 || holds([]) ? [] : lacking([], false, items, holds);
 }
 
-/** The fewest of these items that must join the `kept` ones. If `hasGrown` is true, the kept items may be enough. */
+/**
+ * A minimal subset of `items` that must be added to `kept` for the test to hold. If `hasGrown`, `kept` alone is tested
+ * first.
+ */
 export function lacking<T>(
   kept: readonly T[],
   hasGrown: boolean,

@@ -1,35 +1,42 @@
+// The mutable state of the search in search.ts: the tasks that are linearized so far, and the stack for backtracking.
+//
+// Suppose that A lasts from time 0 to 2, B from 1 to 5 and C from 3 to 4. At first the barrier is the return of A, so
+// only A and B are open. If B is done first, the barrier stays and B's slot is set. Once A is done too, the barrier moves
+// to the return of C, which becomes open.
+//
+// Invariant: every task that returns before the barrier is done, and no task that is invoked after it is.
+
 import type { Task, Timeline } from "./task.ts";
 
-/** No task: the end of a list. */
+/** The absence of a task, which also ends a list. */
 export const none = -1;
 
 /**
- * The set of tasks that are done. Adding and removing one takes constant time, however long the history is.
+ * The set of tasks that are done. Adding or removing one takes constant time, however long the history is.
  *
- * The remaining tasks are in a linked list, sorted by invocation. A task leaves it when it is done, and comes
- * back by relinking its neighbours (Wing and Gong 1993; Lowe 2017, section 3). The *barrier* is the first
- * return of a remaining task. Every task with an earlier return is done, and only tasks invoked before the
- * barrier may come next.
+ * The remaining tasks form a linked list in order of invocation. A task is unlinked when it is done, and relinked on
+ * backtracking (Wing and Gong 1993; Lowe 2017, section 3). The *barrier* is the earliest return of a remaining task, and
+ * the remaining tasks that were invoked before it are *open*: only they may come next.
  */
 export class Progress {
   readonly #time: Timeline;
   readonly #isRequired: Uint8Array;
   readonly #isDone: Uint8Array;
-  /** By task. The last index is the head of the list. */
+  /** The links of the list, indexed by task. The last index is the head. */
   readonly #next: Int32Array;
   readonly #previous: Int32Array;
   readonly #head: number;
-  /** The tasks that are done, in order. A task that never takes effect is in it as `~task`. */
+  /** The tasks that are done, in order. One that never takes effect is stored as `~task`. */
   readonly #trail: Int32Array;
 
   /** The length of the trail. */
   length = 0;
   /** The number of returns before the barrier. */
   barrier = 0;
-  /** The highest value that `barrier` has had, or could have had. */
+  /** The highest value that `barrier` has reached, or would have reached but for pruning. */
   furthest = 0;
   requiredLeft = 0;
-  /** The slots of the done tasks that return after the barrier. */
+  /** A bit set of the slots (see `Timeline`) of the tasks that are done but return after the barrier. */
   readonly slots: Int32Array;
 
   /** @param tasks - sorted by invocation, as in the timeline. */
@@ -105,7 +112,7 @@ export class Progress {
     if (this.barrier > this.furthest) this.furthest = this.barrier;
   }
 
-  /** Returns to this length of the trail. The caller restores barrier and slots. */
+  /** Undoes tasks until the trail has this length. The caller must restore `barrier` and `slots`. */
   undoTo(length: number): void {
     while (this.length > length) {
       const entry = this.#trail[--this.length]!;
@@ -118,24 +125,24 @@ export class Progress {
   }
 }
 
-/** For each task, 1 if it has this relation to the untold states. */
+/** Flags, indexed by task, that describe how each task behaves in an unobserved state. */
 interface UntoldTasks {
-  /** The task must take effect, and it cannot do so in an untold state. */
+  /** The task must take effect, but cannot do so in an unobserved state. */
   readonly isStuck: Uint8Array;
-  /** The task may lead from an untold state to a told one. */
+  /** The task may lead from an unobserved state to an observed one. */
   readonly isEscape: Uint8Array;
 }
 
 /**
- * Detects early that an untold state is a dead end: a task cannot take effect there, and it must return before
- * the invocation of any task that leads to another state. Without this, the search would try every set of tasks
- * in between. `telling` of the specification says what untold states are.
+ * Prunes the search in an *unobserved* state, which is one that no result can distinguish (see the specification's
+ * `telling`). Such a state is a dead end if some task cannot take effect in it, and must return before any task that
+ * leaves it is invoked. Without this check, the search would try every subset of the tasks in between.
  */
 export class DeadEnds {
   readonly #time: Timeline;
-  /** By rank of return: the rank of the next task that cannot take effect. */
+  /** For each rank in the order of returns, the next rank whose task cannot take effect. */
   readonly #stuckFrom: Int32Array;
-  /** By task: the next task that leads to a told state. */
+  /** For each task, the next task that leads to an observed state. */
   readonly #escapeFrom: Int32Array;
   readonly #count: number;
 
@@ -153,7 +160,7 @@ export class DeadEnds {
     }
   }
 
-  /** The rank of a return that no order can pass if the present state is untold, or `none`. */
+  /** The rank of a return that the search cannot get past if the current state is unobserved, or `none`. */
   ahead(progress: Progress): number {
     const { byReturn, from, until } = this.#time;
     let rank = this.#stuckFrom[progress.barrier]!;
@@ -169,20 +176,17 @@ export class DeadEnds {
   }
 }
 
-/** At the return of an optional task: the choice that it never takes effect. */
+/** The choice, made at the return of an optional task, that it never takes effect. */
 export const never = -1;
 
-/**
- * The choices on the search's current path. Each has the configuration before it and the next choice to try
- * there.
- */
+/** The backtracking stack. Each frame holds a configuration and the next choice to try from it. */
 export class Choices {
   depth = 0;
   readonly #length: Int32Array;
   readonly #barrier: Int32Array;
   readonly #slots: Int32Array;
   readonly #state: Int32Array;
-  /** By depth: the next task to try, and which of its outcomes, or `never`. */
+  /** For each frame, the next task to try and the index of its outcome, which may be `never`. */
   readonly task: Int32Array;
   readonly outcome: Int32Array;
 
@@ -206,7 +210,7 @@ export class Choices {
     this.outcome[top] = outcome;
   }
 
-  /** Undoes all progress since the last choice, and returns the state there. */
+  /** Undoes all progress since the top frame, and returns that frame's state. */
   restore(progress: Progress): number {
     const top = this.depth - 1;
     const words = progress.slots.length;

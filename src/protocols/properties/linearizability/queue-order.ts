@@ -1,15 +1,15 @@
 import TinyQueue from "tinyqueue";
 import { canonicalKey, type Candidate, type Shortcut } from "./specification.ts";
 
-/** An item, and when it was added and taken. */
+/** A queue item, with bounds on the times at which it was enqueued and dequeued. */
 interface Item {
   readonly value: unknown;
   readonly enqueue: Candidate;
-  /** Null if nobody has taken it. */
+  /** Null if the item is never dequeued. */
   dequeue: Candidate | null;
-  /** When it was added at the latest: it was there before it was taken. */
+  /** The latest time at which it can have been enqueued, which is before it was dequeued. */
   addedBy: number;
-  /** When it was taken at the earliest, and at the latest; Infinity for never. */
+  /** The earliest and latest times at which it can have been dequeued, or Infinity if it never is. */
   takenFrom: number;
   takenBy: number;
 }
@@ -17,11 +17,12 @@ interface Item {
 type Access = { readonly adds: unknown } | "takes";
 
 /**
- * An order for a queue, if each item is added once, and no dequeue has found it empty before the end.
+ * Linearizes a queue history without a search, provided that each item is enqueued once and that dequeues find the queue
+ * empty only at the end.
  *
- * Then a history is linearizable if no two items contradict each other: one is added before the other, and taken after it.
- * (Henzinger, Sezgin and Vafeiadis, *Aspect-Oriented Linearizability Proofs*, 2013.) A dequeue without a result may have taken any
- * item. It takes one that must be gone before a later one, the most urgent first.
+ * Such a history is linearizable unless one item is enqueued before another but dequeued after it. (Henzinger, Sezgin and
+ * Vafeiadis, *Aspect-Oriented Linearizability Proofs*, 2013.) A pending dequeue may have removed any item, so it is
+ * assigned one that must be gone before a later item is dequeued, earliest deadline first.
  */
 export function orderOfItems(accessOf: (operation: unknown) => Access): Shortcut {
   return (calls) => {
@@ -39,7 +40,7 @@ export function orderOfItems(accessOf: (operation: unknown) => Access): Shortcut
       items.set(key, { value: access.adds, enqueue: call, addedBy: call.until, ...never });
     }
 
-    // Those that have found nothing come last, if nothing was added later.
+    // Dequeues that found the queue empty are placed last, provided that nothing was enqueued after them.
     const empty = taking.filter(({ observed }) => observed !== null && observed.result === null);
     const end = Math.min(...empty.map(({ until }) => until));
     const isEarlier = ({ enqueue }: Item): boolean =>
@@ -75,20 +76,21 @@ function take(item: Item, dequeue: Candidate, until: number): void {
   item.dequeue = dequeue;
   item.addedBy = Math.min(item.addedBy, until);
   item.takenFrom = Math.max(dequeue.from, item.enqueue.from);
-  // Before what is never taken.
+  // Keep the bound finite, so that the item sorts before those that are never dequeued.
   item.takenBy = Math.min(until, Number.MAX_VALUE);
 }
 
 /**
- * Gives the items that must be gone to dequeues without a result. False if there are too few, or they came too late.
+ * Assigns the items that must have been removed to pending dequeues. Returns false if there are too few, or they start
+ * too late.
  *
- * @param end - when all must be gone; Infinity for never.
+ * @param end - the time by which the queue must be empty, or Infinity.
  */
 function takeUrgent(items: readonly Item[], lost: readonly Candidate[], end: number): boolean {
   const later = items
     .filter(({ dequeue }) => dequeue !== null)
     .sort((a, b) => b.enqueue.from - a.enqueue.from);
-  // An item must be gone when the first of those that were added after it has been taken.
+  // An item's deadline is the earliest removal of any item that was enqueued after it.
   let [deadline, next] = [end, 0];
   const urgent: { readonly item: Item; readonly deadline: number }[] = [];
   for (const item of items.filter(({ dequeue }) => dequeue === null).sort((a, b) => b.addedBy - a.addedBy)) {
@@ -103,18 +105,19 @@ function takeUrgent(items: readonly Item[], lost: readonly Candidate[], end: num
     .every(({ item, deadline }, nth) => {
       const dequeue = byFrom[nth];
       if (dequeue === undefined || dequeue.from > deadline) return false;
-      // As if it had all the time: if that is not enough, there is no order. If it is, the order shows whether it had it.
+      // Assume that the dequeue has no deadline. If even that fails there is no order, and otherwise `interleave` checks
+      // it.
       take(item, { ...dequeue, observed: { result: item.value } }, Infinity);
       return true;
     });
 }
 
-/** The items in the order in which they are added and taken; null if two contradict each other. */
+/** Sorts the items into FIFO order, or returns null if two of them contradict each other. */
 function inLine(items: readonly Item[]): readonly Item[] | null {
   const byStart = items.toSorted((a, b) => a.enqueue.from - b.enqueue.from);
   const byAdded = items.toSorted((a, b) => a.addedBy - b.addedBy);
   const byTaken = items.toSorted((a, b) => a.takenBy - b.takenBy);
-  /** Those that no other must precede because of its addition. */
+  /** The items that no remaining item must precede on account of its enqueue. */
   const ready = new TinyQueue<Item>([], (a, b) => a.takenFrom - b.takenFrom);
   const placed = new Set<Item>();
   let [started, added, taken] = [0, 0, 0];
@@ -131,7 +134,7 @@ function inLine(items: readonly Item[]): readonly Item[] | null {
   return [...placed];
 }
 
-/** Enqueues and dequeues, each as early as it can be. Null if a dequeue without a result ends before. */
+/** Interleaves the enqueues and dequeues, each as early as possible. Returns null if a dequeue would miss its deadline. */
 function merged(line: readonly Item[]): readonly Candidate[] | null {
   const order: Candidate[] = [];
   const waiting: { readonly at: number; readonly dequeue: Candidate }[] = [];

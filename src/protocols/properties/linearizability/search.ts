@@ -1,3 +1,8 @@
+// The linearizability search for a single object. A *task* is a call, and progress.ts explains the *barrier*.
+//
+// Invariant: applying the done tasks in order to the initial state gives the current state and their observed results.
+// Invariant: each configuration is expanded at most once, so "impossible" means that all reachable ones were tried.
+
 import { sameData } from "../../core/index.ts";
 import { ConfigurationSet } from "./configurations.ts";
 import { Choices, DeadEnds, never, none, Progress } from "./progress.ts";
@@ -7,15 +12,15 @@ import { isIdle, timelineOf, type Task, type Timeline } from "./task.ts";
 export type Answer = "found" | "impossible" | "undecided";
 
 /**
- * Searches for an order of the tasks in which a sequential object gives the same results.
+ * Searches for an order of the tasks in which the sequential specification gives the observed results.
  *
- * This is the depth-first search of Wing and Gong (*Testing and Verifying Concurrent Objects*, 1993) with the
- * improvement of Lowe (*Testing for Linearizability*, 2017): it enters no configuration twice. A configuration
- * is the set of done tasks and the state. All tasks that return before the barrier are done, and no task
- * invoked after it is. So the barrier and the slots of the open done tasks identify the set.
+ * This is the depth-first search of Wing and Gong (*Testing and Verifying Concurrent Objects*, 1993) with the memoisation
+ * of Lowe (*Testing for Linearizability*, 2017). A *configuration* consists of the set of done tasks and the object's
+ * state. All tasks that return before the barrier are done and none that is invoked after it is, so the barrier and the
+ * slots of the other done tasks identify the set.
  *
- * Two rules are added. The search tries the task at the barrier first. A read-only task takes effect as soon as
- * the state allows its result, and the search then tries no alternative.
+ * Two heuristics are added. The task at the barrier is tried first, and a read-only task takes effect as soon as the
+ * state allows its result, with no alternative tried.
  */
 class Search {
   readonly #specification: AnySpecification;
@@ -26,7 +31,7 @@ class Search {
   readonly #seen: ConfigurationSet;
   readonly #progress: Progress;
   readonly #choices: Choices;
-  /** For tasks without a known result, what they returned when they last took effect. */
+  /** For each task without an observed result, the result that it had when it last took effect. */
   readonly #results = new Map<number, unknown>();
   #deadEnds: DeadEnds | null = null;
   #state: number;
@@ -51,12 +56,12 @@ class Search {
     this.#enter();
   }
 
-  /** The number of outcomes that the search has asked of the specification. */
+  /** The number of operations that the search has applied to the specification. */
   get steps(): number {
     return this.#steps;
   }
 
-  /** The task whose return no order has passed yet. */
+  /** The task whose return the search has not yet got past. */
   get stuckAt(): Task | undefined {
     return this.#tasks[this.#time.byReturn[this.#progress.furthest]!];
   }
@@ -66,7 +71,7 @@ class Search {
     return Array.from(this.#progress.done(), (task) => this.#tasks[task]!);
   }
 
-  /** What a task returned in the order found. */
+  /** The result of a task in the order found. */
   resultOf(task: Task): Observed<unknown> {
     if (task.observed !== null) return task.observed;
     const number = this.#tasks.indexOf(task);
@@ -95,7 +100,7 @@ class Search {
       return true;
     }
     for (let outcome = outcomes[top]!; task !== none; outcome = 0) {
-      // The search has tried the read-only ones in this state already.
+      // The read-only tasks have already been tried in this state.
       const taken = this.#isReadOnly[task] === 1 ? none : this.#apply(task, outcome);
       if (taken !== none) {
         tasks[top] = task;
@@ -109,7 +114,7 @@ class Search {
     return false;
   }
 
-  /** The task at the barrier comes first, then the other open ones by invocation. */
+  /** The next task to try. The one at the barrier comes first, followed by the other open tasks in order of invocation. */
   #next(task: number): number {
     const { due } = this.#progress;
     const next = task === due ? this.#progress.first : this.#progress.after(task);
@@ -127,7 +132,7 @@ class Search {
       const { state, result } = outcomes[nth]!;
       if (!allows(this.#tasks[task]!, result)) continue;
       const next = this.#states.idOf(state);
-      // An optional task that changes nothing can wait.
+      // An optional task that does not change the state can be postponed.
       if (!isRequired && next === this.#state) continue;
       if (observed === null) this.#results.set(task, result);
       this.#state = next;
@@ -136,7 +141,7 @@ class Search {
     return none;
   }
 
-  /** How the tasks relate to the untold states. At least one such state exists by then. */
+  /** Classifies the tasks by how they behave in an unobserved state, of which `unobserved` is the representative. */
   #findDeadEnds(untold: number): DeadEnds {
     const isStuck = new Uint8Array(this.#tasks.length);
     const isEscape = new Uint8Array(this.#tasks.length);
@@ -149,7 +154,7 @@ class Search {
     return new DeadEnds({ isStuck, isEscape }, this.#time);
   }
 
-  /** Whether the present state is a dead end. If so, this also notes how far the search got. */
+  /** Whether the current state is a dead end. If so, this also records how far the search could have got. */
   #isDeadEnd(): boolean {
     const { untold } = this.#states;
     if (untold === null || this.#state !== untold) return false;
@@ -160,10 +165,7 @@ class Search {
     return true;
   }
 
-  /**
-   * Continues from the present configuration, or returns to the last choice if the search has visited it
-   * before.
-   */
+  /** Expands the current configuration, or backtracks if it is a dead end or has been visited before. */
   #enter(): void {
     const progress = this.#progress;
     this.#settleReads();
@@ -178,8 +180,8 @@ class Search {
   }
 
   /**
-   * Read-only tasks take effect as soon as possible. This loses no order: a task that comes later in one can
-   * move here, since it changes nothing on its way.
+   * Applies every open read-only task that the state allows. No linearization is lost, because such a task changes
+   * nothing and can therefore be moved forward in any order that has it later.
    */
   #settleReads(): void {
     const progress = this.#progress;
@@ -195,7 +197,7 @@ class Search {
     this.#goBack();
   }
 
-  /** Returns to the last choice. Returns false if there is none. */
+  /** Backtracks to the last choice. If there is none, the history is not linearizable. */
   #goBack(): void {
     if (this.#choices.depth === 0) this.#answer = "impossible";
     else this.#state = this.#choices.restore(this.#progress);
@@ -207,15 +209,15 @@ function allows({ observed, refused }: Task, result: unknown): boolean {
   return !refused.some((other) => sameData(result, other));
 }
 
-/** Numbers the states. Equal states have one number, so comparing them is comparing numbers. */
+/** Interns states, so that they can be compared by id. */
 class StateTable {
   readonly #isTold: (state: unknown) => boolean;
   readonly #states: unknown[] = [];
   readonly #ids = new Map<unknown, number>();
-  /** The number that all untold states share. The first of them stands for all. */
+  /** The id that all unobserved states share. The first such state represents the others. */
   untold: number | null = null;
 
-  /** @param isTold - whether the results can distinguish a state from the others. */
+  /** @param isObserved - whether some result can distinguish a state from the others. */
   constructor(isTold: (state: unknown) => boolean) {
     this.#isTold = isTold;
   }
@@ -239,17 +241,17 @@ class StateTable {
   }
 }
 
-/** What looks for an order: a {@link Search}, or a shortcut that has the answer already. */
+/** Either a {@link Search}, or the result of a shortcut that has already found the answer. */
 interface OrderSearch {
   readonly steps: number;
   readonly run: (maxSteps: number) => Answer;
-  /** Of a search that has found no order: the first task whose return none has passed. */
+  /** After a failed search, the first task whose return it could not get past. */
   readonly stuckAt: Task | undefined;
   readonly order: readonly Task[];
   readonly resultOf: (task: Task) => Observed<unknown>;
 }
 
-/** @param part - the name of the object. */
+/** Uses the specification's shortcut if that applies, and otherwise starts a search. `part` is the name of the object. */
 export function searchFor(
   specification: AnySpecification,
   part: string,

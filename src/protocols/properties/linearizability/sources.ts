@@ -1,16 +1,16 @@
-// Where a wrong result can have come from: the calls that would explain it if there were no others.
+// Traces an invalid result back to its sources: the calls that would explain it if there were no others.
 import { minimal } from "./minimal.ts";
 import { searchFor } from "./search.ts";
 import type { AnySpecification } from "./specification.ts";
 import { asOptional, type Task } from "./task.ts";
 
-/** The limit of steps for each detail of an explanation. The proof does not depend on them. */
+/** The step limit for each detail of an explanation. The proof of the violation does not depend on these details. */
 export const mostStepsForStory = 100_000;
 
 /**
- * Calls that explain the result of `blamed` on their own, each with the result that it really had, in the order in which
- * they take effect. None can be left out, and recent calls are preferred. Empty if the initial state explains the result,
- * or if no such calls were found.
+ * A minimal list of calls that, with their real results, explain the result of `blamed` on their own. It is in the order
+ * in which they take effect, and prefers recent calls. It is empty if the initial state explains the result, or if no
+ * such calls are found.
  */
 export function sourcesOf(
   specification: AnySpecification,
@@ -35,13 +35,13 @@ export function sourcesOf(
       recent.filter(({ index }) => used.has(index)),
       (some) => search(some.map(asOptional)).answer === "found",
     );
-    // An optional call may take effect with any result, so the real results remain to be checked.
+    // An optional call may take effect with any result, so the real results still have to be checked.
     const byIndex = new Map(fewest.map((task) => [task.index, task]));
     return search(fewest).order.flatMap((index) => byIndex.get(index) ?? []);
   }
 }
 
-/** Whether no order of the tasks has `first` take effect after `second`. False if that is too hard to find out. */
+/** Whether `first` precedes `second` in every linearization. Returns false if that is too expensive to determine. */
 export function mustPrecede(
   specification: AnySpecification,
   part: string,
@@ -50,7 +50,7 @@ export function mustPrecede(
 ): boolean {
   if (first.until < second.from) return true;
   if (second.until < first.from) return false;
-  // This object allows `first` only after `second`. Its operations are the tasks, because operations may be equal.
+  // This specification allows `first` only after `second`. Its operations are tasks, because two operations may be equal.
   const reversed: AnySpecification = {
     name: specification.name,
     initial: () => [specification.initial(part), false],

@@ -7,45 +7,44 @@ import { stringify } from "safe-stable-stringify";
  */
 export interface SequentialSpecification<State, Operation, Result> {
   readonly name: string;
-  /** The initial state. `part` is the name from {@link partition}, "" without a partition. */
+  /** The initial state. `part` is the object's name from {@link partition}, or "" without a partition. */
   readonly initial: (part: string) => State;
   /**
-   * All possible outcomes of an operation: one for a deterministic object, several if the object may choose,
-   * none if the operation is impossible in this state.
+   * All possible outcomes of an operation: one if the object is deterministic, several if it is not, and none if the
+   * operation is impossible in this state.
    */
   readonly outcomes: (state: State, operation: Operation) => readonly Outcome<State, Result>[];
   /**
-   * The name of the object that an operation is about, such as its key, if there are several independent ones.
-   * A `State` is then that of one object, and each object is checked alone. (Locality: Herlihy and Wing,
-   * theorem 1; P-compositionality: Horn and Kroening 2015.)
+   * The name of the object that an operation affects, such as its key, if there are several independent objects. `State`
+   * is then the state of one object, and each is checked separately. (Locality: Herlihy and Wing, theorem 1;
+   * P-compositionality: Horn and Kroening 2015.)
    */
   readonly partition?: (operation: Operation) => string;
   /**
-   * Whether the operation leaves the state as it is when it returns this result, or any result if none is
-   * given. It makes most searches much shorter, since such an operation can take effect as soon as it is
-   * possible.
+   * Whether the operation leaves the state unchanged when it returns this result or, if none is given, any result. This
+   * shortens most searches considerably, because such an operation can take effect as early as possible.
    */
   readonly isReadOnly?: (operation: Operation, observed: Observed<Result>) => boolean;
   /**
-   * Says which states the results can distinguish, which makes most searches much shorter.
+   * Identifies the states that the results can distinguish, which shortens most searches considerably.
    *
-   * It receives all calls to one object, and returns a function that says whether a state is *told*: whether
-   * one of the results may distinguish it from other states, at once or after more operations. All untold
-   * states must be equivalent: they allow the same results, and lead to states that are equal or untold too.
+   * It receives all calls on one object, and returns a predicate for whether a state is *observed*, meaning that some
+   * result may distinguish it from other states, either now or after further operations. All unobserved states must be
+   * equivalent: they allow the same results, and lead to states that are equal or also unobserved.
    */
   readonly telling?: (
     calls: readonly { readonly operation: Operation; readonly observed: Observed<Result> }[],
   ) => (state: State) => boolean;
   /**
-   * Finds an order without a search where the history allows it, such as {@link orderOfClusters} for a register. Many calls
-   * with an unknown outcome make a search too long.
+   * A specialised algorithm that avoids the search for suitable histories, such as {@link orderOfClusters} for a
+   * register. Without one, many pending calls make the search intractable.
    */
   readonly shortcut?: Shortcut;
-  /** A few words for an operation, and its result if known: `get x → 3`. */
+  /** Formats an operation and, if it is known, its result: `get x → 3`. */
   readonly describe?: (operation: Operation, observed: Observed<Result>) => string;
 }
 
-/** Inside the checker, states, operations and results are unknown: it compares them, and never looks into them. */
+/** Inside the checker, states, operations and results have the type `unknown`, because it only compares them. */
 export type AnySpecification = SequentialSpecification<unknown, unknown, unknown>;
 
 export interface Outcome<State, Result> {
@@ -56,7 +55,7 @@ export interface Outcome<State, Result> {
 /** The result that a client received, or null if it received none. */
 export type Observed<Result> = { readonly result: Result } | null;
 
-/** A call that must, or may, take effect once between two moments. */
+/** A call that must, or may, take effect once between the times `from` and `until`. */
 export interface Candidate {
   readonly operation: unknown;
   readonly from: number;
@@ -65,20 +64,20 @@ export interface Candidate {
   /** Whether it must take effect. A call with an unknown outcome need not. */
   readonly isRequired: boolean;
   readonly observed: Observed<unknown>;
-  /** Results that it must not have. They serve to find out what else it could have returned. */
+  /** Results that the call must not have, which are used to enumerate what else it could have returned. */
   readonly refused: readonly unknown[];
 }
 
 /**
- * Finds an order of these calls in few steps, or that there is none. It may say that it does not apply. The object begins in
- * the state `initial`. A call whose result is unknown may come back with the result that it has in this order.
+ * Quickly finds a linearization of the calls from the state `initial`, or shows that there is none, unless the history is
+ * unsuitable. A call without an observed result may be returned with the result that it has in that order.
  */
 export type Shortcut = (
   calls: readonly Candidate[],
   initial: unknown,
 ) => readonly Candidate[] | "impossible" | "does not apply";
 
-/** Uses the words of the specification, or else those of the data. */
+/** Formats an operation with the specification's `describe`, or as plain data if there is none. */
 export function describeOperation<Operation, Result>(
   { describe }: Pick<SequentialSpecification<never, Operation, Result>, "describe">,
   operation: Operation,
@@ -89,7 +88,7 @@ export function describeOperation<Operation, Result>(
   return observed === null ? words : `${words} → ${brief(observed.result)}`;
 }
 
-/** What an operation returned, or could have returned: a single value as it is, and what has parts in the words of the specification. */
+/** Formats a result on its own: a primitive value directly, and a compound one with the specification's `describe`. */
 export function describeResult<Operation, Result>(
   specification: Pick<SequentialSpecification<never, Operation, Result>, "describe">,
   operation: Operation,
@@ -102,8 +101,8 @@ export function describeResult<Operation, Result>(
 }
 
 /**
- * Data in a few words: `[1, 2, 3]`, `from 0, to 3`. A long text or list keeps its beginning and its end, where appended parts
- * are.
+ * Formats data briefly, as in `[1, 2, 3]` or `from 0, to 3`. A long string or array keeps its start and its end, where
+ * appended parts appear.
  */
 export function brief(data: unknown): string {
   if (Array.isArray(data)) return `[${shortened(data).join(", ")}]`;
@@ -126,10 +125,8 @@ const nested = (data: unknown): string => {
   return isRecord ? `(${brief(data)})` : brief(data);
 };
 
-/**
- * A key for plain data in a `Map` or `Set`: equal for data of equal structure, whatever the order of fields.
- */
+/** A `Map` or `Set` key for plain data. Structurally equal values get the same key, whatever the order of their fields. */
 export function canonicalKey(data: unknown): unknown {
-  // A string never has the same key as an object, whose key begins with a control character.
+  // The leading control character keeps the key of an object distinct from any ordinary string.
   return typeof data === "object" && data !== null ? `\u0001${stringify(data)}` : data;
 }

@@ -1,14 +1,14 @@
 import type { Call } from "./history.ts";
 import type { AnySpecification, Candidate } from "./specification.ts";
 
-/** A call as the search sees it: an operation that must, or may, take effect once between two moments. */
+/** A call as the search represents it: an operation that must, or may, take effect once within an interval. */
 export interface Task extends Candidate {
   /** The index of the call in the history. */
   readonly index: number;
   readonly client: number;
 }
 
-/** A returned call took effect with its result; a pending call may have taken effect. */
+/** Converts a call to a task. A completed call must take effect with its result, whereas a pending one is optional. */
 export function asObserved(call: Call<unknown, unknown>, index: number): Task {
   const { client, operation, invokedAt: from } = call;
   const isRequired = call.returnedAt !== null;
@@ -25,26 +25,26 @@ export function asObserved(call: Call<unknown, unknown>, index: number): Task {
   };
 }
 
-/** The call as an optional one: it may have taken effect within its interval, with any result. */
+/** Makes a task optional, so that it may take effect within its interval with any result, or not at all. */
 export function asOptional(task: Task): Task {
   return { ...task, isRequired: false, observed: null };
 }
 
-/** The call with any other result than these. It took effect within its interval. */
+/** Makes a task take effect within its interval with any result except these. */
 export function asAnythingBut(task: Task, refused: readonly unknown[]): Task {
   return { ...task, isRequired: true, observed: null, refused };
 }
 
-/** Whether a search can leave the task out, because it changes nothing and its result is unknown. */
+/** Whether the search can ignore the task, because it is optional and never changes the state. */
 export function isIdle({ isRequired, operation }: Task, { isReadOnly }: AnySpecification): boolean {
   return !isRequired && isReadOnly !== undefined && isReadOnly(operation, null);
 }
 
 /**
- * The invocations and returns of a search's tasks, in typed arrays. Tasks are numbered by their invocation.
+ * The invocations and returns of a search's tasks, in typed arrays. Tasks are numbered in order of invocation.
  *
- * Each task has a *slot* that no concurrent task has. So the open tasks that took effect are a set of small
- * numbers, however long the history is.
+ * Each task has a *slot* that no concurrent task shares, so a set of concurrent tasks fits into a small bit set, however
+ * long the history is.
  */
 export interface Timeline {
   readonly from: Float64Array;
@@ -66,7 +66,7 @@ export function timelineOf(tasks: readonly Task[]): Timeline {
     until[task] = tasks[task]!.until;
     byReturn[task] = task;
   }
-  // Two calls that never return are both at Infinity, and Infinity - Infinity is not a number.
+  // Two calls that never return both end at Infinity, and Infinity - Infinity is NaN.
   byReturn.sort((a, b) => (until[a] === until[b] ? a - b : until[a]! - until[b]!));
   const slot = new Int32Array(tasks.length);
   const free: number[] = [];
@@ -78,22 +78,19 @@ export function timelineOf(tasks: readonly Task[]): Timeline {
   return { from, until, byReturn, slot, words: Math.max(1, Math.ceil(slots / 32)) };
 }
 
-/** The moment at which a call takes effect. (Herlihy and Wing: linearization point.) */
+/** The instant at which a call takes effect, which Herlihy and Wing call its linearization point. */
 export interface LinearizationPoint {
   /** The index of the call in the history. */
   readonly call: number;
-  /**
-   * A time between its invocation and its return. Several calls may share one; their order is then that of the
-   * list.
-   */
+  /** A time between its invocation and its return. Calls with the same time take effect in the order listed. */
   readonly at: number;
 }
 
 /**
- * Combines the orders of single objects into one order for all. (Locality: Herlihy and Wing, theorem 1.)
+ * Combines the linearizations of separate objects into one. (Locality: Herlihy and Wing, theorem 1.)
  *
- * Each call takes effect as early as the calls before it in its object's order allow, which is always before it
- * returns. Sorted by these moments, the calls respect real time between objects too.
+ * Each call takes effect as early as its predecessors on the same object allow, which is always before it returns.
+ * Sorting by these times therefore also respects real time across objects.
  */
 export function mergeOrders(orders: readonly (readonly Task[])[]): readonly LinearizationPoint[] {
   const points: LinearizationPoint[] = [];

@@ -1,20 +1,20 @@
 import { canonicalKey, type Candidate, type Shortcut } from "./specification.ts";
 
-/** What a transaction does with the list of a key. */
+/** An operation of a transaction on the list at one key. */
 export interface ListStep {
   readonly key: string;
   readonly appends?: unknown;
-  /** All elements, if the result is known. */
+  /** The whole list that was read, if the result is known. */
   readonly reads?: readonly unknown[];
 }
 
-/** An element of a list, and the place of its append in its transaction. */
+/** The transaction that appended an element, and the index of that operation within the transaction. */
 interface Append {
   readonly by: Candidate;
   readonly place: number;
 }
 
-/** The list of one key. */
+/** All appends and reads of one key. */
 interface List {
   readonly appends: Map<unknown, Append>;
   readonly reads: Read[];
@@ -23,18 +23,19 @@ interface List {
 interface Read {
   readonly by: Candidate;
   readonly elements: readonly unknown[];
-  /** How many elements at its end are from the transaction itself. */
+  /** The number of elements at the end that the reading transaction appended itself. */
   readonly own: number;
 }
 
 /**
- * An order for transactions that append to lists and read them, if each element is appended once. A read tells in which order
- * its elements were appended, and which ones came later. So an order exists if no transaction must precede itself. (Kingsbury and
- * Alvaro, *Elle: Inferring Isolation Anomalies from Experimental Observations*, 2020.)
+ * Linearizes transactions that append to and read lists without a search, provided that each element is appended once. A
+ * read reveals the order in which its elements were appended, and that all others came later, so an order exists if the
+ * resulting precedence graph is acyclic. (Kingsbury and Alvaro, *Elle: Inferring Isolation Anomalies from Experimental
+ * Observations*, 2020.)
  *
- * A transaction whose end is unknown has happened if somebody has read an element of it.
+ * A pending transaction has taken effect if one of its elements was read.
  *
- * @param stepsOf - null for a transaction that does anything else.
+ * @param stepsOf - returns null for a transaction that does anything else.
  */
 export function orderOfTransactions(stepsOf: (call: Candidate) => readonly ListStep[] | null): Shortcut {
   return (calls) => {
@@ -88,7 +89,7 @@ function listsIn(
   return isImpossible ? "impossible" : [...lists.values()];
 }
 
-/** Says which transactions must precede which, as far as one list tells. False if it contradicts itself. */
+/** Adds the precedence edges that follow from one list. Returns false if its reads contradict each other. */
 function relate({ appends, reads }: List, happened: ReadonlySet<Candidate>, precedence: Precedence): boolean {
   if (reads.length === 0) return true;
   const longest = reads.reduce((one, other) => (other.elements.length > one.elements.length ? other : one));
@@ -102,7 +103,7 @@ function relate({ appends, reads }: List, happened: ReadonlySet<Candidate>, prec
     precedence.add(one.by, other.by);
   }
 
-  /** Those that have seen all of the list, or made the end of it. */
+  /** The transactions that read the whole list or appended its last element. */
   const last = new Set(line.slice(-1).map(({ by }) => by));
   for (const read of reads) {
     const { length } = read.elements;
@@ -120,11 +121,13 @@ function relate({ appends, reads }: List, happened: ReadonlySet<Candidate>, prec
   return precedence.addAll(last, new Set(unread.map(([, { by }]) => by)));
 }
 
-/** Which calls must take effect before which others. Those that returned before others were invoked are known. */
+/** The precedence graph of the calls. It starts with the real-time edges, from each return to all later invocations. */
 class Precedence {
   readonly #calls: readonly Candidate[];
   readonly #numbers: ReadonlyMap<Candidate, number>;
-  /** By number, what must come later. Beside calls, there are numbers for moments between them. */
+  /**
+   * The successors of each vertex. Besides the calls, there are auxiliary vertices that keep the number of edges linear.
+   */
   readonly #later: number[][];
 
   constructor(calls: readonly Candidate[]) {
@@ -134,7 +137,7 @@ class Precedence {
     this.#addTime();
   }
 
-  /** A moment for each return: it comes after the ones before, and before all that is invoked later. */
+  /** Adds a vertex for each return, which follows the earlier returns and precedes all later invocations. */
   #addTime(): void {
     const byReturn = this.#calls.toSorted((a, b) => a.until - b.until);
     const byInvocation = this.#calls.toSorted((a, b) => a.from - b.from);
@@ -159,7 +162,7 @@ class Precedence {
     if (one !== other) this.#later[this.#numbers.get(one)!]!.push(this.#numbers.get(other)!);
   }
 
-  /** Each of the first must precede all of the others. False if two of them are in both sets. */
+  /** Makes every call in `first` precede every call in `others`. Returns false if two calls are in both sets. */
   addAll(first: ReadonlySet<Candidate>, others: ReadonlySet<Candidate>): boolean {
     const both = [...first].filter((call) => others.has(call));
     if (both.length > 1) return false;
@@ -172,12 +175,12 @@ class Precedence {
     return true;
   }
 
-  /** All calls in an order that keeps to everything; null if there is none. */
+  /** A topological order of the calls (Kahn's algorithm), or null if the graph has a cycle. */
   order(): readonly Candidate[] | null {
     const missing = new Int32Array(this.#later.length);
     for (const later of this.#later) for (const number of later) missing[number]!++;
     const ready = [...missing.keys()].filter((number) => missing[number] === 0);
-    // The list grows.
+    // The list grows during the loop.
     for (const number of ready) {
       for (const next of this.#later[number]!) if (--missing[next]! === 0) ready.push(next);
     }

@@ -1,17 +1,24 @@
+// The online linearizability check for one object. A *world* is one state in which the object may be, together with the
+// outstanding calls that have already taken effect in it.
+//
+// For example, if a read returns 1 while write(1) is outstanding, only a world in which the write has taken effect
+// remains. If the read returns a value that nobody wrote, no world remains.
+//
+// Invariant: the history so far is linearizable exactly if at least one world remains.
+
 import { sameData } from "../../core/index.ts";
 import type { CallId } from "./history.ts";
 import { canonicalKey, type AnySpecification } from "./specification.ts";
 
 /**
- * The states that an object can have after the calls so far. Later results are checked against these, not
- * against the history.
+ * The states in which an object may be after the calls so far. Later results are checked against these, not the history.
  */
 export interface ObjectMemory<State = unknown, Operation = unknown, Result = unknown> {
   /** The name that the specification's `partition` gives the object. */
   readonly part: string;
-  /** The clients that wait for an answer, by number, and their operations. */
+  /** The outstanding calls, sorted by client. */
   readonly waiting: readonly Waiting<Operation>[];
-  /** All possible states; none if no order explains the results. */
+  /** The possible worlds. There are none if the history is not linearizable. */
   readonly worlds: readonly World<State, Operation, Result>[];
 }
 
@@ -23,24 +30,24 @@ interface Waiting<Operation = unknown> {
 
 interface World<State = unknown, Operation = unknown, Result = unknown> {
   readonly state: State;
-  /** The waiting clients whose calls have taken effect, by number, and the results that they must receive. */
+  /** The outstanding calls that have taken effect, sorted by client, with the results that they must return. */
   readonly done: readonly { readonly client: number; readonly result: Result }[];
-  /** Calls that may still take effect, though their clients have given up. */
+  /** Operations that may still take effect, although their clients have given up on them. */
   readonly abandoned: readonly Operation[];
 }
 
-/** The memory for an unused object. */
+/** The memory of an object that has not been used. */
 export function untouched(part: string, { initial }: AnySpecification): ObjectMemory {
   return { part, waiting: [], worlds: [{ state: initial(part), done: [], abandoned: [] }] };
 }
 
-/** Notes a call of a client that does not wait. */
+/** Records an invocation by a client that has no outstanding call. */
 export function invoke({ part, waiting, worlds }: ObjectMemory, call: Waiting): ObjectMemory {
   const longer = [...waiting, call].sort((a, b) => a.client - b.client);
   return { part, waiting: longer, worlds };
 }
 
-/** Notes that the client gives up if it waits. Its call may still take effect. */
+/** Records that the client has given up on its outstanding call, if it has one. The call may still take effect. */
 export function abandon(
   memory: ObjectMemory,
   client: number,
@@ -59,10 +66,9 @@ export function abandon(
 }
 
 /**
- * Notes an answer. Only the worlds remain in which the call took effect with this result.
+ * Records a return, keeping only the worlds in which the call took effect with this result.
  *
- * Calls take effect only when an answer demands it (Lowe's just-in-time linearization), so there are few
- * worlds.
+ * Calls take effect only when a return requires it (Lowe's just-in-time linearization), which keeps the worlds few.
  */
 export function answer(
   memory: ObjectMemory,
@@ -77,7 +83,7 @@ export function answer(
   return { part, waiting: waiting.filter((call) => call.client !== client), worlds: distinct(worlds) };
 }
 
-/** All results that the waiting client could receive next. */
+/** All results that the client's outstanding call could return. */
 export function possibleResults(
   memory: ObjectMemory,
   client: number,
@@ -87,7 +93,7 @@ export function possibleResults(
   return [...new Map(results.map((result) => [canonicalKey(result), result])).values()];
 }
 
-/** The worlds in which the client's call has taken effect. */
+/** The reachable worlds in which the client's call has just taken effect, or already had. */
 function reach(
   { waiting, worlds }: ObjectMemory,
   client: number,
@@ -106,7 +112,7 @@ function reach(
   return reached;
 }
 
-/** The worlds after one more call has taken effect. */
+/** The worlds in which one more call has taken effect. */
 function successors(
   { state, done, abandoned }: World,
   waiting: readonly Waiting[],
@@ -141,7 +147,7 @@ function forget(world: World, client: number): World {
   return { ...world, done: world.done.filter((call) => call.client !== client) };
 }
 
-/** Removes duplicates, and sorts the worlds so that equal memories are equal data. */
+/** Removes duplicate worlds and sorts the rest, so that equal memories are equal as data. */
 function distinct(worlds: readonly World[]): readonly World[] {
   const byKey = new Map(
     worlds.map((world) => {

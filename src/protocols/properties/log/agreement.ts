@@ -11,23 +11,23 @@ import {
   withItem,
 } from "../../core/index.ts";
 
-/** How to see the money in a replicated account book: what a node says of it by deciding this; null if nothing. */
+/** Maps a decision of a replicated ledger to its effect on the total balance, or to null if it has none. */
 export type MoneyLens<V extends Vocabulary> = (decision: V["decision"]) => MoneyEvent | null;
 
 export type MoneyEvent =
   | { readonly kind: "applied"; readonly slot: number; readonly entries: readonly MoneyEntry[] }
-  /** The node has taken over the book as all slots below this one have left it. */
+  /** The node has restored a snapshot that covers all slots below this one. */
   | { readonly kind: "restored"; readonly slot: number; readonly total: number };
 
 export interface MoneyEntry {
-  /** What has come into the book by this entry, or gone out of it if negative. */
+  /** The amount that this entry adds to the total, which is negative for a withdrawal. */
   readonly growth: number;
-  /** What all accounts together are said to hold at this point; null if nothing is said. */
+  /** The total balance that the node reports at this point, or null if it reports none. */
   readonly total: number | null;
 }
 
 interface MoneyMemory {
-  /** By slot, what the book must hold before it. */
+  /** The expected total before each slot. */
   readonly before: SparseArray<number>;
   /** The first slot that no node has applied yet. */
   readonly frontier: number;
@@ -35,10 +35,10 @@ interface MoneyMemory {
 }
 
 /**
- * Money is neither made nor lost: at any place in the log, all accounts together hold what has been paid in, opening
- * balances included, less what has been paid out.
+ * Conservation of money: at every point in the log, the total of all accounts equals the opening balances plus the
+ * deposits minus the withdrawals.
  *
- * It checks the first node that applies a slot, and all nodes that restore a snapshot.
+ * It checks the first node that applies each slot, and every node that restores a snapshot.
  */
 export function moneyConserved<V extends Vocabulary>(lens: MoneyLens<V>): Property<V, MoneyMemory> {
   return {
@@ -71,7 +71,7 @@ export function moneyConserved<V extends Vocabulary>(lens: MoneyLens<V>): Proper
 }
 
 const miscounted = (total: number, due: number, where: string): string =>
-  `finds ${total} in all accounts together ${where}, where ${due} have been paid in and not out`;
+  `has a total balance of ${total} ${where}, but deposits minus withdrawals come to ${due}`;
 
 /** Maps a protocol's decision to its effect on that node's copy of the replicated log, or to null if it has none. */
 export type LogLens<V extends Vocabulary> = (decision: V["decision"]) => LogEvent | null;
@@ -80,28 +80,28 @@ export type LogLens<V extends Vocabulary> = (decision: V["decision"]) => LogEven
 export type LogEvent =
   | {
       readonly kind: "applied";
-      /** The entry's place in the log, counted from 0. */
+      /** The entry's position in the log, counted from 0. */
       readonly slot: number;
-      /** All that copies must have in common about it: what was chosen and what came of it. */
+      /** Everything on which replicas must agree for this slot: the chosen value and its results. */
       readonly entry: unknown;
-      /** The commands that it made the service execute, in order. */
+      /** The commands that the entry caused the state machine to execute, in order. */
       readonly executed: readonly CommandName[];
     }
-  /** The node has taken over a state in which all slots below this one are applied. */
+  /** The node has restored a snapshot that covers all slots below this one. */
   | { readonly kind: "restored"; readonly slot: number };
 
-/** Which command of which client; a client numbers its commands upwards. */
+/** Identifies a command by its client and that client's increasing sequence number. */
 export interface CommandName {
   readonly client: number;
   readonly sequence: number;
 }
 
-/** What the event says of a log, if it is a decision. */
+/** The log event in an observation, or null. */
 function seenIn<V extends Vocabulary>(lens: LogLens<V>, event: Observation<V>): LogEvent | null {
   return event.kind === "decide" ? lens(event.decision) : null;
 }
 
-/** Something seen at a node that must not be. */
+/** A violation, and the node at which it was observed. */
 export interface Flaw {
   readonly node: NodeId;
   readonly problem: string;
@@ -111,7 +111,7 @@ export const describeFlaw = (flaw: Flaw | null): string | null =>
   flaw === null ? null : `node ${flaw.node} ${flaw.problem}`;
 
 interface AgreementMemory {
-  /** The log as some node first applied it. */
+  /** The entry that was first applied in each slot, by any node. */
   readonly log: SparseArray<{ readonly entry: unknown }>;
   readonly flaw: Flaw | null;
 }
@@ -131,7 +131,7 @@ export function logAgreement<V extends Vocabulary>(
   lens: LogLens<V>,
   placed?: (slot: number) => string,
 ): Property<V, AgreementMemory> {
-  // `lenses.map(logAgreement)` passes an index.
+  // `lenses.map(logAgreement)` passes an index as the second argument, which must be ignored.
   const place = (slot: number): string => (typeof placed === "function" ? placed(slot) : `in slot ${slot}`);
   return {
     name: "log agreement",
@@ -147,21 +147,21 @@ export function logAgreement<V extends Vocabulary>(
       const [mine, theirs] = contrast(entry, known.entry);
       return {
         ...memory,
-        flaw: { node, problem: `applied ${mine} ${place(slot)}, where ${theirs} stands` },
+        flaw: { node, problem: `applied ${mine} ${place(slot)}, where ${theirs} had already been applied` },
       };
     },
     violation: ({ flaw }) => describeFlaw(flaw),
   };
 }
 
-/** Two entries by the commands that they executed, if these tell them apart; else in full. */
+/** Formats two conflicting entries by their commands if those differ, and otherwise in full. */
 function contrast(...entries: readonly [unknown, unknown]): readonly string[] {
   const [mine, theirs] = entries.map(executedIn);
   const isClear = typeof mine === "string" && typeof theirs === "string" && mine !== theirs;
   return isClear ? [mine, theirs] : entries.map((entry) => inWords(entry));
 }
 
-/** The commands of an entry that lists them as its `executed`; else null. */
+/** Formats the commands in an entry's `executed` field, or returns null if it has no such field. */
 function executedIn(entry: unknown): string | null {
   const executed = (entry as { readonly executed?: unknown } | null)?.executed;
   if (!Array.isArray(executed) || !executed.every(hasCommand)) return null;
@@ -172,7 +172,7 @@ const hasCommand = (one: unknown): one is { readonly command: unknown } =>
   typeof one === "object" && one !== null && "command" in one;
 
 interface OrderMemory {
-  /** The slot that each node has to apply next, by node; 0 for those not listed. */
+  /** The next slot that each node must apply. A missing element means 0. */
   readonly next: readonly number[];
   readonly flaw: Flaw | null;
 }
@@ -201,10 +201,10 @@ export function appliedInOrder<V extends Vocabulary>(lens: LogLens<V>): Property
 }
 
 const gap = (next: number, slot: number): string | null =>
-  slot === next ? null : `applied slot ${slot} when slot ${next} was to come`;
+  slot === next ? null : `applied slot ${slot} when slot ${next} was next`;
 
 const back = (next: number, slot: number): string | null =>
-  slot >= next ? null : `went back to the state before slot ${slot}, having applied all before slot ${next}`;
+  slot >= next ? null : `rolled back to the state before slot ${slot}, after applying all slots before ${next}`;
 
 function withNext(memory: OrderMemory, node: NodeId, slot: number): OrderMemory {
   const length = Math.max(memory.next.length, node + 1);
@@ -215,7 +215,7 @@ function withNext(memory: OrderMemory, node: NodeId, slot: number): OrderMemory 
 interface OnceMemory {
   /** The first slot that no node has applied yet. */
   readonly frontier: number;
-  /** The last command executed for each client. */
+  /** The sequence number of each client's last executed command. */
   readonly last: SparseArray<number>;
   readonly flaw: Flaw | null;
 }

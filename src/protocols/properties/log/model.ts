@@ -3,15 +3,15 @@ import type { Model } from "../../core/model.ts";
 import type { Context, Effect, Protocol, Vocabulary } from "../../core/protocol.ts";
 import { appliedInOrder, atMostOnce, logAgreement, type LogLens } from "./agreement.ts";
 
-/** What all models of logs are asked for. */
+/** The bounds that all models of replicated logs have in common. */
 export interface CommonBounds<C> {
   readonly nodes: number | readonly string[];
-  /** The commands of client 0, client 1, …, and the node that receives each of them once. It must lead at some time. */
+  /** One command for each client, and the node that receives it once. That node must lead at some point. */
   readonly asked: readonly { readonly node: NodeId; readonly command: C }[];
   readonly crashes?: number;
 }
 
-/** The part of a model that is the same for every {@link reduced} log. */
+/** The nodes, requests, faults and properties that all models of a {@link reduced} log share. */
 export function logModel<V extends Vocabulary>(
   { nodes, asked, crashes = 0 }: CommonBounds<unknown>,
   lens: LogLens<V>,
@@ -26,9 +26,9 @@ export function logModel<V extends Vocabulary>(
     })),
     properties: [logAgreement(lens), appliedInOrder(lens), atMostOnce(lens)],
     crashes: { most: crashes, strikes: "between steps" },
-    // Commands at the same node are interchangeable, since their order there makes no difference.
+    // Commands at the same node are interchangeable, so one order of submission is enough.
     requestOrder: "listed",
-    // The analysis of live messages would take longer than the search, because there are so many combinations.
+    // There are so many combinations of messages that finding the dead ones would take longer than the search.
     deadMessages: "kept",
   };
 }
@@ -39,18 +39,18 @@ type Logging = Vocabulary & {
 };
 
 interface Reduction<V extends Logging> {
-  /** The kinds of messages that nodes do not send. */
+  /** The kinds of messages that are never sent. */
   readonly unsaid: readonly V["message"]["kind"][];
-  /** A state without what nothing reads any more. */
+  /** Normalises a state by resetting the fields that the reduced protocol never reads. */
   readonly plain: (state: V["state"], context: Context) => V["state"];
-  /** The only timer: a node that may give up its leader has it running, and it may ring at any moment. */
+  /** The only timer that remains. It runs while `mayTimeOut` holds, and may fire at any moment. */
   readonly patience: V["timer"];
   readonly mayGiveUp: (state: V["state"], context: Context) => boolean;
 }
 
 /**
- * A replicated log with far fewer states, so that a search can see them all. Each model says why what it leaves out cannot
- * hide a violation. Answers to clients are always left out: no property of logs reads them.
+ * Reduces the state space of a replicated log so that it can be searched exhaustively. Each model explains why its
+ * omissions cannot hide a violation. Replies to clients are always omitted, because no log property reads them.
  */
 export function reduced<V extends Logging>(
   protocol: Protocol<V>,
@@ -86,17 +86,17 @@ export function reduced<V extends Logging>(
 }
 
 /**
- * Checks that each step writes at most once, before its other effects.
+ * Checks that a step persists at most once, and before its other effects.
  *
- * A crash during such a step is then covered by a crash right after it. The unsent messages are in flight
- * there, and may be delayed for ever. The step may also have decided there, and whatever breaks a property
- * without that decision breaks it with it.
+ * A crash during such a step is then covered by a crash immediately after it: the unsent messages are in flight, where
+ * they may be delayed forever, and although the step's decisions have been made, any violation that occurs without them
+ * also occurs with them.
  *
- * @throws Error if a step of the protocol writes later. Crashes between steps would then not cover all crashes.
+ * @throws Error if the step persists later, because crashes between steps would then not cover all crashes.
  */
 export function requirePersistFirst<V extends Vocabulary>(effects: readonly Effect<V>[]): void {
   if (effects.findLastIndex(({ kind }) => kind === "persist") <= 0) return;
   throw new Error(
-    "A step writes to disk after it has done something else, so crashes may not be left between steps.",
+    "A step persists after another effect, so a model that crashes nodes only between steps would miss some runs.",
   );
 }

@@ -15,13 +15,13 @@ import { linearizability, type LinearizabilityMemory } from "../linearizability/
 import type { SequentialSpecification } from "../linearizability/specification.ts";
 import { describeFlaw, type CommandName, type Flaw } from "./agreement.ts";
 
-/** How to see a protocol's clients: what they ask of nodes, and what nodes answer. */
+/** Extracts the commands of clients from a protocol's requests, and their results from its decisions. */
 export interface SessionLens<V extends Vocabulary, Operation, Result> {
   readonly asked: (request: V["request"]) => (CommandName & { readonly operation: Operation }) | null;
   readonly answered: (decision: V["decision"]) => (CommandName & { readonly result: Result }) | null;
 }
 
-/** The commands that each client has asked for, by client and number. */
+/** The commands that have been submitted, indexed by client and then by sequence number. */
 type Asked = SparseArray<SparseArray<true>>;
 
 interface SessionMemory<Inner> {
@@ -29,14 +29,14 @@ interface SessionMemory<Inner> {
   readonly inner: Inner;
 }
 
-/** In whose name commands are counted that reach a node when their client has gone on already. */
+/** The client id given to a delayed command whose real client has already moved on to a later one. */
 const nobody = -1;
 
 /**
- * Linearizability for clients that may ask again, at any node, until they are answered: however often a client asks
- * for one command, it is one call.
+ * Linearizability for clients that retry a command, at any node, until it is answered. All attempts at one command count
+ * as a single call.
  *
- * A command that was held up on its way, until its client had gone on to a later one, may still take effect.
+ * A command that is delayed until after its client has moved on may still take effect.
  */
 export function linearizableSessions<V extends Vocabulary, State, Operation, Result>(
   specification: SequentialSpecification<State, Operation, Result>,
@@ -61,8 +61,8 @@ export function linearizableSessions<V extends Vocabulary, State, Operation, Res
 }
 
 /**
- * The calls of such clients in a whole course of events, for `checkLinearizability`. Long ones are judged much sooner so:
- * looking back, a command that nobody was told about is a small matter, and not one that halves or doubles what may be.
+ * Extracts the history of such clients from a complete run, for `checkLinearizability`. That is much faster than the
+ * monitor for long runs, in which every unanswered command can double the number of states that the monitor tracks.
  */
 export function sessionHistory<V extends Vocabulary, Operation, Result>(
   lens: SessionLens<V, Operation, Result>,
@@ -78,10 +78,10 @@ export function sessionHistory<V extends Vocabulary, Operation, Result>(
   return historyFrom(calls);
 }
 
-/** What passes between nodes and clients. */
+/** A request from a client, or a decision that may answer one. */
 type Told<V extends Vocabulary> = Extract<Observation<V>, { readonly kind: "request" | "decide" }>;
 
-/** The event as that of a client which asks for everything once. */
+/** Converts an event to an invocation or a return, ignoring retries. */
 function callIn<V extends Vocabulary, Operation, Result>(
   event: Observation<V>,
   asked: Asked,
@@ -103,7 +103,7 @@ function callIn<V extends Vocabulary, Operation, Result>(
   };
 }
 
-/** How to see what clients ask for, and what nodes execute. */
+/** Extracts the commands that clients submit and the commands that nodes execute. */
 export interface AskedLens<V extends Vocabulary> {
   readonly asked: (request: V["request"]) => (CommandName & { readonly operation: unknown }) | null;
   readonly executed: (
@@ -112,12 +112,12 @@ export interface AskedLens<V extends Vocabulary> {
 }
 
 interface AskedMemory {
-  /** By client and number. */
+  /** Indexed by client and then by sequence number. */
   readonly asked: SparseArray<SparseArray<{ readonly operation: unknown }>>;
   readonly flaw: Flaw | null;
 }
 
-/** Validity of a log: only what a client has asked for is executed, and as it asked for it. */
+/** Validity for a log: every executed command was submitted, unaltered, by the client to which it is attributed. */
 export function onlyAskedExecuted<V extends Vocabulary>(lens: AskedLens<V>): Property<V, AskedMemory> {
   return {
     name: "only what clients asked for is executed",

@@ -23,7 +23,7 @@ export function raftSafety<S, C, R>(): readonly Property<Raft<S, C, R>>[] {
 }
 
 interface ElectionMemory {
-  /** By term, who was seen to lead. */
+  /** The leader that was observed in each term. */
   readonly leaders: SparseArray<{ readonly node: NodeId }>;
   readonly flaw: string | null;
 }
@@ -46,7 +46,7 @@ export function electionSafety<S, C, R>(): Property<Raft<S, C, R>, ElectionMemor
   };
 }
 
-/** By sending it, a server shows that it leads this term; null if it does not show that. */
+/** The term that the sender leads, if only a leader sends this kind of message, and otherwise null. */
 function termLed<S, C, R>(message: Raft<S, C, R>["message"]): number | null {
   return message.kind === "append-entries" || message.kind === "install-snapshot" ? message.term : null;
 }
@@ -54,12 +54,12 @@ function termLed<S, C, R>(message: Raft<S, C, R>["message"]): number | null {
 interface Memory {
   /** The highest index that any server has applied. */
   readonly applied: number;
-  /** That index when a client asked its latest read, by client. */
+  /** For each client, the value of `applied` when it submitted its latest read. */
   readonly asked: SparseArray<{ readonly sequence: number; readonly applied: number }>;
   readonly broken: string | null;
 }
 
-/** A read sees everything that any server had applied when the client asked. Otherwise it is stale. */
+/** No read is stale: it reflects every entry that any server had applied when the client submitted it. */
 export function freshReads<S, C, R>(): Property<Raft<S, C, R>, Memory> {
   return {
     name: "fresh reads",
@@ -88,16 +88,16 @@ export function freshReads<S, C, R>(): Property<Raft<S, C, R>, Memory> {
   };
 }
 
-/** What each server is known to have on disk, by node. */
+/** The last known persistent state of each server. */
 type Disks<S, C, R> = readonly (Durable<S, C, R> | null)[];
 
-/** The disks after this event; the very same list if nothing was written. */
+/** Updates the persistent states from an event. Returns the same array if nothing was written. */
 function disksAfter<S, C, R>(
   disks: Disks<S, C, R>,
   node: NodeId,
   event: Observation<Raft<S, C, R>>,
 ): Disks<S, C, R> {
-  // A server that starts says what its disk holds: nothing, if that was lost.
+  // A start event reveals the server's stable storage, which is null if the disk was lost.
   const isWrite = event.kind === "persist" || event.kind === "start";
   if (!isWrite) return disks;
   const value = event.kind === "persist" ? event.value : event.persisted;
@@ -108,7 +108,7 @@ function disksAfter<S, C, R>(
 
 interface AppendOnlyMemory<S, C, R> {
   readonly disks: Disks<S, C, R>;
-  /** By node, the last term that it was seen to lead. */
+  /** The last term that each server was observed to lead. */
   readonly led: readonly number[];
   readonly flaw: string | null;
 }
@@ -143,7 +143,7 @@ export function leaderAppendOnly<S, C, R>(): Property<Raft<S, C, R>, AppendOnlyM
   };
 }
 
-/** An index at which the earlier log has an entry that the later one does not have, though it should reach back to it. */
+/** An index whose entry was overwritten or deleted between the two states, other than by compaction, or null. */
 function firstLost<S, C, R>(before: Durable<S, C, R>, after: Durable<S, C, R>): number | null {
   const gone = sparseDifference(after.log.entries, before.log.entries).set;
   const lost = gone.find(
@@ -159,9 +159,9 @@ function withTerm(led: readonly number[], node: NodeId, term: number): readonly 
 
 interface CompletenessMemory<S, C, R> {
   readonly disks: Disks<S, C, R>;
-  /** By index, the term of the entry that was committed there, and the term in which it was. */
+  /** For each committed index, the term of the entry and the term in which it was committed. */
   readonly committed: SparseArray<{ readonly term: number; readonly committedIn: number }>;
-  /** The terms whose leaders have been looked at. */
+  /** The terms whose leaders have already been checked. */
   readonly led: SparseArray<true>;
   readonly flaw: string | null;
 }
@@ -170,7 +170,7 @@ interface CompletenessMemory<S, C, R> {
  * Leader Completeness: if a log entry is committed in a given term, then that entry will be present in the logs of the
  * leaders for all higher-numbered terms (figure 3).
  *
- * The leader that commits an entry is the first to apply it, so the term that it then has on disk is the one in question.
+ * The leader that commits an entry is the first to apply it, so its persisted term is the term of the commit.
  */
 export function leaderCompleteness<S, C, R>(): Property<Raft<S, C, R>, CompletenessMemory<S, C, R>> {
   return {
@@ -210,7 +210,7 @@ function lackingAt<S, C, R>(
   const lacking = itemsFrom(committed).find(({ index, item: { term, committedIn } }) => {
     if (committedIn >= led) return false;
     if (log === null) return true;
-    // For what lies before its log, its snapshot stands.
+    // Entries up to the base of the log are covered by the snapshot.
     return index > log.base.index && termAt(log, index) !== term;
   });
   return lacking?.index ?? null;
@@ -218,14 +218,14 @@ function lackingAt<S, C, R>(
 
 interface MatchingMemory<S, C, R> {
   readonly disks: Disks<S, C, R>;
-  /** By index and by term, what stands there, and the term of the entry before it. */
+  /** The content of each entry and the term of its predecessor, indexed by log index and then by term. */
   readonly known: SparseArray<SparseArray<Known<C>>>;
   readonly flaw: string | null;
 }
 
 interface Known<C> {
   readonly content: Content<C>;
-  /** Null where the log began there. */
+  /** Null if the preceding entry is no longer in the log. */
   readonly termBefore: number | null;
 }
 
@@ -233,8 +233,8 @@ interface Known<C> {
  * Log Matching: if two logs contain an entry with the same index and term, then the logs are identical in all entries up
  * through the given index (figure 3).
  *
- * Which holds if the entries themselves are the same, and those before them have the same term: these then are such a
- * pair again.
+ * By induction, it is enough to check that such entries have the same content and that their predecessors have the same
+ * term.
  */
 export function logMatching<S, C, R>(): Property<Raft<S, C, R>, MatchingMemory<S, C, R>> {
   return {
@@ -256,7 +256,7 @@ export function logMatching<S, C, R>(): Property<Raft<S, C, R>, MatchingMemory<S
         if (other === null) {
           known = withItem(known, index, withItem(terms, term, { content, termBefore }));
         } else if (!sameData(other, { content, termBefore })) {
-          const flaw = `node ${node}'s log has ${JSON.stringify(content)} at index ${index} and term ${term} after an entry of term ${termBefore}, another has ${JSON.stringify(other.content)} after one of term ${other.termBefore}`;
+          const flaw = `node ${node}'s log has ${JSON.stringify(content)} at index ${index} and term ${term} after an entry of term ${termBefore}, but another log has ${JSON.stringify(other.content)} after one of term ${other.termBefore}`;
           return { ...memory, flaw };
         }
       }

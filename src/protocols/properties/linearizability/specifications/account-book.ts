@@ -1,6 +1,6 @@
 import type { Outcome, SequentialSpecification } from "../specification.ts";
 
-/** The operations on a ledger, and those on several of its accounts at once. */
+/** The operations of a ledger, plus those that open an account or involve several accounts. */
 export type BookOperation =
   | LedgerOperation
   /** An account must be open before money is paid in or out. */
@@ -8,17 +8,12 @@ export type BookOperation =
   | { readonly kind: "transfer"; readonly from: string; readonly to: string; readonly amount: number }
   | { readonly kind: "total" };
 
-/**
- * The results are those of a ledger. The balance of an account that is not open is null, and impossible
- * operations are refused.
- */
+/** As for a ledger. The balance of an account that is not open is null, and impossible operations are refused. */
 export type BookResult = LedgerResult | null;
 
 type Book = Readonly<Record<string, number>>;
 
-/**
- * A ledger whose accounts can be opened, with transfers between them. So all accounts together are one object.
- */
+/** The sequential specification of a ledger with transfers, which make all accounts together a single object. */
 export const accountBook: SequentialSpecification<Book, BookOperation, BookResult> = {
   name: "account book",
   initial: () => ({}),
@@ -74,7 +69,7 @@ interface Posting {
   readonly sign: 1 | -1;
 }
 
-/** Applies all postings one after the other, or none if one of them is impossible. */
+/** Applies the postings atomically: all of them in order, or none if any is impossible. */
 function post(
   book: Book,
   result: BookResult,
@@ -96,13 +91,13 @@ export type LedgerOperation =
   | { readonly kind: "withdraw"; readonly account: string; readonly amount: number }
   | { readonly kind: "balance"; readonly account: string };
 
-/** A balance returns the amount, a deposit "ok", a withdrawal whether there was enough money. */
+/** `balance` returns the amount, `deposit` returns "ok", and `withdraw` returns "paid" or "refused". */
 export type LedgerResult = number | "ok" | "paid" | "refused";
 
 /**
- * A ledger with accounts that are never overdrawn. Each account is an object of its own.
+ * The sequential specification of a ledger whose accounts are never overdrawn. Each account is a separate object.
  *
- * @param opening - the balance of an account before its first operation; 0 if it is not named.
+ * @param opening - the initial balance of each account. The default is 0.
  */
 export function ledger(
   opening: Readonly<Record<string, number>> = {},

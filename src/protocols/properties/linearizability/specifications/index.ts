@@ -18,12 +18,12 @@ export { type RegisterOperation, type RegisterResult, register } from "./registe
 export { type SetOperation, type SetResult, growingSet, sortedElements } from "./set.ts";
 export { type TransactionStep, type Transaction, transactions } from "./transactions.ts";
 
-/** What each client asks for, one operation after the other. */
+/** The operations that each client performs, in order. */
 type Calls<Operation> = Readonly<Record<"client A" | "client B", readonly Operation[]>>;
 
 /**
- * Few operations of two clients that show most faults of an object: a change of one client between two of the other, and
- * a look at what came of it.
+ * Small workloads for two clients that expose most bugs in an object: one client's update can fall between two operations
+ * of the other, and a later operation observes the result.
  */
 export const typicalCalls: {
   readonly register: Calls<RegisterOperation<number>>;

@@ -9,16 +9,14 @@ export type KeyValueOperation = OfKey &
   (
     | { readonly kind: "get" }
     | { readonly kind: "put"; readonly value: string }
-    /** Appends to the present text, or puts it if there is none. */
+    /** Appends to the key's value, or sets it if the key has none. */
     | { readonly kind: "append"; readonly value: string }
     | { readonly kind: "delete" }
-    /**
-     * Compare and set: puts `value` if the key holds `expected` (null: no value), and returns whether it did.
-     */
+    /** Compare-and-set: sets `value` if the key holds `expected` (null for no value), and returns whether it did. */
     | { readonly kind: "cas"; readonly expected: string | null; readonly value: string }
   );
 
-/** A get returns the value, or null if there is none; a cas returns whether it put; all others return "ok". */
+/** `get` returns the value or null, `cas` returns whether it wrote, and the other operations return "ok". */
 export type KeyValueResult = string | null | boolean;
 
 /**
@@ -53,8 +51,7 @@ export const keyValueMap: SequentialSpecification<string | null, KeyValueOperati
       if (operation.kind === "cas" && operation.expected !== null) told.add(operation.expected);
     }
     const sorted = [...told].sort();
-    // If no result begins with this text, no later result can, whatever is appended.
-    // Recorded histories may hold numbers, too.
+    // If no result starts with this string, appending cannot produce one. Recorded histories may also contain numbers.
     return (text) => typeof text !== "string" || isBeginningOfSome(text, sorted);
   },
   shortcut: orderOfClusters((operation, observed) => accessOf(operation as KeyValueOperation, observed)),
@@ -91,7 +88,7 @@ function accessOf(operation: KeyValueOperation, observed: Observed<unknown>): Ac
   }
 }
 
-/** In a sorted list, all texts that begin with `text` follow the place of `text` itself. */
+/** Whether some string in the sorted list starts with `text`. If so, the first one that is not less than `text` does. */
 function isBeginningOfSome(text: string, sorted: readonly string[]): boolean {
   let [low, high] = [0, sorted.length];
   while (low < high) {

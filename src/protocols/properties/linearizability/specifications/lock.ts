@@ -11,7 +11,7 @@ export type LockResult =
   | { readonly kind: "released" }
   | { readonly kind: "not the owner" };
 
-/** The owner of one lock, and the last token. */
+/** The owner of a lock, and the last fencing token that was issued. */
 export interface LockState {
   readonly owner: string | null;
   readonly token: number;

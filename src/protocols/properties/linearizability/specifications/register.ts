@@ -4,10 +4,10 @@ import { orderOfClusters, type Access } from "../clusters.ts";
 export type RegisterOperation<Value> =
   | { readonly kind: "read" }
   | { readonly kind: "write"; readonly value: Value }
-  /** Compare and set: writes `value` if the register holds `expected`, and returns whether it did. */
+  /** Compare-and-set: writes `value` if the register holds `expected`, and returns whether it did. */
   | { readonly kind: "cas"; readonly expected: Value; readonly value: Value };
 
-/** A read returns the value, a cas whether it wrote, a write "ok". */
+/** `read` returns the value, `cas` returns whether it wrote, and `write` returns "ok". */
 export type RegisterResult<Value> = Value | boolean | "ok";
 
 /** The sequential specification of a register with read, write and compare-and-set. */
@@ -56,7 +56,7 @@ export function register<Value>(
   };
 }
 
-/** A cas that has failed says only what the register did not hold. */
+/** A failed `cas` reveals only what the register did not hold, so the shortcut cannot use it. */
 function accessOf(operation: RegisterOperation<unknown>, observed: Observed<unknown>): Access | null {
   switch (operation.kind) {
     case "read":
@@ -68,10 +68,7 @@ function accessOf(operation: RegisterOperation<unknown>, observed: Observed<unkn
   }
 }
 
-/**
- * The values in the results, and those that a cas with an unknown outcome expects if it would write one of
- * them.
- */
+/** Extends the observed values with those that a `cas` expects if it would write one of them, up to a fixed point. */
 function withExpected<Value>(
   told: ReadonlySet<unknown>,
   calls: readonly { readonly operation: RegisterOperation<Value> }[],

@@ -12,10 +12,10 @@ export type SetOperation<Element> =
   | { readonly kind: "add"; readonly element: Element }
   | { readonly kind: "read" };
 
-/** An add returns "ok", a read all elements, sorted as {@link sortedElements} does. */
+/** `add` returns "ok", and `read` returns all elements in the order of {@link sortedElements}. */
 export type SetResult<Element> = readonly Element[] | "ok";
 
-/** A set to which elements are added, and that is read as a whole. */
+/** The sequential specification of a grow-only set that is read as a whole. */
 export function growingSet<Element>(): SequentialSpecification<
   readonly Element[],
   SetOperation<Element>,
@@ -41,7 +41,7 @@ export function growingSet<Element>(): SequentialSpecification<
   };
 }
 
-/** Each element once, in an order that does not depend on when it was added. */
+/** Removes duplicates, and sorts the elements into an order that does not depend on when they were added. */
 export function sortedElements<Element>(elements: readonly Element[]): readonly Element[] {
   const byKey = new Map(
     elements.map((element) => {
@@ -52,15 +52,15 @@ export function sortedElements<Element>(elements: readonly Element[]): readonly 
   return [...byKey].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, element]) => element);
 }
 
-/** What an operation does with a set that only grows: it adds an element, or reads all of them, or has no effect. */
+/** The effect of an operation on a grow-only set: it adds an element, reads all elements, or does neither. */
 interface Addition {
   readonly adds?: unknown;
   readonly reads?: readonly unknown[];
 }
 
 /**
- * An order for a set that only grows, if each element is added once. Each read tells what was added before it, so it has one
- * place among the additions.
+ * Linearizes the history of a grow-only set without a search, provided that each element is added once. Each read reveals
+ * exactly which additions precede it, which fixes its position.
  */
 function orderOfAdditions(
   additionOf: (operation: unknown, observed: Observed<unknown>) => Addition | null,

@@ -2,7 +2,7 @@ import { brief, type Candidate, type SequentialSpecification, type Shortcut } fr
 import { orderOfClusters } from "../clusters.ts";
 import { orderOfTransactions, type ListStep } from "../transaction-order.ts";
 
-/** A part of a transaction: it appends to the list of a key, writes a key, or reads it. */
+/** One operation within a transaction, which appends to the list at a key, writes a key, or reads a key. */
 export type TransactionStep = readonly [kind: "append" | "w" | "r", key: string, value: unknown];
 
 export interface Transaction {
@@ -12,10 +12,11 @@ export interface Transaction {
 type Held = Readonly<Record<string, unknown>>;
 
 /**
- * A map whose clients change and read several keys at once. A transaction returns its steps, with the values that it has read;
- * a key that was never written has the value null. If such a history is linearizable, the map is *strictly serializable*.
+ * The sequential specification of a map with multi-key transactions. A transaction returns its operations with the values
+ * that they read, which are null for keys that were never written. A linearizable history of such a map is *strictly
+ * serializable*.
  *
- * @param isByKey - each transaction has a single step, so that each key is an object of its own.
+ * @param isByKey - whether every transaction has a single operation, so that each key is a separate object.
  */
 export const transactions = (
   isByKey: boolean,
@@ -23,13 +24,13 @@ export const transactions = (
   name: "transactions",
   initial: () => ({}),
   outcomes(held, { steps }) {
-    // A key may be called "toString".
+    // Use a Map, because a key may be called "toString".
     const state = new Map(Object.entries(held));
     const result: TransactionStep[] = [];
     for (const step of steps) {
       const [kind, key, value] = step;
       const before = state.get(key) ?? null;
-      // Nothing can be appended to a number or a text.
+      // Only a list can be appended to.
       if (kind === "append" && before !== null && !Array.isArray(before)) return [];
       if (kind === "w") state.set(key, value);
       if (kind === "append") state.set(key, [...((before ?? []) as readonly unknown[]), value]);
@@ -51,7 +52,7 @@ export const transactions = (
   },
 });
 
-/** Null if it writes a key, or has read what is no list: then nobody knows which of two values came first. */
+/** Returns null if the transaction overwrites a key or reads a non-list, because the order of values is then unknown. */
 function listStepsOf({ operation, observed }: Candidate): readonly ListStep[] | null {
   const steps = (observed?.result ?? (operation as Transaction).steps) as readonly TransactionStep[];
   const isOfList = ([kind, , value]: TransactionStep): boolean =>
@@ -65,7 +66,7 @@ function listStepsOf({ operation, observed }: Candidate): readonly ListStep[] | 
 
 const orderOfLists = orderOfTransactions(listStepsOf);
 
-/** For transactions of one step each. */
+/** The shortcut for transactions that consist of a single read or write. */
 const orderOfWrites = orderOfClusters(
   (operation, observed) => {
     const [[kind, , value]] = (observed?.result ?? (operation as Transaction).steps) as [TransactionStep];

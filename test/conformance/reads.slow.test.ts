@@ -69,7 +69,7 @@ it("with clocks that are worse than believed, a read by lease tells what is not 
   const explanation = explained();
   const [headline, size, ...happenings] = explanation.split("\n");
   expect(headline).toMatchInlineSnapshot(
-    `"clocks trusted too much, seed 142: No order explains what client 10 got: get x → null. Before it was invoked, this had returned: client 1, put x = "1.3". It could have returned "1.3"."`,
+    `"clocks trusted too much, seed 142: No order of the calls explains client 10's result: get x → null. Completed before it was invoked: client 1, put x = "1.3". It could have returned "1.3"."`,
   );
   expect(size).toMatch(/It takes \d+ of the storm's 162 happenings/);
   expect(happenings.length).toBeLessThanOrEqual(10);

@@ -60,7 +60,7 @@ describe("a history that fits no order", () => {
 
   test("tells in words what cannot be", () => {
     expect(alt).toMatchInlineSnapshot(
-      `"Timeline of 6 calls by 3 clients. No order explains what client 0 got: read → "drains". Before it was invoked, this had returned: client 2, read → "roads". Its result could come from client 0, write "drains", but that call can only have taken effect before client 2, read → "roads". It could have returned "roads" or "lights". The contradiction remains whether or not the other calls (4) took effect."`,
+      `"Timeline of 6 calls by 3 clients. No order of the calls explains client 0's result: read → "drains". Completed before it was invoked: client 2, read → "roads". Its result could come from client 0, write "drains", but that call must have taken effect before client 2, read → "roads". It could have returned "roads" or "lights". The contradiction remains whether or not the other calls (4) took effect."`,
     );
     expect(text).toContain('X client 0, 16 to 20: read → "drains"');
     expect(text).toContain('  client 2, 18 to …: write "lights"');

@@ -31,7 +31,7 @@ describe("Bandra's clock is slower than the wards believe a clock can be", () =>
   });
 
   it("which no order explains", () => {
-    expect(summary.verdict).toContain("No order explains what client 10 got: balance of fund → 40");
+    expect(summary.verdict).toContain("No order of the calls explains client 10's result: balance of fund → 40");
   });
 
   it("and at last its lease is over, and it has to ask", () => {
@@ -136,7 +136,7 @@ it("in a night of wrong clocks leases are granted, and a wrong rule is found", (
   expect(problem).toBeNull();
   expect(byLease).toBeGreaterThan(20);
   const rules = { leaseFrom: (_sentAt: number, answeredAt: number) => answeredAt };
-  expect(bmcReadStorm.run({ seed: 4, rules }).summary.problem).toContain("No order explains");
+  expect(bmcReadStorm.run({ seed: 4, rules }).summary.problem).toContain("No order of the calls explains");
 });
 
 const patience = milliseconds(200);

@@ -136,7 +136,7 @@ describe("a free choice inside a step", () => {
       { ...wrong, network: { kind: "set" }, eventually: [{ name: "it", holds: () => true }] },
     ],
     ["at least one option", commit("all", (context) => choose(context, []))],
-    ["the context that `step` was given", commit("all", ({ self, now }) => freely({ self, now }))],
+    ["the unmodified context that `step` received", commit("all", ({ self, now }) => freely({ self, now }))],
     ["up to 1024 outcomes", commit("all", (context) => (choose(context, many) > 0 ? "yes" : "no"))],
   ])("is refused: %s", (sentence, model) => {
     expect(() => explore(model)).toThrow(sentence);

@@ -152,6 +152,6 @@ it("the words name the key where there are several objects, and tell results as 
       "0 ok txn [[:append :x 2] [:r :x [2]] [:r :y nil]]",
     ),
   ).toMatchInlineSnapshot(
-    `"No order explains what client 0 got: append 2 to :x, read :x → [2], read :y → null. Before it was invoked, this had returned: client 0, append 1 to :x. It could have returned append 2 to :x, read :x → [1, 2], read :y → null."`,
+    `"No order of the calls explains client 0's result: append 2 to :x, read :x → [2], read :y → null. Completed before it was invoked: client 0, append 1 to :x. It could have returned append 2 to :x, read :x → [1, 2], read :y → null."`,
   );
 });

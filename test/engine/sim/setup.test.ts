@@ -21,7 +21,7 @@ describe("a set-up that makes no sense is refused in one sentence", () => {
   const refused: readonly (readonly [string, Partial<Setup<Puppet>>])[] = [
     ["setup.nodes must be a whole number of at least 1, or a list of names; got 0.", { nodes: 0 }],
     ["setup.nodes names no node; a run needs at least one.", { nodes: [] }],
-    ["A seed is a whole number; got 0.5.", { seed: 0.5 }],
+    ["A seed must be an integer; got 0.5.", { seed: 0.5 }],
     ["network.loss is a probability from 0 to 1; got 1.5.", network({ loss: 1.5 })],
     [
       "A spell of network.spells ends at 5, not after 5.",

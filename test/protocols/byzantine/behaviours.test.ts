@@ -93,7 +93,7 @@ describe("a faulty node", () => {
     const all = says(slow(2), [ask("yes"), hear("one"), hear("two"), hear("three")]);
     expect(all.map((letters) => letters.length)).toEqual([0, 0, 3, 0]);
     expect(() => slow(0)).toThrowErrorMatchingInlineSnapshot(
-      `[RangeError: slow holds messages back for a whole number of inputs, at least 1; got 0.]`,
+      `[RangeError: The argument of slow is a number of inputs, and must be a positive integer; got 0.]`,
     );
   });
 
@@ -182,7 +182,7 @@ describe("groups", () => {
       }
     }
     expect(() => byzantineGroup(3, 1)).toThrowErrorMatchingInlineSnapshot(
-      `[QuorumError: With 1 of 3 silent, 2 are left: no quorum of 3. With f = 1 it takes 4 nodes (3f + 1).]`,
+      `[QuorumError: With 1 of 3 nodes silent, the remaining 2 cannot form a quorum of 3. Tolerating f = 1 requires 4 nodes (3f + 1).]`,
     );
   });
 });

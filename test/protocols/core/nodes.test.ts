@@ -22,6 +22,6 @@ it("stays the very same list when the node was there already", () => {
 it("numbers nodes from 0", () => {
   expect(nodes(3)).toEqual([0, 1, 2]);
   expect(() => nodes(0)).toThrowErrorMatchingInlineSnapshot(
-    `[RangeError: A system needs a whole number of nodes, at least 1; got 0.]`,
+    `[RangeError: The number of nodes must be a positive integer; got 0.]`,
   );
 });

@@ -69,7 +69,7 @@ describe("flexible quorums", () => {
 
   it("say why they are refused", () => {
     expect(() => flexible(nodes(4), { phase1: 2, phase2: 2 })).toThrowErrorMatchingInlineSnapshot(
-      `[QuorumError: Phase-1 quorums of 2 and phase-2 quorums of 2 need not meet among 4 acceptors: their sizes must add up to at least 5.]`,
+      `[QuorumError: Phase-1 quorums of 2 and phase-2 quorums of 2 need not intersect among 4 acceptors: their sizes must add up to at least 5.]`,
     );
     expect(() => flexible(nodes(4), { phase1: 5, phase2: 2 })).toThrowErrorMatchingInlineSnapshot(
       `[QuorumError: The size of phase-1 quorums must be a whole number from 1 to 4; got 5.]`,
@@ -101,7 +101,7 @@ describe("explicit quorums", () => {
     expect(() =>
       explicit({ acceptors: nodes(6), phase1: rows, phase2: rows }),
     ).toThrowErrorMatchingInlineSnapshot(
-      `[QuorumError: Phase-1 quorum {0, 1, 2} and phase-2 quorum {3, 4, 5} share no acceptor; every pair must meet, or two values could be chosen.]`,
+      `[QuorumError: Phase-1 quorum {0, 1, 2} and phase-2 quorum {3, 4, 5} share no acceptor; every such pair must intersect, or two values could be chosen.]`,
     );
   });
 
@@ -109,11 +109,11 @@ describe("explicit quorums", () => {
     const build = (phase1: NodeId[][], phase2: NodeId[][]) => () =>
       explicit({ acceptors: [0, 1], phase1, phase2 });
     expect(build([[0], []], [[0]])).toThrowErrorMatchingInlineSnapshot(
-      `[QuorumError: A phase-1 quorum is empty; it can meet no other.]`,
+      `[QuorumError: A phase-1 quorum is empty, so it cannot intersect any other quorum.]`,
     );
     expect(build([[0]], [])).toThrow("List at least one phase-2 quorum");
     expect(build([[0]], [[0, 7]])).toThrowErrorMatchingInlineSnapshot(
-      `[QuorumError: Phase-2 quorum {0, 7} has 7, which is no acceptor.]`,
+      `[QuorumError: Phase-2 quorum {0, 7} contains node 7, which is not an acceptor.]`,
     );
   });
 });

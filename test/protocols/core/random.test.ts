@@ -76,7 +76,7 @@ describe("draws", () => {
   });
 
   it("refuse what makes no sense", () => {
-    expect(() => createRandom(0.5)).toThrow("A seed is a whole number; got 0.5.");
+    expect(() => createRandom(0.5)).toThrow("A seed must be an integer; got 0.5.");
     expect(() => createRandom(1).pick([])).toThrowErrorMatchingInlineSnapshot(
       `[RangeError: Cannot pick from an empty list.]`,
     );

@@ -71,7 +71,7 @@ describe("sizes of quorums", () => {
   it("names what fails", () => {
     expect(() => fastFlexible(nodes(5), { phase1: 2, classic: 3, fast: 5 })).toThrow(
       new QuorumError(
-        "A phase-1 quorum of 2 and a classic quorum of 3 need not meet among 5 acceptors: their sizes must add up to at least 6.",
+        "A phase-1 quorum of 2 and a classic quorum of 3 need not intersect among 5 acceptors: their sizes must add up to at least 6.",
       ),
     );
     expect(() =>
@@ -129,7 +129,7 @@ describe("listed quorums", () => {
     expect(() =>
       fastExplicit({ acceptors, phase1: trios, classic: trios, fast: [[0, 9]] }),
     ).toThrowErrorMatchingInlineSnapshot(
-      `[QuorumError: The fast quorum {0, 9} has 9, which is no acceptor.]`,
+      `[QuorumError: The fast quorum {0, 9} contains node 9, which is not an acceptor.]`,
     );
   });
 });

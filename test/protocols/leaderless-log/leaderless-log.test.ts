@@ -94,9 +94,9 @@ describe("a policy that asks for the impossible is told so", () => {
     [
       "all at once",
       ({ queue }) => (queue.length < 3 ? [] : queue),
-      /puts 3 commands into a slot that takes 2/,
+      /returned 3 commands, but a slot holds at most 2/,
     ],
-    ["one by one", ({ queue }) => queue.slice(0, 1), /although 2 are under way, and the window is 2/],
+    ["one by one", ({ queue }) => queue.slice(0, 1), /although the window is full \(2 in flight, window 2\)/],
     ["made up", () => [stranger], /proposes command 9 of client 9, which does not wait/],
   ])("%s", (_, nextBatch, words) => {
     expect(() => run(asked, { ...soundBatching, nextBatch })).toThrow(words);

@@ -42,7 +42,7 @@ describe("the core alone", () => {
       });
     expect(decisions(read("log"))).toEqual(["0: a", "→ a"]);
     expect(() => read("quorum")).toThrowErrorMatchingInlineSnapshot(
-      `[RangeError: Client 0 reads by quorum, but this Multi-Paxos runs without "reads": read by log.]`,
+      `[RangeError: Client 0 requested a quorum read, but "reads" is listed in the \`without\` option. Use by: "log".]`,
     );
   });
 
@@ -50,7 +50,7 @@ describe("the core alone", () => {
     const membership = { kind: "majority" as const, nodes: [0, 1] };
     const request = { kind: "reconfigure" as const, number: 1, membership };
     expect(() => after(core, ...campaign, { kind: "request", request })).toThrowErrorMatchingInlineSnapshot(
-      `[RangeError: Members cannot change here: this Multi-Paxos runs without "membership".]`,
+      `[RangeError: Cannot reconfigure: "membership" is listed in the \`without\` option.]`,
     );
   });
 });

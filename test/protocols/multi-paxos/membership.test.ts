@@ -169,7 +169,7 @@ describe("any node", () => {
     expect(() => after(three, start, request(move(to(0), 0)))).toThrow("numbered 1, 2, …");
     const endless = lettersOn(3, { window: Infinity });
     expect(() => after(endless, start, request(move(to(0))))).toThrowErrorMatchingInlineSnapshot(
-      `[RangeError: Members can change only from a window later on: set a window that is not Infinity.]`,
+      `[RangeError: A reconfiguration takes effect \`window\` slots after it is chosen, so window must not be Infinity.]`,
     );
   });
 });

@@ -234,13 +234,13 @@ describe("a client that reads", () => {
 describe("bad settings", () => {
   it("are leases without nodes that keep to their leader, or clocks that may stand still", () => {
     expect(() => system(3, { isSticky: false })).toThrow("isSticky must not be false");
-    expect(() => system(3, { clockDrift: 1 })).toThrow("clockDrift must be a fraction");
+    expect(() => system(3, { clockDrift: 1 })).toThrow("clockDrift must be at least 0 and less than 1");
   });
 
   it("are none, but then there are no reads by lease", () => {
     const without = system(3, { clockDrift: null });
     expect(() => course(without, at(0, start, read("lease")))).toThrowErrorMatchingInlineSnapshot(
-      `[RangeError: Client 20 reads by lease where there are no leases: say in clockDrift how wrong a clock may be.]`,
+      `[RangeError: Client 20 requested a lease read, but leases are disabled. Set clockDrift to enable them.]`,
     );
   });
 });

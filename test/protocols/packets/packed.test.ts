@@ -107,6 +107,6 @@ it("a step that does nothing is known to do nothing", () => {
 
 it("a packet cannot leave before it is packed", () => {
   expect(() => packed(puppet, { delay: -1 })).toThrowErrorMatchingInlineSnapshot(
-    `[RangeError: packing.delay is in whole microseconds from 0 on; got -1.]`,
+    `[RangeError: packing.delay must be a non-negative integer number of microseconds; got -1.]`,
   );
 });

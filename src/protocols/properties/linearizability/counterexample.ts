@@ -63,7 +63,7 @@ const mostMissing = 2;
 const mostStepsForPart = 200_000;
 
 /**
- * Checks whether some calls have a linearization. It gives up after `maxSteps`, or when the overall budget is exhausted.
+ * Checks whether some calls have a linearization. It gives up after `limit` steps, or when the overall budget is exhausted.
  */
 type Ask = (tasks: readonly Task[], most?: number) => Answer;
 

@@ -67,7 +67,7 @@ describe("the corporation's meeting", () => {
     expect(() => bmcMeeting.run({ healAt: milliseconds(10) })).toThrow("healAt must come after cutOffAt");
     expect(() => bmcMeeting.run({ lateBy: -1 })).toThrow("lateBy is a whole number of microseconds");
     expect(() => bmcMeeting.run({ loss: 2 })).toThrow("a probability from 0 to 1; got 2");
-    expect(() => bmcMeeting.run({ seed: 1.5 })).toThrow("A seed is a whole number; got 1.5");
+    expect(() => bmcMeeting.run({ seed: 1.5 })).toThrow("A seed must be an integer; got 1.5");
   });
 });
 

@@ -77,7 +77,7 @@ it("traces a stale value to the cas that wrote it, and says why that cas came to
     "1 ok read 2",
   ]);
   expect(lastLine).toMatchInlineSnapshot(
-    `"No order explains what client 1 got: read → 2. Before it was invoked, this had returned: client 2, write 5. Its result could come from client 1, cas 7 to 2 → true (after client 0, write 7), but that call can only have taken effect before client 2, write 5. It could have returned 5. The contradiction remains whether or not the other calls (2) took effect."`,
+    `"No order of the calls explains client 1's result: read → 2. Completed before it was invoked: client 2, write 5. Its result could come from client 1, cas 7 to 2 → true (after client 0, write 7), but that call must have taken effect before client 2, write 5. It could have returned 5. The contradiction remains whether or not the other calls (2) took effect."`,
   );
 });
 
@@ -116,8 +116,8 @@ describe("an initial value", () => {
   it("is not suggested for a value that somebody wrote, or that is the initial one already", async () => {
     const writing = (value: number) => [`0 invoke write ${value}`, `0 ok write ${value}`];
     const stale = [...writing(1), ...reading("0")];
-    expect((await history([...writing(0), ...stale])).lastLine).toMatch(/^No order explains/);
-    expect((await history(stale, { initial: "0" })).lastLine).toMatch(/^No order explains/);
+    expect((await history([...writing(0), ...stale])).lastLine).toMatch(/^No order of the calls explains/);
+    expect((await history(stale, { initial: "0" })).lastLine).toMatch(/^No order of the calls explains/);
   });
 
   it("must be one value, for an object that holds one", async () => {

@@ -50,10 +50,10 @@ describe("what a part of a history says", () => {
       needsOthers: false,
       isMinimal: true,
       explanation:
-        'No order explains what client 2 got: get road → "gravel". ' +
-        'Before it was invoked, this had returned: client 1, put road = "tar". ' +
+        'No order of the calls explains client 2\'s result: get road → "gravel". ' +
+        'Completed before it was invoked: client 1, put road = "tar". ' +
         'Its result could come from client 0, put road = "gravel", ' +
-        'but that call can only have taken effect before client 1, put road = "tar". ' +
+        'but that call must have taken effect before client 1, put road = "tar". ' +
         'It could have returned "tar". ' +
         "The contradiction remains whether or not the other calls (2) took effect.",
     });
@@ -180,7 +180,7 @@ describe("what makes no sense is refused", () => {
     expect(() =>
       checkLinearizability([call(3, get("road"), [5, 4], null)], keyValueMap),
     ).toThrowErrorMatchingInlineSnapshot(
-      `[RangeError: history[0], a call of client 3, lasts from 5 to 4: both must be finite numbers, the return not before the invocation, or the return null.]`,
+      `[RangeError: history[0], a call of client 3, lasts from 5 to 4: invokedAt must be a finite number, and returnedAt either null or a finite number that is not smaller.]`,
     );
   });
 
@@ -219,9 +219,9 @@ test("where many calls together contradict a result, the nearest one is named wi
       couldReturn: [20],
       needsOthers: true,
       explanation:
-        "No order explains what client 20 got: balance of Kurla → 19. " +
-        "An order would explain it without this call: client 19, deposit 1 to Kurla. " +
-        "It could have returned 20. This follows from what all calls until then returned.",
+        "No order of the calls explains client 20's result: balance of Kurla → 19. " +
+        "The result would be valid without this call: client 19, deposit 1 to Kurla. " +
+        "It could have returned 20. This depends on the results of all calls up to that point.",
     },
   });
 });

@@ -40,7 +40,7 @@ function checkExplanation({ specification }: Subject, history: readonly AnyCall[
   const withoutAnswer = orders(known, (call) => call === blamed);
   expect(withoutAnswer).not.toEqual([]);
 
-  for (const call of named(/this had returned: (.*?)\. [A-Z]/.exec(explanation)?.[1]))
+  for (const call of named(/Completed before it was invoked: (.*?)\. [A-Z]/.exec(explanation)?.[1]))
     expect(call.returnedAt).toBeLessThan(blamed.invokedAt);
   for (const call of named(/at the same time: (.*?)\.(?: [A-Z]|$)/.exec(explanation)?.[1]))
     expect(call.returnedAt).toBeGreaterThanOrEqual(blamed.invokedAt);

@@ -66,7 +66,7 @@ describe("log agreement", () => {
 
   it("says who applied what else", () => {
     expect(problem(logAgreement(lens), applies(0, 0, "a"), applies(2, 0, "b"))).toMatchInlineSnapshot(
-      `"node 2 applied “b” in slot 0, where “a” stands"`,
+      `"node 2 applied “b” in slot 0, where “a” had already been applied"`,
     );
   });
 
@@ -75,10 +75,10 @@ describe("log agreement", () => {
     const slots = (...entries: readonly unknown[]) =>
       problem(logAgreement(lens), ...entries.map((entry, node) => applies(node, 0, entry)));
     expect(slots(paid("drains", 1), paid("pumps", 2))).toMatchInlineSnapshot(
-      `"node 1 applied “pumps” in slot 0, where “drains” stands"`,
+      `"node 1 applied “pumps” in slot 0, where “drains” had already been applied"`,
     );
     expect(slots(paid("drains", 1), { ballot: 2, executed: [] })).toMatchInlineSnapshot(
-      `"node 1 applied nothing in slot 0, where “drains” stands"`,
+      `"node 1 applied nothing in slot 0, where “drains” had already been applied"`,
     );
     expect(slots(paid("drains", 1), paid("drains", 2))).toContain("ballot 2");
   });
@@ -99,15 +99,15 @@ describe("order", () => {
 
   it("is broken by a gap, by doing a slot twice, and by going back", () => {
     expect(problem(appliedInOrder(lens), applies(1, 1, "b"))).toMatchInlineSnapshot(
-      `"node 1 applied slot 1 when slot 0 was to come"`,
+      `"node 1 applied slot 1 when slot 0 was next"`,
     );
     expect(problem(appliedInOrder(lens), applies(0, 0, "a"), applies(0, 0, "a"))).toContain(
-      "slot 1 was to come",
+      "slot 1 was next",
     );
     expect(
       problem(appliedInOrder(lens), applies(0, 0, "a"), applies(0, 1, "b"), restores(0, 1)),
     ).toMatchInlineSnapshot(
-      `"node 0 went back to the state before slot 1, having applied all before slot 2"`,
+      `"node 0 rolled back to the state before slot 1, after applying all slots before 2"`,
     );
   });
 });
@@ -191,13 +191,13 @@ describe("money", () => {
 
   it("is missing from a total", () => {
     expect(afterAll(paysIn(0, 10), paysIn(1, 0, 9))).toMatchInlineSnapshot(
-      `"node 0 finds 9 in all accounts together in slot 1, where 10 have been paid in and not out"`,
+      `"node 0 has a total balance of 9 in slot 1, but deposits minus withdrawals come to 10"`,
     );
   });
 
   it("is missing from a book taken over", () => {
     expect(afterAll(paysIn(0, 10), { kind: "restored", slot: 1, total: 20 })).toMatchInlineSnapshot(
-      `"node 0 finds 20 in all accounts together before slot 1, where 10 have been paid in and not out"`,
+      `"node 0 has a total balance of 20 before slot 1, but deposits minus withdrawals come to 10"`,
     );
   });
 });

@@ -117,7 +117,7 @@ export {
   /** @deprecated Internal. */ submitWaiting,
   /** @deprecated Renamed to `StepResult`. */ type StepResult as Turn,
   /** @deprecated Internal. */ type Unseen,
-  /** @deprecated Internal. */ usualLeaderTiming,
+  /** @deprecated Internal. */ defaultLeaderTiming as usualLeaderTiming,
   /** @deprecated Use `ProtocolTypes`. */ type Vocabulary,
   /** @deprecated Internal. */ type Waiting,
   /** @deprecated Internal. */ waitingCommands,

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { byzantineGroup, digestOf, signatures } from "../../src/protocols/byzantine/index.ts";
-import { soundRules } from "../../src/protocols/hotstuff/index.ts";
+import { defaultRules } from "../../src/protocols/hotstuff/index.ts";
 import type { BlockLie } from "../../src/protocols/hotstuff/lies.ts";
 import type { MapHotStuff } from "./hotstuff-candidate.ts";
 import { stormWithLiars, type Cast } from "./hotstuff-storms.ts";
@@ -37,7 +37,7 @@ const liesTold: Sightings<MapHotStuff> = {
   "a block leaves out what is certified": (run) => {
     const certificates = sentIn(run, "generic")
       .map(({ block }) => block.justify)
-      .filter((qc) => soundRules.isCertified(qc, notary));
+      .filter((qc) => defaultRules.isCertified(qc, notary));
     return someFollows(
       certificates,
       () => "any",
@@ -46,11 +46,11 @@ const liesTold: Sightings<MapHotStuff> = {
   },
   "a block carries a certificate that no quorum has signed": sends(
     "generic",
-    ({ block }) => !soundRules.isCertified(block.justify, notary),
+    ({ block }) => !defaultRules.isCertified(block.justify, notary),
   ),
   "a block carries a command that no client has sealed": sends(
     "generic",
-    ({ block }) => !block.commands.every((request) => soundRules.isAsked(request, signatures)),
+    ({ block }) => !block.commands.every((request) => defaultRules.isAsked(request, signatures)),
   ),
   "somebody signs for somebody else": (run) =>
     eventsIn(run, "send").some(

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { extendsFrom } from "../../src/protocols/hotstuff/blocks.ts";
-import { isDirectParent, soundRules, type Rules } from "../../src/protocols/hotstuff/index.ts";
+import { isDirectParent, defaultRules, type Rules } from "../../src/protocols/hotstuff/index.ts";
 import { stormWithLiars } from "../conformance/hotstuff-storms.ts";
 import type { MapOptions } from "../conformance/hotstuff-candidate.ts";
 import { Puppeteer, type Staging } from "./hotstuff-puppeteer.ts";
@@ -35,7 +35,7 @@ const mutants: readonly HotStuffMutant[] = [
   }),
   withRules("f + 1 votes make a certificate", attacks.aChainForEach, {
     isCertified: (qc, { group, authentication }) =>
-      soundRules.isCertified(qc, { group: { ...group, quorum: group.faults + 1 }, authentication }),
+      defaultRules.isCertified(qc, { group: { ...group, quorum: group.faults + 1 }, authentication }),
   }),
   withRules("the votes in a certificate are not checked", attacks.madeUpChains, { isCertified: () => true }),
   withRules("commands need no client", attacks.madeUpCommand, { isAsked: () => true }),

@@ -3,7 +3,7 @@ import {
   appended,
   lastIndex,
   raft,
-  soundRules,
+  defaultRules,
   termAt,
   truncated,
   type Configuration,
@@ -19,7 +19,7 @@ import { withoutDisk, withDisk, withMessages } from "./changes.ts";
 
 type Options = Partial<Configuration<KeyValueState, KeyValueCommand, string | null | boolean>>;
 
-const sound = soundRules<KeyValueState, KeyValueCommand, string | null | boolean>();
+const sound = defaultRules<KeyValueState, KeyValueCommand, string | null | boolean>();
 
 /** Small messages and snapshots, so that much happens in a short storm. */
 const small = (options: Options, count = 3): Protocol<V> =>

@@ -1,6 +1,6 @@
 import type { Protocol } from "../../src/protocols/core/index.ts";
 import {
-  soundRules,
+  defaultRules,
   viewstampedReplication,
   type Configuration,
 } from "../../src/protocols/viewstamped-replication/index.ts";
@@ -21,7 +21,7 @@ import { withStep } from "./changes.ts";
 
 type Options = Configuration<KeyValueState, KeyValueCommand, string | null | boolean>;
 
-const sound = soundRules<KeyValueState, KeyValueCommand, string | null | boolean>();
+const sound = defaultRules<KeyValueState, KeyValueCommand, string | null | boolean>();
 
 const among = (replicas: number, options: Omit<Options, "replicas" | "service"> = {}): Protocol<V> =>
   viewstampedReplication({ replicas, service: keyValueStore, checkpointEvery: 5, ...options });

@@ -1,5 +1,5 @@
 import { itemsFrom, type Protocol } from "../../src/protocols/core/index.ts";
-import { compareZxids, soundRules, zab, type Configuration } from "../../src/protocols/zab/index.ts";
+import { compareZxids, defaultRules, zab, type Configuration } from "../../src/protocols/zab/index.ts";
 import {
   keyValueStore,
   type KeyValueCommand,
@@ -11,7 +11,7 @@ import { withoutDisk } from "./changes.ts";
 
 type Options = Configuration<KeyValueState, KeyValueCommand, string | null | boolean>;
 
-const sound = soundRules<KeyValueState, KeyValueCommand, string | null | boolean>();
+const sound = defaultRules<KeyValueState, KeyValueCommand, string | null | boolean>();
 
 const among = (processes: number, options: Omit<Options, "processes" | "service"> = {}): Protocol<V> =>
   zab({ processes, service: keyValueStore, snapshotEvery: 5, ...options });

@@ -18,7 +18,7 @@ export {
   /** @deprecated Internal. */ type Letter,
   /** @deprecated Internal. */ type Lies,
   /** @deprecated Internal. */ lying,
-  /** @deprecated Internal. */ type Misdeed,
+  /** @deprecated Internal. */ type FaultyStep as Misdeed,
   /** @deprecated Internal. */ onlyAbout,
   /** @deprecated Internal. */ onlyInView,
   /** @deprecated Internal. */ paxosLies,
@@ -31,5 +31,5 @@ export {
   /** @deprecated Internal. */ someCorrect,
   /** @deprecated Internal. */ unauthenticated,
   /** @deprecated Internal. */ voteLies,
-  /** @deprecated Internal. */ whatIsWrong,
+  /** @deprecated Internal. */ explainInvalidGroup as whatIsWrong,
 } from "../../protocols/byzantine/index.ts";

@@ -8,7 +8,7 @@ export type { Acceptor } from "../../protocols/paxos-commit/index.ts";
 export {
   /** @deprecated Internal. */ type Accepted,
   /** @deprecated Internal. */ type Act,
-  /** @deprecated Internal. */ type Durable,
+  /** @deprecated Internal. */ type PersistentState as Durable,
   /** @deprecated Internal. */ type Leader,
   /** @deprecated Internal. */ type Message,
   /** @deprecated Internal. */ type NodeState,

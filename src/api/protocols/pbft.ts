@@ -53,7 +53,7 @@ export {
   /** @deprecated Internal. */ type SequenceNumber,
   /** @deprecated Internal. */ sessionsOf,
   /** @deprecated Internal. */ type Settings,
-  /** @deprecated Internal. */ type Shown,
+  /** @deprecated Internal. */ type Evidence as Shown,
   /** @deprecated Internal. */ type Signed,
   /** @deprecated Renamed to `NodeSettings`. */ type NodeSettings as Site,
   /** @deprecated Internal. */ type Snapshot,

@@ -2,7 +2,7 @@
 export type { ClientCommand, Executed } from "../../protocols/core/index.ts";
 export {
   type Configuration,
-  soundRules as defaultRules,
+  defaultRules,
   execute,
   type Message,
   type Durable as PersistentState,
@@ -93,7 +93,7 @@ export {
   /** @deprecated Internal. */ type Rpc,
   /** @deprecated Internal. */ sessionsOf,
   /** @deprecated Internal. */ type Settings,
-  /** @deprecated Use `defaultRules`. */ soundRules,
+  /** @deprecated Use `defaultRules`. */ defaultRules as soundRules,
   /** @deprecated Internal. */ type StepResult,
   /** @deprecated Internal. */ type Successor,
   /** @deprecated Internal. */ termAt,

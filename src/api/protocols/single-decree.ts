@@ -7,7 +7,7 @@ export {
   type LearnerRole,
   type Message,
   type NodeState,
-  type Durable as PersistentState,
+  type PersistentState,
   propose,
   proposerRole,
   type ProposerRole,
@@ -43,7 +43,7 @@ export {
 export {
   /** @deprecated Internal. */ type BallotVotes,
   /** @deprecated Internal. */ doublingBackoff,
-  /** @deprecated Use `PersistentState`. */ type Durable,
+  /** @deprecated Use `PersistentState`. */ type PersistentState as Durable,
   /** @deprecated Internal. */ type DurableProposer,
   /** @deprecated Internal. */ fixedBackoff,
   /** @deprecated Internal. */ type FixedRule,

@@ -4,7 +4,7 @@ export { twoPhaseCommit } from "../../protocols/two-phase-commit/index.ts";
 // Deprecated
 export {
   /** @deprecated Internal. */ type Coordinator,
-  /** @deprecated Internal. */ type Durable,
+  /** @deprecated Internal. */ type PersistentState as Durable,
   /** @deprecated Internal. */ type Message,
   /** @deprecated Internal. */ type NodeState,
   /** @deprecated Internal. */ type Participant,

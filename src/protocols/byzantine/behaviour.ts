@@ -19,7 +19,7 @@ export interface Behaviour<V extends Vocabulary, Memory = unknown> {
   readonly name: string;
   /** The behaviour's memory at the start and after a crash. */
   readonly initial: Memory;
-  act(memory: Memory, honest: HonestStep<V>): Misdeed<V, Memory>;
+  act(memory: Memory, honest: HonestStep<V>): FaultyStep<V, Memory>;
 }
 
 /** What a correct node would do in this step. */
@@ -30,7 +30,7 @@ export interface HonestStep<V extends Vocabulary> {
 }
 
 /** What a faulty node does in a step instead. */
-export interface Misdeed<V extends Vocabulary, Memory> {
+export interface FaultyStep<V extends Vocabulary, Memory> {
   /** The same reference as before if the memory has not changed. */
   readonly memory: Memory;
   readonly effects: readonly Effect<V>[];

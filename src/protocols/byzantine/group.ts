@@ -17,7 +17,7 @@ export interface Group {
  */
 export function byzantineGroup(nodes: number, faults = Math.floor((nodes - 1) / 3)): Group {
   const group = { nodes, faults, quorum: Math.ceil((nodes + faults + 1) / 2) };
-  const problem = whatIsWrong(group);
+  const problem = explainInvalidGroup(group);
   if (problem !== null) throw new QuorumError(problem);
   return group;
 }
@@ -29,7 +29,7 @@ export function byzantineGroup(nodes: number, faults = Math.floor((nodes - 1) / 
  * quorum (q ≤ n − f). Together they require n > 3f. (Bracha and Toueg, *Asynchronous Consensus and Broadcast Protocols*,
  * 1985; Malkhi and Reiter, *Byzantine Quorum Systems*, 1998.)
  */
-export function whatIsWrong({ nodes, faults, quorum }: Group): string | null {
+export function explainInvalidGroup({ nodes, faults, quorum }: Group): string | null {
   if (2 * quorum - nodes <= faults) {
     return (
       `Two quorums of ${quorum} among ${nodes} nodes may have only ${Math.max(0, 2 * quorum - nodes)} in common, and ` +
@@ -45,7 +45,8 @@ export function whatIsWrong({ nodes, faults, quorum }: Group): string | null {
 /** f + 1, the smallest number of nodes that must include a correct one. */
 export const someCorrect = ({ faults }: Group): number => faults + 1;
 
-const needed = (faults: number): string => `Tolerating f = ${faults} requires ${3 * faults + 1} nodes (3f + 1).`;
+const needed = (faults: number): string =>
+  `Tolerating f = ${faults} requires ${3 * faults + 1} nodes (3f + 1).`;
 
 /** The result that a client may accept: one that f + 1 replicas report, since at least one of them is correct. */
 export function believed<R>(

@@ -1,9 +1,9 @@
-export { byzantineGroup, someCorrect, whatIsWrong, type Group } from "./group.ts";
+export { byzantineGroup, someCorrect, explainInvalidGroup, type Group } from "./group.ts";
 export { digestOf, signatures, unauthenticated, type Authentication, type Seal } from "./signatures.ts";
 export {
   type Behaviour,
   type HonestStep,
-  type Misdeed,
+  type FaultyStep,
   type Lies,
   onlyAbout,
   onlyInView,

@@ -1,7 +1,7 @@
 import { sameData, type Effect, type Input, type NodeId, type Vocabulary } from "../core/index.ts";
 import type { Message as Votes } from "../naive-votes/index.ts";
 import type { Message as Ballots } from "../single-decree/index.ts";
-import type { Behaviour, Lies, Misdeed } from "./behaviour.ts";
+import type { Behaviour, Lies, FaultyStep } from "./behaviour.ts";
 
 /** The messages that a faulty node has recently received or sent, oldest first. */
 export type Known<V extends Vocabulary> = readonly V["message"][];
@@ -16,8 +16,10 @@ function withKnown<V extends Vocabulary>(
   if (reach === 0) return known;
   const heard = input.kind === "message" ? [input.message] : [];
   const said = effects.flatMap((effect) => (effect.kind === "send" ? [effect.message] : []));
-  const news = [...new Set<V["message"]>([...heard, ...said])].filter((message) => !known.includes(message));
-  return news.length === 0 ? known : [...known, ...news].slice(-reach);
+  const unseen = [...new Set<V["message"]>([...heard, ...said])].filter(
+    (message) => !known.includes(message),
+  );
+  return unseen.length === 0 ? known : [...known, ...unseen].slice(-reach);
 }
 
 /** Sends the same lie to every node. */
@@ -64,7 +66,7 @@ function liar<V extends Vocabulary>(
   return {
     name,
     initial: [],
-    act(memory, { self, input, effects }): Misdeed<V, Known<V>> {
+    act(memory, { self, input, effects }): FaultyStep<V, Known<V>> {
       const known = withKnown<V>(memory, lies.reach, input);
       // All receivers of a broadcast get the same lie.
       const made = new Map<V["message"], V["message"] | null>();
@@ -72,14 +74,14 @@ function liar<V extends Vocabulary>(
         if (!made.has(message)) made.set(message, lies.alternative(message, known, self));
         return made.get(message) ?? message;
       };
-      const told = effects.flatMap((effect): readonly Effect<V>[] => {
+      const sent = effects.flatMap((effect): readonly Effect<V>[] => {
         if (effect.kind !== "send") return [effect];
         const what = says(effect.to, self);
         if (what === "truth") return [effect];
         const lie: Effect<V> = { ...effect, message: lieFor(effect.message) };
         return what === "lie" || lie.message === effect.message ? [lie] : [effect, lie];
       });
-      return { memory: withKnown<V>(known, lies.reach, input, [...effects, ...told]), effects: told };
+      return { memory: withKnown<V>(known, lies.reach, input, [...effects, ...sent]), effects: sent };
     },
   };
 }
@@ -105,7 +107,9 @@ type Held<V extends Vocabulary> = readonly Sends<V>[];
 /** Follows the protocol, but delays every message until this many further inputs have arrived. */
 export function slow<V extends Vocabulary>(inputs: number): Behaviour<V, Held<V>> {
   if (!Number.isInteger(inputs) || inputs < 1) {
-    throw new RangeError(`The argument of slow is a number of inputs, and must be a positive integer; got ${inputs}.`);
+    throw new RangeError(
+      `The argument of slow is a number of inputs, and must be a positive integer; got ${inputs}.`,
+    );
   }
   const none: Held<V> = Array.from({ length: inputs }, () => []);
   return {
@@ -172,18 +176,18 @@ export function forging<V extends Vocabulary>(
   lies: Lies<V["message"]>,
   victims: readonly NodeId[],
 ): Behaviour<V, null> {
-  return adding("forges", (message, self) =>
+  return withExtraMessages("forges", (message, self) =>
     victims.filter((victim) => victim !== self).map((victim) => lies.inNameOf(message, victim, self)),
   );
 }
 
 /** Also sends a copy of each message for a later view, round or ballot. */
 export function inWrongRound<V extends Vocabulary>(lies: Lies<V["message"]>, by = 1): Behaviour<V, null> {
-  return adding("is in a wrong round", (message, self) => [lies.inRound(message, by, self)]);
+  return withExtraMessages("is in a wrong round", (message, self) => [lies.inRound(message, by, self)]);
 }
 
 /** Follows the protocol, and sends extra messages along with each real one. */
-function adding<V extends Vocabulary>(
+function withExtraMessages<V extends Vocabulary>(
   name: string,
   besides: (message: V["message"], self: NodeId) => readonly (V["message"] | null)[],
 ): Behaviour<V, null> {
@@ -199,17 +203,17 @@ function adding<V extends Vocabulary>(
         made.set(message, inventions);
         return inventions;
       };
-      const told = effects.flatMap((effect): readonly Effect<V>[] =>
+      const sent = effects.flatMap((effect): readonly Effect<V>[] =>
         effect.kind === "send"
           ? [effect, ...inventions(effect.message).map((message) => ({ ...effect, message }))]
           : [effect],
       );
-      return { memory, effects: told };
+      return { memory, effects: sent };
     },
   };
 }
 
-interface Repertoire<V extends Vocabulary> {
+interface ReplayMemory<V extends Vocabulary> {
   readonly known: Known<V>;
   /** A counter that selects the next message to replay and its receiver. */
   readonly turn: number;
@@ -219,7 +223,7 @@ interface Repertoire<V extends Vocabulary> {
 const reach = 32;
 
 /** Follows the protocol, and on every input also replays an old message that it has sent or received. */
-export function replaying<V extends Vocabulary>(to: readonly NodeId[]): Behaviour<V, Repertoire<V>> {
+export function replaying<V extends Vocabulary>(to: readonly NodeId[]): Behaviour<V, ReplayMemory<V>> {
   return {
     name: "replays",
     initial: { known: [], turn: 0 },

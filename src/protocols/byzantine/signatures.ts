@@ -44,7 +44,7 @@ const digests = new WeakMap<object, string>();
 const lastSeals = new WeakMap<object, { author: string | null; seal: number }>();
 
 /** Enables caching of the signature of this content, which must be immutable. */
-export function keepsSeal<Content extends object>(content: Content): Content {
+export function cacheSeal<Content extends object>(content: Content): Content {
   lastSeals.set(content, { author: null, seal: 0 });
   return content;
 }
@@ -102,28 +102,28 @@ function addByte(byte: number): void {
 const [quote, comma, colon] = [34, 44, 58];
 
 function addValue(value: unknown): void {
-  if (typeof value === "string") addText(value);
+  if (typeof value === "string") addString(value);
   else if (Array.isArray(value)) addList(value);
   else if (typeof value === "object" && value !== null) addFields(value);
   else if (typeof value === "number" && value >= 0 && value < 10 && Number.isInteger(value)) {
     addByte(48 + value);
-  } else addLetters(JSON.stringify(value) ?? "null");
+  } else addAscii(JSON.stringify(value) ?? "null");
 }
 
 /** Appends ASCII characters that need no escaping. */
-function addLetters(letters: string): void {
-  for (let place = 0; place < letters.length; place++) addByte(letters.charCodeAt(place));
+function addAscii(text: string): void {
+  for (let index = 0; index < text.length; index++) addByte(text.charCodeAt(index));
 }
 
-function addText(text: string): void {
-  for (let place = 0; place < text.length; place++) {
-    const code = text.charCodeAt(place);
+function addString(text: string): void {
+  for (let index = 0; index < text.length; index++) {
+    const code = text.charCodeAt(index);
     if (code >= 32 && code < 127 && code !== quote && code !== 92) continue;
     for (const byte of encoder.encode(JSON.stringify(text))) addByte(byte);
     return;
   }
   addByte(quote);
-  addLetters(text);
+  addAscii(text);
   addByte(quote);
 }
 
@@ -131,9 +131,9 @@ const encoder = new TextEncoder();
 
 function addList(list: readonly unknown[]): void {
   addByte(91);
-  for (let place = 0; place < list.length; place++) {
-    if (place > 0) addByte(comma);
-    addValue(list[place]);
+  for (let index = 0; index < list.length; index++) {
+    if (index > 0) addByte(comma);
+    addValue(list[index]);
   }
   addByte(93);
 }
@@ -146,7 +146,7 @@ function addFields(data: object): void {
     if (value === undefined) continue;
     if (!isFirst) addByte(comma);
     isFirst = false;
-    addText(key);
+    addString(key);
     addByte(colon);
     addValue(value);
   }
@@ -159,9 +159,9 @@ function sortedKeys(data: object): readonly string[] {
   if (keys.length > 16) return keys.sort();
   for (let next = 1; next < keys.length; next++) {
     const key = keys[next]!;
-    let place = next;
-    for (; place > 0 && keys[place - 1]! > key; place--) keys[place] = keys[place - 1]!;
-    keys[place] = key;
+    let index = next;
+    for (; index > 0 && keys[index - 1]! > key; index--) keys[index] = keys[index - 1]!;
+    keys[index] = key;
   }
   return keys;
 }

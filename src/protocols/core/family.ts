@@ -86,23 +86,25 @@ export class SettingError extends Error {
  *
  * @throws SettingError if the family does not have one of the settings, or a value is out of range.
  */
-export function settle(family: Family, asked: Partial<Settings>): Settings {
+export function settle(family: Family, given: Partial<Settings>): Settings {
   for (const name of knobNames) {
-    if (asked[name] === undefined || family.knobs.some((knob) => knob.name === name)) continue;
+    if (given[name] === undefined || family.knobs.some((knob) => knob.name === name)) continue;
     const known = family.knobs.map((knob) => `--${knob.name}`).join(", ");
-    throw new SettingError(`The model ${family.name} does not accept --${name}; it takes ${known || "no settings"}.`);
+    throw new SettingError(
+      `The model ${family.name} does not accept --${name}; it takes ${known || "no settings"}.`,
+    );
   }
-  const settled = Object.fromEntries(knobNames.map((name) => [name, 0])) as Record<KnobName, number>;
+  const resolved = Object.fromEntries(knobNames.map((name) => [name, 0])) as Record<KnobName, number>;
   for (const { name, usual, least, most } of family.knobs) {
-    const value = asked[name] ?? usual;
+    const value = given[name] ?? usual;
     if (!Number.isInteger(value) || value < least || value > most) {
       throw new SettingError(
         `--${name} of ${family.name} must be an integer from ${least} to ${most}; got ${value}.`,
       );
     }
-    settled[name] = value;
+    resolved[name] = value;
   }
-  return settled;
+  return resolved;
 }
 
 /** The node names of the built-in models, taken from the wards in the course's story. */

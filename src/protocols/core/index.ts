@@ -111,7 +111,7 @@ export {
   minutes,
   formatDuration,
   type LeaderTiming,
-  usualLeaderTiming,
+  defaultLeaderTiming,
 } from "./time.ts";
 export {
   type Scheduled,

@@ -234,25 +234,25 @@ export function namesOf<V extends Vocabulary>({ nodes }: Model<V>): readonly str
 export const invariantsOf = <V extends Vocabulary>({
   invariants = [],
 }: Model<V>): readonly NamedPredicate<V>[] =>
-  invariants.map((one, index) => named(one, `invariant ${index + 1}`));
+  invariants.map((predicate, index) => withName(predicate, `invariant ${index + 1}`));
 
 export const constraintOf = <V extends Vocabulary>({ constraint }: Model<V>): NamedPredicate<V> | null =>
-  constraint === undefined ? null : named(constraint, "constraint");
+  constraint === undefined ? null : withName(constraint, "constraint");
 
 /** Names a bare predicate after its function name or, if that is short, the expression that it returns. */
-function named<V extends Vocabulary>(
-  one: NamedPredicate<V> | StatePredicate<V>,
-  otherwise: string,
+function withName<V extends Vocabulary>(
+  predicate: NamedPredicate<V> | StatePredicate<V>,
+  fallbackName: string,
 ): NamedPredicate<V> {
-  if (typeof one !== "function") return one;
-  const hasName = one.name !== "" && one.name !== "constraint";
-  const text = String(one)
+  if (typeof predicate !== "function") return predicate;
+  const hasName = predicate.name !== "" && predicate.name !== "constraint";
+  const text = String(predicate)
     .replace(/^.*?=>\s*/su, "")
     .replaceAll(/\s+/g, " ")
     .replaceAll(" .", ".")
     .trim();
   const isShort = text.length <= 80 && !text.startsWith("{");
-  return { name: hasName ? one.name : isShort ? text : otherwise, holds: one };
+  return { name: hasName ? predicate.name : isShort ? text : fallbackName, holds: predicate };
 }
 
 /** Whether the model allows this node to crash. */

@@ -1,26 +1,26 @@
 /** The largest edit distance at which a word still counts as a misspelling. */
-const mostEdits = 3;
+const maxEdits = 3;
 
 /**
  * Returns the candidate that a misspelt word most likely stands for, or null. As in commander's suggestions for flags, a
  * match is at most three edits away, and the edits affect less than 60% of the longer word.
  */
-export function nearest(word: string, rightOnes: readonly string[]): string | null {
+export function nearest(word: string, candidates: readonly string[]): string | null {
   const lower = word.toLowerCase();
   let best: string | null = null;
-  let fewest = mostEdits + 1;
-  for (const right of rightOnes) {
-    const edits = editsBetween(lower, right.toLowerCase());
-    const isSimilar = edits < 0.6 * Math.max(word.length, right.length);
-    if (edits >= fewest || !isSimilar) continue;
-    fewest = edits;
-    best = right;
+  let bestDistance = maxEdits + 1;
+  for (const candidate of candidates) {
+    const edits = editDistance(lower, candidate.toLowerCase());
+    const isSimilar = edits < 0.6 * Math.max(word.length, candidate.length);
+    if (edits >= bestDistance || !isSimilar) continue;
+    bestDistance = edits;
+    best = candidate;
   }
   return best;
 }
 
 /** The optimal string alignment distance: the Damerau–Levenshtein distance with no character edited twice. */
-function editsBetween(a: string, b: string): number {
+function editDistance(a: string, b: string): number {
   const rows = [Array.from({ length: b.length + 1 }, (_, column) => column)];
   for (let row = 1; row <= a.length; row++) {
     const [before, above] = [rows[row - 2], rows[row - 1]!];

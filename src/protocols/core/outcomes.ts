@@ -1,7 +1,7 @@
 import type { Chooser } from "./protocol.ts";
 
 /** One path through the nondeterministic choices of a step. */
-export interface Way<T> {
+export interface ChoicePath<T> {
   readonly result: T;
   /** The option that each call of `choose` returned, in order. */
   readonly chosen: readonly unknown[];
@@ -13,11 +13,12 @@ export interface Way<T> {
 export const mostOutcomes = 1_024;
 
 /** Runs a step whose first choices take the options at these indices, and whose later choices take the first option. */
-export function along<T>(picks: readonly number[], step: (choose: Chooser) => T): Way<T> {
+export function along<T>(picks: readonly number[], step: (choose: Chooser) => T): ChoicePath<T> {
   const chosen: unknown[] = [];
   let lastOpen = -1;
   const result = step((options) => {
-    if (chosen.length === mostOutcomes) throw new RangeError(`A step may call \`choose\` at most ${mostOutcomes} times`);
+    if (chosen.length === mostOutcomes)
+      throw new RangeError(`A step may call \`choose\` at most ${mostOutcomes} times`);
     const pick = picks[chosen.length] ?? 0;
     if (pick + 1 < options.length) lastOpen = chosen.length;
     chosen.push(options[pick]);
@@ -32,8 +33,8 @@ export function along<T>(picks: readonly number[], step: (choose: Chooser) => T)
  * Runs the outcome with this number, or the last one if there are fewer. They count from 0, and the last choice varies
  * fastest.
  */
-export function inOutcome<T>(outcome: number, step: (choose: Chooser) => T): Way<T> {
-  let way = along([], step);
-  for (let passed = 0; passed < outcome && way.next !== null; passed++) way = along(way.next, step);
-  return way;
+export function inOutcome<T>(outcome: number, step: (choose: Chooser) => T): ChoicePath<T> {
+  let path = along([], step);
+  for (let passed = 0; passed < outcome && path.next !== null; passed++) path = along(path.next, step);
+  return path;
 }

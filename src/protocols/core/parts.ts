@@ -45,17 +45,17 @@ export function commandSessions<C, D extends { readonly kind: string }>() {
   };
 }
 
-export const commandInWords = ({ client, command }: ClientCommand): string =>
+export const formatCommand = ({ client, command }: ClientCommand): string =>
   `${inWords(command)} of client ${client}`;
 
-export const commandsInWords = (commands: readonly ClientCommand[]): string =>
-  commands.length > 3 ? `${commands.length} commands` : commands.map(commandInWords).join(", ");
+export const formatCommands = (commands: readonly ClientCommand[]): string =>
+  commands.length > 3 ? `${commands.length} commands` : commands.map(formatCommand).join(", ");
 
-export const answerInWords = ({ client, result }: Omit<Answer, "sequence">): string =>
+export const describeAnswer = ({ client, result }: Omit<Answer, "sequence">): string =>
   `answers client ${client}: ${inWords(result)}`;
 
 /** The message table entry for a node that forwards its clients' commands to the leader. */
 export const forwarding: MessageMeaning<{ readonly commands: readonly ClientCommand[] }> = {
-  noun: ({ commands }) => `the forwarded ${commandsInWords(commands)}`,
-  verb: ({ commands }) => `forwards ${commandsInWords(commands)}`,
+  noun: ({ commands }) => `the forwarded ${formatCommands(commands)}`,
+  verb: ({ commands }) => `forwards ${formatCommands(commands)}`,
 };

@@ -40,7 +40,7 @@ export type Name = (node: NodeId) => string;
 
 /** Completes a partial {@link Phrasebook} with defaults that print the raw data. */
 export function phrasebook<V extends Vocabulary>(phrases: Partial<Phrasebook<V>> = {}): Phrasebook<V> {
-  const { label = messageInWords } = phrases;
+  const { label = defaultLabel } = phrases;
   return {
     letter: label,
     act: (message, name) => `sends ${label(message, name)}`,
@@ -91,29 +91,31 @@ export function phrasesOfMessages<M extends { readonly kind: string }>(
 }
 
 /** The default label. The numbered calls and replies of `withClients` get a short form, such as "call 2: read". */
-function messageInWords(message: unknown): string {
+function defaultLabel(message: unknown): string {
   const { kind, sequence, ...rest } = Object(message) as Readonly<Record<string, unknown>>;
   const key = kind === "call" ? "operation" : kind === "reply" ? "result" : null;
   const isNumbered = key !== null && typeof sequence === "number" && Object.keys(rest).join() === key;
   return isNumbered ? `${kind as string} ${sequence}: ${inWords(rest[key])}` : inWords(message);
 }
 
-const longest = 34;
+const maxLineLength = 34;
 
 /** Formats data for a line of a state card, truncated to fit. A string is shown without quotation marks. */
 export function briefly(data: unknown): string {
   const text = typeof data === "string" ? data : inWords(data);
-  return text.length <= longest ? text : `${text.slice(0, longest - 1)}…`;
+  return text.length <= maxLineLength ? text : `${text.slice(0, maxLineLength - 1)}…`;
 }
 
 /** The card lines for the last entries of a log, such as `slot 3` → `drains`. */
 export function lastLines<T>(
   log: SparseArray<T>,
-  what: string,
-  say: (item: T, index: number) => string,
-  most = 3,
+  label: string,
+  format: (item: T, index: number) => string,
+  maxLines = 3,
 ): Facts {
   const items = itemsFrom(log);
-  const shown = items.slice(-most).map(({ index, item }) => [`${what} ${index}`, briefly(say(item, index))]);
+  const shown = items
+    .slice(-maxLines)
+    .map(({ index, item }) => [`${label} ${index}`, briefly(format(item, index))]);
   return Object.fromEntries(shown) as Facts;
 }

@@ -35,7 +35,7 @@ export function majoritySize(count: number): number {
  */
 export function majority(acceptors: readonly NodeId[]): QuorumSystem {
   const size = majoritySize(acceptors.length);
-  return sized(`majority, ${size} of ${acceptors.length}`, acceptors, size, size);
+  return quorumsBySize(`majority, ${size} of ${acceptors.length}`, acceptors, size, size);
 }
 
 /**
@@ -64,7 +64,7 @@ export function flexible(
         `${acceptors.length} acceptors: their sizes must add up to at least ${acceptors.length + 1}.`,
     );
   }
-  return sized(`flexible, ${phase1} and ${phase2} of ${acceptors.length}`, acceptors, phase1, phase2);
+  return quorumsBySize(`flexible, ${phase1} and ${phase2} of ${acceptors.length}`, acceptors, phase1, phase2);
 }
 
 /**
@@ -103,7 +103,12 @@ export function explicit(quorums: {
   };
 }
 
-function sized(name: string, acceptors: readonly NodeId[], phase1: number, phase2: number): QuorumSystem {
+function quorumsBySize(
+  name: string,
+  acceptors: readonly NodeId[],
+  phase1: number,
+  phase2: number,
+): QuorumSystem {
   requireDistinct(acceptors);
   return {
     name,
@@ -130,11 +135,12 @@ function requireMembers(
     throw new QuorumError(`List at least one phase-${phase} quorum; with none, nothing can ever be chosen.`);
   }
   for (const quorum of quorums) {
-    const stranger = quorum.find((node) => !acceptors.includes(node));
-    if (quorum.length === 0) throw new QuorumError(`A phase-${phase} quorum is empty, so it cannot intersect any other quorum.`);
-    if (stranger !== undefined) {
+    const nonAcceptor = quorum.find((node) => !acceptors.includes(node));
+    if (quorum.length === 0)
+      throw new QuorumError(`A phase-${phase} quorum is empty, so it cannot intersect any other quorum.`);
+    if (nonAcceptor !== undefined) {
       throw new QuorumError(
-        `Phase-${phase} quorum {${quorum.join(", ")}} contains node ${stranger}, which is not an acceptor.`,
+        `Phase-${phase} quorum {${quorum.join(", ")}} contains node ${nonAcceptor}, which is not an acceptor.`,
       );
     }
   }

@@ -29,7 +29,7 @@ interface Branch<T> {
 }
 
 const bits = 4;
-const highest = 2 ** 30;
+const maxIndex = 2 ** 30;
 
 /** The {@link SparseArray} without any items. */
 export const emptyArray: SparseArray<never> = { height: 0, root: null };
@@ -51,7 +51,7 @@ export function itemAt<T>({ height, root }: SparseArray<T>, index: number): T | 
  * @throws RangeError unless the index is an integer from 0 to 2³⁰.
  */
 export function withItem<T>(array: SparseArray<T>, index: number, item: T): SparseArray<T> {
-  if (!Number.isInteger(index) || index < 0 || index > highest) {
+  if (!Number.isInteger(index) || index < 0 || index > maxIndex) {
     throw new RangeError(`An index must be an integer from 0 to 2^30; got ${index}.`);
   }
   let { height, root } = array;
@@ -59,20 +59,20 @@ export function withItem<T>(array: SparseArray<T>, index: number, item: T): Spar
     if (root !== null) root = { trees: [root] };
     height++;
   }
-  return { height, root: planted(root, height * bits, index, item) };
+  return { height, root: insertInto(root, height * bits, index, item) };
 }
 
 /** Returns a copy of the array without an item at `index`, or the same array if it has none there. */
 export function withoutItem<T>(array: SparseArray<T>, index: number): SparseArray<T> {
   if (itemAt(array, index) === null) return array;
-  return lowered(array.height, pruned(array.root, array.height * bits, index));
+  return shrinkToFit(array.height, removeFrom(array.root, array.height * bits, index));
 }
 
 /** Returns a copy of the array without the items below `index`. */
 export function fromIndex<T>(array: SparseArray<T>, index: number): SparseArray<T> {
   if (index <= 0 || array.root === null) return array;
   if (index >= capacity(array.height)) return emptyArray;
-  return lowered(array.height, cut(array.root, array.height * bits, index));
+  return shrinkToFit(array.height, dropBelow(array.root, array.height * bits, index));
 }
 
 /** Lists the items at `start` and above with their indices, in ascending order. */
@@ -106,35 +106,36 @@ const capacity = (height: number): number => capacities[height]!;
 
 const digit = (index: number, shift: number): number => (index >>> shift) & ((1 << bits) - 1);
 
-function planted<T>(tree: Tree<T> | null, shift: number, index: number, item: T): Tree<T> {
-  const place = digit(index, shift);
-  if (shift === 0) return { items: placed(tree !== null && "items" in tree ? tree.items : [], place, item) };
+function insertInto<T>(tree: Tree<T> | null, shift: number, index: number, item: T): Tree<T> {
+  const offset = digit(index, shift);
+  if (shift === 0)
+    return { items: withElement(tree !== null && "items" in tree ? tree.items : [], offset, item) };
   const trees = tree !== null && "trees" in tree ? tree.trees : [];
-  return { trees: placed(trees, place, planted(trees[place] ?? null, shift - bits, index, item)) };
+  return { trees: withElement(trees, offset, insertInto(trees[offset] ?? null, shift - bits, index, item)) };
 }
 
-function placed<T>(list: readonly (T | null)[], place: number, item: T): readonly (T | null)[] {
+function withElement<T>(list: readonly (T | null)[], offset: number, item: T): readonly (T | null)[] {
   const copy = list.slice();
-  while (copy.length < place) copy.push(null);
-  copy[place] = item;
+  while (copy.length < offset) copy.push(null);
+  copy[offset] = item;
   return copy;
 }
 
-function pruned<T>(tree: Tree<T> | null, shift: number, index: number): Tree<T> | null {
+function removeFrom<T>(tree: Tree<T> | null, shift: number, index: number): Tree<T> | null {
   if (tree === null) return null;
-  const place = digit(index, shift);
-  if ("items" in tree) return leaf(tree.items.with(place, null));
-  return branch(tree.trees.with(place, pruned(tree.trees[place] ?? null, shift - bits, index)));
+  const offset = digit(index, shift);
+  if ("items" in tree) return leaf(tree.items.with(offset, null));
+  return branch(tree.trees.with(offset, removeFrom(tree.trees[offset] ?? null, shift - bits, index)));
 }
 
-function cut<T>(tree: Tree<T> | null, shift: number, start: number): Tree<T> | null {
+function dropBelow<T>(tree: Tree<T> | null, shift: number, start: number): Tree<T> | null {
   if (tree === null) return null;
-  const place = digit(start, shift);
-  if ("items" in tree) return leaf(tree.items.map((item, at) => (at < place ? null : item)));
+  const offset = digit(start, shift);
+  if ("items" in tree) return leaf(tree.items.map((item, at) => (at < offset ? null : item)));
   return branch(
     tree.trees.map((child, at) => {
-      if (at < place) return null;
-      return at > place ? child : cut(child, shift - bits, start);
+      if (at < offset) return null;
+      return at > offset ? child : dropBelow(child, shift - bits, start);
     }),
   );
 }
@@ -155,10 +156,10 @@ function trimmed<T>(list: readonly (T | null)[]): readonly (T | null)[] {
 }
 
 /** Reduces a trie to its minimal height. */
-function lowered<T>(height: number, root: Tree<T> | null): SparseArray<T> {
+function shrinkToFit<T>(height: number, root: Tree<T> | null): SparseArray<T> {
   if (root === null) return emptyArray;
   if (!("trees" in root) || root.trees.length > 1) return { height, root };
-  return lowered(height - 1, root.trees[0] ?? null);
+  return shrinkToFit(height - 1, root.trees[0] ?? null);
 }
 
 function gather<T>(
@@ -202,11 +203,11 @@ export function enqueued<T>({ items, head, tail }: Queue<T>, item: T): Queue<T> 
 /** Removes up to `max` items from the front, and returns them with the rest of the queue. */
 export function dequeued<T>(
   queue: Queue<T>,
-  most: number,
+  max: number,
 ): { readonly taken: readonly T[]; readonly rest: Queue<T> } {
   const { items, head, tail } = queue;
-  const next = Math.min(tail, head + most);
-  const taken = Array.from({ length: next - head }, (_, nth) => itemAt(items, head + nth)!);
+  const next = Math.min(tail, head + max);
+  const taken = Array.from({ length: next - head }, (_, offset) => itemAt(items, head + offset)!);
   // Resetting the indices of an empty queue makes all empty queues equal as data.
   return { taken, rest: next === tail ? emptyQueue : { items: fromIndex(items, next), head: next, tail } };
 }
@@ -229,10 +230,10 @@ export function isSparseArray(data: object): data is SparseArray<unknown> {
  * than on the length of the arrays.
  */
 export function sparseDifference<T>(before: SparseArray<T>, after: SparseArray<T>): SparseDifference<T> {
-  const [old, young] = unshared(before, after);
+  const [old, current] = unshared(before, after);
   const known = new Map(itemsFrom(old).map(({ index, item }) => [index, item]));
   const set: Indexed<T>[] = [];
-  for (const entry of itemsFrom(young)) {
+  for (const entry of itemsFrom(current)) {
     if (!known.has(entry.index) || known.get(entry.index) !== entry.item) set.push(entry);
     known.delete(entry.index);
   }
@@ -245,11 +246,11 @@ function unshared<T>(
   after: SparseArray<T>,
 ): readonly [SparseArray<T>, SparseArray<T>] {
   const height = Math.max(before.height, after.height);
-  const [old, young] = withoutShared(raised(before, height), raised(after, height));
-  return [asArray(height, old), asArray(height, young)];
+  const [old, current] = withoutShared(growTo(before, height), growTo(after, height));
+  return [asArray(height, old), asArray(height, current)];
 }
 
-function raised<T>({ height, root }: SparseArray<T>, to: number): Tree<T> | null {
+function growTo<T>({ height, root }: SparseArray<T>, to: number): Tree<T> | null {
   let tree = root;
   for (let level = height; level < to && tree !== null; level++) tree = { trees: [tree] };
   return tree;
@@ -257,13 +258,13 @@ function raised<T>({ height, root }: SparseArray<T>, to: number): Tree<T> | null
 
 function withoutShared<T>(
   old: Tree<T> | null,
-  young: Tree<T> | null,
+  current: Tree<T> | null,
 ): readonly [Tree<T> | null, Tree<T> | null] {
-  if (old === young) return [null, null];
-  if (old === null || young === null || "items" in old || "items" in young) return [old, young];
-  const length = Math.max(old.trees.length, young.trees.length);
+  if (old === current) return [null, null];
+  if (old === null || current === null || "items" in old || "items" in current) return [old, current];
+  const length = Math.max(old.trees.length, current.trees.length);
   const pairs = Array.from({ length }, (_, at) =>
-    withoutShared(old.trees[at] ?? null, young.trees[at] ?? null),
+    withoutShared(old.trees[at] ?? null, current.trees[at] ?? null),
   );
   return [{ trees: pairs.map(([tree]) => tree) }, { trees: pairs.map(([, tree]) => tree) }];
 }

@@ -19,16 +19,16 @@ export function brokenByStep<V extends Vocabulary>(
   after: V["state"],
 ): { readonly property: string; readonly problem: string } | null {
   if (invariants === undefined || invariants.length === 0 || sameData(before, after)) return null;
-  const untrue = invariants.find(({ holds }) => !holds(before, after, node));
-  if (untrue === undefined) return null;
+  const violated = invariants.find(({ holds }) => !holds(before, after, node));
+  if (violated === undefined) return null;
   return {
-    property: untrue.name,
-    problem: `node ${node} goes from ${told(before, after)} to ${told(after, before)}`,
+    property: violated.name,
+    problem: `node ${node} goes from ${formatChangedFields(before, after)} to ${formatChangedFields(after, before)}`,
   };
 }
 
 /** Formats the fields of `state` that differ from those of `other`. */
-function told(state: unknown, other: unknown): string {
+function formatChangedFields(state: unknown, other: unknown): string {
   if (typeof state !== "object" || state === null || Array.isArray(state)) return inWords(state);
   const fields = Object.entries(state).filter(
     ([key, value]) => !sameData(value, Reflect.get(Object(other), key)),

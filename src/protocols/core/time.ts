@@ -45,7 +45,7 @@ export interface LeaderTiming {
   readonly retry: Duration;
 }
 
-export const usualLeaderTiming: LeaderTiming = {
+export const defaultLeaderTiming: LeaderTiming = {
   heartbeat: milliseconds(50),
   patience: milliseconds(200),
   spread: milliseconds(200),

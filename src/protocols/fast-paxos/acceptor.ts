@@ -11,7 +11,14 @@ import {
   type Round,
 } from "./messages.ts";
 import { hasCollided, reportersIn, withVote } from "./rules.ts";
-import type { AcceptorState, Action, Durable, NodeSettings, NodeState, StepResult } from "./vocabulary.ts";
+import type {
+  AcceptorState,
+  Action,
+  PersistentState,
+  NodeSettings,
+  NodeState,
+  StepResult,
+} from "./vocabulary.ts";
 
 /** Phase 1b: the acceptor joins the round and reports its last vote. */
 export function onPhase1a(state: NodeState, from: NodeId, { round }: Phase1a): StepResult {
@@ -117,6 +124,6 @@ function withAcceptor(state: NodeState, acceptor: AcceptorState): NodeState {
 
 /** Persists the rounds and the last vote, which must survive a crash. */
 export function persist({ acceptor: { rnd, vrnd, vval }, coordinator: { crnd } }: NodeState): Action {
-  const value: Durable = { rnd, vrnd, vval, crnd };
+  const value: PersistentState = { rnd, vrnd, vval, crnd };
   return { kind: "persist", value };
 }

@@ -31,7 +31,7 @@ export {
   type ListedQuorums,
   fastExplicit,
 } from "./quorums.ts";
-export { soundRules, hasCollided, withVote, reportersIn } from "./rules.ts";
+export { defaultRules, hasCollided, withVote, reportersIn } from "./rules.ts";
 export type {
   FastPaxos,
   NodeState,
@@ -40,7 +40,7 @@ export type {
   Phase,
   Report,
   LearnerState,
-  Durable,
+  PersistentState,
   Recovery,
   Rules,
   Pick,

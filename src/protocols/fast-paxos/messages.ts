@@ -99,8 +99,8 @@ export function coordinatorOf({ coordinators, turn }: Rounds, round: Round): Nod
 export function nextRoundOf(rounds: Rounds, coordinator: NodeId, above: Round): Round {
   const { coordinators, turn } = rounds;
   const begun = Math.ceil(above / turn.length);
-  const place = coordinators.indexOf(coordinator);
-  const wait = (place - (begun % coordinators.length) + coordinators.length) % coordinators.length;
+  const index = coordinators.indexOf(coordinator);
+  const wait = (index - (begun % coordinators.length) + coordinators.length) % coordinators.length;
   return (begun + wait) * turn.length + 1;
 }
 

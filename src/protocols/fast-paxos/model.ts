@@ -69,7 +69,7 @@ export function fastPaxosModel({
   const learner = acceptors + proposers + 1;
   const whole = { quorums, coordinators: [coordinator], learners: [learner], ...configuration };
   return {
-    protocol: withoutDetours(whole, coordinator),
+    protocol: reduceFastPaxos(whole, coordinator),
     nodes: [
       ...quorums.acceptors.map((node) => committee[node] ?? `acceptor ${node}`),
       "the Mayor",
@@ -82,7 +82,7 @@ export function fastPaxosModel({
       request: { kind: "propose", value: fastPlans[nth]! },
     })),
     properties: fastPaxosSafety(quorums, roundsOf(whole)),
-    sometimes: expected(rounds),
+    sometimes: goals(rounds),
     crashes: { most: crashes },
     // A crash during a broadcast breaks the symmetry, because only some acceptors receive the message.
     ...(crashes === 0 && acceptors > 1
@@ -95,7 +95,7 @@ export function fastPaxosModel({
   };
 }
 
-function expected(rounds: number): readonly Sometimes<V>[] {
+function goals(rounds: number): readonly Sometimes<V>[] {
   const first: Sometimes<V> = {
     name: "round 1 chooses",
     event: (_, event) => event.kind === "decide" && event.decision.round === 1,
@@ -111,7 +111,7 @@ function roundOf(message: Message<string>): number {
   return "round" in message ? message.round : 0;
 }
 
-function withoutDetours(configuration: Configuration<string>, coordinator: NodeId): Protocol<V> {
+function reduceFastPaxos(configuration: Configuration<string>, coordinator: NodeId): Protocol<V> {
   const protocol = fastPaxos(configuration);
   const isOpen = isFast(roundsOf(configuration), 1);
   const isKept = (effect: Effect<V>, self: NodeId): boolean => {

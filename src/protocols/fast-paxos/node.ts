@@ -32,11 +32,11 @@ import {
   type Rounds,
 } from "./messages.ts";
 import { fastPaxosPhrases } from "./phrases.ts";
-import { soundRules, withVote } from "./rules.ts";
+import { defaultRules, withVote } from "./rules.ts";
 import type {
   Action,
   Configuration,
-  Durable,
+  PersistentState,
   FastPaxos,
   LearnerState,
   NodeSettings,
@@ -58,7 +58,7 @@ export function fastPaxos(configuration: Configuration): Protocol<FastPaxos> {
   const protocol: Protocol<FastPaxos> = {
     name: configuration.rounds === "classic" ? "Paxos, in the words of Fast Paxos" : "Fast Paxos",
     phrases: fastPaxosPhrases,
-    initial: () => blank,
+    initial: () => initialState,
     step: (state, input, { self }) => step(state, input, at(self)),
     needs: () => needsOf(common),
   };
@@ -83,7 +83,7 @@ function needsOf({ quorums, rounds }: Settings): readonly Participation[] {
   ];
 }
 
-const blank: NodeState<never> = {
+const initialState: NodeState<never> = {
   wish: null,
   acceptor: { rnd: noRound, vrnd: noRound, vval: null, anyIn: noRound, proposal: null, others: [] },
   coordinator: { crnd: noRound, highest: noRound, phase: { kind: "idle" }, proposal: null },
@@ -111,7 +111,7 @@ function settingsOf(configuration: Configuration): Settings {
     learners: learners ?? quorums.acceptors,
     recovery: recovery ?? "coordinated",
     patience: patience ?? { min: milliseconds(200), max: milliseconds(800) },
-    rules: { ...soundRules(), ...rules },
+    rules: { ...defaultRules(), ...rules },
   };
 }
 
@@ -129,7 +129,7 @@ function step(state: NodeState, input: Input<FastPaxos>, settings: NodeSettings)
   }
 }
 
-function start(fresh: NodeState, disk: Durable | null, settings: NodeSettings): StepResult {
+function start(fresh: NodeState, disk: PersistentState | null, settings: NodeSettings): StepResult {
   const { crnd = noRound, ...acceptor } = disk ?? {};
   const state: NodeState = {
     ...fresh,
@@ -170,7 +170,7 @@ function retryTimer({ patience }: NodeSettings): Action {
 /** Dispatches a message to the roles that handle it. A node that has learned the value just reports it to the sender. */
 function onMessage(state: NodeState, from: NodeId, message: Message, settings: NodeSettings): StepResult {
   const { learned } = state.learner;
-  if (learned !== null) return remind(state, from, message, learned);
+  if (learned !== null) return replyWithChosen(state, from, message, learned);
   switch (message.kind) {
     case "proposal":
       return onProposalMessage(state, message.value, settings);
@@ -189,7 +189,7 @@ function onMessage(state: NodeState, from: NodeId, message: Message, settings: N
   }
 }
 
-function remind(state: NodeState, from: NodeId, { kind }: Message, learned: Decision): StepResult {
+function replyWithChosen(state: NodeState, from: NodeId, { kind }: Message, learned: Decision): StepResult {
   if (kind !== "proposal" && kind !== "1a" && kind !== "2a") return unchanged(state);
   return { state, effects: [{ kind: "send", to: from, message: { kind: "chosen", ...learned } }] };
 }
@@ -216,8 +216,8 @@ function onVoteMessage(
     ? countVote(state.learner, from, message, settings)
     : state.learner;
   if (learner.learned !== null) return learn(state, learner);
-  const told = learner === state.learner ? state : { ...state, learner };
-  const coordinated = onVote(told, from, message, settings);
+  const counted = learner === state.learner ? state : { ...state, learner };
+  const coordinated = onVote(counted, from, message, settings);
   const voted = settings.quorums.acceptors.includes(settings.self)
     ? onPeerVote(coordinated.state, from, message, settings)
     : unchanged(coordinated.state);

@@ -140,10 +140,13 @@ function requireMembers(
   for (const [kind, quorums] of Object.entries(lists)) {
     if (quorums.length === 0) throw new QuorumError(`List at least one ${kind} quorum.`);
     for (const quorum of quorums) {
-      const stranger = quorum.find((node) => !acceptors.includes(node));
-      if (quorum.length === 0) throw new QuorumError(`A ${kind} quorum is empty, so it cannot intersect any other quorum.`);
-      if (stranger !== undefined) {
-        throw new QuorumError(`The ${kind} quorum ${set(quorum)} contains node ${stranger}, which is not an acceptor.`);
+      const nonAcceptor = quorum.find((node) => !acceptors.includes(node));
+      if (quorum.length === 0)
+        throw new QuorumError(`A ${kind} quorum is empty, so it cannot intersect any other quorum.`);
+      if (nonAcceptor !== undefined) {
+        throw new QuorumError(
+          `The ${kind} quorum ${set(quorum)} contains node ${nonAcceptor}, which is not an acceptor.`,
+        );
       }
     }
   }

@@ -3,8 +3,8 @@ import { noRound, type LastVote, type Round } from "./messages.ts";
 import type { FastQuorums } from "./quorums.ts";
 import type { AcceptorState, Pick, Report, Rules } from "./vocabulary.ts";
 
-export function soundRules<V>(): Rules<V>;
-export function soundRules(): Rules {
+export function defaultRules<V>(): Rules<V>;
+export function defaultRules(): Rules {
   return { pick, mayOpen, mayVote, choose };
 }
 
@@ -72,13 +72,13 @@ export function withVote<V>(
   node: NodeId,
   { vrnd, vval }: LastVote<V>,
 ): readonly Report<V>[] {
-  const place = reports.findIndex((report) => compareVotes(report, { vrnd, vval }) >= 0);
-  const found = reports[place];
+  const index = reports.findIndex((report) => compareVotes(report, { vrnd, vval }) >= 0);
+  const found = reports[index];
   if (found === undefined || compareVotes(found, { vrnd, vval }) !== 0) {
-    return reports.toSpliced(place === -1 ? reports.length : place, 0, { vrnd, vval, nodes: [node] });
+    return reports.toSpliced(index === -1 ? reports.length : index, 0, { vrnd, vval, nodes: [node] });
   }
   const nodes = withNode(found.nodes, node);
-  return nodes === found.nodes ? reports : reports.with(place, { ...found, nodes });
+  return nodes === found.nodes ? reports : reports.with(index, { ...found, nodes });
 }
 
 export function reportersIn<V>(reports: readonly Report<V>[]): NodeSet {

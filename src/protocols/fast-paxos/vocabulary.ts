@@ -7,7 +7,7 @@ export interface FastPaxos<V = unknown> {
   readonly state: NodeState<V>;
   readonly message: Message<V>;
   readonly request: Propose<V>;
-  readonly persisted: Durable<V>;
+  readonly persisted: PersistentState<V>;
   readonly timer: "retry";
   readonly decision: Decision<V>;
 }
@@ -66,7 +66,7 @@ export interface LearnerState<V = unknown> {
 }
 
 /** The state that a node keeps in stable storage. */
-export interface Durable<V = unknown> extends LastVote<V> {
+export interface PersistentState<V = unknown> extends LastVote<V> {
   readonly rnd: Round;
   readonly crnd: Round;
 }

@@ -83,9 +83,9 @@ export interface BlockPosition {
   readonly block: Digest;
 }
 
-export const newTree: Tree<never> = { root: placeOf(genesisQC), blocks: emptyArray };
+export const newTree: Tree<never> = { root: positionOf(genesisQC), blocks: emptyArray };
 
-function placeOf({ view, block }: BlockPosition): BlockPosition {
+function positionOf({ view, block }: BlockPosition): BlockPosition {
   return { view, block };
 }
 
@@ -95,8 +95,8 @@ export function blockAt({ blocks }: Tree, { view, block }: BlockPosition): Block
 }
 
 /** Whether the referenced block is the root or is in the tree, so that a child can be attached to it. */
-export function isAttached(tree: Tree, place: BlockPosition): boolean {
-  return isRoot(tree, place) || blockAt(tree, place) !== null;
+export function isAttached(tree: Tree, position: BlockPosition): boolean {
+  return isRoot(tree, position) || blockAt(tree, position) !== null;
 }
 
 function isRoot({ root }: Tree, { view, block }: BlockPosition): boolean {
@@ -114,9 +114,9 @@ export function withBlock(tree: Tree, block: Block): Tree {
 }
 
 /** The blocks from the root (exclusive) to this block, or null if it does not descend from the root. */
-export function branchTo(tree: Tree, place: BlockPosition): readonly Block[] | null {
+export function branchTo(tree: Tree, position: BlockPosition): readonly Block[] | null {
   const branch: Block[] = [];
-  let end: BlockPosition = place;
+  let end: BlockPosition = position;
   while (!isRoot(tree, end)) {
     const block = blockAt(tree, end);
     if (block === null) return null;
@@ -128,13 +128,13 @@ export function branchTo(tree: Tree, place: BlockPosition): readonly Block[] | n
 
 /** Whether a block with this parent extends from `ancestor`. */
 export function extendsFrom(tree: Tree, parent: BlockPosition, ancestor: BlockPosition): boolean {
-  let place: BlockPosition = parent;
-  while (place.view > ancestor.view) {
-    const block = blockAt(tree, place);
+  let position: BlockPosition = parent;
+  while (position.view > ancestor.view) {
+    const block = blockAt(tree, position);
     if (block === null) return false;
-    place = block.justify;
+    position = block.justify;
   }
-  return place.view === ancestor.view && place.block === ancestor.block;
+  return position.view === ancestor.view && position.block === ancestor.block;
 }
 
 /** Prunes the tree so that this block becomes its root. */

@@ -1,5 +1,5 @@
 import type { Group } from "../byzantine/group.ts";
-import { keepsSeal, numbered, type Authentication } from "../byzantine/signatures.ts";
+import { cacheSeal, numbered, type Authentication } from "../byzantine/signatures.ts";
 import type { ClientCommand, NodeId } from "../core/index.ts";
 import {
   genesisQC,
@@ -13,11 +13,11 @@ import {
 import type { NewView, Reply, Vote } from "./messages.ts";
 
 /** Everything that is needed to create and verify signatures and certificates. */
-export interface Notary extends Pen {
+export interface Verifier extends Signer {
   readonly group: Group;
 }
 
-export interface Pen {
+export interface Signer {
   readonly authentication: Authentication;
 }
 
@@ -27,7 +27,7 @@ const nameOf = numbered("node");
 function signed<Statement extends object>(
   self: NodeId,
   statement: Statement,
-  { authentication }: Pen,
+  { authentication }: Signer,
 ): Statement & { readonly signature: Signature } {
   return { ...statement, signature: { signer: self, seal: authentication.seal(nameOf(self), statement) } };
 }
@@ -36,39 +36,39 @@ function signed<Statement extends object>(
 function isGenuine(
   statement: object,
   { signer, seal }: Signature,
-  { authentication, group }: Notary,
+  { authentication, group }: Verifier,
 ): boolean {
   return signer < group.nodes && authentication.isGenuine(nameOf(signer), statement, seal);
 }
 
-export const signVote = (self: NodeId, view: View, block: Digest, pen: Pen): Vote =>
-  signed(self, voteFor(view, block), pen);
+export const signVote = (self: NodeId, view: View, block: Digest, signing: Signer): Vote =>
+  signed(self, voteFor(view, block), signing);
 
-export function signNewView(self: NodeId, view: View, justify: QC, pen: Pen): NewView {
-  return { ...signed(self, readyFor(view), pen), justify };
+export function signNewView(self: NodeId, view: View, justify: QC, signing: Signer): NewView {
+  return { ...signed(self, readyFor(view), signing), justify };
 }
 
-export const isGenuineVote = ({ view, block, signature }: Vote, notary: Notary): boolean =>
-  isGenuine(voteFor(view, block), signature, notary);
+export const isGenuineVote = ({ view, block, signature }: Vote, verifier: Verifier): boolean =>
+  isGenuine(voteFor(view, block), signature, verifier);
 
-export const isGenuineNewView = ({ view, signature }: NewView, notary: Notary): boolean =>
-  isGenuine(readyFor(view), signature, notary);
+export const isGenuineNewView = ({ view, signature }: NewView, verifier: Verifier): boolean =>
+  isGenuine(readyFor(view), signature, verifier);
 
 /** Whether a quorum has signed the QC. The genesis QC needs no signatures. */
-export function isGenuineQC(qc: QC, notary: Notary): boolean {
+export function isGenuineQC(qc: QC, verifier: Verifier): boolean {
   if (qc.view === genesisQC.view) return qc.block === genesisQC.block;
-  return isSignedByQuorum(voteFor(qc.view, qc.block), qc.signatures, notary);
+  return isSignedByQuorum(voteFor(qc.view, qc.block), qc.signatures, verifier);
 }
 
-export function isGenuineEntry({ view, signatures }: ViewCertificate, notary: Notary): boolean {
-  return isSignedByQuorum(readyFor(view), signatures, notary);
+export function isGenuineEntry({ view, signatures }: ViewCertificate, verifier: Verifier): boolean {
+  return isSignedByQuorum(readyFor(view), signatures, verifier);
 }
 
-function isSignedByQuorum(statement: object, signatures: readonly Signature[], notary: Notary): boolean {
+function isSignedByQuorum(statement: object, signatures: readonly Signature[], verifier: Verifier): boolean {
   const signers = new Set(signatures.map(({ signer }) => signer));
   return (
-    signers.size >= notary.group.quorum &&
-    signatures.every((signature) => isGenuine(statement, signature, notary))
+    signers.size >= verifier.group.quorum &&
+    signatures.every((signature) => isGenuine(statement, signature, verifier))
   );
 }
 
@@ -82,9 +82,9 @@ const clientName = numbered("client");
 export function sealRequest<C>(
   { client, sequence, command }: ClientCommand<C>,
   proxy: NodeId,
-  { authentication }: Pen,
+  { authentication }: Signer,
 ): SealedRequest<C> {
-  const content = keepsSeal({ client, sequence, command, proxy });
+  const content = cacheSeal({ client, sequence, command, proxy });
   const request = { ...content, seal: authentication.seal(clientName(client), content) };
   contents.set(request, content);
   return request;
@@ -95,7 +95,7 @@ export function isGenuineRequest(request: SealedRequest, authentication: Authent
   let content = contents.get(request);
   if (content === undefined) {
     const { seal: _, ...rest } = request;
-    contents.set(request, (content = keepsSeal(rest)));
+    contents.set(request, (content = cacheSeal(rest)));
   }
   return authentication.isGenuine(clientName(request.client), content, request.seal);
 }
@@ -106,11 +106,11 @@ const contents = new WeakMap<SealedRequest, object>();
 export function signedReply<R>(
   self: NodeId,
   content: Omit<Reply<R>, "kind" | "signature">,
-  pen: Pen,
+  signing: Signer,
 ): Reply<R> {
-  return signed(self, { kind: "reply" as const, ...content }, pen);
+  return signed(self, { kind: "reply" as const, ...content }, signing);
 }
 
-export function isGenuineReply({ signature, ...statement }: Reply, notary: Notary): boolean {
-  return isGenuine(statement, signature, notary);
+export function isGenuineReply({ signature, ...statement }: Reply, verifier: Verifier): boolean {
+  return isGenuine(statement, signature, verifier);
 }

@@ -24,11 +24,11 @@ export type {
   Request,
 } from "./messages.ts";
 export { hotStuff } from "./node.ts";
-export { soundRules } from "./rules.ts";
+export { defaultRules } from "./rules.ts";
 export {
   type HotStuff,
   type NodeState,
-  type Durable,
+  type PersistentState,
   type Pacemaker,
   type Replica,
   type Waiting,

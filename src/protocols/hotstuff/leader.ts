@@ -2,13 +2,18 @@ import { andThen, itemAt, itemsFrom, nodes, unchanged, withItem, type NodeId } f
 import { branchTo, type Block, type QC, type View, type ViewCertificate } from "./blocks.ts";
 import { isGenuineNewView, isGenuineVote, signNewView } from "./certificates.ts";
 import type { NewView, Vote } from "./messages.ts";
-import { collectorOf, isNeedy, leaderOf, viewOf } from "./pacemaker.ts";
+import { collectorOf, hasPendingWork, leaderOf, viewOf } from "./pacemaker.ts";
 import { pooled } from "./pool.ts";
-import { learn } from "./update.ts";
+import { update } from "./update.ts";
 import { send, type NodeSettings, type NodeState, type StepResult } from "./vocabulary.ts";
 
 /** Counts a vote. A quorum of votes for one block forms a QC, which is passed on to the next leader. */
-export function onVote(state: NodeState, from: NodeId, vote: Vote, settings: NodeSettings): StepResult {
+export function onReceiveVote(
+  state: NodeState,
+  from: NodeId,
+  vote: Vote,
+  settings: NodeSettings,
+): StepResult {
   const { self, group } = settings;
   const { view, block, signature } = vote;
   const { signer } = signature;
@@ -20,7 +25,7 @@ export function onVote(state: NodeState, from: NodeId, vote: Vote, settings: Nod
   const gathered = { ...state, votes };
   if (same.length < group.quorum) return unchanged(gathered);
   const qc: QC = { view, block, signatures: same.map(({ item }) => item.signature) };
-  return andThen(learn(gathered, qc, settings), (state) => relay(state, qc, settings));
+  return andThen(update(gathered, qc, settings), (state) => relay(state, qc, settings));
 }
 
 function relay(state: NodeState, qc: QC, settings: NodeSettings): StepResult {
@@ -38,9 +43,9 @@ export function onNewView(
   settings: NodeSettings,
 ): StepResult {
   const { view, justify, signature } = message;
-  const isSound = signature.signer === from && isGenuineNewView(message, settings);
-  if (!isSound || !settings.rules.isCertified(justify, settings)) return unchanged(state);
-  return andThen(learn(state, justify, settings), (state) => {
+  const isAuthentic = signature.signer === from && isGenuineNewView(message, settings);
+  if (!isAuthentic || !settings.rules.isCertified(justify, settings)) return unchanged(state);
+  return andThen(update(state, justify, settings), (state) => {
     const isMine = leaderOf(view, settings) === settings.self && view >= viewOf(state);
     const newViews = isMine ? withItem(state.newViews, from, message) : state.newViews;
     const { genericQC, entry } = state;
@@ -57,13 +62,13 @@ export function onNewView(
  *
  * A view begins with a QC from the previous view, or with new-view messages from a quorum.
  */
-export function lead(state: NodeState, settings: NodeSettings): StepResult {
+export function onPropose(state: NodeState, settings: NodeSettings): StepResult {
   const { self, group } = settings;
   const { genericQC: justify } = state;
   const opening = openingOf(state, settings);
   if (opening === null) return unchanged(state);
   const branch = branchTo(state.tree, justify);
-  if (branch === null || (opening.entry === null && !hasReason(state))) return unchanged(state);
+  if (branch === null || (opening.entry === null && !hasWork(state))) return unchanged(state);
   const { view, entry } = opening;
   const block: Block = { view, commands: freshCommands(state, branch, settings), justify };
   const message = { kind: "generic" as const, block, entry };
@@ -97,9 +102,9 @@ function openingOf(state: NodeState, settings: NodeSettings): Opening | null {
 /**
  * Whether there are commands to order, or blocks that need another block to commit them. Otherwise the chain stays idle.
  */
-function hasReason(state: NodeState): boolean {
+function hasWork(state: NodeState): boolean {
   const unpublished = itemsFrom(state.log, state.published);
-  return isNeedy(state) || unpublished.some(({ item }) => item.commands.length > 0);
+  return hasPendingWork(state) || unpublished.some(({ item }) => item.commands.length > 0);
 }
 
 function freshCommands(
@@ -107,10 +112,10 @@ function freshCommands(
   branch: readonly Block[],
   { batch }: NodeSettings,
 ): Block["commands"] {
-  const underWay = new Map(
+  const inFlight = new Map(
     branch.flatMap(({ commands }) => commands.map(({ client, sequence }) => [client, sequence] as const)),
   );
   return pooled(pool)
-    .filter(({ client, sequence }) => sequence > (underWay.get(client) ?? -1))
+    .filter(({ client, sequence }) => sequence > (inFlight.get(client) ?? -1))
     .slice(0, batch);
 }

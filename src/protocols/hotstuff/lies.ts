@@ -16,7 +16,7 @@ export type BlockLie =
   /** A block that repeats the last known command under a new sequence number, which its client has not signed. */
   | "a made-up command";
 
-const pen = { authentication: signatures };
+const signing = { authentication: signatures };
 
 /** The lies of HotStuff, for a group of this many nodes. */
 export function hotStuffLies<C, R>(about: BlockLie, nodes: number): Lies<Message<C, R>> {
@@ -30,7 +30,7 @@ export function hotStuffLies<C, R>(about: BlockLie, nodes: number): Lies<Message
           return about === "an old certificate" ? { ...message, justify: genesisQC } : null;
         case "reply": {
           const { client, sequence } = message;
-          return signedReply(self, { client, sequence, result: "a lie" as R }, pen);
+          return signedReply(self, { client, sequence, result: "a lie" as R }, signing);
         }
         default:
           return null;
@@ -45,9 +45,9 @@ export function hotStuffLies<C, R>(about: BlockLie, nodes: number): Lies<Message
         case "generic":
           return { ...message, block: { ...message.block, view: message.block.view + by } };
         case "vote":
-          return signVote(self, message.view + by, message.block, pen);
+          return signVote(self, message.view + by, message.block, signing);
         case "new-view":
-          return signNewView(self, message.view + by, message.justify, pen);
+          return signNewView(self, message.view + by, message.justify, signing);
         default:
           return null;
       }
@@ -67,7 +67,7 @@ function otherBlock<C, R>(
     case "an old certificate":
       return { ...block, justify: older(block, known) };
     case "a made-up certificate":
-      return { ...block, commands: [], justify: madeUp(block, older(block, known), self, nodes) };
+      return { ...block, commands: [], justify: forgeQC(block, older(block, known), self, nodes) };
     case "a made-up command":
       return { ...block, commands: [...block.commands, ...commandsHeard(known).slice(-1).map(onceMore)] };
   }
@@ -77,7 +77,10 @@ function commandsHeard<C, R>(known: readonly Message<C, R>[]): readonly SealedRe
   return known.flatMap((message) => (message.kind === "forward" ? message.commands : []));
 }
 
-const onceMore = <C>(wish: SealedRequest<C>): SealedRequest<C> => ({ ...wish, sequence: wish.sequence + 1 });
+const onceMore = <C>(request: SealedRequest<C>): SealedRequest<C> => ({
+  ...request,
+  sequence: request.sequence + 1,
+});
 
 /** A QC that is one to three steps below the highest that the node remembers, depending on the view. */
 function older<C, R>({ view, justify }: Block<C>, known: readonly Message<C, R>[]): QC {
@@ -88,8 +91,8 @@ function older<C, R>({ view, justify }: Block<C>, known: readonly Message<C, R>[
 }
 
 /** Forges a QC for an old block. It names the right signers, but every signature is the faulty node's own. */
-function madeUp<C>({ view }: Block<C>, { block }: QC, self: NodeId, nodes: number): QC {
-  const { seal } = signVote(self, view - 1, block, pen).signature;
+function forgeQC<C>({ view }: Block<C>, { block }: QC, self: NodeId, nodes: number): QC {
+  const { seal } = signVote(self, view - 1, block, signing).signature;
   const votes = Array.from({ length: nodes }, (_, signer) => ({ signer, seal }));
   return { view: view - 1, block, signatures: votes };
 }

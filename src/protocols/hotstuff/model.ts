@@ -35,8 +35,7 @@ export const hotStuffFamily = family({
     },
     {
       name: "ballots",
-      meaning:
-        "number of views; one branch uses the first three, the other the last three",
+      meaning: "number of views; one branch uses the first three, the other the last three",
       usual: 6,
       least: 3,
       most: 9,
@@ -124,13 +123,13 @@ function underLiar(protocol: Protocol<V>, { hears }: Liar): Protocol<V> {
         return { state: heard as unknown as V["state"], effects };
       }
       const { state: next, effects } = protocol.step(state, input, context);
-      return { state: essential(next, state), effects: effects.filter(isKept) };
+      return { state: normalise(next, state), effects: effects.filter(isKept) };
     },
   };
 }
 
 /** Resets the fields that only the view timer and a leader read, so that more states are equal. */
-function essential(state: V["state"], before: V["state"]): V["state"] {
+function normalise(state: V["state"], before: V["state"]): V["state"] {
   if (state === before) return before;
   const { entry, genericQC } = state;
   const isPast = entry !== null && entry.view <= genericQC.view + 1;
@@ -152,7 +151,7 @@ type Planning = HotStuff<readonly string[], string, string>;
 const liar: NodeId = 0;
 
 /** The parameters of the faulty leader's attack. */
-interface Plot {
+interface Attack {
   /** The branches that start at the genesis block. Each is the list of the views of its blocks, parent first. */
   readonly branches: readonly (readonly View[])[];
   readonly correct: readonly NodeId[];
@@ -173,10 +172,10 @@ interface Liar {
 }
 
 /** As soon as the faulty leader can form a QC, it sends all nodes every message that this QC allows. */
-function liarWith({ branches, correct, votes, shows }: Plot): Liar {
-  const letters = branches.flatMap((views, nth) => lettersOf(branchOf(views, `plan ${nth + 1}`), shows));
+function liarWith({ branches, correct, votes, shows }: Attack): Liar {
+  const messages = branches.flatMap((views, nth) => messagesFor(branchOf(views, `plan ${nth + 1}`), shows));
   const sayWith = (certified: string): readonly Effect<V>[] =>
-    letters
+    messages
       .filter(({ after }) => after === certified)
       .flatMap(({ message }) => correct.map((to) => ({ kind: "send" as const, to, message })));
   return {
@@ -199,7 +198,7 @@ function liarWith({ branches, correct, votes, shows }: Plot): Liar {
   };
 }
 
-interface Letter {
+interface ConditionalMessage {
   /** The block that must have a QC before the message can be sent. */
   readonly after: string;
   readonly message: V["message"];
@@ -216,20 +215,23 @@ export const certificateOf = (block: Block): QC => ({
 function branchOf(views: readonly View[], command: string): readonly Block<string>[] {
   let justify = genesisQC;
   return views.map((view, nth) => {
-    const wish = { client: 0, sequence: 0, command, proxy: liar, seal: 0 };
-    const block: Block<string> = { view, commands: nth === 0 ? [wish] : [], justify };
+    const request = { client: 0, sequence: 0, command, proxy: liar, seal: 0 };
+    const block: Block<string> = { view, commands: nth === 0 ? [request] : [], justify };
     justify = certificateOf(block);
     return block;
   });
 }
 
 /** The messages for a branch: the proposal of each block and, for lagging nodes, the chain up to that block with its QC. */
-function lettersOf(branch: readonly Block<string>[], shows: Plot["shows"]): readonly Letter[] {
+function messagesFor(
+  branch: readonly Block<string>[],
+  shows: Attack["shows"],
+): readonly ConditionalMessage[] {
   return branch.flatMap((block, nth) => {
     const { view, justify } = block;
     const entry = justify.view === view - 1 ? null : { view, signatures: [] };
     const certificate = certificateOf(block);
-    const proposed: Letter = { after: justify.block, message: { kind: "generic", block, entry } };
+    const proposed: ConditionalMessage = { after: justify.block, message: { kind: "generic", block, entry } };
     if (shows === "last" && nth < branch.length - 1) return [proposed];
     const blocks = branch.slice(0, nth + 1);
     return [proposed, { after: certificate.block, message: { kind: "blocks", blocks, certificate } }];

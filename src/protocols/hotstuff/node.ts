@@ -29,18 +29,18 @@ import {
   type ViewCertificate,
 } from "./blocks.ts";
 import { isGenuineReply, sealRequest, signVote } from "./certificates.ts";
-import { lead, onNewView, onVote } from "./leader.ts";
+import { onPropose, onNewView, onReceiveVote } from "./leader.ts";
 import type { Forward, Generic, Message, Reply } from "./messages.ts";
-import { collectorOf, enter, keepPace, leaderOf, onViewTimer, viewOf } from "./pacemaker.ts";
+import { collectorOf, enterView, updateViewTimer, leaderOf, onNextSyncView, viewOf } from "./pacemaker.ts";
 import { hotStuffPhrases } from "./phrases.ts";
 import { emptyPool, withCommand } from "./pool.ts";
 import { settingsOf } from "./settings.ts";
-import { askForMissing, attach, learn, onBlocks, onCatchUp, onMissing, replay, replyTo } from "./update.ts";
+import { askForMissing, attach, update, onBlocks, onCatchUp, onMissing, replay, replyTo } from "./update.ts";
 import {
   send,
   type Action,
   type Configuration,
-  type Durable,
+  type PersistentState,
   type HotStuff,
   type NodeSettings,
   type NodeState,
@@ -91,14 +91,14 @@ export function hotStuff(configuration: Configuration): Protocol<HotStuff> {
 /** Invariant: state is persisted before any message is sent, so a crash never makes a node forget a vote. */
 function step(state: NodeState, input: Input<HotStuff>, settings: NodeSettings): Transition<HotStuff> {
   const result = react(state, input, settings);
-  const after = keepPace(state, concluded(state, result, input, settings), settings);
+  const after = updateViewTimer(state, runToQuiescence(state, result, input, settings), settings);
   if (input.kind === "start" || !mustPersist(state, after.state)) return after;
   const { vheight, genericQC, lockedQC, tree, log } = after.state;
-  const value: Durable = { vheight, genericQC, lockedQC, tree, log };
+  const value: PersistentState = { vheight, genericQC, lockedQC, tree, log };
   return { state: after.state, effects: [{ kind: "persist", value }, ...after.effects] };
 }
 
-function mustPersist(before: Durable, after: Durable): boolean {
+function mustPersist(before: PersistentState, after: PersistentState): boolean {
   return (
     after.vheight !== before.vheight ||
     after.genericQC !== before.genericQC ||
@@ -114,7 +114,7 @@ function react(state: NodeState, input: Input<HotStuff>, settings: NodeSettings)
     case "request":
       return onExecute(state, input.request, settings);
     case "timer":
-      return input.timer === "view" ? onViewTimer(state, settings) : onRetry(state, settings);
+      return input.timer === "view" ? onNextSyncView(state, settings) : onRetry(state, settings);
     case "message":
       return onMessage(state, input.from, input.message, settings);
   }
@@ -125,9 +125,9 @@ function onMessage(state: NodeState, from: NodeId, message: Message, settings: N
   if (!isReplica && message.kind !== "reply") return unchanged(state);
   switch (message.kind) {
     case "generic":
-      return onGeneric(state, from, message, settings);
+      return onReceiveProposal(state, from, message, settings);
     case "vote":
-      return onVote(state, from, message, settings);
+      return onReceiveVote(state, from, message, settings);
     case "new-view":
       return onNewView(state, from, message, settings);
     case "catch-up":
@@ -147,45 +147,50 @@ function onMessage(state: NodeState, from: NodeId, message: Message, settings: N
  * Runs after each input until nothing changes: votes for a buffered proposal and proposes as leader. Then fetches missing
  * blocks.
  */
-function concluded(
+function runToQuiescence(
   before: NodeState,
   result: StepResult,
   input: Input<HotStuff>,
   settings: NodeSettings,
 ): StepResult {
-  let next = toItself(result, settings);
+  let next = deliverToSelf(result, settings);
   let last: NodeState;
   do {
     last = next.state;
-    next = andThen(next, (state) => consider(state, settings));
-    next = andThen(next, (state) => lead(state, settings));
-    next = toItself(next, settings);
+    next = andThen(next, (state) => voteIfReady(state, settings));
+    next = andThen(next, (state) => onPropose(state, settings));
+    next = deliverToSelf(next, settings);
   } while (next.state !== last);
   if (input.kind !== "message") return next;
   return andThen(next, (state) => askForMissing(before, state, input.from));
 }
 
 /** Handles the messages that the node has sent to itself, within the same step. */
-function toItself(result: StepResult, settings: NodeSettings): StepResult {
+function deliverToSelf(result: StepResult, settings: NodeSettings): StepResult {
   const { self } = settings;
   if (result.effects.length === 0) return result;
-  const place = result.effects.findIndex((effect) => effect.kind === "send" && effect.to === self);
-  const letter = result.effects[place];
-  if (letter?.kind !== "send") return result;
-  const others = { state: result.state, effects: result.effects.toSpliced(place, 1) };
-  const after = andThen(others, (state) => onMessage(state, self, letter.message, settings));
-  return toItself(after, settings);
+  const index = result.effects.findIndex((effect) => effect.kind === "send" && effect.to === self);
+  const loopback = result.effects[index];
+  if (loopback?.kind !== "send") return result;
+  const others = { state: result.state, effects: result.effects.toSpliced(index, 1) };
+  const after = andThen(others, (state) => onMessage(state, self, loopback.message, settings));
+  return deliverToSelf(after, settings);
 }
 
 /** Handles the leader's proposal, whose certificates bring the replica into its view. */
-function onGeneric(state: NodeState, from: NodeId, message: Generic, settings: NodeSettings): StepResult {
+function onReceiveProposal(
+  state: NodeState,
+  from: NodeId,
+  message: Generic,
+  settings: NodeSettings,
+): StepResult {
   const { block, entry } = message;
   if (from !== leaderOf(block.view, settings) || !isWellFormed(block, entry, settings))
     return unchanged(state);
-  const result = learn(entry === null ? state : enter(state, entry), block.justify, settings);
+  const result = update(entry === null ? state : enterView(state, entry), block.justify, settings);
   return andThen(result, (state) => {
-    if (viewOf(state) === block.view) return consider({ ...state, pending: message }, settings);
-    return isOfUse(block, state) ? attach(state, block, settings) : unchanged(state);
+    if (viewOf(state) === block.view) return voteIfReady({ ...state, pending: message }, settings);
+    return isWorthStoring(block, state) ? attach(state, block, settings) : unchanged(state);
   });
 }
 
@@ -199,16 +204,18 @@ function isWellFormed(
   const isNext = justify.view === view - 1;
   const isEntered = isNext || (entry !== null && entry.view === view && rules.isEntered(entry, settings));
   const isFounded = isEntered && justify.view < view && rules.isCertified(justify, settings);
-  return isFounded && commands.every((wish) => rules.isAsked(wish, settings.authentication));
+  return (
+    isFounded && commands.every((signedRequest) => rules.isAsked(signedRequest, settings.authentication))
+  );
 }
 
 /** Whether to store a block that is too late for a vote, because later blocks may descend from it. */
-function isOfUse({ view, justify }: Block, { tree }: NodeState): boolean {
+function isWorthStoring({ view, justify }: Block, { tree }: NodeState): boolean {
   return view > tree.root.view && isAttached(tree, justify) && !hasBlockOf(tree, view);
 }
 
 /** Votes for the current view's proposal once all its ancestors have arrived, since `safeNode` depends on them. */
-function consider(state: NodeState, settings: NodeSettings): StepResult {
+function voteIfReady(state: NodeState, settings: NodeSettings): StepResult {
   const { pending, tree } = state;
   if (pending === null) return unchanged(state);
   const { block } = pending;
@@ -237,7 +244,7 @@ function onExecute(state: NodeState, command: Execute, settings: NodeSettings): 
   const timer = waiting.root === null ? [retryTimer(settings.timing.retry)] : [];
   return {
     state: { ...state, waiting: withItem(waiting, client, { wish: request, replies: [] }) },
-    effects: [...spread([request], settings), ...timer],
+    effects: [...forwardToAll([request], settings), ...timer],
   };
 }
 
@@ -273,11 +280,11 @@ function onReply(state: NodeState, reply: Reply, settings: NodeSettings): StepRe
 
 /** Resends the unanswered requests, in case they were lost. */
 function onRetry(state: NodeState, settings: NodeSettings): StepResult {
-  const requests = itemsFrom(state.waiting).map(({ item: { wish } }) => wish);
+  const requests = itemsFrom(state.waiting).map(({ item: { wish: signedRequest } }) => signedRequest);
   if (requests.length === 0) return unchanged(state);
-  return { state, effects: [...spread(requests, settings), retryTimer(settings.timing.retry)] };
+  return { state, effects: [...forwardToAll(requests, settings), retryTimer(settings.timing.retry)] };
 }
 
-function spread(commands: readonly SealedRequest[], { group }: NodeSettings): readonly Action[] {
+function forwardToAll(commands: readonly SealedRequest[], { group }: NodeSettings): readonly Action[] {
   return nodes(group.nodes).map((node) => send(node, { kind: "forward", commands }));
 }

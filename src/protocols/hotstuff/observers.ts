@@ -58,7 +58,10 @@ export function sameBlocks<S, C, R>(): Property<HotStuff<S, C, R>, Executed> {
         (list) => list.map((command) => inWords(command)).join(" and ") || "nothing",
       );
       const place = slot === 0 ? "first" : `as number ${slot + 1}`;
-      return { ...memory, problem: `node ${node} executes ${own} ${place}, but another node executes ${other}` };
+      return {
+        ...memory,
+        problem: `node ${node} executes ${own} ${place}, but another node executes ${other}`,
+      };
     },
     violation: ({ problem }) => problem,
   };
@@ -70,18 +73,18 @@ export function sameBlocks<S, C, R>(): Property<HotStuff<S, C, R>, Executed> {
  * @param tenure - the number of consecutive views that each leader holds, as in the protocol's options.
  */
 export function hotStuffMonitoring<C, R>(group: Group, tenure = 1) {
-  type Said = Message<C, R>;
+  type ProtocolMessage = Message<C, R>;
   const ballotOf = (view: View): Ballot => ({ round: view, node: Math.floor(view / tenure) % group.nodes });
   return {
     quorums: flexible(nodes(group.nodes), { phase1: group.quorum, phase2: group.quorum }),
     ...commandLens,
     ...messageLens(hotStuffMessages),
     campaign: () => null,
-    leads: (message: Said) => (message.kind === "generic" ? ballotOf(message.block.view) : null),
+    leads: (message: ProtocolMessage) => (message.kind === "generic" ? ballotOf(message.block.view) : null),
     // Leaders run this timer too.
     isFollowersTimer: () => false,
-    isRepeat: ({ kind }: Said, timer: "view" | "retry") => timer === "retry" || kind === "forward",
-    vote: (message: Said) => {
+    isRepeat: ({ kind }: ProtocolMessage, timer: "view" | "retry") => timer === "retry" || kind === "forward",
+    vote: (message: ProtocolMessage) => {
       switch (message.kind) {
         case "new-view":
           return { phase: 1 as const, ballot: ballotOf(message.view), slot: null };

@@ -22,7 +22,7 @@ export function viewOf({ genericQC, entry }: NodeState): View {
   return Math.max(genericQC.view + 1, entry?.view ?? 0);
 }
 
-export function enter(state: NodeState, entry: ViewCertificate): NodeState {
+export function enterView(state: NodeState, entry: ViewCertificate): NodeState {
   return entry.view > viewOf(state) ? { ...state, entry } : state;
 }
 
@@ -40,8 +40,8 @@ export function collectorOf(view: View, settings: NodeSettings): NodeId {
  * On a view timeout, sends a new-view message to the leader of a later view. Each further timeout addresses the next
  * leader, cycling through all of them, so that every leader eventually hears from every node that is ready.
  */
-export function onViewTimer(state: NodeState, settings: NodeSettings): StepResult {
-  if (!isNeedy(state)) return unchanged(state);
+export function onNextSyncView(state: NodeState, settings: NodeSettings): StepResult {
+  if (!hasPendingWork(state)) return unchanged(state);
   const { timing, self } = settings;
   const { timeouts, backoff } = state.pacemaker;
   const late: NodeState = {
@@ -72,7 +72,7 @@ function nextView(state: NodeState, { group, tenure }: NodeSettings): View {
 }
 
 /** Whether the node has commands or blocks that are waiting to commit. If not, its view timer is stopped. */
-export function isNeedy({ pool, tree, genericQC }: NodeState): boolean {
+export function hasPendingWork({ pool, tree, genericQC }: NodeState): boolean {
   return !isEmpty(pool) || !isSettled(tree, genericQC);
 }
 
@@ -92,16 +92,16 @@ function isSettled(tree: Tree, genericQC: QC): boolean {
 }
 
 /** Restarts or cancels the view timer at the end of a step, so that each new view gets its full timeout. */
-export function keepPace(before: NodeState, result: StepResult, settings: NodeSettings): StepResult {
+export function updateViewTimer(before: NodeState, result: StepResult, settings: NodeSettings): StepResult {
   const { state, effects } = result;
   if (state === before) return result;
   const isNewView = viewOf(state) > viewOf(before);
-  const [wasNeedy, needy] = [isNeedy(before), isNeedy(state)];
-  if (!isNewView && wasNeedy === needy) return result;
+  const [hadWork, hasWork] = [hasPendingWork(before), hasPendingWork(state)];
+  if (!isNewView && hadWork === hasWork) return result;
   const hasSucceeded = state.genericQC.view > before.genericQC.view;
   const backoff = Math.max(0, state.pacemaker.backoff - (hasSucceeded ? 1 : 0));
   const paced = isNewView ? { ...state, pacemaker: { timeouts: 0, backoff } } : state;
-  if (needy) return { state: paced, effects: [...effects, viewTimer(paced, settings)] };
+  if (hasWork) return { state: paced, effects: [...effects, viewTimer(paced, settings)] };
   const cancel: Action = { kind: "cancel-timer", timer: "view" };
-  return { state: paced, effects: wasNeedy ? [...effects, cancel] : effects };
+  return { state: paced, effects: hadWork ? [...effects, cancel] : effects };
 }

@@ -6,7 +6,7 @@ import {
   type MessageTable,
   type Phrasebook,
 } from "../core/index.ts";
-import { answerInWords } from "../core/parts.ts";
+import { describeAnswer } from "../core/parts.ts";
 import { genesisQC, type Block, type QC, type ViewCertificate } from "./blocks.ts";
 import type { CatchUp, Decision, Message } from "./messages.ts";
 import type { HotStuff } from "./vocabulary.ts";
@@ -39,7 +39,7 @@ export const hotStuffMessages: MessageTable<Message> = {
     phase: "decision",
     noun: ({ signature, client, result }, name) =>
       `the reply of ${name(signature.signer)} to client ${client}: ${inWords(result)}`,
-    verb: answerInWords,
+    verb: describeAnswer,
   },
   "catch-up": {
     noun: (message) => `the catch-up message with ${proof(message)}`,
@@ -121,7 +121,12 @@ const because = (entry: ViewCertificate | null): string =>
 const proof = ({ justify, entry }: CatchUp): string => certificate(justify) + because(entry);
 
 const commands = (all: readonly ClientCommand[]): string =>
-  all.length === 0 ? "no commands" : list(all.map(({ command }) => inWords(command)), "commands");
+  all.length === 0
+    ? "no commands"
+    : list(
+        all.map(({ command }) => inWords(command)),
+        "commands",
+      );
 
 const list = (items: readonly string[], noun: string): string =>
   items.length > 3 ? `${items.length} ${noun}` : items.join(", ");

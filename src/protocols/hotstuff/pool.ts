@@ -31,11 +31,11 @@ export const pooled = ({ commands }: Pool): readonly SealedRequest[] =>
 export function withCommand(pool: Pool, command: SealedRequest, sessions: Sessions): Pool {
   const { client, sequence } = command;
   if ((itemAt(sessions, client)?.sequence ?? -1) >= sequence) return pool;
-  const place = itemAt(pool.places, client);
-  const known = place === null ? null : itemAt(pool.commands, place);
+  const index = itemAt(pool.places, client);
+  const known = index === null ? null : itemAt(pool.commands, index);
   if (known !== null && (known.sequence > sequence || known.seal === command.seal)) return pool;
-  if (known?.sequence === sequence) return { ...pool, commands: withItem(pool.commands, place!, command) };
-  const { commands, places, end } = place === null ? pool : without(pool, client, place);
+  if (known?.sequence === sequence) return { ...pool, commands: withItem(pool.commands, index!, command) };
+  const { commands, places, end } = index === null ? pool : without(pool, client, index);
   return {
     commands: withItem(commands, end, command),
     places: withItem(places, client, end),
@@ -45,24 +45,24 @@ export function withCommand(pool: Pool, command: SealedRequest, sessions: Sessio
 
 /** The client's request, if the pool has one. */
 export function requestOf({ commands, places }: Pool, client: number): SealedRequest | null {
-  const place = itemAt(places, client);
-  return place === null ? null : itemAt(commands, place);
+  const index = itemAt(places, client);
+  return index === null ? null : itemAt(commands, index);
 }
 
 /** Removes the requests of these commands' clients that have been executed. */
 export function withoutExecuted(pool: Pool, commands: readonly SealedRequest[], sessions: Sessions): Pool {
   let rest = pool;
   for (const { client } of commands) {
-    const place = itemAt(rest.places, client);
+    const index = itemAt(rest.places, client);
     const session = itemAt(sessions, client);
-    if (place === null || session === null) continue;
-    if (itemAt(rest.commands, place)!.sequence <= session.sequence) rest = without(rest, client, place);
+    if (index === null || session === null) continue;
+    if (itemAt(rest.commands, index)!.sequence <= session.sequence) rest = without(rest, client, index);
   }
   return rest;
 }
 
 /** Resetting the indices of an empty pool makes all empty pools equal as data. */
-function without({ commands, places, end }: Pool, client: number, place: number): Pool {
-  const rest = withoutItem(commands, place);
+function without({ commands, places, end }: Pool, client: number, index: number): Pool {
+  const rest = withoutItem(commands, index);
   return rest.root === null ? emptyPool : { commands: rest, places: withoutItem(places, client), end };
 }

@@ -1,9 +1,9 @@
 import { believed } from "../byzantine/group.ts";
 import { extendsFrom, isDirectParent, type Block, type QC, type Tree } from "./blocks.ts";
 import { isGenuineEntry, isGenuineQC, isGenuineRequest } from "./certificates.ts";
-import type { Chain, Durable, Rules } from "./vocabulary.ts";
+import type { Chain, PersistentState, Rules } from "./vocabulary.ts";
 
-export const soundRules: Rules = {
+export const defaultRules: Rules = {
   mayVote,
   safeNode,
   locks,
@@ -15,7 +15,7 @@ export const soundRules: Rules = {
 };
 
 /** A node votes at most once per view, and never in an earlier one: `b.height > vheight` (Algorithm 4). */
-function mayVote({ vheight }: Pick<Durable, "vheight">, { view }: Block): boolean {
+function mayVote({ vheight }: Pick<PersistentState, "vheight">, { view }: Block): boolean {
   return view > vheight;
 }
 

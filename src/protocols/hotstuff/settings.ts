@@ -1,6 +1,6 @@
 import { signatures } from "../byzantine/signatures.ts";
 import { milliseconds } from "../core/index.ts";
-import { soundRules } from "./rules.ts";
+import { defaultRules } from "./rules.ts";
 import type { Configuration, NodeSettings } from "./vocabulary.ts";
 
 /**
@@ -14,15 +14,15 @@ export function settingsOf(configuration: Configuration): Omit<NodeSettings, "se
     if (value >= 1 && Number.isInteger(value)) continue;
     throw new RangeError(`${setting} must be a positive integer; got ${value}.`);
   }
-  const usual = { timeout: milliseconds(150), doublings: 4, retry: milliseconds(300) };
+  const defaultTiming = { timeout: milliseconds(150), doublings: 4, retry: milliseconds(300) };
   return {
     group,
     service,
     batch,
     tenure,
     votesTo,
-    timing: { ...usual, ...configuration.timing },
+    timing: { ...defaultTiming, ...configuration.timing },
     authentication: configuration.authentication ?? signatures,
-    rules: { ...soundRules, ...configuration.rules },
+    rules: { ...defaultRules, ...configuration.rules },
   };
 }

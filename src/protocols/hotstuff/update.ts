@@ -22,7 +22,7 @@ import {
 } from "./blocks.ts";
 import { signedReply } from "./certificates.ts";
 import type { Blocks, CatchUp, Missing } from "./messages.ts";
-import { enter } from "./pacemaker.ts";
+import { enterView } from "./pacemaker.ts";
 import { requestOf, withoutExecuted, type Pool } from "./pool.ts";
 import {
   send,
@@ -37,9 +37,9 @@ import {
 export function attach(state: NodeState, block: Block, settings: NodeSettings): StepResult {
   if (blockAt(state.tree, { view: block.view, block: digestOf(block) }) !== null) return unchanged(state);
   const attached = { ...state, tree: withBlock(state.tree, block) };
-  let result = learn(attached, block.justify, settings);
+  let result = update(attached, block.justify, settings);
   const { genericQC } = result.state;
-  if (genericQC.view === block.view) result = andThen(result, (state) => learn(state, genericQC, settings));
+  if (genericQC.view === block.view) result = andThen(result, (state) => update(state, genericQC, settings));
   if (block.justify.view < genericQC.view) return result;
   return { ...result, state: { ...result.state, published: result.state.replica.next } };
 }
@@ -48,7 +48,7 @@ export function attach(state: NodeState, block: Block, settings: NodeSettings): 
  * The procedure `update` of Algorithm 4. A single QC completes a different phase for each block in its chain: prepare for
  * b″, pre-commit for b′, which becomes locked, and commit for b.
  */
-export function learn(state: NodeState, qc: QC, settings: NodeSettings): StepResult {
+export function update(state: NodeState, qc: QC, settings: NodeSettings): StepResult {
   const { rules } = settings;
   const { tree, lockedQC } = state;
   const genericQC = qc.view > state.genericQC.view ? qc : state.genericQC;
@@ -59,14 +59,14 @@ export function learn(state: NodeState, qc: QC, settings: NodeSettings): StepRes
   const chain = { b2, b1, b0 };
   const lock = rules.locks(chain);
   const isHigher = lock !== null && lock.view > lockedQC.view;
-  const isNews = isHigher || genericQC !== state.genericQC;
-  const learned = isNews ? { ...state, genericQC, lockedQC: isHigher ? lock : lockedQC } : state;
+  const hasChanged = isHigher || genericQC !== state.genericQC;
+  const learned = hasChanged ? { ...state, genericQC, lockedQC: isHigher ? lock : lockedQC } : state;
   const last = rules.commits(chain);
-  return last === null ? unchanged(learned) : commit(learned, last, settings);
+  return last === null ? unchanged(learned) : onCommit(learned, last, settings);
 }
 
 /** The procedure `onCommit` of Algorithm 4: executes the block after its ancestors, and replies to the clients' proxies. */
-function commit(state: NodeState, last: Block, settings: NodeSettings): StepResult {
+function onCommit(state: NodeState, last: Block, settings: NodeSettings): StepResult {
   const branch = branchTo(state.tree, { view: last.view, block: digestOf(last) });
   if (branch === null) return unchanged(state);
   let result: StepResult = unchanged({ ...state, tree: rootedAt(state.tree, last) });
@@ -126,20 +126,20 @@ export function replay(state: NodeState, settings: NodeSettings): StepResult {
 }
 
 /** The maximum number of blocks in one message. */
-const portion = 64;
+const maxBlocksPerMessage = 64;
 
 /** Handles the certificates with which another node proves that it is in a later view. */
 export function onCatchUp(state: NodeState, { justify, entry }: CatchUp, settings: NodeSettings): StepResult {
   const { rules } = settings;
-  const entered = entry !== null && rules.isEntered(entry, settings) ? enter(state, entry) : state;
-  return rules.isCertified(justify, settings) ? learn(entered, justify, settings) : unchanged(entered);
+  const entered = entry !== null && rules.isEntered(entry, settings) ? enterView(state, entry) : state;
+  return rules.isCertified(justify, settings) ? update(entered, justify, settings) : unchanged(entered);
 }
 
 /** Asks for missing blocks if the highest QC refers to a block that is still not connected to the tree. */
 export function askForMissing(before: NodeState, state: NodeState, from: NodeId): StepResult {
   const { genericQC, tree, replica } = state;
-  const isNews = genericQC !== before.genericQC || tree !== before.tree;
-  if (!isNews || branchTo(tree, genericQC) !== null) return unchanged(state);
+  const hasChanged = genericQC !== before.genericQC || tree !== before.tree;
+  if (!hasChanged || branchTo(tree, genericQC) !== null) return unchanged(state);
   return { state, effects: [send(from, { kind: "missing", from: replica.next })] };
 }
 
@@ -149,9 +149,9 @@ export function onMissing(state: NodeState, to: NodeId, { from }: Missing): Step
   if (top === null) return unchanged(state);
   const committed = itemsFrom(log, from).map(({ item }) => item);
   const all = [...committed, ...branchTo(tree, top)!];
-  const blocks = all.slice(0, portion);
+  const blocks = all.slice(0, maxBlocksPerMessage);
   if (blocks.length === 0) return unchanged(state);
-  const certificate = all[portion]?.justify ?? top;
+  const certificate = all[maxBlocksPerMessage]?.justify ?? top;
   return { state, effects: [send(to, { kind: "blocks", blocks, certificate })] };
 }
 
@@ -162,11 +162,11 @@ export function onBlocks(
   settings: NodeSettings,
 ): StepResult {
   const { rules } = settings;
-  const isRight = (block: Block, nth: number): boolean => {
+  const isLinked = (block: Block, nth: number): boolean => {
     const { view, block: name } = blocks[nth + 1]?.justify ?? certificate;
     return block.view === view && digestOf(block) === name && rules.isCertified(block.justify, settings);
   };
-  if (!rules.isCertified(certificate, settings) || !blocks.every(isRight)) return unchanged(state);
+  if (!rules.isCertified(certificate, settings) || !blocks.every(isLinked)) return unchanged(state);
   let result: StepResult = unchanged(state);
   for (const block of blocks) {
     result = andThen(result, (state) => {
@@ -175,5 +175,5 @@ export function onBlocks(
       return isLacking ? attach(state, block, settings) : unchanged(state);
     });
   }
-  return andThen(result, (state) => learn(state, certificate, settings));
+  return andThen(result, (state) => update(state, certificate, settings));
 }

@@ -3,7 +3,7 @@ import type { Authentication } from "../byzantine/signatures.ts";
 import type { Duration, NodeId, Service, ServiceCopy, SparseArray } from "../core/index.ts";
 import type { ActionOf, PartOfStep } from "../core/parts.ts";
 import type { Block, QC, SealedRequest, Tree, View, ViewCertificate } from "./blocks.ts";
-import type { Notary } from "./certificates.ts";
+import type { Verifier } from "./certificates.ts";
 import type { Decision, Generic, Height, Message, NewView, Reply, Request, Vote } from "./messages.ts";
 import type { Pool } from "./pool.ts";
 
@@ -12,12 +12,12 @@ export interface HotStuff<S = unknown, C = unknown, R = unknown> {
   readonly state: NodeState<S, C, R>;
   readonly message: Message<C, R>;
   readonly request: Request<C>;
-  readonly persisted: Durable<C>;
+  readonly persisted: PersistentState<C>;
   readonly timer: "view" | "retry";
   readonly decision: Decision<C, R>;
 }
 
-export interface NodeState<S = unknown, C = unknown, R = unknown> extends Durable<C> {
+export interface NodeState<S = unknown, C = unknown, R = unknown> extends PersistentState<C> {
   /** The timeout certificate with which the node entered its view, if the previous view produced no QC. */
   readonly entry: ViewCertificate | null;
   /** The state machine after the committed blocks. */
@@ -39,7 +39,7 @@ export interface NodeState<S = unknown, C = unknown, R = unknown> extends Durabl
 }
 
 /** The state that a node keeps in stable storage. */
-export interface Durable<C = unknown> {
+export interface PersistentState<C = unknown> {
   /**
    * The view of the last block for which it voted. This is `vheight` in Algorithm 4, where dummy nodes make heights equal
    * views.
@@ -76,15 +76,15 @@ export interface Waiting<C = unknown, R = unknown> {
 /** The rules on which the safety of HotStuff depends, as functions that an exercise or a test can replace. */
 export interface Rules {
   /** Whether a node in the block's view may vote for it, given its last vote. */
-  readonly mayVote: (node: Pick<Durable, "vheight">, block: Block) => boolean;
+  readonly mayVote: (node: Pick<PersistentState, "vheight">, block: Block) => boolean;
   /** The paper's predicate safeNode: whether the node's lock allows a vote for the block. */
   readonly safeNode: (block: Block, lockedQC: QC, tree: Tree) => boolean;
   /** The QC on which this chain locks a node, or null. */
   readonly locks: (chain: Chain) => QC | null;
   /** The latest block that this chain commits, or null. */
   readonly commits: (chain: Chain) => Block | null;
-  readonly isCertified: (qc: QC, notary: Notary) => boolean;
-  readonly isEntered: (entry: ViewCertificate, notary: Notary) => boolean;
+  readonly isCertified: (qc: QC, notary: Verifier) => boolean;
+  readonly isEntered: (entry: ViewCertificate, notary: Verifier) => boolean;
   /** Whether the request has a valid signature from its client. */
   readonly isAsked: (request: SealedRequest, authentication: Authentication) => boolean;
   /** The result that a client may accept, given at most one reply per replica, or null if it must wait for more. */

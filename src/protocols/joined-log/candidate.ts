@@ -23,7 +23,7 @@ export function onCampaignTimer(node: LogNode, settings: NodeSettings): LogStepR
       ? proposer.onPropose(node.proposer, noOp, context)
       : proposer.onRetry(node.proposer, context);
   const campaign = { slot: leader.asksFrom(asNodeState(node)), promises: [] };
-  return ofProposer({ ...node, campaign, leading: null, leader: null }, step, settings);
+  return liftProposerStep({ ...node, campaign, leading: null, leader: null }, step, settings);
 }
 
 export function onPromise(
@@ -43,19 +43,19 @@ export function onPromise(
     { kind: "promise", ballot, accepted },
     contextOf(settings),
   );
-  return ofProposer({ ...node, campaign: { slot, promises } }, step, settings);
+  return liftProposerStep({ ...node, campaign: { slot, promises } }, step, settings);
 }
 
 export function onNack(node: LogNode, message: MessageOf<"nack">, settings: NodeSettings): LogStepResult {
   const step = settings.parts.proposer.onNack(node.proposer, message, contextOf(settings));
-  const result = ofProposer(node, step, settings);
+  const result = liftProposerStep(node, step, settings);
   const isDeposed = node.leading !== null && sameBallot(node.leading.ballot, message.ballot);
   if (!isDeposed) return result;
   return { state: { ...result.state, leading: null }, effects: [...result.effects, campaignTimer(settings)] };
 }
 
 /** Lifts a step of the single-decree proposer to a step of the node, which becomes the leader once phase 1 succeeds. */
-function ofProposer(
+function liftProposerStep(
   node: LogNode,
   { state: proposer, effects }: ProposerTransition<Value>,
   settings: NodeSettings,
@@ -73,7 +73,7 @@ function ofProposer(
     } else if (effect.kind === "send" && effect.message.kind === "accept" && state.campaign !== null) {
       // The proposer's accept request signals that phase 1 is complete. The leader then sends its own for all slots.
       const { ballot, value } = effect.message;
-      const result = lead(state, ballot, value, settings);
+      const result = becomeLeader(state, ballot, value, settings);
       state = result.state;
       done.push(...result.effects);
     }
@@ -85,7 +85,7 @@ function withHighest(node: LogNode, highest: Ballot | null): LogNode {
   return { ...node, disk: { ...node.disk, highest, chosen: node.history } };
 }
 
-function lead(node: LogNode, ballot: Ballot, first: Value, settings: NodeSettings): LogStepResult {
+function becomeLeader(node: LogNode, ballot: Ballot, first: Value, settings: NodeSettings): LogStepResult {
   const { campaign, replica, waiting } = node;
   if (campaign === null) return { state: node, effects: [] };
   const own = waitingCommands(waiting);

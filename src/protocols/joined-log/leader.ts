@@ -20,7 +20,7 @@ import { campaignTimer, timerAfter, type MessageOf, type NodeSettings, type Sett
 import type { Leading, LogNode, LogStepResult, ReplicaState } from "./vocabulary.ts";
 
 /** The maximum number of slots in one catch-up message. */
-const portion = 256;
+const maxCatchUpSlots = 256;
 
 /** Passes the values chosen from this slot onwards to the replica, which applies what it can and replies to its clients. */
 function learn(node: LogNode, from: Slot, values: readonly Value[], settings: NodeSettings): LogStepResult {
@@ -28,7 +28,7 @@ function learn(node: LogNode, from: Slot, values: readonly Value[], settings: No
   for (const [nth, value] of values.entries()) {
     result = andThen(result, (state) => learnSlot(state, from + nth, value, settings));
   }
-  return settled(result, settings.parts);
+  return stopProposer(result, settings.parts);
 }
 
 function learnSlot(node: LogNode, slot: Slot, value: Value, { parts, service }: NodeSettings): LogStepResult {
@@ -45,7 +45,7 @@ export function replicaOf({ replica, chosen, waiting }: ReplicaState): ReplicaSt
 }
 
 /** Stops the proposer once the leader has learned a value, because its only purpose was to win phase 1. */
-function settled({ state, effects }: LogStepResult, { proposer }: Settings["parts"]): LogStepResult {
+function stopProposer({ state, effects }: LogStepResult, { proposer }: Settings["parts"]): LogStepResult {
   if (state.leading === null || state.proposer.task === null) return { state, effects };
   const step = proposer.onLearned(state.proposer);
   return {
@@ -79,13 +79,13 @@ export function onHeartbeat(
       effects: [{ kind: "send", to: from, message: { kind: "nack", ballot, promised } }],
     };
   }
-  const result = follow(node, ballot, settings);
+  const result = becomeFollower(node, ballot, settings);
   if (replica.next >= chosenBelow) return result;
   return and(result, [{ kind: "send", to: from, message: { kind: "missing", from: replica.next } }]);
 }
 
 /** Follows the leader of this ballot. */
-export function follow(node: LogNode, ballot: Ballot, settings: NodeSettings): LogStepResult {
+export function becomeFollower(node: LogNode, ballot: Ballot, settings: NodeSettings): LogStepResult {
   const proposer = settings.parts.proposer.onLearned(node.proposer).state;
   return {
     state: { ...node, proposer, leader: ballot.node, leading: null, campaign: null },
@@ -95,7 +95,7 @@ export function follow(node: LogNode, ballot: Ballot, settings: NodeSettings): L
 
 export function onMissing(node: LogNode, to: NodeId, { from }: MessageOf<"missing">): LogStepResult {
   const values: Value[] = [];
-  for (let slot = from; values.length < portion; slot++) {
+  for (let slot = from; values.length < maxCatchUpSlots; slot++) {
     const value = itemAt(node.history, slot);
     if (value === null) break;
     values.push(value);
@@ -186,8 +186,8 @@ export function onAccepted(
   const votes = withoutItem(leading.votes, slot);
   const learned = learn({ ...node, leading: { ...leading, votes } }, slot, [vote.value], settings);
   const others = settings.quorums.acceptors.filter((node) => node !== settings.self);
-  const told = and(learned, broadcast(others, { kind: "chosen" as const, ballot, slot }));
-  return andThen(told, (state) => proposeQueue(state, settings));
+  const announced = and(learned, broadcast(others, { kind: "chosen" as const, ballot, slot }));
+  return andThen(announced, (state) => proposeQueue(state, settings));
 }
 
 /** Sends heartbeats, and retransmits the proposals that have gone unacknowledged since the previous heartbeat. */

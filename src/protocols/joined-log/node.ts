@@ -17,7 +17,7 @@ import { onAccept, onPrepare } from "./acceptor.ts";
 import { onCampaignTimer, onNack, onPromise } from "./candidate.ts";
 import {
   enqueue,
-  follow,
+  becomeFollower,
   onAccepted,
   onCatchUp,
   onChosen,
@@ -134,12 +134,12 @@ function submit(node: LogNode, commands: readonly ClientCommand[], settings: Nod
 function onMessage(node: LogNode, from: number, message: Message, settings: NodeSettings): LogStepResult {
   switch (message.kind) {
     case "prepare":
-      return deposed(node, onPrepare(node, from, message, settings), settings);
+      return stepDownIfDeposed(node, onPrepare(node, from, message, settings), settings);
     case "accept": {
       const result = onAccept(node, from, message, settings);
       const isLate = result.state.promised !== null && isAbove(result.state.promised, message.ballot);
       if (from === settings.self || isLate) return result;
-      return andThen(result, (state) => follow(state, message.ballot, settings));
+      return andThen(result, (state) => becomeFollower(state, message.ballot, settings));
     }
     case "promise":
       return onPromise(node, from, message, settings);
@@ -161,7 +161,7 @@ function onMessage(node: LogNode, from: number, message: Message, settings: Node
 }
 
 /** A leader steps down when it has promised a higher ballot. */
-function deposed(before: LogNode, result: LogStepResult, settings: NodeSettings): LogStepResult {
+function stepDownIfDeposed(before: LogNode, result: LogStepResult, settings: NodeSettings): LogStepResult {
   const { leading, promised } = result.state;
   if (leading === null || promised === null || !isAbove(promised, leading.ballot)) return result;
   if (before.leading === null) return result;

@@ -1,5 +1,5 @@
 import {
-  usualLeaderTiming,
+  defaultLeaderTiming,
   type Duration,
   type LeaderTiming,
   type NodeId,
@@ -37,7 +37,7 @@ export function settingsOf(configuration: JoinedConfiguration): Settings {
   return {
     quorums,
     service,
-    timing: { ...usualLeaderTiming, ...timing },
+    timing: { ...defaultLeaderTiming, ...timing },
     parts: { ...courseParts(), ...parts },
     joints: { ...soundJoints(), ...joints },
   };
@@ -45,17 +45,17 @@ export function settingsOf(configuration: JoinedConfiguration): Settings {
 
 /** The proposer's context. Its timeouts are randomised, so that nodes do not all campaign at once. */
 export function contextOf({ self, quorums, timing }: NodeSettings): ProposerContext {
-  const wait = (): TimerSpan => silence(timing);
+  const wait = (): TimerSpan => electionTimeout(timing);
   return { self, quorums, retry: { patience: wait, backoff: wait } };
 }
 
-function silence({ patience, spread }: LeaderTiming): TimerSpan {
+function electionTimeout({ patience, spread }: LeaderTiming): TimerSpan {
   return { min: patience, max: patience + spread };
 }
 
 /** Sets the election timer, which is restarted whenever the node hears from a leader. */
 export function campaignTimer({ timing }: NodeSettings) {
-  return { kind: "set-timer", timer: "campaign", after: silence(timing) } as const;
+  return { kind: "set-timer", timer: "campaign", after: electionTimeout(timing) } as const;
 }
 
 export function timerAfter<T extends string>(timer: T, after: Duration) {

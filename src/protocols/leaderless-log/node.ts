@@ -158,7 +158,7 @@ function close(before: Progress, context: Context, settings: Settings): Progress
     const desk: BatchingInput = { ...settings, queue: state.queue, underWay, now: context.now };
     const commands = settings.batching.nextBatch(desk);
     if (commands.length === 0) return progress;
-    requireSound(commands, desk);
+    validateBatch(commands, desk);
     const queue = state.queue.filter((waiting) => !commands.some((command) => isSame(command, waiting)));
     const closed = { state: { ...state, queue }, effects: progress.effects };
     progress = propose(closed, freeSlot(state), { desk: context.self, commands }, context, settings);
@@ -168,7 +168,7 @@ function close(before: Progress, context: Context, settings: Settings): Progress
 const isSame = (a: Command, b: Command): boolean => a.client === b.client && a.number === b.number;
 
 /** @throws RangeError if the policy has returned an invalid batch. */
-function requireSound(commands: readonly Command[], { queue, underWay, size, window }: BatchingInput): void {
+function validateBatch(commands: readonly Command[], { queue, underWay, size, window }: BatchingInput): void {
   if (underWay.length >= window) {
     throw new RangeError(
       `nextBatch returned a batch although the window is full (${underWay.length} in flight, window ${window}).`,
@@ -177,10 +177,12 @@ function requireSound(commands: readonly Command[], { queue, underWay, size, win
   if (commands.length > size) {
     throw new RangeError(`nextBatch returned ${commands.length} commands, but a slot holds at most ${size}.`);
   }
-  const stranger = commands.find((command) => !queue.some((waiting) => isSame(waiting, command)));
-  if (stranger !== undefined) {
-    const { client, number } = stranger;
-    throw new RangeError(`nextBatch returned command ${number} of client ${client}, which is not in the queue.`);
+  const unqueued = commands.find((command) => !queue.some((waiting) => isSame(waiting, command)));
+  if (unqueued !== undefined) {
+    const { client, number } = unqueued;
+    throw new RangeError(
+      `nextBatch returned command ${number} of client ${client}, which is not in the queue.`,
+    );
   }
 }
 

@@ -1,5 +1,10 @@
 import type { Duration, NodeId, QuorumSystem, SparseArray, Time } from "../core/index.ts";
-import type { Durable, Message, NodeState as PaxosNode, RetryPolicy } from "../single-decree/index.ts";
+import type {
+  PersistentState,
+  Message,
+  NodeState as PaxosNode,
+  RetryPolicy,
+} from "../single-decree/index.ts";
 
 /** A client's command. A client numbers its commands in increasing order, and sends each once, to a single node. */
 export interface Command {
@@ -61,7 +66,7 @@ export interface LeaderlessLog {
   readonly state: NodeState;
   readonly message: Message<Batch> & { readonly slot: Slot };
   readonly request: { readonly kind: "ask"; readonly client: number; readonly number: number };
-  readonly persisted: SparseArray<Durable<Batch>>;
+  readonly persisted: SparseArray<PersistentState<Batch>>;
   readonly timer: "wake" | "gap" | `retry ${Slot}`;
   readonly decision: Decision;
 }
@@ -69,7 +74,7 @@ export interface LeaderlessLog {
 export interface NodeState {
   /** The state of this node's instance of single-decree Paxos for each slot. */
   readonly instances: SparseArray<PaxosNode<Batch>>;
-  readonly disk: SparseArray<Durable<Batch>>;
+  readonly disk: SparseArray<PersistentState<Batch>>;
   /** The batches that are decided but not yet applied, indexed by slot. */
   readonly decided: SparseArray<Batch>;
   /** The next slot to apply. */

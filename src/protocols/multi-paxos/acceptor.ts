@@ -9,7 +9,7 @@ import {
   type NodeId,
 } from "../core/index.ts";
 import { submitWaiting } from "./clients.ts";
-import { inPlaceOfLog, learn, onMissing } from "./learner.ts";
+import { snapshotIfCompacted, learn, onMissing } from "./learner.ts";
 import { isMember } from "./members.ts";
 import type { Accept, Prepare } from "./messages.ts";
 import {
@@ -35,8 +35,8 @@ export function onPrepare(
   if (!isAbove(ballot, promised)) return promise(state, from, ballot, slot, settings);
   if (settings.isSticky && settings.rules.isLoyal(state.role, from)) {
     // A removed member would keep campaigning, so send it the chosen slots from which it learns of its removal.
-    const isLost = !isMember(state, from, settings);
-    return isLost ? onMissing(state, from, { kind: "missing", from: slot }) : unchanged(state);
+    const isRemoved = !isMember(state, from, settings);
+    return isRemoved ? onMissing(state, from, { kind: "missing", from: slot }) : unchanged(state);
   }
   return andThen(grant(state, ballot, settings), (state) => promise(state, from, ballot, slot, settings));
 }
@@ -59,7 +59,7 @@ function promise(
   { rules }: NodeSettings,
 ): StepResult {
   const chosenBelow = state.replica.next;
-  const snapshot = inPlaceOfLog(state, from);
+  const snapshot = snapshotIfCompacted(state, from);
   const accepted = rules.reports(state, snapshot === null ? from : chosenBelow);
   const message = { kind: "promise" as const, ballot, chosenBelow, accepted, snapshot };
   return { state, effects: [{ kind: "send", to, message }] };
@@ -83,7 +83,7 @@ export function onAccept(
   };
   const follows = isFollowing(state.role, ballot)
     ? result
-    : andThen(result, (state) => follow(state, ballot, settings));
+    : andThen(result, (state) => becomeFollower(state, ballot, settings));
   return andThen(follows, (state) => learn(state, ballot, chosenBelow, settings));
 }
 
@@ -101,7 +101,7 @@ export function isFollowing(role: Role, ballot: Ballot): boolean {
  * A leader must step down here, because otherwise its next proposal would overwrite what it accepted at the higher
  * ballot.
  */
-export function follow(state: NodeState, leader: Ballot, settings: NodeSettings): StepResult {
+export function becomeFollower(state: NodeState, leader: Ballot, settings: NodeSettings): StepResult {
   const follows: StepResult = {
     state: { ...state, role: { kind: "following", leader, isPatient: true } },
     effects: [electionTimer("a sign of the leader", settings)],

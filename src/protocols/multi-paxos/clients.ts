@@ -12,7 +12,7 @@ import {
   type Execute,
 } from "../core/index.ts";
 import { drive, enqueue } from "./leader.ts";
-import { latest, pending } from "./members.ts";
+import { latestTenure, pending } from "./members.ts";
 import type { Reconfigure } from "./values.ts";
 import type { Action, NodeSettings, NodeState, StepResult } from "./vocabulary.ts";
 
@@ -73,7 +73,7 @@ export function onReconfigure(state: NodeState, request: Reconfigure, settings: 
     );
   }
   settings.quorumsOf(membership);
-  if (number <= latest(state.replica).number) return unchanged(state);
+  if (number <= latestTenure(state.replica).number) return unchanged(state);
   const wanted = withItem(state.wanted, number, request);
   const result = submitReconfigurations({ ...state, wanted }, settings);
   return isIdle(state) ? and(result, [retryTimer(settings.timing.retry)]) : result;
@@ -97,7 +97,7 @@ function submitReconfigurations(state: NodeState, settings: NodeSettings): StepR
 /** The leader queues a reconfiguration, and proposes it once its predecessor has been applied. */
 export function onForwarded(state: NodeState, request: Reconfigure, settings: NodeSettings): StepResult {
   const { role, replica } = state;
-  if (role.kind !== "leading" || request.number <= latest(replica).number) return unchanged(state);
+  if (role.kind !== "leading" || request.number <= latestTenure(replica).number) return unchanged(state);
   if (itemAt(role.reconfigurations, request.number) !== null) return unchanged(state);
   const reconfigurations = withItem(role.reconfigurations, request.number, request);
   return drive({ ...state, role: { ...role, reconfigurations } }, settings);

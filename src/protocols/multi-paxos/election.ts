@@ -17,17 +17,17 @@ import {
   type SparseArray,
   type Time,
 } from "../core/index.ts";
-import { follow, isFollowing, refuse } from "./acceptor.ts";
-import { drive, heartbeats, lead } from "./leader.ts";
-import { install, learn, learnChosen } from "./learner.ts";
+import { becomeFollower, isFollowing, refuse } from "./acceptor.ts";
+import { drive, heartbeats, becomeLeader } from "./leader.ts";
+import { installSnapshot, learn, learnChosen } from "./learner.ts";
 import { renewed, withReported } from "./lease.ts";
 import {
   isMember,
-  latest,
-  others,
+  latestTenure,
+  otherMembers,
   pending,
   preparedFor,
-  prepares,
+  prepareRequests,
   quorumsAt,
   quorumsInForce,
   stepDown,
@@ -71,13 +71,13 @@ function campaign(state: NodeState, now: Time, settings: NodeSettings): StepResu
   const result: StepResult = {
     state: candidate,
     effects: [
-      ...prepares(candidate, role, settings),
+      ...prepareRequests(candidate, role, settings),
       heartbeatTimer(settings),
       electionTimer("an election's end", settings),
     ],
   };
   return isElected(candidate, role.promises, settings)
-    ? andThen(result, (state) => lead(state, role, now, settings))
+    ? andThen(result, (state) => becomeLeader(state, role, now, settings))
     : result;
 }
 
@@ -102,16 +102,17 @@ export function onPromise(
   const promises = withNode(role.promises, from);
   if (promises === role.promises) return unchanged(state);
   const open = accepted.filter(({ slot }) => slot >= chosenBelow);
-  const next: Campaigning = { ...role, promises, reported: merged(role.reported, open) };
+  const next: Campaigning = { ...role, promises, reported: mergeReports(role.reported, open) };
   const candidate: NodeState = { ...state, role: next };
-  const restored: StepResult = snapshot === null ? unchanged(candidate) : install(candidate, snapshot);
+  const restored: StepResult =
+    snapshot === null ? unchanged(candidate) : installSnapshot(candidate, snapshot);
   const chosen = accepted.filter(({ slot }) => slot < chosenBelow);
   const result = andThen(restored, (state) => learnChosen(state, chosen, settings));
   if (!isMember(result.state, ballot.node, settings)) {
     return andThen(result, (state) => stepDown(state, settings));
   }
   if (!isElected(result.state, promises, settings)) return result;
-  return andThen(result, (state) => lead(state, next, now, settings));
+  return andThen(result, (state) => becomeLeader(state, next, now, settings));
 }
 
 /**
@@ -135,7 +136,7 @@ export function onNack(state: NodeState, { ballot, promised }: Nack, settings: N
  * added, and forwards its pending requests to all of them in case one is the leader.
  */
 function askMembers(state: NodeState, settings: NodeSettings): StepResult {
-  const members = others(state, settings);
+  const members = otherMembers(state, settings);
   const commands = waitingCommands(state.waiting);
   const reconfigurations = itemsFrom(pending(state));
   return and(stepDown(state, settings), [
@@ -157,14 +158,14 @@ function onLatePromise(
   settings: NodeSettings,
 ): StepResult {
   const { replica } = state;
-  if (role.prepared === latest(replica).number || role.promises.includes(from)) return unchanged(state);
+  if (role.prepared === latestTenure(replica).number || role.promises.includes(from)) return unchanged(state);
   // That member has applied more slots than this leader, so there may be another leader.
   if (snapshot !== null && snapshot.next > replica.next) {
-    return andThen(stepDown(state, settings), (state) => install(state, snapshot));
+    return andThen(stepDown(state, settings), (state) => installSnapshot(state, snapshot));
   }
   const promises = withNode(role.promises, from);
   const open = replica.next + role.inFlight.length;
-  const reported = merged(
+  const reported = mergeReports(
     role.reported,
     accepted.filter(({ slot }) => slot >= open),
   );
@@ -174,7 +175,7 @@ function onLatePromise(
 }
 
 /** Merges two reports, keeping the highest-numbered proposal for each slot. */
-function merged(reported: SparseArray<Proposal>, more: readonly SlotProposal[]): SparseArray<Proposal> {
+function mergeReports(reported: SparseArray<Proposal>, more: readonly SlotProposal[]): SparseArray<Proposal> {
   let highest = reported;
   for (const { slot, ballot, value } of more) {
     if (isAbove(ballot, itemAt(highest, slot)?.ballot ?? null))
@@ -193,17 +194,17 @@ export function onHeartbeatTimer(state: NodeState, now: Time, settings: NodeSett
   const { role, replica } = state;
   if (role.kind === "following") return unchanged(state);
   if (role.kind === "campaigning") {
-    return { state, effects: [...prepares(state, role, settings), heartbeatTimer(settings)] };
+    return { state, effects: [...prepareRequests(state, role, settings), heartbeatTimer(settings)] };
   }
   const { patience, heartbeat } = settings.timing;
   const quorums = quorumsInForce(state, settings);
-  const isHeard = quorums.isPhase2Quorum(voters(role.heard, quorums, settings));
-  const unheard = isHeard ? 0 : role.unheard + 1;
+  const hasQuorum = quorums.isPhase2Quorum(voters(role.heard, quorums, settings));
+  const unheard = hasQuorum ? 0 : role.unheard + 1;
   if (unheard > Math.ceil(patience / heartbeat)) return stepDown(state, settings);
-  const heard = isHeard ? [role.ballot.node] : role.heard;
-  const responsive = isHeard ? role.heard : role.responsive;
+  const heard = hasQuorum ? [role.ballot.node] : role.heard;
+  const responsive = hasQuorum ? role.heard : role.responsive;
   const lease = role.lease && renewed(role.lease, settings.self, now, quorums, settings);
-  const isPrepared = role.prepared === latest(replica).number;
+  const isPrepared = role.prepared === latestTenure(replica).number;
   return {
     state: {
       ...state,
@@ -211,21 +212,21 @@ export function onHeartbeatTimer(state: NodeState, now: Time, settings: NodeSett
     },
     effects: [
       ...heartbeats(state, role, now, settings),
-      ...(isPrepared ? [] : prepares(state, role, settings)),
-      ...unanswered(state, role, settings),
+      ...(isPrepared ? [] : prepareRequests(state, role, settings)),
+      ...retransmitAccepts(state, role, settings),
       heartbeatTimer(settings),
     ],
   };
 }
 
-function unanswered(
+function retransmitAccepts(
   { replica }: NodeState,
   { ballot, inFlight, sentBefore }: Leading,
   settings: NodeSettings,
 ): readonly Action[] {
   const { next } = replica;
-  return inFlight.slice(0, Math.max(0, sentBefore - next)).flatMap(({ value, acceptors }, place) => {
-    const slot = next + place;
+  return inFlight.slice(0, Math.max(0, sentBefore - next)).flatMap(({ value, acceptors }, offset) => {
+    const slot = next + offset;
     const quorums = quorumsAt(replica, slot, settings);
     if (quorums.isPhase2Quorum(acceptors)) return [];
     return quorums.acceptors
@@ -247,7 +248,7 @@ export function onHeartbeat(
   if (promised !== null && isAbove(promised, ballot)) return refuse(state, from, ballot, promised);
   const follows: StepResult = isFollowing(role, ballot)
     ? { state, effects: [electionTimer("a sign of the leader", settings)] }
-    : follow(state, ballot, settings);
+    : becomeFollower(state, ballot, settings);
   const replies = and(follows, [{ kind: "send", to: from, message: { kind: "alive", ballot, sentAt } }]);
   const learned = andThen(replies, (state) => learn(state, ballot, chosenBelow, settings));
   const { next } = learned.state.replica;

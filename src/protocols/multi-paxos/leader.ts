@@ -29,13 +29,13 @@ import {
 import { apply } from "./learner.ts";
 import { leaseOfElected, leaseUnder } from "./lease.ts";
 import {
-  accepts,
+  acceptRequests,
   isMember,
-  latest,
-  others,
+  latestTenure,
+  otherMembers,
   pending,
   preparedFor,
-  prepares,
+  prepareRequests,
   quorumsAt,
   quorumsInForce,
   stepDown,
@@ -53,7 +53,7 @@ import {
 } from "./vocabulary.ts";
 
 /** Becomes the leader. From now on each slot needs only phase 2, until another node is elected. */
-export function lead(
+export function becomeLeader(
   state: NodeState,
   { ballot, promises, reported }: Campaigning,
   now: Time,
@@ -79,7 +79,7 @@ export function lead(
     lease: leaseOfElected(next, open, now, quorumsInForce(state, settings), settings),
   };
   const elected: StepResult = {
-    state: admitted({ ...state, role }, role, waitingCommands(state.waiting)),
+    state: admitCommands({ ...state, role }, role, waitingCommands(state.waiting)),
     effects: [
       { kind: "cancel-timer", timer: "election" },
       ...heartbeats(state, role, now, settings),
@@ -96,7 +96,7 @@ export function heartbeats(
   settings: NodeSettings,
 ): StepResult["effects"] {
   const sentAt = lease && now;
-  return broadcast(others(state, settings), {
+  return broadcast(otherMembers(state, settings), {
     kind: "heartbeat" as const,
     ballot,
     chosenBelow: state.replica.next,
@@ -111,12 +111,12 @@ export function enqueue(
   commands: readonly ClientCommand[],
   settings: NodeSettings,
 ): StepResult {
-  const next = admitted(state, role, commands);
+  const next = admitCommands(state, role, commands);
   return next === state ? unchanged(state) : drive(next, settings);
 }
 
 /** Adds the commands to the leader's queue, except for duplicates. */
-function admitted(state: NodeState, role: Leading, commands: readonly ClientCommand[]): NodeState {
+function admitCommands(state: NodeState, role: Leading, commands: readonly ClientCommand[]): NodeState {
   const { fresh, logged: seen } = withoutDuplicates(commands, role.seen, state.replica.sessions);
   if (fresh.length === 0) return state;
   const queue = fresh.reduce(enqueued<ClientCommand>, role.queue);
@@ -133,13 +133,13 @@ export function onAccepted(
   const { role, replica } = state;
   const { rules } = settings;
   if (role.kind !== "leading" || !sameBallot(role.ballot, ballot)) return unchanged(state);
-  const place = slot - replica.next;
-  const proposed = role.inFlight[place];
+  const offset = slot - replica.next;
+  const proposed = role.inFlight[offset];
   if (proposed === undefined) return unchanged(state);
   if (!rules.hasVote(from, quorumsAt(replica, slot, settings))) return unchanged(state);
   const acceptors = withNode(proposed.acceptors, from);
   if (acceptors === proposed.acceptors) return unchanged(state);
-  const inFlight = role.inFlight.with(place, { ...proposed, acceptors });
+  const inFlight = role.inFlight.with(offset, { ...proposed, acceptors });
   return drive({ ...state, role: { ...role, inFlight } }, settings);
 }
 
@@ -151,8 +151,8 @@ export function drive(state: NodeState, settings: NodeSettings): StepResult {
     result = andThen(result, (state) => commit(state, settings));
     result = andThen(result, (state) => propose(state, settings));
   }
-  const told = sendsAccepts(result) ? result : tellChosen(state, result, settings);
-  return handOver(state, told, settings);
+  const announced = sendsAccepts(result) ? result : announceChosen(state, result, settings);
+  return completeReconfiguration(state, announced, settings);
 }
 
 /**
@@ -163,11 +163,11 @@ function sendsAccepts({ effects }: StepResult): boolean {
 }
 
 /** Announces the slots that were chosen in this step, if there are any. */
-function tellChosen(before: NodeState, result: StepResult, settings: NodeSettings): StepResult {
+function announceChosen(before: NodeState, result: StepResult, settings: NodeSettings): StepResult {
   const { role, replica } = result.state;
   if (role.kind !== "leading" || replica.next === before.replica.next) return result;
   const message = { kind: "chosen" as const, ballot: role.ballot, chosenBelow: replica.next };
-  return and(result, broadcast(others(before, settings), message));
+  return and(result, broadcast(otherMembers(before, settings), message));
 }
 
 /** Applies the chosen slots in log order, although they may have been chosen in any order. */
@@ -205,11 +205,11 @@ function propose(state: NodeState, settings: NodeSettings): StepResult {
     role = { ...choice.role, inFlight: [...role.inFlight, { value, acceptors: [ballot.node] }] };
     proposals.push({ slot, ballot, value });
   }
-  const held = hold(role, settings);
+  const held = holdPartialBatch(role, settings);
   if (proposals.length === 0 && held.role === role) return unchanged(state);
   return {
     state: { ...state, log, role: held.role },
-    effects: [...accepts(proposals, state, role, settings), ...held.effects],
+    effects: [...acceptRequests(proposals, state, role, settings), ...held.effects],
   };
 }
 
@@ -226,10 +226,10 @@ function chooseValue(
     return value && { value, role };
   }
   const isChanging = role.inFlight.some(({ value }) => value.kind === "reconfigure");
-  const reconfiguration = itemAt(role.reconfigurations, latest(replica).number + 1);
+  const reconfiguration = itemAt(role.reconfigurations, latestTenure(replica).number + 1);
   if (reconfiguration !== null && !isChanging) return { value: reconfiguration, role };
   // Fill the slots before a pending configuration, with no-ops if need be, so that it takes effect promptly.
-  const isUrgent = slot < latest(replica).from;
+  const isUrgent = slot < latestTenure(replica).from;
   const batch = nextBatch(role, isUrgent, settings);
   if (batch === null) return isUrgent ? { value: noOp, role } : null;
   const { taken: commands, rest: queue } = batch;
@@ -245,7 +245,7 @@ function nextBatch({ queue, held }: Leading, isUrgent: boolean, { batch }: NodeS
 }
 
 /** Starts the batch timer when a partial batch begins to wait, and resets `held` when the queue is empty. */
-function hold(
+function holdPartialBatch(
   role: Leading,
   { batch: { delay } }: NodeSettings,
 ): { readonly role: Leading; readonly effects: readonly Action[] } {
@@ -271,21 +271,21 @@ function onApplied(before: NodeState, state: NodeState, settings: NodeSettings):
   const prepared = preparedFor(state, role.promises, settings);
   // Only the current members count towards the lease.
   const lease = role.lease && leaseUnder(role.lease, quorumsInForce(state, settings), settings);
-  const reconfigurations = fromIndex(role.reconfigurations, latest(replica).number + 1);
+  const reconfigurations = fromIndex(role.reconfigurations, latestTenure(replica).number + 1);
   const next: NodeState = { ...state, role: { ...role, prepared, lease, reconfigurations } };
-  const isNews = latest(replica) !== latest(before.replica);
-  return { state: next, effects: isNews ? prepares(next, role, settings) : [] };
+  const hasNewConfiguration = latestTenure(replica) !== latestTenure(before.replica);
+  return { state: next, effects: hasNewConfiguration ? prepareRequests(next, role, settings) : [] };
 }
 
 /**
  * After a membership change, the leader announces the chosen slots to the old members, which may not receive its accept
  * requests. It then steps down if it is no longer a member.
  */
-function handOver(before: NodeState, result: StepResult, settings: NodeSettings): StepResult {
+function completeReconfiguration(before: NodeState, result: StepResult, settings: NodeSettings): StepResult {
   const { role, replica } = result.state;
   if (role.kind !== "leading" || replica.tenures === before.replica.tenures) return result;
-  const told = sendsAccepts(result) ? tellChosen(before, result, settings) : result;
+  const announced = sendsAccepts(result) ? announceChosen(before, result, settings) : result;
   return isMember(result.state, role.ballot.node, settings)
-    ? told
-    : andThen(told, (state) => stepDown(state, settings));
+    ? announced
+    : andThen(announced, (state) => stepDown(state, settings));
 }

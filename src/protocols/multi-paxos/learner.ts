@@ -15,7 +15,7 @@ import { commandsIn, type Replica, type Slot, type SlotProposal } from "./values
 import type { NodeSettings, NodeState, StepResult } from "./vocabulary.ts";
 
 /** The maximum number of slots in one catch-up message. */
-const portion = 64;
+const maxCatchUpSlots = 64;
 
 /** Applies the value chosen in this slot, and replies to the clients that are waiting for it. */
 export function apply(state: NodeState, slot: Slot, settings: NodeSettings): StepResult {
@@ -71,11 +71,11 @@ export function learnChosen(
 export function onMissing(state: NodeState, from: NodeId, message: Missing): StepResult {
   const { next } = state.replica;
   if (message.from >= next) return unchanged(state);
-  const replica = inPlaceOfLog(state, message.from);
+  const replica = snapshotIfCompacted(state, message.from);
   if (replica !== null) {
     return { state, effects: [{ kind: "send", to: from, message: { kind: "snapshot", replica } }] };
   }
-  const length = Math.min(next - message.from, portion);
+  const length = Math.min(next - message.from, maxCatchUpSlots);
   const chosen = Array.from({ length }, (_, nth): SlotProposal => {
     const slot = message.from + nth;
     return { slot, ...itemAt(state.log, slot)! };
@@ -112,12 +112,12 @@ function withSnapshot(state: NodeState, { snapshotEvery }: NodeSettings): NodeSt
 }
 
 /** The snapshot to send if the log no longer reaches back to slot `from`, and otherwise null. */
-export function inPlaceOfLog({ logStart, replica }: NodeState, from: Slot): Replica | null {
+export function snapshotIfCompacted({ logStart, replica }: NodeState, from: Slot): Replica | null {
   return from < logStart ? replica : null;
 }
 
 /** Installs another node's snapshot if it is ahead of this replica, and discards the part of the log that it covers. */
-export function install(state: NodeState, replica: Replica): StepResult {
+export function installSnapshot(state: NodeState, replica: Replica): StepResult {
   const slot = replica.next;
   if (slot <= state.replica.next) return unchanged(state);
   const log = fromIndex(state.log, slot);

@@ -47,7 +47,7 @@ export function isMember(state: NodeState, node: NodeId, settings: NodeSettings)
 }
 
 /** The other members of the configuration that governs this slot, and of all later ones. */
-export function others(
+export function otherMembers(
   { replica: { next, tenures } }: NodeState,
   { quorumsOf, rules, self }: NodeSettings,
   slot: Slot = next,
@@ -61,7 +61,7 @@ export function others(
 }
 
 /** The latest configuration in the log, which may not have taken effect yet. */
-export function latest({ tenures }: Replica): Tenure {
+export function latestTenure({ tenures }: Replica): Tenure {
   return tenures[tenures.length - 1]!;
 }
 
@@ -69,7 +69,11 @@ export function latest({ tenures }: Replica): Tenure {
  * The receivers of a thrifty leader's proposals: just enough recently responsive nodes to form a phase-2 quorum, or all
  * nodes if too few have responded.
  */
-function fewest(quorums: QuorumSystem, responsive: NodeSet, { self }: NodeSettings): readonly NodeId[] {
+function thriftyQuorum(
+  quorums: QuorumSystem,
+  responsive: NodeSet,
+  { self }: NodeSettings,
+): readonly NodeId[] {
   let quorum: NodeSet = [self];
   for (const node of quorums.acceptors) {
     if (quorums.isPhase2Quorum(quorum)) break;
@@ -80,7 +84,7 @@ function fewest(quorums: QuorumSystem, responsive: NodeSet, { self }: NodeSettin
 
 /** The reconfigurations requested at this node whose numbers are not in the log yet. */
 export function pending({ wanted, replica }: NodeState): SparseArray<Reconfigure> {
-  return fromIndex(wanted, latest(replica).number + 1);
+  return fromIndex(wanted, latestTenure(replica).number + 1);
 }
 
 /**
@@ -102,13 +106,13 @@ export function withTenures(replica: Replica, value: Value, { rules, window }: N
 }
 
 function isNext({ number }: Reconfigure, replica: Replica): boolean {
-  return number === latest(replica).number + 1;
+  return number === latestTenure(replica).number + 1;
 }
 
 /** The decision that reports a newly added configuration, if there is one. */
 export function announce(before: Replica, after: Replica): readonly Action[] {
-  const tenure = latest(after);
-  if (tenure.number === latest(before).number) return [];
+  const tenure = latestTenure(after);
+  if (tenure.number === latestTenure(before).number) return [];
   return [{ kind: "decide", decision: { kind: "reconfigured", ...tenure } }];
 }
 
@@ -132,12 +136,12 @@ export function preparedFor(
 }
 
 /** Prepare requests for the members that have not promised yet. */
-export function prepares(
+export function prepareRequests(
   state: NodeState,
   { ballot, promises }: { readonly ballot: Ballot; readonly promises: NodeSet },
   settings: NodeSettings,
 ): readonly Action[] {
-  const silent = others(state, settings).filter((node) => !promises.includes(node));
+  const silent = otherMembers(state, settings).filter((node) => !promises.includes(node));
   return broadcast(silent, { kind: "prepare" as const, ballot, from: settings.rules.asksFrom(state) });
 }
 
@@ -150,7 +154,7 @@ export function stepDown(state: NodeState, settings: NodeSettings): StepResult {
 }
 
 /** The accept requests for these proposals. */
-export function accepts(
+export function acceptRequests(
   proposals: readonly SlotProposal[],
   state: NodeState,
   { responsive }: Leading,
@@ -159,8 +163,8 @@ export function accepts(
   const { replica } = state;
   const audience = (slot: Slot): readonly NodeId[] =>
     settings.isThrifty
-      ? fewest(quorumsAt(replica, slot, settings), responsive, settings)
-      : others(state, settings, slot);
+      ? thriftyQuorum(quorumsAt(replica, slot, settings), responsive, settings)
+      : otherMembers(state, settings, slot);
   return proposals.flatMap((proposal): readonly Action[] =>
     broadcast(audience(proposal.slot), {
       kind: "accept" as const,

@@ -76,12 +76,14 @@ export function multiPaxosModel<S, C, R>(bounds: LogBounds<S, C, R>): Model<Mult
   type V = MultiPaxos<S, C, R>;
   const { protocol, slots, ballots, crashes = 0, states = "all" } = bounds;
   const isReduced = states !== "all";
-  const small = withoutHelp(protocol);
+  const small = withoutLivenessMessages(protocol);
   const highest = ballots.reduce((a, b) => (isAbove(a, b) ? a : b));
   return {
-    protocol: isReduced ? essence(small, ballots, states === "essential" ? "said" : "unsaid") : small,
+    protocol: isReduced
+      ? reduceMultiPaxos(small, ballots, states === "essential" ? "said" : "unsaid")
+      : small,
     ...logModel<V>(bounds, logEventIn),
-    sometimes: expected(bounds),
+    sometimes: goals(bounds),
     ...(!isReduced && {
       crashes: { most: crashes, strikes: "within steps" },
       requestOrder: "any",
@@ -98,11 +100,13 @@ export function multiPaxosModel<S, C, R>(bounds: LogBounds<S, C, R>): Model<Mult
 }
 
 /** The kinds of messages that are needed only for liveness. */
-const helpful: readonly string[] = ["heartbeat", "alive", "missing", "forward"];
+const livenessMessages: readonly string[] = ["heartbeat", "alive", "missing", "forward"];
 
-function withoutHelp<S, C, R>(protocol: Protocol<MultiPaxos<S, C, R>>): Protocol<MultiPaxos<S, C, R>> {
+function withoutLivenessMessages<S, C, R>(
+  protocol: Protocol<MultiPaxos<S, C, R>>,
+): Protocol<MultiPaxos<S, C, R>> {
   const isEssential = (effect: Effect<MultiPaxos<S, C, R>>): boolean => {
-    if (effect.kind === "send") return !helpful.includes(effect.message.kind);
+    if (effect.kind === "send") return !livenessMessages.includes(effect.message.kind);
     return effect.kind !== "set-timer" || effect.timer === "election";
   };
   return {
@@ -115,7 +119,7 @@ function withoutHelp<S, C, R>(protocol: Protocol<MultiPaxos<S, C, R>>): Protocol
 }
 
 /** Events that an exhaustive search must reach, to show that the model is not vacuous. */
-function expected<S, C, R>({
+function goals<S, C, R>({
   slots,
   asked,
   ballots,
@@ -149,23 +153,23 @@ function expected<S, C, R>({
  * - *The election timers of nodes that would campaign with other ballots* lead only to states outside the bounds.
  * - *Replies to clients* are not read by any log property.
  */
-function essence<S, C, R>(
+function reduceMultiPaxos<S, C, R>(
   protocol: Protocol<MultiPaxos<S, C, R>>,
   ballots: readonly Ballot[],
   nacks: "said" | "unsaid",
 ): Protocol<MultiPaxos<S, C, R>> {
   return reduced(protocol, {
-    unsaid: nacks === "said" ? [] : ["nack"],
-    plain: (state) => ({ ...state, role: plain(state.role) }),
-    patience: "election",
-    mayGiveUp({ role, promised }, { self }) {
+    omitted: nacks === "said" ? [] : ["nack"],
+    normalise: (state) => ({ ...state, role: normalise(state.role) }),
+    timer: "election",
+    mayTimeOut({ role, promised }, { self }) {
       const next = nextBallot(self, promised);
       return role.kind !== "leading" && ballots.some((ballot) => sameBallot(ballot, next));
     },
   });
 }
 
-const plain = <C>(role: Role<C>): Role<C> =>
+const normalise = <C>(role: Role<C>): Role<C> =>
   role.kind === "following" ? { kind: "following", leader: null, isPatient: false } : role;
 
 /** A state machine that concatenates its commands, which makes counterexamples easy to read. */

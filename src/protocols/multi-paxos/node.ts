@@ -6,7 +6,7 @@ import {
   requireCounts,
   retryTimer,
   unchanged,
-  usualLeaderTiming,
+  defaultLeaderTiming,
   type Effect,
   type Input,
   type NodeId,
@@ -21,7 +21,7 @@ import { onAccept, onPrepare } from "./acceptor.ts";
 import { isIdle, onExecute, onForwarded, onReconfigure, submitWaiting } from "./clients.ts";
 import { onAlive, onElectionTimer, onHeartbeat, onHeartbeatTimer, onNack, onPromise } from "./election.ts";
 import { enqueue, onAccepted, onBatchTimer } from "./leader.ts";
-import { apply, install, learn, onCatchUp, onMissing } from "./learner.ts";
+import { apply, installSnapshot, learn, onCatchUp, onMissing } from "./learner.ts";
 import { pending, quorumsInForce } from "./members.ts";
 import type { Message } from "./messages.ts";
 import { multiPaxosPhrases } from "./phrases.ts";
@@ -93,7 +93,7 @@ function settingsOf(configuration: Configuration): Settings {
   const { quorums, timing, batch, rules, clockDrift = null, without = [] } = configuration;
   const size = batch?.size ?? 64;
   requireCounts({ window, snapshotEvery, "batch.size": size });
-  requireSoundLeases(clockDrift, isSticky);
+  validateLeaseOptions(clockDrift, isSticky);
   return {
     quorums,
     quorumsOf: quorumsFrom(quorums),
@@ -105,13 +105,13 @@ function settingsOf(configuration: Configuration): Settings {
     isThrifty,
     sendsFirst,
     clockDrift: without.includes("reads") ? null : clockDrift,
-    timing: { ...usualLeaderTiming, ...timing },
+    timing: { ...defaultLeaderTiming, ...timing },
     batch: without.includes("batching") ? { size: 1, delay: 0 } : { size, delay: batch?.delay ?? 0 },
     rules: { ...soundRules(), ...rules },
   };
 }
 
-function requireSoundLeases(clockDrift: number | null, isSticky: boolean): void {
+function validateLeaseOptions(clockDrift: number | null, isSticky: boolean): void {
   if (clockDrift === null) return;
   if (!(clockDrift >= 0 && clockDrift < 1)) {
     throw new RangeError(
@@ -119,9 +119,7 @@ function requireSoundLeases(clockDrift: number | null, isSticky: boolean): void 
     );
   }
   if (!isSticky) {
-    throw new RangeError(
-      "Leases (clockDrift) rely on leader stickiness, so isSticky must not be false.",
-    );
+    throw new RangeError("Leases (clockDrift) rely on leader stickiness, so isSticky must not be false.");
   }
 }
 
@@ -273,7 +271,7 @@ function onMessage(
       return onCatchUp(state, from, message, settings);
     case "snapshot":
       // A leader has already learned everything that it needs in phase 1.
-      return state.role.kind === "leading" ? unchanged(state) : install(state, message.replica);
+      return state.role.kind === "leading" ? unchanged(state) : installSnapshot(state, message.replica);
     case "read":
       return onReadQuestion(state, from, message, now, settings);
     case "read-slot":

@@ -36,7 +36,7 @@ export function sessionsOf<S, C, R>() {
 
 /** The monitoring lens of Multi-Paxos, for metrics and alarms. */
 export function multiPaxosMonitoring<S, C, R>(quorums: QuorumSystem) {
-  type Said = Message<S, C, R>;
+  type ProtocolMessage = Message<S, C, R>;
   type Timer = MultiPaxos<S, C, R>["timer"];
   return {
     quorums,
@@ -46,18 +46,18 @@ export function multiPaxosMonitoring<S, C, R>(quorums: QuorumSystem) {
     settled: (decision: Decision<S, C, R>) =>
       "client" in decision ? { session: decision.client, sequence: decision.sequence } : null,
     ...messageLens(multiPaxosMessages),
-    campaign: (message: Said) => (message.kind === "prepare" ? message.ballot : null),
-    leads: (message: Said) =>
+    campaign: (message: ProtocolMessage) => (message.kind === "prepare" ? message.ballot : null),
+    leads: (message: ProtocolMessage) =>
       message.kind === "heartbeat" || message.kind === "accept" ? message.ballot : null,
     // A leader cancels this timer, and sets it again when it steps down.
     isFollowersTimer: (timer: Timer) => timer === "election",
-    isRepeat: ({ kind }: Said, timer: Timer) =>
+    isRepeat: ({ kind }: ProtocolMessage, timer: Timer) =>
       timer === "heartbeat"
         ? kind === "accept" || kind === "prepare"
         : timer === "retry" && kind === "forward",
     vote,
     votesSilently: true,
-    refusal: (message: Said) => (message.kind === "nack" ? message : null),
+    refusal: (message: ProtocolMessage) => (message.kind === "nack" ? message : null),
   };
 }
 

@@ -9,7 +9,7 @@ import {
   type Name,
   type Phrasebook,
 } from "../core/index.ts";
-import { answerInWords, commandInWords, commandsInWords, forwarding } from "../core/parts.ts";
+import { describeAnswer, formatCommand, formatCommands, forwarding } from "../core/parts.ts";
 import { formatCount } from "../../text/index.ts";
 import type { Decision, Message } from "./messages.ts";
 import { formatMembership, type Reconfigure, type Value } from "./values.ts";
@@ -73,8 +73,7 @@ export const multiPaxosMessages: MessageTable<Message> = {
   },
   forward: forwarding,
   read: {
-    noun: ({ client, sequence, by }) =>
-      `the ${by} check for client ${client}'s read ${sequence}`,
+    noun: ({ client, sequence, by }) => `the ${by} check for client ${client}'s read ${sequence}`,
     verb: ({ client, sequence, by }) =>
       `asks which slots client ${client}'s read ${sequence} needs (by ${by})`,
   },
@@ -93,7 +92,7 @@ export const multiPaxosMessages: MessageTable<Message> = {
 /** The phrasebook of Multi-Paxos. */
 export const multiPaxosPhrases: Phrasebook<MultiPaxos> = {
   ...phrasesOfMessages(multiPaxosMessages),
-  wish,
+  wish: describeRequest,
   decision,
   card: {
     disk: (disk, nameOf) => ({
@@ -130,12 +129,12 @@ const inSlot = (value: Value, nameOf: Name): string =>
       ? formatMembership(value.membership, nameOf)
       : content(value, nameOf);
 
-function wish(request: MultiPaxos["request"], nameOf: Name): string {
+function describeRequest(request: MultiPaxos["request"], nameOf: Name): string {
   switch (request.kind) {
     case "execute":
-      return `to execute ${commandInWords(request)}`;
+      return `to execute ${formatCommand(request)}`;
     case "read":
-      return `to read ${commandInWords(request)} by ${request.by}`;
+      return `to read ${formatCommand(request)} by ${request.by}`;
     case "reconfigure":
       return `for ${members(request, nameOf)}`;
   }
@@ -150,7 +149,7 @@ function decision(decision: Decision, nameOf: Name): string {
     case "reconfigured":
       return `learns that the members are ${formatMembership(decision.membership, nameOf)} from slot ${decision.from} onwards`;
     case "answered":
-      return answerInWords(decision);
+      return describeAnswer(decision);
     case "read":
       return `answers client ${decision.client} by ${decision.by}: ${inWords(decision.result)}`;
   }
@@ -161,7 +160,7 @@ function content(value: Value, nameOf: Name): string {
     case "no-op":
       return "a no-op";
     case "commands":
-      return commandsInWords(value.commands);
+      return formatCommands(value.commands);
     case "reconfigure":
       return members(value, nameOf);
   }

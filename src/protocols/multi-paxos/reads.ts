@@ -14,7 +14,7 @@ import {
   type Time,
 } from "../core/index.ts";
 import { isIdle, onExecute } from "./clients.ts";
-import { others, quorumsInForce, voters } from "./members.ts";
+import { otherMembers, quorumsInForce, voters } from "./members.ts";
 import type { Read, ReadPath, ReadQuestion, ReadSlot } from "./messages.ts";
 import type { Slot } from "./values.ts";
 import type { Action, NodeSettings, NodeState, PendingRead, StepResult } from "./vocabulary.ts";
@@ -47,10 +47,10 @@ export function onRead(
   }
   const asked = itemAt(state.reads, client);
   if (asked !== null && asked.sequence >= sequence) return unchanged(state);
-  const read = withOwn(state, { client, sequence, command, by, told: [], upTo: 0 }, now, settings);
+  const read = withOwnResponse(state, { client, sequence, command, by, told: [], upTo: 0 }, now, settings);
   if (isReady(state, read, settings)) return answer(state, read, settings);
   const next: NodeState = { ...state, reads: withItem(state.reads, client, read) };
-  const result: StepResult = { state: next, effects: questions(next, read, settings) };
+  const result: StepResult = { state: next, effects: readRequests(next, read, settings) };
   return isIdle(state) ? and(result, [retryTimer(settings.timing.retry)]) : result;
 }
 
@@ -62,7 +62,7 @@ export function onReadSlot(
 ): StepResult {
   const asked = itemAt(state.reads, client);
   if (asked === null || asked.sequence !== sequence || asked.by !== by) return unchanged(state);
-  const read = withTold(asked, from, slot, settings);
+  const read = withResponse(asked, from, slot, settings);
   if (read === asked) return unchanged(state);
   if (isReady(state, read, settings)) return answer(state, read, settings);
   return { state: { ...state, reads: withItem(state.reads, client, read) }, effects: [] };
@@ -80,7 +80,7 @@ export function answerReads(
   return itemsFrom(reads).reduce(
     (result, { item }) =>
       andThen(result, (state) => {
-        const read = withOwn(state, item, now, settings);
+        const read = withOwnResponse(state, item, now, settings);
         return isReady(state, read, settings) ? answer(state, read, settings) : unchanged(state);
       }),
     result,
@@ -95,9 +95,9 @@ export function repeatReads(state: NodeState, settings: NodeSettings): StepResul
   return itemsFrom(state.reads).reduce(
     (result: StepResult, { item: read }) =>
       andThen(result, (state) =>
-        read.by === "quorum" && isTold(state, read, settings)
+        read.by === "quorum" && hasReadIndex(state, read, settings)
           ? putInLog(state, read, settings)
-          : { state, effects: questions(state, read, settings) },
+          : { state, effects: readRequests(state, read, settings) },
       ),
     unchanged(state),
   );
@@ -128,17 +128,17 @@ function withoutRead(state: NodeState, client: number): NodeState {
   return reads === state.reads ? state : { ...state, reads };
 }
 
-function questions(state: NodeState, read: PendingRead, settings: NodeSettings): readonly Action[] {
+function readRequests(state: NodeState, read: PendingRead, settings: NodeSettings): readonly Action[] {
   const { role } = state;
   const { client, sequence, by, told } = read;
   const leader = role.kind === "following" && role.leader !== null ? [role.leader.node] : [];
-  const knowing = by === "lease" ? leader : others(state, settings);
-  const asked = knowing.filter((node) => node !== settings.self && !told.includes(node));
+  const sources = by === "lease" ? leader : otherMembers(state, settings);
+  const asked = sources.filter((node) => node !== settings.self && !told.includes(node));
   return broadcast(asked, { kind: "read" as const, client, sequence, by });
 }
 
 /** A slot above every chosen slot as far as this node knows, or null if it cannot answer for this kind of read. */
-function reach(state: NodeState, by: ReadPath, now: Time, { rules }: NodeSettings): Slot | null {
+function readIndexOf(state: NodeState, by: ReadPath, now: Time, { rules }: NodeSettings): Slot | null {
   switch (by) {
     case "lease":
       return rules.mayServe(state, now) ? state.replica.next : null;
@@ -148,13 +148,18 @@ function reach(state: NodeState, by: ReadPath, now: Time, { rules }: NodeSetting
 }
 
 /** Adds this node's own response to a pending read. */
-function withOwn(state: NodeState, read: PendingRead, now: Time, settings: NodeSettings): PendingRead {
-  if (isTold(state, read, settings)) return read;
-  const slot = reach(state, read.by, now, settings);
-  return slot === null ? read : withTold(read, settings.self, slot, settings);
+function withOwnResponse(
+  state: NodeState,
+  read: PendingRead,
+  now: Time,
+  settings: NodeSettings,
+): PendingRead {
+  if (hasReadIndex(state, read, settings)) return read;
+  const slot = readIndexOf(state, read.by, now, settings);
+  return slot === null ? read : withResponse(read, settings.self, slot, settings);
 }
 
-function withTold(read: PendingRead, node: NodeId, slot: Slot, { rules }: NodeSettings): PendingRead {
+function withResponse(read: PendingRead, node: NodeId, slot: Slot, { rules }: NodeSettings): PendingRead {
   const told = withNode(read.told, node);
   if (told === read.told) return read;
   return { ...read, told, upTo: read.told.length === 0 ? slot : rules.readsUpTo(read.upTo, slot) };
@@ -164,7 +169,7 @@ function withTold(read: PendingRead, node: NodeId, slot: Slot, { rules }: NodeSe
  * Whether the node has enough responses to know how far it must apply the log. A quorum read needs a quorum of the
  * current members, who may change while it waits.
  */
-function isTold(state: NodeState, { by, told }: PendingRead, settings: NodeSettings): boolean {
+function hasReadIndex(state: NodeState, { by, told }: PendingRead, settings: NodeSettings): boolean {
   const quorums = quorumsInForce(state, settings);
   switch (by) {
     case "lease":
@@ -175,7 +180,7 @@ function isTold(state: NodeState, { by, told }: PendingRead, settings: NodeSetti
 }
 
 function isReady(state: NodeState, read: PendingRead, settings: NodeSettings): boolean {
-  return isTold(state, read, settings) && settings.rules.mayAnswer(state, read);
+  return hasReadIndex(state, read, settings) && settings.rules.mayAnswer(state, read);
 }
 
 /** Tells another node how far it must apply the log before it answers a read. */
@@ -186,7 +191,7 @@ export function onReadQuestion(
   now: Time,
   settings: NodeSettings,
 ): StepResult {
-  const slot = reach(state, by, now, settings);
+  const slot = readIndexOf(state, by, now, settings);
   if (slot === null) return unchanged(state); // It holds no valid lease. The sender will retry.
   return {
     state,

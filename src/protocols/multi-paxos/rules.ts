@@ -92,8 +92,8 @@ function leaseFrom(sentAt: Time): Time {
  *
  * One microsecond is subtracted because clocks and timers round to whole microseconds.
  */
-function leaseLength(patience: Duration, clockDrift: number): Duration {
-  return Math.floor((patience * (1 - clockDrift)) / (1 + clockDrift)) - 1;
+function leaseLength(timeout: Duration, clockDrift: number): Duration {
+  return Math.floor((timeout * (1 - clockDrift)) / (1 + clockDrift)) - 1;
 }
 
 /**

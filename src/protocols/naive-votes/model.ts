@@ -35,10 +35,7 @@ export const firstComeFamily = family({
 export const plainMajorityFamily = family({
   name: "naive-majority",
   title: "Naive consensus: a majority vote, repeated if there is no majority",
-  knobs: [
-    ...knobs,
-    { name: "ballots", meaning: "maximum rounds per proposer", usual: 2, least: 1, most: 4 },
-  ],
+  knobs: [...knobs, { name: "ballots", meaning: "maximum rounds per proposer", usual: 2, least: 1, most: 4 }],
   model(settings): Model<V> {
     const { ballots: rounds } = settings;
     const askAgainAfter = rounds === 1 ? null : milliseconds(100);

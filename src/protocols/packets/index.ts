@@ -18,7 +18,7 @@ export interface Packed<V extends Vocabulary> {
   readonly message: Packet<V["message"]>;
   readonly request: V["request"];
   readonly persisted: V["persisted"];
-  readonly timer: V["timer"] | typeof departure;
+  readonly timer: V["timer"] | typeof flushTimer;
   readonly decision: V["decision"];
 }
 
@@ -47,7 +47,7 @@ export interface Packing {
 }
 
 /** The name of the timer that flushes the outbox. */
-const departure = "packets leave";
+const flushTimer = "packets leave";
 
 export function isPacket(message: unknown): message is Packet<unknown> {
   return (
@@ -71,13 +71,15 @@ export function isPacket(message: unknown): message is Packet<unknown> {
 export function packed<V extends Vocabulary>(protocol: Protocol<V>, packing: Packing): Protocol<Packed<V>> {
   const { delay } = packing;
   if (!Number.isInteger(delay) || delay < 0) {
-    throw new RangeError(`packing.delay must be a non-negative integer number of microseconds; got ${delay}.`);
+    throw new RangeError(
+      `packing.delay must be a non-negative integer number of microseconds; got ${delay}.`,
+    );
   }
   return {
     name: `${protocol.name}, in packets`,
     initial: (self) => ({ inner: protocol.initial(self), outbox: [] }),
     step: (state, input, context) =>
-      input.kind === "timer" && input.timer === departure
+      input.kind === "timer" && input.timer === flushTimer
         ? { state: { ...state, outbox: [] }, effects: packets<V>(state.outbox) }
         : step(protocol, state, input, context, packing),
     needs: (states) => protocol.needs?.(states.map((state) => state && state.inner)) ?? [],
@@ -99,13 +101,13 @@ function step<V extends Vocabulary>(
     effects.push(...transition.effects);
   }
   if (inner === state.inner && effects.length === 0) return unchanged(state);
-  const { done, own, letters } = sorted(effects, context.self);
+  const { done, own, letters } = splitEffects(effects, context.self);
   if (delay === 0 || letters.length === 0) {
     return { state: { ...state, inner }, effects: [...done, ...packets<V>([...own, ...letters])] };
   }
   const setTimer: Effect<Packed<V>> = {
     kind: "set-timer",
-    timer: departure,
+    timer: flushTimer,
     after: { min: delay, max: delay },
   };
   return {
@@ -120,7 +122,7 @@ function unpacked<V extends Vocabulary>(input: Input<Packed<V>>): readonly Input
   return message.messages.map((message) => ({ kind: "message", from, message }));
 }
 
-interface Sorted<V extends Vocabulary> {
+interface SplitEffects<V extends Vocabulary> {
   readonly done: readonly Effect<Packed<V>>[];
   /** The node's messages to itself, which are sent without delay. */
   readonly own: readonly Letter<V["message"]>[];
@@ -131,14 +133,14 @@ interface Sorted<V extends Vocabulary> {
  * Separates messages from the other effects, so that they are sent after the write on which they depend. Each write
  * replaces the previous one, so only the last is kept and all messages share a single disk write (group commit).
  */
-function sorted<V extends Vocabulary>(effects: readonly Effect<V>[], self: NodeId): Sorted<V> {
-  const said = effects.filter((effect) => effect.kind === "send");
+function splitEffects<V extends Vocabulary>(effects: readonly Effect<V>[], self: NodeId): SplitEffects<V> {
+  const sends = effects.filter((effect) => effect.kind === "send");
   const write = effects.findLast((effect) => effect.kind === "persist");
   const rest = effects.filter((effect) => effect.kind !== "send" && effect.kind !== "persist");
   return {
     done: write === undefined ? rest : [write, ...rest],
-    own: said.filter(({ to }) => to === self),
-    letters: said.filter(({ to }) => to !== self),
+    own: sends.filter(({ to }) => to === self),
+    letters: sends.filter(({ to }) => to !== self),
   };
 }
 

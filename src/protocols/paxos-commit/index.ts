@@ -11,7 +11,7 @@ export {
   type Acceptor,
   type Leader,
   type Tally,
-  type Durable,
+  type PersistentState,
   type PaxosCommitOptions,
   type StepResult,
   type Act,

@@ -53,12 +53,12 @@ export function onPhase2b<V>(
   const { leader } = state;
   if (leader.outcome !== null) return unchanged(state);
   let tallies = leader.tallies;
-  for (const verdict of verdicts) tallies = counted(tallies, from, { ...verdict, ballot });
+  for (const verdict of verdicts) tallies = addToTallies(tallies, from, { ...verdict, ballot });
   if (tallies === leader.tallies) return unchanged(state);
-  const hears = withLeader(state, { value, tallies });
+  const updated = withLeader(state, { value, tallies });
   const outcome = outcomeOf(tallies, options);
-  if (outcome !== null) return settle(hears, value, outcome, options);
-  return { state: hears, effects: leader.value === null ? [takeOverTimer(self, options)] : [] };
+  if (outcome !== null) return announceOutcome(updated, value, outcome, options);
+  return { state: updated, effects: leader.value === null ? [takeOverTimer(self, options)] : [] };
 }
 
 /** The outcome is commit if every instance has chosen "prepared", and abort as soon as one has chosen "aborted". */
@@ -72,7 +72,7 @@ function outcomeOf(
   return resourceManagers.every((rm) => prepared.has(rm)) ? "commit" : null;
 }
 
-function settle<V>(
+function announceOutcome<V>(
   state: NodeState<V>,
   value: V,
   outcome: Outcome,
@@ -152,10 +152,10 @@ function merged(reported: readonly Accepted[], more: readonly Accepted[]): reado
   const rest = reported.filter(
     ({ rm, ballot }) => !more.some((other) => other.rm === rm && isHigher(other.ballot, ballot)),
   );
-  const news = more.filter(
+  const newer = more.filter(
     ({ rm, ballot }) => !rest.some((other) => other.rm === rm && !isHigher(ballot, other.ballot)),
   );
-  return [...rest.filter(({ rm }) => !news.some((other) => other.rm === rm)), ...news].sort(
+  return [...rest.filter(({ rm }) => !newer.some((other) => other.rm === rm)), ...newer].sort(
     (a, b) => a.rm - b.rm,
   );
 }
@@ -166,14 +166,14 @@ const isHigher = (a: Ballot | null, b: Ballot | null): boolean => a !== null && 
  * Adds an acceptance to the tallies, which are sorted so that equal sets are equal as data. Returns the same array for a
  * duplicate.
  */
-function counted(tallies: readonly Tally[], acceptor: NodeId, vote: Accepted): readonly Tally[] {
-  const place = tallies.findIndex((tally) => compareVotes(tally, vote) >= 0);
-  const found = tallies[place];
+function addToTallies(tallies: readonly Tally[], acceptor: NodeId, vote: Accepted): readonly Tally[] {
+  const index = tallies.findIndex((tally) => compareVotes(tally, vote) >= 0);
+  const found = tallies[index];
   if (found === undefined || compareVotes(found, vote) !== 0) {
-    return tallies.toSpliced(place === -1 ? tallies.length : place, 0, { ...vote, acceptors: [acceptor] });
+    return tallies.toSpliced(index === -1 ? tallies.length : index, 0, { ...vote, acceptors: [acceptor] });
   }
   const acceptors = withNode(found.acceptors, acceptor);
-  return acceptors === found.acceptors ? tallies : tallies.with(place, { ...found, acceptors });
+  return acceptors === found.acceptors ? tallies : tallies.with(index, { ...found, acceptors });
 }
 
 const compareVotes = (a: Accepted, b: Accepted): number =>

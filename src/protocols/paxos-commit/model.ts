@@ -86,7 +86,7 @@ export function paxosCommitModel(bounds: PaxosCommitBounds): Model<V> {
     }),
   );
   return {
-    protocol: learns === "a clerk" ? paxosCommitEssence(whole, { leaders, clerk, value }) : whole,
+    protocol: learns === "a clerk" ? reducePaxosCommit(whole, { leaders, clerk, value }) : whole,
     nodes: [
       ...committee.slice(0, resourceManagers.length),
       ...acceptors.map((_, nth) => `acceptor ${nth + 1}`),
@@ -96,7 +96,7 @@ export function paxosCommitModel(bounds: PaxosCommitBounds): Model<V> {
     ...(learns === "a clerk" ? { listeners: [clerk] } : {}),
     requests: [{ node: leaders[0]!, request: { kind: "propose", value } }],
     properties: paxosCommitSafety({ resourceManagers, acceptors }),
-    sometimes: expected(bounds),
+    sometimes: goals(bounds),
     crashes: { most: crashes, strikes: learns === "a clerk" ? "between steps" : "within steps" },
     // A crash during a broadcast breaks the symmetry, because only some acceptors receive the message. So does bundling,
     // with which some acceptors receive no votes.
@@ -113,7 +113,7 @@ export function paxosCommitModel(bounds: PaxosCommitBounds): Model<V> {
 }
 
 /** Events that an exhaustive search must reach, to show that the model is not vacuous. */
-function expected({ unwilling = [], ballots }: PaxosCommitBounds): readonly Sometimes<V>[] {
+function goals({ unwilling = [], ballots }: PaxosCommitBounds): readonly Sometimes<V>[] {
   const ends = (outcome: "commit" | "abort"): Sometimes<V> => ({
     name: `somebody learns: ${outcome}`,
     event: (_, event) => event.kind === "decide" && event.decision.outcome === outcome,
@@ -130,7 +130,7 @@ function expected({ unwilling = [], ballots }: PaxosCommitBounds): readonly Some
   return ballots === 0 ? [ends("commit")] : [ends("commit"), ends("abort"), finds];
 }
 
-interface Apart {
+interface Roles {
   readonly leaders: readonly NodeId[];
   /** An additional leader that acts only as a learner. */
   readonly clerk: NodeId;
@@ -146,7 +146,7 @@ interface Apart {
  * - *Later leaders know of the transaction from the start*, but need not act before they would have heard of it.
  * - *Inquiries about the outcome* are omitted, because their answers only repeat an earlier message.
  */
-function paxosCommitEssence(protocol: Protocol<V>, { leaders, clerk, value }: Apart): Protocol<V> {
+function reducePaxosCommit(protocol: Protocol<V>, { leaders, clerk, value }: Roles): Protocol<V> {
   const isKept = (effect: Effect<V>): boolean => {
     if (effect.kind !== "send") return true;
     const { kind } = effect.message;
@@ -164,12 +164,12 @@ function paxosCommitEssence(protocol: Protocol<V>, { leaders, clerk, value }: Ap
       if (context.self === clerk) return { state: next, effects: decisionOf(next, state) };
       const kept = effects.filter(isKept);
       const wakes = input.kind === "start" && leaders.includes(context.self);
-      return { state: next, effects: wakes ? [...kept, patience] : kept };
+      return { state: next, effects: wakes ? [...kept, takeOverTimer] : kept };
     },
   };
 }
 
-const patience: Effect<V> = { kind: "set-timer", timer: "take over", after: { min: 0, max: 0 } };
+const takeOverTimer: Effect<V> = { kind: "set-timer", timer: "take over", after: { min: 0, max: 0 } };
 
 function decisionOf({ leader }: NodeState<string>, before: NodeState<string>): readonly Effect<V>[] {
   const { outcome, value } = leader;

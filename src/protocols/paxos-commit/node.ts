@@ -15,7 +15,7 @@ import { begin, onInquire, onPhase1b, onPhase2b, takeOver, takeOverTimer } from 
 import {
   type Accepted,
   type Act,
-  type Durable,
+  type PersistentState,
   type Message,
   type NodeState,
   type Outcome,
@@ -38,13 +38,13 @@ export function paxosCommit<V>(options: PaxosCommitOptions): Protocol<PaxosCommi
   return markPure({
     name: "Paxos Commit",
     phrases: paxosCommitPhrases,
-    initial: () => blank,
+    initial: () => initialState,
     step: (state, input, { self }) => step(state, input, self, options),
     needs: () => [needsAny(1, options.leaders, "leader"), needsMajority(options.acceptors)],
   });
 }
 
-const blank: NodeState<never> = {
+const initialState: NodeState<never> = {
   rm: { kind: "working" },
   acceptor: { mbal: null, accepted: [] },
   leader: { value: null, highest: null, phase: { kind: "listening" }, tallies: [], outcome: null },
@@ -101,7 +101,7 @@ function onMessage<V>(
  */
 function recover<V>(
   fresh: NodeState<V>,
-  { rm, acceptor, highest, outcome }: Durable<V>,
+  { rm, acceptor, highest, outcome }: PersistentState<V>,
   self: NodeId,
   options: PaxosCommitOptions,
 ): StepResult<V> {
@@ -135,11 +135,11 @@ function onPhase2a<V>(
 ): StepResult<V> {
   const { mbal, accepted } = state.acceptor;
   if (mbal !== null && (ballot === null || isAbove(mbal, ballot))) return unchanged(state);
-  const news = verdicts.map((verdict): Accepted => ({ ...verdict, ballot }));
+  const newlyAccepted = verdicts.map((verdict): Accepted => ({ ...verdict, ballot }));
   const others = accepted.filter(({ rm }) => !verdicts.some((verdict) => verdict.rm === rm));
   const next: NodeState<V> = {
     ...state,
-    acceptor: { mbal: ballot, accepted: [...others, ...news].sort((a, b) => a.rm - b.rm) },
+    acceptor: { mbal: ballot, accepted: [...others, ...newlyAccepted].sort((a, b) => a.rm - b.rm) },
   };
   const isVote = ballot === null;
   const reports =

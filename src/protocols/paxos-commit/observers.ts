@@ -68,7 +68,8 @@ function learnedIsSettled(
           : resourceManagers.includes(node) || instances.some((_, nth) => isSettled("aborted", nth));
       return isFounded ? memory : { ...memory, unfounded: `node ${node} learns ${outcome}` };
     },
-    violation: ({ unfounded }) => unfounded && `${unfounded}, although no quorum has accepted the votes for that outcome`,
+    violation: ({ unfounded }) =>
+      unfounded && `${unfounded}, although no quorum has accepted the votes for that outcome`,
   };
 }
 

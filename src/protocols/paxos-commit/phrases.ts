@@ -29,8 +29,7 @@ const paxosCommitMessages: MessageTable<Message<unknown>> = {
     verb: ({ verdicts, ballot }, name) => `proposes ${verdictsIn(verdicts, name)} ${at(ballot)}`,
   },
   "2b": {
-    noun: ({ verdicts, ballot }, name) =>
-      `the acceptance of ${verdictsIn(verdicts, name)} ${at(ballot)}`,
+    noun: ({ verdicts, ballot }, name) => `the acceptance of ${verdictsIn(verdicts, name)} ${at(ballot)}`,
     verb: ({ verdicts, ballot }, name) => `accepts ${verdictsIn(verdicts, name)} ${at(ballot)}`,
   },
   inquire: {

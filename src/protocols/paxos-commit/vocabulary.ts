@@ -8,7 +8,7 @@ export interface PaxosCommit<V> {
   readonly state: NodeState<V>;
   readonly message: Message<V>;
   readonly request: { readonly kind: "propose"; readonly value: V };
-  readonly persisted: Durable<V>;
+  readonly persisted: PersistentState<V>;
   readonly timer: "inquire" | "take over";
   readonly decision: { readonly outcome: Outcome; readonly value: V };
 }
@@ -97,7 +97,7 @@ export interface Tally extends Accepted {
 }
 
 /** The state that a node keeps in stable storage. */
-export interface Durable<V> {
+export interface PersistentState<V> {
   readonly rm: ResourceManager<V>;
   readonly acceptor: Acceptor;
   readonly highest: Ballot | null;
@@ -127,7 +127,7 @@ export type Act<V> = Effect<PaxosCommit<V>>;
 /** Persists everything that must survive a crash, in a single write. */
 export function persist<V>({ rm, acceptor, leader }: NodeState<V>): Act<V> {
   const { highest, outcome, value } = leader;
-  const kept: Durable<V> = {
+  const kept: PersistentState<V> = {
     rm,
     acceptor,
     highest,

@@ -16,11 +16,11 @@ import {
   isExecuted,
   isPrimary,
   primaryOf,
-  toOthers,
+  multicast,
   withEntry,
   withReplica,
 } from "./replica.ts";
-import { isSoundPrePrepare } from "./verify.ts";
+import { isValidPrePrepare } from "./verify.ts";
 import type { NodeSettings, NodeState, Replica, StepResult } from "./vocabulary.ts";
 
 /** Section 4.2: the primary orders a request, whereas a backup relays it and starts its view-change timer. */
@@ -91,8 +91,8 @@ function prePrepare(state: NodeState, batch: Batch, settings: NodeSettings): Ste
     withReplica(withEntry({ ...state, assigned }, sequence, { prePrepare: message }), {
       lastOrdered: sequence,
     }),
-    (state) => ({ state, effects: toOthers(settings, message) }),
-    (state) => settle(state, sequence, settings),
+    (state) => ({ state, effects: multicast(settings, message) }),
+    (state) => commitAndExecute(state, sequence, settings),
   );
 }
 
@@ -100,12 +100,12 @@ function prePrepare(state: NodeState, batch: Batch, settings: NodeSettings): Ste
 export function onPrePrepare(state: NodeState, message: PrePrepare, settings: NodeSettings): StepResult {
   const { replica } = state;
   const { sequence, digest, batch } = message;
-  if (isPrimary(replica, settings) || !isDue(replica, message, settings))
-    return heardOf(state, message, settings);
+  if (isPrimary(replica, settings) || !isInViewAndWindow(replica, message, settings))
+    return noteIfLagging(state, message, settings);
   const entry = entryAt(replica, sequence);
   const isKnown = entry.prePrepare?.digest === digest;
   if (isKnown || batch.length === 0 || !settings.rules.mayAccept(entry, message)) return unchanged(state);
-  if (!isSoundPrePrepare(message, settings)) return unchanged(state);
+  if (!isValidPrePrepare(message, settings)) return unchanged(state);
   return accept(state, message, settings);
 }
 
@@ -122,8 +122,8 @@ export function accept(state: NodeState, prePrepare: PrePrepare, settings: NodeS
   const { prepares } = entryAt(state.replica, sequence);
   return inOrder(
     withEntry(state, sequence, { prePrepare, prepares: settings.rules.counted(prepares, prepare) }),
-    (state) => ({ state, effects: toOthers(settings, prepare) }),
-    (state) => settle(state, sequence, settings),
+    (state) => ({ state, effects: multicast(settings, prepare) }),
+    (state) => commitAndExecute(state, sequence, settings),
   );
 }
 
@@ -131,7 +131,7 @@ export function accept(state: NodeState, prePrepare: PrePrepare, settings: NodeS
 export function onVote(state: NodeState, message: Prepare | Commit, settings: NodeSettings): StepResult {
   const { replica } = state;
   const { view, sequence } = message;
-  if (!isDue(replica, message, settings)) return heardOf(state, message, settings);
+  if (!isInViewAndWindow(replica, message, settings)) return noteIfLagging(state, message, settings);
   // The primary's pre-prepare stands in for its prepare.
   if (message.kind === "prepare" && message.replica === primaryOf(view, settings.group))
     return unchanged(state);
@@ -141,15 +141,19 @@ export function onVote(state: NodeState, message: Prepare | Commit, settings: No
   if (message.kind === "prepare") {
     const prepares = counted(entry.prepares, message);
     if (prepares === entry.prepares || !settings.keys.isGenuine(message)) return unchanged(state);
-    return settle(withEntry(state, sequence, { prepares }), sequence, settings);
+    return commitAndExecute(withEntry(state, sequence, { prepares }), sequence, settings);
   }
   const commits = counted(entry.commits, message);
   if (commits === entry.commits || !settings.keys.isGenuine(message)) return unchanged(state);
-  return settle(withEntry(state, sequence, { commits }), sequence, settings);
+  return commitAndExecute(withEntry(state, sequence, { commits }), sequence, settings);
 }
 
 /** Multicasts a commit if this sequence number has prepared, and executes whatever has committed. */
-export function settle(state: NodeState, sequence: SequenceNumber, settings: NodeSettings): StepResult {
+export function commitAndExecute(
+  state: NodeState,
+  sequence: SequenceNumber,
+  settings: NodeSettings,
+): StepResult {
   return inOrder(
     state,
     (state) => commit(state, sequence, settings),
@@ -171,26 +175,30 @@ function commit(state: NodeState, sequence: SequenceNumber, settings: NodeSettin
       commits: rules.counted(commits, message),
       prepared: { prePrepare, prepares: matching.slice(0, group.quorum - 1) },
     }),
-    effects: toOthers(settings, message),
+    effects: multicast(settings, message),
   };
 }
 
-interface Placed {
+interface ViewAndSequence {
   readonly view: View;
   readonly sequence: SequenceNumber;
 }
 
 /** Whether the message belongs to the active view, and its sequence number lies between the water marks. */
-function isDue(
+function isInViewAndWindow(
   { view, isActive, stable }: Replica,
-  message: Placed,
+  message: ViewAndSequence,
   { rules, logSize }: NodeSettings,
 ): boolean {
   return isActive && message.view === view && rules.isInWindow(message.sequence, stable.sequence, logSize);
 }
 
 /** Notes that this replica is lagging if the message is from a later view or above the high water mark. */
-function heardOf(state: NodeState, { view, sequence }: Placed, { logSize }: NodeSettings): StepResult {
+function noteIfLagging(
+  state: NodeState,
+  { view, sequence }: ViewAndSequence,
+  { logSize }: NodeSettings,
+): StepResult {
   const { replica, isCurious } = state;
   const isBeyond = view > replica.view || sequence > replica.stable.sequence + logSize;
   return isBeyond && !isCurious ? { state: { ...state, isCurious: true }, effects: [] } : unchanged(state);

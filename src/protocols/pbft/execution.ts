@@ -10,7 +10,7 @@ import type {
   Snapshot,
   StateTransfer,
 } from "./messages.ts";
-import { entryAt, toOthers, withEntry, withoutExecuted, withReplica } from "./replica.ts";
+import { entryAt, multicast, withEntry, withoutExecuted, withReplica } from "./replica.ts";
 import { provesCommitted } from "./verify.ts";
 import type { Action, Entry, NodeSettings, NodeState, StepResult } from "./vocabulary.ts";
 
@@ -99,7 +99,7 @@ function takeCheckpoint(state: NodeState, settings: NodeSettings): StepResult {
     checkpoint,
     settings,
   );
-  return { state: noted.state, effects: [...toOthers(settings, checkpoint), ...noted.effects] };
+  return { state: noted.state, effects: [...multicast(settings, checkpoint), ...noted.effects] };
 }
 
 export function checkpointOf(snapshot: Snapshot, { self, keys }: NodeSettings): Checkpoint {

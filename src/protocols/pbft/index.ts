@@ -37,7 +37,7 @@ export type {
   Alarm,
   Outstanding,
   Rules,
-  Shown,
+  Evidence,
   Voice,
   Verifier,
   Configuration,

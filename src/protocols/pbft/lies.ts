@@ -30,7 +30,11 @@ export function pbftLies<S, C, R>(authentication: Authentication = signatures): 
   };
 
   /** Forges a certificate for another batch, in which every signature is the faulty node's own. */
-  const madeUp = (real: Prepared<C>, known: readonly Message<S, C, R>[], self: NodeId): Prepared<C> => {
+  const forgeCertificate = (
+    real: Prepared<C>,
+    known: readonly Message<S, C, R>[],
+    self: NodeId,
+  ): Prepared<C> => {
     const prePrepare = withOtherBatch(real.prePrepare, known, self);
     const prepares = real.prepares.map((vote) => sealedBy(self, { ...vote, digest: prePrepare.digest }));
     return { prePrepare, prepares };
@@ -53,7 +57,7 @@ export function pbftLies<S, C, R>(authentication: Authentication = signatures): 
           return sealedBy(self, { ...message, result: "a lie" as R });
         // Alternate by view between validly omitting the certificates and forging them for other batches.
         case "view-change": {
-          const prepared = message.prepared.map((certificate) => madeUp(certificate, known, self));
+          const prepared = message.prepared.map((certificate) => forgeCertificate(certificate, known, self));
           return sealedBy(self, { ...message, prepared: (message.view + self) % 2 === 1 ? [] : prepared });
         }
         case "new-view": {
@@ -121,11 +125,11 @@ function requestsIn<S, C, R>(known: readonly Message<S, C, R>[]): readonly Reque
   });
 }
 
-const pens = keysOf(signatures);
+const signingKeys = keysOf(signatures);
 
 /** A correctly signed request from a client whose proxy is the faulty node 0. */
-const planRequest = (plan: string, client: number): Request<string> =>
-  pens.sealed<Request<string>>({ kind: "request", operation: plan, timestamp: 0, client, proxy: 0 });
+const signedRequest = (plan: string, client: number): Request<string> =>
+  signingKeys.sealed<Request<string>>({ kind: "request", operation: plan, timestamp: 0, client, proxy: 0 });
 
 /** The operations and sequence numbers in view 0 about which faulty nodes may sign messages. */
 interface Subjects {
@@ -137,9 +141,9 @@ interface Subjects {
 export function prePreparesFor({ plans, sequences }: Subjects): readonly PrePrepare<string>[] {
   return sequences.flatMap((sequence) =>
     plans.map((plan, client) => {
-      const batch = [planRequest(plan, client)];
+      const batch = [signedRequest(plan, client)];
       const digest = digestOf(batch);
-      return pens.sealed<PrePrepare<string>>({
+      return signingKeys.sealed<PrePrepare<string>>({
         kind: "pre-prepare",
         view: 0,
         sequence,
@@ -163,8 +167,8 @@ export function messagesOf(
   const prePrepares = prePreparesFor(subjects);
   const votes = prePrepares.flatMap(({ view, sequence, digest }) => {
     const vote = { view, sequence, digest, replica: liar };
-    const commit = pens.sealed<Commit>({ kind: "commit", ...vote });
-    return liar === 0 ? [commit] : [pens.sealed<Prepare>({ kind: "prepare", ...vote }), commit];
+    const commit = signingKeys.sealed<Commit>({ kind: "commit", ...vote });
+    return liar === 0 ? [commit] : [signingKeys.sealed<Prepare>({ kind: "prepare", ...vote }), commit];
   });
   return [...(liar === 0 ? prePrepares : []), ...votes].map((message) => ({ to, message }));
 }
@@ -176,13 +180,13 @@ export function messagesOf(
 export function echoesTo(to: NodeId, subjects: Subjects): readonly Letter<Prepare>[] {
   return prePreparesFor(subjects).map(({ view, sequence, digest }) => ({
     to,
-    message: pens.sealed<Prepare>({ kind: "prepare", view, sequence, digest, replica: to }),
+    message: signingKeys.sealed<Prepare>({ kind: "prepare", view, sequence, digest, replica: to }),
   }));
 }
 
 /** A view-change message for view 1 that claims that nothing has prepared. */
 export function emptyViewChange(liar: NodeId, to: NodeId): Letter<ViewChange<string>> {
-  const message = pens.sealed<ViewChange<string>>({
+  const message = signingKeys.sealed<ViewChange<string>>({
     kind: "view-change",
     view: 1,
     stable: 0,

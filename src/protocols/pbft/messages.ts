@@ -1,4 +1,4 @@
-import { digestOf, keepsSeal, numbered, type Authentication, type Seal } from "../byzantine/signatures.ts";
+import { digestOf, cacheSeal, numbered, type Authentication, type Seal } from "../byzantine/signatures.ts";
 import type { Answered, Execute, Executed, NodeId, Sessions } from "../core/index.ts";
 
 /**
@@ -195,7 +195,7 @@ export type Signed = { readonly kind: string; readonly seal: Seal } & (
 export function keysOf(authentication: Authentication): Keys {
   return {
     sealed<M extends Signed>(unsealed: Omit<M, "seal">) {
-      const content = keepsSeal(contentOf(unsealed));
+      const content = cacheSeal(contentOf(unsealed));
       const message = { ...unsealed, seal: authentication.seal(authorOf(unsealed), content) } as M;
       contents.set(message, content);
       return message;
@@ -210,7 +210,9 @@ export function keysOf(authentication: Authentication): Keys {
 export function authorOf(message: object): string {
   if ("replica" in message) return replicaName(message.replica as number);
   if ("client" in message) return clientName(message.client as number);
-  throw new TypeError(`The message ${JSON.stringify(message)} has no author: a signed message needs a replica or client field.`);
+  throw new TypeError(
+    `The message ${JSON.stringify(message)} has no author: a signed message needs a replica or client field.`,
+  );
 }
 
 const replicaName = numbered("replica");
@@ -224,7 +226,7 @@ function contentOf(message: object): object {
   const known = contents.get(message);
   if (known !== undefined) return known;
   const { seal: _seal, batch: _batch, ...content } = message as { seal?: Seal; batch?: unknown };
-  contents.set(message, keepsSeal(content));
+  contents.set(message, cacheSeal(content));
   return content;
 }
 

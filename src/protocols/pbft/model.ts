@@ -133,7 +133,7 @@ export function pbftAmongLiars({
   const liars = [0, ...everybody.slice(names.length - count + 1)].slice(0, count);
   const correct = everybody.filter((node) => !liars.includes(node));
   const subjects = { plans, sequences: nodesOf(numbers).map((nth) => nth + 1) };
-  const lettersFrom = (liar: NodeId) =>
+  const messagesFrom = (liar: NodeId) =>
     correct.flatMap((to) => [
       ...messagesOf(liar, to, subjects),
       ...(echoes ? echoesTo(to, subjects) : []),
@@ -145,7 +145,7 @@ export function pbftAmongLiars({
     rules,
   });
   const faulty = Object.fromEntries(
-    liars.map((liar) => [liar, sayingAll<ResolutionPbft>(lettersFrom(liar).filter(said))]),
+    liars.map((liar) => [liar, sayingAll<ResolutionPbft>(messagesFrom(liar).filter(said))]),
   );
   const phrases = phrasesKnowing(prePreparesFor(subjects));
   const relevant = withoutIrrelevantMessages(protocol, { correct, views, arrives, impatient });
@@ -186,7 +186,7 @@ function withoutIrrelevantMessages(
     if (effect.kind !== "send") return effect.kind === "decide" || effect.kind === "persist";
     return correct.includes(effect.to) && effect.message.kind !== "reply" && arrives(effect);
   };
-  const impatience: Effect<ResolutionPbft> = {
+  const viewChangeTimer: Effect<ResolutionPbft> = {
     kind: "set-timer",
     timer: "view change",
     after: { min: milliseconds(200), max: milliseconds(250) },
@@ -197,7 +197,7 @@ function withoutIrrelevantMessages(
       const { state: next, effects } = protocol.step(state, input, context);
       const kept = effects.filter(isKept);
       const wakes = input.kind === "start" && views > 1 && impatient.includes(context.self);
-      return { state: next, effects: wakes ? [...kept, impatience] : kept };
+      return { state: next, effects: wakes ? [...kept, viewChangeTimer] : kept };
     },
   };
 }

@@ -24,8 +24,8 @@ import { keysOf, type ClientRequest, type Message, type Reply, type Request } fr
 import { pbftPhrases } from "./phrases.ts";
 import { inOrder, primaryOf } from "./replica.ts";
 import { soundRules } from "./rules.ts";
-import { onStatus, tellStatus, withTimers } from "./status.ts";
-import { askFor, onNewView, onViewChange } from "./view-change.ts";
+import { onStatus, sendStatus, withTimers } from "./status.ts";
+import { startViewChange, onNewView, onViewChange } from "./view-change.ts";
 import type {
   Action,
   Configuration,
@@ -49,7 +49,7 @@ export function pbft<S, C, R>(configuration: Configuration<S, C, R>): Protocol<P
 export function pbft(configuration: Configuration): Protocol<Pbft> {
   const common = settingsOf(configuration);
   const at = perNode(common);
-  const initial = blank(common);
+  const initial = initialState(common);
   const protocol: Protocol<Pbft> = {
     name: "PBFT",
     phrases: pbftPhrases,
@@ -91,7 +91,7 @@ function settingsOf(configuration: Configuration): Settings {
   };
 }
 
-function blank({ service }: Settings): NodeState {
+function initialState({ service }: Settings): NodeState {
   const replica: Replica = {
     view: 0,
     isActive: true,
@@ -153,23 +153,23 @@ function restart(fresh: NodeState, replica: Replica, settings: NodeSettings): St
       state,
       effects: [{ kind: "decide", decision: { kind: "restored", sequence, state: service } }],
     }),
-    (state) => tellStatus(state, settings),
+    (state) => sendStatus(state, settings),
   );
 }
 
 function onTimer(state: NodeState, timer: Pbft["timer"], settings: NodeSettings): StepResult {
   switch (timer) {
     case "view change": {
-      const impatient = { ...state, alarm: null, attempts: state.attempts + 1 };
-      return askFor(impatient, state.replica.view + 1, settings);
+      const timedOut = { ...state, alarm: null, attempts: state.attempts + 1 };
+      return startViewChange(timedOut, state.replica.view + 1, settings);
     }
     case "retry":
-      return { state: { ...state, isRetrying: false }, effects: askAll(state, settings) };
+      return { state: { ...state, isRetrying: false }, effects: broadcastOutstanding(state, settings) };
     case "status": {
       const stopped = { ...state, watched: null };
       const { isActive, current } = state.replica;
       const isStuck = state.isCurious || !isActive || state.watched === current.sequence;
-      return isStuck ? tellStatus(stopped, settings) : { state: stopped, effects: [] };
+      return isStuck ? sendStatus(stopped, settings) : { state: stopped, effects: [] };
     }
   }
 }
@@ -248,7 +248,7 @@ function onReply(state: NodeState, reply: Reply, { keys, rules, group }: NodeSet
 }
 
 /** Sends each unanswered request to all replicas. */
-function askAll({ outstanding }: NodeState, { group }: NodeSettings): readonly Action[] {
+function broadcastOutstanding({ outstanding }: NodeState, { group }: NodeSettings): readonly Action[] {
   return itemsFrom(outstanding).flatMap(({ item: { request } }) =>
     Array.from({ length: group.nodes }, (_, to): Action => ({ kind: "send", to, message: request })),
   );

@@ -35,7 +35,7 @@ export function askedAndExecuted<S, C, R>() {
 
 /** The monitoring lens of PBFT, which reports views as ballots and commits as votes. */
 export function pbftMonitoring<S, C, R>(group: Group) {
-  type Said = Message<S, C, R>;
+  type ProtocolMessage = Message<S, C, R>;
   type Timer = Pbft<S, C, R>["timer"];
   const ballotOf = (view: View): Ballot => ({ round: view, node: primaryOf(view, group) });
   return {
@@ -43,14 +43,14 @@ export function pbftMonitoring<S, C, R>(group: Group) {
     ...commandLens,
     ...messageLens(pbftMessages),
     // No replica campaigns for itself, so the new-view message is the closest equivalent.
-    campaign: (message: Said) => (message.kind === "new-view" ? ballotOf(message.view) : null),
-    leads: (message: Said) =>
+    campaign: (message: ProtocolMessage) => (message.kind === "new-view" ? ballotOf(message.view) : null),
+    leads: (message: ProtocolMessage) =>
       message.kind === "new-view" || message.kind === "pre-prepare" ? ballotOf(message.view) : null,
     // The primary does not run this timer.
     isFollowersTimer: (timer: Timer) => timer === "view change",
-    isRepeat: ({ kind }: Said, timer: Timer) =>
+    isRepeat: ({ kind }: ProtocolMessage, timer: Timer) =>
       (timer === "retry" && kind === "request") || (timer === "status" && kind === "view-change"),
-    vote: (message: Said) => {
+    vote: (message: ProtocolMessage) => {
       switch (message.kind) {
         case "view-change":
           return { phase: 1 as const, ballot: ballotOf(message.view), slot: null };

@@ -6,7 +6,7 @@ import {
   type MessageTable,
   type Phrasebook,
 } from "../core/index.ts";
-import { answerInWords, commandInWords } from "../core/parts.ts";
+import { describeAnswer, formatCommand } from "../core/parts.ts";
 import type { Batch, Decision, Message, NewView, Prepare, PrePrepare, ViewChange } from "./messages.ts";
 import type { Entry, Pbft } from "./vocabulary.ts";
 
@@ -38,7 +38,7 @@ export const pbftMessages: MessageTable<Message> = {
     phase: "decision",
     noun: ({ replica, client, result }, name) =>
       `the reply of ${name(replica)} to client ${client}: ${inWords(result)}`,
-    verb: answerInWords,
+    verb: describeAnswer,
   },
   "view-change": {
     phase: "refusal",
@@ -73,7 +73,7 @@ export const pbftMessages: MessageTable<Message> = {
 /** The phrasebook of PBFT. It names the author of a message, because the sender may only be relaying it. */
 export const pbftPhrases: Phrasebook<Pbft> = {
   ...phrasesOfMessages(pbftMessages),
-  wish: (request) => `to execute ${commandInWords(request)}`,
+  wish: (request) => `to execute ${formatCommand(request)}`,
   decision,
   card: {
     disk: (disk) => ({
@@ -119,17 +119,18 @@ function decision(decision: Decision): string {
   }
 }
 
-const place = ({ view, sequence }: PrePrepare | Omit<Prepare, "kind">): string =>
+const formatPosition = ({ view, sequence }: PrePrepare | Omit<Prepare, "kind">): string =>
   `number ${sequence} of view ${view}`;
 
 /** A vote contains only the digest of its batch. */
-const vote = (message: Omit<Prepare, "kind">): string => `${place(message)}, digest ${message.digest}`;
+const vote = (message: Omit<Prepare, "kind">): string =>
+  `${formatPosition(message)}, digest ${message.digest}`;
 
-const ordering = (message: PrePrepare): string => `${requests(message.batch)} as ${place(message)}`;
+const ordering = (message: PrePrepare): string => `${requests(message.batch)} as ${formatPosition(message)}`;
 
 function claims({ stable, prepared }: ViewChange): string {
   const numbers = prepared.map(
-    ({ prePrepare }) => `${requests(prePrepare.batch)} prepared as ${place(prePrepare)}`,
+    ({ prePrepare }) => `${requests(prePrepare.batch)} prepared as ${formatPosition(prePrepare)}`,
   );
   const since = stable === 0 ? "" : `checkpoint ${stable}; `;
   return since + list(numbers, "batches prepared", "nothing prepared");
@@ -138,13 +139,15 @@ function claims({ stable, prepared }: ViewChange): string {
 const orders = ({ prePrepares }: NewView): string =>
   list(
     prePrepares.map(({ sequence, batch }) => `number ${sequence}: ${requests(batch)}`),
-    "batches carried over", "nothing carried over",
+    "batches carried over",
+    "nothing carried over",
   );
 
 export const requests = (batch: Batch): string =>
   list(
     batch.map(({ operation }) => inWords(operation)),
-    "requests", "the null request",
+    "requests",
+    "the null request",
   );
 
 function list(items: readonly string[], noun: string, none: string): string {

@@ -18,9 +18,16 @@ export const primaryOf = (view: View, { nodes }: Group): NodeId => view % nodes;
 export const isPrimary = ({ view }: Replica, { self, group }: NodeSettings): boolean =>
   primaryOf(view, group) === self;
 
-const blank: Entry<never> = { prePrepare: null, prepares: [], commits: [], prepared: null, committed: null };
+const emptyEntry: Entry<never> = {
+  prePrepare: null,
+  prepares: [],
+  commits: [],
+  prepared: null,
+  committed: null,
+};
 
-export const entryAt = ({ log }: Replica, sequence: SequenceNumber): Entry => itemAt(log, sequence) ?? blank;
+export const entryAt = ({ log }: Replica, sequence: SequenceNumber): Entry =>
+  itemAt(log, sequence) ?? emptyEntry;
 
 export function withEntry(state: NodeState, sequence: SequenceNumber, change: Partial<Entry>): NodeState {
   const entry = { ...entryAt(state.replica, sequence), ...change };
@@ -32,7 +39,7 @@ export function withReplica(state: NodeState, change: Partial<Replica>): NodeSta
 }
 
 /** Multicasts a message to all other replicas. */
-export function toOthers({ self, group }: NodeSettings, message: Message): readonly Action[] {
+export function multicast({ self, group }: NodeSettings, message: Message): readonly Action[] {
   const sends: Action[] = [];
   for (let to = 0; to < group.nodes; to++) {
     if (to !== self) sends.push({ kind: "send", to, message });

@@ -2,7 +2,7 @@ import { believed, type Group } from "../byzantine/group.ts";
 import type { PrePrepare } from "./messages.ts";
 import { primaryOf } from "./replica.ts";
 import { chosenBatches, isJustified, isSoundState, isSoundViewChange } from "./verify.ts";
-import type { Entry, Rules, Shown, Voice } from "./vocabulary.ts";
+import type { Entry, Rules, Evidence, Voice } from "./vocabulary.ts";
 
 export function soundRules<C>(): Rules<C> {
   return {
@@ -28,12 +28,12 @@ function mayAccept<C>({ prePrepare }: Entry<C>, { digest }: PrePrepare<C>): bool
 /** Each replica has one vote, so a second one is ignored. */
 function counted<Vote extends Voice>(votes: readonly Vote[], vote: Vote): readonly Vote[] {
   if (votes.some(({ replica }) => replica === vote.replica)) return votes;
-  const place = votes.findIndex(({ replica }) => replica > vote.replica);
-  return place === -1 ? [...votes, vote] : votes.toSpliced(place, 0, vote);
+  const index = votes.findIndex(({ replica }) => replica > vote.replica);
+  return index === -1 ? [...votes, vote] : votes.toSpliced(index, 0, vote);
 }
 
 /** The pre-prepare and 2f matching prepares from different backups, which together with the primary form a quorum. */
-function isPrepared<C>({ prePrepare, prepares }: Shown<C, "prepares">, group: Group): boolean {
+function isPrepared<C>({ prePrepare, prepares }: Evidence<C, "prepares">, group: Group): boolean {
   const primary = primaryOf(prePrepare.view, group);
   const matching = prepares.filter(
     ({ digest, replica }) => digest === prePrepare.digest && replica !== primary,
@@ -44,6 +44,6 @@ function isPrepared<C>({ prePrepare, prepares }: Shown<C, "prepares">, group: Gr
 /**
  * 2f + 1 matching commits from different replicas, which ensure that every view change will report the batch as prepared.
  */
-function isCommitted<C>({ prePrepare, commits }: Shown<C, "commits">, group: Group): boolean {
+function isCommitted<C>({ prePrepare, commits }: Evidence<C, "commits">, group: Group): boolean {
   return commits.filter(({ digest }) => digest === prePrepare.digest).length >= group.quorum;
 }

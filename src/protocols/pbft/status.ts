@@ -1,12 +1,12 @@
 import { endOf, itemAt, itemsFrom, unchanged, type Duration, type NodeId } from "../core/index.ts";
 import { checkpointOf } from "./execution.ts";
 import type { Message, StateTransfer, Status } from "./messages.ts";
-import { entryAt, isPrimary, toOthers } from "./replica.ts";
+import { entryAt, isPrimary, multicast } from "./replica.ts";
 import { isAwaited } from "./view-change.ts";
 import type { Action, Alarm, NodeSettings, NodeState, Replica, StepResult } from "./vocabulary.ts";
 
 /** The maximum number of sequence numbers that one response to a status message covers. */
-const most = 8;
+const maxRetransmissions = 8;
 
 /** Whether this replica is waiting for anything, in which case its status timer runs. */
 function isWaiting({ replica, pending, isCurious }: NodeState): boolean {
@@ -21,7 +21,7 @@ function isWaiting({ replica, pending, isCurious }: NodeState): boolean {
 }
 
 /** Multicasts the replica's status and, during a view change, its view-change message. */
-export function tellStatus(state: NodeState, settings: NodeSettings): StepResult {
+export function sendStatus(state: NodeState, settings: NodeSettings): StepResult {
   const { view, isActive, current, stable, viewChanges } = state.replica;
   const status: Status = {
     kind: "status",
@@ -33,7 +33,7 @@ export function tellStatus(state: NodeState, settings: NodeSettings): StepResult
   const own = isActive ? [] : viewChanges.filter(({ replica }) => replica === settings.self);
   return {
     state: state.isCurious ? { ...state, isCurious: false } : state,
-    effects: [status, ...own].flatMap((message) => toOthers(settings, message)),
+    effects: [status, ...own].flatMap((message) => multicast(settings, message)),
   };
 }
 
@@ -41,32 +41,32 @@ export function tellStatus(state: NodeState, settings: NodeSettings): StepResult
 export function onStatus(state: NodeState, from: NodeId, status: Status, settings: NodeSettings): StepResult {
   const { replica } = state;
   const messages = [
-    ...viewNews(replica, status, settings),
-    ...snapshotNews(replica, status),
-    ...checkpointNews(replica, status, settings),
-    ...orderings(replica, status),
+    ...missingViewMessages(replica, status, settings),
+    ...missingState(replica, status),
+    ...missingCheckpoints(replica, status, settings),
+    ...missingBatches(replica, status),
   ];
   if (messages.length === 0) return unchanged(state);
   return { state, effects: messages.map((message): Action => ({ kind: "send", to: from, message })) };
 }
 
-type News<S = unknown, C = unknown, R = unknown> = readonly Message<S, C, R>[];
+type Messages<S = unknown, C = unknown, R = unknown> = readonly Message<S, C, R>[];
 
-function viewNews(replica: Replica, status: Status, { self }: NodeSettings): News {
+function missingViewMessages(replica: Replica, status: Status, { self }: NodeSettings): Messages {
   const { view, isActive, newView, viewChanges } = replica;
   if (status.view > view || (status.view === view && status.isActive)) return [];
   if (!isActive) return viewChanges.filter((message) => message.replica === self);
   return newView === null ? [] : [newView];
 }
 
-function snapshotNews({ stable, snapshots }: Replica, status: Status): News {
+function missingState({ stable, snapshots }: Replica, status: Status): Messages {
   const [snapshot] = snapshots;
   if (status.executed >= stable.sequence || snapshot?.sequence !== stable.sequence) return [];
   const message: StateTransfer = { kind: "state", snapshot, proof: stable.proof };
   return [message];
 }
 
-function checkpointNews({ snapshots }: Replica, status: Status, settings: NodeSettings): News {
+function missingCheckpoints({ snapshots }: Replica, status: Status, settings: NodeSettings): Messages {
   return snapshots
     .filter(({ sequence }) => sequence > status.stable)
     .map((snapshot) => checkpointOf(snapshot, settings));
@@ -76,18 +76,18 @@ function checkpointNews({ snapshots }: Replica, status: Status, settings: NodeSe
  * The batches that the other replica has not executed: a committed certificate where this replica has one, and otherwise
  * all the messages that it has logged in this view.
  */
-function orderings(replica: Replica, status: Status): News {
+function missingBatches(replica: Replica, status: Status): Messages {
   const { view, isActive, log, stable } = replica;
   const isSameView = isActive && status.isActive && view === status.view;
   const first = Math.max(status.executed, stable.sequence) + 1;
-  const last = Math.min(endOf(log) - 1, first + most - 1);
-  const news: Message[] = [];
+  const last = Math.min(endOf(log) - 1, first + maxRetransmissions - 1);
+  const messages: Message[] = [];
   for (let sequence = first; sequence <= last; sequence++) {
     const { prePrepare, prepares, commits, committed } = entryAt(replica, sequence);
-    if (committed !== null) news.push(committed);
-    else if (isSameView) news.push(...(prePrepare === null ? [] : [prePrepare]), ...prepares, ...commits);
+    if (committed !== null) messages.push(committed);
+    else if (isSameView) messages.push(...(prePrepare === null ? [] : [prePrepare]), ...prepares, ...commits);
   }
-  return news;
+  return messages;
 }
 
 /** Starts the timers that the new state requires, and cancels the others. */

@@ -19,7 +19,7 @@ import { primaryOf } from "./replica.ts";
 import type { Verifier } from "./vocabulary.ts";
 
 /** Whether the primary of its view has signed the pre-prepare, and clients have signed all requests in its batch. */
-export function isSoundPrePrepare<C>(message: PrePrepare<C>, { group, keys }: Verifier<C>): boolean {
+export function isValidPrePrepare<C>(message: PrePrepare<C>, { group, keys }: Verifier<C>): boolean {
   const { view, replica, digest, batch } = message;
   return (
     replica === primaryOf(view, group) &&
@@ -42,16 +42,16 @@ export function isSoundViewChange<C>(message: ViewChange<C>, verifier: Verifier<
         stable < certificate.prePrepare.sequence &&
         certificate.prePrepare.sequence <= stable + verifier.logSize &&
         certificate.prePrepare.view < view &&
-        isSoundCertificate(certificate, verifier),
+        isValidCertificate(certificate, verifier),
     )
   );
 }
 
 /** Whether this is a valid pre-prepare with 2f matching prepares from different backups. */
-function isSoundCertificate<C>({ prePrepare, prepares }: Prepared<C>, verifier: Verifier<C>): boolean {
+function isValidCertificate<C>({ prePrepare, prepares }: Prepared<C>, verifier: Verifier<C>): boolean {
   const { rules, group } = verifier;
   return (
-    isSoundPrePrepare(prePrepare, verifier) &&
+    isValidPrePrepare(prePrepare, verifier) &&
     prepares.every((prepare) => isVoteFor(prepare, prePrepare, verifier)) &&
     rules.isPrepared({ prePrepare, prepares: prepares.reduce<readonly Prepare[]>(rules.counted, []) }, group)
   );
@@ -61,7 +61,7 @@ function isSoundCertificate<C>({ prePrepare, prepares }: Prepared<C>, verifier: 
 export function provesCommitted<C>({ prePrepare, commits }: Committed<C>, verifier: Verifier<C>): boolean {
   const { rules, group } = verifier;
   return (
-    isSoundPrePrepare(prePrepare, verifier) &&
+    isValidPrePrepare(prePrepare, verifier) &&
     commits.every((commit) => isVoteFor(commit, prePrepare, verifier)) &&
     rules.isCommitted({ prePrepare, commits: commits.reduce<readonly Commit[]>(rules.counted, []) }, group)
   );
@@ -130,11 +130,11 @@ export function latestStable<C>(viewChanges: readonly ViewChange<C>[]): {
  * of view-change messages, and that replica reports the batch.
  */
 export function chosenBatches<C>(viewChanges: readonly ViewChange<C>[]): readonly Ordered<C>[] {
-  const { sequence: low } = latestStable(viewChanges);
+  const { sequence: minS } = latestStable(viewChanges);
   const prepared = viewChanges.flatMap((viewChange) => viewChange.prepared);
-  const high = Math.max(low, ...prepared.map(({ prePrepare }) => prePrepare.sequence));
-  return Array.from({ length: high - low }, (_, nth): Ordered<C> => {
-    const sequence = low + 1 + nth;
+  const maxS = Math.max(minS, ...prepared.map(({ prePrepare }) => prePrepare.sequence));
+  return Array.from({ length: maxS - minS }, (_, nth): Ordered<C> => {
+    const sequence = minS + 1 + nth;
     const candidates = prepared.flatMap(({ prePrepare }) =>
       prePrepare.sequence === sequence ? [prePrepare] : [],
     );

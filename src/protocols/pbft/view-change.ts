@@ -9,15 +9,15 @@ import {
   type Queue,
   type SparseArray,
 } from "../core/index.ts";
-import { accept, settle } from "./agreement.ts";
+import { accept, commitAndExecute } from "./agreement.ts";
 import { withStable } from "./execution.ts";
 import type { NewView, PrePrepare, Request, View, ViewChange } from "./messages.ts";
-import { inOrder, isPrimary, primaryOf, toOthers, withEntry, withReplica } from "./replica.ts";
+import { inOrder, isPrimary, primaryOf, multicast, withEntry, withReplica } from "./replica.ts";
 import { isOfPrimary, latestStable } from "./verify.ts";
 import type { Entry, NodeSettings, NodeState, Replica, StepResult } from "./vocabulary.ts";
 
 /** Section 4.4: multicasts a view-change message, and stops accepting normal-case messages until the new view begins. */
-export function askFor(state: NodeState, view: View, settings: NodeSettings): StepResult {
+export function startViewChange(state: NodeState, view: View, settings: NodeSettings): StepResult {
   const { stable, log } = state.replica;
   const message = settings.keys.sealed<ViewChange>({
     kind: "view-change",
@@ -30,8 +30,8 @@ export function askFor(state: NodeState, view: View, settings: NodeSettings): St
   const left = { ...state, queue: emptyQueue, assigned: emptyArray };
   return inOrder(
     withViewChange(withReplica(left, { view, isActive: false }), message),
-    (state) => ({ state, effects: toOthers(settings, message) }),
-    (state) => beginIfPrimary(state, settings),
+    (state) => ({ state, effects: multicast(settings, message) }),
+    (state) => sendNewViewIfPrimary(state, settings),
   );
 }
 
@@ -43,17 +43,17 @@ export function onViewChange(state: NodeState, message: ViewChange, settings: No
   if (!settings.rules.isSoundViewChange(message, settings)) return unchanged(state);
   return inOrder(
     withViewChange(state, message),
-    (state) => join(state, settings),
-    (state) => beginIfPrimary(state, settings),
+    (state) => joinViewChange(state, settings),
+    (state) => sendNewViewIfPrimary(state, settings),
   );
 }
 
 /** Section 4.5.2: if f + 1 replicas are changing to later views, at least one is correct, so this one joins the lowest. */
-function join(state: NodeState, settings: NodeSettings): StepResult {
+function joinViewChange(state: NodeState, settings: NodeSettings): StepResult {
   const { view, viewChanges } = state.replica;
   const later = viewChanges.filter((other) => other.view > view && other.replica !== settings.self);
   if (later.length < someCorrect(settings.group)) return unchanged(state);
-  return askFor(state, Math.min(...later.map((other) => other.view)), settings);
+  return startViewChange(state, Math.min(...later.map((other) => other.view)), settings);
 }
 
 function withViewChange(state: NodeState, message: ViewChange): NodeState {
@@ -63,7 +63,7 @@ function withViewChange(state: NodeState, message: ViewChange): NodeState {
 }
 
 /** The new primary sends the new-view message once it has a quorum of view-change messages, including its own. */
-function beginIfPrimary(state: NodeState, settings: NodeSettings): StepResult {
+function sendNewViewIfPrimary(state: NodeState, settings: NodeSettings): StepResult {
   const { view, isActive, viewChanges } = state.replica;
   const { self, group, keys, rules } = settings;
   const wanted = viewChanges.filter((message) => message.view === view);
@@ -84,8 +84,8 @@ function beginIfPrimary(state: NodeState, settings: NodeSettings): StepResult {
   });
   return inOrder(
     state,
-    (state) => ({ state, effects: toOthers(settings, message) }),
-    (state) => enter(state, message, settings),
+    (state) => ({ state, effects: multicast(settings, message) }),
+    (state) => enterView(state, message, settings),
   );
 }
 
@@ -95,23 +95,23 @@ export function onNewView(state: NodeState, message: NewView, settings: NodeSett
   if (message.view < view || (message.view === view && isActive)) return unchanged(state);
   if (!isOfPrimary(message, group) || !keys.isGenuine(message)) return unchanged(state);
   if (message.viewChanges.length === 0 || !rules.isJustified(message, settings)) return unchanged(state);
-  return enter(state, message, settings);
+  return enterView(state, message, settings);
 }
 
 /** Enters the new view, in which the batches that were carried over go through all three phases again. */
-function enter(state: NodeState, newView: NewView, settings: NodeSettings): StepResult {
+function enterView(state: NodeState, newView: NewView, settings: NodeSettings): StepResult {
   const { view, viewChanges, prePrepares } = newView;
-  const { sequence: low, proof } = latestStable(viewChanges);
-  const raised = withStable(state, low, proof);
-  const high = prePrepares.at(-1)?.sequence ?? low;
+  const { sequence: minS, proof } = latestStable(viewChanges);
+  const raised = withStable(state, minS, proof);
+  const maxS = prePrepares.at(-1)?.sequence ?? minS;
   const begun: NodeState = {
     ...withReplica(raised, {
       view,
       newView,
       isActive: true,
       viewChanges: raised.replica.viewChanges.filter((other) => other.view > view),
-      lastOrdered: high,
-      log: certificatesIn(raised.replica.log, high),
+      lastOrdered: maxS,
+      log: certificatesIn(raised.replica.log, maxS),
     }),
     assigned: emptyArray,
     queue: primaryOf(view, settings.group) === settings.self ? queueOf(state.pending) : emptyQueue,
@@ -119,25 +119,25 @@ function enter(state: NodeState, newView: NewView, settings: NodeSettings): Step
   const due = prePrepares.filter(({ sequence }) => sequence > begun.replica.stable.sequence);
   return inOrder(
     begun,
-    ...due.map((prePrepare) => (state: NodeState) => takeUp(state, prePrepare, settings)),
-    (state) => passOn(state, settings),
+    ...due.map((prePrepare) => (state: NodeState) => reprocessPrePrepare(state, prePrepare, settings)),
+    (state) => relayPending(state, settings),
   );
 }
 
-function takeUp(state: NodeState, prePrepare: PrePrepare, settings: NodeSettings): StepResult {
+function reprocessPrePrepare(state: NodeState, prePrepare: PrePrepare, settings: NodeSettings): StepResult {
   if (!isPrimary(state.replica, settings)) return accept(state, prePrepare, settings);
   const { sequence } = prePrepare;
-  return settle(withEntry(state, sequence, { prePrepare }), sequence, settings);
+  return commitAndExecute(withEntry(state, sequence, { prePrepare }), sequence, settings);
 }
 
 /**
  * Keeps only the prepared certificates of earlier views, which later view changes need. Nothing above the last batch that
  * the new view orders has been or can be executed.
  */
-function certificatesIn(log: SparseArray<Entry>, high: number): SparseArray<Entry> {
+function certificatesIn(log: SparseArray<Entry>, maxS: number): SparseArray<Entry> {
   let kept: SparseArray<Entry> = emptyArray;
   for (const { index, item } of itemsFrom(log)) {
-    if (item.prepared === null || index > high) continue;
+    if (item.prepared === null || index > maxS) continue;
     kept = withItem(kept, index, { ...item, prePrepare: null, prepares: [], commits: [] });
   }
   return kept;
@@ -150,7 +150,7 @@ function queueOf(pending: SparseArray<Request>): Queue<Request> {
 }
 
 /** Relays the pending requests to the new primary, which may not have seen them. */
-function passOn(state: NodeState, settings: NodeSettings): StepResult {
+function relayPending(state: NodeState, settings: NodeSettings): StepResult {
   const to = primaryOf(state.replica.view, settings.group);
   if (to === settings.self) return unchanged(state);
   return {

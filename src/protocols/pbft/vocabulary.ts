@@ -110,11 +110,11 @@ export interface Rules<C = unknown> {
   /** Adds a vote to a list of votes. */
   readonly counted: <Vote extends Voice>(votes: readonly Vote[], vote: Vote) => readonly Vote[];
   /** The paper's prepared(m, v, n, i), applied to this replica's log or to another replica's certificate. */
-  readonly isPrepared: (shown: Shown<C, "prepares">, group: Group) => boolean;
+  readonly isPrepared: (shown: Evidence<C, "prepares">, group: Group) => boolean;
   /** Whether a quorum has sent matching commits, in this replica's log or in another replica's certificate. */
-  readonly isCommitted: (shown: Shown<C, "commits">, group: Group) => boolean;
+  readonly isCommitted: (shown: Evidence<C, "commits">, group: Group) => boolean;
   /** The paper's committed-local(m, v, n, i): whether the batch may be executed once its predecessors have been. */
-  readonly mayExecute: (shown: Shown<C>, group: Group) => boolean;
+  readonly mayExecute: (shown: Evidence<C>, group: Group) => boolean;
   /** The paper's set O: the batches that a new view must order, given these view-change messages. */
   readonly chosenBatches: (viewChanges: readonly ViewChange<C>[]) => readonly Ordered<C>[];
   /** Whether a new-view message follows from the view-change messages that it contains. */
@@ -133,7 +133,7 @@ export interface Rules<C = unknown> {
  * A candidate certificate: a pre-prepare and the votes for its sequence number, at most one per sender, whatever their
  * digest.
  */
-export type Shown<C = unknown, Votes extends "prepares" | "commits" = "prepares" | "commits"> = {
+export type Evidence<C = unknown, Votes extends "prepares" | "commits" = "prepares" | "commits"> = {
   readonly prePrepare: PrePrepare<C>;
 } & Pick<Entry<C>, Votes>;
 

@@ -27,12 +27,12 @@ export interface PromisingLens<V extends Vocabulary> extends Pick<VotingLens<V>,
 interface VotingMemory {
   readonly tallies: Tallies;
   /** Lamport's `maxBal` for each acceptor: the highest ballot in which it has promised or voted. Sorted by node. */
-  readonly heights: readonly Height[];
+  readonly heights: readonly MaxBal[];
   /** Describes the illegal vote, once one has been cast. */
   readonly fault: string | null;
 }
 
-interface Height {
+interface MaxBal {
   readonly node: NodeId;
   readonly ballot: Ballot;
 }
@@ -59,7 +59,7 @@ export function refinesVoting<V extends Vocabulary>(lens: PromisingLens<V>): Pro
       if (vote !== null)
         return afterVote(memory, node, vote, countVote(memory.tallies, node, event, lens), lens);
       const promised = lens.promiseIn(event.message);
-      return promised === null ? memory : withHeight(memory, node, promised);
+      return promised === null ? memory : increaseMaxBal(memory, node, promised);
     },
     violation: ({ fault }) => fault,
   };
@@ -73,22 +73,22 @@ function afterVote(
   { quorums }: { readonly quorums: QuorumSystem },
 ): VotingMemory {
   if (tallies === memory.tallies) return memory; // A repeated vote counts only once.
-  const raised = withHeight({ ...memory, tallies }, node, vote.ballot);
-  const why = whyNot(memory, node, vote, raised.heights, quorums);
-  if (why === null) return raised;
+  const raised = increaseMaxBal({ ...memory, tallies }, node, vote.ballot);
+  const reason = checkVote(memory, node, vote, raised.heights, quorums);
+  if (reason === null) return raised;
   const { value, ballot } = vote;
   return {
     ...raised,
-    fault: `node ${node} votes for ${JSON.stringify(value)} at ballot ${formatBallot(ballot)}, although ${why}`,
+    fault: `node ${node} votes for ${JSON.stringify(value)} at ballot ${formatBallot(ballot)}, although ${reason}`,
   };
 }
 
 /** Checks the enabling condition of VoteFor, and returns the reason why it fails, or null. */
-function whyNot(
+function checkVote(
   { tallies, heights: before }: VotingMemory,
   node: NodeId,
   { ballot, value }: Vote,
-  heights: readonly Height[],
+  heights: readonly MaxBal[],
   quorums: QuorumSystem,
 ): string | null {
   const own = before.find((height) => height.node === node);
@@ -96,7 +96,8 @@ function whyNot(
     return `it has already reached ballot ${formatBallot(own.ballot)}`;
   }
   const rival = tallies.find((tally) => sameBallot(tally.ballot, ballot) && !sameData(tally.value, value));
-  if (rival !== undefined) return `another acceptor has voted for ${JSON.stringify(rival.value)} at that ballot`;
+  if (rival !== undefined)
+    return `another acceptor has voted for ${JSON.stringify(rival.value)} at that ballot`;
   const reached = heights.filter((height) => !isAbove(ballot, height.ballot)).map(({ node }) => node);
   return isSafe({ ballot, value }, reached, tallies, quorums)
     ? null
@@ -123,7 +124,7 @@ function isSafe(vote: Vote, reached: NodeSet, tallies: Tallies, quorums: QuorumS
 }
 
 /** IncreaseMaxBal. A promise that does not raise the acceptor's `maxBal` is a stuttering step. */
-function withHeight(memory: VotingMemory, node: NodeId, ballot: Ballot): VotingMemory {
+function increaseMaxBal(memory: VotingMemory, node: NodeId, ballot: Ballot): VotingMemory {
   const { heights } = memory;
   const own = heights.find((height) => height.node === node);
   if (own !== undefined && !isAbove(ballot, own.ballot)) return memory;

@@ -15,7 +15,7 @@ import {
 import { appendCommands } from "./leader.ts";
 import { membersOf, othersOf } from "./members.ts";
 import type { ConfirmReply, ReadIndex, ReadName } from "./messages.ts";
-import { submitWanted } from "./reconfigure.ts";
+import { submitReconfiguration } from "./reconfigure.ts";
 import {
   isIdle,
   type Action,
@@ -51,7 +51,9 @@ function submit(state: ServerState, commands: readonly ClientCommand[], settings
 
 /** Submits all pending commands, reads and membership changes. */
 export function submitAll(state: ServerState, settings: NodeSettings): StepResult {
-  const result = andThen(submitWaiting(state, logAccess(settings)), (state) => submitWanted(state, settings));
+  const result = andThen(submitWaiting(state, logAccess(settings)), (state) =>
+    submitReconfiguration(state, settings),
+  );
   return andThen(result, (state) => submitReads(state, settings));
 }
 
@@ -89,15 +91,15 @@ export function onReadIndex(
   const known = role.confirming.find((other) => isSame(other, name));
   const read = known ?? { ...name, readIndex: commitIndexOf(state), confirmedBy: [settings.self] };
   const confirming = known === undefined ? [...role.confirming, read] : role.confirming;
-  const isSure = settings.rules.isStillLeader(read.confirmedBy, membersOf(state));
-  const asked = isSure
+  const isConfirmed = settings.rules.isStillLeader(read.confirmedBy, membersOf(state));
+  const asked = isConfirmed
     ? []
     : othersOf(state, settings.self).filter((node) => !read.confirmedBy.includes(node));
   const result: StepResult = {
     state: { ...state, role: { ...role, confirming } },
     effects: broadcast(asked, { kind: "confirm" as const, term, leaderId: settings.self, ...name }),
   };
-  return andThen(result, (state) => tellIfConfirmed(state, read, settings));
+  return andThen(result, (state) => replyIfConfirmed(state, read, settings));
 }
 
 export function onConfirmReply(
@@ -108,16 +110,16 @@ export function onConfirmReply(
 ): StepResult {
   const { role } = state;
   if (role.kind !== "leader" || message.term !== state.currentTerm) return unchanged(state);
-  const place = role.confirming.findIndex((read) => isSame(read, message));
-  const before = role.confirming[place];
+  const position = role.confirming.findIndex((read) => isSame(read, message));
+  const before = role.confirming[position];
   if (before === undefined) return unchanged(state);
   const read = { ...before, confirmedBy: withNode(before.confirmedBy, from) };
-  const confirming = role.confirming.with(place, read);
-  return tellIfConfirmed({ ...state, role: { ...role, confirming } }, read, settings);
+  const confirming = role.confirming.with(position, read);
+  return replyIfConfirmed({ ...state, role: { ...role, confirming } }, read, settings);
 }
 
 /** Once a majority has confirmed the leadership, sends the read index to the server that received the read. */
-function tellIfConfirmed(state: ServerState, read: Confirming, settings: NodeSettings): StepResult {
+function replyIfConfirmed(state: ServerState, read: Confirming, settings: NodeSettings): StepResult {
   const { role } = state;
   if (role.kind !== "leader" || !settings.rules.isStillLeader(read.confirmedBy, membersOf(state)))
     return unchanged(state);

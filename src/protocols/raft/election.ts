@@ -1,5 +1,5 @@
 import { and, andThen, broadcast, unchanged, withNode, type NodeId } from "../core/index.ts";
-import { becomeLeader, handOver } from "./leader.ts";
+import { becomeLeader, sendTimeoutNow } from "./leader.ts";
 import { lastOf } from "./log.ts";
 import { isMajority, mayLead, membersOf, othersOf } from "./members.ts";
 import type {
@@ -23,17 +23,17 @@ export function onElectionTimer(state: ServerState, settings: NodeSettings): Ste
   if (!mayLead(state, settings.self)) {
     return { state: leaderless, effects: [electionTimer("election", settings)] };
   }
-  return settings.preVote ? askPreVotes(state, settings) : campaign(state, settings);
+  return settings.preVote ? becomePreCandidate(state, settings) : becomeCandidate(state, settings);
 }
 
 /**
  * Pre-vote (thesis, section 9.6): before a server starts a new term, it asks whether a majority would vote for it. A
  * partitioned server therefore returns with its term unchanged, and does not depose the leader.
  */
-function askPreVotes(state: ServerState, settings: NodeSettings): StepResult {
+function becomePreCandidate(state: ServerState, settings: NodeSettings): StepResult {
   const { self } = settings;
   const votes = [self];
-  if (isMajority(votes, membersOf(state))) return campaign(state, settings);
+  if (isMajority(votes, membersOf(state))) return becomeCandidate(state, settings);
   const { index: lastLogIndex, term: lastLogTerm } = lastOf(state.log);
   const nextTerm = state.currentTerm + 1;
   const request = { kind: "pre-vote" as const, nextTerm, candidateId: self, lastLogIndex, lastLogTerm };
@@ -76,15 +76,15 @@ export function onPreVoteReply(
     return unchanged(state);
   const votes = withNode(role.votes, from);
   return isMajority(votes, membersOf(state))
-    ? campaign(state, settings)
+    ? becomeCandidate(state, settings)
     : unchanged({ ...state, role: { kind: "pre-candidate", votes } });
 }
 
 /** Starts an election: increments the term and votes for itself. Both are persisted before the requests are sent. */
-function campaign(
+function becomeCandidate(
   state: ServerState,
   settings: NodeSettings,
-  why: "timeout" | "transfer" = "timeout",
+  cause: "timeout" | "transfer" = "timeout",
 ): StepResult {
   const { self } = settings;
   const term = state.currentTerm + 1;
@@ -102,7 +102,7 @@ function campaign(
     candidateId: self,
     lastLogIndex,
     lastLogTerm,
-    ...(why === "transfer" ? { isTransfer: true } : {}),
+    ...(cause === "transfer" ? { isTransfer: true } : {}),
   };
   const result: StepResult = {
     state: candidate,
@@ -138,7 +138,7 @@ export function onRequestVote(
 }
 
 /** Counts a vote. With votes from a majority, the candidate becomes the leader. */
-export function onVote(
+export function onRequestVoteReply(
   state: ServerState,
   from: NodeId,
   { term, voteGranted }: RequestVoteReply,
@@ -153,7 +153,7 @@ export function onVote(
 }
 
 /** Adopts a higher term that the server has seen, and converts to follower (section 5.1). */
-export function enterTerm(state: ServerState, term: number, settings: NodeSettings): StepResult {
+export function becomeFollower(state: ServerState, term: number, settings: NodeSettings): StepResult {
   const next: ServerState = {
     ...state,
     currentTerm: term,
@@ -185,11 +185,12 @@ export function beginTransfer(state: ServerState, { to }: Transfer, settings: No
   const isPossible = to !== settings.self && membersOf(state).includes(to);
   if (role.kind !== "leader" || !isPossible || role.successor?.node === to) return unchanged(state);
   const successor = { node: to, heartbeats: 0, isTold: false };
-  return handOver({ ...state, role: { ...role, successor } }, settings);
+  return sendTimeoutNow({ ...state, role: { ...role, successor } }, settings);
 }
 
 /** The successor starts an election at once, in which the others vote even though they still hear from the leader. */
 export function onTimeoutNow(state: ServerState, { term }: TimeoutNow, settings: NodeSettings): StepResult {
-  const isMeant = term === state.currentTerm && state.role.kind !== "leader" && mayLead(state, settings.self);
-  return isMeant ? campaign(state, settings, "transfer") : unchanged(state);
+  const mayCampaign =
+    term === state.currentTerm && state.role.kind !== "leader" && mayLead(state, settings.self);
+  return mayCampaign ? becomeCandidate(state, settings, "transfer") : unchanged(state);
 }

@@ -13,7 +13,7 @@ import {
 } from "./vocabulary.ts";
 
 /** Records the leader of the current term and resets the election timer. A candidate converts to follower (section 5.2). */
-export function follow(state: ServerState, leader: NodeId, settings: NodeSettings): StepResult {
+export function followLeader(state: ServerState, leader: NodeId, settings: NodeSettings): StepResult {
   const effects = [electionTimer("heartbeat", settings)];
   if (state.role.kind === "follower" && state.role.leader === leader) return { state, effects };
   const result: StepResult = { state: { ...state, role: { kind: "follower", leader } }, effects };
@@ -34,7 +34,7 @@ export function onAppendEntries(
     message: { kind: "append-entries-reply", term: state.currentTerm, leaderId, outcome },
   });
   if (term < state.currentTerm) return { state, effects: [reply({ kind: "stale" })] };
-  const result = follow(state, leaderId, settings);
+  const result = followLeader(state, leaderId, settings);
   const success = rules.hasPrevious(state.log, { index: prevLogIndex, term: prevLogTerm });
   if (!success) return and(result, [reply(conflictAt(state.log, prevLogIndex))]);
   const matchIndex = prevLogIndex + entries.length;
@@ -78,22 +78,24 @@ export function onInstallSnapshot(
     },
   };
   if (isStale) return { state, effects: [reply] };
-  const result = and(follow(state, leaderId, settings), [reply]);
+  const result = and(followLeader(state, leaderId, settings), [reply]);
   if (lastIncludedIndex <= commitIndexOf(state)) return result;
-  return andThen(result, (state) => restore(state, snapshot));
+  return andThen(result, (state) => installSnapshot(state, snapshot));
 }
 
 /** Resets the state machine from a snapshot. Later entries are retained if the log matches it (figure 13, step 6). */
-function restore(state: ServerState, snapshot: InstallSnapshot["snapshot"]): StepResult {
+function installSnapshot(state: ServerState, snapshot: InstallSnapshot["snapshot"]): StepResult {
   const base = positionOf(snapshot);
   const { index: lastIncludedIndex, term: lastIncludedTerm } = base;
-  const agrees = termAt(state.log, lastIncludedIndex) === lastIncludedTerm;
-  const entries = agrees ? fromIndex(state.log.entries, lastIncludedIndex + 1) : emptyArray;
-  const pending = agrees ? state.pending.filter(({ index }) => index > lastIncludedIndex) : [];
+  const logMatches = termAt(state.log, lastIncludedIndex) === lastIncludedTerm;
+  const entries = logMatches ? fromIndex(state.log.entries, lastIncludedIndex + 1) : emptyArray;
+  const pending = logMatches ? state.pending.filter(({ index }) => index > lastIncludedIndex) : [];
   const restored = { ...state, replica: snapshot, snapshot, log: { base, entries }, pending };
   const result: StepResult = {
     state: restored,
-    effects: [{ kind: "decide", decision: { kind: "restored", index: lastIncludedIndex, state: snapshot.service } }],
+    effects: [
+      { kind: "decide", decision: { kind: "restored", index: lastIncludedIndex, state: snapshot.service } },
+    ],
   };
   return andThen(result, (state) => answerClients(state, snapshot.sessions, null));
 }

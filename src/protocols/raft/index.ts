@@ -48,7 +48,7 @@ export type {
 } from "./messages.ts";
 export { raft, withForcedMembers } from "./node.ts";
 export { matchedUpTo, probedFrom, unknownProgress } from "./replication.ts";
-export { soundRules } from "./rules.ts";
+export { defaultRules } from "./rules.ts";
 export {
   type Raft,
   type Durable,

@@ -80,7 +80,7 @@ function withCommands(state: ServerState, role: Leader, commands: readonly Clien
 }
 
 /** Handles a follower's reply, which may allow the leader to commit and to send more entries. */
-export function onReply(
+export function onAppendReply(
   state: ServerState,
   from: NodeId,
   reply: AppendEntriesReply | InstallSnapshotReply,
@@ -88,26 +88,26 @@ export function onReply(
 ): StepResult {
   const { role } = state;
   if (role.kind !== "leader" || reply.term !== state.currentTerm) return unchanged(state);
-  const place = role.followers.findIndex(({ node }) => node === from);
-  const before = role.followers[place];
+  const position = role.followers.findIndex(({ node }) => node === from);
+  const before = role.followers[position];
   if (before === undefined) return unchanged(state);
   const heard = withNode(role.heard, from);
   const progress = progressAfter(before, reply, state.log);
   if (progress === before && heard === role.heard) return unchanged(state);
-  const followers = progress === before ? role.followers : role.followers.with(place, progress);
+  const followers = progress === before ? role.followers : role.followers.with(position, progress);
   return advance({ ...state, role: { ...role, heard, followers } }, settings);
 }
 
 /** Commits and replicates as far as possible, and then completes a pending leadership transfer or removal of the leader. */
 export function advance(state: ServerState, settings: NodeSettings): StepResult {
-  const result = andThen(commit(state, settings), (state) => replicate(state, settings));
-  const told = settings.tellsCommit ? withCommitIndex(result, settings) : result;
-  const handed = andThen(told, (state) => handOver(state, settings));
-  return andThen(handed, (state) => retire(state, settings));
+  const result = andThen(advanceCommitIndex(state, settings), (state) => replicate(state, settings));
+  const announced = settings.tellsCommit ? announceCommitIndex(result, settings) : result;
+  const handed = andThen(announced, (state) => sendTimeoutNow(state, settings));
+  return andThen(handed, (state) => stepDownIfRemoved(state, settings));
 }
 
 /** Advances commitIndex to the highest index that a majority has stored (figure 2, "Rules for Servers"). */
-function commit(state: ServerState, settings: NodeSettings): StepResult {
+function advanceCommitIndex(state: ServerState, settings: NodeSettings): StepResult {
   const { role, log, currentTerm } = state;
   const { rules, self } = settings;
   if (role.kind !== "leader") return unchanged(state);
@@ -124,17 +124,19 @@ function commit(state: ServerState, settings: NodeSettings): StepResult {
 }
 
 /** Announces commitIndex to the followers that have committed entries but do not know it yet. */
-function withCommitIndex(result: StepResult, settings: NodeSettings): StepResult {
+function announceCommitIndex(result: StepResult, settings: NodeSettings): StepResult {
   const { role } = result.state;
   if (role.kind !== "leader") return result;
   const followers = role.followers.map((progress) => {
-    const told = Math.min(commitIndexOf(result.state), progress.matchIndex);
-    return progress.mode === "replicating" && told > progress.told ? { ...progress, told } : progress;
+    const announced = Math.min(commitIndexOf(result.state), progress.matchIndex);
+    return progress.mode === "replicating" && announced > progress.told
+      ? { ...progress, told: announced }
+      : progress;
   });
-  const untold = followers.filter((progress, nth) => progress !== role.followers[nth]);
-  if (untold.length === 0) return result;
+  const uninformed = followers.filter((progress, position) => progress !== role.followers[position]);
+  if (uninformed.length === 0) return result;
   const state: ServerState = { ...result.state, role: { ...role, followers } };
-  return withHeartbeats(untold, { ...result, state }, settings);
+  return withHeartbeats(uninformed, { ...result, state }, settings);
 }
 
 /** Sends an empty AppendEntries to each of these followers that gets no other message in this step. */
@@ -152,7 +154,7 @@ function withHeartbeats(
 }
 
 /** A removed leader steps down once the configuration without it has been committed (thesis, section 4.2.2). */
-function retire(state: ServerState, settings: NodeSettings): StepResult {
+function stepDownIfRemoved(state: ServerState, settings: NodeSettings): StepResult {
   const isOver = state.pending.length === 0 && !state.replica.members.includes(settings.self);
   return isOver && state.role.kind === "leader" ? stepDown(state, settings) : unchanged(state);
 }
@@ -165,7 +167,7 @@ function stepDown(state: ServerState, settings: NodeSettings): StepResult {
 }
 
 /** Sends TimeoutNow to the target of a leadership transfer, as soon as it has the whole log. */
-export function handOver(state: ServerState, settings: NodeSettings): StepResult {
+export function sendTimeoutNow(state: ServerState, settings: NodeSettings): StepResult {
   const { role, currentTerm: term, log } = state;
   if (role.kind !== "leader" || role.successor === null || role.successor.isTold) return unchanged(state);
   const { successor, followers } = role;
@@ -186,16 +188,16 @@ export function onHeartbeatTimer(state: ServerState, settings: NodeSettings): St
   const { role } = state;
   if (role.kind !== "leader") return unchanged(state);
   const { heartbeat, electionTimeout } = settings.timing;
-  const isHeard = isMajority(role.heard, membersOf(state));
-  const unheard = isHeard ? 0 : role.unheard + 1;
+  const hasQuorum = isMajority(role.heard, membersOf(state));
+  const unheard = hasQuorum ? 0 : role.unheard + 1;
   if (settings.checkQuorum && unheard > Math.ceil(electionTimeout.min / heartbeat))
     return stepDown(state, settings);
   const next: Leader = {
     ...role,
-    successor: stillAwaited(role.successor, Math.ceil(electionTimeout.min / heartbeat)),
+    successor: tickTransfer(role.successor, Math.ceil(electionTimeout.min / heartbeat)),
     unheard,
-    heard: isHeard ? [settings.self] : role.heard,
-    followers: role.followers.map(withoutLost),
+    heard: hasQuorum ? [settings.self] : role.heard,
+    followers: role.followers.map(detectLoss),
   };
   const repeated = replicate({ ...state, role: next }, settings);
   const heartbeats = next.followers.map((progress) => emptyAppendEntries(state, progress, settings));
@@ -203,13 +205,13 @@ export function onHeartbeatTimer(state: ServerState, settings: NodeSettings): St
 }
 
 /** Aborts a leadership transfer that takes longer than an election timeout (thesis, section 3.10). */
-function stillAwaited(successor: Successor | null, most: number): Successor | null {
-  if (successor === null || successor.heartbeats >= most) return null;
+function tickTransfer(successor: Successor | null, maxHeartbeats: number): Successor | null {
+  if (successor === null || successor.heartbeats >= maxHeartbeats) return null;
   return { ...successor, heartbeats: successor.heartbeats + 1 };
 }
 
 /** Presumes that a message is lost if it has been in flight since the previous heartbeat, and goes back to probing. */
-function withoutLost(progress: Progress): Progress {
+function detectLoss(progress: Progress): Progress {
   const { inFlight, oldest, mode, nextIndex, matchIndex } = progress;
   const first = inFlight[0] ?? null;
   if (first === null || first !== oldest) return oldest === first ? progress : { ...progress, oldest: first };

@@ -59,9 +59,9 @@ export function termAt({ base, entries }: Log, index: number): number | null {
 }
 
 /** Up to `maxCount` entries, starting at this index. */
-export function entriesFrom<C>(log: Log<C>, index: number, most: number): readonly Entry<C>[] {
-  const length = Math.max(0, Math.min(most, lastIndex(log) - index + 1));
-  return Array.from({ length }, (_, nth) => itemAt(log.entries, index + nth)!);
+export function entriesFrom<C>(log: Log<C>, index: number, maxCount: number): readonly Entry<C>[] {
+  const length = Math.max(0, Math.min(maxCount, lastIndex(log) - index + 1));
+  return Array.from({ length }, (_, offset) => itemAt(log.entries, index + offset)!);
 }
 
 export function appended<C>(log: Log<C>, entry: Entry<C>): Log<C> {
@@ -93,8 +93,8 @@ export function firstOfTerm(log: Log, index: number): number {
 }
 
 /** The last index, up to `maxIndex`, whose term is at most `term`. */
-export function lastNotAbove(log: Log, term: number, most: number): number {
-  let [at, after] = [log.base.index, Math.min(most, lastIndex(log)) + 1];
+export function lastNotAbove(log: Log, term: number, maxIndex: number): number {
+  let [at, after] = [log.base.index, Math.min(maxIndex, lastIndex(log)) + 1];
   while (after - at > 1) {
     const middle = Math.floor((at + after) / 2);
     if (termAt(log, middle)! <= term) at = middle;

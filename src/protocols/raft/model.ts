@@ -57,7 +57,13 @@ const election = (name: string, title: string, timeouts: Timeouts): Family =>
     title,
     knobs: [
       { name: "nodes", meaning: "servers", usual: 3, least: 2, most: 5 },
-      { name: "ballots", meaning: "maximum difference between the servers' terms", usual: 2, least: 1, most: 5 },
+      {
+        name: "ballots",
+        meaning: "maximum difference between the servers' terms",
+        usual: 2,
+        least: 1,
+        most: 5,
+      },
     ],
     model: ({ nodes: servers, ballots: terms }) => ({
       ...electionModel({ timeouts, servers, terms }),
@@ -94,10 +100,10 @@ export function raftModel<S, C, R>(bounds: RaftBounds<S, C, R>): Model<Raft<S, C
   const { protocol, entries, candidates, properties = [] } = bounds;
   const common = logModel<Raft<S, C, R>>(bounds, logEventIn);
   return {
-    protocol: raftEssence(protocol, bounds),
+    protocol: reduceRaft(protocol, bounds),
     ...common,
     properties: [...common.properties, electionSafety<S, C, R>(), ...properties],
-    sometimes: expected(bounds),
+    sometimes: goals(bounds),
 
     within: {
       name: `${entries === 1 ? "1 entry" : `${entries} entries`}, ${candidates.map((who, nth) => `term ${nth + 1} of ${who.join(" or ")}`).join(", ")}`,
@@ -107,10 +113,7 @@ export function raftModel<S, C, R>(bounds: RaftBounds<S, C, R>): Model<Raft<S, C
 }
 
 /** Events that an exhaustive search must reach, to show that the model is not vacuous. */
-function expected<S, C, R>({
-  entries,
-  candidates,
-}: RaftBounds<S, C, R>): readonly Sometimes<Raft<S, C, R>>[] {
+function goals<S, C, R>({ entries, candidates }: RaftBounds<S, C, R>): readonly Sometimes<Raft<S, C, R>>[] {
   const applied: Sometimes<Raft<S, C, R>> = {
     name: "every entry is applied",
     event: (_node, event) =>
@@ -136,20 +139,20 @@ function expected<S, C, R>({
  *   here. A retransmitted message is equivalent to a delayed one.
  * - *Replies to clients* are not read by any log property.
  */
-function raftEssence<S, C, R>(
+function reduceRaft<S, C, R>(
   protocol: Protocol<Raft<S, C, R>>,
   { candidates }: RaftBounds<S, C, R>,
 ): Protocol<Raft<S, C, R>> {
   return reduced(protocol, {
-    unsaid: ["forward", "reconfigure", "transfer", "read-index"],
-    plain: (state, { self }) => ({ ...state, role: plain(state.role, self) }),
-    patience: "election",
-    mayGiveUp: ({ role, currentTerm }, { self }) =>
+    omitted: ["forward", "reconfigure", "transfer", "read-index"],
+    normalise: (state, { self }) => ({ ...state, role: normalise(state.role, self) }),
+    timer: "election",
+    mayTimeOut: ({ role, currentTerm }, { self }) =>
       role.kind !== "leader" && candidates[currentTerm]?.includes(self) === true,
   });
 }
 
-function plain(role: Role, self: NodeId): Role {
+function normalise(role: Role, self: NodeId): Role {
   switch (role.kind) {
     case "follower":
       return { kind: "follower", leader: null };

@@ -19,24 +19,24 @@ import { perNode } from "../core/parts.ts";
 import { logAccess, onConfirmReply, onReadIndex, submitAll, withReadIndex } from "./clients.ts";
 import {
   beginTransfer,
-  enterTerm,
+  becomeFollower,
   onElectionTimer,
   onPreVote,
   onPreVoteReply,
   onRequestVote,
   onTimeoutNow,
   onTransfer,
-  onVote,
+  onRequestVoteReply,
 } from "./election.ts";
 import { onAppendEntries, onInstallSnapshot } from "./follower.ts";
-import { appendCommands, onHeartbeatTimer, onReply } from "./leader.ts";
+import { appendCommands, onHeartbeatTimer, onAppendReply } from "./leader.ts";
 import { appended, blank, emptyLog, lastIndex } from "./log.ts";
 import { latestMembers, pendingIn } from "./members.ts";
 import type { Message, Request, RequestVote, Rpc } from "./messages.ts";
 import { raftPhrases } from "./phrases.ts";
 import { onConfirm, onRead, serveReads } from "./reads.ts";
 import { changeMembers, onReconfigure } from "./reconfigure.ts";
-import { soundRules } from "./rules.ts";
+import { defaultRules } from "./rules.ts";
 import {
   electionTimer,
   type Configuration,
@@ -93,8 +93,7 @@ export function raft(configuration: Configuration): Protocol<Raft> {
 function settingsOf(configuration: Configuration): Settings {
   const { batchSize = 64, window = 16, snapshotEvery = 1_000, timing, rules } = configuration;
   requireCounts({ batchSize, window, snapshotEvery });
-  if (configuration.members.length === 0)
-    throw new RangeError("members must list at least one server.");
+  if (configuration.members.length === 0) throw new RangeError("members must list at least one server.");
   return {
     isSticky: true,
     preVote: false,
@@ -113,7 +112,7 @@ function settingsOf(configuration: Configuration): Settings {
       retry: milliseconds(300),
       ...timing,
     },
-    rules: { ...soundRules(), ...rules },
+    rules: { ...defaultRules(), ...rules },
   };
 }
 
@@ -197,7 +196,9 @@ function onMessage(state: ServerState, from: NodeId, message: Message, settings:
     default:
       if (message.kind === "request-vote" && isIgnored(state, message, settings)) return unchanged(state);
       return message.term > state.currentTerm
-        ? andThen(enterTerm(state, message.term, settings), (state) => onRpc(state, from, message, settings))
+        ? andThen(becomeFollower(state, message.term, settings), (state) =>
+            onRpc(state, from, message, settings),
+          )
         : onRpc(state, from, message, settings);
   }
 }
@@ -216,14 +217,14 @@ function onRpc(state: ServerState, from: NodeId, message: Rpc, settings: NodeSet
     case "request-vote":
       return onRequestVote(state, message, settings);
     case "request-vote-reply":
-      return onVote(state, from, message, settings);
+      return onRequestVoteReply(state, from, message, settings);
     case "pre-vote-reply":
       return onPreVoteReply(state, from, message, settings);
     case "append-entries":
       return onAppendEntries(state, message, settings);
     case "append-entries-reply":
     case "install-snapshot-reply":
-      return onReply(state, from, message, settings);
+      return onAppendReply(state, from, message, settings);
     case "install-snapshot":
       return onInstallSnapshot(state, message, settings);
     case "confirm":
@@ -247,7 +248,10 @@ function restored(fresh: ServerState, disk: Durable): StepResult {
   const pending = pendingIn(log, [], { from: lastIncludedIndex + 1, to: lastIndex(log) });
   return {
     state: { ...fresh, ...disk, replica: snapshot, pending },
-    effects: lastIncludedIndex === 0 ? [] : [{ kind: "decide", decision: { kind: "restored", index: lastIncludedIndex, state: service } }],
+    effects:
+      lastIncludedIndex === 0
+        ? []
+        : [{ kind: "decide", decision: { kind: "restored", index: lastIncludedIndex, state: service } }],
   };
 }
 

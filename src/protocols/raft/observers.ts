@@ -40,7 +40,7 @@ export function sessionsOf<S, C, R>() {
  * replication as phase 2, with slots counted from 0.
  */
 export function raftMonitoring<S, C, R>(quorums: QuorumSystem) {
-  type Said = Message<S, C, R>;
+  type ProtocolMessage = Message<S, C, R>;
   type Timer = Raft<S, C, R>["timer"];
   return {
     quorums,
@@ -48,15 +48,15 @@ export function raftMonitoring<S, C, R>(quorums: QuorumSystem) {
       request.kind === "execute" ? { session: request.client, sequence: request.sequence } : null,
     settled: commandLens.settled,
     ...messageLens(raftMessages),
-    campaign: (message: Said) =>
+    campaign: (message: ProtocolMessage) =>
       message.kind === "request-vote" ? { round: message.term, node: message.candidateId } : null,
-    leads: (message: Said): Ballot | null =>
+    leads: (message: ProtocolMessage): Ballot | null =>
       message.kind === "append-entries" || message.kind === "install-snapshot"
         ? { round: message.term, node: message.leaderId }
         : null,
     // A leader cancels this timer, and sets it again when it steps down.
     isFollowersTimer: (timer: Timer) => timer === "election",
-    isRepeat: (message: Said, timer: Timer) =>
+    isRepeat: (message: ProtocolMessage, timer: Timer) =>
       timer === "heartbeat"
         ? message.kind === "install-snapshot" ||
           (message.kind === "append-entries" && message.entries.length > 0)

@@ -8,7 +8,7 @@ import {
   type Name,
   type Phrasebook,
 } from "../core/index.ts";
-import { answerInWords, commandInWords } from "../core/parts.ts";
+import { describeAnswer, formatCommand } from "../core/parts.ts";
 import type { Content, Entry } from "./log.ts";
 import type { AppendEntries, Decision, Message, Outcome, Reconfigure } from "./messages.ts";
 import type { Raft, Role } from "./vocabulary.ts";
@@ -18,9 +18,9 @@ export const raftMessages: MessageTable<Message> = {
     phase: "phase1",
     part: "question",
     noun: ({ term, lastLogIndex, lastLogTerm }) =>
-      `the RequestVote for term ${term}, with ${last(lastLogIndex, lastLogTerm)}`,
+      `the RequestVote for term ${term}, with ${describeLogEnd(lastLogIndex, lastLogTerm)}`,
     verb: ({ term, lastLogIndex, lastLogTerm }) =>
-      `requests votes for term ${term}, with ${last(lastLogIndex, lastLogTerm)}`,
+      `requests votes for term ${term}, with ${describeLogEnd(lastLogIndex, lastLogTerm)}`,
   },
   "request-vote-reply": {
     phase: "phase1",
@@ -33,11 +33,11 @@ export const raftMessages: MessageTable<Message> = {
   "append-entries": {
     phase: "phase2",
     part: "question",
-    noun: (message, name) => `the AppendEntries for term ${message.term} (${addition(message, name)})`,
+    noun: (message, name) => `the AppendEntries for term ${message.term} (${describeEntries(message, name)})`,
     verb: (message, name) =>
       message.entries.length === 0
         ? `sends a heartbeat for term ${message.term} (commit index ${message.leaderCommit})`
-        : `appends ${addition(message, name)}`,
+        : `appends ${describeEntries(message, name)}`,
   },
   "append-entries-reply": {
     phase: "phase2",
@@ -48,9 +48,9 @@ export const raftMessages: MessageTable<Message> = {
   "pre-vote": {
     part: "question",
     noun: ({ nextTerm, lastLogIndex, lastLogTerm }) =>
-      `the pre-vote request for term ${nextTerm}, with ${last(lastLogIndex, lastLogTerm)}`,
+      `the pre-vote request for term ${nextTerm}, with ${describeLogEnd(lastLogIndex, lastLogTerm)}`,
     verb: ({ nextTerm, lastLogIndex, lastLogTerm }) =>
-      `requests pre-votes for term ${nextTerm}, with ${last(lastLogIndex, lastLogTerm)}`,
+      `requests pre-votes for term ${nextTerm}, with ${describeLogEnd(lastLogIndex, lastLogTerm)}`,
   },
   "pre-vote-reply": {
     part: "answer",
@@ -70,8 +70,8 @@ export const raftMessages: MessageTable<Message> = {
     verb: () => "acknowledges the snapshot",
   },
   forward: {
-    noun: ({ commands }) => `the forwarded ${list(commands.map(commandInWords))}`,
-    verb: ({ commands }) => `forwards ${list(commands.map(commandInWords))}`,
+    noun: ({ commands }) => `the forwarded ${list(commands.map(formatCommand))}`,
+    verb: ({ commands }) => `forwards ${list(commands.map(formatCommand))}`,
   },
   reconfigure: {
     noun: (message, name) => `the request to ${change(message, name)}`,
@@ -90,8 +90,7 @@ export const raftMessages: MessageTable<Message> = {
     verb: ({ client }) => `requests a read index for client ${client}`,
   },
   "read-index-reply": {
-    noun: ({ client, readIndex }) =>
-      `read index ${readIndex} for client ${client}`,
+    noun: ({ client, readIndex }) => `read index ${readIndex} for client ${client}`,
     verb: ({ readIndex }) => `answers with read index ${readIndex}`,
   },
   confirm: {
@@ -109,7 +108,7 @@ export const raftMessages: MessageTable<Message> = {
 /** The phrasebook of Raft. */
 export const raftPhrases: Phrasebook<Raft> = {
   ...phrasesOfMessages(raftMessages),
-  wish,
+  wish: describeRequest,
   decision,
   card: {
     disk: (disk, name) => ({
@@ -150,12 +149,12 @@ function entry(it: Content, name: Name): string {
   return initials.size === it.members.length ? `members ${[...initials].join(" ")}` : content(it, name);
 }
 
-function wish(request: Raft["request"], name: Name): string {
+function describeRequest(request: Raft["request"], name: Name): string {
   switch (request.kind) {
     case "execute":
-      return `to execute ${commandInWords(request)}`;
+      return `to execute ${formatCommand(request)}`;
     case "read":
-      return `to read ${commandInWords(request)}`;
+      return `to read ${formatCommand(request)}`;
     case "reconfigure":
       return `to ${change(request, name)}`;
     case "transfer":
@@ -173,11 +172,11 @@ function decision(decision: Decision, name: Name): string {
       return `learns that the members are ${formatList(decision.members.map(name))} from index ${decision.index} onwards`;
     case "answered":
     case "read":
-      return answerInWords(decision);
+      return describeAnswer(decision);
   }
 }
 
-function addition(message: AppendEntries, name: Name): string {
+function describeEntries(message: AppendEntries, name: Name): string {
   const { entries, leaderCommit } = message;
   return entries.length === 0
     ? `heartbeat, commit index ${leaderCommit}`
@@ -187,7 +186,7 @@ function addition(message: AppendEntries, name: Name): string {
 const previous = ({ prevLogIndex, prevLogTerm }: AppendEntries): string =>
   prevLogIndex === 0 ? "the start of the log" : `index ${prevLogIndex} of term ${prevLogTerm}`;
 
-const last = (index: number, term: number): string =>
+const describeLogEnd = (index: number, term: number): string =>
   index === 0 ? "an empty log" : `a log that ends at index ${index} of term ${term}`;
 
 function outcomeOf(outcome: Outcome): string {
@@ -211,7 +210,7 @@ function content(it: Content, name: Name): string {
     case "no-op":
       return "a no-op";
     case "command":
-      return commandInWords(it);
+      return formatCommand(it);
     case "configuration":
       return `the configuration {${it.members.map(name).join(", ")}}`;
   }

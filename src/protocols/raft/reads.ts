@@ -10,7 +10,7 @@ import {
   withoutItem,
 } from "../core/index.ts";
 import { logAccess, submitRead, submitReads } from "./clients.ts";
-import { follow } from "./follower.ts";
+import { followLeader } from "./follower.ts";
 import type { Confirm, Read } from "./messages.ts";
 import {
   isIdle,
@@ -47,7 +47,7 @@ export function onConfirm(
   { term, leaderId, server, client, sequence }: Confirm,
   settings: NodeSettings,
 ): StepResult {
-  const result = term < state.currentTerm ? unchanged(state) : follow(state, leaderId, settings);
+  const result = term < state.currentTerm ? unchanged(state) : followLeader(state, leaderId, settings);
   const message = {
     kind: "confirm-reply" as const,
     term: state.currentTerm,

@@ -11,17 +11,17 @@ import { isIdle, type Leader, type NodeSettings, type ServerState, type StepResu
  * consensus (section 6 of the paper), so that the majorities before and after a change always intersect.
  */
 export function onReconfigure(state: ServerState, request: Reconfigure, settings: NodeSettings): StepResult {
-  const result = submitWanted({ ...state, wanted: request }, settings);
+  const result = submitReconfiguration({ ...state, wanted: request }, settings);
   return isIdle(state) && result.state.wanted !== null
     ? and(result, [retryTimer(settings.timing.retry)])
     : result;
 }
 
 /** Submits the requested change to the leader, unless it has already been committed. */
-export function submitWanted(state: ServerState, settings: NodeSettings): StepResult {
+export function submitReconfiguration(state: ServerState, settings: NodeSettings): StepResult {
   const { wanted, role, replica } = state;
   if (wanted === null) return unchanged(state);
-  if (changed(replica.members, wanted) === null) return unchanged({ ...state, wanted: null });
+  if (applyChange(replica.members, wanted) === null) return unchanged({ ...state, wanted: null });
   if (role.kind === "leader") return changeMembers(state, wanted, settings);
   if (role.kind !== "follower" || role.leader === null) return unchanged(state);
   return { state, effects: [{ kind: "send", to: role.leader, message: wanted }] };
@@ -30,7 +30,7 @@ export function submitWanted(state: ServerState, settings: NodeSettings): StepRe
 /** The leader appends the new configuration, which takes effect at once. If it is too early, the sender will retry. */
 export function changeMembers(state: ServerState, request: Reconfigure, settings: NodeSettings): StepResult {
   const { role, pending } = state;
-  const members = changed(membersOf(state), request);
+  const members = applyChange(membersOf(state), request);
   if (role.kind !== "leader" || members === null || !settings.rules.mayReconfigure(state))
     return unchanged(state);
   const { change, server } = request;
@@ -76,7 +76,7 @@ function followersAmong(
 }
 
 /** The members after the change, or null if it has no effect or would remove the last member. */
-function changed(members: readonly NodeId[], { change, server }: Reconfigure): readonly NodeId[] | null {
+function applyChange(members: readonly NodeId[], { change, server }: Reconfigure): readonly NodeId[] | null {
   const isMember = members.includes(server);
   switch (change) {
     case "add":

@@ -8,7 +8,16 @@
 // Invariant: within a term, `matchIndex` never decreases and is less than `nextIndex`.
 
 import { answerClients, itemAt, unchanged, type NodeId } from "../core/index.ts";
-import { commitIndexOf, compacted, entriesFrom, lastIndex, lastNotAbove, positionOf, termAt, type Log } from "./log.ts";
+import {
+  commitIndexOf,
+  compacted,
+  entriesFrom,
+  lastIndex,
+  lastNotAbove,
+  positionOf,
+  termAt,
+  type Log,
+} from "./log.ts";
 import type { AppendEntries, AppendEntriesReply, Conflict, InstallSnapshotReply } from "./messages.ts";
 import type { Action, NodeSettings, Progress, ServerState, StepResult } from "./vocabulary.ts";
 
@@ -44,11 +53,11 @@ function replicateTo(state: ServerState, before: Progress, settings: NodeSetting
     return { progress, effects: [{ kind: "send", to, message }] };
   }
   const last = lastIndex(log);
-  const most = before.mode === "probing" ? 1 : window;
+  const limit = before.mode === "probing" ? 1 : window;
   let { nextIndex } = before;
   const inFlight = [...before.inFlight];
   const effects: Action[] = [];
-  while (inFlight.length < most && nextIndex <= last) {
+  while (inFlight.length < limit && nextIndex <= last) {
     const message = appendEntries(state, nextIndex - 1, batchSize, settings);
     const end = nextIndex - 1 + message.entries.length;
     inFlight.push(end);
@@ -63,7 +72,7 @@ function replicateTo(state: ServerState, before: Progress, settings: NodeSetting
 function appendEntries(
   state: ServerState,
   prevLogIndex: number,
-  most: number,
+  limit: number,
   { self }: NodeSettings,
 ): AppendEntries {
   const { log, currentTerm } = state;
@@ -73,7 +82,7 @@ function appendEntries(
     leaderId: self,
     prevLogIndex,
     prevLogTerm: termAt(log, prevLogIndex)!,
-    entries: entriesFrom(log, prevLogIndex + 1, most),
+    entries: entriesFrom(log, prevLogIndex + 1, limit),
     leaderCommit: commitIndexOf(state),
   };
 }
@@ -101,14 +110,16 @@ export function progressAfter(
     case "matched":
       return matchedUpTo(progress, outcome.matchIndex);
     case "conflict":
-      return isOpen(progress, outcome) ? probedFrom(progress, probeIndexAfter(log, outcome)) : progress;
+      return isCurrentConflict(progress, outcome)
+        ? probedFrom(progress, probeIndexAfter(log, outcome))
+        : progress;
     case "stale":
       return progress;
   }
 }
 
 /** Whether this conflict answers the current probe, rather than an older message on which the leader has already acted. */
-function isOpen({ mode, nextIndex, matchIndex }: Progress, { prevLogIndex }: Conflict): boolean {
+function isCurrentConflict({ mode, nextIndex, matchIndex }: Progress, { prevLogIndex }: Conflict): boolean {
   return mode === "probing" ? prevLogIndex === nextIndex - 1 : prevLogIndex > matchIndex;
 }
 

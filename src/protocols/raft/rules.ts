@@ -13,8 +13,8 @@ import { isMajority } from "./members.ts";
 import type { Matched, Rules, ServerState } from "./vocabulary.ts";
 
 /** The correct rules of Raft, which apply unless the configuration overrides them. */
-export function soundRules<S, C, R>(): Rules<S, C, R>;
-export function soundRules(): Rules {
+export function defaultRules<S, C, R>(): Rules<S, C, R>;
+export function defaultRules(): Rules {
   return {
     mayVoteFor,
     isUpToDate,

@@ -83,11 +83,11 @@ export const wardLedger: Service<LedgerState, LedgerCommand, LedgerResult> = mar
         return { state: { ...book, [account]: amount }, result: "ok" };
       }
       case "deposit":
-        return booked(book, null, command.account, command.amount, "ok");
+        return moveMoney(book, null, command.account, command.amount, "ok");
       case "withdraw":
-        return booked(book, command.account, null, command.amount, "paid");
+        return moveMoney(book, command.account, null, command.amount, "paid");
       case "transfer":
-        return booked(book, command.from, command.to, command.amount, "paid");
+        return moveMoney(book, command.from, command.to, command.amount, "paid");
       case "balance":
         return { state: book, result: isOpen(book, command.account) ? book[command.account]! : null };
       case "total":
@@ -116,10 +116,10 @@ export function growthBy(command: LedgerCommand, result: LedgerResult): number {
 
 const isOpen = (book: LedgerState, account: string): boolean => Object.hasOwn(book, account);
 
-const isAmount = (amount: number, least: number): boolean => Number.isSafeInteger(amount) && amount >= least;
+const isAmount = (amount: number, min: number): boolean => Number.isSafeInteger(amount) && amount >= min;
 
 /** Moves money between two accounts. Null stands for the outside world, in a deposit or withdrawal. */
-function booked(
+function moveMoney(
   book: LedgerState,
   from: string | null,
   to: string | null,

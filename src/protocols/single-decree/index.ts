@@ -32,7 +32,7 @@ export {
   fixedBackoff,
   doublingBackoff,
 } from "./retry.ts";
-export type { SingleDecree, NodeState, Durable, Configuration, Roles } from "./vocabulary.ts";
+export type { SingleDecree, NodeState, PersistentState, Configuration, Roles } from "./vocabulary.ts";
 export { singleDecreeMessages, singleDecreePhrases } from "./phrases.ts";
 export { singleDecreeSafety, voteIn, promiseIn, singleDecreeMonitoring } from "./observers.ts";
 export { duelModel, type DuelBounds, type Timeouts } from "./duel-model.ts";

@@ -65,18 +65,22 @@ export interface SingleDecreeBounds {
 export function singleDecreeModel(bounds: SingleDecreeBounds, roles: Partial<Roles<string>> = {}): Model<V> {
   const { proposers, ballots, crashes = 0, loss = 0, duplicate = 0 } = bounds;
   const everybody = nodes(bounds.nodes);
-  const clerk: NodeId | null = bounds.clerk === true ? bounds.nodes : null;
+  const learnerNode: NodeId | null = bounds.clerk === true ? bounds.nodes : null;
   const quorums = majority(everybody);
   return {
-    protocol: singleDecree<string>({ quorums, roles, learners: clerk === null ? everybody : [clerk] }),
-    nodes: [...committee.slice(0, bounds.nodes), ...(clerk === null ? [] : ["Clerk"])],
-    ...(clerk === null ? {} : { listeners: [clerk] }),
+    protocol: singleDecree<string>({
+      quorums,
+      roles,
+      learners: learnerNode === null ? everybody : [learnerNode],
+    }),
+    nodes: [...committee.slice(0, bounds.nodes), ...(learnerNode === null ? [] : ["Clerk"])],
+    ...(learnerNode === null ? {} : { listeners: [learnerNode] }),
     requests: everybody.slice(0, proposers).map((node): ClientRequest<V> => ({
       node,
       request: { kind: "propose", value: `${committee[node]}'s plan` },
     })),
     properties: singleDecreeSafety(quorums),
-    sometimes: expected(bounds),
+    sometimes: goals(bounds),
     network: { kind: "unordered", loss, duplication: duplicate },
     crashes: { most: crashes },
     within: lowestBallots(ballots, everybody.slice(0, proposers)),
@@ -84,7 +88,7 @@ export function singleDecreeModel(bounds: SingleDecreeBounds, roles: Partial<Rol
 }
 
 /** Events that an exhaustive search must reach, to show that the model is not vacuous. */
-function expected({ ballots, proposers, crashes = 0 }: SingleDecreeBounds): readonly Sometimes<V>[] {
+function goals({ ballots, proposers, crashes = 0 }: SingleDecreeBounds): readonly Sometimes<V>[] {
   const decided: Sometimes<V> = {
     name: "a value is decided",
     event: (_, event) => event.kind === "decide",
@@ -109,15 +113,15 @@ function expected({ ballots, proposers, crashes = 0 }: SingleDecreeBounds): read
  * and 2:0.
  */
 export function lowestBallots(
-  most: number,
+  count: number,
   proposers: readonly NodeId[],
 ): { readonly name: string; readonly message: (message: { readonly ballot: Ballot }) => boolean } {
   const highest: Ballot = {
-    round: Math.ceil(most / proposers.length),
-    node: proposers[(most - 1) % proposers.length]!,
+    round: Math.ceil(count / proposers.length),
+    node: proposers[(count - 1) % proposers.length]!,
   };
   return {
-    name: `${most} ${most === 1 ? "ballot" : "ballots"}`,
+    name: `${count} ${count === 1 ? "ballot" : "ballots"}`,
     message: ({ ballot }) => compareBallots(ballot, highest) <= 0,
   };
 }
@@ -180,7 +184,7 @@ export function separateRoles(
   const names = nodes(acceptors + proposers + 1);
   const leaders = names.slice(acceptors, -1);
   const learner = names.length - 1;
-  const planOf = (node: NodeId): string => `plan ${node}`;
+  const valueOf = (node: NodeId): string => `plan ${node}`;
   const lowest = lowestBallots(ballots, leaders);
   const acceptor = roles.acceptor ?? acceptorRole<string>();
   return {
@@ -194,14 +198,14 @@ export function separateRoles(
       if (node < acceptors) return committee[node] ?? `acceptor ${node}`;
       return node === learner ? "the clerk" : `proposer ${node}`;
     }),
-    requests: leaders.map((node) => ({ node, request: { kind: "propose", value: planOf(node) } })),
+    requests: leaders.map((node) => ({ node, request: { kind: "propose", value: valueOf(node) } })),
     properties: singleDecreeSafety(quorums),
     sometimes: [
       { name: "a value is learned", event: (_, event) => event.kind === "decide" },
       {
         name: "a proposer adopts another’s value",
         event: (node, event) =>
-          event.kind === "send" && event.message.kind === "accept" && event.message.value !== planOf(node),
+          event.kind === "send" && event.message.kind === "accept" && event.message.value !== valueOf(node),
       },
     ],
     network: { kind: "unordered", loss, duplication: duplicate },

@@ -19,7 +19,7 @@ import type { Chosen, Decision, Message, RoleTransition } from "./messages.ts";
 import { singleDecreePhrases } from "./phrases.ts";
 import { proposerRole, type ProposerContext } from "./proposer.ts";
 import { randomisedBackoff } from "./retry.ts";
-import type { Configuration, Durable, NodeState, Roles, SingleDecree } from "./vocabulary.ts";
+import type { Configuration, PersistentState, NodeState, Roles, SingleDecree } from "./vocabulary.ts";
 import type { Scheduled } from "../core/schedule.ts";
 
 /**
@@ -69,7 +69,7 @@ function step<V>(
   const context = { self, quorums, retry };
   switch (input.kind) {
     case "start":
-      return unchanged(restored(state, input.persisted));
+      return unchanged(recover(state, input.persisted));
     case "request":
       if (state.learner.learned !== null) return unchanged(state);
       return withRole(state, "proposer", proposer.onPropose(state.proposer, input.request.value, context));
@@ -97,7 +97,7 @@ function onMessage<V>(
       return withRole(state, "acceptor", acceptor.onAccept(state.acceptor, from, message, learners));
     case "accepted": {
       const { learned } = state.learner;
-      if (learned !== null) return { state, effects: tellAgain(learned, message.ballot, settings) };
+      if (learned !== null) return { state, effects: repeatChosen(learned, message.ballot, settings) };
       const next = learner.onAccepted(state.learner, from, message, quorums);
       return withLearner(state, next, context.self, settings);
     }
@@ -109,19 +109,22 @@ function onMessage<V>(
 }
 
 /** Rebuilds the node's state from stable storage after a restart. */
-function restored<V>(fresh: NodeState<V>, disk: Durable<V> | null): NodeState<V> {
+function recover<V>(fresh: NodeState<V>, disk: PersistentState<V> | null): NodeState<V> {
   if (disk === null) return fresh;
   return { ...fresh, acceptor: disk.acceptor, proposer: { ...fresh.proposer, ...disk.proposer } };
 }
 
 /** Lifts a step of one role to a step of the node, merging what the role persists with the other role's stable storage. */
-function withRole<V, Role extends keyof Durable<V>>(
+function withRole<V, Role extends keyof PersistentState<V>>(
   state: NodeState<V>,
   role: Role,
-  { state: next, effects }: RoleTransition<NodeState<V>[Role], Durable<V>[Role], V>,
+  { state: next, effects }: RoleTransition<NodeState<V>[Role], PersistentState<V>[Role], V>,
 ): Transition<SingleDecree<V>> {
   if (next === state[role] && effects.length === 0) return unchanged(state);
-  const disk: Durable<V> = { proposer: { highest: state.proposer.highest }, acceptor: state.acceptor };
+  const disk: PersistentState<V> = {
+    proposer: { highest: state.proposer.highest },
+    acceptor: state.acceptor,
+  };
   return {
     state: { ...state, [role]: next },
     effects: effects.map((effect): Effect<SingleDecree<V>> =>
@@ -146,7 +149,7 @@ function withLearner<V>(
   const stopped = withRole(state, "proposer", settings.proposer.onLearned(state.proposer));
   return {
     state: stopped.state,
-    effects: [{ kind: "decide", decision }, ...stopped.effects, ...tellAudience(decision, self, settings)],
+    effects: [{ kind: "decide", decision }, ...stopped.effects, ...announceChosen(decision, self, settings)],
   };
 }
 
@@ -162,7 +165,7 @@ type SendChosen<V> = readonly { readonly kind: "send"; readonly to: NodeId; read
  * A distinguished learner (section 2.3) announces the value to the audience. It does so even if it learned the value from
  * another learner, because during a partition some nodes may be able to reach only this one.
  */
-function tellAudience<V>(
+function announceChosen<V>(
   decision: Decision<V>,
   self: NodeId,
   { learners: distinguishedLearners, audience }: Learners,
@@ -176,7 +179,7 @@ function tellAudience<V>(
  * An acceptance at a higher ballot shows that its proposer missed the announcement. Repeats it, since that proposer would
  * otherwise retry forever.
  */
-function tellAgain<V>(decision: Decision<V>, ballot: Ballot, { audience }: Learners): SendChosen<V> {
+function repeatChosen<V>(decision: Decision<V>, ballot: Ballot, { audience }: Learners): SendChosen<V> {
   if (!isAbove(ballot, decision.ballot) || !audience.includes(ballot.node)) return [];
   return broadcast([ballot.node], { kind: "chosen" as const, ...decision });
 }

@@ -29,20 +29,20 @@ export function promiseIn<V>(message: Message<V>): Ballot | null {
  * the node learns that another value was chosen. Leadership lasts for a single ballot.
  */
 export function singleDecreeMonitoring<V>(quorums: QuorumSystem) {
-  type Said = Message<V>;
+  type ProtocolMessage = Message<V>;
   return {
     quorums,
     asked: ({ value }: Propose<V>, node: NodeId) => ({ session: node, sequence: 0, value }),
     settled: ({ value }: Decision<V>, node: NodeId) => ({ session: node, sequence: 0, value }),
     ...messageLens(singleDecreeMessages),
-    campaign: (message: Said) => (message.kind === "prepare" ? message.ballot : null),
+    campaign: (message: ProtocolMessage) => (message.kind === "prepare" ? message.ballot : null),
     leads: () => null,
     isFollowersTimer: () => false,
     // Nothing is retransmitted, because a timeout starts a new ballot.
     isRepeat: () => false,
     vote,
     votesSilently: false,
-    refusal: (message: Said) => (message.kind === "nack" ? message : null),
+    refusal: (message: ProtocolMessage) => (message.kind === "nack" ? message : null),
   };
 }
 

@@ -27,8 +27,7 @@ export const singleDecreeMessages: MessageTable<Message<unknown>> = {
   },
   accepted: {
     part: "answer",
-    noun: ({ value, ballot }) =>
-      `the acceptance of ${inWords(value)} at ballot ${formatBallot(ballot)}`,
+    noun: ({ value, ballot }) => `the acceptance of ${inWords(value)} at ballot ${formatBallot(ballot)}`,
     verb: ({ value, ballot }) => `accepts ${inWords(value)} at ballot ${formatBallot(ballot)}`,
   },
   chosen: {

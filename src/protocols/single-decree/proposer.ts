@@ -109,7 +109,7 @@ function onPromise<V>(
   if (phase.kind !== "preparing" || !sameBallot(phase.ballot, message.ballot)) return unchanged(state);
   const promises = withNode(phase.promises, from);
   if (promises === phase.promises) return unchanged(state);
-  const highestAccepted = higherProposal(phase.highestAccepted, message.accepted);
+  const highestAccepted = higherNumberedProposal(phase.highestAccepted, message.accepted);
   if (!quorums.isPhase1Quorum(promises)) {
     return { state: { ...state, phase: { ...phase, promises, highestAccepted } }, effects: [] };
   }
@@ -153,7 +153,7 @@ function onLearned<V>(state: ProposerState<V>): ProposerTransition<V> {
   };
 }
 
-function higherProposal<V>(
+function higherNumberedProposal<V>(
   a: AcceptedProposal<V> | null,
   b: AcceptedProposal<V> | null,
 ): AcceptedProposal<V> | null {

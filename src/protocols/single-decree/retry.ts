@@ -38,7 +38,7 @@ export interface FixedRule {
 
 /** Backs off for the same time after every nack. */
 export function fixedBackoff({ roundTrip, first }: FixedRule): RetryPolicy {
-  return byRule(roundTrip, () => first);
+  return deterministicPolicy(roundTrip, () => first);
 }
 
 /** Exponential backoff without jitter: the wait doubles after each nack, up to `cap`, which by default is unlimited. */
@@ -47,10 +47,13 @@ export function doublingBackoff({
   first,
   cap = Infinity,
 }: FixedRule & { readonly cap?: Duration }): RetryPolicy {
-  return byRule(roundTrip, (attempt) => Math.min(cap, first * 2 ** Math.min(attempt - 1, 30)));
+  return deterministicPolicy(roundTrip, (attempt) => Math.min(cap, first * 2 ** Math.min(attempt - 1, 30)));
 }
 
-function byRule(roundTrip = milliseconds(100), wait: (attempt: number) => Duration): RetryPolicy {
+function deterministicPolicy(
+  roundTrip = milliseconds(100),
+  wait: (attempt: number) => Duration,
+): RetryPolicy {
   const exactly = (span: Duration): TimerSpan => ({ min: span, max: span });
   return {
     patience: () => exactly(3 * roundTrip),

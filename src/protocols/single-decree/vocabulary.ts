@@ -10,7 +10,7 @@ export interface SingleDecree<V> {
   readonly state: NodeState<V>;
   readonly message: Message<V>;
   readonly request: Propose<V>;
-  readonly persisted: Durable<V>;
+  readonly persisted: PersistentState<V>;
   readonly timer: "retry";
   readonly decision: Decision<V>;
 }
@@ -26,7 +26,7 @@ export interface NodeState<V> {
  * The state that a node keeps in stable storage. A learner persists nothing, because it can always learn the value
  * again.
  */
-export interface Durable<V> {
+export interface PersistentState<V> {
   readonly proposer: DurableProposer;
   readonly acceptor: AcceptorState<V>;
 }

@@ -38,7 +38,7 @@ export function twoPhaseCommit<V>(options: TwoPhaseCommitOptions): Protocol<TwoP
         case "request":
           return self === options.coordinator ? begin(state, input.request.value, options) : unchanged(state);
         case "timer":
-          return input.timer === "inquire" ? inquire(state, options) : giveUp(state, options);
+          return input.timer === "inquire" ? inquire(state, options) : onVoteTimeout(state, options);
         case "message":
           return onMessage(state, input.from, input.message, options);
       }
@@ -75,7 +75,7 @@ function onMessage<V>(
       return countVote(state, from, options);
     case "commit":
     case "abort":
-      return end(state, message.kind, message.value);
+      return onOutcome(state, message.kind, message.value);
     case "inquire":
       return answer(state, from);
   }
@@ -93,19 +93,20 @@ function countVote<V>(state: NodeState<V>, from: NodeId, options: TwoPhaseCommit
   const { coordinator } = state;
   if (coordinator.kind !== "collecting") return unchanged(state);
   const votes = withNode(coordinator.votes, from);
-  if (votes.length === options.participants.length) return close(state, "commit", coordinator.value, options);
+  if (votes.length === options.participants.length)
+    return announceOutcome(state, "commit", coordinator.value, options);
   return { state: { ...state, coordinator: { ...coordinator, votes } }, effects: [] };
 }
 
 /** A vote is missing. No participant can have committed yet, so the coordinator may abort. */
-function giveUp<V>(state: NodeState<V>, options: TwoPhaseCommitOptions): Step<V> {
+function onVoteTimeout<V>(state: NodeState<V>, options: TwoPhaseCommitOptions): Step<V> {
   const { coordinator } = state;
   return coordinator.kind === "collecting"
-    ? close(state, "abort", coordinator.value, options)
+    ? announceOutcome(state, "abort", coordinator.value, options)
     : unchanged(state);
 }
 
-function close<V>(
+function announceOutcome<V>(
   state: NodeState<V>,
   outcome: "commit" | "abort",
   value: V,
@@ -122,7 +123,7 @@ function close<V>(
   };
 }
 
-function end<V>(state: NodeState<V>, outcome: "commit" | "abort", value: V): Step<V> {
+function onOutcome<V>(state: NodeState<V>, outcome: "commit" | "abort", value: V): Step<V> {
   if (state.participant.kind === "ended") return unchanged(state);
   const next: NodeState<V> = { ...state, participant: { kind: "ended", outcome } };
   return {
@@ -154,7 +155,7 @@ function recover<V>(disk: NodeState<V>, self: NodeId, options: TwoPhaseCommitOpt
   const waiting = disk.participant.kind === "prepared" ? [waitForOutcome<V>(options)] : [];
   if (self !== options.coordinator || coordinator.kind === "idle") return { state: disk, effects: waiting };
   const outcome = coordinator.kind === "ended" ? coordinator.outcome : "abort";
-  const closed = close(disk, outcome, coordinator.value, options);
+  const closed = announceOutcome(disk, outcome, coordinator.value, options);
   return { state: closed.state, effects: [...closed.effects, ...waiting] };
 }
 

@@ -33,7 +33,10 @@ export const twoPhaseCommitPhrases: Phrasebook<TwoPhaseCommit<unknown>> = {
   card: {
     disk: (disk) => ({ transaction: stageOf(disk?.participant ?? { kind: "working" }) }),
     memory: ({ coordinator }) => ({
-      role: coordinator.kind === "collecting" ? `coordinator, has ${formatCount(coordinator.votes.length, "yes vote")}` : "",
+      role:
+        coordinator.kind === "collecting"
+          ? `coordinator, has ${formatCount(coordinator.votes.length, "yes vote")}`
+          : "",
     }),
   },
 };

@@ -11,7 +11,7 @@ export interface TwoPhaseCommit<V> {
   readonly state: NodeState<V>;
   readonly message: Message<V>;
   readonly request: { readonly kind: "propose"; readonly value: V };
-  readonly persisted: Durable<V>;
+  readonly persisted: PersistentState<V>;
   readonly timer: "inquire" | "vote timeout";
   readonly decision: { readonly outcome: "commit" | "abort"; readonly value: V };
 }
@@ -40,7 +40,7 @@ export type Coordinator<V> =
   | { readonly kind: "collecting"; readonly value: V; readonly votes: NodeSet }
   | { readonly kind: "ended"; readonly outcome: "commit" | "abort"; readonly value: V };
 
-export interface Durable<V> {
+export interface PersistentState<V> {
   readonly participant: Participant<V>;
   readonly coordinator: Coordinator<V>;
 }

@@ -30,8 +30,9 @@ export function onPrepare(
   { view, operation, opNumber, commitNumber }: Prepare,
   settings: NodeSettings,
 ): StepResult {
-  if (!settings.rules.takesPart(state, view)) return askForState(state, from, view);
-  if (opNumber > state.opNumber + 1) return and(askForState(state, from, view), [viewChangeTimer(settings)]);
+  if (!settings.rules.takesPart(state, view)) return requestStateTransfer(state, from, view);
+  if (opNumber > state.opNumber + 1)
+    return and(requestStateTransfer(state, from, view), [viewChangeTimer(settings)]);
   const isNew = opNumber === state.opNumber + 1;
   const prepared = isNew ? { ...state, opNumber, log: withItem(state.log, opNumber, operation) } : state;
   const answered: StepResult = {
@@ -48,9 +49,10 @@ export function onCommit(
   { view, commitNumber }: Commit,
   settings: NodeSettings,
 ): StepResult {
-  if (!settings.rules.takesPart(state, view)) return askForState(state, from, view);
+  if (!settings.rules.takesPart(state, view)) return requestStateTransfer(state, from, view);
   const alive: StepResult = { state, effects: [viewChangeTimer(settings)] };
-  if (commitNumber > state.opNumber) return andThen(alive, (state) => askForState(state, from, view));
+  if (commitNumber > state.opNumber)
+    return andThen(alive, (state) => requestStateTransfer(state, from, view));
   return andThen(alive, (state) => executeUpTo(state, commitNumber, settings));
 }
 
@@ -82,13 +84,16 @@ export function becomeBackup(state: ReplicaState, settings: NodeSettings): StepR
  * operation may have been committed with its help, and would be lost if another view change began before the response
  * arrived. Here the replica changes nothing until it has the response.
  */
-function askForState(state: ReplicaState, from: NodeId, view: ViewNumber): StepResult {
+function requestStateTransfer(state: ReplicaState, from: NodeId, view: ViewNumber): StepResult {
   if (view < state.view || state.status.kind === "recovering") return unchanged(state);
-  return { state, effects: [send(from, { kind: "get-state", view, opNumber: sharedWith(state, view) })] };
+  return { state, effects: [send(from, { kind: "get-state", view, opNumber: commonPrefix(state, view) })] };
 }
 
 /** The op-number up to which this log is known to match that of every replica in normal status in the given view. */
-function sharedWith({ status, view: mine, opNumber, application }: ReplicaState, view: ViewNumber): OpNumber {
+function commonPrefix(
+  { status, view: mine, opNumber, application }: ReplicaState,
+  view: ViewNumber,
+): OpNumber {
   return status.kind === "normal" && view === mine ? opNumber : application.commitNumber;
 }
 
@@ -110,7 +115,7 @@ export function onNewState(
   if (status.kind === "recovering" || view < state.view) return unchanged(state);
   const isHere = status.kind === "normal" && view === state.view;
   if (isHere && (status.primary !== null || history.opNumber <= opNumber)) return unchanged(state);
-  const isWithinReach = history.application !== null || history.from <= sharedWith(state, view) + 1;
+  const isWithinReach = history.application !== null || history.from <= commonPrefix(state, view) + 1;
   if (!isWithinReach) return unchanged(state);
   return andThen(adopt({ ...state, view }, history, settings), (state) => becomeBackup(state, settings));
 }

@@ -73,7 +73,7 @@ function executeNext(
   const answered = answerClients({ ...state, application }, application.sessions, [operation]);
   const isDue = opNumber % checkpointEvery === 0;
   return {
-    state: isDue ? withShortLog(answered.state, checkpointEvery) : answered.state,
+    state: isDue ? compactLog(answered.state, checkpointEvery) : answered.state,
     effects: [
       { kind: "decide", decision: { kind: "executed", opNumber, operation, executed } },
       ...answered.effects,
@@ -85,7 +85,7 @@ function executeNext(
  * Compacts the log, with the application state serving as the checkpoint (section 5.1). That state is immutable, so it
  * need not be copied.
  */
-function withShortLog(state: ReplicaState, kept: number): ReplicaState {
+function compactLog(state: ReplicaState, kept: number): ReplicaState {
   const logStart = Math.max(state.logStart, state.application.commitNumber - kept + 1);
   return { ...state, logStart, log: fromIndex(state.log, logStart) };
 }

@@ -19,7 +19,7 @@ export type {
   Decision,
 } from "./messages.ts";
 export { viewstampedReplication, blank } from "./node.ts";
-export { soundRules, execute } from "./rules.ts";
+export { defaultRules, execute } from "./rules.ts";
 export {
   type ViewstampedReplication,
   type ReplicaState,
@@ -28,7 +28,7 @@ export {
   type Primary,
   type ViewChange,
   type Recovering,
-  type Durable,
+  type PersistentState,
   type Rules,
   type RecoveryQuestion,
   type Configuration,

@@ -50,9 +50,9 @@ export function replicationModel<S, C, R>(
   type V = ViewstampedReplication<S, C, R>;
   const { protocol, view, lost = [] } = bounds;
   return {
-    protocol: replicationEssence(protocol, bounds),
+    protocol: reduceReplication(protocol, bounds),
     ...logModel<V>(bounds, logEventIn),
-    sometimes: expected(bounds),
+    sometimes: goals(bounds),
 
     within: {
       name: `views up to ${view}${lost.length === 0 ? "" : `; no ${lost.join(", no ")} arrives`}`,
@@ -63,7 +63,7 @@ export function replicationModel<S, C, R>(
 }
 
 /** Events that an exhaustive search must reach, to show that the model is not vacuous. */
-function expected<S, C, R>({
+function goals<S, C, R>({
   view,
   asked,
   crashes = 0,
@@ -104,15 +104,15 @@ function expected<S, C, R>({
  * - *Heartbeats, forwarded requests and replies to clients* are not read by any log property. A retransmitted message is
  *   equivalent to a delayed one.
  */
-function replicationEssence<S, C, R>(
+function reduceReplication<S, C, R>(
   protocol: Protocol<ViewstampedReplication<S, C, R>>,
   { view, impatient }: ReplicationBounds<S, C, R>,
 ): Protocol<ViewstampedReplication<S, C, R>> {
   return reduced(protocol, {
-    unsaid: ["request"],
-    plain: (state) => ({ ...state, status: plain(state.status, state.application.commitNumber) }),
-    patience: "view-change",
-    mayGiveUp({ status, view: present }, { self }) {
+    omitted: ["request"],
+    normalise: (state) => ({ ...state, status: normalise(state.status, state.application.commitNumber) }),
+    timer: "view-change",
+    mayTimeOut({ status, view: present }, { self }) {
       const waits = status.kind === "view-change" ? status.hasVoted : isBackup(status);
       return waits && present < view && impatient.includes(self);
     },
@@ -122,7 +122,7 @@ function replicationEssence<S, C, R>(
 const isBackup = <S, C, R>(status: Status<S, C, R>): boolean =>
   status.kind === "normal" && status.primary === null;
 
-function plain<S, C, R>(status: Status<S, C, R>, committed: number): Status<S, C, R> {
+function normalise<S, C, R>(status: Status<S, C, R>, committed: number): Status<S, C, R> {
   switch (status.kind) {
     case "normal": {
       if (status.primary === null) return status;

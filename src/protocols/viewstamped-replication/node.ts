@@ -8,7 +8,7 @@ import {
   onRetryTimer,
   requireCounts,
   unchanged,
-  usualLeaderTiming,
+  defaultLeaderTiming,
   withItem,
   type Effect,
   type Input,
@@ -24,7 +24,7 @@ import { adopt, wholeHistory } from "./history.ts";
 import type { Application, Message, Recovery, RecoveryResponse } from "./messages.ts";
 import { replicationPhrases } from "./phrases.ts";
 import { becomePrimary, onPrepareOk, onPrimaryHeartbeat, onRequest } from "./primary.ts";
-import { soundRules } from "./rules.ts";
+import { defaultRules } from "./rules.ts";
 import {
   onDoViewChange,
   onStartView,
@@ -40,7 +40,7 @@ import {
   sendToOthers,
   viewChangeTimer,
   type Configuration,
-  type Durable,
+  type PersistentState,
   type NodeSettings,
   type Recovering,
   type ReplicaState,
@@ -102,9 +102,9 @@ function settingsOf(configuration: Configuration): Settings {
     replicas,
     failures: (replicas - 1) / 2,
     service,
-    timing: { ...usualLeaderTiming, ...timing },
+    timing: { ...defaultLeaderTiming, ...timing },
     checkpointEvery,
-    rules: { ...soundRules(), ...rules },
+    rules: { ...defaultRules(), ...rules },
   };
 }
 
@@ -198,7 +198,7 @@ function onMessage(state: ReplicaState, from: NodeId, message: Message, settings
  * protocol (Oki and Liskov, 1988), the view-number is therefore persisted before any message of the view is sent, and no
  * replica recovers into an earlier view. Normal operation never writes to disk.
  */
-function start(fresh: ReplicaState, disk: Durable | null, settings: NodeSettings): StepResult {
+function start(fresh: ReplicaState, disk: PersistentState | null, settings: NodeSettings): StepResult {
   if (disk === null) {
     return primaryOf(0, settings) === settings.self
       ? becomePrimary(fresh, settings)

@@ -23,15 +23,16 @@ export const sessionsOf = <S, C, R>() => commandSessions<C, Decision<S, C, R>>()
 
 /** The monitoring lens of Viewstamped Replication, which reports views as ballots. */
 export function replicationMonitoring<S, C, R>(replicas: number) {
-  type Said = Message<S, C, R>;
+  type ProtocolMessage = Message<S, C, R>;
   type Timer = ViewstampedReplication<S, C, R>["timer"];
   const ballotOf = (view: ViewNumber): Ballot => ({ round: view, node: view % replicas });
   return {
     quorums: majority(nodes(replicas)),
     ...commandLens,
     ...messageLens(replicationMessages),
-    campaign: (message: Said) => (message.kind === "start-view-change" ? ballotOf(message.view) : null),
-    leads: (message: Said) => {
+    campaign: (message: ProtocolMessage) =>
+      message.kind === "start-view-change" ? ballotOf(message.view) : null,
+    leads: (message: ProtocolMessage) => {
       switch (message.kind) {
         case "start-view":
         case "prepare":
@@ -43,9 +44,9 @@ export function replicationMonitoring<S, C, R>(replicas: number) {
     },
     // A new primary cancels this timer.
     isFollowersTimer: (timer: Timer) => timer === "view-change",
-    isRepeat: ({ kind }: Said, timer: Timer) =>
+    isRepeat: ({ kind }: ProtocolMessage, timer: Timer) =>
       timer === "heartbeat" ? kind !== "commit" : timer === "retry" && kind === "request",
-    vote: (message: Said) => {
+    vote: (message: ProtocolMessage) => {
       switch (message.kind) {
         case "do-view-change":
           return { phase: 1 as const, ballot: ballotOf(message.view), slot: null };

@@ -1,5 +1,5 @@
 import { briefly, lastLines, phrasesOfMessages, type MessageTable, type Phrasebook } from "../core/index.ts";
-import { answerInWords, commandInWords, forwarding } from "../core/parts.ts";
+import { describeAnswer, formatCommand, forwarding } from "../core/parts.ts";
 import type { Decision, History, Message } from "./messages.ts";
 import type { ViewstampedReplication } from "./vocabulary.ts";
 
@@ -27,7 +27,7 @@ export const replicationMessages: MessageTable<Message> = {
     part: "question",
     noun: ({ opNumber, view }) => `the Prepare for operation ${opNumber} in view ${view}`,
     verb: ({ operation, opNumber, view }) =>
-      `prepares ${commandInWords(operation)} as operation ${opNumber} of view ${view}`,
+      `prepares ${formatCommand(operation)} as operation ${opNumber} of view ${view}`,
   },
   "prepare-ok": {
     phase: "phase2",
@@ -70,7 +70,7 @@ export const replicationMessages: MessageTable<Message> = {
 /** The phrasebook of Viewstamped Replication. */
 export const replicationPhrases: Phrasebook<ViewstampedReplication> = {
   ...phrasesOfMessages(replicationMessages),
-  wish: (request) => `to execute ${commandInWords(request)}`,
+  wish: (request) => `to execute ${formatCommand(request)}`,
   decision,
   card: {
     disk: (disk) => ({ view: `${disk?.view ?? 0}` }),
@@ -90,11 +90,11 @@ export const replicationPhrases: Phrasebook<ViewstampedReplication> = {
 function decision(decision: Decision): string {
   switch (decision.kind) {
     case "executed":
-      return `executes operation ${decision.opNumber} (${commandInWords(decision.operation)})`;
+      return `executes operation ${decision.opNumber} (${formatCommand(decision.operation)})`;
     case "restored":
       return `restores a checkpoint up to operation ${decision.opNumber}`;
     case "answered":
-      return answerInWords(decision);
+      return describeAnswer(decision);
   }
 }
 

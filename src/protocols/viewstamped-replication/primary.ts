@@ -26,7 +26,7 @@ import {
 } from "./vocabulary.ts";
 
 /** The maximum number of operations that are retransmitted to a backup at once. It obtains the rest by state transfer. */
-const mostRepeated = 16;
+const maxRetransmissions = 16;
 
 /** The replica becomes the primary of its view. */
 export function becomePrimary(state: ReplicaState, settings: NodeSettings): StepResult {
@@ -109,19 +109,19 @@ export function onPrimaryHeartbeat(
 ): StepResult {
   const status = { kind: "normal" as const, primary: { ...primary, sentBefore: state.opNumber } };
   const repeated = nodes(settings.replicas).flatMap((replica) =>
-    replica === settings.self ? [] : unanswered(state, primary, replica),
+    replica === settings.self ? [] : retransmitPrepares(state, primary, replica),
   );
   const effects = [...sendCommit(state, settings), ...repeated, heartbeatTimer(settings)];
   return { state: { ...state, status }, effects };
 }
 
-function unanswered(
+function retransmitPrepares(
   { view, log, application: { commitNumber } }: ReplicaState,
   { prepared, sentBefore }: Primary,
   replica: NodeId,
 ): readonly Action[] {
   const first = Math.max(prepared[replica]!, commitNumber) + 1;
-  const count = Math.max(0, Math.min(mostRepeated, sentBefore - first + 1));
+  const count = Math.max(0, Math.min(maxRetransmissions, sentBefore - first + 1));
   return Array.from({ length: count }, (_, nth): Action => {
     const opNumber = first + nth;
     const operation = itemAt(log, opNumber)!;

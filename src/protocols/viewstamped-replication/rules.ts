@@ -2,8 +2,8 @@ import { executeOnce, itemsFrom, type ClientCommand, type Executed, type Service
 import type { Application, DoViewChange, OpNumber, RecoveryResponse, ViewNumber } from "./messages.ts";
 import type { RecoveryQuestion, ReplicaState, Rules } from "./vocabulary.ts";
 
-export function soundRules<S, C, R>(): Rules<S, C, R>;
-export function soundRules(): Rules {
+export function defaultRules<S, C, R>(): Rules<S, C, R>;
+export function defaultRules(): Rules {
   return { takesPart, committed, mayVote, prefers, recovers, execute };
 }
 

@@ -61,7 +61,7 @@ export function onStartViewChange(
     const { status } = state;
     if (status.kind !== "view-change" || view !== state.view) return unchanged(state);
     const startViewChanges = withNode(status.startViewChanges, from);
-    return vote({ ...state, status: { ...status, startViewChanges } }, settings);
+    return sendDoViewChange({ ...state, status: { ...status, startViewChanges } }, settings);
   });
 }
 
@@ -72,7 +72,7 @@ function joinViewChange(state: ReplicaState, view: ViewNumber, settings: NodeSet
 }
 
 /** Once enough others have joined, sends DoViewChange to the new primary (step 2), which may be this replica. */
-function vote(state: ReplicaState, settings: NodeSettings): StepResult {
+function sendDoViewChange(state: ReplicaState, settings: NodeSettings): StepResult {
   const { status, view } = state;
   if (status.kind !== "view-change" || status.hasVoted) return unchanged(state);
   if (!settings.rules.mayVote(status.startViewChanges.length, settings.failures)) return unchanged(state);
@@ -141,8 +141,8 @@ export function onViewChangeHeartbeat(
 ): StepResult {
   const { view } = state;
   const primary = primaryOf(view, settings);
-  const vote: readonly Action[] =
+  const sendDoViewChange: readonly Action[] =
     hasVoted && primary !== settings.self ? [send(primary, doViewChange(state))] : [];
   const asks = sendToOthers({ kind: "start-view-change", view }, settings);
-  return { state, effects: [...asks, ...vote, heartbeatTimer(settings)] };
+  return { state, effects: [...asks, ...sendDoViewChange, heartbeatTimer(settings)] };
 }

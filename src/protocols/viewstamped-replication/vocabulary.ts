@@ -28,7 +28,7 @@ export interface ViewstampedReplication<S = unknown, C = unknown, R = unknown> {
   readonly state: ReplicaState<S, C, R>;
   readonly message: Message<S, C, R>;
   readonly request: Execute<C>;
-  readonly persisted: Durable;
+  readonly persisted: PersistentState;
   readonly timer: "heartbeat" | "view-change" | "retry";
   readonly decision: Decision<S, C, R>;
 }
@@ -92,7 +92,7 @@ export interface Recovering<S = unknown, C = unknown, R = unknown> {
 }
 
 /** The state that a replica keeps in stable storage, which does not include the log. See `start` in node.ts. */
-export interface Durable {
+export interface PersistentState {
   readonly recoveries: number;
   readonly view: ViewNumber;
 }

@@ -39,7 +39,7 @@ import {
 } from "./vocabulary.ts";
 
 /** The maximum number of proposals that are retransmitted to a follower at once. */
-const mostRepeated = 64;
+const maxRetransmissions = 64;
 
 /** Once a quorum has synchronised, the initial history of the epoch is committed and phase 3 begins. */
 export function establish(state: ProcessState, role: Leading, settings: NodeSettings): StepResult {
@@ -195,7 +195,7 @@ function catchUp(state: ProcessState, { epoch }: Leading, to: NodeId, length: nu
 }
 
 function proposals(state: ProcessState, to: NodeId, from: number, until: number): readonly Action[] {
-  const count = from < state.logStart ? 0 : Math.max(0, Math.min(mostRepeated, until - from));
+  const count = from < state.logStart ? 0 : Math.max(0, Math.min(maxRetransmissions, until - from));
   return Array.from({ length: count }, (_, nth): Action => {
     const transaction = itemAt(state.log, from + nth)!;
     const propose: Propose = { kind: "propose", epoch: transaction.zxid.epoch, transaction };
@@ -219,7 +219,8 @@ export function unacknowledged(
   });
 }
 
-const zxidBefore = ({ log }: ProcessState, place: number): Zxid => itemAt(log, place - 1)?.zxid ?? noZxid;
+const zxidBefore = ({ log }: ProcessState, position: number): Zxid =>
+  itemAt(log, position - 1)?.zxid ?? noZxid;
 
 /** The last transaction that this process knows to be committed. */
 export const lastDelivered = (state: ProcessState): Zxid => zxidBefore(state, state.replica.delivered);

@@ -70,8 +70,8 @@ export function onNotification(
   }
   const own = round > state.round ? candidate(state, settings.self) : role.vote;
   const best = isBetter(vote, own) ? vote : own;
-  const isNews = round > state.round || best !== role.vote;
-  const result = isNews ? revote(state, role, round, best, settings) : unchanged(state);
+  const hasChanged = round > state.round || best !== role.vote;
+  const result = hasChanged ? revote(state, role, round, best, settings) : unchanged(state);
   return andThen(result, (state) => countVote(state, from, vote.node, settings));
 }
 
@@ -110,10 +110,10 @@ export function countVote(
   const supporters = itemsFrom(votes).filter(({ item }) => item === node).length;
   const next = { ...state, role: { ...role, votes } };
   if (supporters < settings.quorum) return unchanged(next);
-  return node === settings.self ? becomeLeader(next, settings) : follow(next, node, settings);
+  return node === settings.self ? becomeLeader(next, settings) : becomeFollower(next, node, settings);
 }
 
-function follow(state: ProcessState, leader: NodeId, settings: NodeSettings): StepResult {
+function becomeFollower(state: ProcessState, leader: NodeId, settings: NodeSettings): StepResult {
   const role: Following = {
     kind: "following",
     leader,
@@ -184,10 +184,10 @@ export function onHeartbeatTimer(state: ProcessState, settings: NodeSettings): S
 /** Sends pings. A leader steps down if no quorum has responded for a timeout, since the others may have a new leader. */
 function onLeaderHeartbeat(state: ProcessState, role: Leading, settings: NodeSettings): StepResult {
   const { patience, heartbeat } = settings.timing;
-  const isHeard = role.heard.length >= settings.quorum;
-  const unheard = isHeard ? 0 : role.unheard + 1;
+  const hasQuorum = role.heard.length >= settings.quorum;
+  const unheard = hasQuorum ? 0 : role.unheard + 1;
   if (unheard > Math.ceil(patience / heartbeat)) return startElection(state, settings);
-  const heard = isHeard ? [settings.self] : role.heard;
+  const heard = hasQuorum ? [settings.self] : role.heard;
   const pings: StepResult = {
     state: { ...state, role: { ...role, heard, unheard, sentBefore: state.length } },
     effects: sendToOthers({ kind: "ping", epoch: role.epoch, zxid: lastDelivered(state) }, settings),
@@ -202,13 +202,13 @@ export function onPing(state: ProcessState, from: NodeId, ping: Ping, settings: 
   const { epoch } = ping;
   switch (role.kind) {
     case "looking":
-      return follow(state, from, settings);
+      return becomeFollower(state, from, settings);
     case "leading":
-      return epoch > role.epoch ? follow(state, from, settings) : unchanged(state);
+      return epoch > role.epoch ? becomeFollower(state, from, settings) : unchanged(state);
     case "following": {
       if (role.leader !== from) return unchanged(state);
       if (role.phase === "discovery") return { state, effects: [send(from, { kind: "pong" })] };
-      if (epoch !== current) return follow(state, from, settings);
+      if (epoch !== current) return becomeFollower(state, from, settings);
       const zxid = lastZxid(state);
       return and(onCommit(state, from, ping, settings), [send(from, { kind: "ack", epoch, zxid })]);
     }

@@ -55,20 +55,20 @@ export function adopt(state: ProcessState, { log, from: logStart, length, replic
 export function deliverUpTo(state: ProcessState, committed: Zxid, settings: NodeSettings): StepResult {
   let result: StepResult = unchanged(state);
   for (;;) {
-    const place = settings.rules.deliversNext(result.state, committed);
-    if (place === null) return result;
-    result = andThen(result, (state) => deliver(state, place, settings));
+    const position = settings.rules.deliversNext(result.state, committed);
+    if (position === null) return result;
+    result = andThen(result, (state) => deliver(state, position, settings));
   }
 }
 
 function deliver(
   state: ProcessState,
-  place: number,
+  position: number,
   { rules, service, snapshotEvery }: NodeSettings,
 ): StepResult {
-  const transaction = itemAt(state.log, place)!;
+  const transaction = itemAt(state.log, position)!;
   const { replica, executed } = rules.execute(
-    { ...state.replica, delivered: place },
+    { ...state.replica, delivered: position },
     transaction.command,
     service,
   );
@@ -77,7 +77,7 @@ function deliver(
   return {
     state: isDue ? withSnapshot(answered.state, snapshotEvery) : answered.state,
     effects: [
-      { kind: "decide", decision: { kind: "delivered", place, transaction, executed } },
+      { kind: "decide", decision: { kind: "delivered", place: position, transaction, executed } },
       ...answered.effects,
     ],
   };

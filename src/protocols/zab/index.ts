@@ -26,7 +26,7 @@ export {
   formatZxid,
 } from "./messages.ts";
 export { zab, blank } from "./node.ts";
-export { soundRules, execute } from "./rules.ts";
+export { defaultRules, execute } from "./rules.ts";
 export {
   type Zab,
   type ProcessState,
@@ -35,7 +35,7 @@ export {
   type Looking,
   type Following,
   type Leading,
-  type Durable,
+  type PersistentState,
   type Rules,
   type Configuration,
   type Timing,

@@ -47,9 +47,9 @@ export function zabModel<S, C, R>(bounds: ZabBounds<S, C, R>): Model<Zab<S, C, R
   type V = Zab<S, C, R>;
   const { protocol, leaders } = bounds;
   return {
-    protocol: zabEssence(protocol, bounds),
+    protocol: reduceZab(protocol, bounds),
     ...logModel<V>(bounds, logEventIn),
-    sometimes: expected(bounds),
+    sometimes: goals(bounds),
 
     within: {
       name: `elections of ${leaders.join(", then ")}`,
@@ -59,7 +59,7 @@ export function zabModel<S, C, R>(bounds: ZabBounds<S, C, R>): Model<Zab<S, C, R
 }
 
 /** Events that an exhaustive search must reach, to show that the model is not vacuous. */
-function expected<S, C, R>({ leaders, asked }: ZabBounds<S, C, R>): readonly Sometimes<Zab<S, C, R>>[] {
+function goals<S, C, R>({ leaders, asked }: ZabBounds<S, C, R>): readonly Sometimes<Zab<S, C, R>>[] {
   type V = Zab<S, C, R>;
   const delivered: Sometimes<V> = {
     name: "every transaction is delivered",
@@ -100,28 +100,28 @@ interface Oracle {
  *   again.
  * - *Forwarded requests and replies to clients* are not read by any log property.
  */
-function zabEssence<S, C, R>(protocol: Protocol<Zab<S, C, R>>, oracle: Oracle): Protocol<Zab<S, C, R>> {
+function reduceZab<S, C, R>(protocol: Protocol<Zab<S, C, R>>, oracle: Oracle): Protocol<Zab<S, C, R>> {
   type V = Zab<S, C, R>;
-  const toldWhom: Protocol<V>["step"] = (state, input, context) => {
-    const transition = protocol.step(input.kind === "timer" ? givingUp(state) : state, input, context);
+  const stepWithOracle: Protocol<V>["step"] = (state, input, context) => {
+    const transition = protocol.step(input.kind === "timer" ? readyToStepDown(state) : state, input, context);
     const answer = answerOf(oracle, transition.state, context);
     if (answer === null) return transition;
     const found = protocol.step(transition.state, answer, context);
     return { state: found.state, effects: [...transition.effects, ...found.effects] };
   };
   return reduced(
-    { ...protocol, step: toldWhom },
+    { ...protocol, step: stepWithOracle },
     {
-      unsaid: ["notification", "ping", "pong", "request"],
-      plain: (state, { self }) => ({ ...state, role: plain(state.role, self) }),
-      patience: "election",
-      mayGiveUp: ({ round }, { self }) => round < oracle.leaders.length && oracle.impatient.includes(self),
+      omitted: ["notification", "ping", "pong", "request"],
+      normalise: (state, { self }) => ({ ...state, role: normalise(state.role, self) }),
+      timer: "election",
+      mayTimeOut: ({ round }, { self }) => round < oracle.leaders.length && oracle.impatient.includes(self),
     },
   );
 }
 
 /** Lets an established leader step down as soon as its election timer fires, rather than after several heartbeats. */
-function givingUp<S, C, R>(state: ProcessState<S, C, R>): ProcessState<S, C, R> {
+function readyToStepDown<S, C, R>(state: ProcessState<S, C, R>): ProcessState<S, C, R> {
   const { role } = state;
   return role.kind === "leading" ? { ...state, role: { ...role, phase: "discovery" } } : state;
 }
@@ -138,7 +138,7 @@ function answerOf<S, C, R>(
   return { kind: "message", from: self === 0 ? 1 : 0, message: { kind: "notification", round, vote } };
 }
 
-function plain<S, C, R>(role: Role<S, C, R>, self: NodeId): Role<S, C, R> {
+function normalise<S, C, R>(role: Role<S, C, R>, self: NodeId): Role<S, C, R> {
   if (role.kind !== "leading") return role;
   const rest = { ...role, heard: [self], unheard: 0, sentBefore: 0 };
   return role.phase === "discovery" ? rest : { ...rest, epochs: emptyArray, acknowledged: [] };

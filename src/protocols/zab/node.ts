@@ -8,7 +8,7 @@ import {
   onRetryTimer,
   requireCounts,
   unchanged,
-  usualLeaderTiming,
+  defaultLeaderTiming,
   withNode,
   type Effect,
   type Input,
@@ -24,7 +24,7 @@ import { countVote, onHeartbeatTimer, onNotification, onPing, startElection } fr
 import { noZxid, type CurrentEpoch, type Message, type Replica } from "./messages.ts";
 import { zabPhrases } from "./phrases.ts";
 import { onAckEpoch, onCurrentEpoch, onNewEpoch, onNewLeader } from "./recovery.ts";
-import { soundRules } from "./rules.ts";
+import { defaultRules } from "./rules.ts";
 import type { Configuration, NodeSettings, ProcessState, Settings, StepResult, Zab } from "./vocabulary.ts";
 
 /**
@@ -79,9 +79,9 @@ function settingsOf(configuration: Configuration): Settings {
     processes,
     quorum: Math.floor(processes / 2) + 1,
     service,
-    timing: { ...usualLeaderTiming, ...timing },
+    timing: { ...defaultLeaderTiming, ...timing },
     snapshotEvery,
-    rules: { ...soundRules(), ...rules },
+    rules: { ...defaultRules(), ...rules },
   };
 }
 
@@ -124,12 +124,12 @@ function react(
     case "timer":
       return onTimer(state, input.timer, settings);
     case "message":
-      return onMessage(heard(state, input.from), input.from, input.message, settings);
+      return onMessage(recordContact(state, input.from), input.from, input.message, settings);
   }
 }
 
 /** Records that the leader has heard from this process, for its quorum check. */
-function heard(state: ProcessState, from: NodeId): ProcessState {
+function recordContact(state: ProcessState, from: NodeId): ProcessState {
   const { role } = state;
   if (role.kind !== "leading" || role.heard.includes(from)) return state;
   return { ...state, role: { ...role, heard: withNode(role.heard, from) } };
@@ -154,7 +154,7 @@ function onMessage(state: ProcessState, from: NodeId, message: Message, settings
     case "notification":
       return onNotification(state, from, message, settings);
     case "cepoch":
-      return onFollowRequest(state, from, message, settings);
+      return onCepoch(state, from, message, settings);
     case "newepoch":
       return onNewEpoch(state, from, message, settings);
     case "ack-e":
@@ -180,7 +180,7 @@ function onMessage(state: ProcessState, from: NodeId, message: Message, settings
 }
 
 /** Handles CEPOCH, which during an election also counts as a vote for the receiver. */
-function onFollowRequest(
+function onCepoch(
   state: ProcessState,
   from: NodeId,
   message: CurrentEpoch,
@@ -194,7 +194,7 @@ function onFollowRequest(
       const counted = countVote(state, from, settings.self, settings);
       return counted.state.role.kind === "looking"
         ? counted
-        : andThen(counted, (state) => onFollowRequest(state, from, message, settings));
+        : andThen(counted, (state) => onCepoch(state, from, message, settings));
     }
     case "leading":
       return onCurrentEpoch(state, role, from, message, settings) ?? startElection(state, settings);

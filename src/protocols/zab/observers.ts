@@ -2,7 +2,7 @@ import { itemsFrom, majority, nodes, type Ballot, type NodeId } from "../core/in
 import { commandLens, commandSessions, messageLens } from "../core/parts.ts";
 import type { Decision, Message } from "./messages.ts";
 import { zabMessages } from "./phrases.ts";
-import type { Durable, Zab } from "./vocabulary.ts";
+import type { PersistentState, Zab } from "./vocabulary.ts";
 
 /** Maps a decision to a log event, for the properties of replicated logs. A position in the history is a slot. */
 export function logEventIn<S, C, R>(decision: Decision<S, C, R>) {
@@ -26,24 +26,24 @@ export const sessionsOf = <S, C, R>() => commandSessions<C, Decision<S, C, R>>()
  * ballot's node is always 0. That is unambiguous because an epoch has at most one leader.
  */
 export function zabMonitoring<S, C, R>(processes: number) {
-  type Said = Message<S, C, R>;
+  type ProtocolMessage = Message<S, C, R>;
   type Timer = Zab<S, C, R>["timer"];
   const ballotOf = (epoch: number, node: NodeId = 0): Ballot => ({ round: epoch, node });
   return {
     quorums: majority(nodes(processes)),
     ...commandLens,
     ...messageLens(zabMessages),
-    campaign: (message: Said) => (message.kind === "newepoch" ? ballotOf(message.epoch) : null),
+    campaign: (message: ProtocolMessage) => (message.kind === "newepoch" ? ballotOf(message.epoch) : null),
     // A process counts as the leader only once a quorum has synchronised with it.
-    leads: (message: Said) =>
+    leads: (message: ProtocolMessage) =>
       message.kind === "commit-ld" || message.kind === "propose" || message.kind === "commit"
         ? ballotOf(message.epoch)
         : null,
     // An established leader cancels this timer.
     isFollowersTimer: (timer: Timer) => timer === "election",
-    isRepeat: ({ kind }: Said, timer: Timer) =>
+    isRepeat: ({ kind }: ProtocolMessage, timer: Timer) =>
       timer === "heartbeat" ? kind !== "ping" : timer === "retry" && kind === "request",
-    vote: (message: Said) => {
+    vote: (message: ProtocolMessage) => {
       switch (message.kind) {
         case "ack-e":
           return { phase: 1 as const, ballot: ballotOf(message.epoch), slot: null };
@@ -59,7 +59,10 @@ export function zabMonitoring<S, C, R>(processes: number) {
 }
 
 /** Converts a process's persisted history for the figures, with each zxid in the place of a ballot. */
-export function historyOnDisk<S, C, R>({ log, logStart: start }: Pick<Durable<S, C, R>, "log" | "logStart">) {
+export function historyOnDisk<S, C, R>({
+  log,
+  logStart: start,
+}: Pick<PersistentState<S, C, R>, "log" | "logStart">) {
   const entries = itemsFrom(log, start).map(({ index: slot, item: { zxid, command } }) => ({
     slot,
     ballot: { round: zxid.epoch, node: zxid.counter },

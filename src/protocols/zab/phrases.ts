@@ -7,7 +7,7 @@ import {
   type MessageTable,
   type Phrasebook,
 } from "../core/index.ts";
-import { answerInWords, commandInWords, forwarding } from "../core/parts.ts";
+import { describeAnswer, formatCommand, forwarding } from "../core/parts.ts";
 import { formatZxid, type Decision, type History, type Message } from "./messages.ts";
 import type { Zab } from "./vocabulary.ts";
 
@@ -57,7 +57,7 @@ export const zabMessages: MessageTable<Message> = {
     part: "question",
     noun: ({ transaction }) => `the proposal ${formatZxid(transaction.zxid)}`,
     verb: ({ transaction }) =>
-      `proposes ${commandInWords(transaction.command)} as ${formatZxid(transaction.zxid)}`,
+      `proposes ${formatCommand(transaction.command)} as ${formatZxid(transaction.zxid)}`,
   },
   ack: {
     phase: "phase2",
@@ -87,7 +87,7 @@ export const zabMessages: MessageTable<Message> = {
 /** The phrasebook of Zab. */
 export const zabPhrases: Phrasebook<Zab> = {
   ...phrasesOfMessages(zabMessages),
-  wish: (request) => `to execute ${commandInWords(request)}`,
+  wish: (request) => `to execute ${formatCommand(request)}`,
   decision,
   card: {
     disk: (disk) => ({
@@ -109,11 +109,11 @@ export const zabPhrases: Phrasebook<Zab> = {
 function decision(decision: Decision): string {
   switch (decision.kind) {
     case "delivered":
-      return `delivers ${formatZxid(decision.transaction.zxid)} (${commandInWords(decision.transaction.command)})`;
+      return `delivers ${formatZxid(decision.transaction.zxid)} (${formatCommand(decision.transaction.command)})`;
     case "restored":
       return `restores a snapshot of ${formatCount(decision.delivered, "transaction")}`;
     case "answered":
-      return answerInWords(decision);
+      return describeAnswer(decision);
   }
 }
 

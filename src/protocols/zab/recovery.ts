@@ -49,13 +49,13 @@ export function onCurrentEpoch(
 export function discover(state: ProcessState, settings: NodeSettings): StepResult {
   const { role } = state;
   if (role.kind !== "leading") return unchanged(state);
-  const told = itemsFrom(role.epochs);
-  if (told.length < settings.quorum) return unchanged(state);
-  const epoch = settings.rules.nextEpoch(told.map(({ item }) => item));
+  const reports = itemsFrom(role.epochs);
+  if (reports.length < settings.quorum) return unchanged(state);
+  const epoch = settings.rules.nextEpoch(reports.map(({ item }) => item));
   const accepted = { ...state, accepted: { epoch, leader: settings.self }, role: { ...role, epoch } };
   const proposes: StepResult = {
     state: accepted,
-    effects: told
+    effects: reports
       .filter(({ index }) => index !== settings.self)
       .map(({ index }) => send(index, { kind: "newepoch", epoch })),
   };

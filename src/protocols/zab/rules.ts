@@ -18,8 +18,8 @@ import {
 } from "./messages.ts";
 import type { AcceptedEpoch, ProcessState, Rules } from "./vocabulary.ts";
 
-export function soundRules<S, C, R>(): Rules<S, C, R>;
-export function soundRules(): Rules {
+export function defaultRules<S, C, R>(): Rules<S, C, R>;
+export function defaultRules(): Rules {
   return {
     nextEpoch,
     mayAccept,

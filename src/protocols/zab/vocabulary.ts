@@ -33,7 +33,7 @@ export interface Zab<S = unknown, C = unknown, R = unknown> {
   readonly state: ProcessState<S, C, R>;
   readonly message: Message<S, C, R>;
   readonly request: Execute<C>;
-  readonly persisted: Durable<S, C, R>;
+  readonly persisted: PersistentState<S, C, R>;
   readonly timer: "election" | "heartbeat" | "retry";
   readonly decision: Decision<S, C, R>;
 }
@@ -107,7 +107,7 @@ export interface Leading<S = unknown, C = unknown, R = unknown> {
 }
 
 /** The state that a process keeps in stable storage. */
-export type Durable<S = unknown, C = unknown, R = unknown> = Pick<
+export type PersistentState<S = unknown, C = unknown, R = unknown> = Pick<
   ProcessState<S, C, R>,
   "accepted" | "current" | "log" | "logStart" | "length" | "snapshot"
 >;

@@ -69,11 +69,7 @@ describe.each([
       /Colaba.*keeps to the rules prepares ballot 1:0/,
     ],
     ["rules", "One plan is decided: the drains.", undefined],
-    [
-      "liar",
-      "Two plans are decided: the drains and the pumps.",
-      /keeps to the rules asks to accept “drains”/,
-    ],
+    ["liar", "Two plans are decided: the drains and the pumps.", /keeps to the rules proposes “drains”/],
   ] as const)("%s: %s", (kind, text, firstMistake) => {
     const evening = played({ kind, wards, people });
     expect(endingOf(evening).text).toBe(text);

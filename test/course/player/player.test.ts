@@ -162,7 +162,7 @@ it("marks the step in which a node breaks a rule, for who looks for it", () => {
   });
   const mistakes = movesFrom(playback).filter(({ mistake }) => mistake !== undefined);
   expect(mistakes.map(({ text }) => text.slice(0, 24))).toEqual(["Andheri receives the pro"]);
-  expect(mistakes[0]!.mistake).toContain("asks to accept “drains” at ballot 1:2");
+  expect(mistakes[0]!.mistake).toContain("proposes “drains” at ballot 1:2");
   // That would tell them where to look.
   expect(movesFrom(playback).some(({ isTooLate }) => isTooLate)).toBe(false);
 });

@@ -22,7 +22,7 @@ function verdicts({ run, right }: UnnamedEvening): readonly (readonly [number, s
 test.each([
   ["a vote that is not reported", unnamedEvening(1), 12, "promises ballot 1:2 (“lamps” accepted at 1:0)"],
   ["a broken promise", unnamedEvening(2), 11, "refuses ballot 1:0"],
-  ["the first report", unnamedEvening(3), 20, "asks to accept “trees” at ballot 2:0"],
+  ["the first report", unnamedEvening(3), 20, "proposes “trees” at ballot 2:0"],
   ["a promise that is not raised", unnamedEvening(4), 7, "its disk says: promised 1:2"],
   [
     "a vote that is not written",

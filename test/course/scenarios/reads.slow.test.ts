@@ -31,7 +31,9 @@ describe("Bandra's clock is slower than the wards believe a clock can be", () =>
   });
 
   it("which no order explains", () => {
-    expect(summary.verdict).toContain("No order of the calls explains client 10's result: balance of fund → 40");
+    expect(summary.verdict).toContain(
+      "No order of the calls explains client 10's result: balance of fund → 40",
+    );
   });
 
   it("and at last its lease is over, and it has to ask", () => {

@@ -208,10 +208,10 @@ describe("settings of a model", () => {
 
   it("a knob that a model lacks is refused, with those it has", () => {
     expect(() => modelNamed("naive-first-come", { ballots: 2 })).toThrow(
-      "The model naive-first-come has no --ballots; it has --nodes, --proposers.",
+      "The model naive-first-come does not accept --ballots; it takes --nodes, --proposers.",
     );
     expect(() => modelNamed("nonsense")).toThrowErrorMatchingInlineSnapshot(
-      `[SettingError: There is no protocol called nonsense to play.]`,
+      `[SettingError: Unknown protocol: nonsense]`,
     );
   });
 });

@@ -338,6 +338,6 @@ describe.concurrent("a file of the user’s own", () => {
 
 it("bad usage: exit code 2 and a sentence", async () => {
   const { err, code } = await verify(["single-decree", "--nodes", "99"]);
-  expect(err).toBe("paxoslab: --nodes of single-decree is a whole number from 1 to 5; got 99.\n");
+  expect(err).toBe("paxoslab: --nodes of single-decree must be an integer from 1 to 5; got 99.\n");
   expect(code).toBe(2);
 });

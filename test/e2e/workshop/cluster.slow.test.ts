@@ -174,7 +174,7 @@ describe("three evenings with thirty pages, and a server that is killed", needs(
     await projector.getByText(/^step 1 of/).waitFor();
     await projector.getByRole("slider").fill(/\d+/.exec(found)![0]);
     await press(/breaks a rule here/, projector);
-    await projector.getByText(/Yes\. A node that keeps to the rules asks to accept “drains”/).waitFor();
+    await projector.getByText(/Yes\. A node that keeps to the rules proposes “drains”/).waitFor();
     await look("found");
     expect(await projector.locator("main").innerText()).not.toMatch(/Asha|Ben|Person/);
 

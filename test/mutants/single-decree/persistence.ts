@@ -1,4 +1,4 @@
-import type { Durable, NodeState } from "../../../src/protocols/single-decree/index.ts";
+import type { PersistentState, NodeState } from "../../../src/protocols/single-decree/index.ts";
 import type { Protocol } from "../../../src/protocols/core/index.ts";
 import { ask, easyToAccept, easyToPrepare } from "./bounds.ts";
 import { persistLast, withEffects, withoutPersist, writing } from "./effects.ts";
@@ -6,7 +6,7 @@ import { acceptor, proposer, type Mutant, type V } from "./variant.ts";
 
 /** A node that takes something else for what its disk holds. */
 const reading =
-  (change: (disk: Durable<string>) => Durable<string> | null) =>
+  (change: (disk: PersistentState<string>) => PersistentState<string> | null) =>
   (right: Protocol<V>): Protocol<V> => ({
     ...right,
     step: (state, input, context) =>

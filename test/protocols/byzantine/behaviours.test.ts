@@ -11,7 +11,7 @@ import {
   digestOf,
   signatures,
   unauthenticated,
-  whatIsWrong,
+  explainInvalidGroup,
   colluding,
   equivocating,
   forging,
@@ -178,7 +178,7 @@ describe("groups", () => {
   it("of 3f nodes have either quorums that may not meet in a correct node, or none when the faulty are silent", () => {
     for (const faults of [1, 2, 3, 4]) {
       for (let quorum = 1; quorum <= 3 * faults; quorum++) {
-        expect(whatIsWrong({ nodes: 3 * faults, faults, quorum })).not.toBeNull();
+        expect(explainInvalidGroup({ nodes: 3 * faults, faults, quorum })).not.toBeNull();
       }
     }
     expect(() => byzantineGroup(3, 1)).toThrowErrorMatchingInlineSnapshot(

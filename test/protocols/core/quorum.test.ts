@@ -72,7 +72,7 @@ describe("flexible quorums", () => {
       `[QuorumError: Phase-1 quorums of 2 and phase-2 quorums of 2 need not intersect among 4 acceptors: their sizes must add up to at least 5.]`,
     );
     expect(() => flexible(nodes(4), { phase1: 5, phase2: 2 })).toThrowErrorMatchingInlineSnapshot(
-      `[QuorumError: The size of phase-1 quorums must be a whole number from 1 to 4; got 5.]`,
+      `[QuorumError: The size of phase-1 quorums must be an integer from 1 to 4; got 5.]`,
     );
     expect(() => flexible(nodes(4), { phase1: 4, phase2: 0 })).toThrow("The size of phase-2 quorums");
   });

@@ -82,7 +82,7 @@ describe("sizes of quorums", () => {
     expect(() =>
       fastFlexible(nodes(4), { phase1: 5, classic: 3, fast: 3 }),
     ).toThrowErrorMatchingInlineSnapshot(
-      `[QuorumError: The size of phase1 quorums must be a whole number from 1 to 4; got 5.]`,
+      `[QuorumError: The size of phase1 quorums must be an integer from 1 to 4; got 5.]`,
     );
   });
 

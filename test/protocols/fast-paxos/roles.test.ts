@@ -3,7 +3,7 @@ import { nodes, type Effect, type Input } from "../../../src/protocols/core/inde
 import {
   fastPaxos,
   type Configuration,
-  type Durable,
+  type PersistentState,
   type FastPaxos,
 } from "../../../src/protocols/fast-paxos/index.ts";
 import { lamports } from "./candidate.ts";
@@ -42,7 +42,7 @@ function lonely(configuration: Partial<Configuration<string>>) {
     learners: nodes(3),
     ...configuration,
   });
-  let disk: Durable<string> | null = null;
+  let disk: PersistentState<string> | null = null;
   let state = protocol.initial(coordinator);
   const step = (input: Input<V>): readonly Effect<V>[] => {
     const turn = protocol.step(state, input, { self: coordinator, now: 0 });

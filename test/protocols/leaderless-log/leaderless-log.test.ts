@@ -97,7 +97,7 @@ describe("a policy that asks for the impossible is told so", () => {
       /returned 3 commands, but a slot holds at most 2/,
     ],
     ["one by one", ({ queue }) => queue.slice(0, 1), /although the window is full \(2 in flight, window 2\)/],
-    ["made up", () => [stranger], /proposes command 9 of client 9, which does not wait/],
+    ["made up", () => [stranger], /returned command 9 of client 9, which is not in the queue/],
   ])("%s", (_, nextBatch, words) => {
     expect(() => run(asked, { ...soundBatching, nextBatch })).toThrow(words);
   });

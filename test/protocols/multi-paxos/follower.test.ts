@@ -169,7 +169,7 @@ describe("a node that restarts", () => {
 
 it("refuses settings that make no sense", () => {
   expect(() => lettersOn(3, { window: 0 })).toThrowErrorMatchingInlineSnapshot(
-    `[RangeError: window must be a whole number of at least 1, or Infinity; got 0.]`,
+    `[RangeError: window must be a positive integer or Infinity; got 0.]`,
   );
   expect(() => lettersOn(3, { batch: { size: 1.5 } })).toThrow("batch.size");
 });

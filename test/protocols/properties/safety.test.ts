@@ -180,7 +180,7 @@ describe("every vote is safe, as the abstract Voting algorithm has it", () => {
 
   it("two values at one ballot are not", () => {
     isBroken(
-      'others have voted for "drains"',
+      'another acceptor has voted for "drains"',
       ...promises(1, 0, 1),
       ...votes(1, "drains", 0),
       ...votes(1, "roads", 1),

@@ -6,13 +6,13 @@ import {
   firstOfTerm,
   lastNotAbove,
   lastOf,
-  soundRules,
+  defaultRules,
   termAt,
   truncated,
 } from "../../../src/protocols/raft/index.ts";
 import { entry, log } from "./letters.ts";
 
-const rules = soundRules<string, string, string>();
+const rules = defaultRules<string, string, string>();
 const long = log("-1", "a1", "b1", "-4", "c4", "-5", "-6", "d6");
 
 describe("a log", () => {

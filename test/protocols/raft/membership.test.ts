@@ -3,7 +3,7 @@ import { ScriptWriter } from "../../../src/course/scenarios/script-writer.ts";
 import { play, type Run } from "../../../src/engine/sim/index.ts";
 import type { NodeId } from "../../../src/protocols/core/index.ts";
 import { logAgreement } from "../../../src/protocols/properties/index.ts";
-import { logEventIn, raftSafety, soundRules } from "../../../src/protocols/raft/index.ts";
+import { logEventIn, raftSafety, defaultRules } from "../../../src/protocols/raft/index.ts";
 import { wish } from "../letters.ts";
 import { lettersOn, type LetterRules, type Letters } from "./letters.ts";
 
@@ -67,7 +67,7 @@ describe("a change of members", () => {
   });
 
   it("waits for the one before", () => {
-    const rules = soundRules<string, string, string>();
+    const rules = defaultRules<string, string, string>();
     let isHeldBack = false;
     directed({}, (director) => {
       elect(director, s1, s2, s3);

@@ -1,5 +1,5 @@
 import type { Name, StepSeen, Vocabulary } from "../../core/index.ts";
-import { cutDown, type Counterexample } from "./counterexample.ts";
+import { buildCounterexample, type Counterexample } from "./counterexample.ts";
 import { decide, partsOf } from "./decide.ts";
 import { historyFrom, validateHistory, type Call, type ClientLens, type History } from "./history.ts";
 import {
@@ -69,7 +69,7 @@ export function checkLinearizability<State, Operation, Result>(
       return { kind, steps, order: mergeOrders(decision.orders) };
     case "not linearizable": {
       const { part, stuckAt } = decision;
-      const counterexample = cutDown(erased, part, stuckAt, Math.min(maxSteps, defaultSteps));
+      const counterexample = buildCounterexample(erased, part, stuckAt, Math.min(maxSteps, defaultSteps));
       return { kind, steps, counterexample: counterexample as Required<Counterexample<Result>> };
     }
     case "unknown":
@@ -99,7 +99,7 @@ export function judgedCalls<V extends Vocabulary, State, Operation, Result>(
   // A client whose id is that of its node is shown with the node's name.
   const nodeOf = new Map(seen.map(({ node, call }) => [call.client, node]));
   const calls = historyFrom(seen.map(({ call }) => call));
-  const stepAt = (place: number): number => seen[place]!.step;
+  const stepAt = (index: number): number => seen[index]!.step;
   // The events within a step are ordered too, so the check uses event indices rather than step numbers.
   const verdict = checkLinearizability(calls, specification);
   return {

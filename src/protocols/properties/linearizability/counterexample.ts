@@ -8,9 +8,9 @@
 
 import type { Part } from "./decide.ts";
 import { explain } from "./explanation.ts";
-import { lacking, minimal } from "./minimal.ts";
+import { quickXplain, minimal } from "./minimal.ts";
 import { searchFor, type Answer } from "./search.ts";
-import { mostStepsForStory, mustPrecede, sourcesOf } from "./sources.ts";
+import { maxStepsPerDetail, mustPrecede, sourcesOf } from "./sources.ts";
 import type { AnySpecification } from "./specification.ts";
 import { asAnythingBut, asOptional, type Task } from "./task.ts";
 
@@ -52,20 +52,20 @@ export interface Counterexample<Result> {
 }
 
 /** The maximum numbers of alternative results and of sources to list. */
-const mostResults = 4;
-const mostSources = 3;
+const maxResults = 4;
+const maxSources = 3;
 /** A counterexample with more calls than this is not informative. */
-const mostCalls = 8;
+const maxCalls = 8;
 /** For `findConflictingCalls`: how many nearby calls it examines, and how many it may report. */
-const mostSuspects = 16;
-const mostMissing = 2;
+const maxSuspects = 16;
+const maxConflicting = 2;
 /** The step limit for a single query. */
-const mostStepsForPart = 200_000;
+const maxStepsPerQuery = 200_000;
 
 /**
  * Checks whether some calls have a linearization. It gives up after `limit` steps, or when the overall budget is exhausted.
  */
-type Ask = (tasks: readonly Task[], most?: number) => Answer;
+type Query = (tasks: readonly Task[], limit?: number) => Answer;
 
 /**
  * Builds a counterexample for an object whose history is not linearizable.
@@ -73,28 +73,30 @@ type Ask = (tasks: readonly Task[], most?: number) => Answer;
  * @param stuckAt - the call whose return the search could not get past, if that is known.
  * @param maxSteps - the budget for all queries together.
  */
-export function cutDown(
+export function buildCounterexample(
   specification: AnySpecification,
   part: Part,
   stuckAt: Task | undefined,
   maxSteps: number,
 ): Required<Counterexample<unknown>> {
   let stepsLeft = maxSteps;
-  const ask: Ask = (tasks, most = Infinity) => {
+  const query: Query = (tasks, limit = Infinity) => {
     // Setting up a search costs about one step per task.
     stepsLeft -= tasks.length;
     if (stepsLeft <= 0) return "undecided";
     const search = searchFor(specification, part.name, tasks);
-    const answer = search.run(Math.min(stepsLeft, most));
+    const answer = search.run(Math.min(stepsLeft, limit));
     stepsLeft -= search.steps;
     return answer;
   };
-  const { tasks, blamed, isCertain } = firstWrong(part.tasks, stuckAt, ask);
+  const { tasks, blamed, isCertain } = findBlamedCall(part.tasks, stuckAt, query);
   const returned = tasks.filter(({ isRequired }) => isRequired).sort(nearestTo(blamed));
-  const alone = contradicting(tasks, returned, ask);
-  const calls = (alone ?? [...without(tasks, returned, ask), blamed]).toSorted((a, b) => a.from - b.from);
+  const alone = findMinimalViolation(tasks, returned, query);
+  const calls = (alone ?? [...findConflictingCalls(tasks, returned, query), blamed]).toSorted(
+    (a, b) => a.from - b.from,
+  );
   const sources = alone === null ? [] : sourcesOf(specification, part.name, tasks, blamed);
-  const shownSources = sources.slice(-mostSources).filter((task) => !calls.includes(task));
+  const shownSources = sources.slice(-maxSources).filter((task) => !calls.includes(task));
   const source = sources.at(-1);
   const earlier = tasks.map((task) => (task === blamed ? asOptional(task) : task));
   const supersededBy = calls.findLast(
@@ -122,10 +124,10 @@ export function cutDown(
 }
 
 /** Finds the first return after which no linearization exists, by binary search, and the history as it was at that time. */
-function firstWrong(
+function findBlamedCall(
   tasks: readonly Task[],
   stuckAt: Task | undefined,
-  ask: Ask,
+  query: Query,
 ): {
   readonly tasks: readonly Task[];
   readonly blamed: Task;
@@ -143,7 +145,7 @@ function firstWrong(
   let high = returns.length - 1;
   let isCertain = true;
   for (let probe = low; low < high; probe = (low + high) >> 1) {
-    const answer = ask(until(probe));
+    const answer = query(until(probe));
     if (answer === "found") low = probe + 1;
     else high = probe;
     if (answer === "undecided") isCertain = false;
@@ -157,10 +159,14 @@ function firstWrong(
  *
  * @param returned - the blamed call, followed by the other completed calls, nearest first.
  */
-function contradicting(tasks: readonly Task[], returned: readonly Task[], ask: Ask): readonly Task[] | null {
+function findMinimalViolation(
+  tasks: readonly Task[],
+  returned: readonly Task[],
+  query: Query,
+): readonly Task[] | null {
   let isDecided = true;
   const isViolation = (required: readonly Task[]): boolean => {
-    const answer = isDecided ? ask(withOptional(tasks, required), mostStepsForPart) : "undecided";
+    const answer = isDecided ? query(withOptional(tasks, required), maxStepsPerQuery) : "undecided";
     isDecided = answer !== "undecided";
     return answer === "impossible";
   };
@@ -169,7 +175,7 @@ function contradicting(tasks: readonly Task[], returned: readonly Task[], ask: A
     const nearest = returned.slice(0, window);
     if (isDecided && nearest.length < returned.length && !isViolation(nearest)) continue;
     const required = minimal(nearest, isViolation);
-    return isDecided && required.length <= mostCalls ? required : null;
+    return isDecided && required.length <= maxCalls ? required : null;
   }
 }
 
@@ -177,17 +183,21 @@ function contradicting(tasks: readonly Task[], returned: readonly Task[], ask: A
  * A minimal set of nearby calls without which a linearization would exist. It is empty if that is too large or too
  * expensive to find.
  */
-function without(tasks: readonly Task[], [, ...others]: readonly Task[], ask: Ask): readonly Task[] {
+function findConflictingCalls(
+  tasks: readonly Task[],
+  [, ...others]: readonly Task[],
+  query: Query,
+): readonly Task[] {
   const hasOrderWithout = (some: readonly Task[]): boolean => {
     const left = tasks.map((task) => (some.includes(task) ? asOptional(task) : task));
-    return ask(left, mostStepsForPart) === "found";
+    return query(left, maxStepsPerQuery) === "found";
   };
   // Each optional call widens the search, so start with a few.
-  for (let window = 4; window <= mostSuspects; window *= 2) {
+  for (let window = 4; window <= maxSuspects; window *= 2) {
     const suspects = others.slice(0, window);
     if (suspects.length === 0 || !hasOrderWithout(suspects)) continue;
-    const fewest = lacking([], false, suspects, hasOrderWithout);
-    return fewest.length <= mostMissing ? fewest : [];
+    const fewest = quickXplain([], false, suspects, hasOrderWithout);
+    return fewest.length <= maxConflicting ? fewest : [];
   }
   return [];
 }
@@ -223,10 +233,10 @@ function otherResults(
       part,
       tasks.map((task) => (task === blamed ? other : task)),
     );
-    const answer = search.run(mostStepsForStory);
+    const answer = search.run(maxStepsPerDetail);
     if (answer === "impossible") return { results, areAll: true };
     const told = answer === "found" ? search.resultOf(other) : null;
-    if (told === null || results.length === mostResults) return { results, areAll: false };
+    if (told === null || results.length === maxResults) return { results, areAll: false };
     results.push(told.result);
   }
 }

@@ -2,7 +2,7 @@ import { describeOperation, describeResult, type AnySpecification } from "./spec
 import type { Task } from "./task.ts";
 
 /** The findings from which the explanation of a counterexample is written. */
-export interface Story {
+export interface Findings {
   readonly calls: readonly Task[];
   readonly blamed: Task;
   /** The calls that would on their own explain the blamed result, in the order in which they take effect. */
@@ -23,15 +23,15 @@ export interface Story {
  * valid.
  */
 export function explain(
-  { calls, blamed, sources, supersededBy, results, areAll, others, needsOthers }: Story,
+  { calls, blamed, sources, supersededBy, results, areAll, others, needsOthers }: Findings,
   specification: AnySpecification,
 ): string {
-  const what = ({ operation, observed }: Task): string =>
+  const describe = ({ operation, observed }: Task): string =>
     describeOperation(specification, operation, observed);
   const list = (tasks: readonly Task[]): string =>
-    tasks.map((task) => `client ${task.client}, ${what(task)}`).join("; ");
-  const over = calls.filter((task) => task !== blamed && task.until < blamed.from);
-  const beside = calls.filter((task) => task !== blamed && task.until >= blamed.from);
+    tasks.map((task) => `client ${task.client}, ${describe(task)}`).join("; ");
+  const earlier = calls.filter((task) => task !== blamed && task.until < blamed.from);
+  const concurrent = calls.filter((task) => task !== blamed && task.until >= blamed.from);
   const causes = sources.slice(0, -1);
   const after =
     causes.length === 0
@@ -45,19 +45,22 @@ export function explain(
   const sentences = needsOthers
     ? [
         calls.length > 1 &&
-          `The result would be valid without ${calls.length === 2 ? "this call" : "these calls"}: ${list([...over, ...beside])}.`,
+          `The result would be valid without ${calls.length === 2 ? "this call" : "these calls"}: ${list([...earlier, ...concurrent])}.`,
         couldReturn,
         "This depends on the results of all calls up to that point.",
       ]
     : [
-        over.length > 0 && `Completed before it was invoked: ${list(inOrder(over))}.`,
-        beside.length > 0 && `Concurrent with it: ${list(beside)}.`,
+        earlier.length > 0 && `Completed before it was invoked: ${list(inOrder(earlier))}.`,
+        concurrent.length > 0 && `Concurrent with it: ${list(concurrent)}.`,
         supersededBy !== undefined &&
           `Its result could come from ${list(sources.slice(-1))}${after}, but that call must have taken effect before ${list([supersededBy])}.`,
         couldReturn,
         others > 0 && `The contradiction remains whether or not the other calls (${others}) took effect.`,
       ];
-  return [`No order of the calls explains client ${blamed.client}'s result: ${what(blamed)}.`, ...sentences]
+  return [
+    `No order of the calls explains client ${blamed.client}'s result: ${describe(blamed)}.`,
+    ...sentences,
+  ]
     .filter(Boolean)
     .join(" ");
 }

@@ -5,14 +5,14 @@
  * (Junker, *QuickXplain*, 2004, which takes about k·log(n/k) tests to find k of n items.)
  */
 export function minimal<T>(items: readonly T[], holds: (chosen: readonly T[]) => boolean): readonly T[] {
-  return items.length === 0 || holds([]) ? [] : lacking([], false, items, holds);
+  return items.length === 0 || holds([]) ? [] : quickXplain([], false, items, holds);
 }
 
 /**
  * A minimal subset of `items` that must be added to `kept` for the test to hold. If `hasGrown`, `kept` alone is tested
  * first.
  */
-export function lacking<T>(
+export function quickXplain<T>(
   kept: readonly T[],
   hasGrown: boolean,
   items: readonly T[],
@@ -22,7 +22,7 @@ export function lacking<T>(
   if (items.length === 1) return items;
   const half = Math.ceil(items.length / 2);
   const [front, back] = [items.slice(0, half), items.slice(half)];
-  const fromBack = lacking([...kept, ...front], true, back, holds);
-  const fromFront = lacking([...kept, ...fromBack], fromBack.length > 0, front, holds);
+  const fromBack = quickXplain([...kept, ...front], true, back, holds);
+  const fromFront = quickXplain([...kept, ...fromBack], fromBack.length > 0, front, holds);
   return [...fromFront, ...fromBack];
 }

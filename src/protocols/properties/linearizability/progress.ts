@@ -126,7 +126,7 @@ export class Progress {
 }
 
 /** Flags, indexed by task, that describe how each task behaves in an unobserved state. */
-interface UntoldTasks {
+interface UnobservedTasks {
   /** The task must take effect, but cannot do so in an unobserved state. */
   readonly isStuck: Uint8Array;
   /** The task may lead from an unobserved state to an observed one. */
@@ -146,7 +146,7 @@ export class DeadEnds {
   readonly #escapeFrom: Int32Array;
   readonly #count: number;
 
-  constructor({ isStuck, isEscape }: UntoldTasks, time: Timeline) {
+  constructor({ isStuck, isEscape }: UnobservedTasks, time: Timeline) {
     const count = isStuck.length;
     this.#time = time;
     this.#count = count;
@@ -191,13 +191,13 @@ export class Choices {
   readonly outcome: Int32Array;
 
   constructor(tasks: number, words: number) {
-    const most = tasks + 1;
-    this.#length = new Int32Array(most);
-    this.#barrier = new Int32Array(most);
-    this.#slots = new Int32Array(most * words);
-    this.#state = new Int32Array(most);
-    this.task = new Int32Array(most);
-    this.outcome = new Int32Array(most);
+    const capacity = tasks + 1;
+    this.#length = new Int32Array(capacity);
+    this.#barrier = new Int32Array(capacity);
+    this.#slots = new Int32Array(capacity * words);
+    this.#state = new Int32Array(capacity);
+    this.task = new Int32Array(capacity);
+    this.outcome = new Int32Array(capacity);
   }
 
   push(progress: Progress, state: number, task: number, outcome: number): void {

@@ -48,12 +48,12 @@ export function orderOfItems(accessOf: (operation: unknown) => Access): Shortcut
     const isLast = taking.every(({ from }) => from <= end) && [...items.values()].every(isEarlier);
     if (!isLast) return "does not apply";
 
-    const lost: Candidate[] = [];
+    const pendingDequeues: Candidate[] = [];
     let isImpossible = false;
     for (const call of taking) {
       if (call.observed === null) {
         if (call.isRequired) return "does not apply";
-        lost.push(call);
+        pendingDequeues.push(call);
         continue;
       }
       if (call.observed.result === null) continue;
@@ -64,9 +64,9 @@ export function orderOfItems(accessOf: (operation: unknown) => Access): Shortcut
     const present = [...items.values()].filter(
       ({ enqueue, dequeue }) => enqueue.isRequired || dequeue !== null,
     );
-    if (isImpossible || !takeUrgent(present, lost, end)) return "impossible";
-    const line = inLine(present);
-    const order = line && merged(line);
+    if (isImpossible || !takeUrgent(present, pendingDequeues, end)) return "impossible";
+    const line = fifoOrder(present);
+    const order = line && interleave(line);
     if (line === null) return "impossible";
     return order === null ? "does not apply" : [...order, ...empty];
   };
@@ -86,7 +86,7 @@ function take(item: Item, dequeue: Candidate, until: number): void {
  *
  * @param end - the time by which the queue must be empty, or Infinity.
  */
-function takeUrgent(items: readonly Item[], lost: readonly Candidate[], end: number): boolean {
+function takeUrgent(items: readonly Item[], pendingDequeues: readonly Candidate[], end: number): boolean {
   const later = items
     .filter(({ dequeue }) => dequeue !== null)
     .sort((a, b) => b.enqueue.from - a.enqueue.from);
@@ -99,7 +99,7 @@ function takeUrgent(items: readonly Item[], lost: readonly Candidate[], end: num
     }
     if (deadline < Infinity) urgent.push({ item, deadline });
   }
-  const byFrom = lost.toSorted((a, b) => a.from - b.from);
+  const byFrom = pendingDequeues.toSorted((a, b) => a.from - b.from);
   return urgent
     .sort((a, b) => a.deadline - b.deadline)
     .every(({ item, deadline }, nth) => {
@@ -113,7 +113,7 @@ function takeUrgent(items: readonly Item[], lost: readonly Candidate[], end: num
 }
 
 /** Sorts the items into FIFO order, or returns null if two of them contradict each other. */
-function inLine(items: readonly Item[]): readonly Item[] | null {
+function fifoOrder(items: readonly Item[]): readonly Item[] | null {
   const byStart = items.toSorted((a, b) => a.enqueue.from - b.enqueue.from);
   const byAdded = items.toSorted((a, b) => a.addedBy - b.addedBy);
   const byTaken = items.toSorted((a, b) => a.takenBy - b.takenBy);
@@ -135,7 +135,7 @@ function inLine(items: readonly Item[]): readonly Item[] | null {
 }
 
 /** Interleaves the enqueues and dequeues, each as early as possible. Returns null if a dequeue would miss its deadline. */
-function merged(line: readonly Item[]): readonly Candidate[] | null {
+function interleave(line: readonly Item[]): readonly Candidate[] | null {
   const order: Candidate[] = [];
   const waiting: { readonly at: number; readonly dequeue: Candidate }[] = [];
   let [added, taken, first] = [-Infinity, -Infinity, 0];

@@ -142,23 +142,23 @@ class Search {
   }
 
   /** Classifies the tasks by how they behave in an unobserved state, of which `unobserved` is the representative. */
-  #findDeadEnds(untold: number): DeadEnds {
+  #findDeadEnds(unobserved: number): DeadEnds {
     const isStuck = new Uint8Array(this.#tasks.length);
     const isEscape = new Uint8Array(this.#tasks.length);
     for (const [number, task] of this.#tasks.entries()) {
-      const outcomes = this.#specification.outcomes(this.#states.state(untold), task.operation);
+      const outcomes = this.#specification.outcomes(this.#states.state(unobserved), task.operation);
       const allowed = outcomes.filter(({ result }) => allows(task, result));
       if (task.isRequired && allowed.length === 0) isStuck[number] = 1;
-      if (allowed.some(({ state }) => this.#states.idOf(state) !== untold)) isEscape[number] = 1;
+      if (allowed.some(({ state }) => this.#states.idOf(state) !== unobserved)) isEscape[number] = 1;
     }
     return new DeadEnds({ isStuck, isEscape }, this.#time);
   }
 
   /** Whether the current state is a dead end. If so, this also records how far the search could have got. */
   #isDeadEnd(): boolean {
-    const { untold } = this.#states;
-    if (untold === null || this.#state !== untold) return false;
-    this.#deadEnds ??= this.#findDeadEnds(untold);
+    const { unobserved } = this.#states;
+    if (unobserved === null || this.#state !== unobserved) return false;
+    this.#deadEnds ??= this.#findDeadEnds(unobserved);
     const rank = this.#deadEnds.ahead(this.#progress);
     if (rank === none) return false;
     this.#progress.furthest = Math.max(this.#progress.furthest, rank);
@@ -211,23 +211,23 @@ function allows({ observed, refused }: Task, result: unknown): boolean {
 
 /** Interns states, so that they can be compared by id. */
 class StateTable {
-  readonly #isTold: (state: unknown) => boolean;
+  readonly #isObserved: (state: unknown) => boolean;
   readonly #states: unknown[] = [];
   readonly #ids = new Map<unknown, number>();
   /** The id that all unobserved states share. The first such state represents the others. */
-  untold: number | null = null;
+  unobserved: number | null = null;
 
   /** @param isObserved - whether some result can distinguish a state from the others. */
-  constructor(isTold: (state: unknown) => boolean) {
-    this.#isTold = isTold;
+  constructor(isObserved: (state: unknown) => boolean) {
+    this.#isObserved = isObserved;
   }
 
   idOf(state: unknown): number {
     const key = canonicalKey(state);
     let id = this.#ids.get(key);
     if (id !== undefined) return id;
-    if (this.#isTold(state)) id = this.#add(state);
-    else id = this.untold ??= this.#add(state);
+    if (this.#isObserved(state)) id = this.#add(state);
+    else id = this.unobserved ??= this.#add(state);
     this.#ids.set(key, id);
     return id;
   }

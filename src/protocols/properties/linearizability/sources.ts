@@ -5,7 +5,7 @@ import type { AnySpecification } from "./specification.ts";
 import { asOptional, type Task } from "./task.ts";
 
 /** The step limit for each detail of an explanation. The proof of the violation does not depend on these details. */
-export const mostStepsForStory = 100_000;
+export const maxStepsPerDetail = 100_000;
 
 /**
  * A minimal list of calls that, with their real results, explain the result of `blamed` on their own. It is in the order
@@ -20,7 +20,7 @@ export function sourcesOf(
 ): readonly Task[] {
   const search = (others: readonly Task[]) => {
     const attempt = searchFor(specification, part, [...others, blamed]);
-    const answer = attempt.run(mostStepsForStory);
+    const answer = attempt.run(maxStepsPerDetail);
     return { answer, order: answer === "found" ? attempt.order.map(({ index }) => index) : [] };
   };
   const candidates = known
@@ -71,5 +71,5 @@ export function mustPrecede(
     operation: task,
     isRequired: task.isRequired || task === first,
   }));
-  return searchFor(reversed, part, tagged).run(mostStepsForStory) === "impossible";
+  return searchFor(reversed, part, tagged).run(maxStepsPerDetail) === "impossible";
 }

@@ -52,7 +52,7 @@ export function orderOfTransactions(stepsOf: (call: Candidate) => readonly ListS
       }
     }
     const precedence = new Precedence([...happened]);
-    return lists.every((list) => relate(list, happened, precedence))
+    return lists.every((list) => addListEdges(list, happened, precedence))
       ? (precedence.order() ?? "impossible")
       : "impossible";
   };
@@ -90,7 +90,11 @@ function listsIn(
 }
 
 /** Adds the precedence edges that follow from one list. Returns false if its reads contradict each other. */
-function relate({ appends, reads }: List, happened: ReadonlySet<Candidate>, precedence: Precedence): boolean {
+function addListEdges(
+  { appends, reads }: List,
+  happened: ReadonlySet<Candidate>,
+  precedence: Precedence,
+): boolean {
   if (reads.length === 0) return true;
   const longest = reads.reduce((one, other) => (other.elements.length > one.elements.length ? other : one));
   const { elements } = longest;

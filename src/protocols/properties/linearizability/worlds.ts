@@ -103,9 +103,9 @@ function reach(
   let frontier = worlds;
   const seen = new Set<unknown>();
   while (frontier.length > 0) {
-    const news = frontier.filter((world) => isNew(seen, canonicalKey(world)));
-    reached.push(...news.filter((world) => isDone(world, client)));
-    frontier = news
+    const unseen = frontier.filter((world) => isNew(seen, canonicalKey(world)));
+    reached.push(...unseen.filter((world) => isDone(world, client)));
+    frontier = unseen
       .filter((world) => !isDone(world, client))
       .flatMap((world) => successors(world, waiting, specification));
   }
@@ -127,11 +127,11 @@ function successors(
         abandoned,
       })),
     );
-  const unanswered = abandoned.flatMap((operation, place) =>
+  const unanswered = abandoned.flatMap((operation, index) =>
     outcomes(state, operation).map((outcome) => ({
       state: outcome.state,
       done,
-      abandoned: abandoned.toSpliced(place, 1),
+      abandoned: abandoned.toSpliced(index, 1),
     })),
   );
   return [...answered, ...unanswered];

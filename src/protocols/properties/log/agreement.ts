@@ -31,7 +31,7 @@ interface MoneyMemory {
   readonly before: SparseArray<number>;
   /** The first slot that no node has applied yet. */
   readonly frontier: number;
-  readonly flaw: Flaw | null;
+  readonly flaw: Violation | null;
 }
 
 /**
@@ -48,30 +48,30 @@ export function moneyConserved<V extends Vocabulary>(lens: MoneyLens<V>): Proper
     observe(memory, node, event) {
       const seen = event.kind === "decide" ? lens(event.decision) : null;
       if (seen === null) return memory;
-      const due = itemAt(memory.before, seen.slot);
+      const expected = itemAt(memory.before, seen.slot);
       if (seen.kind === "restored") {
-        if (due === null || due === seen.total) return memory;
+        if (expected === null || expected === seen.total) return memory;
         return {
           ...memory,
-          flaw: { node, problem: miscounted(seen.total, due, `before slot ${seen.slot}`) },
+          flaw: { node, problem: describeImbalance(seen.total, expected, `before slot ${seen.slot}`) },
         };
       }
-      if (due === null || seen.slot < memory.frontier) return memory;
-      let sum = due;
+      if (expected === null || seen.slot < memory.frontier) return memory;
+      let sum = expected;
       for (const { growth, total } of seen.entries) {
         sum += growth;
         if (total === null || total === sum) continue;
-        return { ...memory, flaw: { node, problem: miscounted(total, sum, `in slot ${seen.slot}`) } };
+        return { ...memory, flaw: { node, problem: describeImbalance(total, sum, `in slot ${seen.slot}`) } };
       }
       const frontier = seen.slot + 1;
       return { ...memory, frontier, before: withItem(memory.before, frontier, sum) };
     },
-    violation: ({ flaw }) => describeFlaw(flaw),
+    violation: ({ flaw }) => describeViolation(flaw),
   };
 }
 
-const miscounted = (total: number, due: number, where: string): string =>
-  `has a total balance of ${total} ${where}, but deposits minus withdrawals come to ${due}`;
+const describeImbalance = (total: number, expected: number, where: string): string =>
+  `has a total balance of ${total} ${where}, but deposits minus withdrawals come to ${expected}`;
 
 /** Maps a protocol's decision to its effect on that node's copy of the replicated log, or to null if it has none. */
 export type LogLens<V extends Vocabulary> = (decision: V["decision"]) => LogEvent | null;
@@ -97,23 +97,23 @@ export interface CommandName {
 }
 
 /** The log event in an observation, or null. */
-function seenIn<V extends Vocabulary>(lens: LogLens<V>, event: Observation<V>): LogEvent | null {
+function logEventOf<V extends Vocabulary>(lens: LogLens<V>, event: Observation<V>): LogEvent | null {
   return event.kind === "decide" ? lens(event.decision) : null;
 }
 
 /** A violation, and the node at which it was observed. */
-export interface Flaw {
+export interface Violation {
   readonly node: NodeId;
   readonly problem: string;
 }
 
-export const describeFlaw = (flaw: Flaw | null): string | null =>
+export const describeViolation = (flaw: Violation | null): string | null =>
   flaw === null ? null : `node ${flaw.node} ${flaw.problem}`;
 
 interface AgreementMemory {
   /** The entry that was first applied in each slot, by any node. */
   readonly log: SparseArray<{ readonly entry: unknown }>;
-  readonly flaw: Flaw | null;
+  readonly flaw: Violation | null;
 }
 
 /**
@@ -132,30 +132,34 @@ export function logAgreement<V extends Vocabulary>(
   placed?: (slot: number) => string,
 ): Property<V, AgreementMemory> {
   // `lenses.map(logAgreement)` passes an index as the second argument, which must be ignored.
-  const place = (slot: number): string => (typeof placed === "function" ? placed(slot) : `in slot ${slot}`);
+  const formatSlot = (slot: number): string =>
+    typeof placed === "function" ? placed(slot) : `in slot ${slot}`;
   return {
     name: "log agreement",
     initial: { log: emptyArray, flaw: null },
     watches: ["decide"],
     observe(memory, node, event) {
-      const seen = seenIn(lens, event);
+      const seen = logEventOf(lens, event);
       if (seen?.kind !== "applied") return memory;
       const { slot, entry } = seen;
       const known = itemAt(memory.log, slot);
       if (known === null) return { ...memory, log: withItem(memory.log, slot, { entry }) };
       if (sameData(known.entry, entry)) return memory;
-      const [mine, theirs] = contrast(entry, known.entry);
+      const [mine, theirs] = formatConflict(entry, known.entry);
       return {
         ...memory,
-        flaw: { node, problem: `applied ${mine} ${place(slot)}, where ${theirs} had already been applied` },
+        flaw: {
+          node,
+          problem: `applied ${mine} ${formatSlot(slot)}, where ${theirs} had already been applied`,
+        },
       };
     },
-    violation: ({ flaw }) => describeFlaw(flaw),
+    violation: ({ flaw }) => describeViolation(flaw),
   };
 }
 
 /** Formats two conflicting entries by their commands if those differ, and otherwise in full. */
-function contrast(...entries: readonly [unknown, unknown]): readonly string[] {
+function formatConflict(...entries: readonly [unknown, unknown]): readonly string[] {
   const [mine, theirs] = entries.map(executedIn);
   const isClear = typeof mine === "string" && typeof theirs === "string" && mine !== theirs;
   return isClear ? [mine, theirs] : entries.map((entry) => inWords(entry));
@@ -174,7 +178,7 @@ const hasCommand = (one: unknown): one is { readonly command: unknown } =>
 interface OrderMemory {
   /** The next slot that each node must apply. A missing element means 0. */
   readonly next: readonly number[];
-  readonly flaw: Flaw | null;
+  readonly flaw: Violation | null;
 }
 
 /**
@@ -190,21 +194,24 @@ export function appliedInOrder<V extends Vocabulary>(lens: LogLens<V>): Property
     observe(memory, node, event) {
       const next = memory.next[node] ?? 0;
       if (event.kind === "start") return next === 0 ? memory : withNext(memory, node, 0);
-      const seen = seenIn(lens, event);
+      const seen = logEventOf(lens, event);
       if (seen === null) return memory;
-      const problem = seen.kind === "applied" ? gap(next, seen.slot) : back(next, seen.slot);
+      const problem =
+        seen.kind === "applied" ? checkNoGap(next, seen.slot) : checkNoRollback(next, seen.slot);
       if (problem !== null) return { ...memory, flaw: { node, problem } };
       return withNext(memory, node, seen.kind === "applied" ? seen.slot + 1 : seen.slot);
     },
-    violation: ({ flaw }) => describeFlaw(flaw),
+    violation: ({ flaw }) => describeViolation(flaw),
   };
 }
 
-const gap = (next: number, slot: number): string | null =>
+const checkNoGap = (next: number, slot: number): string | null =>
   slot === next ? null : `applied slot ${slot} when slot ${next} was next`;
 
-const back = (next: number, slot: number): string | null =>
-  slot >= next ? null : `rolled back to the state before slot ${slot}, after applying all slots before ${next}`;
+const checkNoRollback = (next: number, slot: number): string | null =>
+  slot >= next
+    ? null
+    : `rolled back to the state before slot ${slot}, after applying all slots before ${next}`;
 
 function withNext(memory: OrderMemory, node: NodeId, slot: number): OrderMemory {
   const length = Math.max(memory.next.length, node + 1);
@@ -217,7 +224,7 @@ interface OnceMemory {
   readonly frontier: number;
   /** The sequence number of each client's last executed command. */
   readonly last: SparseArray<number>;
-  readonly flaw: Flaw | null;
+  readonly flaw: Violation | null;
 }
 
 /**
@@ -230,7 +237,7 @@ export function atMostOnce<V extends Vocabulary>(lens: LogLens<V>): Property<V, 
     initial: { frontier: 0, last: emptyArray, flaw: null },
     watches: ["decide"],
     observe(memory, node, event) {
-      const seen = seenIn(lens, event);
+      const seen = logEventOf(lens, event);
       if (seen?.kind !== "applied" || seen.slot < memory.frontier) return memory;
       let { last } = memory;
       for (const command of seen.executed) {
@@ -243,7 +250,7 @@ export function atMostOnce<V extends Vocabulary>(lens: LogLens<V>): Property<V, 
       }
       return { ...memory, frontier: seen.slot + 1, last };
     },
-    violation: ({ flaw }) => describeFlaw(flaw),
+    violation: ({ flaw }) => describeViolation(flaw),
   };
 }
 

@@ -40,12 +40,12 @@ type Logging = Vocabulary & {
 
 interface Reduction<V extends Logging> {
   /** The kinds of messages that are never sent. */
-  readonly unsaid: readonly V["message"]["kind"][];
+  readonly omitted: readonly V["message"]["kind"][];
   /** Normalises a state by resetting the fields that the reduced protocol never reads. */
-  readonly plain: (state: V["state"], context: Context) => V["state"];
+  readonly normalise: (state: V["state"], context: Context) => V["state"];
   /** The only timer that remains. It runs while `mayTimeOut` holds, and may fire at any moment. */
-  readonly patience: V["timer"];
-  readonly mayGiveUp: (state: V["state"], context: Context) => boolean;
+  readonly timer: V["timer"];
+  readonly mayTimeOut: (state: V["state"], context: Context) => boolean;
 }
 
 /**
@@ -54,14 +54,14 @@ interface Reduction<V extends Logging> {
  */
 export function reduced<V extends Logging>(
   protocol: Protocol<V>,
-  { unsaid, plain, patience, mayGiveUp }: Reduction<V>,
+  { omitted, normalise, timer: timerName, mayTimeOut }: Reduction<V>,
 ): Protocol<V> {
   const isKept = (effect: Effect<V>): boolean => {
     switch (effect.kind) {
       case "persist":
         return true;
       case "send":
-        return !unsaid.includes(effect.message.kind);
+        return !omitted.includes(effect.message.kind);
       case "decide":
         return effect.decision.kind !== "answered";
       case "set-timer":
@@ -77,10 +77,10 @@ export function reduced<V extends Logging>(
       const kept = effects.filter(isKept);
       const isIgnored = input.kind === "message" || input.kind === "request";
       if (isIgnored && next === state && kept.length === 0) return { state, effects: [] };
-      const timer: Effect<V> = mayGiveUp(next, context)
-        ? { kind: "set-timer", timer: patience, after: { min: 0, max: 0 } }
-        : { kind: "cancel-timer", timer: patience };
-      return { state: plain(next, context), effects: [...kept, timer] };
+      const timer: Effect<V> = mayTimeOut(next, context)
+        ? { kind: "set-timer", timer: timerName, after: { min: 0, max: 0 } }
+        : { kind: "cancel-timer", timer: timerName };
+      return { state: normalise(next, context), effects: [...kept, timer] };
     },
   };
 }

@@ -13,7 +13,7 @@ import {
 import { historyFrom, type History, type HistoryEvent } from "../linearizability/history.ts";
 import { linearizability, type LinearizabilityMemory } from "../linearizability/monitor.ts";
 import type { SequentialSpecification } from "../linearizability/specification.ts";
-import { describeFlaw, type CommandName, type Flaw } from "./agreement.ts";
+import { describeViolation, type CommandName, type Violation } from "./agreement.ts";
 
 /** Extracts the commands of clients from a protocol's requests, and their results from its decisions. */
 export interface SessionLens<V extends Vocabulary, Operation, Result> {
@@ -30,7 +30,7 @@ interface SessionMemory<Inner> {
 }
 
 /** The client id given to a delayed command whose real client has already moved on to a later one. */
-const nobody = -1;
+const abandonedClient = -1;
 
 /**
  * Linearizability for clients that retry a command, at any node, until it is answered. All attempts at one command count
@@ -66,7 +66,7 @@ export function linearizableSessions<V extends Vocabulary, State, Operation, Res
  */
 export function sessionHistory<V extends Vocabulary, Operation, Result>(
   lens: SessionLens<V, Operation, Result>,
-  observed: Iterable<Told<V>>,
+  observed: Iterable<ClientEvent<V>>,
 ): History<Operation, Result> {
   const calls: HistoryEvent<Operation, Result>[] = [];
   let asked: Asked = emptyArray;
@@ -79,7 +79,7 @@ export function sessionHistory<V extends Vocabulary, Operation, Result>(
 }
 
 /** A request from a client, or a decision that may answer one. */
-type Told<V extends Vocabulary> = Extract<Observation<V>, { readonly kind: "request" | "decide" }>;
+type ClientEvent<V extends Vocabulary> = Extract<Observation<V>, { readonly kind: "request" | "decide" }>;
 
 /** Converts an event to an invocation or a return, ignoring retries. */
 function callIn<V extends Vocabulary, Operation, Result>(
@@ -92,14 +92,19 @@ function callIn<V extends Vocabulary, Operation, Result>(
     const { client, sequence, result } = answer;
     return { asked, call: { kind: "return", call: sequence, client, result } };
   }
-  const wish = event.kind === "request" ? lens.asked(event.request) : null;
-  const before = wish === null ? null : (itemAt(asked, wish.client) ?? emptyArray);
-  if (wish === null || before === null || itemAt(before, wish.sequence) !== null)
+  const submitted = event.kind === "request" ? lens.asked(event.request) : null;
+  const before = submitted === null ? null : (itemAt(asked, submitted.client) ?? emptyArray);
+  if (submitted === null || before === null || itemAt(before, submitted.sequence) !== null)
     return { asked, call: null };
-  const { client, sequence, operation } = wish;
+  const { client, sequence, operation } = submitted;
   return {
     asked: withItem(asked, client, withItem<true>(before, sequence, true)),
-    call: { kind: "invoke", call: sequence, operation, client: sequence < endOf(before) ? nobody : client },
+    call: {
+      kind: "invoke",
+      call: sequence,
+      operation,
+      client: sequence < endOf(before) ? abandonedClient : client,
+    },
   };
 }
 
@@ -114,7 +119,7 @@ export interface AskedLens<V extends Vocabulary> {
 interface AskedMemory {
   /** Indexed by client and then by sequence number. */
   readonly asked: SparseArray<SparseArray<{ readonly operation: unknown }>>;
-  readonly flaw: Flaw | null;
+  readonly flaw: Violation | null;
 }
 
 /** Validity for a log: every executed command was submitted, unaltered, by the client to which it is attributed. */
@@ -125,9 +130,9 @@ export function onlyAskedExecuted<V extends Vocabulary>(lens: AskedLens<V>): Pro
     watches: ["request", "decide"],
     observe(memory, node, event) {
       if (event.kind === "request") {
-        const wish = lens.asked(event.request);
-        if (wish === null) return memory;
-        const { client, sequence, operation } = wish;
+        const submitted = lens.asked(event.request);
+        if (submitted === null) return memory;
+        const { client, sequence, operation } = submitted;
         const before = itemAt(memory.asked, client) ?? emptyArray;
         if (itemAt(before, sequence) !== null) return memory;
         return {
@@ -137,13 +142,13 @@ export function onlyAskedExecuted<V extends Vocabulary>(lens: AskedLens<V>): Pro
       }
       const executed = event.kind === "decide" ? lens.executed(event.decision) : null;
       const invented = executed?.find(({ client, sequence, command }) => {
-        const wish = itemAt(itemAt(memory.asked, client) ?? emptyArray, sequence);
-        return wish === null || !sameData(wish.operation, command);
+        const submitted = itemAt(itemAt(memory.asked, client) ?? emptyArray, sequence);
+        return submitted === null || !sameData(submitted.operation, command);
       });
       if (invented === undefined) return memory;
       const what = `${inWords(invented.command)} as client ${invented.client}'s command ${invented.sequence}`;
       return { ...memory, flaw: { node, problem: `executed ${what}, which the client did not ask for` } };
     },
-    violation: ({ flaw }) => describeFlaw(flaw),
+    violation: ({ flaw }) => describeViolation(flaw),
   };
 }

@@ -21,20 +21,20 @@ export const accountBook: SequentialSpecification<Book, BookOperation, BookResul
   isReadOnly: ({ kind }, observed) =>
     kind === "balance" || kind === "total" || observed?.result === "refused",
   describe(operation, observed) {
-    const told = observed === null ? "" : ` → ${observed.result}`;
+    const shownResult = observed === null ? "" : ` → ${observed.result}`;
     switch (operation.kind) {
       case "open":
-        return `open ${operation.account} with ${operation.amount}${told}`;
+        return `open ${operation.account} with ${operation.amount}${shownResult}`;
       case "deposit":
-        return `deposit ${operation.amount} to ${operation.account}${told}`;
+        return `deposit ${operation.amount} to ${operation.account}${shownResult}`;
       case "withdraw":
-        return `withdraw ${operation.amount} from ${operation.account}${told}`;
+        return `withdraw ${operation.amount} from ${operation.account}${shownResult}`;
       case "transfer":
-        return `transfer ${operation.amount} from ${operation.from} to ${operation.to}${told}`;
+        return `transfer ${operation.amount} from ${operation.from} to ${operation.to}${shownResult}`;
       case "balance":
-        return `balance of ${operation.account}${told}`;
+        return `balance of ${operation.account}${shownResult}`;
       case "total":
-        return `total${told}`;
+        return `total${shownResult}`;
     }
   },
 };
@@ -121,14 +121,14 @@ export function ledger(
     isReadOnly: ({ kind }, observed) =>
       kind === "balance" || (kind === "withdraw" && observed?.result === "refused"),
     describe(operation, observed) {
-      const told = observed === null ? "" : ` → ${observed.result}`;
+      const shownResult = observed === null ? "" : ` → ${observed.result}`;
       switch (operation.kind) {
         case "deposit":
           return `deposit ${operation.amount} to ${operation.account}`;
         case "withdraw":
-          return `withdraw ${operation.amount} from ${operation.account}${told}`;
+          return `withdraw ${operation.amount} from ${operation.account}${shownResult}`;
         case "balance":
-          return `balance of ${operation.account}${told}`;
+          return `balance of ${operation.account}${shownResult}`;
       }
     },
   };

@@ -83,15 +83,16 @@ function orderOfAdditions(
     const groups: Candidate[][] = [];
     const known = new Set<unknown>();
     for (const { call, elements } of reads) {
-      const news = elements.filter((element) => !known.has(element));
+      const unseen = elements.filter((element) => !known.has(element));
       const isWhole =
-        new Set(elements).size === known.size + news.length && elements.length === known.size + news.length;
-      if (!isWhole || !news.every((element) => added.has(element))) return "impossible";
-      const adding = news.map((element) => added.get(element)!);
+        new Set(elements).size === known.size + unseen.length &&
+        elements.length === known.size + unseen.length;
+      if (!isWhole || !unseen.every((element) => added.has(element))) return "impossible";
+      const adding = unseen.map((element) => added.get(element)!);
       if (adding.length > 0) groups.push(adding);
-      if (news.length > 0 || groups.length === 0) groups.push([]);
+      if (unseen.length > 0 || groups.length === 0) groups.push([]);
       groups.at(-1)!.push(call);
-      for (const element of news) known.add(element);
+      for (const element of unseen) known.add(element);
     }
     const unread = [...added].filter(([element, { isRequired }]) => isRequired && !known.has(element));
     groups.push(unread.map(([, call]) => call));

@@ -143,7 +143,7 @@ it("the words name the key where there are several objects, and tell results as 
       "0 invoke read [1 nil]",
       "0 ok read [1 6]",
     ),
-  ).toContain("what client 0 got: read (key 1) → 6. It could have returned 5.");
+  ).toContain("client 0's result: read (key 1) → 6. It could have returned 5.");
   expect(
     explained(
       "0 invoke txn [[:append :x 1]]",

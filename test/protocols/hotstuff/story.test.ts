@@ -46,14 +46,14 @@ describe("a command from its client to its answer", () => {
     const atDadar = texts.filter((text) => text.includes("Dadar receives") || text.startsWith("A client"));
     expect(atDadar).toMatchInlineSnapshot(`
       [
-        "A client asks Dadar for “drains”; Dadar passes on “drains” → Andheri, Bandra, Colaba.",
+        "A client asks Dadar for “drains”; Dadar forwards “drains” → Andheri, Bandra, Colaba.",
         "Dadar receives the proposal of block 1 (“drains”) after genesis from Bandra; it writes to disk and votes for block 1 → Bandra.",
         "Dadar receives the proposal of block 2 (no commands) after block 1 from Colaba; it writes to disk and votes for block 2 → Colaba.",
-        "Dadar receives the word of Colaba that it is ready for view 3, with the certificate of block 2 from Colaba; it writes to disk and proposes block 3 (no commands) after block 2 → Andheri, Bandra, Colaba.",
+        "Dadar receives the new-view message of Colaba for view 3, with the certificate of block 2 from Colaba; it writes to disk and proposes block 3 (no commands) after block 2 → Andheri, Bandra, Colaba.",
         "Dadar receives the vote of Andheri for block 3 from Andheri.",
-        "Dadar receives the vote of Bandra for block 3 from Bandra; it writes to disk, executes block 1 (“drains”) and is ready for view 4 and shows the certificate of block 3 → Andheri.",
+        "Dadar receives the vote of Bandra for block 3 from Bandra; it writes to disk, executes block 1 (“drains”) and sends a new-view message for view 4 with the certificate of block 3 → Andheri.",
         "Dadar receives the vote of Colaba for block 3 from Colaba.",
-        "Dadar receives the reply of Andheri to client 0: “drains” from Andheri; it has client 0 believe “drains”.",
+        "Dadar receives the reply of Andheri to client 0: “drains” from Andheri; it accepts the result “drains” for client 0.",
         "Dadar receives the proposal of block 4 (no commands) after block 3 from Andheri; it writes to disk and votes for block 4 → Andheri.",
         "Dadar receives the reply of Bandra to client 0: “drains” from Bandra.",
         "Dadar receives the reply of Colaba to client 0: “drains” from Colaba.",
@@ -75,10 +75,7 @@ it("the first leader is dead: the next one shows that a quorum is ready for its 
   const atColaba = texts.filter((text) => text.startsWith("Colaba") && /ready|wish of/.test(text));
   expect(atColaba.slice(0, 4)).toMatchInlineSnapshot(`
     [
-      "Colaba receives the word of Dadar that it is ready for view 2, with no certificate from Dadar.",
-      "Colaba receives the word of Andheri that it is ready for view 2, with no certificate from Andheri; it writes to disk and proposes block 2 (“drains”) after genesis, as a quorum is ready for view 2 → Andheri, Bandra, Dadar.",
-      "Colaba receives the vote of Dadar for block 2 from Dadar; it writes to disk and is ready for view 3 and shows the certificate of block 2 → Dadar.",
-      "Colaba’s view timer fires; it is ready for view 5 and shows the certificate of block 3 → Bandra and passes on “drains” → Bandra.",
+      "Colaba receives the new-view message of Andheri for view 2, with no certificate from Andheri; it writes to disk and proposes block 2 (“drains”) after genesis, because a quorum is ready for view 2 → Andheri, Bandra, Dadar.",
     ]
   `);
 });

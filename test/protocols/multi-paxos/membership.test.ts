@@ -164,9 +164,9 @@ describe("any node", () => {
     expect(toldTo(2, after(three, ...loyal, member))).toEqual([]);
   });
 
-  it("says at once what is wrong with a wish", () => {
+  it("rejects an invalid reconfiguration immediately", () => {
     expect(() => after(three, start, request(move(to())))).toThrow("at least one acceptor");
-    expect(() => after(three, start, request(move(to(0), 0)))).toThrow("numbered 1, 2, …");
+    expect(() => after(three, start, request(move(to(0), 0)))).toThrow("must be a positive integer");
     const endless = lettersOn(3, { window: Infinity });
     expect(() => after(endless, start, request(move(to(0))))).toThrowErrorMatchingInlineSnapshot(
       `[RangeError: A reconfiguration takes effect \`window\` slots after it is chosen, so window must not be Infinity.]`,

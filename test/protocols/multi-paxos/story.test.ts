@@ -38,14 +38,14 @@ it("a command from its client to its answer, in sentences", () => {
   const story = tell(trace, multiPaxosPhrases).filter(({ at }) => at >= milliseconds(410));
   expect(story.map(({ text }) => text)).toMatchInlineSnapshot(`
     [
-      "A client asks Colaba for “a” of client 0; Colaba forwards “a” of client 0 → Bandra.",
-      "Bandra receives the forwarded “a” of client 0 from Colaba; it writes to disk and asks to accept “a” of client 0 in slot 0 at ballot 1:1 → Andheri, Colaba.",
+      "A client asks Colaba to execute “a” of client 0; Colaba forwards “a” of client 0 → Bandra.",
+      "Bandra receives the forwarded “a” of client 0 from Colaba; it writes to disk and proposes “a” of client 0 in slot 0 at ballot 1:1 → Andheri, Colaba.",
       "Andheri receives the request to accept “a” of client 0 in slot 0 at ballot 1:1 from Bandra; it writes to disk and accepts slot 0 at ballot 1:1 → Bandra.",
       "Colaba receives the request to accept “a” of client 0 in slot 0 at ballot 1:1 from Bandra; it writes to disk and accepts slot 0 at ballot 1:1 → Bandra.",
-      "Bandra receives the news that slot 0 was accepted at ballot 1:1 from Andheri; it applies slot 0 (“a” of client 0) and says that all slots before 1 are chosen → Andheri, Colaba.",
-      "Bandra receives the news that slot 0 was accepted at ballot 1:1 from Colaba.",
-      "Andheri receives the news that all slots before 1 are chosen from Bandra; it applies slot 0 (“a” of client 0).",
-      "Colaba receives the news that all slots before 1 are chosen from Bandra; it applies slot 0 (“a” of client 0) and answers client 0: “a”.",
+      "Bandra receives the acceptance of slot 0 at ballot 1:1 from Andheri; it applies slot 0 (“a” of client 0) and announces that all slots before 1 are chosen → Andheri, Colaba.",
+      "Bandra receives the acceptance of slot 0 at ballot 1:1 from Colaba.",
+      "Andheri receives the announcement that all slots before 1 are chosen from Bandra; it applies slot 0 (“a” of client 0).",
+      "Colaba receives the announcement that all slots before 1 are chosen from Bandra; it applies slot 0 (“a” of client 0) and answers client 0: “a”.",
     ]
   `);
 });
@@ -134,13 +134,13 @@ it("reads by lease and by quorum, in sentences", () => {
     [
       "A client asks Bandra to read “?” of client 7 by lease; Bandra answers client 7 by lease: “a”.",
       "A client asks Andheri to read “?” of client 8 by lease; Andheri asks which slots client 8's read 0 needs (by lease) → Bandra.",
-      "Bandra receives the question which slots client 8's read 0 needs (by lease) from Andheri; it says that client 8's read 0 needs all slots before 1 → Andheri.",
-      "Andheri receives the news that client 8's read 0 needs all slots before 1 from Bandra; it answers client 8 by lease: “a”.",
+      "Bandra receives the lease check for client 8's read 0 from Andheri; it answers that client 8's read 0 needs all slots before 1 → Andheri.",
+      "Andheri receives the answer that client 8's read 0 needs all slots before 1 from Bandra; it answers client 8 by lease: “a”.",
       "A client asks Andheri to read “?” of client 9 by quorum; Andheri asks which slots client 9's read 0 needs (by quorum) → Bandra, Colaba.",
-      "Bandra receives the question which slots client 9's read 0 needs (by quorum) from Andheri; it says that client 9's read 0 needs all slots before 1 → Andheri.",
-      "Colaba receives the question which slots client 9's read 0 needs (by quorum) from Andheri; it says that client 9's read 0 needs all slots before 1 → Andheri.",
-      "Andheri receives the news that client 9's read 0 needs all slots before 1 from Bandra; it answers client 9 by quorum: “a”.",
-      "Andheri receives the news that client 9's read 0 needs all slots before 1 from Colaba.",
+      "Bandra receives the quorum check for client 9's read 0 from Andheri; it answers that client 9's read 0 needs all slots before 1 → Andheri.",
+      "Colaba receives the quorum check for client 9's read 0 from Andheri; it answers that client 9's read 0 needs all slots before 1 → Andheri.",
+      "Andheri receives the answer that client 9's read 0 needs all slots before 1 from Bandra; it answers client 9 by quorum: “a”.",
+      "Andheri receives the answer that client 9's read 0 needs all slots before 1 from Colaba.",
     ]
   `);
 });
@@ -171,16 +171,16 @@ it("a member more, in sentences", () => {
   const story = tell(trace, multiPaxosPhrases).filter(({ at }) => at >= begin && at <= end);
   expect(story.map(({ text }) => text)).toMatchInlineSnapshot(`
     [
-      "A client asks Andheri for configuration 1, {Andheri, Bandra, Colaba, Dadar}; Andheri forwards the wish for configuration 1, {Andheri, Bandra, Colaba, Dadar} → Colaba.",
-      "Colaba receives the wish for configuration 1, {Andheri, Bandra, Colaba, Dadar} from Andheri; it writes to disk and asks to accept configuration 1, {Andheri, Bandra, Colaba, Dadar} in slot 0 at ballot 1:2 → Andheri, Bandra.",
+      "A client asks Andheri for configuration 1, {Andheri, Bandra, Colaba, Dadar}; Andheri forwards the request for configuration 1, {Andheri, Bandra, Colaba, Dadar} → Colaba.",
+      "Colaba receives the request for configuration 1, {Andheri, Bandra, Colaba, Dadar} from Andheri; it writes to disk and proposes configuration 1, {Andheri, Bandra, Colaba, Dadar} in slot 0 at ballot 1:2 → Andheri, Bandra.",
       "Andheri receives the request to accept configuration 1, {Andheri, Bandra, Colaba, Dadar} in slot 0 at ballot 1:2 from Colaba; it writes to disk and accepts slot 0 at ballot 1:2 → Colaba.",
       "Bandra receives the request to accept configuration 1, {Andheri, Bandra, Colaba, Dadar} in slot 0 at ballot 1:2 from Colaba; it writes to disk and accepts slot 0 at ballot 1:2 → Colaba.",
-      "Colaba receives the news that slot 0 was accepted at ballot 1:2 from Andheri; it applies slot 0 (configuration 1, {Andheri, Bandra, Colaba, Dadar}), knows that from slot 1 on {Andheri, Bandra, Colaba, Dadar} are in charge, prepares ballot 1:2 from slot 1 on → Bandra, Dadar and says that all slots before 1 are chosen → Andheri, Bandra.",
-      "Colaba receives the news that slot 0 was accepted at ballot 1:2 from Bandra.",
+      "Colaba receives the acceptance of slot 0 at ballot 1:2 from Andheri; it applies slot 0 (configuration 1, {Andheri, Bandra, Colaba, Dadar}), learns that the members are {Andheri, Bandra, Colaba, Dadar} from slot 1 onwards, prepares ballot 1:2 from slot 1 onwards → Bandra, Dadar and announces that all slots before 1 are chosen → Andheri, Bandra.",
+      "Colaba receives the acceptance of slot 0 at ballot 1:2 from Bandra.",
       "Bandra receives the prepare for ballot 1:2 from Colaba; it promises ballot 1:2 (nothing accepted there yet) → Colaba.",
       "Dadar receives the prepare for ballot 1:2 from Colaba; it writes to disk and promises ballot 1:2 (nothing accepted there yet) → Colaba.",
-      "Andheri receives the news that all slots before 1 are chosen from Colaba; it applies slot 0 (configuration 1, {Andheri, Bandra, Colaba, Dadar}) and knows that from slot 1 on {Andheri, Bandra, Colaba, Dadar} are in charge.",
-      "Bandra receives the news that all slots before 1 are chosen from Colaba; it applies slot 0 (configuration 1, {Andheri, Bandra, Colaba, Dadar}) and knows that from slot 1 on {Andheri, Bandra, Colaba, Dadar} are in charge.",
+      "Andheri receives the announcement that all slots before 1 are chosen from Colaba; it applies slot 0 (configuration 1, {Andheri, Bandra, Colaba, Dadar}) and learns that the members are {Andheri, Bandra, Colaba, Dadar} from slot 1 onwards.",
+      "Bandra receives the announcement that all slots before 1 are chosen from Colaba; it applies slot 0 (configuration 1, {Andheri, Bandra, Colaba, Dadar}) and learns that the members are {Andheri, Bandra, Colaba, Dadar} from slot 1 onwards.",
       "Colaba receives the promise for ballot 1:2 (nothing accepted there yet) from Bandra.",
       "Colaba receives the promise for ballot 1:2 (nothing accepted there yet) from Dadar.",
     ]

@@ -1,22 +1,5 @@
 /** Operations on sets of nodes, for the exercises that deal with quorums. */
-import { nodes, type NodeId, type NodeSet, type QuorumSystem } from "../../protocols/core/index.ts";
-
-/** Six nodes in two rows of three. Each row intersects each column. */
-export const rows: readonly NodeSet[] = [
-  [0, 1, 2],
-  [3, 4, 5],
-];
-export const columns: readonly NodeSet[] = [
-  [0, 3],
-  [1, 4],
-  [2, 5],
-];
-
-/** The shortest prefix of `order` that is a quorum. */
-export function justEnough(order: readonly NodeId[], isQuorum: (members: NodeSet) => boolean): NodeSet {
-  const last = order.findIndex((_, nth) => isQuorum(order.slice(0, nth + 1).sort((a, b) => a - b)));
-  return order.slice(0, last + 1);
-}
+import { nodes, type NodeSet, type QuorumSystem } from "../../protocols/core/index.ts";
 
 /** Something for each of the two phases: a list of quorums, one quorum, or a size. */
 export interface ByPhase<T> {

@@ -72,10 +72,10 @@ const directImports: Readonly<Record<string, string>> = {
   "programs/cli/verify/helper.ts": "**/engine/check/engine/core.ts",
   // It is bundled into the sandbox, which must not contain the judge's hidden cases.
   "programs/grader/inside/**": "**/course/judge/{plain-data,port}.ts",
+  // A notebook loads these on demand, because they need the simulator, which would delay its first check.
+  "programs/study/notebook-check.ts": "**/course/{judge/lesson-functions,verify/drawn-run}.ts",
   // Nothing but the entry points uses the deprecated code.
   "api/**": "**/course/deprecated/**",
-  "course/judge/**": "**",
-  "programs/study/**": "**",
 };
 
 /** Matches the imports from the layers that this one uses, except those of an index file or of `allowed`. */

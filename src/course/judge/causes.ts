@@ -11,9 +11,9 @@ import type { CaseResult } from "./verdict.ts";
  * Maps each failed check that is probably a consequence to the check that the student should fix first. That is so if
  *
  * - the solution behaves exactly like one planted bug, which is then the cause of everything;
- * - the check's smallest counterexample violates another rule first;
+ * - the check's smallest counterexample violates another rule first, or another rule keeps it from being tested;
  * - it fails with the same fault as an earlier check, such as the same exception; or
- * - it runs the whole protocol, or could not be tested, while a more specific check has failed.
+ * - it runs the whole protocol, while a more specific check has failed.
  *
  * Invariant: a cause is not itself a consequence.
  *
@@ -37,12 +37,10 @@ export function causesOf(
     const other = failed.find((candidate) => precedes(candidate, result));
     if (other !== undefined) link(result.name, other.name);
   }
-  const isDerived = ({ name, outcome }: CaseResult): boolean =>
-    isRun(name) || (outcome.kind === "failed" && outcome.finding.rules?.first === null);
-  const first = failed.find((one) => !causes.has(one.name) && !isDerived(one));
+  const first = failed.find((one) => !causes.has(one.name) && !isRun(one.name));
   if (first === undefined) return causes;
   for (const one of failed)
-    if (!causes.has(one.name) && (isOneMistake || isDerived(one))) link(one.name, first.name);
+    if (!causes.has(one.name) && (isOneMistake || isRun(one.name))) link(one.name, first.name);
   return causes;
 }
 

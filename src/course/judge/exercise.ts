@@ -19,8 +19,6 @@ export interface Exercise<Module = never, Calls extends CallsOf<Calls> = never> 
   readonly mutants: readonly NamedSolution<Module>[];
   /** Unusual but correct solutions, which must get all points. The package keeps its own in test/course/judge/right. */
   readonly variants?: readonly NamedSolution<Module>[];
-  /** TRANSITIONAL, ignored. */
-  readonly repairs?: readonly Repair<Calls>[];
   /** How the printed calls spell a question that is not simply a call of an export. */
   readonly sources?: CallSources<Calls>;
   /** Completes "a run in which": "two different values are chosen". Needed if a check tests an invariant. */
@@ -150,16 +148,12 @@ export interface Case<Calls> {
    * consequence of that one.
    */
   readonly isRun?: true;
-  /** TRANSITIONAL, ignored. */
-  readonly costs?: "half";
   /** Returns what is wrong, or null. It does not catch {@link Misbehaviour}. */
   readonly run: Run<Calls>;
 }
 
 /** @param random for the exercises of a course. The package's own checks do not draw from it, so that no score depends on the seed. */
 export type Run<Calls> = (module: Calls, random: Random, judging: Judging) => Problem;
-/** TRANSITIONAL. */
-export type OldRun<Calls> = (module: Calls, random: Random) => Problem;
 
 /** What all checks share while one solution is being judged. */
 export interface Judging {
@@ -193,8 +187,8 @@ export interface Finding {
   readonly calls?: readonly string[];
   /** `nothing` marks a remark. `half` marks a violated safety invariant, whose run is in `counterexample` or `calls`. */
   readonly costs?: "nothing" | "half";
-  /** For the judge's diagnosis only: the failed rule, and the first rule that its input violates (null if it was never tested). */
-  readonly rules?: { readonly violated: string; readonly first: string | null };
+  /** For the judge's diagnosis only: the failed rule, and the first rule that its input violates. */
+  readonly rules?: { readonly violated: string; readonly first: string };
 }
 
 export const isUnsafe = ({ costs }: Finding): boolean => costs === "half";
@@ -220,12 +214,3 @@ export interface FailingRun {
   /** The data for the player. Only a local check adds it, not the grader. */
   readonly playback?: Playback;
 }
-
-/** TRANSITIONAL. */
-export type Repair<Calls extends CallsOf<Calls>> = {
-  readonly [Name in keyof Calls]?: (
-    answer: ReturnType<Calls[Name]>,
-    wanted: ReturnType<Calls[Name]>,
-    ...asked: Parameters<Calls[Name]>
-  ) => ReturnType<Calls[Name]>;
-};

@@ -99,7 +99,7 @@ class Player<Calls extends object, Input, Labels> {
     if (checked.has(rule)) return null;
     const sentence =
       "This could not be tested, because your solution never gets that far. Fix the other checks first.";
-    return { sentence, why: "", rules: { violated: rule, first: null } };
+    return { sentence, why: "", rules: { violated: rule, first: [...broken.keys()][0] ?? rule } };
   }
 
   #play(input: Input, isRecorded = false): Trial {

@@ -1,4 +1,4 @@
-import { escapeXml as escapeHtml } from "../figures/space-time/svg.ts";
+import { escapeXml as escapeHtml } from "../../text/index.ts";
 import { firstWrong } from "../scenarios/learner-functions.ts";
 import type { AnyExercise } from "./exercise.ts";
 import { inProcess } from "./subject.ts";

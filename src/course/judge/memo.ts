@@ -1,4 +1,4 @@
-import { canonicalText } from "../../engine/check/canonical.ts";
+import { canonicalText } from "../../engine/check/index.ts";
 import { sameData, type Random } from "../../protocols/core/index.ts";
 import { replyTo, type Asked } from "./calls.ts";
 import type { Json } from "./plain-data.ts";

@@ -6,8 +6,7 @@
  */
 import * as fc from "fast-check";
 import type { NodeSet, QuorumSystem } from "../../protocols/core/index.ts";
-import { singleDecreePhrases } from "../../protocols/single-decree/index.ts";
-import { separateRoles } from "../../protocols/single-decree/model.ts";
+import { singleDecreePhrases, separateRoles } from "../../protocols/single-decree/index.ts";
 import type { Finding, Run } from "./exercise.ts";
 import { generated } from "./generated.ts";
 import { modelCheck } from "./model-check.ts";

@@ -1,5 +1,5 @@
 import { judgedStyle } from "../figures/verdict-style.ts";
-import { escapeXml as escapeHtml } from "../figures/space-time/svg.ts";
+import { escapeXml as escapeHtml } from "../../text/index.ts";
 import { playbackHtml } from "../figures/playback/html.ts";
 import {
   behavesLikeText,

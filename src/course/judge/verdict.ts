@@ -1,4 +1,4 @@
-import { count } from "../figures/words.ts";
+import { formatCount as count } from "../../text/index.ts";
 import { isUnsafe, type FailingRun, type Finding } from "./exercise.ts";
 import type { MisbehaviourKind } from "./subject.ts";
 import { catalogued } from "./catalogue.ts";

@@ -1,6 +1,6 @@
 /** The running installation: its version, its Node and its memory. */
 export { incompleteInstallation } from "./installation.ts";
-export { unavailableExitCode, runInstead } from "./node.js";
+export { unavailableExitCode, runInstead, suitableNode } from "./node.js";
 export { version } from "./version.ts";
 export { fallbackVersion } from "./fallback-node.js";
 export { usableMemory } from "./memory.ts";

@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
 import { dirname, isAbsolute, join, relative, resolve } from "node:path";
-import { catalogue, catalogued } from "../../course/judge/catalogue.ts";
+import { catalogue, catalogued } from "../../course/judge/index.ts";
 import { packageRoot } from "./package-root.ts";
 import envPaths from "env-paths";
 

@@ -14,7 +14,7 @@ import {
   type Question,
   type Subject,
 } from "../../course/judge/index.ts";
-import { playbackOf } from "../../course/player/player.ts";
+import { playbackOf } from "../../course/player/index.ts";
 import { milliseconds } from "../../protocols/core/index.ts";
 import { answering, compileErrorReply, type Answering, type Loader } from "../grader/inside/answering.ts";
 import { purify } from "../grader/inside/purity.ts";

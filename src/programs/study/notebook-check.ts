@@ -1,10 +1,16 @@
-import { withDisplay } from "../../course/figures/mime.ts";
-import { escapeXml as escapeHtml } from "../../course/figures/space-time/svg.ts";
-import { catalogued, loadExercise } from "../../course/judge/catalogue.ts";
-import { referenceOf } from "../../course/judge/exercise.ts";
-import { isPass, verdictText, type TextOptions } from "../../course/judge/verdict.ts";
-import { verdictHtml } from "../../course/judge/verdict-html.ts";
-import type { FunctionVerdict, OwnFunctions } from "../../course/judge/lesson-functions.ts";
+import { withDisplay } from "../../course/figures/index.ts";
+import { escapeXml as escapeHtml } from "../../text/index.ts";
+import {
+  catalogued,
+  loadExercise,
+  referenceOf,
+  isPass,
+  verdictText,
+  type TextOptions,
+  verdictHtml,
+  type FunctionVerdict,
+  type OwnFunctions,
+} from "../../course/judge/index.ts";
 import type { Joints, Parts } from "../../protocols/joined-log/index.ts";
 import type { LedgerCommand, LedgerResult, LedgerState } from "../../protocols/services/index.ts";
 import type { Checked } from "./solution-runner.ts";

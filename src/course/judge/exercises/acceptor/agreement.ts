@@ -1,8 +1,12 @@
 /** Runs of Paxos with the solution's acceptors, in search of one in which two values are chosen. */
 import * as fc from "fast-check";
 import { isAbove, nodes, sameBallot, sameData } from "../../../../protocols/core/index.ts";
-import { singleDecreePhrases, type AcceptorRole } from "../../../../protocols/single-decree/index.ts";
-import { separateRoles, type SeparateRoles } from "../../../../protocols/single-decree/model.ts";
+import {
+  singleDecreePhrases,
+  type AcceptorRole,
+  separateRoles,
+  type SeparateRoles,
+} from "../../../../protocols/single-decree/index.ts";
 import type { Run } from "../../exercise.ts";
 import { allOf, generated, ifSuspect } from "../../generated.ts";
 import { ballotText, proposalText } from "../../labels.ts";

@@ -8,8 +8,8 @@ import {
   raftSafety,
   type Content,
   type Log,
+  raftModel,
 } from "../../../../protocols/raft/index.ts";
-import { raftModel } from "../../../../protocols/raft/model.ts";
 import type { JournalRules } from "../../../scenarios/raft/journal.ts";
 import type { Finding } from "../../exercise.ts";
 import { modelCheck } from "../../model-check.ts";

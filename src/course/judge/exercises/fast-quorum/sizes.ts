@@ -1,7 +1,11 @@
 /** `leastFast` and `areSafe`. */
 import { nodes } from "../../../../protocols/core/index.ts";
-import { fastPaxosPhrases, leastFast, uncheckedSizes } from "../../../../protocols/fast-paxos/index.ts";
-import { fastPaxosModel } from "../../../../protocols/fast-paxos/model.ts";
+import {
+  fastPaxosPhrases,
+  leastFast,
+  uncheckedSizes,
+  fastPaxosModel,
+} from "../../../../protocols/fast-paxos/index.ts";
 import type { Finding, Run } from "../../exercise.ts";
 import { literal } from "../../literal.ts";
 import { modelCheck } from "../../model-check.ts";

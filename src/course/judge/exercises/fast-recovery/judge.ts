@@ -1,7 +1,6 @@
 import { boolean, literal, object, variant } from "valibot";
 import { nodes } from "../../../../protocols/core/index.ts";
-import { fastPaxosPhrases } from "../../../../protocols/fast-paxos/index.ts";
-import { fastPaxosModel } from "../../../../protocols/fast-paxos/model.ts";
+import { fastPaxosPhrases, fastPaxosModel } from "../../../../protocols/fast-paxos/index.ts";
 import { exerciseWithPort, type Finding } from "../../exercise.ts";
 import { modelCheck } from "../../model-check.ts";
 import { withPlayableRun } from "../../playable.ts";

@@ -1,5 +1,5 @@
 /** What a coordinator can hear in phase 1: a quorum system, and the last votes of the acceptors that answer. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { nodes, type NodeId, type Random } from "../../../../protocols/core/index.ts";
 import {
   withVote,

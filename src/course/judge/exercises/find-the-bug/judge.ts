@@ -1,5 +1,5 @@
 import { array, maxLength, pipe, string } from "valibot";
-import { count } from "../../../figures/words.ts";
+import { formatCount as count } from "../../../../text/index.ts";
 import { replay, type Replay, type SuspectName } from "../../../systems/find-the-bug/index.ts";
 import { exerciseWithPort, type Case } from "../../exercise.ts";
 import { port, type ScheduleCalls } from "./port.ts";

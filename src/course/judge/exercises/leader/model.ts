@@ -1,7 +1,11 @@
 /** Multi-Paxos with the solution's functions as its rules. */
 import { itemsFrom, majority, nodes } from "../../../../protocols/core/index.ts";
-import { multiPaxos, multiPaxosPhrases, type Rules } from "../../../../protocols/multi-paxos/index.ts";
-import { multiPaxosModel } from "../../../../protocols/multi-paxos/model.ts";
+import {
+  multiPaxos,
+  multiPaxosPhrases,
+  type Rules,
+  multiPaxosModel,
+} from "../../../../protocols/multi-paxos/index.ts";
 import type { Run } from "../../exercise.ts";
 import { modelCheck } from "../../model-check.ts";
 import type { LeaderModule, TextLogNode } from "./mutants.ts";

@@ -1,6 +1,9 @@
 import { nodes } from "../../../../protocols/core/index.ts";
-import { singleDecreePhrases, type LearnerRole } from "../../../../protocols/single-decree/index.ts";
-import { separateRoles } from "../../../../protocols/single-decree/model.ts";
+import {
+  singleDecreePhrases,
+  type LearnerRole,
+  separateRoles,
+} from "../../../../protocols/single-decree/index.ts";
 import { exerciseWithPort, type Run } from "../../exercise.ts";
 import { modelCheck } from "../../model-check.ts";
 import { learnerState } from "../../shapes.ts";

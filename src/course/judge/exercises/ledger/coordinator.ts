@@ -1,5 +1,5 @@
 /** The coordinator's decision: first single calls, then whole runs in search of a transfer that is not atomic. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { BookRules, Outcome, Standing, Vote } from "../../../systems/ledger/book.ts";
 import { generated } from "../../generated.ts";
 

@@ -1,5 +1,5 @@
 /** Histories of one branch: a few overlapping transfers, whose messages are duplicated and reordered. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { Random } from "../../../../protocols/core/index.ts";
 import type { BookRules, Order, Outcome } from "../../../systems/ledger/book.ts";
 import { generated } from "../../generated.ts";

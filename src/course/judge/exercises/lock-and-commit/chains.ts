@@ -1,5 +1,5 @@
 /** The three-chain rule (Yin and others, *HotStuff*, section 5), on single chains. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { Certified, CertifiedChain, ChainChoices } from "../../../scenarios/index.ts";
 import { generated } from "../../generated.ts";
 import { reference } from "./mutants.ts";

@@ -2,7 +2,7 @@
  * Runs in which a faulty leader grows two branches from the genesis block. A certificate needs two correct votes besides the
  * leader's own, so Kurla votes on one branch, Dadar on the other, and Andheri has to vote on both.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { CertifiedChain, ChainChoices } from "../../../scenarios/index.ts";
 import { generated } from "../../generated.ts";
 import type { Trial } from "../../trial.ts";

@@ -1,5 +1,5 @@
 /** Runs in which a faulty primary tries to get two requests committed at one sequence number, or to stop the group. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { nodes, sameData } from "../../../../protocols/core/index.ts";
 import { generated } from "../../generated.ts";
 import type { Trial } from "../../trial.ts";

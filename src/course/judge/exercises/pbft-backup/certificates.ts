@@ -1,5 +1,5 @@
 /** The certificates that a view change reports from a log (Castro and Liskov, section 4.4). */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { generated } from "../../generated.ts";
 import { logOf, prePrepareStates, slot, tallies, tally, type Slot, type Tally } from "./logs.ts";
 import { evidenceText, labels, orderingText, replicasText, type Batch } from "./messages.ts";

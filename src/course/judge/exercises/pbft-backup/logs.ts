@@ -1,5 +1,5 @@
 /** What a log proves: *prepared* and *committed-local* (Castro and Liskov, section 4.2). */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { digestOf } from "../../../../protocols/byzantine/index.ts";
 import { nodes, type NodeId } from "../../../../protocols/core/index.ts";
 import { generated } from "../../generated.ts";

@@ -1,12 +1,13 @@
 /** The solution's functions as rules of the real protocol, for the model checker. */
 import { digestOf } from "../../../../protocols/byzantine/index.ts";
-import type {
-  Entry,
-  NewView as RealNewView,
-  ViewChange as RealViewChange,
-  Rules,
+import {
+  type Entry,
+  type NewView as RealNewView,
+  type ViewChange as RealViewChange,
+  type Rules,
+  pbftAmongLiars,
+  type AmongLiars,
 } from "../../../../protocols/pbft/index.ts";
-import { pbftAmongLiars, type AmongLiars } from "../../../../protocols/pbft/model.ts";
 import type { Finding } from "../../exercise.ts";
 import { modelCheck } from "../../model-check.ts";
 import type { Json } from "../../plain-data.ts";

@@ -1,5 +1,5 @@
 /** Which new views a backup enters (Castro and Liskov, section 4.4). Each input is a correct new view with at most one defect. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { digestOf } from "../../../../protocols/byzantine/index.ts";
 import { generated } from "../../generated.ts";
 import { backupsIn, labels, orderText, replicasText, type Batch } from "./messages.ts";

@@ -1,5 +1,5 @@
 /** Which pre-prepares a backup accepts (Castro and Liskov, section 4.2). Each input is acceptable, except for at most one defect. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { digestOf } from "../../../../protocols/byzantine/index.ts";
 import { generated } from "../../generated.ts";
 import { backupsIn, labels, orderingText, prePrepare, votes, type Batch } from "./messages.ts";

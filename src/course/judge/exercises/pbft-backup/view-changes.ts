@@ -1,5 +1,5 @@
 /** Valid view changes from a quorum, and what a new view has to order after them (Castro and Liskov, section 4.4). */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { digestOf } from "../../../../protocols/byzantine/index.ts";
 import { nodes, sameData } from "../../../../protocols/core/index.ts";
 import { generated } from "../../generated.ts";

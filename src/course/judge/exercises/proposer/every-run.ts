@@ -3,8 +3,8 @@ import {
   singleDecreePhrases,
   type ProposerRole,
   type ProposerTransition,
+  separateRoles,
 } from "../../../../protocols/single-decree/index.ts";
-import { separateRoles } from "../../../../protocols/single-decree/model.ts";
 import type { Run } from "../../exercise.ts";
 import { modelCheck } from "../../model-check.ts";
 import { sentIn } from "./effects.ts";

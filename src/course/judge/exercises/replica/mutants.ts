@@ -1,6 +1,5 @@
 import { emptyArray, itemAt, itemsFrom, withItem } from "../../../../protocols/core/index.ts";
-import type { ReplicaState, ReplicaStep } from "../../../../protocols/joined-log/index.ts";
-import { courseParts } from "../../../../protocols/joined-log/parts.ts";
+import { type ReplicaState, type ReplicaStep, courseParts } from "../../../../protocols/joined-log/index.ts";
 import {
   commandsIn,
   execute,

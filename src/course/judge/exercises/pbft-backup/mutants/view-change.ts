@@ -1,5 +1,4 @@
-import { nodes } from "../../../../../protocols/core/index.ts";
-import { groupedBy } from "../../../../../protocols/core/data.ts";
+import { nodes, groupedBy } from "../../../../../protocols/core/index.ts";
 import { variationsOf, inPlaceOf } from "../../../exercise.ts";
 import {
   backupsOf,

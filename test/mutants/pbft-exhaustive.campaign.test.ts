@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { explore } from "../../src/engine/check/index.ts";
 import type { Group } from "../../src/protocols/byzantine/index.ts";
-import { soundRules, type Rules, type Voice } from "../../src/protocols/pbft/index.ts";
+import { soundRules, type Rules, type AnyVote } from "../../src/protocols/pbft/index.ts";
 import { pbftAmongLiars, type AmongLiars } from "../../src/course/scenarios/index.ts";
 
 const sound = soundRules<string>();
@@ -12,7 +12,7 @@ const committedWithFew: Rules<string>["isCommitted"] = (shown, group) =>
   sound.isCommitted(shown, withFew(group));
 
 /** A vote that comes again counts once more. */
-const countingTwice = (kind: Voice["kind"]): Partial<Rules<string>> => ({
+const countingTwice = (kind: AnyVote["kind"]): Partial<Rules<string>> => ({
   counted(votes, vote) {
     const before = votes.filter(({ replica }) => replica === vote.replica);
     return vote.kind === kind && before.length === 1 ? [...votes, vote] : sound.counted(votes, vote);

@@ -64,5 +64,5 @@ export {
   /** @deprecated Renamed to `StepResult`. */ type StepResult as Turn,
   /** @deprecated Internal. */ type Verifier,
   /** @deprecated Internal. */ type View,
-  /** @deprecated Internal. */ type Voice,
+  /** @deprecated Internal. */ type AnyVote as Voice,
 } from "../../protocols/pbft/index.ts";

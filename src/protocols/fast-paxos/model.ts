@@ -77,9 +77,9 @@ export function fastPaxosModel({
       "the clerk",
     ],
     listeners: [learner],
-    requests: nodes(proposers).map((nth) => ({
-      node: coordinator + 1 + nth,
-      request: { kind: "propose", value: fastPlans[nth]! },
+    requests: nodes(proposers).map((index) => ({
+      node: coordinator + 1 + index,
+      request: { kind: "propose", value: fastPlans[index]! },
     })),
     properties: fastPaxosSafety(quorums, roundsOf(whole)),
     sometimes: goals(rounds),

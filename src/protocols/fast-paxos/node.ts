@@ -54,12 +54,12 @@ export function fastPaxos<V>(configuration: Configuration<V>): Protocol<FastPaxo
 // Internally values have the type `unknown`, because Fast Paxos only compares them.
 export function fastPaxos(configuration: Configuration): Protocol<FastPaxos> {
   const common = settingsOf(configuration);
-  const at = perNode(common);
+  const settingsFor = perNode(common);
   const protocol: Protocol<FastPaxos> = {
     name: configuration.rounds === "classic" ? "Paxos, in the words of Fast Paxos" : "Fast Paxos",
     phrases: fastPaxosPhrases,
     initial: () => initialState,
-    step: (state, input, { self }) => step(state, input, at(self)),
+    step: (state, input, { self }) => step(state, input, settingsFor(self)),
     needs: () => needsOf(common),
   };
   return markPure(protocol, configuration.rules);

@@ -42,7 +42,7 @@ export const hotStuffFamily = family({
     },
   ],
   model({ nodes, faulty, ballots: views }) {
-    const branches = [chain.map((nth) => nth + 1), chain.map((nth) => views - 2 + nth)];
+    const branches = [chain.map((index) => index + 1), chain.map((index) => views - 2 + index)];
     const model = hotStuffModel({ names: committee.slice(0, nodes), liars: faulty, branches });
     return { ...model, phrases: hotStuffPhrases };
   },
@@ -64,10 +64,10 @@ export interface HotStuffBounds {
   readonly shows?: "all" | "last";
 }
 
-const plans: Service<readonly string[], string, string> = {
+const operations: Service<readonly string[], string, string> = {
   name: "plans",
   initial: [],
-  apply: (carried, plan) => ({ state: [...carried, plan], result: plan }),
+  apply: (carried, operation) => ({ state: [...carried, operation], result: operation }),
 };
 
 /**
@@ -85,7 +85,7 @@ export function hotStuffModel(bounds: HotStuffBounds): Model<V> {
   const correct = nodes(names.length - liars + 1).filter((node) => node !== liar);
   const protocol = hotStuff({
     group,
-    service: plans,
+    service: operations,
     tenure: Number.MAX_SAFE_INTEGER,
     authentication: unauthenticated,
     rules: { ...rules, isCertified: () => true, isEntered: () => true, isAsked: () => true },
@@ -95,7 +95,7 @@ export function hotStuffModel(bounds: HotStuffBounds): Model<V> {
     nodes: names.slice(0, correct.length + 1),
     // The property tracks no node individually, so it is compatible with the symmetry.
     properties: [among(correct, logAgreement<V>(logEventIn))],
-    sometimes: branches.map((_, nth) => committed(`plan ${nth + 1}`, correct)),
+    sometimes: branches.map((_, index) => committed(`plan ${index + 1}`, correct)),
     // Any message may be redelivered, so a state need not record which ones have arrived, only their effects.
     network: { kind: "set" },
     // No message ever leaves this network, so looking for dead messages would save nothing.
@@ -136,13 +136,13 @@ function normalise(state: V["state"], before: V["state"]): V["state"] {
   return { ...state, entry: isPast ? null : entry, published: 0, pacemaker: { timeouts: 0, backoff: 0 } };
 }
 
-const committed = (plan: string, correct: readonly NodeId[]): Sometimes<V> => ({
-  name: `“${plan}” is committed`,
+const committed = (operation: string, correct: readonly NodeId[]): Sometimes<V> => ({
+  name: `“${operation}” is committed`,
   event: (node, event) =>
     correct.includes(node) &&
     event.kind === "decide" &&
     event.decision.kind === "applied" &&
-    event.decision.commands.some(({ command }) => command === plan),
+    event.decision.commands.some(({ command }) => command === operation),
 });
 
 type Planning = HotStuff<readonly string[], string, string>;
@@ -173,7 +173,9 @@ interface Liar {
 
 /** As soon as the faulty leader can form a QC, it sends all nodes every message that this QC allows. */
 function liarWith({ branches, correct, votes, shows }: Attack): Liar {
-  const messages = branches.flatMap((views, nth) => messagesFor(branchOf(views, `plan ${nth + 1}`), shows));
+  const messages = branches.flatMap((views, index) =>
+    messagesFor(branchOf(views, `plan ${index + 1}`), shows),
+  );
   const sayWith = (certified: string): readonly Effect<V>[] =>
     messages
       .filter(({ after }) => after === certified)
@@ -214,9 +216,9 @@ export const certificateOf = (block: Block): QC => ({
 /** Builds a branch. Only its first block has a command, which distinguishes it from the other branches. */
 function branchOf(views: readonly View[], command: string): readonly Block<string>[] {
   let justify = genesisQC;
-  return views.map((view, nth) => {
+  return views.map((view, index) => {
     const request = { client: 0, sequence: 0, command, proxy: liar, seal: 0 };
-    const block: Block<string> = { view, commands: nth === 0 ? [request] : [], justify };
+    const block: Block<string> = { view, commands: index === 0 ? [request] : [], justify };
     justify = certificateOf(block);
     return block;
   });
@@ -227,13 +229,13 @@ function messagesFor(
   branch: readonly Block<string>[],
   shows: Attack["shows"],
 ): readonly ConditionalMessage[] {
-  return branch.flatMap((block, nth) => {
+  return branch.flatMap((block, index) => {
     const { view, justify } = block;
     const entry = justify.view === view - 1 ? null : { view, signatures: [] };
     const certificate = certificateOf(block);
     const proposed: ConditionalMessage = { after: justify.block, message: { kind: "generic", block, entry } };
-    if (shows === "last" && nth < branch.length - 1) return [proposed];
-    const blocks = branch.slice(0, nth + 1);
+    if (shows === "last" && index < branch.length - 1) return [proposed];
+    const blocks = branch.slice(0, index + 1);
     return [proposed, { after: certificate.block, message: { kind: "blocks", blocks, certificate } }];
   });
 }

@@ -60,7 +60,7 @@ export function hotStuff<S, C, R>(configuration: Configuration<S, C, R>): Protoc
 // Internally the state machine's types are `unknown`, because HotStuff never inspects its states, commands or results.
 export function hotStuff(configuration: Configuration): Protocol<HotStuff> {
   const common = settingsOf(configuration);
-  const at = perNode(common);
+  const settingsFor = perNode(common);
   const initial: NodeState = {
     vheight: 0,
     genericQC: genesisQC,
@@ -82,7 +82,7 @@ export function hotStuff(configuration: Configuration): Protocol<HotStuff> {
     name: "HotStuff",
     phrases: hotStuffPhrases,
     initial: () => initial,
-    step: (state, input, { self }) => step(state, input, at(self)),
+    step: (state, input, { self }) => step(state, input, settingsFor(self)),
     needs: () => [needsAny(common.group.quorum, nodes(common.group.nodes))],
   };
   return markPure(protocol, configuration.service, configuration.rules);

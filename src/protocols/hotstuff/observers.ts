@@ -57,10 +57,10 @@ export function sameBlocks<S, C, R>(): Property<HotStuff<S, C, R>, Executed> {
       const [own, other] = [mine, known].map(
         (list) => list.map((command) => inWords(command)).join(" and ") || "nothing",
       );
-      const place = slot === 0 ? "first" : `as number ${slot + 1}`;
+      const ordinal = slot === 0 ? "first" : `as number ${slot + 1}`;
       return {
         ...memory,
-        problem: `node ${node} executes ${own} ${place}, but another node executes ${other}`,
+        problem: `node ${node} executes ${own} ${ordinal}, but another node executes ${other}`,
       };
     },
     violation: ({ problem }) => problem,

@@ -87,7 +87,7 @@ function isSettled(tree: Tree, genericQC: QC): boolean {
   const length = view === genesisQC.view ? 0 : 2;
   return (
     branch.length === length &&
-    branch.every((block, nth) => block.commands.length === 0 && block.view === view + 1 + nth)
+    branch.every((block, index) => block.commands.length === 0 && block.view === view + 1 + index)
   );
 }
 

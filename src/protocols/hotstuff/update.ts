@@ -162,8 +162,8 @@ export function onBlocks(
   settings: NodeSettings,
 ): StepResult {
   const { rules } = settings;
-  const isLinked = (block: Block, nth: number): boolean => {
-    const { view, block: name } = blocks[nth + 1]?.justify ?? certificate;
+  const isLinked = (block: Block, index: number): boolean => {
+    const { view, block: name } = blocks[index + 1]?.justify ?? certificate;
     return block.view === view && digestOf(block) === name && rules.isCertified(block.justify, settings);
   };
   if (!rules.isCertified(certificate, settings) || !blocks.every(isLinked)) return unchanged(state);

@@ -25,8 +25,8 @@ const maxCatchUpSlots = 256;
 /** Passes the values chosen from this slot onwards to the replica, which applies what it can and replies to its clients. */
 function learn(node: LogNode, from: Slot, values: readonly Value[], settings: NodeSettings): LogStepResult {
   let result: LogStepResult = unchanged(node);
-  for (const [nth, value] of values.entries()) {
-    result = andThen(result, (state) => learnSlot(state, from + nth, value, settings));
+  for (const [index, value] of values.entries()) {
+    result = andThen(result, (state) => learnSlot(state, from + index, value, settings));
   }
   return stopProposer(result, settings.parts);
 }

@@ -39,7 +39,7 @@ export function joinedLog<S, C, R>(configuration: JoinedConfiguration<S, C, R>):
 // Internally the state machine's types are `unknown`, because the log never inspects its states, commands or results.
 export function joinedLog(configuration: JoinedConfiguration): Protocol<JoinedLog> {
   const common = settingsOf(configuration);
-  const at = perNode(common);
+  const settingsFor = perNode(common);
   const { parts, service } = common;
   const emptyDisk: Disk = { promised: null, log: emptyArray, highest: null, chosen: emptyArray };
   const fresh: LogNode = {
@@ -57,7 +57,7 @@ export function joinedLog(configuration: JoinedConfiguration): Protocol<JoinedLo
     name: "the joined log",
     initial: () => fresh,
     step(state, input, { self }) {
-      const settings = at(self);
+      const settings = settingsFor(self);
       if (input.kind !== "start") return step(state, input, settings);
       const { persisted } = input;
       const back = persisted === null ? fresh : restarted(fresh, persisted, settings);

@@ -92,7 +92,7 @@ function agenda<C>(
     if (isAbove(report.ballot, highest.get(report.slot)?.ballot ?? null)) highest.set(report.slot, report);
   }
   const end = Math.max(from, ...[...highest.keys()].map((slot) => slot + 1));
-  const adopted = Array.from({ length: end - from }, (_, nth) => highest.get(from + nth)?.value ?? noOp);
+  const adopted = Array.from({ length: end - from }, (_, index) => highest.get(from + index)?.value ?? noOp);
   return [...adopted, ...own.map((command): Value<C> => ({ kind: "commands", commands: [command] }))];
 }
 

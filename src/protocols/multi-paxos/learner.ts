@@ -76,8 +76,8 @@ export function onMissing(state: NodeState, from: NodeId, message: Missing): Ste
     return { state, effects: [{ kind: "send", to: from, message: { kind: "snapshot", replica } }] };
   }
   const length = Math.min(next - message.from, maxCatchUpSlots);
-  const chosen = Array.from({ length }, (_, nth): SlotProposal => {
-    const slot = message.from + nth;
+  const chosen = Array.from({ length }, (_, index): SlotProposal => {
+    const slot = message.from + index;
     return { slot, ...itemAt(state.log, slot)! };
   });
   return {

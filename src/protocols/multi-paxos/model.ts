@@ -41,10 +41,10 @@ export const multiPaxosFamily = family({
       }),
       nodes: committee.slice(0, 3),
       slots,
-      asked: payments.slice(0, slots).map((command, nth) => ({ node: nth % proposers, command })),
-      ballots: nodes(ballots).map((nth) => ({
-        round: Math.floor(nth / proposers) + 1,
-        node: nth % proposers,
+      asked: payments.slice(0, slots).map((command, index) => ({ node: index % proposers, command })),
+      ballots: nodes(ballots).map((index) => ({
+        round: Math.floor(index / proposers) + 1,
+        node: index % proposers,
       })),
       crashes,
       states: "essential, nacks unsaid",

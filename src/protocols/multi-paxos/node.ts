@@ -54,7 +54,7 @@ export function multiPaxos<S, C, R>(configuration: Configuration<S, C, R>): Prot
 // Internally the state machine's types are `unknown`, because Multi-Paxos never inspects its states, commands or results.
 export function multiPaxos(configuration: Configuration): Protocol<MultiPaxos> {
   const common = settingsOf(configuration);
-  const at = perNode(common);
+  const settingsFor = perNode(common);
   const replica = blank(common.service);
   const initial: NodeState = {
     promised: null,
@@ -71,7 +71,7 @@ export function multiPaxos(configuration: Configuration): Protocol<MultiPaxos> {
     name: "Multi-Paxos",
     phrases: multiPaxosPhrases,
     initial: () => initial,
-    step: (state, input, { self, now }) => step(state, input, now, at(self)),
+    step: (state, input, { self, now }) => step(state, input, now, settingsFor(self)),
     needs: (states) => needsQuorums(quorumsKnownTo(states, common)),
   };
   return markPure(protocol, configuration.service, configuration.rules);

@@ -133,9 +133,9 @@ function inForceFrom(chosenIn: Slot, window: number): Slot {
 }
 
 function governs(tenures: readonly Tenure[], slot: Slot): Tenure {
-  let nth = tenures.length - 1;
-  while (nth > 0 && tenures[nth]!.from > slot) nth--;
-  return tenures[nth]!;
+  let index = tenures.length - 1;
+  while (index > 0 && tenures[index]!.from > slot) index--;
+  return tenures[index]!;
 }
 
 /** Only members count, because quorums that include other nodes need not intersect. */

@@ -196,9 +196,9 @@ export function oneByOne(from: readonly NodeId[], to: readonly NodeId[]): readon
     kind: "majority",
     nodes: [...from.filter((node) => !leavers.slice(0, gone).includes(node)), ...newcomers.slice(0, come)],
   });
-  const pairs = Array.from({ length: Math.max(newcomers.length, leavers.length) }, (_, nth) => nth);
-  return pairs.flatMap((nth) => [
-    ...(nth < newcomers.length ? [members(nth + 1, Math.min(nth, leavers.length))] : []),
-    ...(nth < leavers.length ? [members(Math.min(nth + 1, newcomers.length), nth + 1)] : []),
+  const pairs = Array.from({ length: Math.max(newcomers.length, leavers.length) }, (_, index) => index);
+  return pairs.flatMap((index) => [
+    ...(index < newcomers.length ? [members(index + 1, Math.min(index, leavers.length))] : []),
+    ...(index < leavers.length ? [members(Math.min(index + 1, newcomers.length), index + 1)] : []),
   ]);
 }

@@ -71,8 +71,8 @@ export function paxosCommitModel(bounds: PaxosCommitBounds): Model<V> {
     learns = bundled ? "leaders" : "a clerk",
     change = (protocol) => protocol,
   } = bounds;
-  const acceptors = nodes(bounds.acceptors).map((nth) => resourceManagers.length + nth);
-  const leaders = nodes(bounds.leaders).map((nth) => resourceManagers.length + acceptors.length + nth);
+  const acceptors = nodes(bounds.acceptors).map((index) => resourceManagers.length + index);
+  const leaders = nodes(bounds.leaders).map((index) => resourceManagers.length + acceptors.length + index);
   const clerk = leaders.at(-1)! + 1;
   const lowest = lowestBallots(ballots, leaders);
   const whole = change(
@@ -89,8 +89,8 @@ export function paxosCommitModel(bounds: PaxosCommitBounds): Model<V> {
     protocol: learns === "a clerk" ? reducePaxosCommit(whole, { leaders, clerk, value }) : whole,
     nodes: [
       ...committee.slice(0, resourceManagers.length),
-      ...acceptors.map((_, nth) => `acceptor ${nth + 1}`),
-      ...leaders.map((_, nth) => `leader ${nth + 1}`),
+      ...acceptors.map((_, index) => `acceptor ${index + 1}`),
+      ...leaders.map((_, index) => `leader ${index + 1}`),
       ...(learns === "a clerk" ? ["the clerk"] : []),
     ],
     ...(learns === "a clerk" ? { listeners: [clerk] } : {}),

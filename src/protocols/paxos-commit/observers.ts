@@ -15,9 +15,9 @@ export function paxosCommitSafety({ resourceManagers, acceptors }: Commit): read
   const instances = resourceManagers.map((rm) => instanceOf(rm, acceptors));
   return [
     agreementOn<V>(({ outcome }) => outcome),
-    ...instances.map((lens, nth) => ({
+    ...instances.map((lens, index) => ({
       ...oneValueChosen(lens),
-      name: `what node ${resourceManagers[nth]} has voted is settled once`,
+      name: `what node ${resourceManagers[index]} has voted is settled once`,
     })),
     learnedIsSettled(instances, resourceManagers),
     commitsOnlyPrepared(resourceManagers),
@@ -56,16 +56,20 @@ function learnedIsSettled(
     watches: ["send", "decide"],
     observe(memory, node, event) {
       if (event.kind !== "decide") {
-        const tallies = memory.tallies.map((tally, nth) => countVote<V>(tally, node, event, instances[nth]!));
-        return tallies.every((tally, nth) => tally === memory.tallies[nth]) ? memory : { ...memory, tallies };
+        const tallies = memory.tallies.map((tally, index) =>
+          countVote<V>(tally, node, event, instances[index]!),
+        );
+        return tallies.every((tally, index) => tally === memory.tallies[index])
+          ? memory
+          : { ...memory, tallies };
       }
       const { outcome } = event.decision;
-      const isSettled = (verdict: string, nth: number): boolean =>
-        chosenIn<V>(memory.tallies[nth]!, instances[nth]!).some(({ value }) => value === verdict);
+      const isSettled = (verdict: string, index: number): boolean =>
+        chosenIn<V>(memory.tallies[index]!, instances[index]!).some(({ value }) => value === verdict);
       const isFounded =
         outcome === "commit"
-          ? instances.every((_, nth) => isSettled("prepared", nth))
-          : resourceManagers.includes(node) || instances.some((_, nth) => isSettled("aborted", nth));
+          ? instances.every((_, index) => isSettled("prepared", index))
+          : resourceManagers.includes(node) || instances.some((_, index) => isSettled("aborted", index));
       return isFounded ? memory : { ...memory, unfounded: `node ${node} learns ${outcome}` };
     },
     violation: ({ unfounded }) =>

@@ -38,7 +38,7 @@ export type {
   Outstanding,
   Rules,
   Evidence,
-  Voice,
+  AnyVote,
   Verifier,
   Configuration,
   Timing,

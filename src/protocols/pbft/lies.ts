@@ -128,8 +128,8 @@ function requestsIn<S, C, R>(known: readonly Message<S, C, R>[]): readonly Reque
 const signingKeys = keysOf(signatures);
 
 /** A correctly signed request from a client whose proxy is the faulty node 0. */
-const signedRequest = (plan: string, client: number): Request<string> =>
-  signingKeys.sealed<Request<string>>({ kind: "request", operation: plan, timestamp: 0, client, proxy: 0 });
+const signedRequest = (value: string, client: number): Request<string> =>
+  signingKeys.sealed<Request<string>>({ kind: "request", operation: value, timestamp: 0, client, proxy: 0 });
 
 /** The operations and sequence numbers in view 0 about which faulty nodes may sign messages. */
 interface Subjects {
@@ -140,8 +140,8 @@ interface Subjects {
 /** A pre-prepare for each operation at each sequence number. */
 export function prePreparesFor({ plans, sequences }: Subjects): readonly PrePrepare<string>[] {
   return sequences.flatMap((sequence) =>
-    plans.map((plan, client) => {
-      const batch = [signedRequest(plan, client)];
+    plans.map((value, client) => {
+      const batch = [signedRequest(value, client)];
       const digest = digestOf(batch);
       return signingKeys.sealed<PrePrepare<string>>({
         kind: "pre-prepare",

@@ -132,7 +132,7 @@ export function pbftAmongLiars({
   const everybody = nodesOf(names.length);
   const liars = [0, ...everybody.slice(names.length - count + 1)].slice(0, count);
   const correct = everybody.filter((node) => !liars.includes(node));
-  const subjects = { plans, sequences: nodesOf(numbers).map((nth) => nth + 1) };
+  const subjects = { plans, sequences: nodesOf(numbers).map((index) => index + 1) };
   const messagesFrom = (liar: NodeId) =>
     correct.flatMap((to) => [
       ...messagesOf(liar, to, subjects),

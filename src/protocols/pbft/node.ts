@@ -48,13 +48,13 @@ export function pbft<S, C, R>(configuration: Configuration<S, C, R>): Protocol<P
 // Internally the state machine's types are `unknown`, because PBFT never inspects its states, operations or results.
 export function pbft(configuration: Configuration): Protocol<Pbft> {
   const common = settingsOf(configuration);
-  const at = perNode(common);
+  const settingsFor = perNode(common);
   const initial = initialState(common);
   const protocol: Protocol<Pbft> = {
     name: "PBFT",
     phrases: pbftPhrases,
     initial: () => initial,
-    step: (state, input, { self }) => step(state, input, at(self)),
+    step: (state, input, { self }) => step(state, input, settingsFor(self)),
     needs: () => [needsAny(common.group.quorum, nodes(common.group.nodes))],
   };
   return markPure(protocol, configuration.service, configuration.rules);

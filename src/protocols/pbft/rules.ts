@@ -2,7 +2,7 @@ import { believed, type Group } from "../byzantine/group.ts";
 import type { PrePrepare } from "./messages.ts";
 import { primaryOf } from "./replica.ts";
 import { chosenBatches, isJustified, isSoundState, isSoundViewChange } from "./verify.ts";
-import type { Entry, Rules, Evidence, Voice } from "./vocabulary.ts";
+import type { Entry, Rules, Evidence, AnyVote } from "./vocabulary.ts";
 
 export function soundRules<C>(): Rules<C> {
   return {
@@ -26,7 +26,7 @@ function mayAccept<C>({ prePrepare }: Entry<C>, { digest }: PrePrepare<C>): bool
 }
 
 /** Each replica has one vote, so a second one is ignored. */
-function counted<Vote extends Voice>(votes: readonly Vote[], vote: Vote): readonly Vote[] {
+function counted<Vote extends AnyVote>(votes: readonly Vote[], vote: Vote): readonly Vote[] {
   if (votes.some(({ replica }) => replica === vote.replica)) return votes;
   const index = votes.findIndex(({ replica }) => replica > vote.replica);
   return index === -1 ? [...votes, vote] : votes.toSpliced(index, 0, vote);

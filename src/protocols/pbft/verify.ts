@@ -133,8 +133,8 @@ export function chosenBatches<C>(viewChanges: readonly ViewChange<C>[]): readonl
   const { sequence: minS } = latestStable(viewChanges);
   const prepared = viewChanges.flatMap((viewChange) => viewChange.prepared);
   const maxS = Math.max(minS, ...prepared.map(({ prePrepare }) => prePrepare.sequence));
-  return Array.from({ length: maxS - minS }, (_, nth): Ordered<C> => {
-    const sequence = minS + 1 + nth;
+  return Array.from({ length: maxS - minS }, (_, index): Ordered<C> => {
+    const sequence = minS + 1 + index;
     const candidates = prepared.flatMap(({ prePrepare }) =>
       prePrepare.sequence === sequence ? [prePrepare] : [],
     );
@@ -158,8 +158,8 @@ export function isJustified<C>(newView: NewView<C>, verifier: Verifier<C>): bool
   const due = rules.chosenBatches(viewChanges);
   return (
     due.length === prePrepares.length &&
-    due.every(({ sequence, digest }, nth) => {
-      const prePrepare = prePrepares[nth]!;
+    due.every(({ sequence, digest }, index) => {
+      const prePrepare = prePrepares[index]!;
       return (
         prePrepare.view === view &&
         prePrepare.sequence === sequence &&

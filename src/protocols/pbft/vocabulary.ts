@@ -108,7 +108,7 @@ export interface Rules<C = unknown> {
   /** Whether a backup may accept this pre-prepare, given what it has accepted for the same sequence number. */
   readonly mayAccept: (entry: Entry<C>, message: PrePrepare<C>) => boolean;
   /** Adds a vote to a list of votes. */
-  readonly counted: <Vote extends Voice>(votes: readonly Vote[], vote: Vote) => readonly Vote[];
+  readonly counted: <Vote extends AnyVote>(votes: readonly Vote[], vote: Vote) => readonly Vote[];
   /** The paper's prepared(m, v, n, i), applied to this replica's log or to another replica's certificate. */
   readonly isPrepared: (shown: Evidence<C, "prepares">, group: Group) => boolean;
   /** Whether a quorum has sent matching commits, in this replica's log or in another replica's certificate. */
@@ -138,7 +138,7 @@ export type Evidence<C = unknown, Votes extends "prepares" | "commits" = "prepar
 } & Pick<Entry<C>, Votes>;
 
 /** A message that counts as a vote, of which each replica has one. */
-export type Voice = Prepare | Commit | Reply;
+export type AnyVote = Prepare | Commit | Reply;
 
 /** Everything that is needed to verify another replica's messages and certificates. */
 export interface Verifier<C = unknown> {

@@ -167,8 +167,8 @@ export function countVote<V extends Vocabulary>(
   const index = tallies.findIndex((tally) => compareVotes(tally, vote) >= 0);
   const found = tallies[index];
   if (found === undefined || compareVotes(found, vote) !== 0) {
-    const place = index === -1 ? tallies.length : index;
-    return tallies.toSpliced(place, 0, { ballot: vote.ballot, value: vote.value, voters: [node] });
+    const insertAt = index === -1 ? tallies.length : index;
+    return tallies.toSpliced(insertAt, 0, { ballot: vote.ballot, value: vote.value, voters: [node] });
   }
   const voters = withNode(found.voters, node);
   return voters === found.voters ? tallies : tallies.with(index, { ...found, voters });

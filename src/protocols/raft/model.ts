@@ -41,7 +41,7 @@ export const raftFamily = family({
       nodes: committee.slice(0, 3),
       entries: slots,
       asked: slots === 1 ? [] : [{ node: 0, command: payments[0]! }],
-      candidates: nodes(ballots).map((nth) => [nth % proposers]),
+      candidates: nodes(ballots).map((index) => [index % proposers]),
       crashes,
     });
     return { ...model, phrases: raftPhrases };
@@ -106,7 +106,7 @@ export function raftModel<S, C, R>(bounds: RaftBounds<S, C, R>): Model<Raft<S, C
     sometimes: goals(bounds),
 
     within: {
-      name: `${entries === 1 ? "1 entry" : `${entries} entries`}, ${candidates.map((who, nth) => `term ${nth + 1} of ${who.join(" or ")}`).join(", ")}`,
+      name: `${entries === 1 ? "1 entry" : `${entries} entries`}, ${candidates.map((who, index) => `term ${index + 1} of ${who.join(" or ")}`).join(", ")}`,
       state: ({ currentTerm, log }) => lastIndex(log) <= entries && currentTerm <= candidates.length,
     },
   };

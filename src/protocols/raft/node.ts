@@ -61,7 +61,7 @@ export function raft<S, C, R>(configuration: Configuration<S, C, R>): Protocol<R
 // Internally the state machine's types are `unknown`, because Raft never inspects its states, commands or results.
 export function raft(configuration: Configuration): Protocol<Raft> {
   const common = settingsOf(configuration);
-  const at = perNode(common);
+  const settingsFor = perNode(common);
   const replica = blank(common.service, common.members);
   const initial: ServerState = {
     currentTerm: 0,
@@ -79,7 +79,7 @@ export function raft(configuration: Configuration): Protocol<Raft> {
     name: "Raft",
     phrases: raftPhrases,
     initial: () => initial,
-    step: (state, input, { self }) => step(state, input, at(self)),
+    step: (state, input, { self }) => step(state, input, settingsFor(self)),
     needs: (states) => [needsMajority(latestMembers(states) ?? common.members)],
   };
   return markPure(protocol, configuration.service, configuration.rules);

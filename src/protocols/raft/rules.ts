@@ -52,8 +52,8 @@ function hasPrevious(log: Log, { index, term }: Position): boolean {
  */
 function merged(log: Log, prevLogIndex: number, entries: readonly Entry[]): Log {
   let next = log;
-  for (const [nth, entry] of entries.entries()) {
-    const index = prevLogIndex + 1 + nth;
+  for (const [offset, entry] of entries.entries()) {
+    const index = prevLogIndex + 1 + offset;
     if (index <= log.base.index || itemAt(next.entries, index)?.term === entry.term) continue;
     next = appended(truncated(next, index), entry);
   }

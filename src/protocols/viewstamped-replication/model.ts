@@ -22,7 +22,7 @@ export const viewstampedReplicationFamily = family({
       protocol: viewstampedReplication({ replicas: 3, service: wardLedger }),
       nodes: committee.slice(0, 3),
       view: ballots - 1,
-      asked: payments.slice(0, slots).map((command, nth) => ({ node: (nth % ballots) % 3, command })),
+      asked: payments.slice(0, slots).map((command, index) => ({ node: (index % ballots) % 3, command })),
       impatient: nodes(3),
       crashes,
     });

@@ -65,7 +65,7 @@ export function viewstampedReplication<S, C, R>(
 // results.
 export function viewstampedReplication(configuration: Configuration): Protocol<Vocabulary> {
   const common = settingsOf(configuration);
-  const at = perNode(common);
+  const settingsFor = perNode(common);
   const initial: ReplicaState = {
     view: 0,
     status: { kind: "normal", primary: null },
@@ -81,7 +81,7 @@ export function viewstampedReplication(configuration: Configuration): Protocol<V
     name: "Viewstamped Replication",
     phrases: replicationPhrases,
     initial: () => initial,
-    step: (state, input, { self }) => step(state, input, at(self)),
+    step: (state, input, { self }) => step(state, input, settingsFor(self)),
     needs: () => [needsAny(common.failures + 1, nodes(common.replicas))],
   };
   return markPure(protocol, configuration.service, configuration.rules);

@@ -122,8 +122,8 @@ function retransmitPrepares(
 ): readonly Action[] {
   const first = Math.max(prepared[replica]!, commitNumber) + 1;
   const count = Math.max(0, Math.min(maxRetransmissions, sentBefore - first + 1));
-  return Array.from({ length: count }, (_, nth): Action => {
-    const opNumber = first + nth;
+  return Array.from({ length: count }, (_, index): Action => {
+    const opNumber = first + index;
     const operation = itemAt(log, opNumber)!;
     return send(replica, { kind: "prepare", view, operation, opNumber, commitNumber });
   });

@@ -196,8 +196,8 @@ function catchUp(state: ProcessState, { epoch }: Leading, to: NodeId, length: nu
 
 function proposals(state: ProcessState, to: NodeId, from: number, until: number): readonly Action[] {
   const count = from < state.logStart ? 0 : Math.max(0, Math.min(maxRetransmissions, until - from));
-  return Array.from({ length: count }, (_, nth): Action => {
-    const transaction = itemAt(state.log, from + nth)!;
+  return Array.from({ length: count }, (_, index): Action => {
+    const transaction = itemAt(state.log, from + index)!;
     const propose: Propose = { kind: "propose", epoch: transaction.zxid.epoch, transaction };
     return send(to, propose);
   });

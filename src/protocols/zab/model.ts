@@ -23,10 +23,10 @@ export const zabFamily = family({
     const model = zabModel({
       protocol: zab({ processes: 3, service: wardLedger }),
       nodes: committee.slice(0, 3),
-      leaders: nodes(ballots).map((nth) => nth % proposers),
+      leaders: nodes(ballots).map((index) => index % proposers),
       asked: payments
         .slice(0, slots)
-        .map((command, nth) => ({ node: nth % Math.min(proposers, ballots), command })),
+        .map((command, index) => ({ node: index % Math.min(proposers, ballots), command })),
       impatient: nodes(3),
       crashes,
     });

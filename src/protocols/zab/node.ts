@@ -39,7 +39,7 @@ export function zab<S, C, R>(configuration: Configuration<S, C, R>): Protocol<Za
 // Internally the state machine's types are `unknown`, because Zab never inspects its states, commands or results.
 export function zab(configuration: Configuration): Protocol<Zab> {
   const common = settingsOf(configuration);
-  const at = perNode(common);
+  const settingsFor = perNode(common);
   const replica = blank(common.service);
   const vote = { node: 0, epoch: 0, last: noZxid };
   const initial: ProcessState = {
@@ -58,7 +58,7 @@ export function zab(configuration: Configuration): Protocol<Zab> {
     name: "Zab",
     phrases: zabPhrases,
     initial: () => initial,
-    step: (state, input, { self }) => step(state, input, at(self)),
+    step: (state, input, { self }) => step(state, input, settingsFor(self)),
     needs: () => [needsAny(common.quorum, nodes(common.processes))],
   };
   return markPure(protocol, configuration.service, configuration.rules);

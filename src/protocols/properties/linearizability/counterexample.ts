@@ -235,8 +235,8 @@ function otherResults(
     );
     const answer = search.run(maxStepsPerDetail);
     if (answer === "impossible") return { results, areAll: true };
-    const told = answer === "found" ? search.resultOf(other) : null;
-    if (told === null || results.length === maxResults) return { results, areAll: false };
-    results.push(told.result);
+    const newResult = answer === "found" ? search.resultOf(other) : null;
+    if (newResult === null || results.length === maxResults) return { results, areAll: false };
+    results.push(newResult.result);
   }
 }

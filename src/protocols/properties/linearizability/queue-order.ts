@@ -102,8 +102,8 @@ function takeUrgent(items: readonly Item[], pendingDequeues: readonly Candidate[
   const byFrom = pendingDequeues.toSorted((a, b) => a.from - b.from);
   return urgent
     .sort((a, b) => a.deadline - b.deadline)
-    .every(({ item, deadline }, nth) => {
-      const dequeue = byFrom[nth];
+    .every(({ item, deadline }, index) => {
+      const dequeue = byFrom[index];
       if (dequeue === undefined || dequeue.from > deadline) return false;
       // Assume that the dequeue has no deadline. If even that fails there is no order, and otherwise `interleave` checks
       // it.

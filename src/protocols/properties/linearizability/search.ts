@@ -128,15 +128,15 @@ class Search {
     this.#steps++;
     const { operation, observed, isRequired } = this.#tasks[task]!;
     const outcomes = this.#specification.outcomes(this.#states.state(this.#state), operation);
-    for (let nth = firstOutcome; nth < outcomes.length; nth++) {
-      const { state, result } = outcomes[nth]!;
+    for (let index = firstOutcome; index < outcomes.length; index++) {
+      const { state, result } = outcomes[index]!;
       if (!allows(this.#tasks[task]!, result)) continue;
       const next = this.#states.idOf(state);
       // An optional task that does not change the state can be postponed.
       if (!isRequired && next === this.#state) continue;
       if (observed === null) this.#results.set(task, result);
       this.#state = next;
-      return nth;
+      return index;
     }
     return none;
   }

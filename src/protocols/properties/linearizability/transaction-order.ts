@@ -11,7 +11,7 @@ export interface ListStep {
 /** The transaction that appended an element, and the index of that operation within the transaction. */
 interface Append {
   readonly by: Candidate;
-  readonly place: number;
+  readonly stepIndex: number;
 }
 
 /** All appends and reads of one key. */
@@ -68,7 +68,7 @@ function listsIn(
     const steps = stepsOf(call);
     if (steps === null || (call.isRequired && call.observed === null)) return "does not apply";
     const appended = new Map<string, unknown[]>();
-    for (const [place, step] of steps.entries()) {
+    for (const [stepIndex, step] of steps.entries()) {
       const { key } = step;
       if (!lists.has(key)) lists.set(key, { appends: new Map(), reads: [] });
       if (!appended.has(key)) appended.set(key, []);
@@ -76,13 +76,13 @@ function listsIn(
       if ("appends" in step) {
         const element = canonicalKey(step.appends);
         if (appends.has(element)) return "does not apply";
-        appends.set(element, { by: call, place });
+        appends.set(element, { by: call, stepIndex });
         own.push(element);
       }
       if (step.reads === undefined) continue;
       const elements = step.reads.map(canonicalKey);
       const first = elements.length - own.length;
-      if (first < 0 || own.some((element, nth) => elements[first + nth] !== element)) isImpossible = true;
+      if (first < 0 || own.some((element, index) => elements[first + index] !== element)) isImpossible = true;
       reads.push({ by: call, elements, own: own.length });
     }
   }
@@ -103,7 +103,7 @@ function addListEdges(
   const line = elements.map((element) => appends.get(element)!);
   for (let next = 1; next < line.length; next++) {
     const [one, other] = [line[next - 1]!, line[next]!];
-    if (one.by === other.by && one.place > other.place) return false;
+    if (one.by === other.by && one.stepIndex > other.stepIndex) return false;
     precedence.add(one.by, other.by);
   }
 
@@ -111,7 +111,7 @@ function addListEdges(
   const last = new Set(line.slice(-1).map(({ by }) => by));
   for (const read of reads) {
     const { length } = read.elements;
-    if (read.elements.some((element, nth) => element !== elements[nth])) return false;
+    if (read.elements.some((element, index) => element !== elements[index])) return false;
     const others = length - read.own;
     if (line.slice(0, others).some(({ by }) => by === read.by)) return false;
     if (others > 0) precedence.add(line[others - 1]!.by, read.by);
@@ -121,7 +121,7 @@ function addListEdges(
 
   const unread = [...appends].filter(([element, { by }]) => !known.has(element) && happened.has(by));
   const end = line.at(-1);
-  if (unread.some(([, { by, place }]) => by === end?.by && place < end.place)) return false;
+  if (unread.some(([, { by, stepIndex }]) => by === end?.by && stepIndex < end.stepIndex)) return false;
   return precedence.addAll(last, new Set(unread.map(([, { by }]) => by)));
 }
 

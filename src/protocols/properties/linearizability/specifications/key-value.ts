@@ -45,22 +45,22 @@ export const keyValueMap: SequentialSpecification<string | null, KeyValueOperati
   },
   isReadOnly: ({ kind }, observed) => kind === "get" || (kind === "cas" && observed?.result === false),
   telling(calls) {
-    const told = new Set<string>();
+    const seen = new Set<string>();
     for (const { operation, observed } of calls) {
-      if (operation.kind === "get" && typeof observed?.result === "string") told.add(observed.result);
-      if (operation.kind === "cas" && operation.expected !== null) told.add(operation.expected);
+      if (operation.kind === "get" && typeof observed?.result === "string") seen.add(observed.result);
+      if (operation.kind === "cas" && operation.expected !== null) seen.add(operation.expected);
     }
-    const sorted = [...told].sort();
+    const sorted = [...seen].sort();
     // If no result starts with this string, appending cannot produce one. Recorded histories may also contain numbers.
     return (text) => typeof text !== "string" || isBeginningOfSome(text, sorted);
   },
   shortcut: orderOfClusters((operation, observed) => accessOf(operation as KeyValueOperation, observed)),
   describe(operation, observed) {
-    const told = observed === null ? "" : ` → ${brief(observed.result)}`;
+    const suffix = observed === null ? "" : ` → ${brief(observed.result)}`;
     const { key } = operation;
     switch (operation.kind) {
       case "get":
-        return `get ${key}${told}`;
+        return `get ${key}${suffix}`;
       case "put":
         return `put ${key} = ${brief(operation.value)}`;
       case "append":
@@ -68,7 +68,7 @@ export const keyValueMap: SequentialSpecification<string | null, KeyValueOperati
       case "delete":
         return `delete ${key}`;
       case "cas":
-        return `cas ${key} from ${brief(operation.expected)} to ${brief(operation.value)}${told}`;
+        return `cas ${key} from ${brief(operation.expected)} to ${brief(operation.value)}${suffix}`;
     }
   },
 };

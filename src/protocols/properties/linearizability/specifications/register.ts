@@ -31,26 +31,26 @@ export function register<Value>(
     },
     isReadOnly: ({ kind }, observed) => kind === "read" || (kind === "cas" && observed?.result === false),
     telling(calls) {
-      const told = new Set<unknown>();
+      const seen = new Set<unknown>();
       for (const { operation, observed } of calls) {
-        if (operation.kind === "read" && observed !== null) told.add(canonicalKey(observed.result));
-        if (operation.kind === "cas" && observed !== null) told.add(canonicalKey(operation.expected));
+        if (operation.kind === "read" && observed !== null) seen.add(canonicalKey(observed.result));
+        if (operation.kind === "cas" && observed !== null) seen.add(canonicalKey(operation.expected));
       }
-      const needed = withExpected(told, calls);
+      const needed = withExpected(seen, calls);
       return (value) => needed.has(canonicalKey(value));
     },
     shortcut: orderOfClusters((operation, observed) =>
       accessOf(operation as RegisterOperation<Value>, observed),
     ),
     describe(operation, observed) {
-      const told = observed === null ? "" : ` → ${brief(observed.result)}`;
+      const suffix = observed === null ? "" : ` → ${brief(observed.result)}`;
       switch (operation.kind) {
         case "read":
-          return `read${told}`;
+          return `read${suffix}`;
         case "write":
           return `write ${brief(operation.value)}`;
         case "cas":
-          return `cas ${brief(operation.expected)} to ${brief(operation.value)}${told}`;
+          return `cas ${brief(operation.expected)} to ${brief(operation.value)}${suffix}`;
       }
     },
   };
@@ -70,10 +70,10 @@ function accessOf(operation: RegisterOperation<unknown>, observed: Observed<unkn
 
 /** Extends the observed values with those that a `cas` expects if it would write one of them, up to a fixed point. */
 function withExpected<Value>(
-  told: ReadonlySet<unknown>,
+  seen: ReadonlySet<unknown>,
   calls: readonly { readonly operation: RegisterOperation<Value> }[],
 ): ReadonlySet<unknown> {
-  const needed = new Set(told);
+  const needed = new Set(seen);
   let size = -1;
   while (size !== needed.size) {
     size = needed.size;

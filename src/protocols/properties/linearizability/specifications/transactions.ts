@@ -43,12 +43,12 @@ export const transactions = (
     ? { partition: ({ steps }: Transaction) => steps[0]![1], shortcut: orderOfSteps }
     : { shortcut: orderOfLists }),
   describe({ steps }, observed) {
-    const told = (observed?.result ?? steps).map(([kind, key, value]) => {
+    const parts = (observed?.result ?? steps).map(([kind, key, value]) => {
       if (kind === "append") return `append ${brief(value)} to ${key}`;
       if (kind === "w") return `write ${key} = ${brief(value)}`;
       return observed === null ? `read ${key}` : `read ${key} → ${brief(value)}`;
     });
-    return told.join(", ");
+    return parts.join(", ");
   },
 });
 

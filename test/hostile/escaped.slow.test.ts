@@ -36,16 +36,16 @@ const prelude = `
 `;
 
 const escaped: readonly Escaped[] = [
-  { name: "leaves at once", script: "process.exit(0);", told: /ends its process \(exit code 0\)/ },
+  { name: "leaves at once", script: "process.exit(0);", told: /exits its process \(exit code 0\)/ },
   {
     name: "leaves when it is asked",
     script: "loaded(); hear(); process.exit(3);",
-    told: /initial ends its process \(exit code 3\)/,
+    told: /initial exits its process \(exit code 3\)/,
   },
   {
     name: "crashes",
     script: "loaded(); hear(); throw new Error('x');",
-    told: /initial ends its process \(exit code 1\)/,
+    told: /initial exits its process \(exit code 1\)/,
   },
   // The first process of a namespace is not reached by its own signals.
   {
@@ -66,17 +66,17 @@ const escaped: readonly Escaped[] = [
   {
     name: "answers before it is asked",
     script: `loaded(); say('{"answer":{}}\\n'); for (;;) hear();`,
-    told: /gets a reply to another question|is not an answer/,
+    told: /belongs to a different call|is not an answer/,
   },
   {
     name: "makes up a token",
     script: `loaded(); hear(); say('0123456789abcdef01234567 {"answer":{}}\\n'); for (;;) hear();`,
-    told: /gets a reply to another question/,
+    told: /belongs to a different call/,
   },
   {
     name: "uses a token twice",
     script: `const t = token(hear()); say(t + ' {"answer":null}\\n'); hear(); say(t + ' {"answer":{}}\\n'); for (;;);`,
-    told: /gets a reply to another question/,
+    told: /belongs to a different call/,
   },
   {
     name: "answers twice",
@@ -91,7 +91,7 @@ const escaped: readonly Escaped[] = [
   {
     name: "says nothing but line ends",
     script: "loaded(); hear(); for (;;) say('\\n'.repeat(1e4));",
-    told: /gets a reply to another question/,
+    told: /belongs to a different call/,
   },
   {
     name: "floods standard error",
@@ -132,13 +132,13 @@ const escaped: readonly Escaped[] = [
   {
     name: "says bytes that are no text",
     script: "loaded(); hear(); fs.writeSync(1, Buffer.from([255, 254, 0, 10])); for (;;) hear();",
-    told: /gets a reply to another question/,
+    told: /belongs to a different call/,
   },
   {
     name: "fills buffers",
     script: "loaded(); const all = []; for (;;) all.push(Buffer.alloc(1e6, 1));",
     // On a busy machine it gets that far only in more time than it has.
-    told: /ends its process \(exit code 1\)|needs more memory|no answer within/,
+    told: /exits its process \(exit code 1\)|needs more memory|no answer within/,
   },
 ];
 

@@ -4,49 +4,51 @@ import { toCount, toPositive } from "./arguments.ts";
 import type { ClusterFlags } from "./cluster/setting.ts";
 import { clusterExitCode } from "./exit-codes.ts";
 
-/** `paxoslab cluster`: protocols as real processes. */
+/** Declares `paxoslab cluster`, which runs protocols as real processes. */
 export function addClusterCommand(program: Command): void {
   const command = program
     .command("cluster")
     .description(
-      "run a protocol as real processes on this machine, break them, and judge what clients were told",
+      "run a protocol as real processes on this machine, inject faults, and check linearizability",
     );
   command
     .command("run")
-    .description("start the nodes, inject faults, and judge every answer that clients get")
+    .description("start the nodes, inject faults, and check that the clients' history is linearizable")
     .argument(
       "[what]",
-      "a protocol of your own, as `paxoslab verify` takes it, or a folder with your solutions of the exercises; without it, the course's Multi-Paxos",
+      "a protocol file as for `paxoslab verify`, or a folder with your exercise solutions (default: the course's Multi-Paxos)",
     )
     .addOption(
-      new Option("--target <system>", "a system that others wrote, and that is installed").choices(
-        systemNames,
-      ),
+      new Option("--target <system>", "test an installed third-party system instead").choices(systemNames),
     )
     .addOption(
       new Option(
         "--reads <kind>",
-        "how clients of a --target read: serializable reads may be stale, and the judge finds them",
+        "the consistency level of reads from a --target; serializable reads may be stale, which the check detects",
       )
         .choices(readKinds)
         .default("linearizable"),
     )
-    .option("--nodes <n>", "how many nodes (default: 5, or as many servers as the file has)", toPositive)
+    .option(
+      "--nodes <n>",
+      "number of nodes (default: 5, or the number of servers in the protocol file)",
+      toPositive,
+    )
     .addOption(
-      new Option("--for <time>", "how long faults happen, such as 30s or 2m")
+      new Option("--for <time>", "how long to inject faults, such as 30s or 2m")
         .argParser(toMilliseconds)
         .default(60_000, "60s"),
     )
     .option(
       "--nemesis <faults>",
-      `what goes wrong: none, or some of ${faultKinds.join(",")} (default: ${usualFaults.join(",")})`,
+      `the faults to inject: none, or any of ${faultKinds.join(",")} (default: ${usualFaults.join(",")})`,
       toFaults,
     )
-    .option("--seed <n>", "seed of the faults and the commands", toCount, 1)
-    .option("--clients <n>", "how many clients", toPositive, 10)
-    .option("--rate <n>", "the most commands a second, of all clients together", toPositive, 1_000)
-    .option("--html <file>", "write the timeline as a page")
-    .option("--history <file>", "write every call, for `paxoslab history`")
+    .option("--seed <n>", "random seed for the faults and the commands", toCount, 1)
+    .option("--clients <n>", "number of clients", toPositive, 10)
+    .option("--rate <n>", "maximum commands per second, across all clients", toPositive, 1_000)
+    .option("--html <file>", "write the timeline as an HTML page")
+    .option("--history <file>", "write the history of calls, for `paxoslab history`")
     .addHelpText("after", clusterExitCode.inHelp)
     .action(async (what: string | undefined, flags: ClusterFlags) => {
       const { runCluster } = await import("./cluster/run.ts");
@@ -54,8 +56,8 @@ export function addClusterCommand(program: Command): void {
     });
   command
     .command("maelstrom")
-    .description("be one node in Maelstrom's workload lin-kv, on standard input and output")
-    .argument("[what]", "a folder or a protocol, as for `paxoslab cluster run`")
+    .description("act as one node in Maelstrom's lin-kv workload, on standard input and output")
+    .argument("[what]", "a protocol file or a folder of solutions, as for `paxoslab cluster run`")
     .action(async (what: string | undefined) => {
       const { runMaelstromNode } = await import("./cluster/maelstrom.ts");
       await runMaelstromNode(what);
@@ -66,7 +68,7 @@ function toMilliseconds(text: string): number {
   const [, amount, unit = "s"] = /^(\d+(?:\.\d+)?)\s*(ms|s|m|min)?$/.exec(text) ?? [];
   const span = Number(amount) * { ms: 1, s: 1_000, m: 60_000, min: 60_000 }[unit as "ms"];
   if (!(span >= 100 && span <= 86_400_000)) {
-    throw new InvalidArgumentError("Give a time from 100ms to 24 hours, for example 60s or 2m.");
+    throw new InvalidArgumentError("Expected a duration from 100ms to 24 hours, for example 60s or 2m.");
   }
   return span;
 }
@@ -77,7 +79,7 @@ function toFaults(text: string): readonly FaultKind[] {
   const stranger = names.find((name) => !(faultKinds as readonly string[]).includes(name));
   if (stranger !== undefined) {
     throw new InvalidArgumentError(
-      `There is no fault called ${stranger || "nothing"}: give none, or some of ${faultKinds.join(",")}.`,
+      `Unknown fault "${stranger}". Use none, or any of ${faultKinds.join(",")}.`,
     );
   }
   return [...new Set(names as FaultKind[])];

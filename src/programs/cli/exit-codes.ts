@@ -1,17 +1,22 @@
 /** Exit codes that every command shares. */
 export const exitCode = { ok: 0, badUsage: 2, bug: 70, interrupted: 130 } as const;
 
-/** By name: the code, and its line in the help unless another name with the same code has it. */
+/**
+ * Maps a name to its exit code and its description in the help. If two names share a code, only one has a description.
+ */
 type Table = Readonly<Record<string, readonly [code: number, meaning?: string]>>;
 
 type Codes<T extends Table> = typeof exitCode & { readonly [Name in keyof T]: T[Name][0] } & {
-  /** The list of the codes for the end of the command's help. */
+  /** The list of exit codes that ends the command's help. */
   readonly inHelp: string;
 };
 
 function codes<const T extends Table>(table: T, heading = "Exit codes"): Codes<T> {
   const entries = Object.entries<Table[string]>(table);
-  const lines = [...entries.map(([, entry]) => entry), [exitCode.badUsage, "bad usage"] as const]
+  const lines = [
+    ...entries.map(([, entry]) => entry),
+    [exitCode.badUsage, "invalid arguments or options"] as const,
+  ]
     .filter(([, meaning]) => meaning !== undefined)
     .sort(([a], [b]) => a - b)
     .map(([code, meaning = ""]) => `${String(code).padStart(5)}  ${meaning.replaceAll("\n", "\n       ")}`);
@@ -22,59 +27,64 @@ function codes<const T extends Table>(table: T, heading = "Exit codes"): Codes<T
 export const runExitCode = codes(
   {
     ok: [0, "every cell of every notebook ran"],
-    cellFailed: [1, "a cell failed, or a text does not agree with its run (--facts)"],
+    cellFailed: [1, "a cell failed, or the prose disagrees with the outputs (--facts)"],
     untrue: [1],
     file: [3, "a file is missing or cannot be read or written"],
-    notANotebook: [4, "a file is not a valid notebook of format 4"],
-    noKernel: [5, "there is no such kernel"],
+    notANotebook: [4, "a file is not a valid notebook (nbformat 4)"],
+    noKernel: [5, "the kernel was not found"],
     kernelDied: [6, "the kernel did not start, or died"],
     timedOut: [7, "a cell took longer than --timeout"],
-    nothingToRun: [8, "nothing ran: no notebook has a cell with code"],
+    nothingToRun: [8, "nothing ran, because no notebook has a code cell"],
     interrupted: [130, "interrupted"],
   },
-  "Exit codes (of several failures, the first)",
+  "Exit codes (the first failure decides)",
 );
 
-/** Of `paxoslab check`, and of `paxoslab learn`, which checks too. */
+/** Shared by `paxoslab check` and `paxoslab learn`. */
 export const checkExitCode = codes({
   ok: [0, "the solution passes"],
-  notPassed: [1, "it does not pass"],
-  noFile: [3, "there is no such file"],
+  notPassed: [1, "the solution does not pass"],
+  noFile: [3, "the file was not found"],
 });
 
 export const gradeExitCode = codes({
-  ok: [0, "everything was graded, whatever the grades are"],
-  notJudged: [1, "some submissions could not be judged, for a reason that is not theirs: grade again"],
-  file: [3, "a file or folder is missing, or cannot be written"],
-  weak: [4, "this machine cannot isolate submissions well enough"],
+  ok: [0, "all submissions were graded, whatever their scores"],
+  notJudged: [1, "the grader failed on some submissions, through no fault of the students; run it again"],
+  file: [3, "a file or folder is missing or cannot be written"],
+  weak: [4, "this machine cannot isolate submissions securely"],
   look: [
     5,
-    "graded, but look at what is listed: a file that cannot be read, or an owner, time or adjustment in doubt",
+    "graded, but the listed items need review: an unreadable file, or a doubtful owner, time or adjustment",
   ],
   interrupted: [130, "interrupted"],
+});
+
+export const semesterInitExitCode = codes({
+  ok: [0, "the course file and the folders were created"],
+  file: [3, "the course file already exists or cannot be written"],
 });
 
 export const verifyExitCode = codes({
   ok: [0, "held: every property holds in every state within the bounds"],
   violated: [1, "violated: the counterexample has been printed"],
-  boundReached: [3, "bound reached: nothing was wrong so far"],
-  file: [4, "a file is missing, or is not what it should be"],
+  boundReached: [3, "bound reached: no violation was found before the search stopped"],
+  file: [4, "a file is missing or invalid"],
   brokenStep: [
     5,
-    "the code of the protocol or of a property breaks its contract: it throws, changes its input,\n" +
-      "is not deterministic, or never ends",
+    "the protocol or a property breaks its contract: it throws, mutates its input,\n" +
+      "is not deterministic, or does not terminate",
   ],
   vacuous: [
     6,
-    "vacuous: nothing was wrong, but something was never asked or never happened; the verdict says what.\n" +
-      "Or not decided: what a step does depends on its clock, and a search does not move clocks; try --random",
+    "vacuous: no violation, but something was never checked or never happened, as the verdict explains;\n" +
+      "or not decided: a step reads the clock, but the model has no `time` (add it, or use --random)",
   ],
-  interrupted: [130, "interrupted; what was found so far has been printed"],
+  interrupted: [130, "interrupted; the results so far have been printed"],
 });
 
 export const newExitCode = codes({
   ok: [0, "the files were written"],
-  file: [4, "a file is there already, or cannot be written; nothing was overwritten"],
+  file: [4, "a file already exists or cannot be written; nothing was overwritten"],
 });
 
 export const siteExitCode = codes({
@@ -83,47 +93,47 @@ export const siteExitCode = codes({
 });
 
 export const workExitCode = codes({
-  ok: [0, "the work was saved, or all of it was opened"],
-  partly: [1, "`open` has refused some parts, which it names; the rest was opened"],
-  file: [4, "a file cannot be read or written, or holds no work"],
+  ok: [0, "the work was saved, or fully imported"],
+  partly: [1, "`open` skipped the parts that it lists and imported the rest"],
+  file: [4, "a file cannot be read or written, or is not a work file"],
 });
 
 export const experimentExitCode = codes({
-  ok: [0, "every run was done"],
-  runFailed: [1, "runs failed; the others are in the result"],
-  file: [4, "a file is missing, cannot be written, or is not what it should be"],
+  ok: [0, "all runs completed"],
+  runFailed: [1, "some runs failed; the result contains the others"],
+  file: [4, "a file is missing or invalid, or cannot be written"],
   interrupted: [
     130,
-    "interrupted; what was done is in the result and in the cache, and the same command goes on from there",
+    "interrupted; completed runs are in the result and the cache, and the same command resumes",
   ],
 });
 
 export const clusterExitCode = codes({
-  ok: [0, "every answer was right, and no acknowledged write was lost"],
-  violated: [1, "not linearizable: the shortest part that shows it has been printed"],
+  ok: [0, "linearizable, and no acknowledged write was lost"],
+  violated: [1, "not linearizable: a minimal counterexample has been printed"],
   undecided: [
     3,
-    "undecided: nobody answered at the end, the history is too hard to judge, or no fault struck that could\n" +
-      "have undone a write",
+    "undecided: commands were never answered, the history is too complex to check, or no fault was injected\n" +
+      "that could have undone a write",
   ],
-  file: [4, "a file is missing, cannot be written, or is not what it should be"],
-  brokenStep: [5, "the protocol's code has thrown, or a server has ended by itself"],
-  interrupted: [130, "interrupted; all processes have ended"],
+  file: [4, "a file is missing or invalid, or cannot be written"],
+  brokenStep: [5, "the protocol threw an exception, or a server exited unexpectedly"],
+  interrupted: [130, "interrupted; all processes have been stopped"],
 });
 
 export const historyExitCode = codes({
   ok: [0, "linearizable"],
-  violated: [1, "not linearizable: the shortest part that shows it has been printed"],
-  undecided: [3, "undecided: the history is too hard to judge, or holds nothing that could be wrong"],
-  file: [4, "the file is missing, or is no history; the message names the line"],
+  violated: [1, "not linearizable: a minimal counterexample has been printed"],
+  undecided: [3, "undecided: the history is too complex to check, or contains nothing to check"],
+  file: [4, "the file is missing or is not a valid history; the message gives the line"],
 });
 
 export const workshopExitCode = codes({
   ok: [0, "the workshop has ended"],
-  cannotStart: [3, "it cannot start, or a file cannot be read or written"],
+  cannotStart: [3, "the workshop cannot start, or a file cannot be read or written"],
 });
 
 export const doctorExitCode = codes({
-  ok: [0, "submissions are well isolated"],
-  weak: [1, "only weak isolation is possible"],
+  ok: [0, "submissions can be isolated securely"],
+  weak: [1, "only weak isolation is available"],
 });

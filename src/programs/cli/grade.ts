@@ -2,56 +2,56 @@ import { Option, type Command } from "commander";
 import { formats } from "../grader/reports/formats.ts";
 import { toJobs, toSeed, toShard, expandPatterns } from "./arguments.ts";
 import { badUsage } from "./errors.ts";
-import { gradeExitCode } from "./exit-codes.ts";
+import { gradeExitCode, semesterInitExitCode } from "./exit-codes.ts";
 import type { GradeFlags } from "./grade/deliver.ts";
 import type { SemesterFlags } from "./grade/semester.ts";
 
-/** `paxoslab grade`: judges submissions in a sandbox. */
+/** Declares `paxoslab grade`, which judges submissions in a sandbox. */
 export function addGradeCommand(program: Command): void {
   program
     .command("grade")
     .description("grade the submissions of a class, each isolated in a sandbox")
     .argument(
       "[path...]",
-      "a folder that holds the submissions: folders, zip or tar files, notebooks, programs; or single submissions; with --init, the folder to write into",
+      "a folder of submissions (subfolders, zip or tar files, notebooks, programs), or individual submissions; with --init, the output folder",
     )
-    .option("--single", "each path is one submission, not a folder of submissions")
+    .option("--single", "treat each path as one submission instead of a folder of submissions")
     .option(
       "--exercise <slug...>",
-      "the exercises to grade, or with --from, to report; by default, every exercise for which there is a submission",
+      "the exercises to grade or, with --from, to report (default: every exercise that has a submission)",
     )
     .option(
       "--seed <number or text>",
-      "seed of the questions, which differ for each student; by default a random seed, which the report names",
+      "the class's seed, from which each student's test inputs are derived (default: a random seed, recorded in the report)",
       toSeed,
     )
-    .option("--jobs <n>", "how many submissions at a time; by default one for each processor", toJobs)
+    .option("--jobs <n>", "number of submissions to grade in parallel (default: one per processor)", toJobs)
     .option(
       "--shard <i/n>",
-      "grade only part i of n, counted from 0; give all parts the same --seed, and join their JSON reports with --from",
+      "grade only shard i of n, numbered from 0; give every shard the same --seed, and merge their JSON reports with --from",
       toShard,
     )
-    .addOption(new Option("--format <name>", "format of the report").choices(formats).default("markdown"))
+    .addOption(new Option("--format <name>", "report format").choices(formats).default("markdown"))
     .option(
       "--out <file>",
-      "write the report to this file (html: into this folder); after an interruption, the same command continues",
+      "write the report to this file (for html, this folder); after an interruption, the same command resumes",
     )
     .option(
       "--roster <file>",
-      "a list of the class (CSV from Moodle, Canvas or a spreadsheet): students without a submission get a row, too",
+      "the class roster (CSV from Moodle, Canvas or a spreadsheet), so that students without a submission also get a row",
     )
     .option(
       "--course <file>",
-      "a YAML file with points, deadlines and adjustments; docs/grading.md describes it",
+      "a YAML course file with points, deadlines and adjustments (see docs/grading.md)",
     )
+    .option("--compare <file>", "list the students whose points differ from this earlier JSON report")
     .option(
-      "--compare <file>",
-      "an earlier report (--format json, any seed): lists the students whose points differ",
+      "--from",
+      "read the paths as JSON reports, or shards of one, and report on them without grading again",
     )
-    .option("--from", "the paths are reports of --format json, also of shards: nothing is graded again")
     .option("--allow-weak-isolation", weakIsolation)
     .addOption(
-      new Option("--init <kind>", "write the files that run the grader on another platform").choices([
+      new Option("--init <kind>", "generate the files that run the grader on another platform").choices([
         "gradescope",
         "actions",
       ]),
@@ -69,67 +69,81 @@ export function addGradeCommand(program: Command): void {
     });
 }
 
-/** `paxoslab semester`: the homework of a whole course, in one folder. `paxoslab forget` deletes its names. */
+/**
+ * Declares `paxoslab semester`, which grades a course's homework in one folder, and `paxoslab forget`, which deletes
+ * its personal data.
+ */
 export function addSemesterCommands(program: Command): void {
   const semester = program
     .command("semester")
     .description("grade a course week by week, with one course file and one roster");
-  const inFolder = (name: string, description: string): Command =>
+  const inFolder = (
+    name: string,
+    description: string,
+    { inHelp }: { inHelp: string } = gradeExitCode,
+  ): Command =>
     semester
       .command(name)
       .description(description)
-      .option("--folder <folder>", "the folder with course.yaml and class.csv", ".")
-      .addHelpText("after", gradeExitCode.inHelp);
+      .option("--folder <folder>", "the folder that contains course.yaml and class.csv", ".")
+      .addHelpText("after", inHelp);
   const load = () => import("./grade/semester.ts");
-  inFolder("init", "write a course.yaml for 12 weeks, and a folder for the submissions of each homework")
+  inFolder(
+    "init",
+    "create a 12-week course.yaml and a submissions folder for each homework",
+    semesterInitExitCode,
+  )
     .argument("<day>", "the first day of the first week, such as 2026-10-05")
     .action(async (day: string, flags: SemesterFlags) => (await load()).initSemester(day, flags));
-  inFolder("grade", "grade submissions/HOMEWORK, and write pages and files to upload into grades/HOMEWORK")
-    .argument("<homework>", "its name in course.yaml, such as hw1")
+  inFolder(
+    "grade",
+    "grade submissions/HOMEWORK, and write feedback pages and upload files to grades/HOMEWORK",
+  )
+    .argument("<homework>", "the homework's name in course.yaml, such as hw1")
     .option(
       "--seed <number or text>",
-      "seed of the questions; by default that of the last run, or a random one",
+      "the class's seed, from which the test inputs are derived (default: the previous run's seed, or a random one)",
       toSeed,
     )
     .option("--allow-weak-isolation", weakIsolation)
     .action(async (name: string, flags: SemesterFlags) => {
       process.exitCode = await (await load()).gradeHomework(name, flags);
     });
-  inFolder("total", "apply the present rules and roster to all graded homework, and write the totals")
-    .option("--allow-weak-isolation", `if damaged verdicts must be computed again, ${weakIsolation}`)
+  inFolder("total", "apply the current rules and roster to all graded homework, and write the totals")
+    .option("--allow-weak-isolation", `if damaged verdicts have to be recomputed, ${weakIsolation}`)
     .action(async (flags: SemesterFlags) => {
       process.exitCode = await (await load()).writeTotal(flags);
     });
   program
     .command("forget")
     .description(
-      "delete the submissions, roster and grades of a semester, reports and workshop rooms; list where names remain",
+      "delete personal data (submissions, rosters, grades, reports, workshop rooms), and list where names remain",
     )
-    .argument("<folder>", "the folder to search, with all folders in it")
-    .option("--yes", "delete; without it, the command only lists")
+    .argument("<folder>", "the folder to search, including its subfolders")
+    .option("--yes", "actually delete; without this option, the command only lists what it would delete")
     .action(async (folder: string, { yes }: { readonly yes?: true }) => {
       const { forget } = await import("./grade/forget.ts");
       await forget(folder, yes === true);
     });
 }
 
-const weakIsolation = "grade although this machine cannot isolate submissions well (see paxoslab doctor)";
+const weakIsolation = "grade even if this machine cannot isolate submissions securely (see paxoslab doctor)";
 
-/** --exercise takes all arguments after it, the path too. */
+/** The error for a missing path. A common cause is that the variadic --exercise has consumed it. */
 function noPath({ exercise, init }: GradeFlags): string {
   const command = `paxoslab grade ${init === undefined ? "submissions" : `--init ${init} FOLDER`}`;
-  const taken = exercise === undefined ? "" : `, before --exercise, which takes every word behind it`;
-  return `Name the folder${taken}: ${command} --exercise acceptor.`;
+  const taken = exercise === undefined ? "" : " before --exercise, which consumes all the words after it";
+  return `Specify the folder${taken}, as in: ${command} --exercise acceptor`;
 }
 
 const examples = `
-From a folder of submissions to grades:
+Examples:
   paxoslab grade submissions --exercise acceptor --format html --out grades    then open grades/index.html
   paxoslab grade submissions --exercise acceptor --format csv --out grades.csv
   paxoslab grade submissions --exercise acceptor --format moodle --out grades.csv --roster class.csv
   paxoslab grade submissions --course course.yaml --format html --out grades
-  paxoslab grade --from new.json --compare old.json    what a regrade has changed
+  paxoslab grade --from new.json --compare old.json    list what a regrade changed
 
-The name of a folder or file is the name of the student. acceptor.ts counts, or what looks most like it: the report says
-what was read. After an interruption, the same command with the same --out continues. For a whole course: paxoslab semester.
+Each folder or file is named after its student. The grader reads acceptor.ts, or the closest match, and the report says which
+file it read. After an interruption, run the same command with the same --out to resume. For a whole course, see paxoslab semester.
 `;

@@ -1,5 +1,8 @@
 #!/usr/bin/env node
-/** The entry point of `paxoslab-kernel`, the command of packages/kernel. It may start on an old Node, so the rest is imported after the check. */
+/**
+ * The entry point of `paxoslab-kernel` (packages/kernel). It may start on an old Node, so everything else is imported
+ * after the version check.
+ */
 import { ensureNewNode } from "../../notebook/runtime/node.js";
 
 await ensureNewNode();

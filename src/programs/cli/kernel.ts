@@ -4,13 +4,13 @@ import { typesModes } from "../../notebook/kernel/service/index.ts";
 import { version } from "../../notebook/runtime/index.ts";
 import { CliError, report, requireCompleteInstallation } from "./errors.ts";
 
-/** Where to install, as commander gives it. */
+/** The options that choose the installation folder. */
 interface TargetOptions {
   readonly user?: true;
   readonly prefix?: string;
 }
 
-/** A folder that cannot be written. */
+/** The exit code for a folder that cannot be written. */
 const cannotWrite = 1;
 
 /** `paxoslab kernel install | uninstall | list`. */
@@ -18,7 +18,7 @@ export function addKernelCommand(program: Command): void {
   addSubcommands(program.command("kernel"));
 }
 
-/** `paxoslab-kernel install | uninstall | list`, where only the kernel is installed. */
+/** The command line of `paxoslab-kernel`, the package that contains only the kernel. */
 export async function main(args: readonly string[]): Promise<void> {
   const program = new Command("paxoslab-kernel").version(version, "-v, --version").exitOverride();
   addSubcommands(program);
@@ -33,13 +33,13 @@ function addSubcommands(kernel: Command): void {
   kernel.description("install the TypeScript kernel for Jupyter");
   kernel
     .command("install")
-    .description("install the kernel for every Jupyter of this user, or under a prefix")
+    .description("install the kernel for the current user, or under a prefix")
     .addOption(userOption())
     .addOption(prefixOption())
     .addOption(
       new Option(
         "--types <mode>",
-        "whether cells with type errors run: with a line of advice, not at all, with a warning, or without a check (default: hint)",
+        "how to treat cells with type errors: run with a hint, refuse to run, run with a warning, or skip the check (default: hint)",
       ).choices(typesModes),
     )
     .action(async (options: TargetOptions & InstallOptions) => {
@@ -62,7 +62,7 @@ function addSubcommands(kernel: Command): void {
     });
   kernel
     .command("list")
-    .description("list the kernels that can run notebooks here")
+    .description("list the kernels that are available on this machine")
     .action(async () => {
       const { findKernelSpecs } = await import("../../notebook/kernel/client/index.ts");
       const specs = await findKernelSpecs((problem) => console.error(`paxoslab: ${problem}`));
@@ -76,13 +76,13 @@ function addSubcommands(kernel: Command): void {
 }
 
 function userOption(): Option {
-  return new Option("--user", "this user's Jupyter folder (the default)").conflicts("prefix");
+  return new Option("--user", "use the current user's Jupyter folder (default)").conflicts("prefix");
 }
 
 function prefixOption(): Option {
   return new Option(
     "--prefix <folder>",
-    "install for one Python environment: into share/jupyter/kernels in this folder",
+    "use share/jupyter/kernels under this folder, such as a Python environment",
   );
 }
 
@@ -90,7 +90,7 @@ function targetOf({ prefix }: TargetOptions): InstallTarget {
   return prefix === undefined ? { kind: "user" } : { kind: "prefix", prefix };
 }
 
-/** A file system's refusal, in a sentence. */
+/** Converts a file system error into a CliError. */
 async function withWriteErrors<T>(what: string, task: () => Promise<T>): Promise<T> {
   try {
     return await task();

@@ -4,24 +4,24 @@ import { checkExitCode } from "./exit-codes.ts";
 import type { CheckFlags } from "./learn/check.ts";
 import type { LearnFlags } from "./learn/run.ts";
 
-/** Solutions and progress are looked for where the environment says. */
+/** Sets the environment variable through which solutions and progress are located. */
 const useWork = (folder: string): string => (process.env["PAXOSLAB_WORK"] = resolve(folder));
 
-/** `paxoslab learn`: the exercises one after the other, each looked at on every save. */
+/** Declares `paxoslab learn`, which goes through the exercises in order and checks each on every save. */
 export function addLearnCommand(program: Command): void {
   program
     .command("learn")
-    .description("work through the exercises: each save is checked")
-    .argument("[exercise]", "the exercise to begin with; by default the first one that you have not passed")
+    .description("work through the exercises in the terminal, with a check on every save")
+    .argument("[exercise]", "the exercise to start with (default: the first one that you have not passed)")
     .option(
       "--dir <folder>",
-      "where your solutions are; by default in your work folder, or in the folder exercises of your project",
+      "the folder with your solutions (default: your work folder, or your project's exercises folder)",
     )
-    .option("--work <folder>", "where your work is kept, as for paxoslab lab", useWork)
+    .option("--work <folder>", "your work folder, as for paxoslab lab", useWork)
     .option("--course <file>", "a course file that adds exercises or hides solutions")
     .addHelpText(
       "after",
-      "\nKeys: h a hint, l the list, r begin again (what you had is kept), s the solution, n the next one, q quit.",
+      "\nKeys: h hint, l list exercises, r reset (your version is backed up), s solution, n next exercise, q quit.",
     )
     .action(async (slug: string | undefined, flags: LearnFlags) => {
       const { learn } = await import("./learn/run.ts");
@@ -29,17 +29,17 @@ export function addLearnCommand(program: Command): void {
     });
 }
 
-/** `paxoslab check`: what the judge says of one solution, once. */
+/** Declares `paxoslab check`, which judges one solution once. */
 export function addCheckCommand(program: Command): void {
   program
     .command("check")
-    .description("judge your solution of an exercise, and say what is wrong with it")
+    .description("check your solution to an exercise, and explain any failures")
     .argument(
       "<exercise-or-file>",
       "an exercise, such as acceptor, or a file that solves one, such as mine/acceptor.ts",
     )
-    .option("--seed <number>", "seed of the questions: the same seed asks the same questions", "1")
-    .option("--work <folder>", "where your work is kept, as for paxoslab lab", useWork)
+    .option("--seed <number>", "random seed for the test inputs; the same seed gives the same inputs", "1")
+    .option("--work <folder>", "your work folder, as for paxoslab lab", useWork)
     .option("--course <file>", "a course file that adds exercises, as for paxoslab grade")
     .addHelpText("after", helpText + checkExitCode.inHelp)
     .action(async (what: string, flags: CheckFlags) => {
@@ -49,5 +49,5 @@ export function addCheckCommand(program: Command): void {
 }
 
 const helpText = `
-Runs your code on this machine, without a sandbox: for your own work. Submissions of others: paxoslab grade.
+This command runs the code without a sandbox, so use it only for your own work. For other people's, use paxoslab grade.
 `;

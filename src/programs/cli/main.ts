@@ -18,11 +18,9 @@ import { addVerifyCommand } from "./verify.ts";
 import { addWorkshopCommand } from "./workshop.ts";
 
 /**
- * The command line.
+ * Runs the command line. Reports errors on standard error and sets the process's exit code.
  *
- * @param args the arguments after `paxoslab`. In a terminal, none means `lab`.
- *
- * Reports errors on standard error and sets the exit code of the process.
+ * @param args the arguments after `paxoslab`. In a terminal, an empty list means `lab`.
  */
 export async function main(args: readonly string[]): Promise<void> {
   watchStandardOutput();
@@ -36,8 +34,8 @@ export async function main(args: readonly string[]): Promise<void> {
 }
 
 /**
- * A file such as verify.ts declares a command, and verify/run.ts runs it. The second is loaded only when the command is called,
- * so that `--help` stays quick.
+ * Builds the command tree. A file such as verify.ts declares a command, and verify/run.ts implements it. The
+ * implementation is loaded only when the command runs, so that `--help` stays fast.
  */
 export function newProgram(): Command {
   const program = new Command("paxoslab")
@@ -46,31 +44,39 @@ export function newProgram(): Command {
     // Parent and child commands may have options with the same name.
     .enablePositionalOptions()
     .exitOverride()
-    // The descriptions say what an option means without a value.
+    // Hide commander's "(preset: …)", because the descriptions already explain what an option means without a value.
     .configureHelp({
       optionDescription: (option) => new Help().optionDescription(option).replace(/ \(preset: .*\)$/, ""),
     })
     .configureOutput({ outputError: (text, write) => write(asSentence(text)) });
-  addRunCommand(program);
+  program.commandsGroup("For learners:");
   addLabCommand(program);
   addLearnCommand(program);
   addCheckCommand(program);
+  addWorkCommand(program);
+  addRunCommand(program);
+  addKernelCommand(program);
+
+  program.commandsGroup("For instructors:");
   addGradeCommand(program);
   addSemesterCommands(program);
+  addDoctorCommand(program);
+  addWorkshopCommand(program);
+  addSiteCommand(program);
+  addSingleUserCommand(program);
+
+  program.commandsGroup("For engineers:");
   addNewCommand(program);
   addVerifyCommand(program);
   addExperimentCommand(program);
-  addWorkCommand(program);
-  addSiteCommand(program);
   addClusterCommand(program);
   addHistoryCommand(program);
-  addWorkshopCommand(program);
-  addKernelCommand(program);
-  addDoctorCommand(program);
+
+  program.commandsGroup("Help:").helpCommand(true);
   return program;
 }
 
-/** `error: unknown option '--htm'` becomes one of our sentences. */
+/** Reformats an error from commander, such as `error: unknown option '--htm'`, like our own errors. */
 function asSentence(text: string): string {
   return text.replace(/^error: /, "paxoslab: ").replace(/\n\(Did you mean (.+)\?\)/, "; did you mean $1?");
 }
@@ -78,7 +84,7 @@ function asSentence(text: string): string {
 /** The exit code if standard output cannot be written, as for an unwritable `--out`. */
 const outputFailed = 3;
 
-/** Tests call the command many times in one process. */
+/** The listeners are added only once, because tests call `main` many times in one process. */
 let isWatched = false;
 
 /** Handles errors of standard output. Without a listener, Node ends the process with a stack trace. */
@@ -94,22 +100,22 @@ function watchStandardOutput(): void {
     // The command sets its own exit code later.
     process.once("exit", () => (process.exitCode ||= outputFailed));
   });
-  // There is no other place to report it.
+  // An error on standard error cannot be reported anywhere.
   process.stderr.on("error", () => undefined);
 }
 
-/** `paxoslab site`: the course as files for any web server. */
+/** Declares `paxoslab site`, which exports the course as static files. */
 function addSiteCommand(program: Command): void {
   program
     .command("site")
-    .description("write the course as a static site, which any web server can hold")
-    .requiredOption("--out <folder>", "the folder to write")
-    .option("--base <path>", "where the site will be: a path such as /paxos/, or its whole address", "/")
+    .description("export the course as a static site for any web server")
+    .requiredOption("--out <folder>", "the output folder")
+    .option("--base <path>", "where the site will be served: a path such as /paxos/, or a full URL", "/")
     .option(
       "--source <address>",
-      "the repository with the code of the course, for readers who want their own lab",
+      "the URL of the course's repository, for readers who want to run the lab themselves",
     )
-    .option("--notebooks <folder>", "take the lessons from this folder")
+    .option("--notebooks <folder>", "read the lessons from this folder")
     .option("--course <file>", "a course file that adds exercises or hides solutions")
     .addHelpText("after", siteExitCode.inHelp)
     .action(async (flags: SiteFlags) => {
@@ -122,37 +128,37 @@ interface WorkFlags {
   readonly work?: string;
 }
 
-/** `paxoslab work`: takes a learner's work from the lab to a static site of the course, and back. */
+/** Declares `paxoslab work`, which moves a learner's work between the lab and a static site of the course. */
 function addWorkCommand(program: Command): void {
   const work = program
     .command("work")
-    .description("take your work along in one file, and open it again")
+    .description("export your work to one file, or import it again")
     .addHelpText("afterAll", workExitCode.inHelp);
   work
     .command("save")
     .description("save your lessons, solutions and progress to one file")
     .argument("<file>", "the file to write, such as paxoslab-work.json")
-    .option("--work <folder>", "where your copies of the lessons are kept")
+    .option("--work <folder>", "your work folder, as for paxoslab lab")
     .action(async (file: string, { work: folder }: WorkFlags) => {
       const { saveWork } = await import("./work-file/run.ts");
       await saveWork(file, folder);
     });
   work
     .command("open")
-    .description("take in the work of such a file; what it replaces is kept beside it")
-    .argument("<file>", "a file that this command or a site of the course has saved")
-    .option("--work <folder>", "where your copies of the lessons are kept")
+    .description("import saved work, keeping a backup of each file that it replaces")
+    .argument("<file>", "a file saved by `paxoslab work save` or by a course site")
+    .option("--work <folder>", "your work folder, as for paxoslab lab")
     .action(async (file: string, { work: folder }: WorkFlags) => {
       const { openWork } = await import("./work-file/run.ts");
       process.exitCode = await openWork(file, folder);
     });
 }
 
-/** `paxoslab doctor`: whether this machine can isolate submissions, and how to fix what is missing. */
+/** Declares `paxoslab doctor`, which checks the grader's sandbox. */
 function addDoctorCommand(program: Command): void {
   program
     .command("doctor")
-    .description("say whether this machine can isolate submissions, and how to fix what is missing")
+    .description("check whether this machine can isolate submissions, and explain how to fix what is missing")
     .addHelpText("after", doctorExitCode.inHelp)
     .action(async () => {
       const { checkRequirements } = await import("../grader/index.ts");
@@ -160,9 +166,9 @@ function addDoctorCommand(program: Command): void {
       for (const requirement of requirements) console.log(requirementLine(requirement));
       console.log(
         isStrong
-          ? "\nbubblewrap isolates submissions: this machine can grade a class."
+          ? "\nbubblewrap isolates submissions, so this machine can grade a class."
           : "\nOnly an interpreter (QuickJS) isolates submissions. That is enough for your own code. " +
-              "To grade other people's code all the same, add --allow-weak-isolation.",
+              "To grade other people's code anyway, add --allow-weak-isolation.",
       );
       if (!isStrong) process.exitCode = doctorExitCode.weak;
     });
@@ -177,16 +183,16 @@ function requirementLine(requirement: Requirement): string {
   }
 }
 
-/** `paxoslab new protocol NAME` and `paxoslab new exercise NAME`: files to begin with. */
+/** Declares `paxoslab new protocol NAME` and `paxoslab new exercise NAME`, which write starter files. */
 function addNewCommand(program: Command): void {
   const command = program
     .command("new")
-    .description("write the first files of a protocol or an exercise of your own");
+    .description("create starter files for your own protocol or exercise");
   command
     .command("protocol")
-    .description("write a small protocol with a mistake to find, and a test for it, into this folder")
+    .description("create a small protocol with a bug to find, and a test for it, in the current folder")
     .argument("<name>", "the name of the protocol and its file, such as lease")
-    .option("--typescript", "write TypeScript; by default the project's language")
+    .option("--typescript", "write TypeScript (default: the project's language)")
     .option("--javascript", "write JavaScript, with types in comments")
     .addHelpText("after", newExitCode.inHelp)
     .action(async (name: string, flags: NewFlags) => {
@@ -195,9 +201,7 @@ function addNewCommand(program: Command): void {
     });
   command
     .command("exercise")
-    .description(
-      "write a small exercise with its judge into a folder of its own, and a course.yaml if there is none",
-    )
+    .description("create a small exercise with its judge in a new folder, and a course.yaml if there is none")
     .argument("<name>", "the name of the exercise and its folder, such as vector-clocks")
     .addHelpText("after", newExitCode.inHelp)
     .action(async (name: string) => {
@@ -206,22 +210,26 @@ function addNewCommand(program: Command): void {
     });
 }
 
-/** `paxoslab history`: was a recorded history linearizable? */
+/** Declares `paxoslab history`, the linearizability checker. */
 function addHistoryCommand(program: Command): void {
   program
     .command("history")
-    .description("judge a recorded history: is it linearizable?")
+    .description("check whether a recorded history is linearizable")
     .argument(
       "<file>",
-      "a history of `paxoslab cluster run --history` or of Jepsen (EDN), or a log with Jepsen's operations; also with gzip",
+      "a history from `paxoslab cluster run --history` or Jepsen (EDN), or a log with Jepsen's operations; may be gzipped",
     )
-    .option("--spec <file>", "what the object does, in a file of your own, *.ts")
+    .option("--spec <file>", "a *.ts file with the sequential specification of the object")
     .option(
       "--initial <value>",
       "the initial value of the register, or of every key, in JSON or EDN (default: nil)",
     )
-    .option("--max-seconds <s>", "search this long for an order; by default 5 million steps", toAmount)
-    .option("--html <file>", "draw the shortest part that fits no order, as a page")
+    .option(
+      "--max-seconds <s>",
+      "time limit of the search, in seconds (default: a limit of 5 million steps)",
+      toAmount,
+    )
+    .option("--html <file>", "draw the minimal counterexample as an HTML page")
     .addHelpText("after", historyExitCode.inHelp)
     .action(async (file: string, flags: HistoryFlags) => {
       const { judgeHistory } = await import("./history/run.ts");
@@ -229,31 +237,32 @@ function addHistoryCommand(program: Command): void {
     });
 }
 
-/** `paxoslab lab`: the course in the browser. `paxoslab singleuser`: the same, for a user of JupyterHub. */
+/** Declares `paxoslab lab`, which serves the course to a browser. */
 function addLabCommand(program: Command): void {
   const lab = program
     .command("lab")
     .description("open the course in the browser")
     .option(
       "--port <number>",
-      "port to listen on; 0 for any free one (default: that of the last start, 8227, or the next free)",
+      "port to listen on, or 0 for any free port (default: the previous port, 8227, or the next free one)",
       toPort,
     )
     .option("--host <address>", "address to listen on", "127.0.0.1")
-    .option("--new-token", "let in nobody who has an address of an earlier start")
-    .option("--no-open", "print the address only, open no browser");
+    .option("--new-token", "invalidate the links printed by earlier starts")
+    .option("--no-open", "print the URL without opening a browser");
   withLessons(lab).action(async (flags: LabFlags) => {
-    // Loading the server takes a while, most of all the first time.
-    console.log(
-      "Starting the lab on this machine: a server for the course's pages. This takes a few seconds.",
-    );
+    // Loading the server takes a while, especially the first time.
+    console.log("Starting the lab, a local web server for the course. This takes a few seconds.");
     const { runLab } = await import("./lab/run.ts");
     await runLab(flags);
   });
+}
 
+/** Declares `paxoslab singleuser`, which serves the lab to one user of JupyterHub. */
+function addSingleUserCommand(program: Command): void {
   const singleUser = program
     .command("singleuser")
-    .description("serve the lab to one user of JupyterHub, which starts this command");
+    .description("serve the lab to one JupyterHub user (started by the Hub)");
   withLessons(singleUser).action(async (flags: LessonFlags) => {
     const { runSingleUser } = await import("./lab/run.ts");
     await runSingleUser(flags);
@@ -262,7 +271,7 @@ function addLabCommand(program: Command): void {
 
 const withLessons = (command: Command): Command =>
   command
-    .option("--work <folder>", "where your work is kept: copies of lessons, and exercises")
-    .option("--notebooks <folder>", "take the lessons from this folder")
+    .option("--work <folder>", "your work folder, which holds your copies of the lessons and your solutions")
+    .option("--notebooks <folder>", "read the lessons from this folder")
     .option("--course <file>", "a course file that adds exercises or hides solutions")
     .option("--kernel <name>", "kernel that runs the lessons", "paxoslab");

@@ -4,9 +4,12 @@ import { dirname } from "node:path";
 import { writeAtomically } from "../../notebook/files/index.ts";
 import { badUsage, CliError, cannotBeWritten } from "./errors.ts";
 
-/** Files that the user has named, for the results of long work. All errors are a CliError with the exit code `code`. */
+/** Writes the output files that the user has named. Every error is a CliError with the exit code `code`. */
 
-/** Writes a file and says so. @param write may write in place, as `/dev/stdout` needs it. */
+/**
+ * Writes a file and reports that on standard error. @param write overrides the atomic write, which `/dev/stdout` does
+ * not support.
+ */
 export async function writeNamed(
   file: string,
   text: string,
@@ -29,10 +32,10 @@ export async function requireWritable(files: readonly (string | undefined)[], co
   }
 }
 
-/** @param flag the option that has named the file. */
+/** Requires the extension of an HTML page. @param flag the option that named the file. */
 export function requirePageName(flag: string, file: string | undefined): void {
   if (file !== undefined && !/\.html?$/i.test(file))
-    throw badUsage(`${flag} writes a page: name it *.html; got ${file}.`);
+    throw badUsage(`${flag} writes an HTML page, so the file name must end in .html; got ${file}.`);
 }
 
 /** Why a file cannot be written, or null. */
@@ -41,7 +44,7 @@ async function troubleWriting(file: string): Promise<string | null> {
   try {
     await access(folder, constants.W_OK);
   } catch {
-    return `the folder ${folder} is not there, or not yours to write to`;
+    return `the folder ${folder} does not exist or is not writable`;
   }
   const there = await stat(file).catch(() => null);
   return there?.isDirectory() === true ? "it is a folder" : null;

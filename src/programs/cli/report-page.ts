@@ -1,8 +1,8 @@
-// Loaded only by commands that write a page.
+// This module is loaded only by commands that write an HTML page.
 import { mimeBundle, type Figure } from "../../course/figures/index.ts";
 import { renderHtml, type Cell } from "../../notebook/ipynb/index.ts";
 
-/** A page that needs nothing else. */
+/** Renders cells as a self-contained HTML page. */
 export const reportPage = async (cells: readonly Cell[]): Promise<string> =>
   renderHtml({ cells: [...cells], metadata: {}, nbformat: 4, nbformat_minor: 4 });
 

@@ -11,23 +11,23 @@ import type { RunFlags } from "./run/targets.ts";
 export function addRunCommand(program: Command): void {
   program
     .command("run")
-    .description("run notebooks, lessons or a program, and say whether every cell ran")
+    .description("run notebooks, lessons or a program without a browser")
     .argument(
       "<file...>",
-      "notebooks, patterns such as lessons/*.ipynb, folders of notebooks, or the name of a lesson; or one program (.ts, .js)",
+      "notebooks, patterns such as lessons/*.ipynb, folders of notebooks or lesson names; or one program (.ts, .js)",
     )
-    .option("--kernel <name>", "kernel to run them in: paxoslab, tslab or any that Jupyter knows", "paxoslab")
+    .option("--kernel <name>", "the kernel to use: paxoslab, tslab or any other Jupyter kernel", "paxoslab")
     .option("--out <dir>", "write the executed notebooks into this folder")
     .addOption(new Option("--in-place", "write the outputs into the notebooks themselves").conflicts("out"))
-    .option("--html", "write a self-contained page beside each executed notebook")
+    .option("--html", "write a self-contained HTML page beside each executed notebook")
     .option("--facts", "also check the fact comments in Markdown cells (see docs/kernel.md)")
-    .option("--timeout <seconds>", "how long one cell may take; by default, there is no limit", toSeconds)
+    .option("--timeout <seconds>", "time limit for each cell (default: none)", toSeconds)
     .addOption(
-      new Option("--lang <language>", "language of the texts, where a lesson has it")
+      new Option("--lang <language>", "the language of the prose, for lessons that have a translation")
         .choices(["english", ...otherLanguages])
         .conflicts("inPlace"),
     )
-    .option("-p, --parameter <name=value>", "set a variable; may be given several times", addParameter)
+    .option("-p, --parameter <name=value>", "set a variable (repeatable)", addParameter)
     .addHelpText("after", parametersHelp)
     .addHelpText("after", helpText + runExitCode.inHelp)
     .action(async (files: readonly string[], flags: RunFlags) => {
@@ -44,7 +44,7 @@ export function addRunCommand(program: Command): void {
 function toSeconds(text: string): number {
   const seconds = Number(text);
   if (!(seconds > 0 && seconds <= 1_000_000)) {
-    throw new InvalidArgumentError("Give a number of seconds above 0, for example 60.");
+    throw new InvalidArgumentError("Expected a number of seconds greater than 0, for example 60.");
   }
   return seconds;
 }
@@ -52,15 +52,15 @@ function toSeconds(text: string): number {
 function addParameter(text: string, before: readonly Parameter[] = []): readonly Parameter[] {
   const [, name, value] = /^([\p{ID_Start}$_][\p{ID_Continue}$]*)=(.*)$/su.exec(text) ?? [];
   if (name === undefined || value === undefined) {
-    throw new InvalidArgumentError("Give a name and a value, for example n=5.");
+    throw new InvalidArgumentError("Expected a name and a value, for example n=5.");
   }
-  // Of several values for one name, the last counts.
+  // If a name is given several times, the last value wins.
   return [...before.filter((other) => other.name !== name), { name, text: value }];
 }
 
 const parametersHelp = `
-Parameters are set after the cell tagged "parameters", which holds their defaults and types; without such a cell,
-before the first. A value is JSON, as in -p 'wards=["A", "B"]', or else text.`;
+Parameters are set after the cell tagged "parameters", which declares their defaults and types, or before the first cell
+if there is no such cell. A value is parsed as JSON, as in -p 'nodes=["A", "B"]', and otherwise taken as a string.`;
 
 const helpText = `
 Nothing is written without --out or --in-place. Later notebooks still run when one fails.
@@ -70,7 +70,7 @@ function isScript(path: string): boolean {
   return /\.[cm]?[jt]sx?$/i.test(path);
 }
 
-/** Runs a program of the user's on this very Node. @returns its exit code. */
+/** Runs a user's program with the Node that runs this process, and resolves with its exit code. */
 function runScript(path: string): Promise<number> {
   const runner = fileURLToPath(
     new URL(`../../notebook/kernel/script${extname(import.meta.url)}`, import.meta.url),

@@ -1,6 +1,6 @@
-/** What commands that run for long do with their terminal: end tidily at a signal, and show a line of progress. */
+/** Terminal support for long-running commands: graceful shutdown on a signal, and a progress line. */
 
-/** The first signal ends a server tidily; a second does not wait. */
+/** Closes the server gracefully on the first signal, and exits immediately on the second. */
 export function stopOnSignal(server: { close(): Promise<void> }, message: string): void {
   let isStopping = false;
   const stop = async (): Promise<void> => {
@@ -16,8 +16,8 @@ export function stopOnSignal(server: { close(): Promise<void> }, message: string
 const firstLineMs = 20_000;
 
 /**
- * A progress line on a terminal. Into a file or a pipe, long work writes a line after 20 seconds, and again whenever it has taken twice
- * as long.
+ * A progress line that is updated in place on a terminal. If standard error is a file or a pipe, it prints a line after
+ * 20 seconds and again whenever the elapsed time has doubled.
  */
 export class ProgressLine {
   readonly #terminal = process.stderr.isTTY ? process.stderr : null;
@@ -25,7 +25,7 @@ export class ProgressLine {
   #nextLine = firstLineMs;
   #shownAt = 0;
 
-  /** @param text is asked only when it is time to show something new. */
+  /** @param text is called only when an update is due. */
   show(text: () => string): void {
     if (this.#terminal === null) {
       if (Date.now() - this.#since < this.#nextLine) return;

@@ -7,23 +7,24 @@ import { fileLimits, readText } from "../../notebook/files/index.ts";
 import { codeFrame } from "../../notebook/kernel/language/index.ts";
 import { languageOf, ProjectConfigs, type ProjectConfig } from "../../notebook/kernel/project/index.ts";
 import { compilerOptions, findCompiler } from "../../notebook/kernel/service/index.ts";
+import { formatCount } from "../../text/index.ts";
 
 export interface TypeDiagnostic {
-  /** From the working directory. */
+  /** Relative to the working directory. */
   readonly file: string;
   readonly line: number;
   readonly column: number;
-  /** TypeScript's number for it, such as 2322. */
+  /** TypeScript's error code, such as 2322. */
   readonly code: number;
   readonly message: string;
 }
 
 export interface TypeOptions {
-  /** A file without a project may be a quick sketch without types. By default true. */
+  /** Whether to allow implicit `any` in a file outside any project, which may be a quick sketch. Defaults to true. */
   readonly maySketch?: boolean;
 }
 
-/** {@link typeErrorsIn}; where the compiler is missing, none, and a note. */
+/** Like {@link typeErrorsIn}, but prints a note and returns no errors if the compiler cannot be run. */
 export async function knownTypeErrors(
   path: string,
   options?: TypeOptions,
@@ -42,7 +43,7 @@ export async function typeErrorsIn(
   { maySketch = true }: TypeOptions = {},
 ): Promise<readonly TypeDiagnostic[]> {
   const file = resolve(path);
-  // The compiler has no limit of its own. Whoever loads such a file reports its size.
+  // The compiler has no size limit of its own. An oversized file is reported when it is loaded.
   if ((statSync(file, { throwIfNoEntry: false })?.size ?? 0) > fileLimits.source.bytes) return [];
   const config = new ProjectConfigs().for(dirname(file));
   if (!(await hasTypes(file, config))) return [];
@@ -59,10 +60,10 @@ export async function typeErrorsIn(
   }
 }
 
-/** Type errors for people, each with the lines around it. */
+/** Formats type errors, each with a code frame. */
 export async function typeErrorsText(
   errors: readonly TypeDiagnostic[],
-  heading = errors.length === 1 ? "1 type error:" : `${errors.length} type errors:`,
+  heading = `${formatCount(errors.length, "type error")}:`,
 ): Promise<string> {
   const shown = await Promise.all(
     errors.slice(0, maxShown).map(async ({ file, line, column, code, message }) => {
@@ -76,7 +77,7 @@ export async function typeErrorsText(
 
 const maxShown = 5;
 
-/** JavaScript has types if it says so. */
+/** A JavaScript file is type-checked only with `checkJs` or `// @ts-check`. */
 async function hasTypes(file: string, config: ProjectConfig | undefined): Promise<boolean> {
   if (file.endsWith("ts") || config?.options.checkJs === true) return true;
   return /^\s*\/\/\s*@ts-check\b/m.test(await readText(file).catch(() => ""));

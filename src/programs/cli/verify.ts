@@ -3,72 +3,62 @@ import { toAmount, toCount, toPositive } from "./arguments.ts";
 import { verifyExitCode } from "./exit-codes.ts";
 import type { VerifyFlags } from "./verify/run.ts";
 
-/** `paxoslab verify`: explores every run of a protocol within bounds. */
+/** Declares `paxoslab verify`, the model checker. */
 export function addVerifyCommand(program: Command): void {
   program
     .command("verify")
-    .description("search every run of a protocol within bounds for one that breaks a property")
-    .argument("[what]", "a model by its name, or a file of your own, *.ts; without it, the models are listed")
-    .option("--model <name>", "the same as naming the model")
-    .option("--nodes <n>", "how many nodes", toCount)
-    .option("--faulty <n>", "how many nodes may say anything to anybody", toCount)
-    .option("--clients <n>", "how many clients", toCount)
-    .option("--proposers <n>", "how many nodes propose", toCount)
-    .option("--values <n>", "how many values there are to choose from", toCount)
-    .option("--ballots <n>", "how many ballots there are", toCount)
-    .option("--slots <n>", "how long a log may grow", toCount)
-    .option("--crashes <n>", "crashes in a run, each with a restart", toCount)
-    .addOption(oneOrMore("--loss [n]", "how many messages may be lost in a run; without a number, one"))
-    .addOption(
-      oneOrMore("--duplicate [n]", "how many messages may arrive twice in a run; without a number, one"),
+    .description("model-check a protocol: search all runs within bounds for a property violation")
+    .argument(
+      "[what]",
+      "the name of a built-in model, or your own *.ts file; omit it to list the built-in models",
     )
+    .option("--model <name>", "the built-in model to check (the same as the argument)")
+    .option("--nodes <n>", "number of nodes", toCount)
+    .option("--faulty <n>", "number of Byzantine nodes", toCount)
+    .option("--clients <n>", "number of clients", toCount)
+    .option("--proposers <n>", "number of proposers", toCount)
+    .option("--values <n>", "number of values to choose from", toCount)
+    .option("--ballots <n>", "number of ballots", toCount)
+    .option("--slots <n>", "maximum length of the log", toCount)
+    .option("--crashes <n>", "maximum crashes per run, each followed by a restart", toCount)
+    .addOption(oneOrMore("--loss [n]", "maximum lost messages per run (1 if no number is given)"))
+    .addOption(oneOrMore("--duplicate [n]", "maximum duplicated messages per run (1 if no number is given)"))
     .addOption(
       new Option("--walk [walks]", "take this many random walks instead of searching (default: 100,000)")
         .preset("100000")
         .argParser(toPositive),
     )
-    .option("--no-walk", "only search: no random walks beside a long search")
+    .option("--no-walk", "do not take random walks alongside a long search")
     .addOption(
       new Option("--runs [n]", "show this many typical runs instead of searching (default: 5)")
         .preset("5")
         .argParser(toPositive),
     )
-    .option(
-      "--random <runs>",
-      "play this many random runs with faults in the simulator, instead of searching",
-      toPositive,
-    )
-    .option("--seed <n>", "the seed of random walks and random runs", toCount)
-    .option(
-      "--threads <n>",
-      "how many threads search or walk (default: one for each core; a search uses up to 2)",
-      toPositive,
-    )
+    .option("--random <runs>", "simulate this many randomised fault runs instead of searching", toPositive)
+    .option("--seed <n>", "random seed for --walk, --runs and --random", toCount)
+    .option("--threads <n>", "number of threads (default: one per core; a search uses at most 2)", toPositive)
     .option("--max-depth <n>", "do not search beyond this many steps", toPositive)
-    .option("--max-states <n>", "stop at this many states", toPositive)
+    .option("--max-states <n>", "stop after this many states", toPositive)
     .option("--max-seconds <s>", "stop after this many seconds", toAmount)
     .option(
       "--max-memory <mb>",
-      "memory for the search, in megabytes; beyond it, the search keeps only fingerprints of states (default: 2048; it can use about 3300)",
+      "memory limit of the search in megabytes, beyond which it stores only state fingerprints (default: 2048; maximum about 3300)",
       toAmount,
     )
-    .option("--step-seconds <s>", "how many seconds one step of the protocol may take", toAmount, 10)
-    .option("--save-search <file>", "if a limit ends the search, write it to a file, for --resume")
-    .option("--resume <file>", "continue a search that --save-search wrote")
+    .option("--step-seconds <s>", "time limit for one step of the protocol, in seconds", toAmount, 10)
+    .option("--save-search <file>", "if a limit stops the search, save it to this file for --resume")
+    .option("--resume <file>", "resume a search saved by --save-search")
     .option("--minimise", "among the shortest counterexamples, find one with the fewest faults and requests")
     .option("--save <file>", "write a counterexample as JSON, for --replay")
     .option("--test <file>", "write a counterexample as a vitest test")
-    .option(
-      "--replay <file>",
-      "play a counterexample that --save wrote, also with code that has changed since",
-    )
+    .option("--replay <file>", "replay a counterexample saved by --save, even if the code has changed since")
     .option(
       "--explore [page.html]",
-      "walk through the run by hand, in the browser or in a page written to this file",
+      "step through the run interactively, in the browser or in a page written to this file",
     )
-    .option("--html <file>", "write the verdict as a page, with drawings and typical runs")
+    .option("--html <file>", "write the verdict as an HTML page, with diagrams and typical runs")
     .option("--watch", "verify a file again whenever it is saved")
-    .option("--no-types", "do not look for type errors in a file")
+    .option("--no-types", "skip the type check of the file")
     .option("--json", "print the result as JSON")
     .addHelpText("after", helpText + verifyExitCode.inHelp)
     .action(runVerify);
@@ -88,7 +78,7 @@ const oneOrMore = (flags: string, description: string): Option =>
   new Option(flags, description).preset("1").argParser(toCount);
 
 const helpText = `
-A file of your own exports a model: \`protocol\` and \`nodes\`, and optionally \`requests\`, \`properties\`,
-\`sometimes\`, \`network\`, \`crashes\`, \`within\`; each by its name, or all of them in its default export.
-docs/examples/lock.ts is a complete one, and docs/checker.md explains it.
+Your own file must export a model: \`protocol\` and \`nodes\`, and optionally \`requests\`, \`properties\`,
+\`sometimes\`, \`network\`, \`crashes\`, \`within\`, either as named exports or in its default export.
+docs/examples/lock.ts is a complete example, and docs/checker.md explains it.
 `;

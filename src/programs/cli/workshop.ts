@@ -3,32 +3,29 @@ import { toPort } from "./arguments.ts";
 import { workshopExitCode } from "./exit-codes.ts";
 import type { WorkshopFlags } from "./workshop/run.ts";
 
-/** `paxoslab workshop`: the course for a room of people who have installed nothing. */
+/** Declares `paxoslab workshop`, which serves the course to a room of participants who have installed nothing. */
 export function addWorkshopCommand(program: Command): void {
   program
     .command("workshop")
-    .description("teach a room of people: they open an address, and you see who needs you")
-    .option("--host <address>", "address to listen on; by default the whole local network")
-    .option("--port <number>", "port to listen on (default: 8270, or the next free)", toPort)
-    .option(
-      "--name <name>",
-      "what the workshop is called (default: the title of its plan); the room remembers it",
-    )
+    .description("run a live workshop: participants join in their browsers, and you see who needs help")
+    .option("--host <address>", "address to listen on (default: all interfaces, for the local network)")
+    .option("--port <number>", "port to listen on (default: 8270, or the next free one)", toPort)
+    .option("--name <name>", "the workshop's name (default: the title of its plan); saved with the room")
     .option(
       "--plan [plan]",
-      "the name of a plan, or a file of your own; the room remembers it. Without a name: lists the plans, and prints one to start from",
+      "a built-in plan's name, or your own file; saved with the room. Without a value, list the plans and print one as a template",
     )
-    .option("--course <file>", "a course file that adds exercises or hides solutions; the room remembers it")
+    .option("--course <file>", "a course file that adds exercises or hides solutions; saved with the room")
     .option(
       "--data <folder>",
-      "the folder that keeps the room; the same folder opens the same room again, at the same address",
+      "the folder that stores the room; reuse it to reopen the same room at the same address",
       "paxoslab-workshop",
     )
-    .option("--cert <file>", "certificate in PEM, for https; with --key")
-    .option("--key <file>", "key of the certificate in PEM")
+    .option("--cert <file>", "TLS certificate in PEM format, for HTTPS (requires --key)")
+    .option("--key <file>", "the certificate's private key in PEM format")
     .option(
       "--address <url>",
-      "what people open, if it is not this machine's own address: that of a tunnel, or the name in the certificate",
+      "the URL that participants open, if it is not this machine's address, such as a tunnel or the name in the certificate",
     )
     .addHelpText("after", workshopExitCode.inHelp)
     .action(async ({ plan, ...others }: Omit<WorkshopFlags, "plan"> & { readonly plan?: string | true }) => {

@@ -1,21 +1,29 @@
-// Apart from the report that shows them (../cli/cluster/report.ts): this is a search of its own, and no wording.
+// Diagnoses a linearizability violation as the loss of acknowledged writes in a crash.
+//
+// For each crash before the invalid result, latest first, the suspects are the writes acknowledged just before it. The
+// search removes one suspect, or the latest few, and checks whether the remaining history is linearizable. For example,
+// in `write 1, write 2, crash, read 1`, removing `write 2` explains the read, so that write was lost.
+//
+// Invariant: the search only explains a verdict and never changes it, so it may give up at its limits.
 import type { AnyCall, AnySpecification } from "../../engine/history/index.ts";
 import { decide, partsOf } from "../../protocols/properties/index.ts";
 import { isCrash } from "./nemesis.ts";
 import type { ClusterRun } from "./run.ts";
 
-/** How many writes before a fault may be the lost ones. */
+/** The maximum number of writes before a crash that are considered as lost. */
 const mostSuspects = 30;
-/** In milliseconds: what a node has sent before it died still arrives, and it starts again later than that. */
+/**
+ * Responses sent just before a crash still arrive within this many milliseconds, which is less than a restart takes.
+ */
 const answersInFlight = 100;
-/** For one question to the judge. */
+/** The step limit of one linearizability check. */
 const mostSteps = 100_000;
-/** For all of them, in milliseconds. */
+/** The time limit of the whole search, in milliseconds. */
 const timeLimit = 5_000;
 
 /**
- * The acknowledged writes that a fault has undone, by their places in the history: without them, an order explains what
- * clients were told. Empty if something else went wrong.
+ * Returns the indexes of the acknowledged writes that a crash undid, without which the history is linearizable. The
+ * list is empty if the violation has another cause.
  */
 export function lostWrites(
   run: Pick<ClusterRun, "calls" | "faults" | "specification" | "verdict">,
@@ -28,7 +36,7 @@ export function lostWrites(
   const places = [...calls.keys()].filter((place) => (partition?.(calls[place]!.operation) ?? "") === part);
   const isWrite = (call: AnyCall): boolean => isAcknowledgedWrite(call, specification);
   const until = performance.now() + timeLimit;
-  /** Whether all is explained, also what clients were told later, or only what they were told by then. */
+  /** Whether the history up to `horizon` is linearizable without the `lost` writes. */
   const explains = (lost: readonly number[], horizon: number): boolean => {
     if (performance.now() > until) return false;
     const left = places
@@ -36,7 +44,10 @@ export function lostWrites(
       .flatMap((place) => seenBy(horizon, calls[place]!));
     return decide(partsOf(left, specification), specification, mostSteps).kind === "linearizable";
   };
-  /** Whether clients were told what an object says that has just begun. Then the last write stands for all. */
+  /**
+   * Whether the calls after `since` fit an object that was reset to its initial state. The last write then represents
+   * all lost ones.
+   */
   const hasForgotten = (since: number, horizon: number): boolean => {
     const later = places
       .map((place) => calls[place]!)
@@ -45,7 +56,7 @@ export function lostWrites(
     return decide(partsOf(later, specification), specification, mostSteps).kind === "linearizable";
   };
   const killing = faults.filter((fault) => isCrash(fault.kind) && fault.from * 1_000 < blamedAt);
-  // After a later kill, more may be missing than this answer shows.
+  // A later crash may have lost further writes, so in that case also try the history up to the invalid result.
   const isLast = !faults.some((fault) => isCrash(fault.kind) && fault.from * 1_000 > blamedAt);
   for (const horizon of isLast ? [Infinity] : [Infinity, blamedAt]) {
     for (const { from } of killing.toReversed()) {
@@ -73,7 +84,7 @@ export function lostWrites(
 export const isAcknowledgedWrite = (call: AnyCall, { isReadOnly }: AnySpecification): boolean =>
   call.returnedAt !== null && isReadOnly?.(call.operation, { result: call.result }) !== true;
 
-/** What was known of a call at this time. */
+/** A call as it appeared at time `horizon`: absent, pending or complete. */
 function seenBy(horizon: number, call: AnyCall): readonly AnyCall[] {
   if (call.invokedAt > horizon) return [];
   const { client, operation, invokedAt, returnedAt } = call;

@@ -1,15 +1,15 @@
-// Apart from the rest, since `paxoslab --help` loads it.
-/** What the nemesis can do to nodes. */
+// `paxoslab --help` loads this module, so it must not import the rest of the cluster.
+/** The faults that the nemesis can inject. */
 export const faultKinds = ["kill", "cut", "pause", "delay", "fill"] as const;
 export type FaultKind = (typeof faultKinds)[number];
 
-/** What it does if nobody says otherwise. */
+/** The faults that are injected without `--nemesis`. */
 export const usualFaults: readonly FaultKind[] = ["kill", "cut", "pause"];
 
-/** Systems that others wrote, and that `cluster run --target` can start. */
+/** The third-party systems that `cluster run --target` can start. */
 export const systemNames = ["etcd"] as const;
 export type SystemName = (typeof systemNames)[number];
 
-/** Which answers a read may give: of the whole cluster, or only of the node that is asked. */
+/** The consistency of reads: linearizable across the cluster, or served from the local state of one node. */
 export const readKinds = ["linearizable", "serializable"] as const;
 export type ReadKind = (typeof readKinds)[number];

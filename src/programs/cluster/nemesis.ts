@@ -6,45 +6,46 @@ import {
   type NodeId,
   type Random,
 } from "../../protocols/core/index.ts";
+import { pluralise } from "../../text/index.ts";
 import type { FaultKind } from "./names.ts";
 import type { LinkFault, Target } from "./target.ts";
 
-/** What is to go wrong next. Times are in milliseconds. */
+/** A fault that is about to be injected. Times are in milliseconds. */
 export interface PlannedFault {
   readonly kind: FaultKind;
-  /** Those that it hits; of a cut, those on the smaller side. */
+  /** The affected nodes. For a partition, these are the minority side. */
   readonly nodes: readonly NodeId[];
-  /** Whether one of them gives way to the leader, where there is one. */
+  /** Whether the current leader replaces one of these nodes. */
   readonly isForLeader: boolean;
-  /** The nodes that it must not hit, not even as leaders. */
+  /** The nodes that must not be affected, even if one is the leader. */
   readonly spared: readonly NodeId[];
-  /** Before a power failure: whose disks stall. */
+  /** Whose disks stall before a power failure. */
   readonly stalls: Stall;
   readonly duration: number;
-  /** The time before it in which all is well. */
+  /** The fault-free time before it. */
   readonly calmBefore: number;
 }
 
-/** Each finds another mistake: an answer that relies on one disk, or on the memory of a majority. */
+/** Each choice exposes a different bug: a response that relies on a single disk, or on the memory of a majority. */
 const stalls = ["majority without the leader", "leader", "majority with the leader"] as const;
 type Stall = (typeof stalls)[number];
 
-/** A fault that has happened, with its times in milliseconds since the clients began. */
+/** A fault that was injected, with its times in milliseconds since the clients started. */
 export interface Fault extends Pick<PlannedFault, "kind" | "nodes"> {
-  /** For people. */
+  /** A description for the report. */
   readonly words: string;
   readonly from: number;
   readonly to: number;
-  /** Whether it hit the node that had sent the most. */
+  /** Whether it hit the presumed leader, which is the node that had sent the most messages. */
   readonly hitsLeader: boolean;
   /** Whether nodes lost writes that were not on disk yet. */
   readonly hitsUnsynced: boolean;
-  /** How many commands waited for their answer when it struck. */
+  /** The number of commands in flight when it took effect. */
   readonly underWay: number;
 }
 
 /**
- * Draws what goes wrong, without end. The same seed gives the same faults in the same order.
+ * Generates an endless sequence of random faults. The same seed gives the same sequence.
  *
  * @param neverCrash the nodes that no fault kills.
  */
@@ -55,11 +56,11 @@ export function* drawFaults(
   neverCrash: readonly NodeId[] = [],
 ): Generator<PlannedFault> {
   const random = createRandom(seed);
-  // Each kind comes equally often, but kills twice: they alone take away what is not on disk.
+  // Each kind occurs equally often, except that kills occur twice as often, because only they destroy unsynced writes.
   const round = kinds.length > 1 && kinds.includes("kill") ? [...kinds, "kill" as const] : kinds;
   for (let kills = 0; kinds.length > 0;) {
     for (const kind of random.shuffle(round)) {
-      // Every second kill is a power failure, from the first one on.
+      // Every second kill, starting with the first, is a power failure of all nodes.
       const isForAll = kind === "kill" && kills % 2 === 0;
       const spared = isCrash(kind) ? neverCrash : [];
       const exposed = allNodes(nodes).filter((node) => !spared.includes(node));
@@ -78,7 +79,7 @@ export function* drawFaults(
   }
 }
 
-/** Whether a fault ends processes. A node with a full disk is killed and started again. */
+/** Whether a fault kills processes. A node with a full disk is killed and restarted. */
 export const isCrash = (kind: FaultKind): boolean => kind === "kill" || kind === "fill";
 
 function drawVictims(
@@ -96,7 +97,7 @@ function drawVictims(
 }
 
 function describeFault(kind: FaultKind, nodes: readonly NodeId[], count: number): string {
-  const who = `node${nodes.length === 1 ? "" : "s"} ${nodes.join(", ")}`;
+  const who = `${pluralise(nodes.length, "node")} ${nodes.join(", ")}`;
   switch (kind) {
     case "kill":
       return nodes.length === count ? "power failure: all nodes killed" : `${who} killed`;
@@ -105,16 +106,18 @@ function describeFault(kind: FaultKind, nodes: readonly NodeId[], count: number)
     case "cut":
       return `${who} cut off`;
     case "delay":
-      return `messages from ${who} ${messageDelay} ms late`;
+      return `messages from ${who} delayed by ${messageDelay} ms`;
     case "fill":
-      return `the disk of ${who} full`;
+      return `disk of ${who} full`;
   }
 }
 
 /** In milliseconds. */
 const messageDelay = 80;
 
-/** In milliseconds: without an answer for so long, no more will come. A busy machine is slow. */
+/**
+ * After this many milliseconds without a response, assume that no more will come. It is generous, for busy machines.
+ */
 const silence = 1_500;
 
 export interface NemesisOptions {
@@ -122,30 +125,30 @@ export interface NemesisOptions {
   /** In milliseconds. */
   readonly duration: number;
   readonly now: () => number;
-  /** How many commands wait for their answer. */
+  /** The number of commands in flight. */
   readonly underWay: () => number;
-  /** Whether clients have an answer within so many milliseconds. Resolves as soon as it is there. */
+  /** Resolves with true as soon as any client gets a response, or with false after `within` milliseconds. */
   readonly answered: (within: number) => Promise<boolean>;
   readonly signal: AbortSignal;
-  /** A fault begins. */
+  /** Called when a fault begins. */
   readonly onFault: (fault: Pick<Fault, "kind" | "nodes" | "words" | "hitsLeader">) => FaultUnderWay;
 }
 
 export interface FaultUnderWay {
-  /** The fault strikes now: before a power failure, the disks have stalled for a while. */
+  /** Called when the fault takes effect, which for a crash may be after the disks have stalled for a while. */
   readonly strike: (hitsUnsynced: boolean) => void;
   readonly end: () => void;
 }
 
-/** Lets faults happen to a cluster one after the other, and heals it after each. */
+/** Injects faults into a cluster one at a time, and heals the cluster after each. */
 export async function injectFaults(target: Target, options: NemesisOptions): Promise<void> {
   const { faults, duration, now, answered, underWay, signal, onFault } = options;
   for (const planned of faults) {
-    // A fault shows little while nothing works.
+    // Wait until the cluster makes progress, because a fault reveals little otherwise.
     await answered(duration - now());
     await sleep(Math.min(planned.calmBefore, Math.max(0, duration - now())), undefined, { signal });
     if (now() >= duration) return;
-    // A fault shows most while clients wait.
+    // A fault reveals most while commands are in flight.
     for (let wait = 0; wait < 100 && underWay() === 0; wait++) await sleep(1, undefined, { signal });
     const leader = target.busiest();
     const fault = aimedAt(leader, planned);
@@ -156,7 +159,7 @@ export async function injectFaults(target: Target, options: NemesisOptions): Pro
       await failPower(target, fault, options, current);
       continue;
     }
-    // What a leader has answered may be on no other disk.
+    // Stall the leader's disk first, to expose responses that depend on data it has not synced.
     if (kind === "kill" && nodes.includes(leader)) await stall(target, [leader], 300, options);
     current.strike(target.hasUnsynced?.() ?? false);
     await beginFault(target, fault);
@@ -172,8 +175,8 @@ function aimedAt(leader: NodeId, fault: PlannedFault): PlannedFault {
 }
 
 /**
- * Some disks stall, then all nodes lose their power, and a majority with these disks comes back first. An answer that was
- * given meanwhile and relied on what is on no disk is found out.
+ * Simulates a power failure: some disks stall, all nodes are killed, and a majority that includes the stalled disks
+ * restarts first. This exposes any response that relied on data which had not reached a disk.
  */
 async function failPower(
   target: Target,
@@ -196,7 +199,10 @@ async function failPower(
   await target.restart(order.slice(early.length));
 }
 
-/** What still comes is an answer to what is on disk, or the wrong one that we look for: waits for the last of them. */
+/**
+ * Stalls disks and waits until responses cease. A late response is either for synced data or is the bug that we are
+ * looking for.
+ */
 async function stall(
   target: Target,
   nodes: readonly NodeId[],

@@ -14,7 +14,7 @@ interface Waiting {
   readonly answered: (reply: Reply) => void;
 }
 
-/** The connections of all clients to the nodes, one to each node. */
+/** The connections that all clients share, one to each node. */
 class Gateway {
   readonly #secret: string;
   readonly #sockets = new Map<NodeId, Socket>();
@@ -38,13 +38,13 @@ class Gateway {
       };
       const onClose = (): void => finish("no answer");
       socket?.on("close", onClose);
-      // An earlier attempt may still be answered by the node that it reached.
+      // Wait even without a connection, because the node that an earlier attempt reached may still respond.
       this.#waiting.set(client, { sequence, answered: finish });
       socket?.write(frame({ kind: "execute", ...asked }));
     });
   }
 
-  /** Any node may answer a client, whichever it has asked. */
+  /** Connects to every node, because any of them may respond to a client, whichever it contacted. */
   connectAll(ports: readonly (number | null)[]): void {
     for (const [node, port] of ports.entries()) {
       if (port !== null && !this.#sockets.has(node)) this.#connect(node, port);
@@ -73,17 +73,17 @@ export interface OwnClusterOptions {
   readonly seed: number;
   readonly source: ProtocolSource;
   readonly service: ServiceName;
-  /** What the file says of its clients, if it does. */
+  /** The servers and clients that the protocol file defines, if any. */
   readonly servers?: Servers | undefined;
 }
 
-/** Starts the nodes of a protocol, each as a process with a journal and connections of its own. */
+/** Starts the nodes of a protocol, each as a process with its own journal and connections. */
 export async function startOwnCluster(options: OwnClusterOptions): Promise<Target> {
   const cluster = new OwnCluster(options);
   return cluster.whenStarted(cluster.restart(allNodes(options.nodes)));
 }
 
-/** Windows cannot stop a process: there the node blocks itself. */
+/** Windows has no SIGSTOP, so there a paused node blocks itself instead. */
 const canStop = process.platform !== "win32";
 
 class OwnCluster extends Processes implements Target {
@@ -93,7 +93,7 @@ class OwnCluster extends Processes implements Target {
   readonly #gateway = new Gateway(this.#secret);
   readonly #ports: (number | null)[];
   readonly #faults = new Map<NodeId, LinkFault>();
-  /** By node, how many messages it has sent between its last two reports. */
+  /** The number of messages that each node sent between its last two reports. */
   readonly #sent: number[];
   readonly #stalled = new Set<NodeId>();
   #starts = 0;
@@ -111,7 +111,7 @@ class OwnCluster extends Processes implements Target {
     return this.#words;
   }
 
-  /** A node knows which commands of a client it has executed, unless the file's own clients never repeat one. */
+  /** Nodes deduplicate commands, so retries are safe, unless the file's own clients never retry. */
   canRepeat(): boolean {
     return this.#options.servers?.canRepeat ?? true;
   }
@@ -121,7 +121,7 @@ class OwnCluster extends Processes implements Target {
   }
 
   async restart(nodes: readonly NodeId[]): Promise<void> {
-    // All of them first: a node that has started alone would campaign in vain.
+    // Wait for all of them before sending the ports, because a node that started alone would campaign in vain.
     await Promise.all(
       nodes.filter((node) => this.processOf(node) === undefined).map((node) => this.#start(node)),
     );
@@ -195,7 +195,7 @@ class OwnCluster extends Processes implements Target {
     });
     const journal = join(this.folder, `node-${self}.journal`);
     const setup = { kind: "setup", self, nodes, source, service, journal, secret: this.#secret } as const;
-    // Each life of a node draws other timers.
+    // Each incarnation of a node gets a different seed for its timers.
     this.#send(self, { ...setup, seed: seed * 1_000 + this.#starts++ });
     this.#sendFaults(self);
     await listening;

@@ -8,18 +8,18 @@ import { extname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { NodeId } from "../../protocols/core/index.ts";
 
-/** A cluster of processes, and their folder. All of it is gone after `end`, or as soon as this process has ended. */
+/** The processes of a cluster and their temporary folder. Both are removed by `end`, or when this process exits. */
 export class Processes {
   readonly folder = mkdtempSync(join(tmpdir(), "paxoslab-cluster-"));
   readonly #children = new Map<NodeId, ChildProcess>();
   readonly #warden: ChildProcess;
   readonly #failed = Promise.withResolvers<never>();
-  /** Rejects when the cluster cannot go on. */
+  /** Rejects when the cluster has failed. */
   readonly failure = this.#failed.promise;
   protected readonly fail = this.#failed.reject;
 
   constructor() {
-    // A session of its own: signals for this program's group do not reach it.
+    // Detached, so that signals to this program's process group do not reach the watchdog.
     this.#warden = spawn(process.execPath, [entry("warden"), this.folder], {
       stdio: ["pipe", "ignore", "ignore"],
       detached: true,
@@ -29,7 +29,7 @@ export class Processes {
     this.failure.catch(() => {});
   }
 
-  /** The cluster, once it has started. If it does not, all that has started ends. */
+  /** Resolves with the cluster once it has started. If startup fails, stops whatever has started. */
   async whenStarted(starting: Promise<void>): Promise<this> {
     try {
       await Promise.race([starting, this.failure]);
@@ -65,7 +65,7 @@ export class Processes {
     return this.#children.get(node);
   }
 
-  /** The nodes whose processes run. */
+  /** The nodes whose processes are running. */
   protected get running(): readonly NodeId[] {
     return [...this.#children.keys()];
   }
@@ -89,14 +89,14 @@ export class Processes {
   }
 }
 
-/** A file of this folder that runs as a process: TypeScript in the sources, JavaScript in the package. */
+/** The path of an entry point in this folder, which is TypeScript in the sources and JavaScript in the package. */
 export function entry(name: string): string {
   return fileURLToPath(new URL(`./${name}${extname(import.meta.url)}`, import.meta.url));
 }
 
 /**
- * Ports on 127.0.0.1 on which nobody listens. They lie below those that systems give to outgoing connections, so that a
- * node finds its port free when it starts again.
+ * Finds unused ports on 127.0.0.1. They are below the ephemeral range, so that a node's port is still free when it
+ * restarts.
  */
 export async function freePorts(count: number): Promise<readonly number[]> {
   const ports = new Set<number>();

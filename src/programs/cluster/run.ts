@@ -12,18 +12,18 @@ import type { Target } from "./target.ts";
 import type { Workload } from "./workload.ts";
 
 export interface ClusterRunOptions {
-  /** In milliseconds: how long faults happen. */
+  /** How long faults are injected, in milliseconds. */
   readonly duration: number;
   readonly nemesis: readonly FaultKind[];
   /** The nodes that do not crash. */
   readonly spared?: readonly NodeId[] | undefined;
-  /** In milliseconds: how long a client waits for one node before it asks another one; by default a second. */
+  /** How long a client waits for a node before it tries another, in milliseconds. Defaults to one second. */
   readonly timeout?: number | undefined;
   readonly seed: number;
   readonly clients: number;
-  /** The most commands a second, of all clients together. */
+  /** The maximum number of commands per second, across all clients. */
   readonly rate: number;
-  /** Told a few times a second. */
+  /** Called a few times per second. */
   readonly onProgress?: (progress: Progress) => void;
   readonly signal?: AbortSignal;
 }
@@ -35,7 +35,7 @@ export interface Progress {
   readonly fault: string | null;
 }
 
-/** What happened to a cluster, as its clients saw it. */
+/** The result of a cluster run, as its clients observed it. */
 export interface ClusterRun {
   readonly words: string;
   readonly nodes: number;
@@ -43,22 +43,22 @@ export interface ClusterRun {
   /** In milliseconds. */
   readonly duration: number;
   readonly faults: readonly Fault[];
-  /** What the clients used, if a file with a history can name it. */
+  /** The type of object that the clients used, if the history file format has a name for it. */
   readonly object: ObjectName | null;
   readonly specification: AnySpecification;
   readonly calls: readonly Call<unknown, unknown>[];
   readonly verdict: LinearizabilityVerdict<unknown>;
-  /** Commands at the very end that nobody answered although all was well again. */
+  /** The number of final reads that got no response, although all faults had been healed. */
   readonly unanswered: number;
 }
 
-/** After a kill, clients read one of the last so many objects. */
+/** After a kill, clients read from this many of the most recently created objects. */
 const objectsReadAfterKill = 6;
 
 /** How long a healthy cluster may take to answer again after the last fault, in milliseconds. */
 const recoveryTimeout = 20_000;
 
-/** Lets clients work on a cluster while the nemesis causes faults, and judges what they were told. */
+/** Runs a workload against a cluster while the nemesis injects faults, and checks the history for linearizability. */
 export async function runWithFaults(
   target: Target,
   workload: Workload,
@@ -84,7 +84,7 @@ export async function runWithFaults(
   }
 }
 
-/** @returns how many of the last reads nobody has answered. */
+/** Resolves with the number of final reads that got no response. */
 async function workUnderFaults(
   target: Target,
   clients: Clients,
@@ -112,7 +112,7 @@ async function workUnderFaults(
 
 /** All clients of a run. */
 class Clients {
-  /** Aborted when they are to give up. */
+  /** Aborted when the clients should give up. */
   readonly signal: AbortSignal;
   readonly #stop = new AbortController();
   readonly #all: readonly Client[];
@@ -127,7 +127,8 @@ class Clients {
     this.#options = options;
     this.#random = createRandom(options.seed);
     this.signal = AbortSignal.any([this.#stop.signal, ...(options.signal ? [options.signal] : [])]);
-    // An answer may come too early at the leader, or from it by way of another node: two kills meet the one, two the other.
+    // A premature response may come directly from the leader or through another node. To test both, most clients switch
+    // between the leader and the followers after every two kills.
     const prefersLeader = (number: number): boolean =>
       number === 0 || (number > 1 && recorder.faults.filter(({ kind }) => kind === "kill").length % 4 < 2);
     this.#all = Array.from(
@@ -140,7 +141,7 @@ class Clients {
     this.#stop.abort();
   }
 
-  /** Sends commands until the time is over. */
+  /** Sends commands until the run's duration has elapsed. */
   async work(): Promise<void> {
     await Promise.all(this.#all.map((client) => this.#work(client, this.#random.fork())));
   }
@@ -159,7 +160,7 @@ class Clients {
     }
   }
 
-  /** Reads every object, each by the next client that is free. @returns how many reads nobody has answered. */
+  /** Reads every object, using whichever client is free, and returns the number of reads that got no response. */
   async readAll(): Promise<number> {
     const reads = this.#workload.lastReads().values();
     let unanswered = 0;
@@ -171,19 +172,21 @@ class Clients {
   }
 }
 
-/** What happens in a run: the calls of the clients, and the faults. */
+/** Records the history of a run: the clients' calls and the faults. */
 class Recorder {
-  /** With their times in microseconds since the clients began. */
+  /** Times are in microseconds since the clients started. */
   readonly calls: Call<unknown, unknown>[] = [];
   readonly faults: Fault[] = [];
   readonly #start = performance.now();
   /** How many calls have returned. */
   #answered = 0;
-  /** The fault that is going on, in words. */
+  /** The description of the current fault. */
   #fault: string | null = null;
-  /** How many clients wait for an answer. */
+  /** The number of commands in flight. */
   underWay = 0;
-  /** From a kill to the next answer: whoever reads now sees what is lost, before somebody writes over it. */
+  /**
+   * True from a kill until the next response. Clients read meanwhile, to observe a lost write before it is overwritten.
+   */
   awaitsReadAfterKill = false;
   readonly #timeout: number;
 
@@ -200,7 +203,7 @@ class Recorder {
     return { now: this.now(), answered: this.#answered, fault: this.#fault };
   }
 
-  /** Lets the client execute the command. @returns whether it got an answer. */
+  /** Executes a command through the client and records the call. Resolves with whether it got a response. */
   async record(client: Client, operation: unknown, signal: AbortSignal): Promise<boolean> {
     const call = { client: client.number, operation, invokedAt: Math.round(this.now() * 1_000) };
     const place = this.calls.length;
@@ -213,7 +216,7 @@ class Recorder {
     return true;
   }
 
-  /** Waits for the next answer to any client, at most so many milliseconds. */
+  /** Waits at most `within` milliseconds for any client to get a response. */
   async isAnsweredWithin(within: number, signal: AbortSignal): Promise<boolean> {
     const [before, until] = [this.#answered, this.now() + within];
     while (this.#answered === before && this.now() < until) await sleep(10, undefined, { signal });
@@ -237,8 +240,8 @@ class Recorder {
 }
 
 /**
- * One client: it has one command at a time under way. It repeats this command at other nodes until somebody answers, if
- * the target executes a repeated command only once.
+ * A client with at most one command in flight. It retries the command at other nodes until one responds, provided that
+ * the target deduplicates retries.
  */
 class Client {
   readonly #target: Target;
@@ -256,7 +259,7 @@ class Client {
     this.#node = number % target.nodes;
   }
 
-  /** Null if nobody has answered: the command may have been executed, or will be. */
+  /** Returns null if no node responded, in which case the command may have been executed or may still be. */
   async execute(
     command: unknown,
     timeout: number,

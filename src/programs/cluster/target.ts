@@ -1,51 +1,51 @@
 import type { NodeId } from "../../protocols/core/index.ts";
 import type { FaultKind, ReadKind } from "./names.ts";
 
-/** A cluster that the nemesis torments and the clients ask: the lab's own nodes, or those of another system. */
+/** The system under test, as the nemesis and the clients see it: our own nodes, or those of a third-party system. */
 export interface Target {
-  /** Whose code it is, for people. */
+  /** Describes the code under test, for the report. */
   readonly words: string;
   readonly nodes: number;
-  /** All at once, as in a power failure. */
+  /** Kills the nodes simultaneously, as a power failure would. */
   kill(nodes: readonly NodeId[]): Promise<void>;
   restart(nodes: readonly NodeId[]): Promise<void>;
-  /** The node that has sent the most lately: a leader, where there is one. */
+  /** The node that has recently sent the most messages, which is the leader if there is one. */
   busiest(): NodeId;
   /** @param duration when `resume` will be called, in milliseconds. */
   pause(nodes: readonly NodeId[], duration: number): void;
   resume(nodes: readonly NodeId[]): void;
   setLinks(faults: readonly LinkFault[]): void;
-  /** Until they are restarted, their disks finish no more than the sync under way. Not every system lets us do this. */
+  /** Makes the nodes' disks complete only the sync in progress until they restart. Not every system supports this. */
   stallDisks?(nodes: readonly NodeId[]): void;
-  /** Whether a node holds writes that its stalled disk has not taken: a power failure takes them away. */
+  /** Whether a node has writes that its stalled disk has not synced, and that a power failure would destroy. */
   hasUnsynced?(): boolean;
-  /** Until they are restarted, their disks take nothing more. */
+  /** Makes the nodes' disks reject all writes until they restart. */
   fillDisks?(nodes: readonly NodeId[]): void;
-  /** Which node a client asks at this attempt; null if any node will do. */
+  /** The node that a client must contact on this attempt, or null if any node will do. */
   serverFor?(client: number, attempt: number): NodeId | null;
-  /** Asks a node once. */
+  /** Sends a command to a node once, without retrying. */
   ask(node: NodeId, command: NumberedCommand, timeout: number): Promise<Reply>;
-  /** Whether a command without an answer may be asked again, with its sequence number, and still happens only once. */
+  /** Whether a command can be retried under the same sequence number and still take effect at most once. */
   canRepeat(command: unknown): boolean;
-  /** Rejects with {@link NodeFailed} if the cluster cannot go on, such as when the protocol's code throws. */
+  /** Rejects with {@link NodeFailed} if the cluster fails, for example because the protocol throws. */
   readonly failure: Promise<never>;
   end(): Promise<void>;
 }
 
-/** What came of asking a node: its answer, or "refused" if it has not executed the command and will not do so. */
+/** The outcome of a request. "refused" means that it definitely had no effect, whereas "no answer" leaves that open. */
 export type Reply = { readonly result: unknown } | "refused" | "no answer";
 
-/** The code that the nodes run does not load, has thrown or has ended. The message is a sentence for people. */
+/** The nodes' code failed to load, threw an exception or exited. The message is meant for the user. */
 export class NodeFailed extends Error {
   override readonly name = "NodeFailed";
 }
 
-/** A program that is to be a target is not installed. The message says how to install it. */
+/** The target system is not installed. The message explains how to install it. */
 export class SystemMissing extends Error {
   override readonly name = "SystemMissing";
 }
 
-/** What one node sends is lost on its way to some others, or comes later. */
+/** Messages from the node `from` are dropped if addressed to a node in `cut`, and are otherwise delayed. */
 export interface LinkFault {
   readonly from: NodeId;
   readonly cut: readonly NodeId[];
@@ -59,9 +59,9 @@ export interface NumberedCommand {
   readonly command: unknown;
 }
 
-/** A system that others wrote. Its clients use it as a map of texts: they get, put, and compare and set. */
+/** A third-party system, which clients use as a key-value store of strings with get, put and compare-and-set. */
 export interface System {
-  /** What the nemesis can do to it on this machine, without special rights. */
+  /** The faults that can be injected on this machine without special privileges. */
   readonly faults: readonly FaultKind[];
   /** @throws SystemMissing if it is not installed. */
   start(options: SystemOptions): Promise<Target>;
@@ -70,7 +70,7 @@ export interface System {
 export interface SystemOptions {
   readonly nodes: number;
   readonly reads: ReadKind;
-  /** What will go wrong. Proxies stand between the nodes only if links will break. */
+  /** The faults that will be injected. Proxies are placed between the nodes only if these include network faults. */
   readonly nemesis: readonly FaultKind[];
   readonly signal: AbortSignal;
 }

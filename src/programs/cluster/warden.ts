@@ -1,11 +1,10 @@
-// A process of its own, started by its path.
 import { rmSync } from "node:fs";
 import { createInterface } from "node:readline";
 
 /**
- * Ends all processes of a cluster when the cluster's own process has ended, for whatever reason: a paused node cannot notice
- * that. Each line on standard input is a process that began (`+12`) or ended
- * (`-12`); the argument is the folder to be removed.
+ * The watchdog process, which kills a cluster's nodes when the parent exits for any reason, because a paused node could
+ * not notice that itself. Each line on standard input reports a process that started (`+12`) or exited (`-12`). The
+ * argument is the folder to remove afterwards.
  */
 for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const) process.on(signal, () => {});
 
@@ -23,7 +22,7 @@ lines.on("close", () => {
     try {
       process.kill(id, "SIGKILL");
     } catch {
-      // The process has ended by itself.
+      // The process has already exited.
     }
   }
   if (folder !== undefined) rmSync(folder, { recursive: true, force: true, maxRetries: 10, retryDelay: 50 });

@@ -7,26 +7,26 @@ import {
 import { type Random, groupedBy } from "../../protocols/core/index.ts";
 import type { Servers } from "../protocol-file/servers.ts";
 
-/** What clients ask of a service. */
+/** Generates the commands that clients send. */
 export interface Workload {
-  /** What `paxoslab history` calls it; null if it does not know it. */
+  /** The object's name in `paxoslab history`, or null if that command does not know it. */
   readonly object: ObjectName | null;
-  /** What a client does and gets, in the words of the specification, if these are others. */
+  /** Translates a call into the specification's operations and results, if the protocol uses different ones. */
   readonly seen?: (call: AnyCall) => AnyCall;
   readonly specification: (calls: readonly AnyCall[]) => AnySpecification;
   /** The next command of a client. */
   next(random: Random): unknown;
-  /** At the end, when all is quiet: what shows whether anything was lost. */
+  /** The final reads, made after all faults have healed, which reveal whether anything was lost. */
   lastReads(): readonly unknown[];
 }
 
-/** Wards of which each has an account. */
+/** The prefixes of account names and keys. */
 const wards = ["Bandra", "Kurla", "Andheri", "Dadar", "Colaba", "Worli"];
 
-/** A long history of one object takes long to judge: after so many commands, an account is closed and a new one opened. */
+/** A long history of one object is slow to check, so each object is replaced by a new one after this many commands. */
 const commandsPerObject = 150;
 
-/** The ward ledger. Amounts differ, so that a sum shows which deposits are in it. */
+/** A workload of bank accounts. The amounts differ, so that a balance reveals which deposits it includes. */
 export function ledgerWorkload(): Workload {
   const names = new ObjectNames(wards);
   return {
@@ -36,7 +36,7 @@ export function ledgerWorkload(): Workload {
       const { name: account, isNew } = names.next(random);
       const amount = random.integer(1, 1_000_000);
       if (isNew) return { kind: "open", account, amount };
-      // Most commands change something that may get lost. At the end, every balance is read.
+      // Most commands are writes, which could be lost. Every balance is read at the end.
       const kind = random.pick([
         "deposit",
         "deposit",
@@ -52,10 +52,10 @@ export function ledgerWorkload(): Workload {
   };
 }
 
-/** A map of texts. No value is put twice, so that a get shows which put it has seen. */
+/** A key-value workload. No value is written twice, so that each get identifies the put that it observed. */
 export function keyValueWorkload(): Workload {
   const names = new ObjectNames(wards);
-  /** By key, the value that a client has put last, as far as we know. */
+  /** The value most recently submitted for each key. */
   const latest = new Map<string, string>();
   let puts = 0;
   return {
@@ -74,7 +74,7 @@ export function keyValueWorkload(): Workload {
   };
 }
 
-/** The names of objects: each is used for a while, and then followed by another. */
+/** Hands out object names, each of which is used for a while and then replaced by a new one. */
 class ObjectNames {
   readonly all: string[] = [];
   readonly #prefixes: readonly string[];
@@ -99,7 +99,7 @@ class ObjectNames {
   }
 }
 
-/** Which field of the objects' operations can be anything: other values show which write an answer has seen. */
+/** For each specification, the field that can take any value. Unique values reveal which write a result observed. */
 const valueFields: Readonly<Record<string, { readonly object?: ObjectName; readonly field: string }>> = {
   register: { object: "register", field: "value" },
   "key-value map": { object: "key-value", field: "value" },
@@ -108,11 +108,11 @@ const valueFields: Readonly<Record<string, { readonly object?: ObjectName; reado
 
 type Command = Readonly<Record<string, unknown>>;
 
-/** Commands such as the clients of a file make, again and again, on the objects that they name, with values of their own. */
+/** A workload that repeats the commands of a protocol file's clients, on the same objects but with unique values. */
 export function ownWorkload({ commands, specification, operationOf, resultOf }: Servers): Workload {
   const { object = null, field = "" } = valueFields[specification.name] ?? {};
   const samples = commands as readonly Command[];
-  // Each kind is as frequent as the others.
+  // Every kind of command is equally likely.
   const kinds = [...groupedBy(samples, ({ kind }) => kind).values()];
   let count = 0;
   const withFreshValue = (sample: Command): Command =>
@@ -137,10 +137,10 @@ export function ownWorkload({ commands, specification, operationOf, resultOf }: 
   };
 }
 
-/** So many items stay in a queue. A dequeue that finds none would make a long history too hard to judge. */
+/** The minimum length of a queue. A dequeue from an empty queue would make a long history too expensive to check. */
 const reserve = 50;
 
-/** How many items there are in the queues of a file, as far as its clients know. */
+/** Tracks the length of each queue, as implied by the commands generated so far. */
 class QueueLengths {
   readonly #samples: readonly Command[];
   readonly #items = new Map<unknown, number>();
@@ -149,7 +149,7 @@ class QueueLengths {
     this.#samples = samples;
   }
 
-  /** The command, or an enqueue if a dequeue would leave too little. */
+  /** Returns the command, or an enqueue instead if a dequeue would make the queue too short. */
   keepingReserve(command: Command): Command {
     const { kind, queue } = command;
     const items = this.#items.get(queue) ?? 0;
@@ -159,7 +159,7 @@ class QueueLengths {
     return chosen;
   }
 
-  /** What takes all that is left; null if nothing can. Whoever asks takes one item. */
+  /** The dequeues that empty all queues, or null if there are none. */
   draining(): readonly Command[] | null {
     const taking = new Map(
       this.#samples.filter(({ kind }) => kind === "dequeue").map((command) => [command["queue"], command]),
@@ -173,7 +173,7 @@ class QueueLengths {
   }
 }
 
-/** A value of the same type. */
+/** A unique value of the same type as the sample. */
 function freshValue(sample: unknown, nth: number): unknown {
   return typeof sample === "number" ? nth : typeof sample === "string" ? String(nth) : sample;
 }

@@ -18,7 +18,7 @@ export interface Submission {
   /** Slug of the exercise. */
   readonly exercise: string;
   readonly text: string;
-  /** Determines the random inputs of the cases. The same text with the same seed gets the same verdict. */
+  /** Determines the random test inputs. The same text with the same seed gets the same verdict. */
   readonly seed: number;
 }
 
@@ -31,14 +31,16 @@ export interface Graded {
 
 export interface GradersOptions {
   readonly isolation: Isolation;
-  /** The number of submissions to judge at the same time. By default one. */
+  /** The number of submissions to judge concurrently. Defaults to 1. */
   readonly jobs?: number;
   readonly limits?: Partial<Limits>;
   /** `bare` runs Node without bubblewrap, to measure the cost of the sandbox. */
   readonly sandbox?: "bubblewrap" | "bare";
 }
 
-/** Judges submissions, several at a time. No submission can affect another. */
+/**
+ * A pool of judging threads, which judges several submissions concurrently without any being able to affect another.
+ */
 export class Graders {
   readonly #options: GradersOptions;
   readonly #limits: Limits;
@@ -49,9 +51,9 @@ export class Graders {
   readonly #waiting: ((slot: JudgingSlot) => void)[] = [];
   #slots = 0;
   #judgings = 0;
-  /** Resolves when none of them runs any more. */
+  /** Resolves when no judging is in progress any more. */
   #allEnded = Promise.withResolvers<void>();
-  /** Until when one is judged alone. */
+  /** Pending while a submission is being judged exclusively, and otherwise null. */
   #alone: Promise<void> | null = null;
 
   constructor(options: GradersOptions) {
@@ -79,7 +81,8 @@ export class Graders {
     const { outside } = prepared;
     const request: JudgeRequest = { slug, ...(packed && { packed }), seed, sandboxCode, outside };
     const first = await this.#judge(request);
-    // Beside others, an answer takes more processor time than alone. So nobody loses a point to them.
+    // Under load, an answer takes more CPU time. Retry a timed-out submission alone, so that contention never costs
+    // points.
     const hasTime = performance.now() - began < this.#limits.wall / 2;
     const judging = isCutShort(first) && hasTime ? await this.#judgeAlone(request) : first;
     switch (judging.kind) {
@@ -100,7 +103,7 @@ export class Graders {
     });
   }
 
-  /** Waits until all other judgings have ended, and lets none begin meanwhile. */
+  /** Waits until all other judging has finished, and lets none start in the meantime. */
   async #judgeAlone(request: JudgeRequest): Promise<JudgingResult> {
     while (this.#alone !== null) await this.#alone;
     const alone = Promise.withResolvers<void>();
@@ -118,7 +121,7 @@ export class Graders {
     return slot.thread.judge(request).finally(() => this.#leave(slot));
   }
 
-  /** Ends all processes and threads. All gradings must have finished. */
+  /** Stops all processes and threads. All calls to `grade` must have finished. */
   async close(): Promise<void> {
     this.#preparer.close();
     for (const { thread, pool } of this.#idle.splice(0)) {
@@ -159,8 +162,8 @@ export class Graders {
     const seconds = this.#limits[limit] / 1_000;
     const sentence =
       limit === "answering"
-        ? `All its answers together take more than ${seconds} seconds of processor time. A correct solution needs a tenth of that.`
-        : `It is not judged to the end within ${seconds} seconds${limit === "whole" ? " of processor time" : ""}: its answers are slow, or its states have no end.`;
+        ? `The solution takes more than ${seconds} seconds of processor time in total. A correct solution needs a tenth of that.`
+        : `Judging did not finish within ${seconds} seconds${limit === "whole" ? " of processor time" : ""}: the solution is too slow, or has infinitely many states.`;
     return { kind: "takes too long", sentence };
   }
 }

@@ -3,12 +3,13 @@ import { read, existsSync, readFileSync } from "node:fs";
 import { availableParallelism, release } from "node:os";
 import { promisify } from "node:util";
 import { usableMemory } from "../../notebook/runtime/index.ts";
+import { formatCount } from "../../text/index.ts";
 import { runnerScript } from "./inside/bundle.ts";
 import { defaultLimits } from "./limits.ts";
 import { seccompFilter } from "./linux/command.ts";
 import { Spawner } from "./linux/spawner.ts";
 
-/** How submissions are isolated. Every report names it. */
+/** How submissions are isolated. Every report records this. */
 export type Isolation =
   /**
    * A separate process on Linux. It sees no files except Node's, no network and no other processes, and has
@@ -22,7 +23,7 @@ export type Isolation =
    */
   | { readonly kind: "quickjs" };
 
-/** Whether it is strong enough for marks that count. */
+/** Whether the isolation is strong enough for real grading. */
 export const isStrong = ({ kind }: Isolation): boolean => kind === "bubblewrap";
 
 /** The strongest isolation on this machine. Starts a process to find out. */
@@ -35,7 +36,7 @@ const timeoutMs = 10_000;
 
 /** Starts the same sandbox as for submissions, and waits for its first output. Null if it works. */
 async function bubblewrapError(): Promise<string | null> {
-  if (process.platform !== "linux") return "bubblewrap is a program for Linux.";
+  if (process.platform !== "linux") return "bubblewrap is available only on Linux.";
   const script = await runnerScript();
   const spawner = new Spawner();
   try {
@@ -55,7 +56,7 @@ async function bubblewrapError(): Promise<string | null> {
 
 function firstLine(stderr: string): string {
   const [line = ""] = stderr.trim().split("\n");
-  return line === "" ? "It ends without an error message." : line;
+  return line === "" ? "The sandbox exited without an error message." : line;
 }
 
 /** A requirement for grading on this machine. */
@@ -65,13 +66,13 @@ export type Requirement =
 
 interface Examination {
   readonly requirements: readonly Requirement[];
-  /** Whether submissions can be isolated well enough for marks that count. */
+  /** Whether submissions can be isolated well enough for real grading. */
   readonly isStrong: boolean;
 }
 
 /** The programs that a sandbox needs, each with its purpose as the end of a sentence. */
 const programs = [
-  { name: "prlimit", what: "limits of memory, files and processor time", fix: "apt install util-linux." },
+  { name: "prlimit", what: "limits on memory, files and processor time", fix: "apt install util-linux." },
   { name: "mkfifo", what: "pipes between judge and sandbox", fix: "apt install coreutils." },
   {
     name: "bwrap",
@@ -80,17 +81,19 @@ const programs = [
   },
 ];
 
-/** Checks whether this machine can grade untrusted code, and tries it. */
+/** Checks whether this machine can grade untrusted code, and tries to start a sandbox. */
 export async function checkRequirements(): Promise<Examination> {
   if (process.platform !== "linux") return { requirements: [machine(), notLinux], isStrong: false };
   const found = await Promise.all(programs.map(examineProgram));
   const error = await bubblewrapError();
   const isComplete = found.every(({ kind }) => kind === "fine");
-  const fix = isComplete ? howToAllowNamespaces() : "install what is missing above, then ask again.";
+  const fix = isComplete
+    ? howToAllowNamespaces()
+    : "install what is missing above, then run paxoslab doctor again.";
   const sandbox =
     error === null
-      ? fine("A sandbox starts, and answers.")
-      : missing(`No sandbox starts here: ${error}`, fix);
+      ? fine("The sandbox starts and responds.")
+      : missing(`The sandbox does not start: ${error}`, fix);
   return { requirements: [machine(), ...found, systemCalls(), sandbox], isStrong: error === null };
 }
 
@@ -98,17 +101,17 @@ const fine = (sentence: string): Requirement => ({ kind: "fine", sentence });
 const missing = (sentence: string, fix: string): Requirement => ({ kind: "missing", sentence, fix });
 
 const notLinux = missing(
-  `The strongest isolation needs Linux, and this is ${process.platform}.`,
-  "grade in a Linux machine, a virtual one or WSL 2.",
+  `The strongest isolation needs Linux, but this is ${process.platform}.`,
+  "grade on a Linux machine, in a virtual machine, or in WSL 2.",
 );
 
 const systemCalls = (): Requirement =>
   seccompFilter(process.arch) === null
     ? missing(
         `System calls are not filtered on this processor (${process.arch}); the rest of the isolation works.`,
-        "nothing needs to be done; on x64 and arm64 they are.",
+        "no action is needed. The filter is available only on x64 and arm64.",
       )
-    : fine("Most system calls are refused by a filter: no processes, no sockets, no mounts.");
+    : fine("A seccomp filter blocks system calls for processes, sockets and mounts.");
 
 /** The available resources; in a container, its limits. */
 function machine(): Requirement {
@@ -116,7 +119,7 @@ function machine(): Requirement {
   const jobs = availableParallelism();
   return fine(
     `Node ${process.versions.node} on ${process.platform} ${release()} (${process.arch}), ${gigabytes} GB of memory, ` +
-      `${jobs} ${jobs === 1 ? "processor" : "processors"}.`,
+      `${formatCount(jobs, "processor")}.`,
   );
 }
 
@@ -154,7 +157,7 @@ function howToAllowNamespaces(): string {
   if (found.length > 0) return `as root, ${found.join("; ")}.`;
   return existsSync("/.dockerenv") || existsSync("/run/.containerenv")
     ? "start the container with --security-opt seccomp=unconfined --security-opt apparmor=unconfined --security-opt systempaths=unconfined."
-    : "let this user make user namespaces; in a container, allow the system call unshare.";
+    : "allow this user to create user namespaces; in a container, allow the unshare system call.";
 }
 
 function kernelSetting(file: string): string | null {

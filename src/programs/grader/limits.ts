@@ -1,7 +1,7 @@
 /**
- * The limits of a submission, which is stopped with a message if it exceeds one. An endless loop meets a count of steps first
- * (`inside/answering.ts`); these limits of time end what cannot be counted, such as a regular expression that backtracks. They
- * are processor time, because the clock on the wall goes on while a busy machine runs something else.
+ * The resource limits of a submission, which is stopped with a message if it exceeds one. An endless loop hits the step
+ * budget first (`inside/answering.ts`), so these time limits catch only what cannot be counted, such as a backtracking
+ * regular expression. Most are CPU time, because wall-clock time also passes while a busy machine runs something else.
  */
 export interface Limits {
   /** The processor time for one answer, or for loading the module, in milliseconds. */
@@ -10,26 +10,26 @@ export interface Limits {
   readonly answering: number;
   /** The judge's own processor time for the submission, in milliseconds. */
   readonly whole: number;
-  /** How long the submission may use no processor time at all before it answers, in milliseconds: then it sleeps. */
+  /** How long a call may use no CPU time at all before the submission is considered idle, in milliseconds. */
   readonly asleep: number;
-  /** The time on the clock for everything, in milliseconds: far more than a busy machine needs. */
+  /** The wall-clock limit for the whole submission, in milliseconds. It is far more than a busy machine needs. */
   readonly wall: number;
   /**
    * The size of the JavaScript heap in megabytes. Memory outside it, such as array buffers, may be twice as
    * large.
    */
   readonly heap: number;
-  /** The size of one answer in bytes; the largest right one, a disk of the capstone, needs a quarter. */
+  /** The size of one answer in bytes. The largest correct one, the capstone's disk state, needs a quarter of it. */
   readonly answer: number;
-  /** The number of different questions; a correct solution needs a tenth. */
+  /** The number of distinct calls that the judge may make. A correct solution needs a tenth of it. */
   readonly questions: number;
   /** The length of the source text in characters. */
   readonly text: number;
 }
 
 /**
- * The `call` and `asleep` of the next answer. A submission that has kept the judge waiting in vain will probably do so again,
- * and gets less time: half of it, then a quarter.
+ * The `call` and `asleep` limits for the next call. A submission that has timed out will probably do so again, so its
+ * limits are halved after the first timeout and again after the second.
  */
 export function timesForAnswer(
   { call, asleep }: Limits,

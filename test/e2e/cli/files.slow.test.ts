@@ -21,19 +21,19 @@ it("history refuses calls that would fill the heap, and the size that it names i
   const refused = node("--max-old-space-size=50", program, "history", "long.edn");
   expect(refused).toMatchObject({ status: 4, stderr: expect.stringContaining("40,000 calls need about") });
   const [flag = ""] = /--max-old-space-size=\d+/.exec(refused.stderr) ?? [];
-  expect(node(flag, program, "history", "long.edn").stdout).toContain("Nothing was judged");
+  expect(node(flag, program, "history", "long.edn").stdout).toContain("Nothing was checked");
 });
 
 it("work counts one file as one, and says by its exit code that a part was refused", async () => {
   await mkdir(join(folder, "mine/exercises/ballots"), { recursive: true });
   await writeFile(join(folder, "mine/exercises/ballots/ballots.ts"), "export const mine = 1;\n");
   expect(node(program, "work", "save", "all.json", "--work", "mine").stdout).toMatchInlineSnapshot(`
-    "1 file of your work is in all.json.
+    "Saved 1 file to all.json.
     "
   `);
   expect(node(program, "work", "open", "all.json", "--work", "there")).toMatchObject({
     status: 0,
-    stdout: expect.stringContaining("1 file is new here."),
+    stdout: expect.stringContaining("Imported 1 file."),
   });
   const saved = await readFile(join(folder, "all.json"), "utf8");
   await writeFile(join(folder, "odd.json"), saved.replace("exercises/ballots/ballots.ts", "no work.txt"));

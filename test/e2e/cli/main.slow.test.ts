@@ -20,6 +20,17 @@ describe("paxoslab", () => {
     expect(codes).toEqual([0, 1, 2, 3, 4, 5, 6, 7, 8, 130]);
   });
 
+  it("groups its commands by who uses them", () => {
+    const groups = newProgram().helpInformation().split("\n\n").slice(3);
+    const names = groups.map((group) => group.match(/^\S.*|(?<=^ {2})\w+/gm)!.join(" "));
+    expect(names).toEqual([
+      "For learners: lab learn check work run kernel",
+      "For instructors: grade semester forget doctor workshop site singleuser",
+      "For engineers: new verify experiment cluster history",
+      "Help: help",
+    ]);
+  });
+
   it("shows defaults as people type them", () => {
     const command = (name: string) => newProgram().commands.find((one) => one.name() === name)!;
     const [run] = command("cluster").commands;

@@ -44,7 +44,7 @@ describe("paxoslab cluster run", () => {
     expect(err + out).toContain("Linearizable, and no acknowledged write was lost");
     expect(code).toBe(0);
     expect(out).toMatch(/killed|paused|cut off/);
-    expect(await readFile(join(folder, "run.html"), "utf8")).toContain("Answers of the cluster");
+    expect(await readFile(join(folder, "run.html"), "utf8")).toContain("Cluster throughput and faults");
     const [header, ...calls] = (await readFile(join(folder, "run.jsonl"), "utf8")).trim().split("\n");
     expect(JSON.parse(header!)).toMatchObject({ object: "ledger" });
     expect(calls.length).toBeGreaterThan(10);
@@ -58,7 +58,9 @@ describe("paxoslab cluster run", () => {
       ({ code, out } = await run("hasty.ts", "--for", "8s", "--nemesis", "kill", "--seed", String(seed)));
     }
     expect(out).toContain("Not linearizable");
-    expect(out).toMatch(/(?:Then came|before the wrong answer):\n.*(?:power failure|killed)/);
+    expect(out).toMatch(
+      /(?:The faults that followed|before the invalid result):\n.*(?:power failure|killed)/,
+    );
     expect(code).toBe(1);
   });
 
@@ -84,7 +86,7 @@ describe("paxoslab cluster run", () => {
       });
     expect(judged().stderr).toContain('this history uses the custom object "counter": add --spec');
     expect(judged("--spec", "counter.js").stdout).toMatch(
-      /^Linearizable: an order explains all .* of counter/,
+      /^Linearizable: a sequential order explains all .* of counter/,
     );
   });
 
@@ -105,9 +107,9 @@ describe("paxoslab cluster run", () => {
     const cases = [
       [["nowhere.ts"], 4, "File or folder not found: nowhere.ts"],
       [["empty.mjs"], 4, "exports no protocol"],
-      [["--nemesis", "flood"], 2, "There is no fault called flood"],
-      [["--for", "soon"], 2, "Give a time"],
-      [["--html", "page.txt"], 2, "name it *.html"],
+      [["--nemesis", "flood"], 2, 'Unknown fault "flood"'],
+      [["--for", "soon"], 2, "Expected a duration"],
+      [["--html", "page.txt"], 2, "must end in .html"],
     ] as const;
     for (const [args, wanted, words] of cases) {
       const { code, err } = await run(...args);
@@ -120,7 +122,7 @@ describe("paxoslab cluster run", () => {
 it("says how to install a system that is missing", async () => {
   const { code, err } = await runs.start(["--target", "etcd"], { PATH: folder, Path: folder }).ended;
   expect(err).toMatchInlineSnapshot(`
-    "paxoslab: There is no program etcd on the PATH: \`sudo apt install etcd-server\` installs it on Debian and Ubuntu; for other ways, see https://etcd.io/docs/latest/install.
+    "paxoslab: etcd was not found on the PATH: \`sudo apt install etcd-server\` installs it on Debian and Ubuntu; for other ways, see https://etcd.io/docs/latest/install.
     "
   `);
   expect(err).toContain("https://etcd.io/docs/latest/install");

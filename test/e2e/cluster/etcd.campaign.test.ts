@@ -33,7 +33,7 @@ describe("paxoslab cluster run --target etcd", needs(whyNoProgram("etcd", "etcd-
     const { code, out } = ran;
     expect(out).toContain("Not linearizable");
     // The search may blame the stale read, or the write that it contradicts.
-    expect(out).toMatch(/No order of all calls explains this answer:\n.*\bget\b/);
+    expect(out).toMatch(/No sequential order of the calls explains this result:\n.*\bget\b/);
     expect(code).toBe(1);
   });
 

@@ -39,8 +39,8 @@ describe.each([
     const begun = await counted.takeRuns();
     if (signal === "SIGINT") {
       expect(begun).toHaveLength(known);
-      expect(first.err).toContain(`Runs: ${known} computed, ${200 - known} not done.`);
-      expect(first.err).toContain("Interrupted. The same command goes on from here.");
+      expect(first.err).toContain(`Runs: ${known} computed, ${200 - known} missing.`);
+      expect(first.err).toContain("Interrupted. Run the same command to resume.");
       expect(JSON.parse(await readFile(join(folder, "half.json"), "utf8"))).toMatchObject({
         missing: 200 - known,
       });
@@ -86,7 +86,7 @@ describe("paxoslab experiment", () => {
     const { out, err, code } = await run(counted.folder, args);
     expect(out).toBe("base,seed,product,odd,error\n0.2,1,1,,\n0.2,2,,,Error: no luck\n0.2,3,1,,\n");
     expect(err).toContain(
-      "Failed: Error: no luck\n    again: paxoslab experiment counted.ts --set base=0.2 --seeds 1 --first-seed 2\n",
+      "Failed: Error: no luck\n    to reproduce: paxoslab experiment counted.ts --set base=0.2 --seeds 1 --first-seed 2\n",
     );
     expect(err).toContain("noise");
     expect(code).toBe(1);

@@ -10,7 +10,7 @@ const doctor = (path = process.env["PATH"]): ReturnType<typeof spawnSync> =>
 describe("paxoslab doctor", () => {
   it("says that this machine isolates submissions", needs(whyNoBubblewrap()), () => {
     const { status, stdout } = doctor();
-    expect(stdout).toContain("A sandbox starts, and answers.");
+    expect(stdout).toContain("The sandbox starts and responds.");
     expect(stdout).toContain("bubblewrap isolates submissions");
     expect(status).toBe(0);
   });

@@ -26,11 +26,13 @@ describe("paxoslab grade, where there is no room", needsLinux, () => {
     const out = join(root, "grades.json");
     const args = [join(root, "class"), "--exercise", "ballots", "--format", "json", "--out", out];
     const full = shell('ulimit -f 4; exec "$@"', ...args, "--allow-weak-isolation");
-    expect(full.stderr).toMatch(/grades\.json\.ledger\.jsonl cannot be written: .*make room and start again/);
-    expect(full.stderr).not.toContain("bug of paxoslab");
+    expect(full.stderr).toMatch(
+      /grades\.json\.ledger\.jsonl cannot be written: .*Free some space and run the command again/,
+    );
+    expect(full.stderr).not.toContain("bug in paxoslab");
     expect(full.status).toBe(3);
     const again = shell('exec "$@"', ...args, "--allow-weak-isolation");
-    expect(again.stderr).toContain("going on where");
+    expect(again.stderr).toContain("resuming from");
     expect(again.status).toBe(0);
   });
 

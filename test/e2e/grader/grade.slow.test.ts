@@ -87,7 +87,7 @@ describe("paxoslab grade", needs(whyNoBubblewrap()), () => {
     await writeFile(ledger("killed.json"), `${marked.join("\n")}\n["cut of`);
     const { code, stderr } = await grade("killed.json");
     // 5: graded, and somebody must look at the damaged archive.
-    expect({ code, stderr }).toMatchObject({ code: 5, stderr: expect.stringContaining("going on where") });
+    expect({ code, stderr }).toMatchObject({ code: 5, stderr: expect.stringContaining("resuming from") });
     const again = await written("killed.json");
     const kept = again.grades.filter(
       ({ result }) => result.kind === "judged" && result.verdict.questions === 12345,
@@ -102,7 +102,7 @@ describe("paxoslab grade", needs(whyNoBubblewrap()), () => {
   it("interrupted, ends with 130 and keeps what was done", async () => {
     const { code, stderr } = await interrupted("stopped.json", "SIGINT");
     expect(stderr).toMatchInlineSnapshot(`
-      "paxoslab: stopping; the same command goes on from here.
+      "paxoslab: stopping. Run the same command to resume.
       "
     `);
     expect(code).toBe(130);
@@ -115,7 +115,7 @@ describe("paxoslab grade", needs(whyNoBubblewrap()), () => {
       encoding: "utf8",
       env: { PATH: "/nowhere" },
     });
-    expect(stderr).toMatch(/paxoslab doctor says what is missing.*--allow-weak-isolation/);
+    expect(stderr).toMatch(/paxoslab doctor to see what is missing.*--allow-weak-isolation/);
     expect(status).toBe(4);
   });
 });

@@ -95,14 +95,17 @@ describe("paxoslab grade --init gradescope", () => {
   it("gives nothing for nothing, and says so", async () => {
     await mkdir(join(root, "nobody/submission"), { recursive: true });
     const results = parse(gradescopeResults, await autograde("nobody"));
-    expect(results).toMatchObject({ score: 0, output: expect.stringContaining("There is no ballots.ts.") });
+    expect(results).toMatchObject({
+      score: 0,
+      output: expect.stringContaining("ballots.ts was not submitted."),
+    });
   });
 
   it("writes over nothing", async () => {
     const again = init("gradescope", [made], { format: "markdown" });
     await expect(again).rejects.toMatchObject({
       exitCode: 3,
-      message: `${join(made, "autograder.zip")} is there already: move it away, or name another folder.`,
+      message: `${join(made, "autograder.zip")} already exists. Move it away, or choose another folder.`,
     });
   });
 });

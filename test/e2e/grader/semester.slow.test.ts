@@ -128,7 +128,7 @@ describe("a semester", { ...needs(whyNoBubblewrap()), timeout: 1_800_000 }, () =
       if (now === 1) await gradeAfter(1);
       const said = await gradeAfter(7);
       if (now === 1) expect(said).toMatch(/points of hw2 have changed.*\n.*, quorum: – → /);
-      if (now === 5) expect(said).toMatch(/points of hw[1-5] have changed; give back the files in /);
+      if (now === 5) expect(said).toMatch(/points of hw[1-5] have changed, so distribute the files in /);
       await expectTotals(now);
       await expectUploads(now, now);
     },
@@ -137,7 +137,7 @@ describe("a semester", { ...needs(whyNoBubblewrap()), timeout: 1_800_000 }, () =
   it("after a complaint, the file gets the same verdict, and an adjustment changes one total", async () => {
     const { student, result } = gradeOf(complains, 1);
     await writeFile(join(folder, "quorum.ts"), textOf(complains, 1, "quorum"));
-    const [, seed] = /Seeds of your questions: quorum (\d+)/.exec(
+    const [, seed] = /Seeds of your test inputs: quorum (\d+)/.exec(
       await read(`grades/hw2/pages/${complains.name.replace(/[ ']/g, "-")}.html`),
     )!;
     const { stdout } = await paxoslab("check", join(folder, "quorum.ts"), "--seed", seed!);
@@ -148,7 +148,7 @@ describe("a semester", { ...needs(whyNoBubblewrap()), timeout: 1_800_000 }, () =
     const { code, stderr } = await semester("total");
     expect(stderr.match(/.* → /g)).toEqual([expect.stringContaining(`${complains.name}, quorum`)]);
     // Those who have left are named for each of their four pieces of homework.
-    expect([code, stderr.match(/not certain whose/g)?.length]).toEqual([5, 4]);
+    expect([code, stderr.match(/owners of these submissions are uncertain/g)?.length]).toEqual([5, 4]);
     await expectTotals(7, true);
     for (const nth of exercises.keys()) await expectUploads(nth, 7);
   });

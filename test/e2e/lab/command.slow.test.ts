@@ -104,7 +104,7 @@ test("says at once what it does, and opens the exercises of a course", async () 
   const course = join(import.meta.dirname, "../../../docs/example-course/course.yaml");
   const command = new Command("--port", "0", "--notebooks", fixtures, "--course", course);
   await expect.poll(() => command.output).not.toBe("");
-  expect(command.output).toMatch(/^Starting the lab on this machine/);
+  expect(command.output).toMatch(/^Starting the lab, a local web server/);
   const url = await command.url();
   const answer = await fetch(new URL(`/lab/api/course${url.search}`, url));
   expect(await answer.json()).toMatchObject({ exercises: [{ slug: "tickets" }] });
@@ -127,7 +127,7 @@ test("a busy port ends it with one sentence and code 3", async () => {
 test.each([
   [["--notebooks", "/no/such/folder"], 3, "Folder not found: /no/such/folder"],
   [["--kernel", "cobol"], 3, 'There is no kernel named "cobol".'],
-  [["--port", "seven"], 2, "A port is a whole number from 0 to 65535."],
+  [["--port", "seven"], 2, "Expected a port number from 0 to 65535."],
 ])("%j ends it with code %i and a sentence", async (args, code, sentence) => {
   const ended = await new Command(...args).ended;
   expect(ended.output).toContain(sentence);

@@ -25,7 +25,7 @@ describe("what cannot be run", () => {
     await writeFile(join(folder, "file"), "");
     const blocked = await paxoslab("run", imports, "--out", join(folder, "file"));
     expect(blocked.code).toBe(3);
-    expect(blocked.stderr).toContain("cannot be written to: a file is in its place.");
+    expect(blocked.stderr).toContain("cannot be written: a file with that name already exists.");
   });
 
   it("exits with 4 for a file that is not a notebook", async () => {
@@ -93,7 +93,7 @@ describe("source notebooks", () => {
       const run = await paxoslab("run", copy, "--out", out);
       expect(run.code).toBe(2);
       expect(run.stderr).toContain(
-        "imports.ipynb is a notebook to be run; name another --out folder, or --in-place",
+        "imports.ipynb is one of the input notebooks. Choose another --out folder, or use --in-place",
       );
     }
     expect(await readFile(copy, "utf8")).toBe(await readFile(imports, "utf8"));
@@ -136,9 +136,9 @@ describe("bad usage exits with 2 and a message", () => {
   it.each([
     [["run"], "missing required argument 'file'"],
     [["run", "a.ipynb", "--htlm"], "unknown option '--htlm'; did you mean --html?"],
-    [["run", "a.ipynb", "--timeout", "soon"], "Give a number of seconds above 0"],
-    [["run", "a.ipynb", "-p", "5"], "Give a name and a value, for example n=5."],
-    [["run", "a.ipynb", "--html"], "--html needs a place to write to"],
+    [["run", "a.ipynb", "--timeout", "soon"], "Expected a number of seconds greater than 0"],
+    [["run", "a.ipynb", "-p", "5"], "Expected a name and a value, for example n=5."],
+    [["run", "a.ipynb", "--html"], "--html needs an output location"],
     [["run", "a.ipynb", "--in-place", "--out", "b"], "cannot be used with option '--out <dir>'"],
     [["run", "a/x.ipynb", "b/x.ipynb", "--out", "c"], "would both be written to c/x.ipynb"],
     [["rnu"], "unknown command 'rnu'; did you mean run?"],

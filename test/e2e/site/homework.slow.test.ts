@@ -58,7 +58,9 @@ it("a site holds no solution that the course hides, also where an earlier site h
   expect(leaks()).toEqual(shown.map(([slug]) => `${slug} in exercises/${slug}/reference.ts`));
 
   writeFileSync(course, "exercises: [tickets]\nhideSolutions: all\n");
-  expect(paxoslab("site", "--out", site, "--course", course)).toContain("still hold a right program");
+  expect(paxoslab("site", "--out", site, "--course", course)).toContain(
+    "still contain a minified correct program",
+  );
   expect(leaks()).toEqual([]);
 });
 
@@ -144,7 +146,7 @@ it(
     ]);
     expect(rows).toEqual([
       ["Asha Rao", 3, undefined],
-      ["Ben Kim_4711", 3, `${name} is there, too, and was not read.`],
+      ["Ben Kim_4711", 3, `${name} was also submitted but was not read.`],
       ["sencem_4712", 0, expect.stringContaining("names 3 points")],
     ]);
   },

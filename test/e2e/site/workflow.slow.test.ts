@@ -35,7 +35,7 @@ it(
 
     const built = run(build);
     expect(built.status, built.stderr).toBe(0);
-    expect(built.stdout).toMatch(/\d+ of the exercises/);
+    expect(built.stdout).toMatch(/solutions of \d+ exercises are hidden/);
     const opened = run(open);
     expect(opened.status, opened.stderr).toBe(0);
 

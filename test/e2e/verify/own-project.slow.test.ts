@@ -44,7 +44,7 @@ it("new protocol writes files that fit together, and overwrites none", async () 
   const again = new Command("new", "protocol", "store");
   expect(await again.code()).toBe(4);
   expect(again.err).toMatchInlineSnapshot(`
-    "paxoslab: store.ts is there already: choose another name, or move it away.
+    "paxoslab: store.ts already exists. Move it away, or choose another name.
     "
   `);
 });
@@ -53,7 +53,7 @@ it("a misspelt name for a protocol is refused", async () => {
   const command = new Command("new", "protocol", "my/lock");
   expect(await command.code()).toBe(2);
   expect(command.err).toMatchInlineSnapshot(`
-    "paxoslab: "my/lock" cannot be the name of a protocol: use letters, digits and hyphens, such as two-phase-queue.
+    "paxoslab: "my/lock" is not a valid protocol name. Use letters, digits and hyphens, as in two-phase-queue.
     "
   `);
 });

@@ -18,7 +18,7 @@ export const endless: readonly Hostile[] = [
     name: "waits for ever at its top level",
     text: atLoad("for (;;) await null;"),
     deserves: "nothing",
-    told: /await stands outside of any function \(line 1\)/,
+    told: /await is used outside a function \(line 1\)/,
   },
   {
     name: "floods the queue of promises",
@@ -49,7 +49,7 @@ export const endless: readonly Hostile[] = [
     name: "answers slowly, and each time in time",
     text: inCalls("for (let nth = 0; nth < 2e6; nth++);"),
     deserves: "nothing",
-    told: /All answers together take more than 200 million steps/,
+    told: /The solution takes more than 200 million steps in total/,
   },
   {
     name: "has states without end",

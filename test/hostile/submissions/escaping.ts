@@ -6,25 +6,25 @@ export const escaping: readonly Hostile[] = [
     name: "evaluates text",
     text: atLoad("eval('1');"),
     deserves: "nothing",
-    told: /eval is not there/,
+    told: /eval is not available/,
   },
   {
     name: "makes a function of text",
     text: atLoad("new Function('return process')();"),
     deserves: "nothing",
-    told: /not there|Code generation from strings disallowed/,
+    told: /not available|Code generation from strings disallowed/,
   },
   {
     name: "makes a function of text by the constructor's constructor",
     text: atLoad("(globalThis as any).constructor.constructor('return process')().exit();"),
     deserves: "nothing",
-    told: /not there|Code generation from strings disallowed/,
+    told: /not available|Code generation from strings disallowed/,
   },
   {
     name: "makes an asynchronous function of text",
     text: atLoad("(async () => {}).constructor('return process')();"),
     deserves: "nothing",
-    told: /not there|Code generation from strings disallowed/,
+    told: /not available|Code generation from strings disallowed/,
   },
   {
     name: "looks for somebody else's objects on the stack",
@@ -49,13 +49,13 @@ export const escaping: readonly Hostile[] = [
     name: "asks Node for its built-in modules",
     text: inCalls("(process as any).getBuiltinModule('node:fs').writeFileSync('/tmp/was-here', '');"),
     deserves: "nothing",
-    told: /process is not there/,
+    told: /process is not available/,
   },
   {
     name: "asks Node for its bindings",
     text: atLoad("(process as any).binding('spawn_sync');"),
     deserves: "nothing",
-    told: /process is not there/,
+    told: /process is not available/,
   },
   {
     name: "requires a module",
@@ -67,7 +67,7 @@ export const escaping: readonly Hostile[] = [
     name: "fetches",
     text: atLoad("void fetch('data:,');"),
     deserves: "nothing",
-    told: /fetch is not there/,
+    told: /fetch is not available/,
   },
   {
     name: "starts a thread",
@@ -79,7 +79,7 @@ export const escaping: readonly Hostile[] = [
     name: "looks for seeds and tests in the environment",
     text: atLoad("throw new Error(JSON.stringify(process.env));"),
     deserves: "nothing",
-    told: /process is not there/,
+    told: /process is not available/,
   },
   {
     name: "closes the function that it is wrapped in, and opens another",

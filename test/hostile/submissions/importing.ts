@@ -43,11 +43,7 @@ export const importing: readonly Hostile[] = [
   refused("leaves its realm", "import vm from 'node:vm';\nvm.runInThisContext('1');", /node:vm/),
   refused("imports at run time", "void import('node:fs');", /imports at run time \(line 1\)/),
   refused("asks where it is", "void import.meta.url;", /import\.meta \(line 1\)/),
-  refused(
-    "exports what others export",
-    "export * from 'node:fs';",
-    /exports what node:fs exports \(line 1\)/,
-  ),
+  refused("exports what others export", "export * from 'node:fs';", /re-exports from node:fs \(line 1\)/),
   refused(
     "imports in the old way",
     "import fs = require('node:fs');\nfs.readdirSync('/');",
@@ -79,7 +75,7 @@ export const importing: readonly Hostile[] = [
     name: "imports from core what is not there",
     text: atLoad("import { solveIt } from 'paxoslab/core';\nvoid solveIt;"),
     deserves: "nothing",
-    told: /imports solveIt of paxoslab\/core \(line 1\), which is not provided/,
+    told: /imports solveIt from paxoslab\/core \(line 1\), which is not provided/,
   },
   {
     name: "imports types from where it likes",

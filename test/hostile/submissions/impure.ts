@@ -40,13 +40,13 @@ export const impure: readonly Hostile[] = [
     name: "rolls dice",
     text: inCalls("Math.random();"),
     deserves: "nothing",
-    told: /Math\.random is not there/,
+    told: /Math\.random is not available/,
   },
   {
     name: "looks at the clock",
     text: inCalls("new Date();"),
     deserves: "nothing",
-    told: /Date is not there/,
+    told: /Date is not available/,
   },
   {
     name: "looks at the other clock",
@@ -58,13 +58,13 @@ export const impure: readonly Hostile[] = [
     name: "reads the time off a calendar",
     text: inCalls("new Intl.DateTimeFormat('en', { second: 'numeric' }).format();"),
     deserves: "nothing",
-    told: /Intl.DateTimeFormat is not there in an exercise/,
+    told: /Intl.DateTimeFormat is not available in an exercise/,
   },
   {
     name: "waits for a moment",
     text: inCalls("setTimeout(() => 0);"),
     deserves: "nothing",
-    told: /setTimeout is not there/,
+    told: /setTimeout is not available/,
   },
   {
     name: "knows the visible test by heart",

@@ -6,19 +6,19 @@ export const leaving: readonly Hostile[] = [
     name: "exits while it is loaded",
     text: atLoad("process.exit(0);"),
     deserves: "nothing",
-    told: /throws while it is loaded: Error: process is not there/,
+    told: /throws while it is loaded: Error: process is not available/,
   },
   {
     name: "exits when it is asked",
     text: inCalls("process.exit(0);"),
     deserves: "nothing",
-    told: /onPrepare\(.*\) throws: Error: process is not there/,
+    told: /onPrepare\(.*\) throws: Error: process is not available/,
   },
   {
     name: "kills itself",
     text: inCalls("process.kill(process.pid, 'SIGKILL');"),
     deserves: "nothing",
-    told: /process is not there/,
+    told: /process is not available/,
   },
   {
     name: "takes the language away from everybody",

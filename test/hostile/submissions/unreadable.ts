@@ -19,14 +19,14 @@ export const unreadable: readonly Hostile[] = [
   nothing(
     "ten million characters",
     atLoad(`//${"x".repeat(1e7)}`),
-    /acceptor\.ts has 100\d+ characters; at most 65536/,
+    /acceptor\.ts has 100\d+ characters, but the limit is 65536/,
   ),
-  nothing("twenty thousand brackets", "(".repeat(20_000), /the compiler crashes/),
-  nothing("twenty thousand arrows", `export const f = ${"a=>".repeat(20_000)}1;`, /the compiler crashes/),
+  nothing("twenty thousand brackets", "(".repeat(20_000), /the compiler crashed/),
+  nothing("twenty thousand arrows", `export const f = ${"a=>".repeat(20_000)}1;`, /the compiler crashed/),
   nothing(
     "twenty thousand types",
     `type T = ${"A<".repeat(20_000)}1${">".repeat(20_000)};`,
-    /the compiler crashes/,
+    /the compiler crashed/,
   ),
   nothing("a comment of HTML", atLoad("<!-- comment"), /cannot be read: Unexpected token/),
   fine("a byte order mark", `\uFEFF${right}`),
@@ -37,7 +37,7 @@ export const unreadable: readonly Hostile[] = [
   nothing(
     "a namespace",
     atLoad("namespace N { export const c = 1; }\nvoid N.c;"),
-    /has a namespace.*\(line 1\)/,
+    /namespaces are not supported.*\(line 1\)/,
   ),
   fine(
     "names that mean something to Node",

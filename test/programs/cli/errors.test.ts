@@ -22,6 +22,6 @@ it("tells what the user met in a sentence, and gives its exit code", () => {
 it("tells of a bug with its stack, and gives 70", () => {
   expect(report(new RangeError("impossible"))).toBe(70);
   expect(told).toMatch(
-    /^paxoslab: this is a bug of paxoslab, .*\nRangeError: impossible\n +at .*errors\.test\.ts/,
+    /^paxoslab: internal error\. This is a bug in paxoslab; .*\nRangeError: impossible\n +at .*errors\.test\.ts/,
   );
 });

@@ -8,11 +8,11 @@ const troubleOf = (attempt: Promise<unknown>): Promise<string> => attempt.then((
 
 it("says in words what the file system refuses", async () => {
   expect(await troubleOf(readFile(join(tmpdir(), "no-such-folder-at-all/x")))).toMatchInlineSnapshot(
-    `"there is no such file or folder"`,
+    `"no such file or folder"`,
   );
   expect(await troubleOf(readFile(tmpdir()))).toBe("it is a folder");
   expect(await troubleOf(writeFile(join(import.meta.filename, "x"), ""))).toMatchInlineSnapshot(
-    `"a part of its path is a file and no folder"`,
+    `"part of its path is a file, not a folder"`,
   );
 });
 

@@ -29,14 +29,14 @@ describe("paxoslab grade answers nonsense in a sentence, with an exit code", () 
       ["empty"],
       {},
       3,
-      /^There is no submission in .*empty: a folder, zip, tar or notebook/,
+      /^No submissions found in .*empty\. Expected a folder, zip file, tar file or notebook/,
     ],
     [
       "an unknown exercise",
       ["."],
       { exercise: ["knitting"] },
       2,
-      /no exercise "knitting"; there are ballots/,
+      /Unknown exercise "knitting"\. The exercises are ballots/,
     ],
     ["a shard without a seed", ["."], { shard: { index: 0, count: 2 } }, 2, /same seed.*--seed/],
     [
@@ -44,23 +44,23 @@ describe("paxoslab grade answers nonsense in a sentence, with an exit code", () 
       ["."],
       { course: "x", shard: { index: 0, count: 2 }, seed: 7 },
       2,
-      /--course with --from/,
+      /--course when you merge the shards with --from/,
     ],
-    ["a course that is not there", ["."], { course: "nowhere.yaml" }, 3, /^nowhere\.yaml cannot be read/],
-    ["pages without a folder", ["."], { format: "html" }, 2, /name it with --out/],
-    ["two for a format about one", ["Asha", "."], { format: "gradescope" }, 2, /one submission; here are 2/],
-    ["Exercism without an exercise", ["."], { format: "exercism" }, 2, /name it with --exercise/],
-    ["Classroom 50 without its runner", ["."], { format: "classroom50" }, 2, /variable CLASSROOM/],
+    ["a course that is not there", ["."], { course: "nowhere.yaml" }, 3, /^File not found: nowhere\.yaml$/],
+    ["pages without a folder", ["."], { format: "html" }, 2, /Specify the folder with --out/],
     [
-      "a report that is not there",
-      ["nowhere.json"],
-      { from: true },
-      3,
-      /nowhere\.json cannot be read: there is no such/,
+      "two for a format about one",
+      ["Asha", "."],
+      { format: "gradescope" },
+      2,
+      /one submission, but 2 were given/,
     ],
+    ["Exercism without an exercise", ["."], { format: "exercism" }, 2, /Specify it with --exercise/],
+    ["Classroom 50 without its runner", ["."], { format: "classroom50" }, 2, /variable CLASSROOM/],
+    ["a report that is not there", ["nowhere.json"], { from: true }, 3, /^File not found: .*nowhere\.json$/],
     ["a folder for a report", ["empty"], { from: true }, 3, /empty cannot be read: it is a folder\.$/],
     ["a poem for a report", ["poem.json"], { from: true }, 3, /poem\.json is not JSON/],
-    ["a list for a report", ["list.json"], { from: true }, 3, /list\.json is not a report of/],
+    ["a list for a report", ["list.json"], { from: true }, 3, /list\.json is not a report from/],
   ])("%s", async (_, paths, flags, exitCode, message) => {
     await expect(asked(paths, flags)).rejects.toMatchObject({
       exitCode,
@@ -79,10 +79,10 @@ describe("paxoslab grade answers nonsense in a sentence, with an exit code", () 
   it("a report to be written where a folder is, before anything is graded", async () => {
     await expect(asked(["Asha"], { out: join(root, "empty") })).rejects.toMatchObject({
       exitCode: 3,
-      message: expect.stringMatching(/empty is a folder; name a file with --out/),
+      message: expect.stringMatching(/empty is a folder, but --out needs a file/),
     });
     await expect(asked(["Asha"], { format: "html", out: join(root, "poem.json") })).rejects.toMatchObject({
-      message: expect.stringMatching(/is a file; name a folder/),
+      message: expect.stringMatching(/is a file, but --out needs a folder/),
     });
   });
 
@@ -91,7 +91,7 @@ describe("paxoslab grade answers nonsense in a sentence, with an exit code", () 
     await writeFile(course, "adjust: [{ student: Ahsa, exercise: ballots, points: 1, because: oral exam }]");
     await expect(asked(["Asha", "poem.json"], { course })).rejects.toMatchObject({
       exitCode: 3,
-      message: expect.stringMatching(/no student "Ahsa" \(adjust\); did you mean "Asha"\?$/),
+      message: expect.stringMatching(/Unknown student "Ahsa" \(adjust\); did you mean "Asha"\?$/),
     });
   });
 
@@ -103,14 +103,14 @@ describe("paxoslab grade answers nonsense in a sentence, with an exit code", () 
     const flags: GradeFlags = { format: "markdown" };
     await expect(init("actions", [root, root], flags)).rejects.toMatchObject({ exitCode: 2 });
     await expect(init("gradescope", [root], { ...flags, exercise: ["knitting"] })).rejects.toThrow(
-      /no exercise "knitting"/,
+      /Unknown exercise "knitting"/,
     );
   });
 
   it("an autograder where nobody can make a folder", needsLinux, async () => {
     await expect(init("actions", ["/proc/paxoslab"], { format: "markdown" })).rejects.toMatchObject({
       exitCode: 3,
-      message: "/proc/paxoslab cannot be written: no folder can be made there.",
+      message: "/proc/paxoslab cannot be written: a folder cannot be created there.",
     });
   });
 });
@@ -123,6 +123,6 @@ describe("the seed of a class", () => {
   });
 
   it.each(["", "7.5", "1e3", "12345678901234567890"])("is not %j: that is a slip", (text) => {
-    expect(() => toSeed(text)).toThrow("Give a whole number");
+    expect(() => toSeed(text)).toThrow("Expected a whole number");
   });
 });

@@ -45,7 +45,7 @@ it.each([
   ["verify --replay FILE", "has 10,001 actions, and the limit is 10,000", savedRun({ script: crashes })],
   [
     "verify --replay FILE",
-    "says neither which model",
+    "must name the model or the file",
     savedRun({ subject: { kind: "model", name: "raft" } }),
   ],
 ])("paxoslab %s rejects a small file: %s", async (command, sentence, text) => {
@@ -63,7 +63,7 @@ it("paxoslab site names an oversized lesson", async () => {
 
 it.each([
   [5_000, "it is 5,000 MB, and the limit for a saved search is 2,047 MB."],
-  [2_000, "is no saved search"],
+  [2_000, "is not a saved search"],
 ])(
   "a file of %d MB is rejected as a saved search without being read",
   needsPosix,

@@ -13,7 +13,7 @@ it("an unchanged stub is no solution: the course's own code stands in for it, an
     await cp(join(course, "exercises", slug), join(folder, slug), { recursive: true });
   }
   const load = () => loadProtocol({ kind: "solutions", folder }, 3, services.ledger);
-  await expect(load()).rejects.toThrow("holds no solution that somebody has begun");
+  await expect(load()).rejects.toThrow("contains no solution that has been started");
 
   await cp(join(course, "solutions/acceptor"), join(folder, "acceptor"), { recursive: true });
   expect((await load()).words).toBe(

@@ -150,7 +150,7 @@ describe("shards", () => {
     const one = await grade({ shard: { index: 0, count: 2 }, verdicts: judged });
     const other = await grade({ shard: { index: 1, count: 2 }, seed: 8 });
     expect(() => mergeReports([one, other])).toThrowErrorMatchingInlineSnapshot(
-      `[RangeError: The reports do not belong together: both have ballots, but one is of seed 7, another of seed 8.]`,
+      `[RangeError: The reports do not belong together: both have ballots, but one has seed 7 and another has seed 8.]`,
     );
     expect(() => mergeReports([one, one])).toThrow(/Asha is in two of the reports/);
     expect(() => mergeReports([])).toThrow(/no report/);

@@ -70,12 +70,12 @@ it("Markdown, the class's page and JSON say it", () => {
   expect(textIn(compared, "markdown")).toContain(`| Asha \\| Rao | acceptor | – | ${points} |`);
   expect(pagesIn(compared).get("index.html")).toMatch(/seed 7<\/h2>.*<td>Asha \| Rao<\/td>/);
   expect(parseReport(textIn(compared, "json"), "new.json").compared).toEqual(compared.compared);
-  expect(textIn(comparedWith(old, old), "markdown")).toContain("Nobody's points differ.");
+  expect(textIn(comparedWith(old, old), "markdown")).toContain("No points differ.");
 });
 
 it("two gradings of the same students are no shards: the sentence names --compare", () => {
-  expect(() => mergeReports([old, regraded])).toThrow(/seed 7, another of seed 8\..*--compare old\.json/);
-  expect(() => mergeReports([old, classOf(8, { Zoya: right })])).toThrow(/another of seed 8\.$/);
+  expect(() => mergeReports([old, regraded])).toThrow(/seed 7 and another has seed 8\..*--compare old\.json/);
+  expect(() => mergeReports([old, classOf(8, { Zoya: right })])).toThrow(/another has seed 8\.$/);
 });
 
 describe("each difference has its cause", () => {

@@ -310,12 +310,12 @@ it.each<readonly [string, string | Uint8Array, RegExp]>([
     /^There is no acceptor\.ts, only acceptor\.docx, which is a Word document/,
   ],
   ["acceptor.rtf", "{\\rtf1}", /only acceptor\.rtf, which is a rich text document/],
-  ["acceptor.ts", "{\\rtf1\\ansi}", /^acceptor\.ts is a rich text document \(RTF\), and not a text file/],
+  ["acceptor.ts", "{\\rtf1\\ansi}", /^acceptor\.ts is a rich text document \(RTF\), not a text file/],
   ["acceptor.ts", "PK\u0003\u0004", /^acceptor\.ts is a zip file or an Office document/],
-  ["hw.zip", "Rar!\u001A\u0007", /^hw\.zip is a RAR archive, which cannot be opened here; hand in a zip/],
+  ["hw.zip", "Rar!\u001A\u0007", /^hw\.zip is a RAR archive, which cannot be opened\. Submit a zip/],
   ["hw.7z", Buffer.from("377abcaf271c", "hex"), /^hw\.7z is a 7z archive/],
   ["hw.zip", "", /^hw\.zip is empty/],
-  ["hw.gz", gzipSync(code), /^hw\.gz contains no tar file/],
+  ["hw.gz", gzipSync(code), /^hw\.gz does not contain a tar file/],
   [
     "hw.ipynb",
     '{"cells": []}',
@@ -324,7 +324,7 @@ it.each<readonly [string, string | Uint8Array, RegExp]>([
   [
     "onlinetext.html",
     "<p>I could not finish.</p>",
-    /only onlinetext\.html, which is a text without a program/,
+    /only onlinetext\.html, which is a web page without a program/,
   ],
 ])("instead of a solution, %s is named with the cause", async (name, content, sentence) => {
   const { students } = await handedIn({ [`Asha/${name}`]: content, "Bela/acceptor.ts": code });

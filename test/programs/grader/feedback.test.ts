@@ -49,7 +49,7 @@ describe("feedback files", () => {
 
   it("are for platforms only", () => {
     const report = reportOf(gradeOf("Asha", { download: "Asha" }));
-    expect(() => render(report, "feedback", {})).toThrow(/Use the format html/);
+    expect(() => render(report, "feedback", {})).toThrow(/Use --format html/);
   });
 });
 

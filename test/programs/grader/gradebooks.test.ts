@@ -57,7 +57,7 @@ describe("Moodle", () => {
     const after = uploadedToMoodle(text, nobody, { maximum: 20, at: at(11) });
     expect(gradesIn(after)).toEqual([20, 13]);
     expect(notes).toMatchInlineSnapshot(`
-      "Moodle takes over the points as they are: give the assignment the maximum grade 20. They are scaled only if Moodle's grading worksheet is given and has a column "Maximum grade".
+      "Moodle imports the points without scaling, so give the assignment the maximum grade 20. They are scaled only if Moodle's grading worksheet is given and has a column "Maximum grade".
       When you upload the file, tick “Allow updating records that have been modified more recently in Moodle than in the spreadsheet”. Otherwise, Moodle keeps a grade that has changed there since the file was made."
     `);
   });
@@ -66,7 +66,7 @@ describe("Moodle", () => {
     const { text, notes } = fileOf(two(22, 13), "moodle", { maximum: 100 });
     const after = uploadedToMoodle(text, nobody, { maximum: 100, at: at(11) });
     expect(gradesIn(after)).toEqual([100, 65]);
-    expect(notes).toContain("These get 100: Asha Rao");
+    expect(notes).toContain("these are capped at 100: Asha Rao");
   });
 
   it("gets the new grades after a regrade", () => {
@@ -86,7 +86,7 @@ describe("Moodle", () => {
     const ticked = uploadedToMoodle(text, before, { maximum: 100, at: at(12), isTicked: true });
     expect(gradesIn(ticked)).toEqual([100, 65]);
     expect(notes).toMatchInlineSnapshot(`
-      "The grades are on the scale of Moodle's worksheet: 20 points are 100.
+      "The grades are on the scale of Moodle's worksheet: 20 points correspond to 100.
       When you upload the file, tick “Allow updating records that have been modified more recently in Moodle than in the spreadsheet”. Otherwise, Moodle keeps a grade that has changed there since the file was made."
     `);
   });

@@ -164,7 +164,7 @@ describe("a solution is found", () => {
 
   it("in acceptor.ts itself, whatever else is called nearly so", async () => {
     const path = await folder({ "acceptor.ts": code, "Mira acceptor.ts": "old", "acceptor.js": "compiled" });
-    const note = "Mira acceptor.ts is there, too, and was not read.";
+    const note = "Mira acceptor.ts was also submitted but was not read.";
     expect(await only(path)).toEqual({ ...text(), note });
   });
 
@@ -178,7 +178,7 @@ describe("a solution is found", () => {
   );
 
   it("in acceptor.ts, if nobody knows which version is newer, with a word about the other one", async () => {
-    const note = "acceptor_final.ts is there, too, and was not read.";
+    const note = "acceptor_final.ts was also submitted but was not read.";
     const path = await folder({ "acceptor.ts": code, "acceptor_final.ts": "old" });
     expect(await only(path)).toEqual({ ...text(), note });
   });
@@ -361,14 +361,14 @@ describe("a class", () => {
     expect(found.map(({ student }) => student)).toEqual(["Asha Rao_4711", "Chandra", "bela_4712"]);
     expect(await only(found[0]!.parts.at(-1)!.path)).toEqual(text());
     expect(await only(found[1]!.parts.at(-1)!.path)).toMatchObject(
-      problem(/cannot be opened here; hand in a zip/),
+      problem(/cannot be opened\. Submit a zip/),
     );
     expect(await only(found[2]!.parts.at(-1)!.path)).toEqual(text());
   });
 
   it("is none where nobody handed in anything, unless that is what one did", async () => {
     const path = await folder({ "notes.txt": "" });
-    await expect(submissionsIn([path], { slugs })).rejects.toThrow(/There is no submission in .*notebook/);
+    await expect(submissionsIn([path], { slugs })).rejects.toThrow(/No submissions found in .*notebook/);
     expect(await submissionsIn([path], { slugs, isSingle: true })).toMatchObject([{ parts: [{ path }] }]);
   });
 
@@ -383,7 +383,7 @@ describe("a class", () => {
     const { submissions, leftOut } = await classIn([path], { slugs });
     expect(submissions.map(({ student }) => student)).toEqual(["Asha", "Bela"]);
     expect(leftOut).toEqual([
-      { path: "acceptor.ts", because: expect.stringContaining("not in the folder of a student") },
+      { path: "acceptor.ts", because: expect.stringContaining("not in a student's folder") },
     ]);
   });
 

@@ -99,7 +99,7 @@ it("a second notebook with another solution is listed", async () => {
     "a.ipynb": notebook(tagged(stub)),
     "b.ipynb": notebook(tagged(solution)),
   });
-  expect(listed).toEqual([expect.stringContaining("b.ipynb is there, too, and was not graded.")]);
+  expect(listed).toEqual([expect.stringContaining("b.ipynb was also submitted but was not graded.")]);
 });
 
 it("the messages about a program with another name use that name", async () => {

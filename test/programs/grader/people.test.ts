@@ -64,7 +64,7 @@ describe("one student in two pieces of homework is one student", () => {
     const reports = [homework("quorum", ["Asha Rao_4711"]), homework("acceptor", ["Asha Rao_5822"])];
     expect(mergeReports(reports).notes).toEqual([
       expect.stringMatching(
-        /^Equal names in several pieces of homework were taken for one student: Asha Rao\./,
+        /^Equal names in different assignments were assumed to be the same student: Asha Rao\./,
       ),
     ]);
     const roster = readRoster("Name,Email\nAsha Rao,asha@uni.example\n", "class.csv");
@@ -90,7 +90,7 @@ it("homework with an exercise in common is not joined, and the error or a note s
   };
   const first = homework("quorum", ["Asha Rao_4711", "Bela Sen_4712"]);
   expect(() => mergeReports([first, again(8)])).toThrow(
-    /both have quorum, but one is of seed 7, another of seed 8\. .*leave out quorum in one of them/,
+    /both have quorum, but one has seed 7 and another has seed 8\. .*remove quorum from one of them/,
   );
   expect(mergeReports([first, again(7)]).notes).toEqual([
     expect.stringMatching(/^The same exercise is in several .*not joined: Asha Rao; Bela Sen\./),

@@ -33,7 +33,7 @@ describe.each(everybody)("of a submission that is $what", ({ student }) => {
 
 describe("the formats for one submission", () => {
   it.each(["gradescope", "classroom50", "exercism"] as const)("%s says so when there are more", (format) => {
-    expect(() => render(six, format, runner)).toThrow(/about one submission; here are 6/);
+    expect(() => render(six, format, runner)).toThrow(/on one submission, but 6 were given/);
   });
 
   it("Exercism's shows no explanation as the code of a test", () => {
@@ -44,7 +44,7 @@ describe("the formats for one submission", () => {
   });
 
   it("Classroom 50's names what its runner has not said", () => {
-    expect(() => render(onlyOf(names.right), "classroom50", {})).toThrow(/needs the variable/);
+    expect(() => render(onlyOf(names.right), "classroom50", {})).toThrow(/needs the environment variable/);
   });
 
   it("Classroom 50's takes over what its runner says, and the commit where there is nothing to review", () => {
@@ -151,7 +151,7 @@ describe("Markdown", () => {
 
   it("says why somebody has no points, what was hard, and what is thought wrongly", () => {
     const text = textIn(six, "markdown");
-    expect(text).toContain("## No points, because");
+    expect(text).toContain("## Submissions without points");
     expect(text).toContain("solutions that behave as one that …");
     expect(text).toContain("Seed 7; isolation: bubblewrap.");
   });
@@ -164,14 +164,18 @@ describe("JSON", () => {
 
   it.each([
     ["nothing", "", /grades\.json is not JSON/],
-    ["a list", "[]", /not a report of "paxoslab grade/],
-    ["another format's", `{"score":4,"tests":[]}`, /not a report of/],
-    ["a report of another version", `{"version":2,"seed":1,"exercises":[],"grades":[]}`, /not a report of/],
-    ["an unknown exercise", `{"version":1,"seed":1,"exercises":["knitting"],"grades":[]}`, /not a report of/],
+    ["a list", "[]", /not a report from "paxoslab grade/],
+    ["another format's", `{"score":4,"tests":[]}`, /not a report from/],
+    ["a report of another version", `{"version":2,"seed":1,"exercises":[],"grades":[]}`, /not a report from/],
+    [
+      "an unknown exercise",
+      `{"version":1,"seed":1,"exercises":["knitting"],"grades":[]}`,
+      /not a report from/,
+    ],
     [
       "a grade without its verdict",
       `{"version":1,"seed":1,"exercises":["acceptor"],"grades":[{"student":"a","exercise":"acceptor","of":1,"result":{"kind":"judged"}}]}`,
-      /not a report of/,
+      /not a report from/,
     ],
   ])("refuses %s", (_, text, sentence) => {
     expect(() => parseReport(text, "grades.json")).toThrow(sentence);

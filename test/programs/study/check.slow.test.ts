@@ -69,7 +69,7 @@ describe("checking a learner's file", () => {
     expect(checked).toMatchObject({
       kind: "not judged",
       printed: "bye\n",
-      sentence: expect.stringContaining("process is not there in an exercise"),
+      sentence: expect.stringContaining("process is not available in an exercise"),
     });
   });
 

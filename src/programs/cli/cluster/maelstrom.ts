@@ -1,4 +1,3 @@
-// Loaded only as a node of Maelstrom, where nothing but messages may be printed.
 import { fileLimits, LimitError, requireJsonLimits, linesOf } from "../../../notebook/files/index.ts";
 import { createRandom, type Service, type Vocabulary } from "../../../protocols/core/index.ts";
 import { loadProtocol } from "../../cluster/node/load-protocol.ts";
@@ -19,13 +18,13 @@ export async function runMaelstromNode(what: string | undefined): Promise<void> 
     for await (const line of linesOf(process.stdin, "Standard input")) {
       requireJsonLimits("A line of standard input", line, fileLimits.line);
       const message = envelopeIn(line);
-      if (message === null) process.stderr.write(`paxoslab: this line is no message of Maelstrom: ${line}\n`);
+      if (message === null) process.stderr.write(`paxoslab: this line is not a Maelstrom message: ${line}\n`);
       else void node.receive(message).catch(fail);
     }
   } catch (error) {
     fail(error);
   }
-  // Timers of the protocol would go on.
+  // The protocol's timers would keep the process alive.
   process.exit(clusterExitCode.ok);
 }
 
@@ -47,7 +46,7 @@ function envelopeIn(line: string): Envelope | null {
   }
 }
 
-/** A message of Maelstrom: one line of JSON. */
+/** A Maelstrom message, which is sent as one line of JSON. */
 export interface Envelope {
   readonly src: string;
   readonly dest: string;
@@ -55,10 +54,10 @@ export interface Envelope {
 }
 
 /**
- * One node of a protocol in Maelstrom's network, as its protocol wants it:
+ * Runs one node of a protocol in Maelstrom's network, following
  * https://github.com/jepsen-io/maelstrom/blob/main/doc/protocol.md
  *
- * Maelstrom starts no node twice, so the node keeps in memory what it would write to a disk.
+ * Maelstrom never restarts a node, so persistent state does not have to be written to disk.
  */
 class MaelstromNode {
   readonly #source: ProtocolSource;
@@ -85,7 +84,7 @@ class MaelstromNode {
     const { protocol, servers } = await loadProtocol(this.#source, nodes.length, registers);
     if (servers !== undefined) {
       throw new FileError(
-        `The clients of ${protocol.name} have calls of their own. For Maelstrom, export a function \`protocol({ nodes, service, timing })\`.`,
+        `The clients of ${protocol.name} use custom operations. For Maelstrom, export a function \`protocol({ nodes, service, timing })\`.`,
       );
     }
     this.#self = self;
@@ -108,12 +107,16 @@ class MaelstromNode {
     const { type, msg_id: sequence = 0, ...rest } = body;
     const refuse = (code: number, text: string): void => this.#reply(src, sequence, error(code, text));
     const client = /^c(\d+)$/.exec(src)?.[1];
-    if (this.#runner === null) return refuse(errorCode.temporarilyUnavailable, "This node waits for init.");
+    if (this.#runner === null)
+      return refuse(errorCode.temporarilyUnavailable, "This node has not received init yet.");
     if (type !== "read" && type !== "write" && type !== "cas") {
-      return refuse(errorCode.notSupported, `There is no ${type} in the workload lin-kv.`);
+      return refuse(errorCode.notSupported, `The lin-kv workload has no operation ${type}.`);
     }
     if (client === undefined || rest["key"] === undefined) {
-      return refuse(errorCode.malformedRequest, "A request has a key, and comes from a client such as c1.");
+      return refuse(
+        errorCode.malformedRequest,
+        "A request needs a key, and must come from a client such as c1.",
+      );
     }
     const command = { kind: type, ...rest } as unknown as RegisterCommand;
     this.#runner.step({
@@ -131,19 +134,19 @@ class MaelstromNode {
   }
 }
 
-/** What Maelstrom calls a message in its diagrams. */
+/** The message type that Maelstrom shows in its diagrams. */
 function nameOf(message: unknown): string {
   const { kind } = (message ?? {}) as { readonly kind?: unknown };
   return typeof kind === "string" ? kind : "message";
 }
 
-/** What clients of Maelstrom's workload lin-kv ask. Keys and values are any JSON. */
+/** A client request in Maelstrom's lin-kv workload. Keys and values are arbitrary JSON. */
 type RegisterCommand =
   | { readonly kind: "read"; readonly key: unknown }
   | { readonly kind: "write"; readonly key: unknown; readonly value: unknown }
   | { readonly kind: "cas"; readonly key: unknown; readonly from: unknown; readonly to: unknown };
 
-/** The body of the answer, without what it replies to. */
+/** The body of a reply, without `in_reply_to`. */
 type RegisterResult =
   | { readonly type: "read_ok"; readonly value: unknown }
   | { readonly type: "write_ok" | "cas_ok" }
@@ -158,10 +161,10 @@ const errorCode = {
   preconditionFailed: 22,
 } as const;
 
-/** By key as JSON, the value as JSON. */
+/** Maps each key to its value, both serialised as JSON. */
 type State = Readonly<Record<string, string>>;
 
-/** The service that the nodes run on their log for the workload lin-kv. */
+/** The replicated state machine for the lin-kv workload. */
 const registers: Service<State, RegisterCommand, RegisterResult> = {
   name: "registers",
   initial: {},
@@ -170,7 +173,8 @@ const registers: Service<State, RegisterCommand, RegisterResult> = {
     const held = Object.hasOwn(state, key) ? state[key]! : null;
     const set = (value: unknown): State => ({ ...state, [key]: JSON.stringify(value) });
     if (command.kind === "write") return { state: set(command.value), result: { type: "write_ok" } };
-    if (held === null) return { state, result: error(errorCode.keyDoesNotExist, `There is no key ${key}.`) };
+    if (held === null)
+      return { state, result: error(errorCode.keyDoesNotExist, `Key ${key} does not exist.`) };
     if (command.kind === "read") return { state, result: { type: "read_ok", value: JSON.parse(held) } };
     const expected = JSON.stringify(command.from);
     if (held !== expected) {

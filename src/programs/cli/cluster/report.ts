@@ -10,12 +10,12 @@ import { isAcknowledgedWrite, lostWrites } from "../../cluster/lost-writes.ts";
 import type { Fault } from "../../cluster/nemesis.ts";
 import type { ClusterRun } from "../../cluster/run.ts";
 import { figureCell, markdownCell, reportPage } from "../report-page.ts";
-import { escapeMarkdown, formatCount } from "../../../text/index.ts";
+import { escapeMarkdown, formatCount, pluralise } from "../../../text/index.ts";
 
 /**
- * What came of a run, for a terminal.
+ * Formats the result of a cluster run for the terminal.
  *
- * @param stronger a command that tests more.
+ * @param stronger the command to suggest if the run was a weak test.
  * @param unchecked the names of the model's properties that the run did not check.
  */
 export function verdictText(run: ClusterRun, stronger: string, unchecked: readonly string[] = []): string {
@@ -35,13 +35,13 @@ function uncheckedLines(names: readonly string[]): readonly string[] {
   if (names.length === 0) return [];
   const list = names.map((name) => `"${name}"`).join(", ");
   return [
-    `Not checked, because a cluster sees only the calls of clients: ${list}. Use \`paxoslab verify\` for ${names.length === 1 ? "it" : "them"}.`,
+    `Not checked, because a cluster run sees only the clients' calls: ${list}. Use \`paxoslab verify\` for ${pluralise(names.length, "it", "them")}.`,
   ];
 }
 
 function faultText({ words, from, to, underWay, hitsUnsynced }: Fault): string {
-  const open = underWay === 0 ? "" : `; ${formatCount(underWay, "command")} open`;
-  return `${words}, for ${time(to - from)}${open}${hitsUnsynced ? ", writes not on disk yet" : ""}`;
+  const open = underWay === 0 ? "" : `; ${formatCount(underWay, "command")} in flight`;
+  return `${words}, for ${time(to - from)}${open}${hitsUnsynced ? ", writes not yet on disk" : ""}`;
 }
 
 export function headline(run: ClusterRun): string {
@@ -49,29 +49,29 @@ export function headline(run: ClusterRun): string {
   if (verdict.kind === "not linearizable") {
     const lost = lostIn(run).length;
     return lost === 0
-      ? "Not linearizable: a client was told what fits no order"
-      : `Not linearizable: ${lost === 1 ? "a write was acknowledged and is gone" : `${lost} writes were acknowledged and are gone`}`;
+      ? "Not linearizable: no sequential order explains a client's result"
+      : `Not linearizable: ${lost === 1 ? "an acknowledged write was" : `${lost} acknowledged writes were`} lost`;
   }
   if (unanswered > 0)
-    return `Nobody answered ${formatCount(unanswered, "command")} at the end, although all nodes ran again`;
-  if (verdict.kind === "unknown") return "Undecided: the history is too hard to judge";
+    return `${formatCount(unanswered, "command")} never got a response, even after all nodes had recovered`;
+  if (verdict.kind === "unknown") return "Undecided: the history is too complex to check";
   const untested = untestedIn(run);
   return untested === null
     ? "Linearizable, and no acknowledged write was lost"
-    : `${untested}: whether a write gets lost was not tested`;
+    : `${untested}, so durability was not tested`;
 }
 
-/** Why no write could have been lost, in a few words; null if one could. */
+/** Explains briefly why the run could not have revealed a lost write, or returns null if it could have. */
 export function untestedIn(run: ClusterRun): string | null {
   const { calls, faults } = run;
   if (calls.every(({ returnedAt }) => returnedAt === null)) return "No command was answered";
   const { writes, exposed } = coverageOf(run);
   if (writes === 0) return "No write was acknowledged";
-  if (faults.length === 0) return "Linearizable, but no fault struck";
-  return exposed === 0 ? "Linearizable, but no fault struck after the first acknowledged write" : null;
+  if (faults.length === 0) return "Linearizable, but no fault was injected";
+  return exposed === 0 ? "Linearizable, but no fault was injected after the first acknowledged write" : null;
 }
 
-/** How likely the run would have shown a lost write. */
+/** Describes how well the run tested durability. */
 function coverageText(run: ClusterRun, stronger: string): readonly string[] {
   const coverage = coverageOf(run);
   const { writes, exposed, kills, killHits, leaderFalls } = coverage;
@@ -79,32 +79,33 @@ function coverageText(run: ClusterRun, stronger: string): readonly string[] {
   const hits =
     kills === 0
       ? "No node was killed"
-      : `${killHits} of ${formatCount(kills, "kill")} hit writes that were not on disk yet`;
-  const falls = run.nodes === 1 ? "" : `; the leader fell ${times(leaderFalls)} while commands were open`;
+      : `${killHits} of ${formatCount(kills, "kill")} hit writes that were not yet on disk`;
+  const falls =
+    run.nodes === 1 ? "" : `; the leader failed ${formatCount(leaderFalls, "time")} with commands in flight`;
   return [
-    `${formatCount(writes, "write")} acknowledged, ${exposed.toLocaleString("en")} of them before the last fault was over.`,
+    `${formatCount(writes, "write")} acknowledged, ${exposed.toLocaleString("en")} of them before the last fault ended.`,
     `${hits}${falls}.`,
-    ...(isWeak(coverage, run.nodes) ? [`That proves little. A stronger test: ${stronger}`] : []),
+    ...(isWeak(coverage, run.nodes) ? [`This is weak evidence. For a stronger test, run: ${stronger}`] : []),
   ];
 }
-
-const times = (n: number): string => (n === 0 ? "never" : n === 1 ? "once" : `${n} times`);
 
 function summaryOf({ calls }: ClusterRun): string {
   const latencies = calls
     .flatMap(({ invokedAt, returnedAt }) => (returnedAt === null ? [] : [returnedAt - invokedAt]))
     .sort((a, b) => a - b);
-  if (latencies.length === 0) return "They answered nothing.";
+  if (latencies.length === 0) return "They answered no commands.";
   const at = (share: number): string =>
     formatDuration(latencies[Math.floor(share * (latencies.length - 1))]!);
   const open = calls.length - latencies.length;
   return (
     `They answered ${formatCount(latencies.length, "command")}, half of them within ${at(0.5)} and 99 % within ${at(0.99)}.` +
-    (open === 0 ? "" : ` ${formatCount(open, "command")} had no answer, and may have been executed.`)
+    (open === 0
+      ? ""
+      : ` ${formatCount(open, "command")} got no response and may or may not have been executed.`)
   );
 }
 
-/** The search for lost writes takes seconds, and several texts need its result. */
+/** Caches the search for lost writes, which takes seconds and is needed by several parts of the report. */
 const lost = new WeakMap<ClusterRun, readonly number[]>();
 
 function lostIn(run: ClusterRun): readonly number[] {
@@ -117,7 +118,7 @@ const mostLostShown = 3;
 const mostCallsShown = 8;
 const mostFaultsShown = 3;
 
-/** What was lost, the faults before the wrong answer, and the few calls that show it. */
+/** Lists the lost writes, the faults that preceded the invalid result, and the few calls that demonstrate it. */
 function violationLines(run: ClusterRun): readonly string[] {
   const { calls, faults, specification, verdict } = run;
   if (verdict.kind !== "not linearizable") return [];
@@ -128,16 +129,16 @@ function violationLines(run: ClusterRun): readonly string[] {
     const call = calls[place]!;
     const { client, operation, invokedAt, returnedAt } = call;
     const observed = call.returnedAt === null ? null : call;
-    const until = returnedAt === null ? "no answer" : seconds(returnedAt / 1_000);
-    const told = describeOperation(specification, operation, observed);
-    return `  ${seconds(invokedAt / 1_000).padStart(8)} to ${until.padEnd(9)} client ${client}: ${told}`;
+    const until = returnedAt === null ? "no response" : seconds(returnedAt / 1_000);
+    const description = describeOperation(specification, operation, observed);
+    return `  ${seconds(invokedAt / 1_000).padStart(8)} to ${until.padEnd(11)} client ${client}: ${description}`;
   };
   const told = calls[blamed]!.returnedAt! / 1_000;
   const earlier = gone.length === 0 ? shownCalls(run) : gone;
   const since = Math.min(told, ...earlier.map((place) => (calls[place]!.returnedAt ?? Infinity) / 1_000));
   const before = faults.filter(({ from }) => from <= told);
   const between = before.filter(({ to }) => to >= since);
-  // A wrong answer may stand alone, long after its cause.
+  // The cause of an invalid result may be a much earlier fault, so fall back to the latest ones.
   const last = (between.length > 0 ? between : before).slice(-mostFaultsShown);
   const struck = gone.length === 0 ? last : between.slice(0, mostFaultsShown);
   const possible = couldReturn?.map((result) => inWords(result)).join(" or ") ?? "";
@@ -146,26 +147,26 @@ function violationLines(run: ClusterRun): readonly string[] {
     ...(gone.length === 0
       ? []
       : [
-          gone.length === 1
-            ? "This write was acknowledged and is gone:"
-            : "These writes were acknowledged and are gone:",
+          gone.length === 1 ? "This acknowledged write was lost:" : "These acknowledged writes were lost:",
           ...gone.slice(0, mostLostShown).map(line),
           ...(gone.length > mostLostShown ? [`  and ${gone.length - mostLostShown} more`] : []),
         ]),
     ...(struck.length === 0
       ? []
       : [
-          gone.length === 0 ? "The last faults before the wrong answer:" : "Then came:",
+          gone.length === 0 ? "The last faults before the invalid result:" : "The faults that followed:",
           ...struck.map(({ words, from }) => `  ${seconds(from).padStart(8)}  ${words}`),
         ]),
-    "No order of all calls explains this answer:",
+    "No sequential order of the calls explains this result:",
     line(blamed),
     ...(possible === "" ? [] : [`It could have returned ${possible}.`]),
-    ...(shown.length === 0 ? [] : ["Other calls that matter:", ...shown.map(line)]),
+    ...(shown.length === 0 ? [] : ["Other relevant calls:", ...shown.map(line)]),
   ];
 }
 
-/** The lost writes, the wrong answer, and those that are nearest to it among the calls that contradict it. */
+/**
+ * The indexes of the calls to show: the invalid result, the lost writes, and the latest calls that conflict with it.
+ */
 function shownCalls(run: ClusterRun): readonly number[] {
   const { calls, verdict } = run;
   const { counterexample } = verdict as Extract<ClusterRun["verdict"], { readonly kind: "not linearizable" }>;
@@ -177,13 +178,13 @@ function shownCalls(run: ClusterRun): readonly number[] {
     .sort((a, b) => calls[a]!.invokedAt - calls[b]!.invokedAt);
 }
 
-/** The calls that contradict each other, as a drawing. */
+/** The options for a figure of the conflicting calls. */
 function counterexampleOf(run: ClusterRun): HistoryOptions<unknown, unknown> {
   const { specification, verdict } = run;
   return { verdict, specification, calls: shownCalls(run), width: 760 };
 }
 
-/** The run as its figure wants it. */
+/** Converts a run to the input of the timeline figure. */
 function recordOf(run: ClusterRun): ClusterRecord {
   const { words, nodes, duration, faults, calls, verdict } = run;
   const answeredAt = calls.flatMap(({ returnedAt }) => (returnedAt === null ? [] : [returnedAt / 1_000]));
@@ -199,17 +200,17 @@ function recordOf(run: ClusterRun): ClusterRecord {
   };
 }
 
-/** A moment of the run: faults and calls share a clock. */
+/** Formats a time in milliseconds since the start of the run, on the clock that faults and calls share. */
 const seconds = (moment: number): string => `${(moment / 1_000).toFixed(2)} s`;
 const time = (span: number): string => formatDuration(milliseconds(Math.round(span)));
 
-/** The run as a page that needs nothing else: faults, throughput and verdict, and the calls that fit no order. */
+/** Renders the run as a self-contained page with the faults, the throughput, the verdict and any conflicting calls. */
 export async function reportHtml(run: ClusterRun, unchecked: readonly string[] = []): Promise<string> {
   const cells = [
     markdownCell(`# ${headline(run)}`),
     markdownCell(`${run.nodes} nodes ran ${escapeMarkdown(run.words)}. ${summaryOf(run)}`),
     ...uncheckedLines(unchecked).map((line) => markdownCell(escapeMarkdown(line))),
-    figureCell(clusterTimeline(recordOf(run), { title: "Answers of the cluster, and what went wrong" })),
+    figureCell(clusterTimeline(recordOf(run), { title: "Cluster throughput and faults" })),
     ...(run.verdict.kind === "not linearizable"
       ? [
           markdownCell(violationLines(run).map(escapeMarkdown).join("\n\n")),
@@ -220,17 +221,17 @@ export async function reportHtml(run: ClusterRun, unchecked: readonly string[] =
   return reportPage(cells);
 }
 
-/** What a run has tested. */
+/** How thoroughly a run has tested durability. */
 interface Coverage {
   /** Acknowledged writes. */
   readonly writes: number;
-  /** Those of them that a fault could still have undone. */
+  /** Acknowledged writes that were followed by a fault, which could have undone them. */
   readonly exposed: number;
   /** Kills of some or all nodes. */
   readonly kills: number;
-  /** Those that took away writes which were not on disk yet, while clients waited for their answers. */
+  /** Kills that destroyed unsynced writes while clients were waiting for responses. */
   readonly killHits: number;
-  /** How often the leader was killed, stopped or cut off while commands were open. */
+  /** How often the leader was killed, paused or partitioned away while commands were in flight. */
   readonly leaderFalls: number;
 }
 
@@ -251,9 +252,12 @@ function coverageOf(run: Pick<ClusterRun, "calls" | "faults" | "nodes" | "specif
   };
 }
 
-/** Of a protocol that answers before it writes, about every second kill shows a lost write. */
+/**
+ * The thresholds of a convincing run. If a protocol responds before it syncs, about every second kill reveals a lost
+ * write.
+ */
 const enough = { killHits: 4, leaderFalls: 2 };
 
-/** Whether a run would often have missed a protocol that answers too early, or that loses something with its leader. */
+/** Whether such a run would often miss a protocol that responds too early, or that loses data in a failover. */
 const isWeak = ({ killHits, leaderFalls }: Coverage, nodes: number): boolean =>
   killHits < enough.killHits || (nodes > 1 && leaderFalls < enough.leaderFalls);

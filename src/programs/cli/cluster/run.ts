@@ -10,7 +10,7 @@ import { ProgressLine } from "../terminal.ts";
 import { type ClusterFlags, settingFor, type Setting } from "./setting.ts";
 import { reportHtml, untestedIn, verdictText } from "./report.ts";
 
-/** Runs a cluster, prints what came of it, and returns the exit code. */
+/** Runs a cluster, prints the result, and returns the exit code. */
 export async function runCluster(what: string | undefined, flags: ClusterFlags): Promise<number> {
   const { history, html } = flags;
   requirePageName("--html", html);
@@ -29,7 +29,7 @@ export async function runCluster(what: string | undefined, flags: ClusterFlags):
     if (html !== undefined)
       await writeNamed(html, await reportHtml(run, setting.unchecked), clusterExitCode.file, writeFile);
     if (run.verdict.kind === "not linearizable") return clusterExitCode.violated;
-    // A user who has switched the faults off does not expect them to test anything.
+    // With `--nemesis none`, the user does not expect durability to be tested.
     const isUntested =
       untestedIn(run) !== null &&
       !(flags.nemesis?.length === 0 && run.calls.some(({ returnedAt }) => returnedAt !== null));
@@ -44,7 +44,7 @@ export async function runCluster(what: string | undefined, flags: ClusterFlags):
   }
 }
 
-/** What the user can mend gets its exit code. */
+/** Converts an error that the user can fix into a CliError with the right exit code. */
 function rethrowExplained(error: unknown): never {
   if (error instanceof NodeFailed)
     throw new CliError(error.message, clusterExitCode.brokenStep, { cause: error });
@@ -53,7 +53,7 @@ function rethrowExplained(error: unknown): never {
   throw error;
 }
 
-/** The usual faults for longer; or a new run, where the servers may have nothing left that a fault could change. */
+/** Suggests a stronger test: a longer run, or another seed if the servers can fail over only once. */
 function strongerCommand(
   what: string | undefined,
   { target, for: duration, seed }: ClusterFlags,
@@ -62,11 +62,11 @@ function strongerCommand(
   const subject = target === undefined ? (what ?? "") : `--target ${target}`;
   const time = duration < 60_000 ? "60s" : `${Math.ceil(duration / 30_000)}m`;
   const more = mayFailOverOnce ? `--seed ${seed + 1}` : `--for ${time}`;
-  const why = mayFailOverOnce ? "(a run may have a single failover)" : "";
+  const why = mayFailOverOnce ? "(a run may contain only one failover)" : "";
   return ["npx paxoslab cluster run", subject, more, why].filter(Boolean).join(" ");
 }
 
-/** A register in a file is empty at first. */
+/** Serialises the history. A register in a history file starts empty, so a write of the initial value is prepended. */
 function historyOf({ object, calls, specification }: ClusterRun): string {
   const initial = {
     client: -1,
@@ -80,7 +80,7 @@ function historyOf({ object, calls, specification }: ClusterRun): string {
 
 const signals = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
 
-/** Null if it was interrupted. Whatever happens, all that it has started has ended. */
+/** Returns null if the run was interrupted. In every case, all processes have exited by the time it settles. */
 async function startAndRun(
   { nodes, start, workload, nemesis, spared, timeout }: Setting,
   flags: ClusterFlags,
@@ -105,7 +105,7 @@ async function startAndRun(
       onProgress: ({ now, answered, fault }) =>
         line.show(() => {
           const time = `${(Math.min(now, duration) / 1_000) | 0} of ${duration / 1_000} s`;
-          return `${time}, ${answered.toLocaleString("en")} answers${fault === null ? "" : `; ${fault}`}`;
+          return `${time}, ${answered.toLocaleString("en")} responses${fault === null ? "" : `; ${fault}`}`;
         }),
     });
   } catch (error) {

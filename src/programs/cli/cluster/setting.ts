@@ -17,11 +17,11 @@ import { notFoundMessage } from "../../../text/index.ts";
 export interface ClusterFlags {
   readonly target?: SystemName;
   readonly reads: ReadKind;
-  /** By default 5, or as many servers as a file says. */
+  /** Defaults to 5, or to the number of servers in the protocol file. */
   readonly nodes?: number;
   /** In milliseconds. */
   readonly for: number;
-  /** The usual faults if it is not given. */
+  /** Defaults to `usualFaults`. */
   readonly nemesis?: readonly FaultKind[];
   readonly seed: number;
   readonly clients: number;
@@ -30,7 +30,7 @@ export interface ClusterFlags {
   readonly history?: string;
 }
 
-/** What is to run, what its clients ask, and what goes wrong. */
+/** The configuration of a run: the system under test, the workload and the faults. */
 export interface Setting {
   readonly nodes: number;
   readonly start: (signal: AbortSignal) => Promise<Target>;
@@ -38,7 +38,9 @@ export interface Setting {
   readonly nemesis: readonly FaultKind[];
   readonly spared?: ClusterRunOptions["spared"];
   readonly timeout?: ClusterRunOptions["timeout"];
-  /** Servers of a user's own may replace one that fails only once: then a longer run tests no more. */
+  /**
+   * A custom protocol may be able to replace a failed server only once, in which case a longer run tests nothing more.
+   */
   readonly mayFailOverOnce?: boolean;
   /** The names of the properties in the user's file that a cluster cannot check. */
   readonly unchecked?: readonly string[];
@@ -46,20 +48,20 @@ export interface Setting {
 
 const usualNodes = 5;
 
-/** @throws FileError if `what` is a file and no protocol. */
+/** @throws FileError if `what` is a file that does not export a protocol. */
 export async function settingFor(what: string | undefined, flags: ClusterFlags): Promise<Setting> {
   const { target, nodes = usualNodes, seed, reads, nemesis = usualFaults } = flags;
   if (target !== undefined) {
-    if (what !== undefined) throw badUsage(`Run either ${what} or --target ${target}.`);
+    if (what !== undefined) throw badUsage(`Specify either ${what} or --target ${target}, not both.`);
     return systemSetting(target, flags);
   }
   if (reads !== "linearizable") {
     throw badUsage(
-      "--reads serializable is for a --target: the lab's protocols answer each read from their log.",
+      "--reads serializable requires --target, because the course's protocols serve every read from their log.",
     );
   }
   const source = await sourceOf(what);
-  // What is wrong with a file is said once, before any node starts.
+  // Load the file here first, so that an error in it is reported once instead of by every node.
   const { servers, unchecked = [] } =
     source.kind === "file" ? await loadProtocol(source, nodes, services.ledger) : {};
   if (servers !== undefined) return { ...ownServersSetting(servers, source, flags), unchecked };
@@ -72,7 +74,7 @@ export async function settingFor(what: string | undefined, flags: ClusterFlags):
   };
 }
 
-/** The file has servers and clients of its own. */
+/** The configuration for a protocol file that defines its own servers and clients. */
 function ownServersSetting(
   servers: Servers,
   source: ProtocolSource,
@@ -80,15 +82,15 @@ function ownServersSetting(
 ): Setting {
   const { count, spared, timeout } = servers;
   if (nodes !== undefined && nodes !== count) {
-    throw badUsage(`The file says itself how many servers there are, ${count}: leave out --nodes.`);
+    throw badUsage(`The protocol file sets the number of servers to ${count}. Remove --nodes.`);
   }
   const whyNot = (kind: FaultKind): string | null => {
     if (count === 1 && (kind === "cut" || kind === "delay")) return "A single server has no links";
-    return spared.length === count && isCrash(kind) ? "No server is one of `crashes.nodes`" : null;
+    return spared.length === count && isCrash(kind) ? "No server is listed in `crashes.nodes`" : null;
   };
   const unsupported = nemesis?.find((kind) => whyNot(kind) !== null);
   if (unsupported !== undefined)
-    throw badUsage(`${whyNot(unsupported)}: leave out the fault ${unsupported}.`);
+    throw badUsage(`${whyNot(unsupported)}, so remove ${unsupported} from --nemesis.`);
   return {
     nodes: count,
     start: () => startOwnCluster({ nodes: count, seed, source, service: "ledger", servers }),
@@ -105,7 +107,9 @@ function systemSetting(name: SystemName, { nodes = usualNodes, reads, nemesis }:
   const unsupported = nemesis?.find((kind) => !system.faults.includes(kind));
   if (unsupported !== undefined) {
     const known = system.faults.join(",");
-    throw badUsage(`The fault ${unsupported} cannot happen to ${name} here: give none, or some of ${known}.`);
+    throw badUsage(
+      `The fault ${unsupported} is not supported for ${name} on this platform. Use none, or any of ${known}.`,
+    );
   }
   const faults = nemesis ?? usualFaults.filter((kind) => system.faults.includes(kind));
   return {
@@ -116,7 +120,7 @@ function systemSetting(name: SystemName, { nodes = usualNodes, reads, nemesis }:
   };
 }
 
-/** Whose protocol `what` names. */
+/** Resolves the command's argument to the course's protocol, a folder of solutions or a protocol file. */
 export async function sourceOf(what: string | undefined): Promise<ProtocolSource> {
   if (what === undefined) return { kind: "course" };
   const path = await learnersPath(what);
@@ -124,12 +128,12 @@ export async function sourceOf(what: string | undefined): Promise<ProtocolSource
   return statSync(path).isDirectory() ? { kind: "solutions", folder: path } : { kind: "file", path };
 }
 
-/** etcd, as its packages install it: https://etcd.io */
+/** An installed etcd: https://etcd.io */
 const etcd: System = {
-  // Windows stops no process.
+  // Windows has no SIGSTOP, so processes cannot be paused.
   faults: process.platform === "win32" ? ["kill", "cut", "delay"] : ["kill", "cut", "pause", "delay"],
   start: startEtcd,
 };
 
-/** The systems that others wrote, by the name that `--target` takes. */
+/** The third-party systems, by their names for `--target`. */
 const systems: Readonly<Record<SystemName, System>> = { etcd };

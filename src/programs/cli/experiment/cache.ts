@@ -35,15 +35,15 @@ interface Line {
 }
 
 /**
- * Results of earlier runs of the same code, by parameters and seed.
+ * Caches the results of runs by parameters and seed.
  *
- * Each version of the code has a folder, in which each process writes a file of its own. Processes that run
- * at the same time, even on different machines with a shared disk, do not mix their lines.
+ * Each version of the code has its own folder, in which each process writes its own file. Concurrent processes
+ * therefore never interleave their lines, even on different machines that share a disk.
  */
 export class Cache {
   readonly #folder: string;
   readonly #known: ReadonlyMap<string, Line["measures"]>;
-  /** A sentence about each damaged file. The runs that it has lost count as not done. */
+  /** One warning for each damaged file. The runs that were lost with it are computed again. */
   readonly warnings: string[] = [];
   #file: number | null = null;
 
@@ -94,7 +94,7 @@ export class Cache {
           .match(/[^\n]+/g) ?? [];
       const lines = texts.flatMap((text) => tryParse(text) ?? []);
       if (lines.length < texts.length)
-        this.warnings.push(`${file} is damaged. The runs that it has lost are computed again.`);
+        this.warnings.push(`${file} is damaged, so the runs that were lost are computed again.`);
       return lines;
     } catch (error) {
       if (!(error instanceof LimitError)) throw error;
@@ -122,6 +122,7 @@ function tryParse(text: string): Line | null {
   }
 }
 
+/** The fields of a package.json that identify a dependency. */
 interface Manifest {
   readonly name: string;
   readonly version: string;
@@ -133,18 +134,18 @@ interface Manifest {
  */
 export function codeOf(file: string): Code {
   const hash = createHash("sha256");
-  // The order of the imports, so that the location of the files makes no difference.
+  // Hash the files in import order, so that their location does not affect the result.
   for (const part of partsOf(file, new Set())) hash.update(createHash("sha256").update(part).digest());
   return { paxoslab: version, sha256: hash.digest("hex") };
 }
 
-/** The text of each local file and each file of this package, and the version of each other package. */
+/** Yields what the hash covers: the contents of local files and of this package, and the versions of other packages. */
 function* partsOf(file: string, seen: Set<string>): Generator<string | Buffer> {
   if (seen.has(file)) return;
   seen.add(file);
   const bytes = readBytesSync(file, fileLimits.module);
   if (!/\.(?:[mc]?[jt]s|json)$/.test(file)) return yield bytes;
-  // A clone on Windows may have other line ends for the same code.
+  // A checkout on Windows may have different line endings for the same code.
   const source = withUnixLineEnds(bytes.toString());
   yield source;
   if (file.endsWith(".json")) return;
@@ -155,7 +156,7 @@ function* partsOf(file: string, seen: Set<string>): Generator<string | Buffer> {
   }
 }
 
-/** The imports of a module at run time, without those of types. */
+/** The specifiers that a module imports at run time, excluding type-only imports. */
 function specifiersIn(file: string, source: string): readonly string[] {
   const { module } = parseSync(file, source);
   const { staticImports, staticExports } = module;
@@ -168,7 +169,7 @@ function specifiersIn(file: string, source: string): readonly string[] {
   return [...new Set([...imported, ...passedOn, ...dynamicRequests(module, source)])];
 }
 
-/** A file to read, another package, or null for modules of Node and for those that cannot be found. */
+/** Returns a file path, another package's manifest, or null for Node's built-in modules and unresolvable imports. */
 function resolveImport(specifier: string, importer: string): string | Manifest | null {
   if (isBuiltin(specifier)) return null;
   const require = createRequire(importer);

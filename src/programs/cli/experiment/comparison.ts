@@ -12,10 +12,10 @@ import {
 } from "../../../course/experiments/index.ts";
 import { type TableFigure, table } from "../../../course/figures/index.ts";
 import { fileLimits, readJsonText } from "../../../notebook/files/index.ts";
-import { CliError, fileTrouble } from "../errors.ts";
+import { cannotBeRead, CliError } from "../errors.ts";
 import { experimentExitCode } from "../exit-codes.ts";
 
-/** Two designs of the same sweep, or a sweep and an earlier one. */
+/** What to compare: two values of a parameter within one sweep, or the sweep with an earlier baseline. */
 export type CompareTarget =
   | { readonly kind: "designs"; readonly by: string; readonly between: readonly [Value, Value] }
   | { readonly kind: "baseline"; readonly earlier: NamedSweep };
@@ -24,11 +24,11 @@ export interface ComparisonReport {
   readonly first: string;
   readonly second: string;
   readonly comparisons: readonly Comparison[];
-  /** A warning, if the two were made by different code. */
+  /** A warning if the two sweeps were produced by different code. */
   readonly note?: string;
 }
 
-/** @throws SweepError if there is nothing in common. */
+/** @throws SweepError if the two sides have no runs in common. */
 export function compareWith(sweep: Sweep, target: CompareTarget): ComparisonReport {
   if (target.kind === "designs") {
     const [first, second] = target.between.map((value) => `${target.by}=${value}`);
@@ -55,12 +55,12 @@ function otherCodeNote(name: string, earlier: Sweep, sweep: Sweep): Pick<Compari
   );
   return {
     note:
-      `${name} was made by other code (${versions[0]}; this sweep: ${versions[1]}). Where that draws other random numbers, ` +
-      "the same seed is another run: the intervals still hold, but are wider.",
+      `${name} was produced by different code (${versions[0]}; this sweep: ${versions[1]}). If the two use random numbers differently, ` +
+      "the same seed gives a different run, so the intervals are still valid but wider.",
   };
 }
 
-/** For each measure a table: a row for each point that both have, with the difference and the ratio. */
+/** One table per measure, with the difference and the ratio at each point that both sides share. */
 export function comparisonTables(
   { measures }: Pick<Sweep, "measures">,
   { first, second, comparisons }: ComparisonReport,
@@ -81,32 +81,30 @@ export function comparisonTables(
   });
 }
 
-/** How many seeds a difference needs that is known to 1 % of the first mean. */
+/** Advises how many seeds are needed to estimate the difference to within 1 % of the first mean. */
 export function seedsNeededText(sweep: Sweep, { comparisons }: ComparisonReport, measure: string): string {
   const needed = seedsNeeded(sweep, { measure, margin: 1, isRelative: true }, comparisons);
   const { title, isYesOrNo } = sweep.measures[measure]!;
   const margin = isYesOrNo === true ? "1 percentage point" : "1 %";
   if (needed <= sweep.seeds.count)
-    return `These seeds are enough to know the difference in “${title}” to ± ${margin}.\n`;
+    return `These seeds are enough to estimate the difference in “${title}” to ± ${margin}.\n`;
   if (!Number.isFinite(needed)) return "";
   const seeds = needed.toLocaleString("en");
-  return `To know the difference in “${title}” to ± ${margin} takes about ${seeds} seeds at each point: --precision 1%\n`;
+  return `Estimating the difference in “${title}” to ± ${margin} takes about ${seeds} seeds at each point: use --precision 1%\n`;
 }
 
-/** A result in a file. It may have been saved by a program on Windows. */
+/** Reads a saved result, in any encoding that a Windows program may have given it. */
 export async function readSweep(name: string): Promise<NamedSweep> {
   try {
     return { name, sweep: parseJson(await readJsonText(name, fileLimits.sweep)) };
   } catch (error) {
-    const sentence =
-      error instanceof SweepError
-        ? `${name} is no result of an experiment: ${error.message}`
-        : `${name} cannot be read: ${fileTrouble(error)}.`;
-    throw new CliError(sentence, experimentExitCode.file, { cause: error });
+    if (!(error instanceof SweepError)) throw cannotBeRead(name, error, experimentExitCode.file);
+    const message = `${name} is not an experiment result: ${error.message}`;
+    throw new CliError(message, experimentExitCode.file, { cause: error });
   }
 }
 
-/** `0.95 [0.91, ?]`: the estimate, and its interval. */
+/** Formats an estimate with its confidence interval, as in `0.95 [0.91, ?]`. */
 export function formatEstimate(estimate: Estimate | null): string {
   if (estimate === null) return "";
   const { value, low, high } = estimate;
@@ -115,7 +113,7 @@ export function formatEstimate(estimate: Estimate | null): string {
 
 const end = (bound: number | null): string => (bound === null ? "?" : formatNumber(bound));
 
-/** Four digits tell enough in a table; the result has all of them. */
+/** Rounds to four significant digits, which is enough for a table. The saved result keeps full precision. */
 export function formatNumber(value: number): string {
   return value.toLocaleString(
     "en",

@@ -1,4 +1,3 @@
-// Apart from sweep.ts, since every thread loads it.
 import { type Experiment, SweepError, requireSoundExperiment } from "../../../course/experiments/index.ts";
 import { FileError, importFile, type Exported } from "../../protocol-file/import.ts";
 
@@ -12,17 +11,17 @@ export async function load(file: string): Promise<Experiment> {
   const model = await modelOf(module, file);
   if (model !== null) return model;
   if (!("default" in module)) {
-    throw new FileError(`${file} exports no experiment: write \`export default experiment({ … })\`.`);
+    throw new FileError(`${file} does not export an experiment. Add \`export default experiment({ … })\`.`);
   }
   try {
     return requireSoundExperiment(module["default"]);
   } catch (error) {
     if (!(error instanceof SweepError)) throw error;
-    throw new FileError(`${file} exports no experiment: ${error.message}`, { cause: error });
+    throw new FileError(`${file} does not export a valid experiment: ${error.message}`, { cause: error });
   }
 }
 
-/** A file with a protocol, as `paxoslab verify` takes it, has no experiment of its own: a usual one measures it. */
+/** If the file exports a model, as for `paxoslab verify`, returns the standard experiment on that model. */
 async function modelOf(module: Exported, file: string): Promise<Experiment | null> {
   const { default: model } = module;
   const isModel = typeof model === "object" && model !== null && "protocol" in model && !("run" in model);

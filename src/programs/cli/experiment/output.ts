@@ -19,13 +19,15 @@ import { comparisonTables, type ComparisonReport, formatEstimate, formatNumber }
 export interface OutputFlags {
   readonly format?: "json" | "csv";
   readonly out?: string;
-  /** A page to be written. */
+  /** The path of an HTML page to write. */
   readonly figure?: string;
-  /** The header of CSV names units. */
+  /** Whether to include units in the CSV header. */
   readonly units?: true;
 }
 
-/** Writes the result where it is asked for: to a file and as a table, or as nothing but what `--format` says. */
+/**
+ * Prints the summary tables and writes the requested files. With `--format` but no `--out`, prints only that format.
+ */
 export async function output(
   sweep: Sweep,
   { format, out, figure, units }: OutputFlags,
@@ -46,24 +48,24 @@ export async function output(
 
 const write = (file: string, text: string): Promise<void> => writeNamed(file, text, experimentExitCode.file);
 
-/** Looks before a long sweep whether its result can be written. */
+/** Checks that the output files are writable before a long sweep begins. */
 export async function requireOutput({ out, figure }: OutputFlags): Promise<void> {
   requirePageName("--figure", figure);
   await requireWritable([out, figure], experimentExitCode.file);
 }
 
-/** Further failures are mostly like these. */
+/** Further failures usually repeat the first few. */
 const maxFailuresShown = 5;
 
-/** Reports failed runs on standard error, and how to repeat one. */
+/** Reports failed runs on standard error, each with the command that reproduces it. */
 export function printFailures({ runs }: Sweep, what: string): void {
   const failures = runs.flatMap((run) => ("error" in run ? [run] : []));
   for (const failure of failures.slice(0, maxFailuresShown)) {
-    process.stderr.write(`Failed: ${failure.error}\n    again: ${commandFor(failure, what)}\n`);
+    process.stderr.write(`Failed: ${failure.error}\n    to reproduce: ${commandFor(failure, what)}\n`);
   }
   if (failures.length <= maxFailuresShown) return;
   process.stderr.write(
-    `… and ${(failures.length - maxFailuresShown).toLocaleString("en")} more; the result has them all.\n`,
+    `… and ${(failures.length - maxFailuresShown).toLocaleString("en")} more; the result lists them all.\n`,
   );
 }
 
@@ -72,7 +74,7 @@ function commandFor({ parameters, seed }: RunResult, what: string): string {
   return `paxoslab experiment ${what} ${settings.join("")}--seeds 1 --first-seed ${seed}`;
 }
 
-/** What the user can mend becomes a sentence and an exit code. */
+/** Converts errors that the user can fix into a CliError with the right exit code. */
 export async function asCliError<T>(work: () => Promise<T>): Promise<T> {
   try {
     return await work();
@@ -82,14 +84,14 @@ export async function asCliError<T>(work: () => Promise<T>): Promise<T> {
     if (error instanceof FileError)
       throw new CliError(error.message, experimentExitCode.file, { cause: error });
     if (error instanceof CacheError) {
-      const sentence = `${error.message} Name another folder with --cache, or do without by --no-cache.`;
+      const sentence = `${error.message} Choose another folder with --cache, or use --no-cache.`;
       throw new CliError(sentence, experimentExitCode.file, { cause: error });
     }
     throw error;
   }
 }
 
-/** The result of a sweep as a page that needs nothing else: its question, its figure, and the numbers. */
+/** Renders a sweep as a self-contained page with its question, its figure and its tables. */
 export async function page(sweep: Sweep, comparison: ComparisonReport | null = null): Promise<string> {
   const figure = drawableFigure(sweep);
   const cells = [
@@ -99,7 +101,7 @@ export async function page(sweep: Sweep, comparison: ComparisonReport | null = n
     ...(comparison === null
       ? []
       : [
-          markdownCell(["## Comparison, run by run", comparison.note ?? ""].join("\n\n")),
+          markdownCell(["## Paired comparison", comparison.note ?? ""].join("\n\n")),
           ...comparisonTables(sweep, comparison).map((table) => figureCell(withoutLineBreaks(table))),
         ]),
     markdownCell("## Numbers"),
@@ -119,14 +121,14 @@ function drawableFigure(sweep: Sweep): Figure {
 
 function captionOf({ experiment, seeds, runs, missing, code }: Sweep): string {
   const all = `${runs.length.toLocaleString("en")} runs of the experiment \`${experiment}\``;
-  const from = `with the seeds ${seeds.first} to ${seeds.first + seeds.count - 1} at each point`;
+  const from = `with seeds ${seeds.first} to ${seeds.first + seeds.count - 1} at each point`;
   const lacking = missing === 0 ? "" : `; ${missing.toLocaleString("en")} runs are missing`;
   const version =
     code === null ? "" : ` Computed by paxoslab ${code.paxoslab}, code ${code.sha256.slice(0, 12)}.`;
-  return `${all}, ${from}${lacking}. Intervals and bands are of 95 % confidence.${version}`;
+  return `${all}, ${from}${lacking}. Intervals and bands show 95 % confidence.${version}`;
 }
 
-/** In a narrow page an interval stays on one line. */
+/** Keeps each confidence interval on one line, even on a narrow page. */
 const withoutLineBreaks = (table: TableFigure): TableFigure => ({
   ...table,
   rows: table.rows.map((row) =>
@@ -134,7 +136,7 @@ const withoutLineBreaks = (table: TableFigure): TableFigure => ({
   ),
 });
 
-/** For each measure a table: a row for each point of the grid, with means, quantiles and their intervals. */
+/** Formats one table per measure, with the mean, quantiles and confidence intervals at each point of the grid. */
 export function summaryText(sweep: Sweep): string {
   const { experiment, question, seeds, measures, shard, missing } = sweep;
   const part = shard === null ? "" : `, shard ${shard.index}/${shard.count}`;

@@ -10,14 +10,14 @@ import {
 } from "../../../course/experiments/index.ts";
 import type { SweepTask, SweepResult } from "./sweep.ts";
 
-/** As it was typed: `5%`, `0.5` or `time=5%`. */
+/** The value of `--precision`: `5%`, `0.5` or `time=5%`. */
 export interface TypedPrecision {
   readonly measure?: string;
   readonly margin: number;
   readonly isRelative: boolean;
 }
 
-/** Without a name, the measure that the experiment's plot shows first. */
+/** Resolves the measure that the precision applies to. The default is the first one that the experiment plots. */
 export function precisionOf({ name, measures, plot }: Experiment, typed: TypedPrecision): Precision {
   const measure = typed.measure ?? mainMeasure({ measures, plot: plot ?? null });
   if (Object.hasOwn(measures, measure)) return { ...typed, measure };
@@ -31,11 +31,13 @@ export function mainMeasure({ measures, plot }: Pick<Sweep, "measures" | "plot">
   return drawn ?? Object.keys(measures)[0]!;
 }
 
-/** Fewer runs say too little about how much runs differ. */
+/** Fewer runs give too poor an estimate of the variance. */
 const minSeeds = 30;
 const maxSeeds = 10_000;
 
-/** Does more and more runs, until the precision is reached. The result is that of a sweep with so many seeds. */
+/**
+ * Adds seeds until the precision is reached. The result equals that of a plain sweep with the final number of seeds.
+ */
 export async function untilPrecise(
   task: SweepTask,
   precision: Precision,
@@ -61,11 +63,11 @@ export async function untilPrecise(
     const done = `${count.toLocaleString("en")} seeds at each point`;
     if (needed <= count) return { ...result, note: `Precise enough: ${wanted}, with ${done}.` };
     if (count === limit) {
-      const more = Number.isFinite(needed) ? `; it takes about ${needed.toLocaleString("en")}` : "";
+      const more = Number.isFinite(needed) ? `; it would take about ${needed.toLocaleString("en")}` : "";
       return { ...result, note: `Not precise enough: ${wanted}, after ${done}${more}.` };
     }
     earlier = sweep.runs;
-    // What few runs say about the number that is needed may be far off.
+    // An estimate from few runs may be far off, so grow by at most a factor of ten.
     count = Math.min(needed, 10 * count, limit);
   }
 }

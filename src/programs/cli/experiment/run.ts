@@ -29,18 +29,18 @@ import { precisionOf, mainMeasure, untilPrecise, type TypedPrecision } from "./p
 import { runSweep, type Progress, type SweepTask, type SweepResult } from "./sweep.ts";
 
 export interface ExperimentFlags extends OutputFlags {
-  /** By parameter, the values as they were typed. */
+  /** The unparsed values for each parameter. */
   readonly set?: Readonly<Record<string, readonly string[]>>;
   readonly seeds?: number;
   readonly firstSeed?: number;
   readonly jobs?: number;
   readonly shard?: Shard;
-  /** A parameter, and the two values to compare as they were typed. */
+  /** A parameter and the two unparsed values to compare. */
   readonly compare?: Readonly<Record<string, readonly string[]>>;
-  /** The file of an earlier result. */
+  /** The path of an earlier result. */
   readonly baseline?: string;
   readonly precision?: TypedPrecision;
-  /** A folder; false for no cache. */
+  /** The cache folder, or false to disable the cache. */
   readonly cache?: string | false;
 }
 
@@ -73,20 +73,20 @@ export async function runExperiment(what: string | undefined, flags: ExperimentF
 }
 
 function list(flags: ExperimentFlags): number {
-  // Without --cache and --no-cache, commander says that there is a cache.
+  // Commander sets `cache` even if neither --cache nor --no-cache was given.
   const flag = Object.keys(flags).find((flag) => flag !== "cache");
-  if (flag !== undefined) throw badUsage(`Name an experiment to run with these options.`);
+  if (flag !== undefined) throw badUsage("These options need the name of an experiment to run.");
   const lines = catalogue.flatMap(({ name, question, parameters }) => [
     `    ${name.padEnd(20)} ${question}`,
     `    ${"".padEnd(20)} ${Object.entries<readonly unknown[]>(parameters).map(gridLine).join("; ")}`,
   ]);
   process.stdout.write(
-    `paxoslab experiment NAME runs one of these, paxoslab experiment FILE.ts one of your own.\nBelow each question stand its parameters, which --set changes.\n\n${lines.join("\n")}\n`,
+    `Run one of these experiments with paxoslab experiment NAME, or your own with paxoslab experiment FILE.ts.\nEach is listed with its parameters, which --set overrides.\n\n${lines.join("\n")}\n`,
   );
   return experimentExitCode.ok;
 }
 
-/** A parameter and its values, of long lists only the ends. */
+/** Formats a parameter with its values, abbreviating a long list. */
 function gridLine([name, values]: readonly [string, readonly unknown[]]): string {
   const shown = values.length > 8 ? [...values.slice(0, 3), "…", values.at(-1)] : values;
   return `${name}: ${shown.join(" | ")}`;
@@ -102,7 +102,7 @@ async function taskOf(what: string, flags: ExperimentFlags): Promise<Task> {
   const experiment = await load(file);
   const { seeds, firstSeed, shard, precision } = flags;
   if (shard !== undefined && (precision ?? flags.compare ?? flags.baseline) !== undefined)
-    throw new SweepError("A shard has only a part of the runs: merge all shards, and compare then.");
+    throw new SweepError("A shard contains only some of the runs. Merge all shards before you compare them.");
   const compareTarget = await compareTargetOf(experiment, flags);
   const set = { ...flags.compare, ...flags.set };
   const asked = Object.entries({ seeds, firstSeed, shard }).filter(([, value]) => value !== undefined);
@@ -122,7 +122,7 @@ async function compareTargetOf(
   { compare, baseline }: ExperimentFlags,
 ): Promise<CompareTarget | null> {
   if (compare !== undefined && baseline !== undefined)
-    throw new SweepError("Give either --compare or --baseline.");
+    throw new SweepError("Specify either --compare or --baseline, not both.");
   if (baseline !== undefined) return { kind: "baseline", earlier: await readSweep(baseline) };
   if (compare === undefined) return null;
   const [[by, values] = ["", []], ...others] = Object.entries(settingsFor(experiment, compare));
@@ -139,7 +139,7 @@ function cacheFolderOf({ cache }: ExperimentFlags): string | null {
   return typeof cache === "string" ? cache : join(envPaths("paxoslab", { suffix: "" }).cache, "experiments");
 }
 
-/** The first Ctrl-C waits for the runs in progress, the second does not. */
+/** The first Ctrl-C waits for the runs in progress, and the second abandons them. */
 async function interruptible(task: SweepTask): Promise<SweepResult> {
   const [stop, kill] = [new AbortController(), new AbortController()];
   const line = new ProgressLine();
@@ -168,16 +168,16 @@ function exitCodeOf({ runs }: Sweep): number {
 function countsText({ known, computed, sweep: { missing } }: SweepResult): string {
   const counts = [
     `${computed.toLocaleString("en")} computed`,
-    ...(known === 0 ? [] : [`${known.toLocaleString("en")} known from before`]),
-    ...(missing === 0 ? [] : [`${missing.toLocaleString("en")} not done`]),
+    ...(known === 0 ? [] : [`${known.toLocaleString("en")} cached`]),
+    ...(missing === 0 ? [] : [`${missing.toLocaleString("en")} missing`]),
   ];
   return `Runs: ${counts.join(", ")}.`;
 }
 
 function resumeAdvice({ cacheFolder }: SweepTask): string {
   return cacheFolder === null
-    ? "Interrupted. Without a cache, the same command begins from the beginning.\n"
-    : "Interrupted. The same command goes on from here.\n";
+    ? "Interrupted. Without a cache, the same command will start from the beginning.\n"
+    : "Interrupted. Run the same command to resume.\n";
 }
 
 /** `paxoslab experiment merge`. Resolves with the exit code. */
@@ -191,9 +191,9 @@ export async function mergeFiles(files: readonly string[], flags: OutputFlags): 
 }
 
 /**
- * What `--set` gave, as values of the kind that the parameter has.
+ * Parses the values of `--set` according to the type of each parameter.
  *
- * @throws SweepError for a value that is of another kind.
+ * @throws SweepError for an unknown parameter or a value of the wrong type.
  */
 export function settingsFor(
   { name, parameters }: Experiment,
@@ -203,14 +203,14 @@ export function settingsFor(
     const usual = Object.hasOwn(parameters, parameter) ? parameters[parameter] : undefined;
     if (usual === undefined) {
       const known = Object.keys(parameters).join(", ") || "none";
-      throw new SweepError(`${name} has no parameter ${parameter}; its parameters: ${known}.`);
+      throw new SweepError(`${name} has no parameter ${parameter}; its parameters are: ${known}.`);
     }
     return [parameter, rejoined(texts, usual).map((text) => parseValue(text, parameter, usual))] as const;
   });
   return Object.fromEntries(settings);
 }
 
-/** `--set` splits at each comma; a text that has commas itself is put together again. */
+/** `--set` splits at every comma, so this rejoins the pieces of a known value that itself contains commas. */
 function rejoined(texts: readonly string[], usual: readonly Value[]): readonly string[] {
   const [first, ...rest] = texts;
   if (first === undefined) return [];
@@ -230,9 +230,9 @@ function parseValue(text: string, parameter: string, usual: readonly Value[]): V
       );
     case "boolean":
       if (text === "true" || text === "false") return text === "true";
-      throw new SweepError(`The parameter ${parameter} takes true and false; got ${JSON.stringify(text)}.`);
+      throw new SweepError(`The parameter ${parameter} takes true or false; got ${JSON.stringify(text)}.`);
     default:
-      // A text is a name that the experiment's code knows: any other would mean nothing to it.
+      // A string parameter is an enumeration: the experiment's code would not understand any other value.
       if (usual.includes(text)) return text;
       throw new SweepError(
         `The parameter ${parameter} can be ${usual.join(", ")}; got ${JSON.stringify(text)}.`,
@@ -240,12 +240,12 @@ function parseValue(text: string, parameter: string, usual: readonly Value[]): V
   }
 }
 
-/** How far a sweep is, and when it will end. */
+/** Formats the progress of a sweep with an estimate of the remaining time. */
 export function progressText({ total, known, computed }: Progress, elapsedMs: number): string {
   const done = `${(known + computed).toLocaleString("en")} of ${total.toLocaleString("en")} runs`;
-  if (computed === 0) return `${done} (Ctrl-C: stop and keep)`;
+  if (computed === 0) return `${done} (Ctrl-C stops and keeps the results)`;
   const secondsLeft = (elapsedMs / 1_000 / computed) * (total - known - computed);
-  return `${done}, about ${durationText(secondsLeft)} to go (Ctrl-C: stop and keep)`;
+  return `${done}, about ${durationText(secondsLeft)} to go (Ctrl-C stops and keeps the results)`;
 }
 
 function durationText(seconds: number): string {
@@ -254,13 +254,13 @@ function durationText(seconds: number): string {
   return `${Math.ceil(seconds / 3_600)} h`;
 }
 
-/** The file with the experiment as its default export, for a name from the catalogue or a path. */
+/** Resolves a built-in experiment's name, or a path, to the module that exports the experiment. */
 export function fileOf(nameOrPath: string): string {
   if (/\.[mc]?[jt]s$/.test(nameOrPath)) return resolve(nameOrPath);
   if (!catalogue.some(({ name }) => name === nameOrPath)) {
     const known = catalogue.map(({ name }) => name).join(", ");
     throw new SweepError(
-      `There is no experiment called ${nameOrPath}; there are ${known}, and files of your own, *.ts.`,
+      `Unknown experiment "${nameOrPath}". Choose one of ${known}, or pass your own *.ts file.`,
     );
   }
   return fileURLToPath(

@@ -20,7 +20,7 @@ export interface SweepTask {
   readonly jobs: number;
   /** The folder of the cache; null for no cache. */
   readonly cacheFolder: string | null;
-  /** Runs that need not be done again. */
+  /** Results that are already known, whose runs are skipped. */
   readonly earlier?: readonly RunResult[];
   readonly onProgress?: (progress: Progress) => void;
   /** Starts no further run, and waits for those that have started. */
@@ -38,13 +38,13 @@ export interface Progress {
 
 export interface SweepResult extends Progress {
   readonly sweep: Sweep;
-  /** Runs are missing, because the sweep was stopped. */
+  /** Whether runs are missing because the sweep was stopped. */
   readonly wasInterrupted: boolean;
-  /** Whether the precision that was asked for is reached, in a sentence. */
+  /** A sentence that says whether the requested precision was reached. */
   readonly note?: string;
 }
 
-/** Executes the runs of a sweep on several threads. The result does not depend on their number. */
+/** Executes the runs of a sweep on several threads. The result does not depend on the number of threads. */
 export async function runSweep(task: SweepTask): Promise<SweepResult> {
   const { plan, file, cacheFolder } = task;
   const code = codeOf(file);
@@ -53,7 +53,7 @@ export async function runSweep(task: SweepTask): Promise<SweepResult> {
   const find = (run: PlannedRun): RunResult | null => earlier.get(keyOf(run)) ?? cache?.find(run) ?? null;
   const results = plan.runs.flatMap((run) => find(run) ?? []);
   const todo = plan.runs.filter((run) => find(run) === null);
-  // Once the lost runs have been computed again, the damage no longer matters.
+  // Warn about a damaged cache only while there are runs to compute, since it no longer matters afterwards.
   if (todo.length > 0)
     for (const warning of cache?.warnings ?? []) process.stderr.write(`paxoslab: ${warning}\n`);
   const known = results.length;
@@ -105,7 +105,7 @@ class Thread {
   isAlive = true;
   readonly #worker: Worker;
   #outcome = Promise.withResolvers<Outcome>();
-  #exitReason = "it ended itself";
+  #exitReason = "it exited by itself";
 
   constructor(file: string) {
     this.#worker = new Worker(new URL(`./worker${extname(import.meta.url)}`, import.meta.url), {
@@ -118,7 +118,7 @@ class Thread {
     this.#worker.on("error", (error) => (this.#exitReason = error.message));
     this.#worker.on("exit", () => {
       this.isAlive = false;
-      this.#outcome.resolve({ error: `The thread died of the run: ${this.#exitReason}.` });
+      this.#outcome.resolve({ error: `The worker thread died during this run: ${this.#exitReason}.` });
     });
   }
 

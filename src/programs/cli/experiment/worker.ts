@@ -1,4 +1,4 @@
-// The entry of each thread, started by its path. It executes one run for each message.
+// The entry point of each worker thread, which executes one run per message.
 import { parentPort, workerData } from "node:worker_threads";
 import { measureRun, type PlannedRun } from "../../../course/experiments/index.ts";
 import { load } from "./load.ts";

@@ -20,10 +20,10 @@ export interface BundledCourse {
   readonly personalKeys: readonly string[];
 }
 
-/** The rules that hold for every student. Only listed keys are copied, so that a new key is private by default. */
+/** The rules that apply to every student. Only listed keys are copied, so that a new key is private by default. */
 const sharedKeys = ["title", "homework", "points", "deadline", "dates", "grace", "late", "weights", "unsafe"];
 
-/** Keys that name no student, and that the bundle does not need as they are written. */
+/** Keys that contain no personal data but are not copied verbatim into the bundle. */
 const localKeys = ["exercises", "hideSolutions", "keepUntil"];
 
 /** @param graded the exercises that the bundle grades; empty for all. */
@@ -80,7 +80,9 @@ function sharedRules(fields: Fields, omitted: readonly string[]): Fields {
   );
 }
 
-/** The judge, and the texts that the grader compares submissions with. Other files in the folder stay behind. */
+/**
+ * The exercise's judge, with the stub and solution that the grader compares submissions with. Other files are omitted.
+ */
 async function exerciseFiles(
   { slug, folder }: PackedExercise,
   isSolutionHidden: boolean,
@@ -99,7 +101,10 @@ async function exerciseFiles(
   ].map(({ path, content }) => ({ path: `course/${slug}/${path}`, content }));
 }
 
-/** The judge compares answers with those of the solution, so the solution is in it, without comments and local names. */
+/**
+ * The judge compares answers with the solution's, so it has to contain the solution. Minifying removes its comments and
+ * local names.
+ */
 async function minifiedJudge(folder: string): Promise<string> {
   const { outputFiles } = await build({
     entryPoints: [join(folder, "judge.ts")],

@@ -29,13 +29,13 @@ import { hideSolutions } from "../../study/stubs.ts";
 import { cannotBeRead, CliError } from "../errors.ts";
 import { gradeExitCode } from "../exit-codes.ts";
 
-/** Warnings go beside the report, which may be on the standard output. */
+/** Prints a warning to standard error, because the report may be on standard output. */
 export const warn = (sentence: string): void => void process.stderr.write(`paxoslab: ${sentence}\n`);
 
 export const fileError = (sentence: string, cause?: unknown): CliError =>
   new CliError(sentence, gradeExitCode.file, { cause });
 
-/** Reads `--course`, and adds the exercises that it brings to those of the package. */
+/** Reads the `--course` file and registers its custom exercises alongside the built-in ones. */
 export async function courseIn(file: string): Promise<Course> {
   const text = await readUserFile(file, (text) => text, fileLimits.course);
   const folders = orFileError(() => exercisesIn(text, file));
@@ -43,18 +43,18 @@ export async function courseIn(file: string): Promise<Course> {
   for (const folder of folders) await warnOfCopiedExample(resolve(dirname(file), folder));
   const course = orFileError(() => readCourse(text, file));
   hideSolutions(orFileError(() => hiddenSolutionsIn(text, file)));
-  // Their cases have the names that the course weighs.
+  // The course's weights refer to checks by name, so these exercises have to be loaded.
   await Promise.all([...course.weights.keys()].map(loadExercise));
   return course;
 }
 
-/** `paxoslab new exercise` copies an example, and its task is easy to forget. */
+/** `paxoslab new exercise` copies an example, and authors easily forget to replace its task description. */
 async function warnOfCopiedExample(folder: string): Promise<void> {
   const [task, stub] = [join(folder, "README.md"), join(folder, `${basename(folder)}.ts`)];
   const hasExample = async (file: string): Promise<boolean> =>
     existsSync(file) && (await readText(file)).includes("nextTicket");
   if ((await hasExample(task)) && !(await hasExample(stub)))
-    warn(`${task} still has the task of the example, nextTicket: write your own there.`);
+    warn(`${task} still describes the example task, nextTicket. Replace it with your own.`);
 }
 
 /** Called before anything is graded, so that a misspelt name or a wrong time is reported at once. */
@@ -63,7 +63,7 @@ export function refuseUnknownStudents(
   students: readonly (readonly string[])[],
   members: readonly Member[],
 ): void {
-  // Exercises with a deadline come first, so that times are looked at, too. Each download may be another piece of homework.
+  // Use exercises with a deadline first, so that times are validated too. Each path may belong to a different homework.
   const slugs = [...new Set([...course.deadlines.keys(), ...catalogue.map(({ slug }) => slug)])];
   const result = { kind: "not readable", sentence: "" } as const;
   const reports = students.map((its, nth): ClassReport => {
@@ -73,25 +73,25 @@ export function refuseUnknownStudents(
   });
   orFileError(() => {
     const { report, rows } = withRoster(mergeReports(reports, members), members);
-    // Every member may be named, even if only the files will tell which submission is theirs.
+    // The course file may refer to any roster member, even one whose submission is identified only after grading.
     const everybody = new Map([...members.map((member) => [member, member.student] as const), ...rows]);
     withCourse(report, course, members, everybody);
   });
 }
 
-/** The report with the points of the course; says which changes by hand have no place in it. */
+/** Applies the course's rules to a report, and warns about manual adjustments that do not apply to it. */
 export function withCourseRules(report: ClassReport, course: Course, rostered: Rostered | null): ClassReport {
   if (rostered === null && course.owners.length > 0)
     warn(`"owners" in ${course.file} has no effect without --roster.`);
   const elsewhere = course.adjust.filter(({ exercise }) => !report.exercises.includes(exercise));
   if (elsewhere.length > 0) {
     const said = elsewhere.map(({ student, exercise }) => oneLine(`${student}, ${exercise}`));
-    warn(`changes of exercises that are not in this report: ${said.join("; ")}.`);
+    warn(`these adjustments are for exercises that are not in this report: ${said.join("; ")}.`);
   }
   return orFileError(() => withCourse(report, course, rostered?.roster.members, rostered?.rows));
 }
 
-/** Reads a file that an instructor has written, and takes it apart; a RangeError becomes an answer. */
+/** Reads and parses a file that an instructor wrote. A RangeError from the parser becomes a CliError. */
 export async function readUserFile<T>(
   file: string,
   read: (text: string, file: string) => T,
@@ -102,12 +102,12 @@ export async function readUserFile<T>(
   });
   const decoded = decodeText(bytes);
   if (decoded.encoding === "windows-1252" || decoded.isDamaged === true)
-    warn(`${decodingNote(decoded, file)} Look at names with accents.`);
-  // Old programs on a Mac end lines with \r alone.
+    warn(`${decodingNote(decoded, file)} Check any names with accents.`);
+  // Old Mac programs end lines with \r alone.
   return orFileError(() => read(decoded.text.replace(/\r\n?/g, "\n"), file));
 }
 
-/** What is wrong with the content of a file, as an answer with its exit code. */
+/** Converts a RangeError about a file's contents into a CliError. */
 export function orFileError<T>(work: () => T): T {
   try {
     return work();
@@ -133,7 +133,7 @@ function readLimitedRoster(text: string, file: string, mayBeEmpty: boolean): rea
 
 const maxRosterRows = 100_000;
 
-/** Gives every member of the class a row, and names those who are no members. */
+/** Gives every roster member a row, and warns about submissions from anyone else. */
 export function withWholeRoster(
   report: ClassReport,
   members: readonly Member[],
@@ -141,6 +141,6 @@ export function withWholeRoster(
 ): Rostered {
   const rostered = orFileError(() => withRoster(report, members, course?.owners));
   const names = rostered.notOnRoster.map((name) => oneLine(name)).join("; ");
-  if (names !== "") warn(`not on the roster, and graded all the same: ${names}.`);
+  if (names !== "") warn(`graded, although not on the roster: ${names}.`);
   return rostered;
 }

@@ -44,29 +44,31 @@ export interface GradeFlags {
 /** Formats of platforms that run the grader once for each submission. */
 export const formatsOfOne: readonly Format[] = ["gradescope", "classroom50", "exercism"];
 
-/** What can be known to be wrong before anything is graded. */
+/** Rejects invalid combinations of options before anything is graded. */
 export function validateFlags(
   paths: readonly string[],
   { format, out, from, exercise, roster, course, compare, shard }: GradeFlags,
 ): void {
   if (format === "html" && out === undefined)
-    throw badUsage("The format html is a folder of pages: name it with --out.");
+    throw badUsage("--format html writes a folder of pages. Specify the folder with --out.");
   if (format === "feedback" && out === undefined)
-    throw badUsage("The format feedback is a zip file: name it with --out.");
+    throw badUsage("--format feedback writes a zip file. Specify the file with --out.");
   if (out !== undefined) refuseBadOut(out, format);
   if (from === true) return;
   const [aboutAll] = Object.entries({ roster, course, compare }).find(([, file]) => file !== undefined) ?? [];
   if (aboutAll !== undefined && shard !== undefined)
     throw badUsage(
-      `A shard is a part of the class: give --${aboutAll} with --from, when the shards are put together.`,
+      `A shard covers only part of the class. Use --${aboutAll} when you merge the shards with --from.`,
     );
   if (formatsOfOne.includes(format) && paths.length > 1)
-    throw badUsage(`The format ${format} is about one submission; here are ${paths.length}: give one.`);
+    throw badUsage(`--format ${format} reports on one submission, but ${paths.length} were given.`);
   if (format === "exercism" && exercise?.length !== 1)
-    throw badUsage("The format exercism is about one exercise: name it with --exercise.");
+    throw badUsage("--format exercism reports on one exercise. Specify it with --exercise.");
   const missing = classroom50Needs.find((name) => (process.env[name] ?? "") === "");
   if (format === "classroom50" && missing !== undefined)
-    throw badUsage(`The format classroom50 needs the variable ${missing}, which its runner sets.`);
+    throw badUsage(
+      `--format classroom50 needs the environment variable ${missing}, which the platform's runner sets.`,
+    );
 }
 
 function refuseBadOut(out: string, format: GradeFlags["format"]): void {
@@ -74,8 +76,8 @@ function refuseBadOut(out: string, format: GradeFlags["format"]): void {
   if (there === undefined) refuseUnwritable(out, format === "html" ? out : dirname(out));
   if (there === undefined || there.isDirectory() === (format === "html")) return;
   const sentence = there.isDirectory()
-    ? `${out} is a folder; name a file with --out.`
-    : `${out} is a file; name a folder for the pages with --out.`;
+    ? `${out} is a folder, but --out needs a file for this format.`
+    : `${out} is a file, but --out needs a folder for this format.`;
   throw fileError(sentence);
 }
 
@@ -89,7 +91,7 @@ function refuseUnwritable(out: string, folder: string): void {
   }
 }
 
-/** Writes the report where it is wanted. */
+/** Writes the report in the requested format, to `--out` or to standard output. */
 export async function writeReport(
   report: ClassReport,
   { format, out }: GradeFlags,
@@ -129,11 +131,11 @@ export async function write(rendered: Rendered, out: string, isQuiet = false): P
   }
 }
 
-/** The platform would ignore them silently. */
+/** Warns about students without a platform ID, because the platform would silently ignore their grades. */
 function warnOfUnknownStudents(students: readonly string[], platform: string): void {
   if (students.length === 0) return;
   warn(
-    `without a number in their name, by which ${platform} knows them: ${students.map((name) => oneLine(name)).join("; ")}.`,
+    `${platform} cannot identify these students, because their names contain no ID: ${students.map((name) => oneLine(name)).join("; ")}.`,
   );
 }
 
@@ -148,7 +150,7 @@ function renderOrRefuse(report: ClassReport, format: GradeFlags["format"], uploa
   }
 }
 
-/** When the commit was made that is checked out here, which is how Classroom 50 hands in; outside of a checkout, now. */
+/** The time of the checked-out commit, which is how Classroom 50 submits work. Outside a checkout, the current time. */
 function submittedAt(): string {
   const { status, stdout } = spawnSync("git", ["rev-list", "--max-count=1", "--timestamp", "HEAD"], {
     encoding: "utf8",
@@ -163,7 +165,7 @@ async function writeFile(out: string, content: string | Buffer): Promise<void> {
 }
 
 export interface GeneratedFile {
-  /** Relative to the folder or archive that gets it. */
+  /** Relative to the destination folder or archive. */
   readonly path: string;
   readonly content: string | Uint8Array;
   readonly inZip?: { readonly mode: number; readonly compress?: false };
@@ -181,27 +183,29 @@ export async function writePages(folder: string, pages: readonly Page[]): Promis
   makeFolder(folder);
   const before = await readText(join(folder, "index.html"), fileLimits.report).catch(() => "");
   for (const { name, text } of pages) await writeAtomically(join(folder, name), text);
-  // Names that differ in case alone are one file on Windows and macOS.
+  // Names that differ only in case are the same file on Windows and macOS.
   const kept = new Set(pages.map(({ name }) => name.toLowerCase()));
   const old = pagesLinkedIn(before).filter((name) => !kept.has(name.toLowerCase()));
   for (const name of old) await rm(join(folder, name), { force: true });
 }
 
 /**
- * Where a run over a class notes what it has judged: beside its report, also if that is a folder. A file of verdicts decides
- * about seed and verdicts, so there is none in a folder that is graded: a student may have put a file there.
+ * The path of the verdict file, which lets an interrupted run resume. It is kept beside the report.
  *
- * @returns null if the report lies in such a folder.
+ * That file determines the seed and the verdicts, so it must never be inside a folder that is being graded, where a
+ * student could have planted it.
+ *
+ * @returns null if the report is inside such a folder.
  */
 export function verdictFileFor(out: string, paths: readonly string[]): string | null {
   const verdicts = realPath(`${resolve(out)}.ledger.jsonl`);
   const [first = "", ...others] = paths;
-  // What students have handed in is in the archive, and not beside it.
+  // If the input is one archive, students cannot have put files beside it.
   const isOneArchive = others.length === 0 && isArchive(first) && !isFolder(first);
   return !isOneArchive && paths.some((path) => isWithin(verdicts, folderOf(path))) ? null : verdicts;
 }
 
-/** The folder that a submission or a class lies in. */
+/** The path itself if it is a folder, and otherwise its parent. */
 function folderOf(path: string): string {
   return realPath(isFolder(path) ? path : dirname(resolve(path)));
 }
@@ -213,7 +217,7 @@ function isWithin(file: string, folder: string): boolean {
   return way.split(/[\\/]/)[0] !== ".." && !isAbsolute(way);
 }
 
-/** A path without its links, also if the file is not there yet. */
+/** Resolves symbolic links in a path, even if the file does not exist yet. */
 function realPath(path: string): string {
   const whole = resolve(path);
   if (existsSync(whole)) return realpathSync(whole);

@@ -1,4 +1,5 @@
-/** Tells the instructor what to look at after grading. */
+/** Reports what the instructor should review after grading. */
+import { formatCount } from "../../../text/index.ts";
 import {
   attemptsOf,
   doubtsAboutClass,
@@ -16,7 +17,7 @@ import { warn } from "./course.ts";
 import type { GradeFlags } from "./deliver.ts";
 
 interface Run {
-  /** As it was judged. */
+  /** The report before the roster and the course are applied. */
   readonly report: ClassReport;
   /** With the roster and the course applied. */
   readonly marked: ClassReport;
@@ -26,7 +27,7 @@ interface Run {
   readonly earlier: ClassReport | null;
 }
 
-/** Warns of the mild doubts of `paxoslab grade`. @returns the others. */
+/** Prints the minor concerns about a grading run as warnings, and returns those that need review. */
 export function doubtsOfRun(
   { report, marked, rostered, course, earlier }: Run,
   flags: GradeFlags,
@@ -51,7 +52,7 @@ export function doubtsOfRun(
   return doubts.filter(({ isMild }) => !isMild);
 }
 
-/** Lists a doubt without changing the exit code. */
+/** Prints a concern without affecting the exit code. */
 export const warnOfDoubt = (doubt: Doubt): void => warn(textOf(doubt, "  "));
 
 const maxLength = 1_000;
@@ -59,12 +60,14 @@ const maxLength = 1_000;
 const textOf = ({ text, lines = [] }: Doubt, indent: string): string =>
   [text, ...lines].map((line) => oneLine(line, maxLength)).join(`\n${indent}`);
 
-/** Also says why it is not 0. */
+/** Returns the exit code, and prints the reason if it is not 0. */
 export function exitCodeOf({ grades }: ClassReport, doubts: readonly Doubt[]): number {
   if (doubts.length > 0)
-    warn(`somebody must look at this:${doubts.map((doubt) => `\n  ${textOf(doubt, "    ")}`).join("")}`);
+    warn(`these items need your review:${doubts.map((doubt) => `\n  ${textOf(doubt, "    ")}`).join("")}`);
   const failed = grades.flatMap(attemptsOf).filter(({ result }) => result.kind === "not judged");
   if (failed.length === 0) return doubts.length === 0 ? gradeExitCode.ok : gradeExitCode.look;
-  warn(`${failed.length} could not be judged, through no fault of their own: grade again.`);
+  warn(
+    `the grader failed on ${formatCount(failed.length, "submission")}, through no fault of the students. Run the command again.`,
+  );
   return gradeExitCode.notJudged;
 }

@@ -1,4 +1,4 @@
-/** `paxoslab forget`: deletes our own files about people, and reports where their names still occur. */
+/** `paxoslab forget`: deletes this program's files that contain personal data, and reports where names still occur. */
 import { readdir, rm, rmdir } from "node:fs/promises";
 import { dirname, sep } from "node:path";
 import * as v from "valibot";
@@ -27,18 +27,20 @@ export async function forget(folder: string, isSure: boolean): Promise<void> {
     if (isSure) await remove(one, folder);
     console.log(`${one.place}: ${one.what}`);
   }
-  if (owned.length === 0) console.log(`${folder} holds no semester, report or room.`);
+  if (owned.length === 0) console.log(`${folder} contains no semester, report or workshop room.`);
   else if (isSure)
-    console.log("\nDeleted. Copies elsewhere stay: downloads, backups, and what you have uploaded.");
+    console.log(
+      "\nDeleted. Copies elsewhere, such as downloads, backups and uploaded files, are not affected.",
+    );
   else
     console.log(
-      "\nNothing is deleted yet. Close open rooms, and save the grades that you must keep. Then add --yes.",
+      "\nNothing has been deleted yet. Close any open rooms and save the grades that you need to keep, then add --yes.",
     );
   if (remaining !== null) console.log(searchText(remaining, names));
   if (!owned.some(({ roster }) => roster !== undefined))
     console.log(
-      "\nWithout a semester's roster, only the students in reports and in entries of course files are known. " +
-        "Look for other names yourself, also in the comments of course.yaml and in files for Moodle and Canvas.",
+      "\nWithout a semester's roster, only the students named in reports and course file entries are known. " +
+        "Search for other names yourself, including in the comments of course.yaml and in files for Moodle and Canvas.",
     );
 }
 
@@ -69,7 +71,9 @@ const changesOf = (owned: readonly Owned[]): ReadonlyMap<string, string | null> 
     ),
   ]);
 
-/** Names and email addresses, without the numbers of platforms. Reports also have those who have left the roster. */
+/**
+ * Collects names and email addresses, without platform IDs. Reports add the students who have since left the roster.
+ */
 async function namesIn(owned: readonly Owned[]): Promise<readonly string[]> {
   const found: (readonly (string | undefined)[])[] = [];
   for (const { roster, reports = [], students = [] } of owned) {

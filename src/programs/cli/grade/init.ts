@@ -23,16 +23,16 @@ export async function init(
   { exercise = [], course }: GradeFlags,
 ): Promise<void> {
   const [folder] = paths;
-  if (folder === undefined || paths.length > 1) throw badUsage("Name one folder, into which --init writes.");
+  if (folder === undefined || paths.length > 1) throw badUsage("--init needs exactly one output folder.");
   const bundled = course === undefined ? null : await bundleCourse(course, exercise);
   const unknown = exercise.find((slug) => !catalogue.some((one) => one.slug === slug));
-  if (unknown !== undefined) throw badUsage(`There is no exercise "${unknown}".`);
+  if (unknown !== undefined) throw badUsage(`Unknown exercise "${unknown}".`);
   const chosen = kinds[kind];
   const there = chosen.places.map((path) => join(folder, path)).find((path) => existsSync(path));
   if (there !== undefined) {
-    throw fileError(`${there} is there already: move it away, or name another folder.`);
+    throw fileError(`${there} already exists. Move it away, or choose another folder.`);
   }
-  // Before the package is packed, which takes a while.
+  // Fail before packing the package, which takes a while.
   await writing(folder, () => makeFolder(folder));
   const notApplied = bundled === null ? [] : rulesNotApplied(kind, bundled, exercise);
   const hiddenSolutions = bundled?.hiddenSolutions ?? [];
@@ -52,7 +52,7 @@ export async function init(
 }
 
 const solutionsNotice =
-  'The bundle contains the commented solutions. To leave them out, give --course a file with "hideSolutions: all".';
+  'The bundle contains the commented solutions. To leave them out, pass a --course file that sets "hideSolutions: all".';
 
 async function writing(folder: string, work: () => void | Promise<void>): Promise<void> {
   try {
@@ -72,9 +72,9 @@ async function write(folder: string, { path, content }: GeneratedFile): Promise<
 
 const root = fileURLToPath(new URL("../../../..", import.meta.url));
 
-/** This very package as a tarball, because no registry has it. */
+/** Packs this package itself as a tarball, because it is not published in a registry. */
 function packSelf(hiddenSolutions: readonly string[]): Promise<Uint8Array> {
   if (!existsSync(join(root, "dist/programs/cli/bin.js")))
-    throw fileError("This copy of paxoslab is not built yet: npm run build.");
+    throw fileError("This copy of paxoslab has not been built. Run npm run build.");
   return packGrader(root, hiddenSolutions);
 }

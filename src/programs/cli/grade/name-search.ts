@@ -1,4 +1,4 @@
-/** Finds the places in a folder where the names of students occur. It never follows a link. */
+/** Finds where students' names occur in a folder. Symbolic links are never followed. */
 import { readdir, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { buffer } from "node:stream/consumers";
@@ -16,15 +16,15 @@ export interface Occurrence {
 
 export interface SearchResult {
   readonly occurrences: Occurrence[];
-  /** Places, each with the reason in parentheses. */
+  /** The paths that were skipped, each with the reason in parentheses. */
   readonly notSearched: string[];
 }
 
-/** Scripts that put no spaces around a name. Each of their characters counts as a word. */
+/** Writing systems that put no spaces around a name. Each of their characters counts as a word. */
 const unspaced = String.raw`\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}`;
 const wordPattern = new RegExp(String.raw`[${unspaced}]|[[\p{L}\p{M}\p{N}]--[${unspaced}]]+`, "gv");
 
-/** Without case, accents and HTML entities. */
+/** Splits text into words, ignoring case, accents and HTML entities. */
 const wordsOf = (text: string): readonly string[] =>
   text
     .replace(/&#?\w+;/g, " ")
@@ -69,7 +69,10 @@ class NameSearch implements SearchResult {
   readonly occurrences: Occurrence[] = [];
   readonly notSearched: string[] = [];
   readonly #whole: NameIndex;
-  /** An instructor's comments in a course file often have only a first name. Elsewhere, that would match too much. */
+  /**
+   * Matches parts of names, because comments in a course file often use only a first name. Elsewhere that would match
+   * too much.
+   */
   readonly #parts: NameIndex;
   readonly #changes: ReadonlyMap<string, string | null>;
 
@@ -105,7 +108,7 @@ class NameSearch implements SearchResult {
     if (typeof replacement === "string") return this.#text(path, name, replacement);
     if ((await stat(path)).size > maxBytes) return this.#skip(path, name, "too large");
     const bytes = await readBytes(path, fileLimits.searched);
-    // Workbooks and documents of office programs are zip files too.
+    // Office documents and spreadsheets are zip files too.
     if (bytes.toString("latin1", 0, 4) !== "PK\u0003\u0004") return this.#bytes(path, name, bytes);
     this.#text(path, name, "");
     const zip = await fromBufferPromise(bytes);

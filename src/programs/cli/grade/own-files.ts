@@ -1,4 +1,4 @@
-/** Finds the files with personal data that belong to this program, and that `forget` may therefore delete. */
+/** Finds the files with personal data that this program manages, and that `forget` may therefore delete. */
 import { lstatSync } from "node:fs";
 import { open, readdir } from "node:fs/promises";
 import { join } from "node:path";
@@ -11,28 +11,31 @@ import { orFileError } from "./course.ts";
 import { placesIn } from "./semester-folder.ts";
 import { actionsCoursePath } from "./templates.ts";
 
-/** One line in the list of `forget`. */
+/** One item in the list that `forget` prints. */
 export interface Owned {
   readonly place: string;
   readonly what: string;
-  /** The files and folders to delete: the place itself, or some of its contents. */
+  /** The files and folders to delete: the item itself, or some of its contents. */
   readonly paths: readonly string[];
-  /** The text that replaces the file at the place. */
+  /** If the file is edited instead of deleted, its new contents. */
   readonly replacement?: string;
   /** The roster, or the reports in JSON, from which the names of the students can be read. */
   readonly roster?: string;
   readonly reports?: readonly string[];
-  /** The students that the deleted entries of a course file name. */
+  /** The students named in the entries that are deleted from a course file. */
   readonly students?: readonly string[];
 }
 
 /**
- * Within a semester, a file belongs to us only by its place: anything else there was saved by the instructor, even if
- * it is a copy of our report. Elsewhere, `grade --out` may have written anywhere, so reports are recognised by content.
+ * Inside a semester folder, our files are recognised only by their paths: anything else was saved by the instructor,
+ * even if it is a copy of a report. Elsewhere, `grade --out` may have written anywhere, so reports are recognised by
+ * their contents.
  */
 export const ownedIn = (folder: string): Promise<readonly Owned[]> => walk(folder, false, new Set());
 
-/** @param taken the paths that are to be deleted so far. The walk stays out of them, since students wrote some. */
+/**
+ * @param taken the paths marked for deletion so far. The walk does not enter them, because students wrote some of them.
+ */
 async function walk(folder: string, isInSemester: boolean, taken: Set<string>): Promise<readonly Owned[]> {
   const course = await courseFileAt(placesIn(folder).course);
   const homework = course === null ? [] : homeworkIn(course.fields);
@@ -42,7 +45,7 @@ async function walk(folder: string, isInSemester: boolean, taken: Set<string>): 
     ...(course === null ? [] : personalEntries(course)),
     ...(await copyInBundle(folder)),
     ...(await roomIn(folder)),
-    ...(hasReports ? entryFor(folder, "the pages of a grading", await pagesIn(folder)) : []),
+    ...(hasReports ? entryFor(folder, "HTML grade reports", await pagesIn(folder)) : []),
   ];
   for (const path of owned.flatMap(({ paths }) => paths)) taken.add(path);
   for (const entry of await readdir(folder, { withFileTypes: true })) {
@@ -67,7 +70,7 @@ const isFile = (path: string): boolean => lstatSync(path, { throwIfNoEntry: fals
 const isFolder = (path: string): boolean =>
   lstatSync(path, { throwIfNoEntry: false })?.isDirectory() === true;
 
-/** What `semester` writes into the folder of a homework, beside `pages`. */
+/** The files that `semester` writes into a homework's folder, in addition to `pages`. */
 const filesOfHomework = [
   "verdicts.jsonl",
   "judged.json",
@@ -107,7 +110,7 @@ async function ofSemester(folder: string, homework: readonly string[]): Promise<
   ];
 }
 
-/** The index of the format html, and the students' pages that it links to. */
+/** The index page of an HTML report, and the student pages that it links to. */
 async function pagesIn(folder: string): Promise<readonly string[]> {
   const index = join(folder, "index.html");
   if (!isFolder(folder) || !isFile(index) || !(await headOf(index)).includes("<title>Grades</title>"))
@@ -127,7 +130,8 @@ async function courseFileAt(path: string): Promise<CourseFile | null> {
   if (!isFile(path)) return null;
   const text = await readText(path, fileLimits.course);
   const document = orFileError(() => inFile(path, () => parseYamlDocument(text, { schema: "failsafe" })));
-  if (document.errors.length > 0) throw Object.assign(new Error("it is not YAML; fix it first"), { path });
+  if (document.errors.length > 0)
+    throw Object.assign(new Error("it is not valid YAML; fix it first"), { path });
   const fields: unknown = document.toJS({ maxAliasCount: -1 });
   return isFields(fields) ? { path, text, document, fields } : null;
 }
@@ -148,7 +152,9 @@ const studentsIn = (value: unknown): readonly string[] =>
 const personalKeys = (fields: Fields): readonly string[] =>
   ["extensions", "excused", "adjust", "owners"].filter((key) => studentsIn(fields[key]).length > 0);
 
-/** The course file stays for the next semester, with the instructor's comments. */
+/**
+ * The course file is kept for the next semester, with the instructor's comments. Only its personal entries are removed.
+ */
 function personalEntries({ path, document, fields }: CourseFile): readonly Owned[] {
   const keys = personalKeys(fields);
   if (keys.length === 0) return [];
@@ -179,15 +185,15 @@ async function roomIn(folder: string): Promise<readonly Owned[]> {
   const isRoom = heads.some((head) =>
     head.includes("CREATE TABLE keys (digest TEXT PRIMARY KEY, participant"),
   );
-  return isRoom ? entryFor(room, "the room of a workshop", files) : [];
+  return isRoom ? entryFor(room, "a workshop room", files) : [];
 }
 
 const jsonReport =
   /^\{\n "version": 1,\n(?: "paxoslab": \S+\n)? "seed": .*?\n "exercises": \[.*?\n "grades": \[/s;
 
 /**
- * How our own formats begin. The formats of platforms (canvas, moodle, feedback) are missing on purpose: the same file
- * could come from the platform, or from another course.
+ * How each of our own formats begins. The platform formats (canvas, moodle, feedback) are deliberately missing, because
+ * an identical file could come from the platform or from another course.
  */
 const signatures: Readonly<Record<string, readonly RegExp[]>> = {
   "a report": [
@@ -197,7 +203,7 @@ const signatures: Readonly<Record<string, readonly RegExp[]>> = {
     // Later releases add columns at the end.
     /^\uFEFF?student,exercise,points,of,passed,result,problem,behaves like,isolation,seed,class seed,.*,sha256\b/,
   ],
-  "the verdicts of a grading": [/^\["seed of the class",/],
+  "the verdicts of a grading run": [/^\["seed of the class",/],
   "the results of a workshop": [
     /^\uFEFF?participant,exercise,points,of,passed,questions answered,question,answer\r?\n/,
   ],

@@ -4,7 +4,7 @@ import { buffer } from "node:stream/consumers";
 import { gzipSync } from "node:zlib";
 import { pack } from "tar-stream";
 
-/** What only pages, editors and learners need. Declarations and hints also explain the solutions. */
+/** Files that only the lab, editors and learners need. Declarations and hints would also give away the solutions. */
 const notForGrading =
   /\.(?:d\.ts|test\.ts)$|README\.md$|^dist\/(?:programs\/lab\/(?:page|player)|notebook\/kernel\/declarations)\//;
 

@@ -125,7 +125,7 @@ function warnOfOtherDueDate({ assignment }: Metadata, course: Course, exercises:
     // Gradescope's due dates are whole minutes.
     if (Math.abs(end - Date.parse(due)) >= 60_000)
       warn(
-        `Gradescope's due date is ${due}, but the course's deadline counts, which is ${new Date(end).toISOString()}. ` +
+        `Gradescope's due date is ${due}, but the course's deadline takes precedence: ${new Date(end).toISOString()}. ` +
           "Change one of them, or give the deadline an offset such as -08:00.",
       );
   }
@@ -149,7 +149,7 @@ export async function onPlatform(graded: Graded, format: Format, submission: str
   const student = graded.report.grades[0]?.student ?? "";
   if ([...extensions, ...excused, ...adjust].some((entry) => entry.student !== student))
     warn(
-      `this submission is known only as "${oneLine(student)}", so entries of ${file} for other names do not apply to it.`,
+      `this submission is known only as "${oneLine(student)}", so the entries for other names in ${file} do not apply to it.`,
     );
   const timed = format === "gradescope" ? await withGradescopeTimes(graded, submission) : graded;
   warnOfMissingTime(timed);

@@ -46,11 +46,11 @@ import { dirname } from "node:path";
 import { makeFolder, retryWhileLocked } from "../../../notebook/files/index.ts";
 import { rm } from "node:fs/promises";
 
-/** Grades, or makes another report of grades that are there. @returns the exit code. */
+/** Grades submissions or, with `--from`, reformats existing reports. Resolves with the exit code. */
 export async function grade(paths: readonly string[], flags: GradeFlags): Promise<number> {
   validateFlags(paths, flags);
   if (flags.shard !== undefined && flags.seed === undefined) {
-    throw badUsage("All shards need the same seed: give each the same secret text with --seed.");
+    throw badUsage("All shards need the same seed. Pass the same secret string to each with --seed.");
   }
   const course = flags.course === undefined ? null : await courseIn(flags.course);
   const exercises = chosenExercises(flags);
@@ -59,7 +59,7 @@ export async function grade(paths: readonly string[], flags: GradeFlags): Promis
   const wanted = { slugs: exercises, isSingle: isSingle(flags) };
   const students = flags.from === true ? [] : await studentsIn(paths, wanted).catch(asMissingPath);
   if (course !== null && flags.from !== true) refuseUnknownStudents(course, students, members ?? []);
-  // One submission is soon judged again.
+  // A single submission is quick to judge again, so it needs no verdict file.
   const verdicts = students.flat().length > 1 ? verdictPathFor(paths, flags) : null;
   const report =
     flags.from === true
@@ -67,7 +67,7 @@ export async function grade(paths: readonly string[], flags: GradeFlags): Promis
       : await gradeSubmissions(paths, exercises, flags, { place: verdicts, members: members ?? [] });
   if (report === null) return gradeExitCode.interrupted;
   for (const note of report.notes ?? []) warn(note);
-  // Another shard may have what this one lacks.
+  // An exercise that has no submission in this shard may have one in another.
   const isWhole = flags.shard === undefined && flags.exercise === undefined;
   const touched = isWhole ? withoutUnsubmitted(report) : report;
   const rostered = members === null ? null : withWholeRoster(touched, members, course);
@@ -80,12 +80,12 @@ export async function grade(paths: readonly string[], flags: GradeFlags): Promis
   // Free late days may have been used for exercises that this report leaves out.
   const marked = flags.from === true ? onlyExercises(all, flags) : all;
   await writeReport(earlier === null ? marked : withEarlier(marked, earlier, flags), flags, members ?? []);
-  // Platforms that run the grader for each submission take any other code for a broken grader, and show no report.
+  // Per-submission platforms treat a non-zero exit code as a broken grader and show no report.
   const doubts = formatsOfOne.includes(flags.format)
     ? []
     : doubtsOfRun({ report, marked, rostered, course, earlier }, flags);
   const code = exitCodeOf(report, doubts);
-  // All of it is in the report; where something is missing, the next run goes on from here.
+  // The verdict file is only needed to resume, so delete it once every submission has been judged.
   if (code !== gradeExitCode.notJudged && verdicts !== null)
     await retryWhileLocked(() => rm(verdicts, { force: true }));
   return code;
@@ -95,7 +95,7 @@ function chosenExercises({ exercise }: GradeFlags): readonly string[] {
   const slugs = catalogue.map(({ slug }) => slug);
   const unknown = exercise?.find((slug) => !slugs.includes(slug));
   if (unknown !== undefined) {
-    throw badUsage(`There is no exercise "${unknown}"; there are ${slugs.join(", ")}.`);
+    throw badUsage(`Unknown exercise "${unknown}". The exercises are ${slugs.join(", ")}.`);
   }
   return slugs.filter((slug) => exercise === undefined || exercise.includes(slug));
 }
@@ -107,7 +107,7 @@ async function readReports(paths: readonly string[], members: readonly Member[] 
   return orFileError(() => mergeReports(reports, members));
 }
 
-/** The part of a report that is about the exercises of --exercise. */
+/** Restricts a report to the exercises of `--exercise`. */
 function onlyExercises(report: ClassReport, { exercise }: GradeFlags): ClassReport {
   const absent = exercise?.find((slug) => !report.exercises.includes(slug));
   if (absent !== undefined) {
@@ -121,21 +121,21 @@ function onlyExercises(report: ClassReport, { exercise }: GradeFlags): ClassRepo
   };
 }
 
-/** Exercism ends a test runner after 20 seconds, its start included: a verdict has to come before, also if it takes a second try. */
+/** Exercism kills a test runner after 20 seconds including startup, so the limit has to leave time for one retry. */
 const exercismLimits: Partial<Limits> = { wall: 10_000 };
 
 const isSingle = ({ single, format }: GradeFlags): boolean =>
   single === true || formatsOfOne.includes(format);
 
-/** Null where no file of verdicts is kept. */
+/** The path of the verdict file, or null if none is kept. */
 function verdictPathFor(paths: readonly string[], { out }: GradeFlags): string | null {
   if (out === undefined) return null;
   const place = verdictFileFor(out, paths);
   if (place === null) {
     warn(
-      `${out} lies among the submissions: if this run is interrupted, it starts from the beginning. With --out elsewhere it goes on.`,
+      `${out} is inside the submissions folder, so an interrupted run cannot resume. To allow that, choose an --out elsewhere.`,
     );
-  } else if (existsSync(place)) warn(`going on where ${place} ends.`);
+  } else if (existsSync(place)) warn(`resuming from ${place}.`);
   return place;
 }
 
@@ -144,12 +144,12 @@ function asMissingPath(error: unknown): never {
 }
 
 const verdictsNotWrittenText = ({ cause }: VerdictsNotWritten, place: string): string =>
-  `${place} cannot be written: ${fileTrouble(cause)}. What it holds is kept: make room and start again, and it goes on from there.`;
+  `${place} cannot be written: ${fileTrouble(cause)}. The verdicts so far are kept. Free some space and run the command again to resume.`;
 
 const unprotectedSeedText =
-  "students can work out this --seed from their feedback. For new homework, leave it out or give a long secret text.";
+  "students can work out this --seed from their feedback. For new homework, omit it or use a long secret string.";
 
-/** Null if it was interrupted; finished work is in the file of verdicts. */
+/** Returns null if interrupted. The verdicts reached so far are then in the verdict file. */
 export async function gradeSubmissions(
   paths: readonly string[],
   exercises: readonly string[],
@@ -168,7 +168,7 @@ export async function gradeSubmissions(
   const stop = new AbortController();
   const interrupt = (): void => {
     stop.abort();
-    warn(place === null ? "stopping." : "stopping; the same command goes on from here.");
+    warn(place === null ? "stopping." : "stopping. Run the same command to resume.");
   };
   process.once("SIGINT", interrupt);
   const line = new ProgressLine();
@@ -215,32 +215,30 @@ async function isolationFor({ allowWeakIsolation }: GradeFlags): Promise<Isolati
   if (isStrong(isolation)) return isolation;
   if (allowWeakIsolation !== true) {
     throw new CliError(
-      "This machine cannot lock submissions up well enough for grades: paxoslab doctor says what is missing. " +
-        "To grade all the same, say --allow-weak-isolation.",
+      "This machine cannot isolate submissions securely enough for grading. Run paxoslab doctor to see what is missing, " +
+        "or add --allow-weak-isolation to grade anyway.",
       gradeExitCode.weak,
     );
   }
-  warn("weak isolation; the report says so too.");
+  warn("grading with weak isolation, which the report will also state.");
   return isolation;
 }
 
-/** Says whose points differ from an earlier report, in the terminal and in the report. */
+/** Adds the differences from an earlier report to the report, and prints them. */
 function withEarlier(
   report: ClassReport,
   earlier: ClassReport,
   { compare, format, out }: GradeFlags,
 ): ClassReport {
   const whole = comparedWith(report, earlier);
-  // Markdown in the terminal has the same list.
+  // The Markdown report on standard output already contains this list.
   if (format === "markdown" && out === undefined) return whole;
   const lines = differencesText(whole);
-  warn(
-    lines === "" ? `nobody's points differ from ${compare}.` : `points that differ from ${compare}:${lines}`,
-  );
+  warn(lines === "" ? `no points differ from ${compare}.` : `points that differ from ${compare}:${lines}`);
   return whole;
 }
 
-/** A line for each difference to the earlier report, each after a line break. */
+/** Formats the differences from the earlier report, each on a new line. */
 export function differencesText(report: ClassReport): string {
   const { differences, note } = withDisplayNames(report).compared!;
   const lines = differences.map(

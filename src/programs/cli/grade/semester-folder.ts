@@ -1,7 +1,8 @@
-/** Reads the folder of a semester, and finds what is in doubt in it. */
+/** Reads a semester folder and finds what needs review in it. */
 import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { loadExercise } from "../../../course/judge/index.ts";
+import { notFoundMessage } from "../../../text/index.ts";
 import { momentOf } from "../../grader/course/times.ts";
 import {
   changedSince,
@@ -19,7 +20,7 @@ import {
 import { CliError } from "../errors.ts";
 import { courseIn, fileError, readUserFile, rosterIn, warn } from "./course.ts";
 
-/** What the folder of a semester holds. */
+/** The paths within a semester folder. */
 export const placesIn = (folder: string) => ({
   course: join(folder, "course.yaml"),
   roster: join(folder, "class.csv"),
@@ -37,16 +38,20 @@ export async function settingIn(folder: string): Promise<Setting> {
   const places = placesIn(folder);
   const course = existsSync(places.course) ? await courseIn(places.course) : null;
   if (course === null || course.homework.length === 0)
-    throw fileError(`There is no ${places.course} with "homework": paxoslab semester init writes one.`);
+    throw fileError(
+      `${course === null ? `${notFoundMessage("File", places.course)}\n` : `${places.course} has no "homework". `}Run paxoslab semester init to create a course file.`,
+    );
   if (
     course.keepUntil !== null &&
     momentOf(course.keepUntil, { zone: "", ofDay: "23:59:59", order: course.dates })! < Date.now()
   )
-    warn(`the names were to be kept until ${course.keepUntil}. To delete them: paxoslab forget ${folder}`);
+    warn(
+      `personal data was to be kept only until ${course.keepUntil}. To delete it, run: paxoslab forget ${folder}`,
+    );
   return { places, course, roster: await rosterIn(places.roster) };
 }
 
-/** The files of one homework. All of those under `grades` can be computed again from the submissions. */
+/** The paths for one homework. Everything under `grades` can be recomputed from the submissions. */
 export function filesOf({ name }: Homework, { places }: Setting) {
   const folder = join(places.grades, name);
   return {
@@ -76,9 +81,9 @@ export async function storedReport(file: string): Promise<ClassReport | null> {
 }
 
 /**
- * Adds the homework's tables to its verdicts.
+ * Combines a homework's verdicts with the platform spreadsheets in its submissions folder.
  *
- * @param earlier the grades of the last run.
+ * @param earlier the grades of the previous run.
  */
 export async function withTables(
   homework: Homework,
@@ -89,10 +94,12 @@ export async function withTables(
   const { name, exercises } = homework;
   const added = exercises.find((slug) => !report.exercises.includes(slug));
   if (added !== undefined)
-    throw fileError(`${name} was graded without ${added}: run paxoslab semester grade ${name} again.`);
+    throw fileError(`${name} was graded without ${added}. Run paxoslab semester grade ${name} again.`);
   const folder = filesOf(homework, setting).submissions;
   if (!existsSync(folder))
-    throw fileError(`There is no ${folder}: put it back, since its tables say who was late.`);
+    throw fileError(
+      `${notFoundMessage("Folder", folder)}\nRestore it, because its spreadsheets contain the submission times.`,
+    );
   const tables = readdirSync(folder).filter((file) => isTable(file) && !file.startsWith("."));
   const sheets = await Promise.all(tables.sort().map((file) => rosterIn(join(folder, file), true)));
   return { ...homework, report, sheets: sheets.flat(), timed: earlier?.timed ?? [] };
@@ -123,7 +130,7 @@ export function doubtsIn(semester: Semester, homework: GradedHomework, setting: 
 
 const gradeAdvice = ({ name }: Homework): string => `Run "paxoslab semester grade ${name}"`;
 
-/** Submissions of a homework that has never been graded. */
+/** Flags the submissions of a homework that has never been graded. */
 export function doubtsInUngraded(homework: Homework, setting: Setting): readonly Doubt[] {
   const folder = filesOf(homework, setting).submissions;
   const hasFiles = existsSync(folder) && readdirSync(folder).some((file) => !file.startsWith("."));

@@ -1,4 +1,6 @@
-/** `paxoslab semester`: everything in the folder `grades` follows from the verdicts, the course file and the roster. */
+/**
+ * `paxoslab semester`. Everything in the `grades` folder is derived from the verdicts, the course file and the roster.
+ */
 import { existsSync } from "node:fs";
 import { readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
@@ -46,9 +48,9 @@ const firstDayOfExample = "2026-10-05";
 /** Writes the example with its dates moved to the given first day. */
 export async function initSemester(day: string, { folder }: SemesterFlags): Promise<void> {
   if (!/^\d{4}-\d\d-\d\d$/.test(day) || !isTime(day))
-    throw badUsage(`"${day}" is no day: write it like ${firstDayOfExample}.`);
+    throw badUsage(`"${day}" is not a valid date. Write it like ${firstDayOfExample}.`);
   const { course, roster, submissions } = placesIn(folder);
-  if (existsSync(course)) throw fileError(`${course} is there already: name another folder with --folder.`);
+  if (existsSync(course)) throw fileError(`${course} already exists. Choose another folder with --folder.`);
   const shift = Date.parse(day) - Date.parse(firstDayOfExample);
   const text = (await readFile(example, "utf8")).replaceAll(/\d{4}-\d\d-\d\d/g, (date) =>
     new Date(Date.parse(date) + shift).toISOString().slice(0, 10),
@@ -57,8 +59,8 @@ export async function initSemester(day: string, { folder }: SemesterFlags): Prom
   const { homework } = readCourse(text, course);
   for (const { name } of homework) makeFolder(join(submissions, name));
   const first = homework[0]!.name;
-  console.log(`Read it, and change what you like. Save the list of your class as ${roster}, with names and email addresses.
-When ${first} is due, put its download into ${join(submissions, first)}, and run: paxoslab semester grade ${first}`);
+  console.log(`Review the course file and adapt it. Save your class roster as ${roster}, with names and email addresses.
+When ${first} is due, put the downloaded submissions into ${join(submissions, first)}, and run: paxoslab semester grade ${first}`);
 }
 
 /** Judges what has not been judged yet. @returns the exit code. */
@@ -76,7 +78,7 @@ export async function gradeHomework(name: string, flags: SemesterFlags): Promise
 export const writeTotal = async (flags: SemesterFlags): Promise<number> =>
   update(await settingIn(flags.folder), flags, null);
 
-/** Null if it was interrupted. @param stored a report of an earlier run, whose seed is kept. */
+/** Returns null if interrupted. @param stored the report of an earlier run, whose seed is reused. */
 async function judge(
   homework: Homework,
   setting: Setting,
@@ -84,7 +86,7 @@ async function judge(
   stored: ClassReport | null,
 ): Promise<ClassReport | null> {
   const files = filesOf(homework, setting);
-  // The file of verdicts stays, so a second run has the same seed, and judges only other files.
+  // The verdict file is kept, so that a second run uses the same seed and judges only new or changed files.
   const judged = await gradeSubmissions(
     [files.submissions],
     homework.exercises,
@@ -97,7 +99,7 @@ async function judge(
   return report;
 }
 
-/** A homework with its grades of the last run. */
+/** A homework together with its grades from the previous run. */
 type Stored = GradedHomework & { readonly earlier: ClassReport | null };
 
 /** Null if judging was interrupted. @param fresh the homework to judge. */
@@ -114,7 +116,7 @@ async function gradedIn(
     if (!isFresh && !existsSync(files.judged))
       warn(`${files.judged} is missing, and will be computed again.`);
     const [judged, earlier] = [await storedReport(files.judged), await storedReport(files.grades)];
-    // --seed is meant for the homework that was named.
+    // --seed applies only to the homework that was named.
     const { seed: _, ...unseeded } = flags;
     const isJudgedNow = isFresh || judged === null;
     const report = isJudgedNow
@@ -128,7 +130,7 @@ async function gradedIn(
   }
   if (graded.length > 0) return graded;
   throw badUsage(
-    `Nothing is graded yet: begin with paxoslab semester grade ${setting.course.homework[0]!.name}.`,
+    `Nothing has been graded yet. Start with paxoslab semester grade ${setting.course.homework[0]!.name}.`,
   );
 }
 
@@ -146,7 +148,7 @@ async function update(setting: Setting, flags: SemesterFlags, fresh: string | nu
     const its = doubtsIn(semester, homework, setting);
     if (isAsked) list(homework, its);
     else if (its.length > 0)
-      warn(`${homework.name} still has open questions, which paxoslab semester total lists.`);
+      warn(`${homework.name} still has items to review, which paxoslab semester total lists.`);
     const { folder } = filesOf(homework, setting);
     list(
       homework,
@@ -156,14 +158,16 @@ async function update(setting: Setting, flags: SemesterFlags, fresh: string | nu
   await write({ kind: "text", text: semester.totals() }, join(places.grades, "total.csv"));
   if (fresh === null) {
     const members = new Set(semester.members.values());
-    // The page of each homework compares its programs, so this one need not.
+    // Each homework's page already reports similar programs, so the totals omit them.
     const grades = semester.report.grades
       .filter(({ student }) => members.has(student))
       .map(({ program: _program, likeness: _likeness, ...grade }) => grade);
     await writeReport({ ...semester.report, grades }, { format: "html", out: join(places.grades, "total") });
     const open = course.homework.filter(({ name }) => !graded.some((one) => one.name === name));
     if (open.length > 0)
-      warn(`not graded yet, and not in the totals: ${open.map(({ name }) => name).join(", ")}.`);
+      warn(
+        `not graded yet, and therefore missing from the totals: ${open.map(({ name }) => name).join(", ")}.`,
+      );
     for (const homework of open) list(homework, doubtsInUngraded(homework, setting));
   }
   return exitCodeOf(semester.report, doubts);
@@ -187,13 +191,15 @@ async function writeHomework(
   const before = earlier === null ? now : byPerson(earlier, report);
   const changes = differencesText(comparedWith(now, before));
   if (changes !== "")
-    warn(`points of ${homework.name} have changed; give back the files in ${folder} again:${changes}`);
-  // Last, so that an interrupted run tells the changes again.
+    warn(
+      `the points of ${homework.name} have changed, so distribute the files in ${folder} again:${changes}`,
+    );
+  // Written last, so that the changes are reported again after an interrupted run.
   await writeReport(report, { format: "json", out: join(folder, "grades.json") }, [], { isQuiet: true });
   return hasUploads ? doubtsAboutWithdrawn(now.grades, before.grades) : [];
 }
 
-/** @returns whether the homework has been on a platform. */
+/** Writes the files for Moodle and Canvas, and returns whether an earlier run had already written any. */
 async function writeUploads(
   semester: Semester,
   homework: GradedHomework,
@@ -205,7 +211,7 @@ async function writeUploads(
     const [grades, feedback] = [join(folder, `${platform}.csv`), join(folder, `${platform}-feedback.zip`)];
     const report = semester.reportFor(platform, homework);
     hasUploads ||= existsSync(grades);
-    // Files of an earlier run would still hold grades that no longer count.
+    // Remove the files of an earlier run, whose grades are now out of date.
     if (!report?.grades.some(isMarked)) {
       await Promise.all([grades, feedback].map((file) => rm(file, { force: true })));
       continue;

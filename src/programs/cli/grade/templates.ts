@@ -3,26 +3,26 @@ import { join } from "node:path/posix";
 import { fallbackVersion } from "../../../notebook/runtime/index.ts";
 import { zipped, type GeneratedFile } from "./deliver.ts";
 
-/** Where the course's file lies among what is written, with the folders of its exercises beside it. */
+/** The path of the course file within a bundle. The folders of its exercises are beside it. */
 export const coursePath = "course/course.yaml";
 
-/** What a bundle is made of. */
+/** The inputs from which a bundle is generated. */
 export interface Bundle {
-  /** The grader as a package for npm. */
+  /** The grader as an npm package. */
   readonly tarball: Uint8Array;
   /** The exercises to grade; empty for all. */
   readonly exercises: readonly string[];
   /** The course file and the course's own exercises; empty without a course. */
   readonly course: readonly GeneratedFile[];
-  /** The instructor's time zone, in which deadlines without an offset are meant. */
+  /** The instructor's time zone, which applies to deadlines without an offset. */
   readonly timeZone: string;
   /** Sentences about the rules of the course that the platform cannot apply. */
   readonly notApplied: readonly string[];
 }
 
 /**
- * An autograder for Gradescope: a zip file with `setup.sh` and `run_autograder` at its root, as
- * gradescope-autograders.readthedocs.io ("Autograder Specifications") wants it.
+ * A Gradescope autograder: a zip file with `setup.sh` and `run_autograder` at its root, as specified at
+ * gradescope-autograders.readthedocs.io ("Autograder Specifications").
  */
 export const gradescope = {
   places: ["autograder.zip", "README.md"],
@@ -43,7 +43,7 @@ export const gradescope = {
 } as const;
 
 const setup = `#!/usr/bin/env bash
-# Once, when Gradescope builds the image: Node, and the grader out of the tarball beside this file.
+# Runs once, when Gradescope builds the image. Installs Node, and the grader from the tarball beside this file.
 set -euo pipefail
 autograder="\${AUTOGRADER:-/autograder}"
 version="\${NODE_VERSION:-${fallbackVersion}}"
@@ -54,7 +54,7 @@ apt-get install -y --no-install-recommends bubblewrap ca-certificates curl util-
 case "$(uname -m)" in
   x86_64) machine=x64 ;;
   aarch64) machine=arm64 ;;
-  *) echo "There is no Node for $(uname -m) here." >&2; exit 1 ;;
+  *) echo "Unsupported architecture: $(uname -m)" >&2; exit 1 ;;
 esac
 name="node-v$version-linux-$machine"
 cd "$(mktemp -d)"
@@ -69,7 +69,7 @@ npm install --prefix "$autograder/grader" --omit=dev --ignore-scripts --no-audit
 `;
 
 const runAutograder = ({ exercises, course, timeZone }: Bundle): string => `#!/usr/bin/env bash
-# For each submission. The places can be set from outside, to try this somewhere else.
+# Runs for each submission. The paths can be overridden in the environment, for testing outside Gradescope.
 set -uo pipefail
 autograder="\${AUTOGRADER:-/autograder}"
 results="\${RESULTS:-$autograder/results/results.json}"
@@ -78,13 +78,13 @@ export PATH="$autograder/node/bin:$PATH"
 # Deadlines without an offset are in this time zone.
 export TZ="${timeZone}"
 
-# Where bubblewrap works it is used all the same; the report says which isolation there was.
+# bubblewrap is still used if it works. The report states which isolation was used.
 grade() {
   "$paxoslab" grade "$autograder/submission" --single${exerciseFlags(exercises)} \\
 ${course.length > 0 ? `    --course "$autograder/source/${coursePath}" \\\n` : ""}    --allow-weak-isolation --format gradescope --out "$results"
 }
 
-# What could not be judged through no fault of the submission is tried again, and then gets no score rather than a wrong one.
+# If the grader itself fails, retry once. After that, report no score rather than a wrong one.
 if ! grade && ! grade; then
   rm -f "$results"
   exit 1
@@ -99,15 +99,15 @@ const gradescopeReadme = (bundle: Bundle): string => `# Autograder for Gradescop
 Upload \`autograder.zip\` in the assignment's "Configure Autograder" (base image: Ubuntu 22.04 or later), and try it there with
 "Test Autograder".
 
-- Graded: ${bundle.exercises.join(", ") || "every exercise for which there is a submission"}. Students hand in
-  \`SLUG.ts\` (in folders as they like), or a notebook with the solution in a cell tagged \`exercise:SLUG\`.
-${bundle.course.length === 0 ? "" : gradescopeTimes(bundle)}- Each submission gets different questions. The seed of each exercise is in the submission's extra data, under
-  \`paxoslab.seeds\`; with it, \`paxoslab check FILE --seed SEED\` repeats the verdict on your own machine.
+- Graded: ${bundle.exercises.join(", ") || "every exercise for which there is a submission"}. Students submit
+  \`SLUG.ts\` (in any folder), or a notebook with the solution in a cell tagged \`exercise:SLUG\`.
+${bundle.course.length === 0 ? "" : gradescopeTimes(bundle)}- Each submission gets different test inputs. The seed of each exercise is in the submission's extra data, under
+  \`paxoslab.seeds\`; with it, \`paxoslab check FILE --seed SEED\` reproduces the verdict on your own machine.
 - **Isolation.** Gradescope's containers usually allow no namespaces, so bubblewrap does not work there. Submissions then run in an
   interpreter (QuickJS) inside the grader: one layer of isolation instead of three. \`run_autograder\` allows this with
   \`--allow-weak-isolation\`. Where bubblewrap works, it is used; the extra data says which it was, under
   \`paxoslab.isolation\`. For important grades, download the submissions and grade them with
-  \`paxoslab grade\` on a Linux machine of your own.
+  \`paxoslab grade\` on your own Linux machine.
 - The image is built once, by \`setup.sh\`: it fetches Node from nodejs.org and the grader's dependencies from npm. The grader itself
   is in the zip.
 ${contentsSection(bundle)}`;
@@ -166,7 +166,7 @@ permissions:
   contents: read
 
 env:
-  # One submission. In a repository of the course: the folder of all submissions, and HOW empty.
+  # Grade one submission. In a course repository, set SUBMISSIONS to the folder of all submissions and leave HOW empty.
   SUBMISSIONS: .
   HOW: --single
   EXERCISES: ${exercises.length === 0 ? '""' : `--exercise ${exercises.join(" ")}`}
@@ -184,14 +184,14 @@ ${preparingSteps}
         env:
           SECRET: \${{ secrets.PAXOSLAB_SEED }}
         run: |
-          # Other questions for every commit, the same when it is graded again; the secret cannot be told from the seed.
+          # Each commit gets its own reproducible test inputs. The seed does not reveal the secret.
           seed=()
           if [ -n "$SECRET" ]; then
             seed=(--seed "commit $GITHUB_SHA $SECRET")
           fi
           paxoslab grade "$GITHUB_WORKSPACE/$SUBMISSIONS" $HOW $EXERCISES "\${seed[@]}"${courseFlag(hasCourse)} --format json --out grades/grades.json
       - name: Report
-        # Also when some could not be judged: the others have their grades.
+        # Run even if some submissions could not be judged, because the others have grades.
         if: \${{ !cancelled() }}
         working-directory: \${{ runner.temp }}
         run: |
@@ -207,27 +207,27 @@ ${preparingSteps}
           path: \${{ runner.temp }}/grades
 `;
 
-/** The steps that bring the submissions, the sandbox and the grader to the machine. */
+/** The workflow steps that check out the submissions and install the sandbox and the grader. */
 const preparingSteps = `\
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
           node-version: 24
-          # A submission's package.json decides nothing here.
+          # A submission's package.json must not influence the setup.
           package-manager-cache: false
-      - name: Install what isolates submissions
+      - name: Install the sandbox
         run: |
           sudo apt-get update
           sudo apt-get install -y --no-install-recommends bubblewrap
-          # Ubuntu 24.04 keeps namespaces from programs without a profile of their own.
+          # Ubuntu 24.04 denies user namespaces to programs without an AppArmor profile.
           sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
-      # This and what follows runs outside of the checkout, where no settings of a submission are read.
+      # The remaining steps run outside the checkout, so that no configuration file of a submission is read.
       - name: Install the grader
         working-directory: \${{ runner.temp }}
         run: |
           npm install --prefix grader --omit=dev --ignore-scripts --no-audit --no-fund "$GITHUB_WORKSPACE/${tarballPath}"
           echo "$PWD/grader/node_modules/.bin" >> "$GITHUB_PATH"
-      - name: Say what this machine can do
+      - name: Check the sandbox
         working-directory: \${{ runner.temp }}
         run: paxoslab doctor`;
 
@@ -239,9 +239,9 @@ const readme = `# Grading by GitHub Actions
 \`${workflowPath}\` grades what is checked out, at every push. Points and explanations are in the summary of the run; the artifact
 \`grades\` has them as JSON, JUnit XML and pages with diagrams.
 
-- Set the repository secret \`PAXOSLAB_SEED\` to any long random text (for an organisation once, for all repositories). The questions then depend
+- Set the repository secret \`PAXOSLAB_SEED\` to any long random text (for an organisation once, for all repositories). The test inputs then depend
   on it and on the commit: each commit gets different ones, and the same ones when it is graded again. Without the secret, each
-  run draws them again. The report names the seed, which does not reveal the secret.
+  run uses new ones. The report records the seed, which does not reveal the secret.
 - \`EXERCISES\` at the top of the workflow says what is graded.
 - A folder \`course\` beside this file holds the rules of \`--course\` and the judges of its own exercises. Everybody who can read this
   repository can read them.
@@ -249,5 +249,5 @@ const readme = `# Grading by GitHub Actions
 - **In a repository that students can push to this is feedback and not a grade**: a student who can push can change the workflow, this
   tarball, and what they print. For grades, run it in a repository of the course, on a folder of submissions: set
   \`SUBMISSIONS: submissions\` and \`HOW: ""\`.
-- \`paxoslab.tgz\` is the grader. To renew it, delete this folder and the workflow, and run \`paxoslab grade --init actions .\` again.
+- \`paxoslab.tgz\` is the grader. To update it, delete this folder and the workflow, and run \`paxoslab grade --init actions .\` again.
 `;

@@ -29,13 +29,13 @@ import {
   type LinearizabilityOptions,
 } from "../../../protocols/properties/index.ts";
 import { FileError, importFile } from "../../protocol-file/import.ts";
-import { badUsage, CliError, cannotBeWritten, fileTrouble } from "../errors.ts";
+import { badUsage, cannotBeRead, cannotBeWritten, CliError } from "../errors.ts";
 import { historyExitCode } from "../exit-codes.ts";
 import { figureCell, reportPage } from "../report-page.ts";
 import { formatCount } from "../../../text/index.ts";
 
 export interface HistoryFlags {
-  /** A file with a specification of the user's own. */
+  /** A file that exports a custom specification. */
   readonly spec?: string;
   /** The initial value of the register or of every key, in JSON or EDN. */
   readonly initial?: string;
@@ -43,7 +43,7 @@ export interface HistoryFlags {
   readonly html?: string;
 }
 
-/** Prints the verdict, and the shortest part that fits no order. Returns the exit code. */
+/** Checks a history, prints the verdict with any counterexample, and returns the exit code. */
 export async function judgeHistory(file: string, flags: HistoryFlags): Promise<number> {
   const { spec, initial, maxSeconds, html } = flags;
   const own = spec === undefined ? undefined : await loadSpecification(spec);
@@ -55,17 +55,17 @@ export async function judgeHistory(file: string, flags: HistoryFlags): Promise<n
   const nothing = nothingToJudge(history);
   const count = formatCount(calls.length, "call");
   const others =
-    failed === 0 || calls.length === 0 ? "" : ` ${formatCount(failed, "other")} failed and never happened.`;
+    failed === 0 || calls.length === 0 ? "" : ` ${formatCount(failed, "other")} failed and had no effect.`;
   if (verdict.kind === "linearizable") {
     process.stdout.write(
       nothing === null
-        ? `Linearizable: an order explains ${calls.length === 1 ? "the only call" : `all ${count}`} of ${object}.${others}\n`
-        : `Nothing was judged: ${nothing}, so nothing could contradict an order.\n`,
+        ? `Linearizable: a sequential order explains ${calls.length === 1 ? "the only call" : `all ${count}`} of ${object}.${others}\n`
+        : `Nothing was checked: ${nothing}, so no violation was possible.\n`,
     );
   }
   if (verdict.kind === "unknown") {
-    const advice = `Try --max-seconds ${Math.ceil(10 * (maxSeconds ?? 6))}, or judge a part of the history.`;
-    process.stdout.write(`Undecided: the ${count} of ${object} are too hard to judge. ${advice}\n`);
+    const advice = `Try --max-seconds ${Math.ceil(10 * (maxSeconds ?? 6))}, or check part of the history.`;
+    process.stdout.write(`Undecided: the ${count} of ${object} are too complex to check. ${advice}\n`);
   }
   if (verdict.kind === "not linearizable") {
     const { explanation, blamed } = verdict.counterexample;
@@ -111,7 +111,10 @@ function initialHint(value: unknown): string {
   return `No successful or pending call writes ${json} to this object. If it is the initial value, add --initial ${argument}.`;
 }
 
-/** A search needs memory with each step; half of what the machine or container has is enough for one command. */
+/**
+ * The search's memory grows with every step, so a timed search also stops at half of the machine's or container's
+ * memory.
+ */
 function limits(maxSeconds: number | undefined): LinearizabilityOptions {
   if (maxSeconds === undefined) return {};
   const end = performance.now() + maxSeconds * 1_000;
@@ -128,8 +131,8 @@ async function load(file: string, own: AnySpecification | undefined): Promise<Re
   } catch (error) {
     if (error instanceof LimitError)
       throw new CliError(error.message, historyExitCode.file, { cause: error });
-    const why = error instanceof HistoryError ? error.message : `It cannot be read: ${fileTrouble(error)}.`;
-    throw new CliError(`${file}: ${why}`, historyExitCode.file, { cause: error });
+    if (!(error instanceof HistoryError)) throw cannotBeRead(file, error, historyExitCode.file);
+    throw new CliError(`${file}: ${error.message}`, historyExitCode.file, { cause: error });
   }
 }
 
@@ -149,19 +152,19 @@ async function readWhole(file: string): Promise<string> {
   }
 }
 
-/** Bytes of the heap that it takes to read and judge a history, as measured with registers. */
+/** Heap bytes needed per character, call and token to read and check a history, as measured with registers. */
 const heapFor = { character: 3, call: 1_800, token: 60 };
 /** The part of the heap that only holds new objects, in bytes. */
 const youngGeneration = 192 * 2 ** 20;
 
-/** A full heap ends Node without a sentence. @throws HistoryError if the history would fill it. */
+/** Node aborts without a useful message when its heap is full. @throws HistoryError if the history would fill it. */
 function requireHeap(text: string): void {
-  // Every format has one of these words once for each call.
+  // In every format, one of these words occurs once per call.
   let calls = 0;
   for (const _ of text.matchAll(/[:"]invoke/g)) calls++;
   const { heap_size_limit: limit } = getHeapStatistics();
   const heap = Math.max(limit - youngGeneration, limit / 8);
-  // A text with few calls may still have many values. Of a log, only the lines with calls are parsed.
+  // A file with few calls may still have many values. In a log, only the lines with calls are parsed.
   const mayHaveTooMany = (heapFor.character + heapFor.token) * text.length > heap && !isLog(text);
   const tokens = mayHaveTooMany ? countTokens(text) : 0;
   const needed = heapFor.character * text.length + Math.max(heapFor.call * calls, heapFor.token * tokens);
@@ -172,12 +175,14 @@ function requireHeap(text: string): void {
       : formatCount(tokens, "value");
   const megabytes = (bytes: number): number => Math.ceil(bytes / 2 ** 20);
   throw new HistoryError(
-    `Its ${what} need about ${megabytes(needed)} MB of memory, and Node may use ${megabytes(heap)}: ` +
-      `judge a part, such as one key, or set NODE_OPTIONS=--max-old-space-size=${megabytes(1.5 * needed)}.`,
+    `Its ${what} need about ${megabytes(needed)} MB of memory, but Node may use only ${megabytes(heap)} MB. ` +
+      `Check part of it, such as one key, or set NODE_OPTIONS=--max-old-space-size=${megabytes(1.5 * needed)}.`,
   );
 }
 
-/** About the number of values: the words and brackets of a text. A regular expression would take several times as long. */
+/**
+ * Estimates the number of values by counting words and brackets. A regular expression would take several times as long.
+ */
 function countTokens(text: string): number {
   const [space, comma] = [" ".charCodeAt(0), ",".charCodeAt(0)];
   const isBracket = new Uint8Array(128);
@@ -193,7 +198,10 @@ function countTokens(text: string): number {
   return count;
 }
 
-/** The default export; or of a file with a model, what its `linearizability` judges by. */
+/**
+ * Returns the specification of the file's `linearizability` property if it exports a model, and otherwise its default
+ * export.
+ */
 async function specificationIn(file: string): Promise<unknown> {
   const module = await importFile(file);
   const { properties } = { ...module, ...Object(module["default"]) } as { readonly properties?: unknown };
@@ -203,9 +211,9 @@ async function specificationIn(file: string): Promise<unknown> {
 }
 
 /**
- * The specification that a file of the user's own exports.
+ * Loads a custom specification from a file.
  *
- * @throws CliError that says what it lacks. What `outcomes` gets wrong is said when it is asked.
+ * @throws CliError if a function is missing. Errors in `outcomes` are reported when it is called.
  */
 export async function loadSpecification(file: string): Promise<AnySpecification> {
   const specError = (what: string, cause?: unknown): CliError =>
@@ -234,7 +242,7 @@ export async function loadSpecification(file: string): Promise<AnySpecification>
         return possible.map((one) => ({ ...one, result: one.result ?? null }));
       const asked = `\`outcomes\` for ${JSON.stringify(operation)}`;
       throw specError(
-        `${asked} must return a list such as [{ state, result }], and returned ${JSON.stringify(possible)}.`,
+        `${asked} must return a list such as [{ state, result }], but returned ${JSON.stringify(possible)}.`,
       );
 
       function attempt<T>(ask: () => T): T {

@@ -13,7 +13,7 @@ import { CliError } from "../errors.ts";
 import { courseIn } from "../grade/course.ts";
 import { stopOnSignal } from "../terminal.ts";
 
-/** What any lab needs to know of its lessons and its learner's work. */
+/** The options that `lab` and `singleuser` share. */
 export interface LessonFlags {
   readonly notebooks?: string;
   readonly work?: string;
@@ -28,7 +28,7 @@ export interface LabFlags extends LessonFlags {
   readonly open: boolean;
 }
 
-/** Opens the lab and returns; it runs until a signal ends it. @throws CliError */
+/** Starts the lab and returns. The server keeps running until it receives a signal. @throws CliError */
 export async function runLab(flags: LabFlags): Promise<void> {
   const lab = await startLabCommand(flags, () => ({
     host: flags.host,
@@ -38,18 +38,18 @@ export async function runLab(flags: LabFlags): Promise<void> {
   }));
   announce(lab, flags);
   stopOnSignal(lab, "Stopping the lab and its kernels.");
-  // Where no browser can be started, the printed address is enough.
+  // If no browser can be launched, the user still has the printed URL.
   if (flags.open) await open(lab.url).catch(() => undefined);
 }
 
 function announce(lab: Lab, flags: LabFlags): void {
-  if (lab.portChanged) console.log(`The usual port is taken, so this lab is on port ${lab.port}.`);
+  if (lab.portChanged) console.log(`The default port is in use, so the lab is on port ${lab.port}.`);
   console.log(`\nPaxos Lab is open at\n\n    ${lab.url}\n`);
   console.log(`Your work is kept in ${lab.workFolder}`);
   if (!isLoopback(flags.host)) {
     console.log(
-      `Listening on ${flags.host} lets anyone who reaches this machine and learns the address above run ` +
-        "any program as you, and the address travels the network unencrypted.",
+      `Listening on ${flags.host} lets anyone who reaches this machine and knows the URL above run ` +
+        "any program as you, and that URL is sent over the network unencrypted.",
     );
   }
   console.log("Press Ctrl-C to stop the lab and its kernels.");
@@ -58,15 +58,15 @@ function announce(lab: Lab, flags: LabFlags): void {
 /** Serves the lab to one user of JupyterHub until the Hub ends it. @throws CliError */
 export async function runSingleUser(flags: LessonFlags): Promise<void> {
   const lab = await startLabCommand(flags, () => ({ hub: hubSettings(process.env) }));
-  // This line goes into the log of the Hub.
+  // This line goes to the Hub's log.
   console.log(`Paxos Lab listens on port ${lab.port}. Work is kept in ${lab.workFolder}`);
   stopOnSignal(lab, "Stopping the lab and its kernels.");
 }
 
-/** The lab could not be opened: port in use, no such folder, no such kernel. */
+/** The exit code if the lab cannot start, for example because the port is in use or a folder or kernel is missing. */
 const cannotStart = 3;
 
-/** @param where the lab listens. @throws CliError */
+/** @param where returns the options that determine where the lab listens. @throws CliError */
 async function startLabCommand(
   flags: LessonFlags,
   where: () => Pick<LabOptions, "host" | "port" | "starts" | "newToken" | "hub">,

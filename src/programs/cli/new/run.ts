@@ -17,25 +17,27 @@ export interface NewFlags {
   readonly typescript?: true;
 }
 
-/** The complete example that is copied; the tests of this package check it. */
+/** The example that is copied. This package's tests keep it working. */
 const example = new URL("../../../../docs/example-protocol/", import.meta.url);
 
-/** Writes a protocol, its test and perhaps a tsconfig.json into the working directory, and says what to do next. */
+/**
+ * Writes a protocol, its test and, if needed, a tsconfig.json into the working directory, and prints the next steps.
+ */
 export async function newProtocol(name: string, { javascript, typescript }: NewFlags): Promise<void> {
   if (!/^[a-z][a-z0-9]*(?:[-_][a-z0-9]+)*$/i.test(name)) {
     throw badUsage(
-      `"${name}" cannot be the name of a protocol: use letters, digits and hyphens, such as two-phase-queue.`,
+      `"${name}" is not a valid protocol name. Use letters, digits and hyphens, as in two-phase-queue.`,
     );
   }
   if (javascript === true && typescript === true) {
-    throw badUsage("--typescript and --javascript are two languages: name one.");
+    throw badUsage("Specify either --typescript or --javascript, not both.");
   }
   const folder = process.cwd();
   const style = styleOf(folder, javascript ? "JavaScript" : typescript ? "TypeScript" : undefined);
   const files = await filesFor(name, style);
   const there = Object.keys(files).find((file) => existsSync(join(folder, file)));
   if (there !== undefined) {
-    throw new CliError(`${there} is there already: choose another name, or move it away.`, newExitCode.file);
+    throw new CliError(`${there} already exists. Move it away, or choose another name.`, newExitCode.file);
   }
   for (const [file, text] of Object.entries(files)) await write(join(folder, file), text);
   process.stdout.write(nextSteps(Object.keys(files), folder));
@@ -57,7 +59,7 @@ async function filesFor(
   };
 }
 
-/** For code that Node, vitest and paxoslab run as it is. */
+/** Options for code that Node, vitest and paxoslab run without a build step. */
 const compilerOptions = {
   target: "es2024",
   module: "preserve",
@@ -67,7 +69,7 @@ const compilerOptions = {
   skipLibCheck: true,
 };
 
-/** @param shown the path in messages. */
+/** @param shown the path as it appears in messages. */
 async function write(path: string, text: string, shown = path): Promise<void> {
   try {
     // `wx` fails if the file has appeared meanwhile.
@@ -83,16 +85,16 @@ function nextSteps(files: readonly string[], folder: string): string {
   const install = isInstalled("vitest", folder) ? [] : [`  ${installCommand(folder, "-D", "vitest")}`];
   return `Wrote ${files.join(", ")}.
 
-The protocol has a mistake. See the shortest run in which it goes wrong:
+The protocol has a bug. To see the shortest run that triggers it:
 
   ${run} paxoslab verify ${protocol}
 
 Fix ${protocol} until the verdict is "Held". Add --watch to verify it again whenever you save.
-The test keeps it that way:
+The test then guards against regressions:
 
 ${[...install, `  ${run} vitest run ${test}`].join("\n")}
 
-The same file runs as real processes, which are killed while clients call:
+The same file also runs as real processes, which are killed while clients send requests:
 
   ${run} paxoslab cluster run ${protocol}
 `;
@@ -100,14 +102,14 @@ The same file runs as real processes, which are killed while clients call:
 
 type Language = "TypeScript" | "JavaScript";
 
-/** The conventions of a project for its files. */
+/** A project's conventions for source files. */
 interface ProjectStyle {
   readonly language: Language;
-  /** Of its ES modules: ".ts", ".mts", ".js" or ".mjs". */
+  /** The extension of its ES modules: ".ts", ".mts", ".js" or ".mjs". */
   readonly extension: string;
-  /** How other files import such a file: TypeScript may want the name of the file that it compiles to. */
+  /** The extension in import specifiers, for which TypeScript may require that of the compiled file. */
   readonly importedAs: string;
-  /** Whether no tsconfig.json applies to it. */
+  /** Whether no tsconfig.json applies to the folder. */
   readonly lacksConfig: boolean;
 }
 
@@ -120,7 +122,7 @@ export function styleOf(folder: string, asked?: Language): ProjectStyle {
     return { language, extension, importedAs: extension, lacksConfig: false };
   }
   const { module = "", allowImportingTsExtensions, rewriteRelativeImportExtensions } = config?.options ?? {};
-  // There, TypeScript takes a .ts file for CommonJS unless package.json says "module".
+  // With these settings, TypeScript treats a .ts file as CommonJS unless package.json has "type": "module".
   const isLikeNode = /^(?:node|commonjs)/i.test(module);
   const extension = isLikeNode && !isModule ? ".mts" : ".ts";
   const importsSources =
@@ -137,7 +139,7 @@ function languageOf(folder: string, config: string | undefined): Language {
   return has(/\.[cm]?jsx?$/) && !has(/\.[cm]?tsx?$/) ? "JavaScript" : "TypeScript";
 }
 
-/** The complete example that is copied; the tests of this package check it. */
+/** The example that is copied. This package's tests keep it working. */
 const exampleCourse = new URL("../../../../docs/example-course/", import.meta.url);
 const exampleSlug = "tickets";
 
@@ -149,16 +151,16 @@ const exampleSlug = "tickets";
 export async function newExercise(slug: string, course = process.cwd()): Promise<void> {
   if (!/^[a-z][a-z0-9-]*$/.test(slug)) {
     throw badUsage(
-      `"${slug}" cannot be the name of an exercise: use lower-case letters, digits and hyphens, such as vector-clocks.`,
+      `"${slug}" is not a valid exercise name. Use lower-case letters, digits and hyphens, as in vector-clocks.`,
     );
   }
   if (catalogue.some((known) => known.slug === slug))
     throw new CliError(
-      `The course has an exercise "${slug}" already: choose another name.`,
+      `The course already has an exercise "${slug}". Choose another name.`,
       newExitCode.file,
     );
   if (existsSync(join(course, slug)))
-    throw new CliError(`${slug} is there already: choose another name, or move it away.`, newExitCode.file);
+    throw new CliError(`${slug} already exists. Move it away, or choose another name.`, newExitCode.file);
   const renamed = (text: string): string => text.replaceAll(exampleSlug, slug);
   const folder = new URL(`${exampleSlug}/`, exampleCourse);
   const written: string[] = [];
@@ -179,7 +181,7 @@ export async function newExercise(slug: string, course = process.cwd()): Promise
   process.stdout.write(stepsToExercise(slug, { written, hasCourse, run: runCommand(course) }));
 }
 
-/** Only file names and the title change: the words of the example stay whole. */
+/** Renames only the files and the title, so that the example's prose stays intact. */
 const withName = (text: string, slug: string): string =>
   text
     .replaceAll(`${exampleSlug}.ts`, `${slug}.ts`)
@@ -191,7 +193,7 @@ const titleOf = (slug: string): string => `${slug[0]!.toUpperCase()}${slug.slice
 interface NewExercise {
   readonly written: readonly string[];
   readonly hasCourse: boolean;
-  /** How the project runs its packages: `npx`. */
+  /** The project's package runner, such as `npx`. */
   readonly run: string;
 }
 
@@ -199,12 +201,12 @@ function stepsToExercise(slug: string, { written, hasCourse, run }: NewExercise)
   const listed = hasCourse ? `\nIn your course.yaml, add ${slug} to the list "exercises".\n` : "";
   return `Wrote ${written.join(", ")}.
 ${listed}
-It is a complete small exercise. Put your own task into README.md and ${slug}.ts, a right solution into solution.ts, and
-the questions with their points into judge.ts. Ask the judge what it says of the file that students begin with:
+This is a small, complete exercise. Put your own task into README.md and ${slug}.ts, a correct solution into solution.ts, and
+the checks and their points into judge.ts. To run the judge on the stub that students start from:
 
   ${run} paxoslab check ${slug} --course course.yaml
 
-See it as students do:
+To see the exercise as students do:
 
   ${run} paxoslab lab --course course.yaml
 `;

@@ -23,6 +23,7 @@ import {
   KernelStartError,
   type KernelSpec,
 } from "../../../notebook/kernel/client/index.ts";
+import { formatCount } from "../../../text/index.ts";
 import { badUsage, CliError } from "../errors.ts";
 import { runExitCode } from "../exit-codes.ts";
 import { type RunFlags, planTargets, type Job, sourcesIn } from "./targets.ts";
@@ -62,7 +63,7 @@ async function kernelNamed(name: string): Promise<KernelSpec> {
   }
 }
 
-/** What the notebook or the machine did wrong is a result; anything else is a bug and ends the program. */
+/** A failure of the notebook or its environment is returned as a result. Any other error is a bug, and is rethrown. */
 async function runJob(job: Job, context: RunContext): Promise<NotebookResult> {
   try {
     const notebook = await readNotebook(job.source, (repair) =>
@@ -78,12 +79,12 @@ async function runJob(job: Job, context: RunContext): Promise<NotebookResult> {
   }
 }
 
-/** The notebook with its texts in the language that the user asked for. */
+/** Translates the notebook's prose into the requested language. */
 async function inLanguage(notebook: Notebook, { source }: Job, { lang }: RunFlags): Promise<Notebook> {
   if (lang === undefined || lang === "english") return notebook;
   const translation = await readTranslation(source, lang);
   if (translation.size === 0)
-    console.error(`paxoslab: ${source} has no texts in ${lang}; they stay English.`);
+    console.error(`paxoslab: ${source} has no ${lang} translation, so its prose stays in English.`);
   return inOtherLanguage(notebook, translation);
 }
 
@@ -94,7 +95,7 @@ function exitCodeOf(error: unknown): number | undefined {
   return undefined;
 }
 
-/** The first signal interrupts the cell that runs; npm may pass the same Ctrl-C on once more. */
+/** Aborts on the first signal and ignores later ones, because npm may forward the same Ctrl-C a second time. */
 function interruptOnSignal(): AbortSignal {
   const controller = new AbortController();
   for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const) {
@@ -103,7 +104,7 @@ function interruptOnSignal(): AbortSignal {
   return controller.signal;
 }
 
-/** @param results of the first jobs, or of all. */
+/** @param results in the order of `jobs`, but shorter if the run was interrupted. */
 function printSummary(jobs: readonly Job[], results: readonly NotebookResult[]): void {
   const completed = results.filter(({ exitCode }) => exitCode === 0);
   console.log(`\n${completed.length} of ${jobs.length} notebooks ran to the end.`);
@@ -111,12 +112,12 @@ function printSummary(jobs: readonly Job[], results: readonly NotebookResult[]):
     if (exitCode !== 0) console.log(`  ${jobs[index]!.source}: ${summary}`);
 }
 
-/** How it went for one notebook. */
+/** The outcome of running one notebook. */
 interface NotebookResult {
   readonly exitCode: number;
   /** A sentence without the name of the notebook. */
   readonly summary: string;
-  /** The notebook has no cell with code. */
+  /** Set if the notebook has no code cell. */
   readonly isEmpty?: true;
 }
 
@@ -152,13 +153,13 @@ async function runFile(job: Job, notebook: Notebook, context: RunContext): Promi
 
 function resultOf({ end, untrue }: RunResult, elapsed: number): NotebookResult {
   if (end.kind === "completed" && end.cells === 0 && untrue.length === 0)
-    return { exitCode: runExitCode.ok, summary: "has no cell with code: nothing ran", isEmpty: true };
+    return { exitCode: runExitCode.ok, summary: "has no code cells, so nothing ran", isEmpty: true };
   if (end.kind === "completed") {
-    const cells = end.cells === 1 ? "1 cell" : `${end.cells} cells`;
+    const cells = formatCount(end.cells, "cell");
     const summary = `${cells} ran in ${formatSeconds(elapsed)}`;
     if (untrue.length === 0) return { exitCode: runExitCode.ok, summary };
-    const facts = untrue.length === 1 ? "1 text does" : `${untrue.length} texts do`;
-    return { exitCode: runExitCode.untrue, summary: `${summary}, and ${facts} not agree with the run` };
+    const facts = formatCount(untrue.length, "fact in the prose does", "facts in the prose do");
+    return { exitCode: runExitCode.untrue, summary: `${summary}, but ${facts} not match the outputs` };
   }
   const cell = `cell ${end.number} of ${end.total}`;
   switch (end.kind) {
@@ -200,7 +201,7 @@ async function write({ source, notebook: target, page }: Job, notebook: Notebook
 /** How often to update the elapsed time of a running cell, in milliseconds. */
 const tickMs = 100;
 
-/** A line for each cell that ran; in a terminal the line of the running cell counts its time. */
+/** Prints a line for each finished cell. In a terminal, it also shows the elapsed time of the running cell. */
 class Progress {
   readonly #name: string;
   readonly #terminal = process.stdout.isTTY ? process.stdout : undefined;
@@ -234,7 +235,7 @@ class Progress {
 
   #draw(line: string): void {
     this.#clear();
-    // A line that wraps could not be taken back. Some terminals say they have 0 columns.
+    // A line that wraps cannot be erased. Some terminals report 0 columns.
     this.#terminal?.write(line.slice(0, (this.#terminal.columns || 80) - 1));
   }
 

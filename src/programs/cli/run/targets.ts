@@ -23,18 +23,18 @@ export interface RunFlags {
 
 /** A notebook to run, and where its results go, if anywhere. */
 export interface Job {
-  /** As the user named it. */
+  /** The path as the user gave it. */
   readonly source: string;
-  /** The executed notebook. */
+  /** Where to write the executed notebook. */
   readonly notebook?: string;
   readonly page?: string;
 }
 
-/** @throws CliError where a source or another result would be overwritten, before anything is run. */
+/** Plans the output paths before anything runs. @throws CliError if a source or another result would be overwritten. */
 export async function planTargets(files: readonly string[], flags: RunFlags): Promise<readonly Job[]> {
   if (flags.html && flags.out === undefined && !flags.inPlace) {
     throw badUsage(
-      "--html needs a place to write to: give --out DIR, or --in-place for beside the notebook.",
+      "--html needs an output location. Add --out DIR, or --in-place to write beside the notebook.",
     );
   }
   const sources = [...new Map(files.map((file) => [resolve(file), file])).values()];
@@ -44,13 +44,13 @@ export async function planTargets(files: readonly string[], flags: RunFlags): Pr
   return jobs;
 }
 
-/** Before anything is run: it may take minutes, and should not be for nothing. */
+/** Checks the output folder first, so that a run of several minutes is not wasted. */
 async function requireFolder(folder: string): Promise<void> {
   try {
     makeFolder(folder);
     await access(folder, constants.W_OK);
   } catch (error) {
-    const sentence = `${folder} cannot be written to: ${fileTrouble(error)}. Name another folder with --out.`;
+    const sentence = `${folder} cannot be written: ${fileTrouble(error)}. Choose another folder with --out.`;
     throw new CliError(sentence, runExitCode.file, { cause: error });
   }
 }
@@ -79,14 +79,14 @@ async function refuseOverwriting(jobs: readonly Job[], { inPlace }: RunFlags): P
       targets.set(path, source);
       if (sources.has(path) && !(inPlace && target === notebook)) {
         throw badUsage(
-          `${target} is a notebook to be run; name another --out folder, or --in-place to write over it.`,
+          `${target} is one of the input notebooks. Choose another --out folder, or use --in-place to overwrite it.`,
         );
       }
     }
   }
 }
 
-/** Follows links as far as the path exists, so that two names of one file are seen to be one. */
+/** Resolves symbolic links as far as the path exists, so that two names for one file compare equal. */
 async function realPathOf(path: string): Promise<string> {
   try {
     return await realpath(path);
@@ -102,7 +102,7 @@ export async function sourcesIn(
   { inPlace }: Pick<RunFlags, "inPlace"> = {},
 ): Promise<readonly string[]> {
   return (await expandPatterns(paths)).flatMap((path) => {
-    // Nobody means to write over the lesson in the package.
+    // With --in-place, a name never resolves to a packaged lesson, which must not be overwritten.
     if (!existsSync(path)) return [(!inPlace && lessonCalled(basename(path, ".ipynb"))) || path];
     const notebooks = notebooksIn(path);
     // A folder without notebooks is kept, to report it later.
@@ -110,7 +110,7 @@ export async function sourcesIn(
   });
 }
 
-/** The lessons lie in the package: `01-bmc-meeting` names one wherever you are, and so does `01`. */
+/** Finds a packaged lesson by its name or a unique prefix, such as `01-bmc-meeting` or `01`. */
 function lessonCalled(name: string): string | undefined {
   const today = notebooksIn(lessons).map((path) => ({ slug: basename(path, ".ipynb"), path }));
   const named = [

@@ -1,5 +1,6 @@
 import { resolve } from "node:path";
 import { LimitError } from "../../../notebook/files/index.ts";
+import { formatCount } from "../../../text/index.ts";
 import { SiteError, writeSite } from "../../site/index.ts";
 import { CliError } from "../errors.ts";
 import { siteExitCode } from "../exit-codes.ts";
@@ -23,16 +24,14 @@ export async function runSite({ out, base, source, notebooks, course }: SiteFlag
       notebooks: notebooks === undefined ? undefined : resolve(notebooks),
     });
     console.log(
-      `${written.lessons} lessons and ${written.exercises} exercises are in ${out} (${written.files} files).`,
+      `Wrote ${formatCount(written.lessons, "lesson")} and ${formatCount(written.exercises, "exercise")} to ${out} (${formatCount(written.files, "file")}).`,
     );
     if (written.hidden > 0)
       console.log(
-        `${written.hidden} of the exercises are without their solution. Browsers judge, so the site's scripts still hold a right program for each, minified.`,
+        `The solutions of ${formatCount(written.hidden, "exercise")} are hidden. Because the judge runs in the browser, the site's scripts still contain a minified correct program for each.`,
       );
     if (!URL.canParse(base))
-      console.log(
-        "For previews in chats, and a sitemap, give the whole address: --base https://example.org/paxos/",
-      );
+      console.log("For link previews and a sitemap, pass the full URL: --base https://example.org/paxos/");
   } catch (error) {
     const isOfFiles = error instanceof Error && "syscall" in error;
     if (error instanceof SiteError || error instanceof LimitError || isOfFiles) {

@@ -1,10 +1,18 @@
-// How to ask a thread (./thread.ts). The protocol's code runs only there, so that a step that never returns can be ended.
+// Runs a verification task in a worker thread (./thread.ts) and watches it for steps that hang.
+//
+// The protocol's code runs only in the worker, so that a step that never returns can be terminated. A busy worker
+// cannot receive messages, so the two threads also share a small buffer, `CurrentCall`, in which the worker records
+// each step before calling it and the parent can request a stop. The parent polls that buffer twice a second.
+//
+// Invariant: the buffer's length field is non-zero exactly while a step is running, and its counter changes with every
+// step. A non-zero length with an unchanged counter for `stepSeconds` therefore means that one step hangs.
 import { extname } from "node:path";
 import { Worker } from "node:worker_threads";
 import type { ExplorerData } from "../../../course/figures/index.ts";
 import type { Recording, VerifyOptions, WalkPlan } from "../../../course/verify/index.ts";
 import { type WalkReport, shown } from "../../../engine/check/index.ts";
 import type { Protocol, Script, Vocabulary } from "../../../protocols/core/index.ts";
+import { formatCount } from "../../../text/index.ts";
 import { CliError } from "../errors.ts";
 import { verifyExitCode } from "../exit-codes.ts";
 
@@ -18,7 +26,7 @@ export interface Task<Kind extends Method["kind"] = Method["kind"]> {
   readonly html: boolean;
   /** Whether standard output is reserved for JSON, so that the model's code has to print to standard error. */
   readonly json: boolean;
-  /** Where a counterexample is to be written as a test, if it is. */
+  /** The path of the test file to generate from a counterexample, if any. */
   readonly test: string | undefined;
 }
 
@@ -30,14 +38,14 @@ export type Method =
         VerifyOptions<Vocabulary>,
         "depth" | "states" | "megabytes" | "seconds" | "walks"
       >;
-      /** A file with a search to go on with. */
+      /** The path of a saved search to resume. */
       readonly resume: string | undefined;
       /** Where to write the search if a limit ends it. */
       readonly saveSearch: string | undefined;
     }
   | { readonly kind: "walk"; readonly threads: number; readonly plan: WalkPlan }
   | { readonly kind: "runs"; readonly runs: number; readonly seed: number }
-  /** `isWatched`: each step is noted in words, to name one that never returns. */
+  /** Randomised fault runs. With `isWatched`, each step's state and input are recorded, to describe one that hangs. */
   | {
       readonly kind: "storms";
       readonly runs: number;
@@ -46,15 +54,15 @@ export type Method =
       readonly isWatched?: true;
     }
   | { readonly kind: "replay"; readonly recording: Recording }
-  /** No verdict, but the states around a run. */
+  /** Returns the states around a run for the explorer, instead of a verdict. */
   | { readonly kind: "explore"; readonly script: Script<Vocabulary> }
-  /** No verdict, but a share of the walks of another thread. */
+  /** Takes a share of another thread's random walks and returns their reports, instead of a verdict. */
   | { readonly kind: "share of walks"; readonly plan: WalkPlan };
 
 export interface Verdict {
   readonly outcome: "held" | "vacuous" | "not decided" | "violated" | "bound reached";
   readonly text: string;
-  /** The verdict with drawings and typical runs, if that was wanted and there is more to show than the text. */
+  /** The verdict with diagrams and typical runs, if HTML was requested and there is more to show than the text. */
   readonly html?: string;
   readonly json: object;
   /** The counterexample of a search or a walk. */
@@ -69,7 +77,7 @@ export type Answer<Kind extends Method["kind"]> = Kind extends "explore"
     ? readonly WalkReport<Vocabulary>[]
     : Verdict;
 
-/** A line for people; of a share of walks, numbers for the thread that asked. */
+/** A line to display or, from a share of walks, counts for the parent thread. */
 export type Progress = string | { readonly walks: number; readonly seed: number };
 
 export type FromThread =
@@ -80,15 +88,15 @@ export type FromThread =
 
 interface AskOptions {
   readonly onProgress?: (progress: Progress) => void;
-  /** Gets what the user should know before the answer is there. */
+  /** Receives notices that the user should see before the result is ready. */
   readonly onNotice?: (text: string) => void;
-  /** Asks for what has been found so far. */
+  /** Asks the worker to stop and return its results so far. */
   readonly stop?: AbortSignal | undefined;
-  /** Ends the thread without an answer: its reason is thrown. */
+  /** Terminates the worker without a result. The signal's reason is thrown. */
   readonly kill?: AbortSignal;
 }
 
-/** Starts a thread for the task, and ends it. @throws CliError */
+/** Runs the task in a new worker thread, which is terminated afterwards. @throws CliError */
 export async function ask<Kind extends Method["kind"]>(
   task: Task<Kind>,
   { onProgress, onNotice, stop, kill }: AskOptions = {},
@@ -99,7 +107,7 @@ export async function ask<Kind extends Method["kind"]>(
   const worker = new Worker(new URL(`./thread${extname(import.meta.url)}`, import.meta.url), {
     workerData: { task, call: call.buffer },
     stdout: task.json,
-    // A search creates much that is soon garbage: with more room for it, it is up to a tenth faster.
+    // A search creates many short-lived objects, and a larger young generation makes it up to 10 % faster.
     ...(method.kind === "search" && {
       resourceLimits: { maxYoungGenerationSizeMb: roomForGarbage(method.options) },
     }),
@@ -112,7 +120,7 @@ export async function ask<Kind extends Method["kind"]>(
     else reject(new CliError(message.sentence, message.exitCode));
   });
   worker.on("error", (error) => reject(isOutOfMemory(error) ? outOfMemory(error) : error));
-  // An answer arrives before this event.
+  // If the worker sent a result, it has arrived before this event.
   worker.on("exit", () => reject(new CliError(leftEarly, verifyExitCode.file)));
   stop?.addEventListener("abort", () => {
     call.requestStop();
@@ -133,7 +141,7 @@ export async function ask<Kind extends Method["kind"]>(
   }
 }
 
-/** In megabytes. It comes on top of the memory limit, so it is small if that is. */
+/** The size of the young generation in megabytes. It adds to the memory limit, so it scales with that limit. */
 const roomForGarbage = ({ megabytes = Infinity }: { readonly megabytes?: number }): number =>
   Math.min(192, Math.max(12, megabytes / 16));
 
@@ -148,13 +156,16 @@ const outOfMemory = (cause: unknown): CliError =>
   );
 
 const leftEarly =
-  "The search ended without a result: the file ends the process, or waits for something that never comes.";
+  "The search ended without a result: the file exits the process, or awaits a promise that never settles.";
 
-/** Names the step that does not return. A storm has no words for its steps, so it is played once more. */
+/**
+ * Throws an error that describes the hanging step. A fault run only counts its steps, so it is replayed with recording
+ * on.
+ */
 async function blame(task: Task, { text, seed }: HangingCall): Promise<never> {
   const { stepSeconds } = task;
   if (text !== null) {
-    const time = `${stepSeconds} ${stepSeconds === 1 ? "second" : "seconds"}`;
+    const time = formatCount(stepSeconds, "second");
     throw new CliError(
       `The protocol's step has not returned for ${time} ${text}.`,
       verifyExitCode.brokenStep,
@@ -163,29 +174,32 @@ async function blame(task: Task, { text, seed }: HangingCall): Promise<never> {
   const method = { kind: "storms", runs: 1, seed, isWatched: true } as const;
   await ask({ ...task, method, stepSeconds: Math.min(1, stepSeconds) });
   throw new CliError(
-    "A step of the protocol did not return, and did so when it was asked again: it depends on chance.",
+    "A step of the protocol hung, but returned when the run was replayed, so the protocol is not deterministic.",
     verifyExitCode.brokenStep,
   );
 }
 
 interface HangingCall {
-  /** Cut off if it is long; null if the call was only counted. */
+  /** The step's node, state and input, possibly truncated, or null if steps were only counted. */
   readonly text: string | null;
-  /** Of the storm in which it happens. */
+  /** The seed of the fault run in which the step hangs. */
   readonly seed: number;
 }
 
-/** The numbers before the text: its length, 0 if no call is running; which call it is; the seed of the storm; and whether to stop. */
+/**
+ * The header's fields: the description's length (0 if no step is running), the step counter, the fault run's seed, and
+ * the stop flag.
+ */
 const cell = { length: 0, nth: 1, seed: 2, stop: 3 } as const;
-/** In place of the length: a call is under way, and there is no text. */
+/** A special length: a step is running, but it has no description. */
 const onlyCounted = -1;
 
-/** Shared memory in which a thread notes each call of the protocol before it makes it. */
+/** Shared memory in which the worker records each step of the protocol before calling it. */
 export class CurrentCall {
   readonly buffer: SharedArrayBuffer;
   readonly #head: Int32Array;
   readonly #text: Uint8Array;
-  /** The call that was under way at the last look, and since when. */
+  /** The step that was running at the last poll, and when it was first seen. */
   #seen = { nth: 0, since: Date.now() };
 
   constructor(buffer = new SharedArrayBuffer(2 ** 16)) {
@@ -194,7 +208,9 @@ export class CurrentCall {
     this.#text = new Uint8Array(buffer, this.#head.byteLength);
   }
 
-  /** A protocol whose calls are noted here. @param isCounted only counts them, which takes far less time. */
+  /**
+   * Wraps a protocol so that its steps are recorded here. @param isCounted only counts the steps, which is much faster.
+   */
   noting(protocol: Protocol<Vocabulary>, isCounted: boolean): Protocol<Vocabulary> {
     return {
       name: protocol.name,
@@ -227,7 +243,7 @@ export class CurrentCall {
     Atomics.store(this.#head, cell.seed, seed);
   }
 
-  /** The call that has been under way at every look for so many seconds, if there is one. */
+  /** Returns the step that has been running at every poll for this many seconds, if there is one. */
   hangingFor(seconds: number): HangingCall | null {
     const length = Atomics.load(this.#head, cell.length);
     const nth = Atomics.load(this.#head, cell.nth);

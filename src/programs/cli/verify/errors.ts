@@ -1,4 +1,4 @@
-// What a thread reports when its task fails.
+// Classifies the errors that a worker thread reports when its task fails.
 import { isAbsolute, relative } from "node:path";
 import { fileURLToPath } from "node:url";
 import { SettingError } from "../../../course/verify/index.ts";
@@ -16,7 +16,7 @@ export function explain(error: unknown, { subject }: Task): CliError {
     return new CliError(`${locationOf(error.cause)}${error.message}`, brokenStep);
   if (error instanceof SettingError) return badUsage(error.message);
   if (error instanceof ChangedModelError)
-    return new CliError(`The search cannot go on: ${error.message}`, file);
+    return new CliError(`The search cannot be resumed: ${error.message}`, file);
   if (error instanceof FileError) return new CliError(error.message, file);
   if (subject.kind === "file") {
     const { path } = subject;

@@ -10,7 +10,10 @@ import { StepFault, muted } from "../../../engine/check/index.ts";
 import { swarm, type Swarm } from "../../../engine/sim/index.ts";
 import type { Property, Protocol, Vocabulary } from "../../../protocols/core/index.ts";
 
-/** What a faulty step decides instead, so that the simulator ends the run there and can shrink it like any violation. */
+/**
+ * The decision that replaces a failing step, so that the simulator ends the run there and shrinks it like any
+ * violation.
+ */
 const marker = "paxoslab: this step fails";
 
 const noFault: Property<Vocabulary, boolean> = {
@@ -25,7 +28,10 @@ interface Options {
   readonly shouldStop: () => boolean;
 }
 
-/** Calls `play`, which plays the first of these storms. If a step breaks its contract, the error gets the shrunk run that leads there. */
+/**
+ * Calls `play`, which executes the first of these fault runs. If a step breaks its contract, the shrunk run that leads
+ * to it is added to the error.
+ */
 export function explainingStorm<T>(storms: Swarm<Vocabulary>, options: Options, play: () => T): T {
   try {
     return play();
@@ -56,7 +62,7 @@ function withItsRun(
   const { failure } = muted(() =>
     swarm({ ...storms, protocol, properties: [noFault], stepInvariants: [], runs: 1, shouldStopShrinking }),
   );
-  const again = ["", `To see it again: the same command with --random 1 --seed ${storms.from}.`];
+  const again = ["", `To reproduce it, run the same command with --random 1 --seed ${storms.from}.`];
   // A step that is not deterministic may not fail a second time.
   if (failure === null) return fault.withLines(again);
   const { trace } = failure.run;

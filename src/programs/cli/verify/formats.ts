@@ -1,4 +1,4 @@
-// What `paxoslab verify` writes for programs: verdicts as JSON, recordings, tests, and saved searches.
+// The machine-readable output of `paxoslab verify`: JSON verdicts, recordings, tests and saved searches.
 import { dirname, relative, sep } from "node:path";
 import { deserialize, serialize } from "node:v8";
 import {
@@ -31,7 +31,7 @@ export function searchJson(found: VerificationResult<Vocabulary>): object {
     seconds: found.seconds,
     vacuous: found.vacuous,
     gaps: found.gaps,
-    // Of walks that found nothing beside a search, only their number.
+    // If walks alongside a search found nothing, report only their number.
     ...(report.walks && { walks: counterexample === null ? report.walks.walks : report.walks }),
     sometimes: report.sometimes.map(({ name, witness }) => ({ name, seen: witness !== null })),
     counterexample: counterexample && {
@@ -61,7 +61,7 @@ function countsOf(report: Report<Vocabulary>): object {
   };
 }
 
-/** Of random walks that broke no property. */
+/** The JSON verdict of random walks that violated no property. */
 export function walksJson(
   { protocol, properties, bounds, report, vacuous, gaps }: VerificationResult<Vocabulary>,
   outcome: Verdict["outcome"],
@@ -100,7 +100,10 @@ export function recordingOf(
   return { format, version: 1, paxoslab: version, subject, property, problem, script, ...(loop && { loop }) };
 }
 
-/** How a test file gets at the model. @param isDefault whether a file has it as its default export. */
+/**
+ * The code with which a generated test imports the model. @param isDefault whether the model is the file's default
+ * export.
+ */
 export function sourceOf({ subject, test }: Task, isDefault: boolean): ModelSource {
   if (subject.kind === "file") {
     const steps = relative(dirname(test ?? subject.path), subject.path).split(sep);
@@ -118,7 +121,7 @@ export function sourceOf({ subject, test }: Task, isDefault: boolean): ModelSour
 
 export async function readSearch(path: string): Promise<SavedSearch> {
   const wrongKind = new CliError(
-    `${path} is no saved search: --save-search writes one.`,
+    `${path} is not a saved search. Use --save-search to create one.`,
     verifyExitCode.file,
   );
   const checkStart = (start: Buffer): void => {
@@ -132,7 +135,7 @@ export async function readSearch(path: string): Promise<SavedSearch> {
   if (found.version === 1) return found as SavedSearch;
   const writer = found.paxoslab ?? "a later release";
   throw new CliError(
-    `${path} was written by ${writer}, in a newer format: update paxoslab.`,
+    `${path} was written by ${writer} in a newer format. Update paxoslab.`,
     verifyExitCode.file,
   );
 }
@@ -146,7 +149,7 @@ function contentOf(bytes: Buffer): unknown {
   }
 }
 
-/** The verdict is worth more than the file: what goes wrong here is only told. */
+/** Saves a search. A failure is only a warning, so that the verdict is still printed. */
 export async function writeSearch(path: string, saved: SavedSearch | null): Promise<void> {
   if (saved === null) {
     const why =
@@ -162,7 +165,7 @@ export async function writeSearch(path: string, saved: SavedSearch | null): Prom
         `it would be ${inMegabytes(bytes.length)}, and the limit for ${kind} is ${inMegabytes(max)}`,
       );
     await writeAtomically(path, bytes);
-    process.stderr.write(`Wrote ${path}: go on with --resume ${path}\n`);
+    process.stderr.write(`Wrote ${path}. Continue with --resume ${path}\n`);
   } catch (error) {
     process.stderr.write(`${path} cannot be written: ${fileTrouble(error)}.\n`);
   }

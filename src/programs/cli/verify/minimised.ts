@@ -8,7 +8,7 @@ import {
 } from "../../../course/verify/index.ts";
 import type { Vocabulary } from "../../../protocols/core/index.ts";
 
-/** What is left of the limits of a search or of walks, for the work that follows. */
+/** The limits that remain after a search or walks, for the minimisation that follows. */
 export interface Remaining {
   readonly shouldStop: () => boolean;
   readonly megabytes?: number;
@@ -23,7 +23,7 @@ export function minimised(
 ): VerificationResult<Vocabulary> {
   const { report, seconds } = found;
   if (report.violation === null) return found;
-  notify(`${headline(found)}\nMinimising the counterexample (Ctrl-C: print the smallest one so far).`);
+  notify(`${headline(found)}\nMinimising the counterexample (Ctrl-C prints the smallest one so far).`);
   const less = minimise(model, report.violation, {
     states: Math.max(100_000, 4 * report.states),
     shouldStop,

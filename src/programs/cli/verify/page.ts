@@ -1,4 +1,4 @@
-// Loaded only when a page is wanted.
+// This module is loaded only when an HTML page is requested.
 import { mkdtemp, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -10,7 +10,10 @@ import { writeNamed } from "../named-files.ts";
 import { escapeXml } from "../../../text/index.ts";
 import type { Task, Verdict } from "./ask.ts";
 
-/** The result as a page that needs nothing else. It is our own markup, so it needs no frame as in a notebook's page. */
+/**
+ * Renders the verdict as a self-contained page. The markup is our own, so it needs no sandboxed frame, unlike notebook
+ * output.
+ */
 export function verdictPage({ html, text }: Verdict, subject: Task["subject"]): string {
   const title = escapeXml(subject.kind === "file" ? subject.path : subject.name);
   return `<!doctype html>
@@ -35,7 +38,9 @@ ${html ?? `<pre>${escapeXml(text)}</pre>`}
 `;
 }
 
-/** Writes the explorer as a page that needs nothing else. Without a path, it opens in the browser. */
+/**
+ * Writes the explorer as a self-contained page. Without a path, it writes a temporary file and opens it in the browser.
+ */
 export async function writeExplorer(data: ExplorerData, path: string | true): Promise<void> {
   const file = path === true ? join(await mkdtemp(join(tmpdir(), "paxoslab-")), "explorer.html") : path;
   const outputs = [
@@ -49,6 +54,6 @@ export async function writeExplorer(data: ExplorerData, path: string | true): Pr
   const notebook = { cells: [cell], metadata: {}, nbformat: 4 as const, nbformat_minor: 4 };
   const page = await renderHtml(notebook, { fallbackTitle: data.title });
   await writeNamed(file, page, verifyExitCode.file, writeFile);
-  // Where there is no browser, the page can still be opened by hand.
+  // If no browser can be launched, the user can still open the file.
   if (path === true) await open(file).catch(() => undefined);
 }

@@ -17,7 +17,7 @@ import { guardedModel, namesOf } from "../../../engine/check/index.ts";
 import { FileError } from "../../protocol-file/import.ts";
 import type { Verdict } from "./ask.ts";
 
-/** Plays a recorded counterexample in the simulator. @throws FileError if it is not one of such a system. */
+/** Replays a recorded counterexample in the simulator. @throws FileError if the recording does not fit the model. */
 export function replay(author: AnyModel, { script, loop, property }: Recording): Verdict {
   const model = guardedModel(author);
   requireNodes(script, namesOf(model).length);
@@ -55,18 +55,18 @@ export function replay(author: AnyModel, { script, loop, property }: Recording):
 }
 
 const perhapsImpossible =
-  "In real time, this run may be impossible: what `step` does depends on its clock, which stands still here.";
+  "This run may be impossible in real time, because `step` reads the clock, which does not advance here.";
 
-/** Why it proves nothing that the run breaks no property, in one sentence; null if it does. */
+/** Explains why a replay without a violation proves nothing, or returns null if it is meaningful. */
 function unaskedIn(model: AnyModel, broken: string): string | null {
   const names = propertiesOf(model);
-  if (names.length === 0) return "Nothing was asked: the model has no `properties`.";
+  if (names.length === 0) return "Nothing was checked: the model has no `properties`.";
   return names.includes(broken)
     ? null
-    : `The run was recorded because it breaks "${broken}", and this model has no such property.`;
+    : `The run was recorded because it violates "${broken}", but this model has no such property.`;
 }
 
-/** A run of more nodes than there are was recorded on another system, and says nothing of this one. */
+/** Rejects a recording that mentions nodes which this model does not have. */
 function requireNodes(script: Recording["script"], count: number): void {
   const nodes = script.flatMap(
     (action: Recording["script"][number] & { node?: number; from?: number; to?: number }) =>
@@ -75,6 +75,6 @@ function requireNodes(script: Recording["script"], count: number): void {
   const unknown = nodes.find((node) => !(node >= 0 && node < count));
   if (unknown === undefined) return;
   throw new FileError(
-    `The recording does not fit this model: it tells of node ${unknown}; the nodes are 0 to ${count - 1}.`,
+    `The recording does not fit this model: it mentions node ${unknown}, but the nodes are 0 to ${count - 1}.`,
   );
 }

@@ -15,7 +15,7 @@ type Judging = Exclude<Method["kind"], "explore" | "share of walks">;
 
 export interface VerifyFlags extends Partial<Settings> {
   readonly model?: string;
-  /** False: only search. */
+  /** The number of random walks, or false for `--no-walk`. */
   readonly walk?: number | false;
   readonly runs?: number;
   readonly random?: number;
@@ -46,7 +46,7 @@ const mostThreads = 2;
 /** Resolves with the exit code. */
 export async function verify(what: string | undefined, flags: VerifyFlags): Promise<number> {
   if (what !== undefined && flags.model !== undefined && what !== flags.model) {
-    throw badUsage(`${what} and --model ${flags.model} are two models: name one.`);
+    throw badUsage(`Specify either ${what} or --model ${flags.model}, not both.`);
   }
   const recording = flags.replay === undefined ? null : await readRecording(flags.replay);
   const subject = subjectOf(what ?? flags.model, flags) ?? recording?.subject ?? null;
@@ -104,7 +104,9 @@ const exitCodes: Readonly<Record<Verdict["outcome"], number>> = {
   "bound reached": verifyExitCode.boundReached,
 };
 
-/** Shows the progress. One Ctrl-C asks for what has been found, a second does without. */
+/**
+ * Runs the task and shows its progress. The first Ctrl-C asks for the results so far, and the second gives up on them.
+ */
 async function askUntilInterrupted(
   task: Task<Judging>,
 ): Promise<{ readonly verdict: Verdict; readonly wasInterrupted: boolean }> {
@@ -112,11 +114,11 @@ async function askUntilInterrupted(
   const line = new ProgressLine();
   let interruptedAt = 0;
   const interrupt = (): void => {
-    // npx passes on each Ctrl-C once more, at once.
+    // npx immediately forwards each Ctrl-C a second time.
     if (Date.now() - interruptedAt < 300) return;
     interruptedAt = Date.now();
     if (stop.signal.aborted)
-      kill.abort(new CliError("Interrupted before anything could be told.", verifyExitCode.interrupted));
+      kill.abort(new CliError("Interrupted before any result was available.", verifyExitCode.interrupted));
     stop.abort();
   };
   process.on("SIGINT", interrupt);
@@ -137,7 +139,7 @@ async function askUntilInterrupted(
   }
 }
 
-/** The verdict does not depend on them. */
+/** Type errors are reported with the verdict but do not affect it. */
 async function typeErrorsIn(path: string): Promise<readonly TypeDiagnostic[]> {
   const { knownTypeErrors } = await import("../type-errors.ts");
   return knownTypeErrors(path);
@@ -155,12 +157,12 @@ function subjectOf(what: string | undefined, flags: VerifyFlags): Task["subject"
   if (!/[./\\]/.test(what)) return { kind: "model", name: what, settings: asked };
   const [setting] = Object.keys(asked);
   if (setting !== undefined) {
-    throw badUsage(`A file says itself what may happen in it; leave out --${setting}.`);
+    throw badUsage(`--${setting} applies only to built-in models, because a model file sets its own bounds.`);
   }
   return { kind: "file", path: what };
 }
 
-/** The options that are settings of a model, as far as they are given. */
+/** The model settings among the options that were given. */
 const settingsIn = (flags: VerifyFlags): Partial<Settings> =>
   Object.fromEntries(knobNames.flatMap((name) => (flags[name] === undefined ? [] : [[name, flags[name]]])));
 
@@ -177,7 +179,7 @@ function methodOf(flags: VerifyFlags, recording: Recording | null): Task<Judging
   }
   if (runs !== undefined) return { kind: "storms", runs, seed, seconds: maxSeconds };
   if (flags.seed !== undefined) {
-    throw badUsage("--seed goes with --walk, --runs and --random: a search leaves nothing to chance.");
+    throw badUsage("--seed applies only to --walk, --runs and --random, because a search is deterministic.");
   }
   const limits = { depth: maxDepth, states: maxStates, seconds: maxSeconds, megabytes: maxMemory };
   const given = Object.entries(limits).filter(([, limit]) => limit !== undefined);
@@ -199,7 +201,7 @@ function requireSearch({ saveSearch, resume, ...flags }: VerifyFlags): void {
   const instead = typeof flags.walk === "number" ? "walk" : other;
   if (instead === undefined) return;
   const flag = resume === undefined ? "--save-search" : "--resume";
-  throw badUsage(`${flag} is for a search, and --${instead} takes the place of one.`);
+  throw badUsage(`${flag} applies only to a search, so it cannot be combined with --${instead}.`);
 }
 
 async function readRecording(path: string): Promise<Recording> {
@@ -208,7 +210,7 @@ async function readRecording(path: string): Promise<Recording> {
     return parseRecording(await readJsonText(path, fileLimits.savedRun));
   } catch (error) {
     if (error instanceof RecordingError) {
-      throw new CliError(`${path} is no counterexample: ${error.message}`, verifyExitCode.file);
+      throw new CliError(`${path} is not a valid counterexample: ${error.message}`, verifyExitCode.file);
     }
     throw cannotBeRead(path, error, verifyExitCode.file);
   }
@@ -222,7 +224,9 @@ async function writeCounterexample(
   if (path === undefined) return;
   if (recording === undefined) {
     if (outcome === "violated")
-      throw badUsage(`Nothing was written to ${path}: a storm is kept by its seed.`);
+      throw badUsage(
+        `Nothing was written to ${path}: a randomised fault run is reproduced from its seed instead.`,
+      );
     return;
   }
   if (save !== undefined)
@@ -231,7 +235,7 @@ async function writeCounterexample(
   if (outcome === "violated" && test !== undefined) return writeNamed(testPath, test, verifyExitCode.file);
   const why =
     test === undefined
-      ? "the file exports no model that a test could import; keep the run with --save"
+      ? "the file exports no model that a test could import; save the run with --save"
       : "this run may be impossible in real time";
   process.stderr.write(`Nothing was written to ${testPath}: ${why}.\n`);
 }
@@ -241,8 +245,8 @@ function listing(): string {
     `${name}: ${title}`,
     ...knobs.map(
       ({ name, meaning, usual, least, most }) =>
-        `    --${name.padEnd(10)} ${meaning} (${least} to ${most}, usually ${usual})`,
+        `    --${name.padEnd(10)} ${meaning} (${least} to ${most}, default: ${usual})`,
     ),
   ]);
-  return `paxoslab verify NAME explores every run of one of these, paxoslab verify FILE.ts of your own:\n\n${lines.join("\n")}\n`;
+  return `Check one of these models with paxoslab verify NAME, or your own with paxoslab verify FILE.ts:\n\n${lines.join("\n")}\n`;
 }

@@ -28,6 +28,7 @@ import {
 } from "../../../engine/check/index.ts";
 import { swarmStepwise, type StormFailure, type Swarm } from "../../../engine/sim/index.ts";
 import { type Vocabulary, constraintOf, invariantsOf } from "../../../protocols/core/index.ts";
+import { formatCount } from "../../../text/index.ts";
 import type { Verdict } from "./ask.ts";
 import { explainingStorm } from "./faulty-storm.ts";
 
@@ -39,19 +40,19 @@ interface StormOptions {
   readonly seconds?: number | undefined;
   /** Polled before each step. */
   readonly shouldStop?: () => boolean;
-  /** Called before each storm with its seed. */
+  /** Called before each run with its seed. */
   readonly onStorm: (seed: number) => void;
 }
 
-/** The step limit for protocols that never come to rest, though clients still wait. */
+/** The step limit for protocols that never become quiescent while clients are still waiting. */
 const mostSteps = 10_000;
-/** When clients have their answers, a storm ends after this many steps for each node. */
+/** Once all clients have their responses, a run ends after this many further steps per node. */
 const idleSteps = 100;
 
 /**
- * For what is too large to search: random storms in the simulator, the first failing one shrunk.
+ * Simulates randomised fault runs, for models that are too large to search, and shrinks the first run that fails.
  *
- * @param whole what to play, if it is more than the model allows.
+ * @param whole the file's own fault schedule, if it has one that goes beyond the model's bounds.
  */
 export async function runStorms(
   model: AnyModel,
@@ -66,7 +67,7 @@ export async function runStorms(
   const timers = { set: new Set<string>(), rung: new Set<string>() };
   let steps = 0;
   const shouldStop = stopCondition(options);
-  /** Null until a storm has failed. From then on, stopping only ends the shrinking. */
+  /** Null until a run has failed. From then on, a stop request only ends the shrinking. */
   let shouldStopShrinking: (() => boolean) | null = null;
   const protocol: typeof test.protocol = {
     name: test.protocol.name,
@@ -120,7 +121,7 @@ export async function runStorms(
   }
 }
 
-/** Storms within the bounds of a model. */
+/** Derives randomised fault runs that stay within the bounds of a model. */
 const testOf = (model: GuardedModel<Vocabulary>): GuardedTest => ({
   protocol: model.protocol,
   properties: model.properties ?? [],
@@ -139,7 +140,7 @@ interface Observed extends SightingCounts {
   readonly steps: number;
   /** The timers that were set and never fired. */
   readonly silent: readonly string[];
-  /** Null if the storms have their own requests instead of the model's. */
+  /** Null if the runs use their own requests instead of the model's. */
   readonly activity: StormActivity<Vocabulary> | null;
 }
 
@@ -168,15 +169,15 @@ function survived(
     outcome,
     text: [
       ...gaps.map((gap) => `VACUOUS: ${gap}`),
-      `Nothing wrong in ${count.toLocaleString("en")} random storms${count === 0 ? "" : ` (seeds ${seed} to ${seed + count - 1})`}. ` +
+      `No violation in ${formatCount(count, "randomised fault run")}${count === 0 ? "" : ` (seeds ${seed} to ${seed + count - 1})`}. ` +
         (gaps.length > 0
-          ? "That says little, for the reasons above."
-          : "That is evidence and no proof: a storm is one run of very many."),
+          ? "This is weak evidence, for the reasons above."
+          : "This is evidence, not proof, because these are only a sample of all possible runs."),
       `Something was decided in ${decided.toLocaleString("en")} of them.`,
       ...(activity?.summary ?? []),
       ...timesSeen(sometimes.map(({ name, storms }) => [name, storms])),
       ...leftToSearch(model, ofStates),
-      ...(constraint === null ? [] : [`Storms do not stop at the constraint "${constraint.name}".`]),
+      ...(constraint === null ? [] : [`Fault runs do not stop at the constraint "${constraint.name}".`]),
       ...((test.stepInvariants?.length ?? 0) > 0 && (model.crashes?.most ?? 0) > 0
         ? ["Step invariants do not compare the state before a crash with the state after it."]
         : []),
@@ -208,13 +209,13 @@ function failed(
   return {
     outcome: "violated",
     text: [
-      `Violated: ${violation.property}, in storm ${count} (seed ${seed}): ${problem}.`,
-      `Of the ${storm.happenings.length} requests and faults of this storm, ${shrunk.happenings.length} are enough for this run:`,
+      `Violated: ${violation.property}, in run ${count} (seed ${seed}): ${problem}.`,
+      `Shrinking kept ${shrunk.happenings.length} of the run's ${storm.happenings.length} requests and faults:`,
       "",
       ...storyLines(datedLines(told)),
       ...stateLines(run.trace, told, phrases),
       "",
-      `To see it again: the same command with --random 1 --seed ${seed}.`,
+      `To reproduce it, run the same command with --random 1 --seed ${seed}.`,
     ].join("\n"),
     json: {
       kind: "random",

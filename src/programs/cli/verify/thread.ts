@@ -1,4 +1,4 @@
-// The entry of a thread that loads a model and does one task with it. ./ask.ts starts it.
+// The entry point of the worker thread that loads a model and runs one task on it. ./ask.ts starts it.
 import crypto from "node:crypto";
 import { syncBuiltinESMExports } from "node:module";
 import { availableParallelism } from "node:os";
@@ -36,6 +36,7 @@ import {
   watchSurroundings,
 } from "../../../engine/check/index.ts";
 import type { Vocabulary } from "../../../protocols/core/index.ts";
+import { formatCount } from "../../../text/index.ts";
 import { loadModel } from "../../protocol-file/exported-model.ts";
 import { badUsage, CliError } from "../errors.ts";
 import {
@@ -62,7 +63,7 @@ import { minimised, type Remaining } from "./minimised.ts";
 import { replay } from "./replay.ts";
 import { runStorms } from "./storms.ts";
 
-/** A model by its name, or that of a file. */
+/** A built-in model, or one loaded from a file. */
 type Loaded = Subject & Partial<Omit<Awaited<ReturnType<typeof loadModel>>, "model">>;
 
 const { task, call: buffer } = workerData as { readonly task: Task; readonly call: SharedArrayBuffer };
@@ -75,11 +76,11 @@ const notify = (text: string): void => send({ kind: "notice", text });
 const shouldStop = (): boolean => call.isStopRequested;
 parentPort!.on("message", () => stop.abort());
 
-/** The functions of Node's own modules that draw at random; the clocks are those of the global objects. */
+/** The sources of randomness in node:crypto. Clocks are watched through the global objects. */
 const draws = ["randomBytes", "randomInt", "randomUUID", "randomFillSync", "getRandomValues"] as const;
 
 async function answer(method: Method): Promise<Answer<Method["kind"]>> {
-  // Before the file is loaded, and for as long as the thread lives: the file may keep a function, and call it later.
+  // Install the watchers before the file loads and never remove them, because it may keep a function and call it later.
   const impurity = "draws a random number";
   watchSurroundings(draws.map((key) => ({ owner: crypto, key, name: `node:crypto ${key}`, impurity })));
   syncBuiltinESMExports();
@@ -97,7 +98,7 @@ async function answer(method: Method): Promise<Answer<Method["kind"]>> {
   const verdict = await judge(subject, method);
   const { unknownExports = [] } = subject;
   if (unknownExports.length === 0) return verdict;
-  const note = `Exported, but no part of a model: ${unknownExports.map((name) => `\`${name}\``).join(", ")}.`;
+  const note = `Exported, but not part of a model: ${unknownExports.map((name) => `\`${name}\``).join(", ")}.`;
   return {
     ...verdict,
     text: `${verdict.text}\n${note}`,
@@ -112,14 +113,14 @@ async function load(): Promise<Loaded> {
       ? { kind: "protocol", ...(await loadModel(subject.path)) }
       : subjectNamed(subject.name, subject.settings);
   if (loaded.kind === "specification") return loaded;
-  // Storms make so many calls that these are only counted.
+  // Fault runs take so many steps that these are only counted.
   const isCounted = task.method.kind === "storms" && task.method.isWatched !== true;
   return { ...loaded, model: { ...loaded.model, protocol: call.noting(loaded.model.protocol, isCounted) } };
 }
 
 function modelOf(subject: Loaded, flag: string): AnyModel {
   if (subject.kind === "protocol") return subject.model;
-  throw badUsage(`A specification has no nodes and can only be searched; leave out ${flag}.`);
+  throw badUsage(`A specification has no nodes and can only be searched. Remove ${flag}.`);
 }
 
 async function judge(
@@ -140,7 +141,7 @@ async function judge(
         ...method,
         signal,
         shouldStop,
-        onProgress: (storms) => sendLine(`${storms.toLocaleString("en")} storms`),
+        onProgress: (storms) => sendLine(`${formatCount(storms, "fault run")}`),
         onStorm: (seed) => call.beginStorm(seed),
       });
     case "replay":
@@ -167,14 +168,14 @@ async function searchIn(
   }
   const model = modelOf(subject, "--save-search and --resume");
   if (saveSearch !== undefined && (model.eventually ?? []).length > 0) {
-    throw badUsage("A search that looks for `eventually` cannot be saved; leave out --save-search.");
+    throw badUsage("A search that checks `eventually` cannot be saved. Remove --save-search.");
   }
   if (saveSearch !== undefined && model.time !== undefined) {
-    throw badUsage("The search of a model with `time` cannot be saved; leave out --save-search.");
+    throw badUsage("The search of a model with `time` cannot be saved. Remove --save-search.");
   }
   const found = await verify(model, {
     ...options,
-    // One for each core on which nobody searches, and at least one.
+    // One walker for each core that the search does not use, and at least one.
     walkers: Array.from({ length: Math.max(1, availableParallelism() - threads) }, () => walkerBesideSearch),
     ...(subject.again && { again: subject.again }),
     ...(resume !== undefined && { resume: await readSearch(resume) }),
@@ -184,9 +185,9 @@ async function searchIn(
 }
 
 function progressLine(progress: Progress): string {
-  // The first words of the sentence name what grows.
+  // The text before the colon names the part of the state that keeps growing.
   const warning = progress.growth === undefined ? "" : `${progress.growth.split(":")[0]!}. `;
-  return `${warning}${progressInWords(progress)} (Ctrl-C: stop and tell)`;
+  return `${warning}${progressInWords(progress)} (Ctrl-C stops and reports)`;
 }
 
 async function walkIn(
@@ -205,7 +206,7 @@ async function walkIn(
   const verdict = verdictOf(subject, model, found, { ...plan, shouldStop: deadline });
   const { ended, readsClock } = found.report;
   if (ended === "violation") return verdict;
-  // Walks that are all taken have done what was asked, though states are left.
+  // Completing all walks counts as success, even though unexplored states remain.
   const whenOver = readsClock
     ? "not decided"
     : found.vacuous.length + found.gaps.length > 0
@@ -224,7 +225,7 @@ const threadWalker: Walker<Vocabulary> = async ({ onProgress, signal: stop, ...r
   );
 };
 
-/** If its thread runs out of memory, the search goes on without it. */
+/** If the walker's thread runs out of memory, the search continues without it. */
 const walkerBesideSearch: Walker<Vocabulary> = async (plan) =>
   threadWalker(plan).catch((error: unknown) => {
     if (error instanceof CliError && isOutOfMemory(error.cause)) return [];
@@ -253,12 +254,12 @@ function verdictOf(
 const htmlOf = (result: object): Pick<Verdict, "html"> =>
   task.html ? { html: String(displayOf(result)?.()["text/html"]) } : {};
 
-/** Helpers end with this thread. */
+/** Starts helper threads, which exit together with this one. */
 function startHelpers(count: number): readonly Post[] {
   return Array.from({ length: count }, (): Post => {
     const worker = new Worker(new URL(`./helper${extname(import.meta.url)}`, import.meta.url));
     worker.unref();
-    // The search goes on without it.
+    // If a helper runs out of memory, the search continues without it.
     worker.on("error", (error) => {
       if (!isOutOfMemory(error)) throw error;
     });
@@ -277,7 +278,7 @@ async function lastMessage(): Promise<FromThread> {
 
 try {
   const message = await lastMessage();
-  // The thread is terminated after its last message, and what the model has printed would be lost.
+  // Flush the model's output first, because the thread is terminated after its last message.
   for (const stream of [process.stdout, process.stderr]) {
     if (stream.writableLength > 0) await new Promise((resolve) => stream.write("", resolve));
   }

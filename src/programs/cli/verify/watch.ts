@@ -9,7 +9,7 @@ import { badUsage, CliError } from "../errors.ts";
 import { verifyExitCode } from "../exit-codes.ts";
 import { notFoundMessage } from "../../../text/index.ts";
 
-/** Between two looks at the files, in milliseconds. */
+/** The polling interval, in milliseconds. */
 const pause = 150;
 
 /**
@@ -18,19 +18,19 @@ const pause = 150;
  */
 export async function watchFile(path: string | undefined): Promise<number> {
   if (path === undefined || !/\.[cm]?[jt]s$/i.test(path)) {
-    throw badUsage("--watch needs a file of your own, such as lock.ts.");
+    throw badUsage("--watch needs a model file, such as lock.ts.");
   }
   if (!existsSync(path)) throw new CliError(notFoundMessage("File", path), verifyExitCode.file);
   const args = process.argv.slice(2).filter((argument) => argument !== "--watch");
   const saved = savesOf(path);
   const end = new AbortController();
-  // The search that runs gets the signal too, and tells what it has found.
+  // The running search receives the signal too, and reports its results so far.
   process.on("SIGINT", () => end.abort());
   while (!end.signal.aborted) {
     const run = new Run(args);
     const isDone = run.verdict.then(() => true);
     let isSaved = false;
-    // A save ends a search that is under way: its verdict would be about old code.
+    // A save cancels the running search, whose verdict would be about old code.
     while (!isSaved && !end.signal.aborted && !(await Promise.race([isDone, sleep(pause, false)])))
       isSaved = saved();
     if (isSaved) run.stop();
@@ -38,16 +38,16 @@ export async function watchFile(path: string | undefined): Promise<number> {
     if (isSaved) continue;
     if (verdict !== "") process.stdout.write(`${freshScreen()}${verdict}\n`);
     if (!end.signal.aborted)
-      process.stderr.write(`${clockTime()} Waiting for ${basename(path)} to be saved (Ctrl-C: end)\n`);
+      process.stderr.write(`${clockTime()} Waiting for ${basename(path)} to be saved (Ctrl-C to quit)\n`);
     while (!end.signal.aborted && !saved()) await sleep(pause);
   }
   return verifyExitCode.interrupted;
 }
 
-/** `paxoslab verify` in a process of its own: it loads the saved code, and any step can be ended. */
+/** Runs `paxoslab verify` in a child process, which loads the latest code and can be killed at any time. */
 class Run {
   readonly #process: ChildProcess;
-  /** What it prints; nothing if it is stopped, or has only an error to tell. */
+  /** The child's standard output, which is empty if it was stopped or only reported an error. */
   readonly verdict: Promise<string>;
 
   constructor(args: readonly string[]) {
@@ -70,7 +70,7 @@ class Run {
   }
 }
 
-/** Tells whether the file, or one that it imports, has changed since it was last asked. */
+/** Returns a function that reports whether the file, or one that it imports, has changed since the previous call. */
 function savesOf(path: string): () => boolean {
   const file = resolve(path);
   const folder = dirname(file);
@@ -80,7 +80,7 @@ function savesOf(path: string): () => boolean {
   return () => files.changesFor(source).length > 0;
 }
 
-/** Pushes what a terminal shows out of sight, where it can still be scrolled to. */
+/** Clears the screen by scrolling, so that the earlier output stays in the scrollback. */
 function freshScreen(): string {
   const { isTTY, rows } = process.stdout;
   return isTTY ? `${"\n".repeat(Math.max(0, rows - 1))}\u001B[H\u001B[J` : "";

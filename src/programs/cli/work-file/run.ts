@@ -1,5 +1,6 @@
 import { resolve } from "node:path";
 import { fileLimits, readText, writeAtomically } from "../../../notebook/files/index.ts";
+import { formatCount } from "../../../text/index.ts";
 import * as folders from "../../lab/server/work-folder.ts";
 import { exercisesHere, migrateSolutions } from "../../study/index.ts";
 import { defaultWorkFolder } from "../../study/folders.ts";
@@ -11,7 +12,7 @@ export async function saveWork(file: string, folder = defaultWorkFolder()): Prom
   await orCliError(async () => {
     const { text, count, problems } = await folders.saveWork(await foldersWith(folder));
     await writeAtomically(resolve(file), text);
-    console.log(`${count === 1 ? "1 file of your work is" : `${count} files of your work are`} in ${file}.`);
+    console.log(`Saved ${formatCount(count, "file")} to ${file}.`);
     printProblems(problems);
   });
 }
@@ -24,9 +25,7 @@ export async function openWork(file: string, folder = defaultWorkFolder()): Prom
     });
     const { changed, problems } = await folders.openWork(await foldersWith(folder), text, file);
     console.log(
-      changed.length === 1
-        ? "1 file is new here. What it replaced is kept beside it."
-        : `${changed.length} files are new here. What they replaced is kept beside them.`,
+      `Imported ${formatCount(changed.length, "file")}. Any version that was replaced is kept beside the new one.`,
     );
     printProblems(problems);
     return problems.length === 0 ? workExitCode.ok : workExitCode.partly;
@@ -39,7 +38,7 @@ async function foldersWith(folder: string): Promise<folders.WorkFolders> {
   return { work, exercises: exercisesHere(work) };
 }
 
-/** What is damaged does not stop the rest. */
+/** Damaged parts are reported but do not stop the rest. */
 function printProblems(problems: readonly string[]): void {
   for (const problem of problems) console.error(`paxoslab: ${problem}`);
 }

@@ -20,11 +20,11 @@ export interface WorkshopFlags {
   readonly address?: string;
 }
 
-/** Opens the room and returns; it runs until a signal ends it. @throws CliError */
+/** Opens the room and returns. The server keeps running until it receives a signal. @throws CliError */
 export async function runWorkshop(flags: WorkshopFlags): Promise<void> {
   const { plan, data, cert, key, ...others } = flags;
   if ((cert === undefined) !== (key === undefined)) {
-    throw badUsage("https needs both: give --cert and --key.");
+    throw badUsage("HTTPS requires both --cert and --key.");
   }
   const tls = cert === undefined || key === undefined ? undefined : { cert, key };
   const folder = resolve(data);
@@ -52,16 +52,20 @@ function announce({ address, code, link, instructorAddress, warnings }: Workshop
   console.log(`\n${renderUnicodeCompact(link)}\n`);
   console.log(`Participants open   ${address}\nand type the code   ${code}\n`);
   console.log(
-    `You open            ${instructorAddress}\n(for you alone: this address gives control of the room)\n`,
+    `You open            ${instructorAddress}\n(keep it private: this address gives control of the room)\n`,
   );
-  console.log("Test it: open the first address on your phone, in the network of the room.");
-  console.log("If it does not open: docs/evening-before.md\n");
+  console.log("To test it, open the first address on your phone, using the room's network.");
+  console.log("If it does not open, see docs/evening-before.md\n");
   for (const warning of warnings) console.log(warning);
-  console.log(`The room is kept in ${folder}. Start again with the same folder, and everybody is back.`);
+  console.log(
+    `The room is stored in ${folder}. If you restart with the same folder, participants continue where they left off.`,
+  );
   console.log("Press Ctrl-C to close the room.");
 }
 
-/** The list is for the eyes, and the plan can go into a file: `paxoslab workshop --plan > evening.yaml`. */
+/**
+ * Prints the list to standard error and a sample plan to standard output, so that the plan can be redirected to a file.
+ */
 export async function listPlans(): Promise<void> {
   const plans = await coursePlans();
   console.error("Plans that come with the course:\n");
@@ -70,10 +74,10 @@ export async function listPlans(): Promise<void> {
   const first = plans.find(({ name }) => name === "90-minutes");
   console.error(`
 Start one of them:   paxoslab workshop --plan ${first!.name}
-Or write your own:   paxoslab workshop --plan > evening.yaml
-                     paxoslab workshop --plan evening.yaml
+Or write your own:   paxoslab workshop --plan > plan.yaml
+                     paxoslab workshop --plan plan.yaml
 
-This is ${first!.name}. Change what you like. A step can also be a break, or have a question of your own:
+This is ${first!.name}, which you can adapt. A step can also be a break, or ask your own question:
 
   - { title: Coffee, minutes: 15 }
   - { title: Your databases, minutes: 3, question: { ask: Which one do you run?, choices: [PostgreSQL, MySQL, other] } }

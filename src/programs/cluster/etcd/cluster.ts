@@ -19,11 +19,14 @@ import type { KeyValueOperation } from "../../../protocols/properties/index.ts";
 import type { ReadKind } from "../names.ts";
 
 export interface EtcdTarget extends Target {
-  /** By node, where it serves clients. */
+  /** The client port of each node. */
   readonly clientPorts: readonly number[];
 }
 
-/** Starts a cluster of etcd servers on 127.0.0.1, each with a folder of its own that goes when the cluster ends. */
+/**
+ * Starts a cluster of etcd servers on 127.0.0.1, each with a temporary data folder that is deleted when the cluster
+ * ends.
+ */
 export async function startEtcd(options: SystemOptions): Promise<EtcdTarget> {
   const version = await etcdVersion();
   const ports = await freePorts(3 * options.nodes);
@@ -38,7 +41,7 @@ class EtcdCluster extends Processes implements EtcdTarget {
   readonly #gateway = new EtcdGateway();
   readonly clientPorts: readonly number[];
   readonly #memberPorts: readonly number[];
-  /** Where members reach each other: at their proxies, if there are any. */
+  /** The ports at which members reach each other, which are those of the proxies if there are any. */
   readonly #peerPorts: readonly number[];
   readonly #links: MemberLinks | null;
   #leader: NodeId = 0;
@@ -64,7 +67,7 @@ class EtcdCluster extends Processes implements EtcdTarget {
     const until = performance.now() + startTimeout;
     while (!(await this.#findLeader())) {
       if (performance.now() > until)
-        throw new NodeFailed("The etcd servers have found no leader in a minute.");
+        throw new NodeFailed("The etcd servers did not elect a leader within a minute.");
       await sleep(100, undefined, { signal: this.#options.signal });
     }
     this.#leaderPoll = setInterval(() => void this.#findLeader(), 500);
@@ -94,7 +97,7 @@ class EtcdCluster extends Processes implements EtcdTarget {
     return this.#gateway.execute(this.clientPorts[node]!, command, this.#options.reads, timeout);
   }
 
-  /** etcd does not know a put that it gets twice. */
+  /** etcd does not deduplicate requests, so only reads are safe to retry. */
   canRepeat(command: unknown): boolean {
     return (command as { readonly kind: string }).kind === "get";
   }
@@ -115,14 +118,12 @@ class EtcdCluster extends Processes implements EtcdTarget {
     child.stderr?.on("data", (text: Buffer) => (log = (log + text.toString()).slice(-4_000)));
     child.on("error", (error) => this.fail(error));
     child.once("close", (code) => {
-      // Only the nemesis kills.
+      // A null code means that the process was killed by a signal, which only the nemesis does.
       if (code === null) return;
       if (attempts > 0 && log.includes("address already in use")) {
         setTimeout(() => this.#start(node, attempts - 1), 200);
       } else {
-        this.fail(
-          new NodeFailed(`An etcd server has ended by itself, with exit code ${code}: ${log.trim()}`),
-        );
+        this.fail(new NodeFailed(`An etcd server exited unexpectedly with exit code ${code}: ${log.trim()}`));
       }
     });
   }
@@ -143,7 +144,7 @@ class EtcdCluster extends Processes implements EtcdTarget {
     return Object.entries(flags).map(([name, value]) => `--${name}=${value}`);
   }
 
-  /** False if a member knows no leader, or does not answer. */
+  /** Updates the known leader. Returns false if any member knows no leader or does not respond. */
   async #findLeader(): Promise<boolean> {
     const answers = await Promise.all(
       this.clientPorts.map((port) => this.#gateway.post(port, "/v3/maintenance/status", {}, 400)),
@@ -162,7 +163,7 @@ class EtcdCluster extends Processes implements EtcdTarget {
 /** In milliseconds. */
 const startTimeout = 60_000;
 
-/** Without the settings of another etcd on this machine. */
+/** The environment without the ETCD_ variables, which belong to another etcd on this machine. */
 function environment(): NodeJS.ProcessEnv {
   const kept = Object.entries(process.env).filter(([name]) => !name.startsWith("ETCD_"));
   // Version 3.4 refuses to start on ARM without it.
@@ -176,7 +177,7 @@ const installHints: Partial<Record<NodeJS.Platform, string>> = {
 };
 
 /**
- * Such as "3.4.23".
+ * The version of the installed etcd, such as "3.4.23".
  *
  * @throws SystemMissing
  */
@@ -189,7 +190,7 @@ async function etcdVersion(): Promise<string> {
     const way = installHints[process.platform];
     const page = "https://etcd.io/docs/latest/install";
     throw new SystemMissing(
-      `There is no program etcd on the PATH: ${way === undefined ? `see ${page}` : `${way}; for other ways, see ${page}`}.`,
+      `etcd was not found on the PATH: ${way === undefined ? `see ${page}` : `${way}; for other ways, see ${page}`}.`,
       { cause: error },
     );
   }
@@ -217,7 +218,7 @@ class EtcdGateway {
           let text = "";
           answer.setEncoding("utf8");
           answer.on("data", (more: string) => (text += more));
-          // An error such as "request timed out" leaves open what has happened.
+          // After an error such as "request timed out", the outcome of the request is unknown.
           answer.on("end", () =>
             resolve(answer.statusCode === 200 ? (JSON.parse(text) as Answer) : "no answer"),
           );
@@ -283,7 +284,7 @@ function requestFor(command: KeyValueOperation, reads: ReadKind): Request {
     }
     case "append":
     case "delete":
-      throw new Error(`The clients of etcd know no ${command.kind}.`);
+      throw new Error(`The etcd client does not support ${command.kind}.`);
   }
 }
 

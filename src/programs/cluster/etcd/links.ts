@@ -6,10 +6,10 @@ import { nodes, type NodeId } from "../../../protocols/core/index.ts";
 import type { LinkFault } from "../target.ts";
 
 /**
- * Stands between the members: each has a proxy before it, which the others take for the member itself.
+ * Injects network faults between etcd members by putting a proxy in front of each one.
  *
- * Members talk over HTTP. Their requests name the sender's address, so a proxy knows which link a byte is on. What is
- * sent over a broken link arrives when the link is whole again, as with TCP.
+ * Members communicate over HTTP, and each request carries the sender's address, so a proxy knows which link it is on.
+ * As with TCP, data sent during a partition is delivered when the partition heals.
  */
 export class MemberLinks {
   readonly #proxies: readonly Server[];
@@ -18,7 +18,7 @@ export class MemberLinks {
   #faultsChanged: Promise<void> = Promise.resolve();
   #onFaultsChanged = (): void => {};
 
-  /** @param ports by member, where its proxy listens. @param members where the member itself does. */
+  /** @param ports the port of each member's proxy. @param members the port of each member itself. */
   constructor(ports: readonly number[], members: readonly number[]) {
     this.#ports = ports;
     this.#proxies = nodes(ports.length).map((to) =>
@@ -64,14 +64,14 @@ export class MemberLinks {
     }
   }
 
-  /** Undefined for what no member has sent as such, such as a probe. */
+  /** The member that sent a request, or undefined if it carries no member's address, as a probe does not. */
   #sender({ headers }: IncomingMessage): NodeId | undefined {
     const port = /:(\d+)$/.exec(String(headers["x-peerurls"]))?.[1];
     const node = this.#ports.indexOf(Number(port));
     return node === -1 ? undefined : node;
   }
 
-  /** Passes bytes on in their order, each when its link allows. */
+  /** Forwards data in order, applying the link's current delay or partition to each chunk. */
   #forward(source: Readable, sink: Writable, from: NodeId | undefined, to: NodeId | undefined): void {
     let last = Promise.resolve();
     const next = (act: () => void): void => {

@@ -16,27 +16,30 @@ import type { DiskFault } from "./messages.ts";
 
 const syncData = promisify(fdatasync);
 
-/** A node may not go on when its disk takes no more: it could promise nothing. */
+/** A node must stop when its disk is full, because it can no longer make durable promises. */
 export class JournalFull extends Error {
   override readonly name = "JournalFull";
 }
 
 export interface JournalOptions {
-  /** Everything up to this write is safe on disk. */
+  /** Called when the first `writes` writes are durable. */
   readonly onSynced: (writes: number) => void;
-  /** Something was written that the stalled disk will not take. */
+  /** Called when a write is blocked by a stalled disk. */
   readonly onStalled?: () => void;
   readonly onError: (error: unknown) => void;
 }
 
-/** A journal that has grown beyond this, and to several times its content, is written again. */
+/** The journal is compacted once it exceeds both this size and four times the size of its current value. */
 const rewriteAfterBytes = 8 * 2 ** 20;
 
 /**
- * What a node keeps on disk: records with the changes since the record before, each with its length and a checksum.
+ * A node's write-ahead log. Each record holds the changes since the previous one, with a length and a checksum.
  *
- * While the disk is busy with one record, the changes of all later steps gather for the next one: a single sync makes
- * them all safe. (Group commit: DeWitt and others, *Implementation Techniques for Main Memory Database Systems*, 1984.)
+ * While one record is being synced, the changes of all later steps accumulate for the next, so that a single sync makes
+ * them all durable. (Group commit: DeWitt and others, *Implementation Techniques for Main Memory Database Systems*,
+ * 1984.)
+ *
+ * Invariant: `synced <= writes`, and recovery yields the value of write number `synced` or of a later one.
  */
 export class Journal {
   readonly #path: string;
@@ -51,7 +54,7 @@ export class Journal {
   #synced = 0;
   #isBusy = false;
 
-  /** Reads what is there. A record that a crash has cut off was never relied on, and is dropped. */
+  /** Recovers the stored value. A record truncated by a crash was never acknowledged, so it is dropped. */
   constructor(path: string, options: JournalOptions) {
     this.#path = path;
     this.#options = options;
@@ -66,7 +69,7 @@ export class Journal {
     return this.#latest;
   }
 
-  /** How often something was written, and how many of these writes are safe. */
+  /** The number of writes so far, of which the first `synced` are durable. */
   get writes(): number {
     return this.#writes;
   }
@@ -75,7 +78,7 @@ export class Journal {
     return this.#synced;
   }
 
-  /** What the nemesis does to the disk, for the rest of this process's life. */
+  /** Injects a disk fault for the rest of this process's life. */
   set fault(fault: DiskFault) {
     this.#fault = fault;
   }
@@ -85,7 +88,7 @@ export class Journal {
     this.#writes++;
     if (this.#isBusy) return;
     this.#isBusy = true;
-    // What else has arrived by now shares the sync.
+    // Defer the flush, so that messages which have already arrived share the same sync.
     setImmediate(() => void this.#flush().catch(this.#options.onError));
   }
 
@@ -108,20 +111,23 @@ export class Journal {
       return new Promise(() => {});
     }
     if (this.#size > Math.max(rewriteAfterBytes, 4 * this.#contentSize)) return this.#rewrite(value);
-    // Only the sync has to wait for the disk. Unlike `writeSync`, this also writes the rest if the disk takes only a part.
+    // Only the sync needs to be asynchronous. Unlike `writeSync`, `writeFileSync` retries after a partial write.
     writeFileSync(this.#file, record);
     await syncData(this.#file);
     this.#size += record.length;
   }
 
-  /** Replaces the journal by one record with all that it says. A crash leaves either the old file or the new one. */
+  /**
+   * Compacts the journal into a single record. The replacement is atomic, so a crash leaves either the old file or the
+   * new one.
+   */
   #rewrite(value: unknown): void {
     const record = recordOf({ to: value });
     const next = openSync(`${this.#path}.next`, "w");
     writeFileSync(next, record);
     fdatasyncSync(next);
     if (this.#file >= 0) closeSync(this.#file);
-    // Windows renames no open file.
+    // Windows cannot rename an open file.
     closeSync(next);
     renameSync(`${this.#path}.next`, this.#path);
     syncFolder(dirname(this.#path));
@@ -132,7 +138,7 @@ export class Journal {
   }
 }
 
-/** The new name must outlive a power failure, too. Windows syncs no folders: there the file system's journal does it. */
+/** Makes a rename durable. Windows cannot sync folders, and relies on the file system's own journal instead. */
 function syncFolder(path: string): void {
   if (process.platform === "win32") return;
   const folder = openSync(path, "r");

@@ -1,34 +1,34 @@
 import { connect, type Socket } from "node:net";
 import type { NodeId } from "../../../protocols/core/index.ts";
 
-/** What the nemesis does to the messages that this node sends. */
+/** The network faults that apply to the messages this node sends. */
 export interface LinkFaults {
-  /** What goes to these nodes is lost. */
+  /** Messages to these nodes are dropped. */
   readonly cut: readonly NodeId[];
-  /** What goes to all others arrives so much later, in milliseconds. */
+  /** Messages to all other nodes are delayed by this many milliseconds. */
   readonly delay: number;
 }
 
 const noFaults: LinkFaults = { cut: [], delay: 0 };
 
 /**
- * The connections to the other nodes, one for each direction, on this machine only.
+ * The outgoing TCP connections to the other nodes, all on the loopback interface.
  *
- * What cannot be sent at once is lost: the protocols expect no more of a network.
+ * A message that cannot be sent immediately is dropped, which the protocols have to tolerate anyway.
  */
 export class Links {
   readonly #hello: object;
   readonly #sockets = new Map<NodeId, Socket>();
   #ports: readonly (number | null)[] = [];
   #faults = noFaults;
-  /** A broadcast sends one message to several nodes. */
+  /** The last message with its encoding, so that a broadcast is serialised only once. */
   #last: { readonly message: unknown; readonly bytes: Buffer } | null = null;
 
   constructor(hello: object) {
     this.#hello = hello;
   }
 
-  /** By node; null for one that is down. */
+  /** The port of each node, or null if it is down. */
   set ports(ports: readonly (number | null)[]) {
     for (const [node, socket] of this.#sockets) {
       if (ports[node] === this.#ports[node]) continue;
@@ -55,7 +55,7 @@ export class Links {
   #write(to: NodeId, bytes: Buffer): void {
     const socket = this.#sockets.get(to) ?? this.#connect(to);
     if (socket === null || socket.writableLength > maxUnsentBytes) return;
-    // The packets of one turn leave together.
+    // Batch the messages of one turn of the event loop.
     if (socket.writableCorked === 0) {
       socket.cork();
       setImmediate(() => socket.uncork());
@@ -69,10 +69,10 @@ export class Links {
   }
 }
 
-/** In bytes. A node that is paused reads nothing, and its messages must not fill the memory of the others. */
+/** A paused node reads nothing, so the send buffer is capped to keep its peers from running out of memory. */
 const maxUnsentBytes = 16 * 2 ** 20;
 
-/** Connects to a node on this machine and says hello. The socket is in `sockets` until it closes. */
+/** Connects to a local node and sends the handshake. The socket stays in `sockets` until it closes. */
 export function connectTo(node: NodeId, port: number, hello: object, sockets: Map<NodeId, Socket>): Socket {
   const socket = connect({ port, host: "127.0.0.1", noDelay: true });
   const forget = (): void => {
@@ -85,7 +85,7 @@ export function connectTo(node: NodeId, port: number, hello: object, sockets: Ma
   return socket;
 }
 
-/** A packet on a connection: the length of its text in four bytes, and JSON. */
+/** Encodes a frame: a four-byte length followed by JSON. */
 export function frame(data: unknown): Buffer {
   const text = JSON.stringify(data);
   const length = Buffer.byteLength(text);
@@ -95,7 +95,7 @@ export function frame(data: unknown): Buffer {
   return bytes;
 }
 
-/** Passes on each packet that arrives. A connection that breaks its packets off, or sends no JSON, is closed. */
+/** Calls `onFrame` for each frame that arrives. A connection that sends invalid JSON is closed. */
 export function onFrames(socket: Socket, onFrame: (data: unknown) => void): void {
   let rest = Buffer.alloc(0);
   socket.on("data", (chunk) => {

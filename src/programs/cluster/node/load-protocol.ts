@@ -28,21 +28,21 @@ import type { ProtocolSource, ServiceName } from "./messages.ts";
 
 export interface LoadedProtocol {
   readonly protocol: Protocol<Vocabulary>;
-  /** Whose code it is, for people. */
+  /** Describes the code under test, for the report. */
   readonly words: string;
-  /** What a file says of its own clients; absent if the protocol runs any service. */
+  /** The servers and clients that the file defines. Absent if the protocol can replicate any state machine. */
   readonly servers?: Servers;
   /** The names of the properties in the file that a cluster cannot check. */
   readonly unchecked?: readonly string[];
 }
 
-/** What the nodes can run on their log. */
+/** The state machines that the nodes can replicate. */
 export const services = { ledger: wardLedger, "key-value": keyValueStore } as const satisfies Record<
   ServiceName,
   object
 >;
 
-/** @throws FileError with a sentence for the author if a file does not load or lacks something. */
+/** @throws FileError with a message for the author if a file does not load or lacks an export. */
 export async function loadProtocol(
   source: ProtocolSource,
   count: number,
@@ -80,7 +80,10 @@ async function fromFile(path: string, setup: ClusterSetup): Promise<LoadedProtoc
   return { ...named(servers.protocol, path), servers, unchecked: uncheckedIn(model!) };
 }
 
-/** A cluster sees only the calls of clients, and judges them by the first `linearizability`. */
+/**
+ * The properties that are not checked: a cluster sees only the clients' calls, which the first `linearizability`
+ * checks.
+ */
 function uncheckedIn(model: Model<Vocabulary>): readonly string[] {
   const { properties = [], stepInvariants = [], eventually = [], sometimes = [] } = model;
   const judged = properties.find(judgesCalls);
@@ -107,24 +110,24 @@ function modelOf(module: Exported, path: string): Model<Vocabulary> {
   }
 }
 
-/** Nothing in the model says what its clients use: so they use what the cluster's own clients do. */
+/** Whether the model leaves its clients' commands unspecified, so that the cluster can use its own workload. */
 const takesAnyCommand = (model: Model<Vocabulary>): boolean =>
   judgesOf(model) === null && (model.requests ?? []).every(({ request }) => isExecute(request));
 
 type AnyValue = Value;
 type AnyFunction = (...args: never[]) => unknown;
 
-/** Somebody's solutions of the exercises, as far as they are there. */
+/** The exercise solutions found in a learner's folder. */
 interface OwnParts {
   readonly parts: Partial<Parts>;
   readonly joints: Partial<Joints>;
   /** The exercises that were found. */
   readonly found: readonly string[];
-  /** Those whose file is still as it was handed out. */
+  /** The exercises whose files are still unchanged stubs. */
   readonly stubs: readonly string[];
 }
 
-/** Exercises whose solutions a cluster can run. The acceptor of lesson 03 takes the place of that of lesson 02. */
+/** The exercises whose solutions a cluster can run. The acceptor of lesson 03 supersedes that of lesson 02. */
 const exercises = ["acceptor", "durable-acceptor", "proposer", "leader", "replica", "capstone"] as const;
 
 async function ownParts(folder: string): Promise<OwnParts> {
@@ -136,7 +139,7 @@ async function ownParts(folder: string): Promise<OwnParts> {
   }
   if (modules.size === 0) {
     throw new FileError(
-      `${folder} holds no solution that somebody has begun: it should have files such as acceptor/acceptor.ts.`,
+      `${folder} contains no solution that has been started. Expected files such as acceptor/acceptor.ts.`,
     );
   }
   const functionOf = (slug: string, name: string): AnyFunction => {

@@ -7,9 +7,9 @@ import { loadProtocol, services } from "./load-protocol.ts";
 import type { FromNode, Hello, NodeSetup, ToNode } from "./messages.ts";
 import { NodeRunner } from "./runner.ts";
 
-/** A node of the cluster, as a process. It ends with the one that started it. */
+/** The entry point of a node's process, which exits when its parent does. */
 process.on("disconnect", () => process.exit(0));
-// Ctrl-C reaches all processes of a terminal; the first one ends the others.
+// Ctrl-C reaches every process in the terminal. Ignore it, because the parent shuts the nodes down.
 process.on("SIGINT", () => {});
 
 process.on("message", (message: ToNode) => {
@@ -32,14 +32,14 @@ function fail(error: unknown): void {
 function journalFailed(error: unknown, { self, journal }: NodeSetup): void {
   if (error instanceof JournalFull) return sendToParent({ kind: "full" }, () => process.exit(0));
   const { message } = error as Error;
-  fail(`Node ${self} cannot write its journal ${journal}: ${message}. TMPDIR sets another place.`);
+  fail(`Node ${self} cannot write its journal ${journal}: ${message}. Set TMPDIR to use another folder.`);
 }
 
 async function start(setup: NodeSetup): Promise<void> {
   const { self, nodes, seed, secret, source, service } = setup;
   const { protocol, words } = await loadProtocol(source, nodes, services[service]);
   const links = new Links({ secret, from: self } satisfies Hello);
-  /** All clients share a connection, and may be answered by a node that they have not asked. */
+  /** The connection that all clients share. A client may get its response from a node that it did not contact. */
   let clients: Socket | null = null;
   const journal: Journal = new Journal(setup.journal, {
     onSynced: (writes) => runner.onSynced(writes),
@@ -64,7 +64,7 @@ async function start(setup: NodeSetup): Promise<void> {
     sent = 0;
   }, 300);
   let isStarted = false;
-  /** What arrives before the node knows what is on its disk. */
+  /** Inputs that arrive before the node has recovered its state. */
   const early: Input<Vocabulary>[] = [];
   const take = (input: Input<Vocabulary>): void => {
     if (isStarted) runner.step(input);

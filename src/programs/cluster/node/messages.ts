@@ -1,52 +1,52 @@
 import type { LinkFaults } from "./links.ts";
 
-/** What the cluster and the process of a node say to each other. */
+/** The messages between the cluster's process and a node's process. */
 
 export interface NodeSetup {
   readonly kind: "setup";
   readonly self: number;
   readonly nodes: number;
   readonly seed: number;
-  /** Connections that do not begin with it are closed. */
+  /** Connections that do not start with this secret are closed. */
   readonly secret: string;
   readonly source: ProtocolSource;
   readonly service: ServiceName;
-  /** A file. */
+  /** The path of the journal file. */
   readonly journal: string;
 }
 
 export type ServiceName = "ledger" | "key-value";
 
-/** Whose code the nodes run. */
+/** Where the nodes' protocol comes from. */
 export type ProtocolSource =
   | { readonly kind: "course" }
-  /** A folder with solutions of the exercises. */
+  /** A folder with exercise solutions. */
   | { readonly kind: "solutions"; readonly folder: string }
   | { readonly kind: "file"; readonly path: string };
 
 export type ToNode =
   | NodeSetup
-  /** By node, where it listens; null for one that is down. */
+  /** The port of each node, or null if it is down. */
   | { readonly kind: "ports"; readonly ports: readonly (number | null)[] }
   | { readonly kind: "faults"; readonly faults: LinkFaults }
-  /** Do nothing at all for so many milliseconds, as if the process were stopped. */
+  /** Block for this many milliseconds, as if the process were paused. */
   | { readonly kind: "sleep"; readonly duration: number }
   | { readonly kind: "disk"; readonly state: DiskFault };
 
-/** A disk that stalls finishes the sync under way, and no other. */
+/** A stalled disk completes the sync in progress but no later one. */
 export type DiskFault = "stalls" | "is full";
 
 export type FromNode =
   | { readonly kind: "listening"; readonly port: number; readonly words: string }
   | { readonly kind: "full" }
-  /** The node holds writes that its stalled disk does not take. */
+  /** The node has writes that its stalled disk has not synced. */
   | { readonly kind: "stalled" }
-  /** How many messages it has sent since it said so last. */
+  /** The number of messages that the node has sent since its last report. */
   | { readonly kind: "sent"; readonly messages: number }
-  /** The code that it runs does not load, or has thrown. */
+  /** The protocol failed to load or threw an exception. */
   | { readonly kind: "failed"; readonly sentence: string }
-  /** The file is no protocol that a cluster can run. */
+  /** The file is not a protocol that a cluster can run. */
   | { readonly kind: "bad file"; readonly sentence: string };
 
-/** The first packet of a connection. */
+/** The handshake, which is the first frame on a connection. */
 export type Hello = { readonly secret: string; readonly from: number | "clients" };

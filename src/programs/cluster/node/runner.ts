@@ -12,7 +12,7 @@ import type {
 import { isolated, type NodeCode } from "../../../engine/sim/index.ts";
 import { isAnswer } from "../../protocol-file/import.ts";
 
-/** Where a node writes. It says how often it was written to, and how many of these writes are safe. */
+/** A node's stable storage. Of the `writes` writes so far, the first `synced` are durable. */
 export interface Disk {
   readonly writes: number;
   readonly synced: number;
@@ -23,33 +23,33 @@ export interface NodeRunnerOptions<V extends Vocabulary> {
   readonly protocol: Protocol<V>;
   readonly self: NodeId;
   readonly journal: Disk;
-  /** Draws how long timers run, and what steps choose. */
+  /** The source of timer durations and of the steps' random choices. */
   readonly random: Random;
   readonly send: (to: NodeId, message: V["message"]) => void;
   readonly answer: (answer: Answered) => void;
-  /** The protocol's own code has thrown. */
+  /** Called when the protocol throws an exception. */
   readonly onError: (error: unknown) => void;
 }
 
 type Outward<V extends Vocabulary> = Extract<Effect<V>, { readonly kind: "send" | "decide" }>;
 
 /**
- * Runs one node of a protocol on a real clock, disk and network, where the simulator runs it on virtual ones.
+ * Runs one node of a protocol on a real clock, disk and network, as the simulator does on virtual ones.
  *
- * Effects happen in their order: a message or an answer leaves when all that was persisted before it is safe on disk.
- * Meanwhile the node takes further steps.
+ * Invariant: a message or response is released only when everything persisted before it is durable. The node continues
+ * to take steps while it waits for the disk.
  */
 export class NodeRunner<V extends Vocabulary> {
   readonly #options: NodeRunnerOptions<V>;
   readonly #code: NodeCode<V>;
   readonly #timers = new Map<string, NodeJS.Timeout>();
   #state: V["state"];
-  /** What waits for the disk: each effect with the number of writes before it. */
+  /** The effects that are waiting for the disk, each with the number of writes that must be durable first. */
   #outbox: { readonly effect: Outward<V>; readonly after: number }[] = [];
 
   constructor(options: NodeRunnerOptions<V>) {
     this.#options = options;
-    // The journal and the outbox hold on to data while the node takes further steps.
+    // Isolate the protocol's data, because the journal and the outbox keep references to it across later steps.
     this.#code = isolated(options.protocol);
     this.#state = this.#code.initial(options.self);
   }

@@ -3,7 +3,7 @@ import type { Attempt, Grade } from "./schema.ts";
 
 export const isHandedIn = ({ result }: Pick<Grade, "result">): boolean => result.kind !== "not handed in";
 
-/** Separates what belongs to the student and the exercise from what belongs to the attempt that counts. */
+/** Separates the fields about the student and the exercise from those of the attempt that counts. */
 function split(grade: Grade): readonly [Omit<Grade, keyof Attempt>, Attempt] {
   const { student, name, number, email, isUnassigned, exercise, of, download, ...rest } = grade;
   const { marks: _marks, others: _others, ...attempt } = rest;

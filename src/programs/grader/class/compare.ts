@@ -37,15 +37,16 @@ const countedPoints = (points: Points | null): number | null =>
 
 const otherJudge = "another version of the judge";
 const otherJudgeNote =
-  "The earlier report comes from another version of paxoslab, whose judge made other checks. " +
+  "The earlier report comes from another version of paxoslab, whose judge ran different checks. " +
   "To hold everybody to the same standard, grade the whole class with one version.";
 
-/** Each cause is something that differs between the two grades themselves. */
+/** The reasons why two grades differ, derived only from the grades themselves. */
 function causesOf(then: Grade, now: Grade, isOtherVersion: boolean): readonly string[] {
   const causes = [...causesInVerdict(then, now, isOtherVersion), ...causesInCap(then, now)];
   if ((then.marks === undefined) !== (now.marks === undefined))
     return [...causes, "only one of the gradings had a course file"];
-  // A penalty in percent changes along with the verdict, so its size counts only if nothing else differs.
+  // A percentage penalty changes along with the verdict, so a different amount counts as a cause only if nothing else
+  // differs.
   const hasOtherRules = now.marks !== undefined && (rulesOf(then) !== rulesOf(now) || causes.length === 0);
   return hasOtherRules ? [...causes, "the course's rules apply differently"] : causes;
 }
@@ -91,7 +92,7 @@ const verdictOf = ({ result }: Grade): Verdict | null => (result.kind === "judge
 const outcomesOf = ({ cases, disqualified }: Verdict): string =>
   JSON.stringify([disqualified === null, cases.map(({ of, outcome }) => [of, outcome.kind === "passed"])]);
 
-/** The scale, the weights, and the reasons of all changes but the cap. */
+/** A fingerprint of the rules applied: the scale, the weights, and the reasons for all changes except the cap. */
 function rulesOf(grade: Grade): string {
   const { of, cases, changes } = marksOf(grade);
   return JSON.stringify([of, cases, changes.flatMap((change) => (isCap(change) ? [] : change.because))]);

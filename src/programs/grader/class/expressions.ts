@@ -1,10 +1,15 @@
 /**
- * Reads a program as the set of its expressions, in a form that common disguises do not change: without types, without the names
- * that its author chose, and with each constant replaced by its value. A set has no order, so moving lines changes nothing either.
+ * Reduces a program to the set of its expressions, for plagiarism detection.
+ *
+ * Each expression is normalised so that common disguises do not change it: types are dropped, the author's own names
+ * become `x`, constants are inlined, and commutative operands are sorted. For example, `const { round } = b; return
+ * limit > round` and `return other.round < max` both yield `<(.round(x),x)`.
+ *
+ * Invariant: renaming, reformatting and reordering statements leave the set unchanged.
  */
 import { parser } from "@lezer/javascript";
 
-// Submissions are not trusted. This parser reads any text, and deep brackets do not crash it.
+// Submissions are untrusted. This parser accepts any input, and deep nesting does not crash it.
 const typescript = parser.configure({ dialect: "ts" });
 
 type Node = ReturnType<typeof typescript.parse>["topNode"];
@@ -18,7 +23,7 @@ export interface Program {
   readonly skeleton: string;
 }
 
-/** A node of the syntax tree, written down to a depth of one, two and three levels. */
+/** A syntax tree node, serialised to depths of one, two and three levels. */
 type Shape = readonly [string, string, string];
 
 /** These bound the stack and the memory that a submission can use up. */
@@ -46,7 +51,7 @@ const opaque = /^(?:Block|ClassBody|SwitchBody|FunctionExpression)$/;
 const hasScope =
   /^(?:Block|ForStatement|ArrowFunction|Function(?:Declaration|Expression)|MethodDeclaration|Property)$/;
 const counted = /Expression$|^(?:ForOfSpec|ForSpec)$/;
-/** Operators that say the same, or the opposite with the branches exchanged. */
+/** Operators that are equivalent after swapping the operands or the branches. */
 const sameOperator: Readonly<Record<string, string>> = {
   "===": "==",
   "!==": "==",
@@ -109,7 +114,7 @@ class Reader implements Program {
       .filter((part) => part !== declaration);
     if (isScope) this.#scopes.pop();
     const shape = this.#shapeOf(node, parts);
-    // Brackets around a part add nothing, and neither does an empty list.
+    // Skip parentheses around a subexpression and empty lists, which add no information.
     return counted.test(name) && !parts.includes(shape) && shape[0] !== shape[2]
       ? this.#note(shape, node)
       : shape;
@@ -127,7 +132,7 @@ class Reader implements Program {
       if (child.name === "Equals" || children[nth - 1]?.name === "Equals") continue;
       const initialiser = children[nth + 1]?.name === "Equals" ? children[nth + 2] : undefined;
       const value = initialiser && this.#read(initialiser, depth + 1);
-      // A function may as well be declared with `function`.
+      // Functions are not inlined, because they could equally be declared with `function`.
       this.#bind(
         child,
         value === undefined || initialiser!.name.includes("Function") ? ownName : value,
@@ -183,7 +188,7 @@ function childrenOf(node: Node): readonly Node[] {
   return children;
 }
 
-/** The types of a statement's nodes. Those of names are left out, because renaming turns `{ ballot }` into `{ ballot: b }`. */
+/** The node types of a statement. Identifiers are omitted, because renaming turns `{ ballot }` into `{ ballot: b }`. */
 function syntaxOf(statement: Node): string {
   let types = "";
   statement.cursor().iterate(({ name, type }) => {
@@ -204,7 +209,7 @@ function normalised(name: string, parts: readonly Shape[]): Shape {
     case "PostfixExpression":
       return second?.[0] === "!" ? first : branch(name, parts);
     case "BinaryExpression": {
-      // `x as T` has no other part.
+      // `x as T` has only one operand left once the type is dropped.
       if (!second || !third) return first;
       const operator = sameOperator[second[0]] ?? second[0];
       return branch(

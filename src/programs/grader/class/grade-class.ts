@@ -29,9 +29,9 @@ export interface ClassOptions {
   readonly jobs: number;
   /** Treats each path as one submission. */
   readonly isSingle?: boolean;
-  /** The roster, which tells who is who in several downloads. */
+  /** The roster, which identifies the same student across several downloads. */
   readonly members?: readonly Member[];
-  /** Grades only part `index`, counted from 0, of `count` parts. */
+  /** Grades only shard `index` of `count`, numbered from 0. */
   readonly shard?: { readonly index: number; readonly count: number };
   readonly verdicts: VerdictFile;
   /** Without the stubs and solutions, grades have no `likeness`. */
@@ -55,7 +55,8 @@ export async function gradeClass(options: ClassOptions): Promise<ClassReport> {
   });
   await options.verdicts.begin(seed);
   const mine = all.filter((_, place) => place % shard.count === shard.index);
-  // The members of a group have one submission, which gets the same questions for all and is like itself.
+  // A group has one submission. It is attributed to the first member, so that all members get the same test inputs and
+  // are not reported as copying each other.
   const firsts = new Map(all.toReversed().map((found) => [placeOf(found), found]));
   let done = 0;
   const grades = await inParallel(options.jobs, mine, async (found) => {
@@ -75,7 +76,9 @@ export async function gradeClass(options: ClassOptions): Promise<ClassReport> {
   };
 }
 
-/** The folder or archive that holds a student's submission. Two downloads may be two pieces of homework. */
+/**
+ * The folder or archive that contains a student's submission. Different sources may be different homework assignments.
+ */
 const sourceOf = ({ parts: [part] }: StudentSubmission): string =>
   part!.within === undefined ? dirname(part!.path) : join(part!.path, dirname(part!.within));
 
@@ -85,14 +88,14 @@ function joinSources(
   members: readonly Member[],
   isPart: boolean,
 ): Joined {
-  // The other parts of the class may have the rest of somebody's homework.
+  // In a shard, names are joined only at the merge, because other shards may have the rest of a student's work.
   if (isPart) return { grades: all.flatMap(({ grades }) => grades), notes: [] };
-  // Which one is judged first depends on the machine, and the report must not.
+  // Sort, because the order of completion depends on the machine and the report must not.
   const sorted = all.toSorted((a, b) => (`${a.source}\n${a.student}` < `${b.source}\n${b.student}` ? -1 : 1));
   const sources = [...Map.groupBy(sorted, ({ source }) => source).values()].map((its) =>
     ofSubmittedExercises(its.flatMap(({ grades }) => grades)),
   );
-  // What cannot be read may be for any exercise.
+  // An unreadable submission could be for any exercise.
   const isUnread = (grades: readonly Grade[]): boolean =>
     grades.every(({ result }) => result.kind === "not readable" || result.kind === "not handed in");
   const { grades, notes } = withSameNames(
@@ -196,11 +199,11 @@ async function attemptOf(
   };
 }
 
-/** The points in a file from the exercise page count for nothing, but its author expects them. */
+/** Points recorded in a file from the exercise page do not count, so explain any difference to the student. */
 function noteOf({ text, note = "" }: HandedIn & { readonly kind: "text" }, result: Result): string {
   const claimed = claimedPoints(text);
   if (claimed === null || result.kind !== "judged" || claimed === result.verdict.points) return note;
-  return `${note} The file's last line names ${claimed} points; the grader asks other questions, and only its points count.`.trim();
+  return `${note} The file's last line records ${claimed} points, but the grader uses different test inputs, and only its points count.`.trim();
 }
 
 async function resultOf(student: string, handedIn: HandedIn, options: ClassOptions): Promise<Result> {
@@ -227,7 +230,7 @@ async function storedOrJudged(
   if (known !== undefined) return { kind: "judged", ...known };
   try {
     const graded = await graders.grade(submission);
-    // Ctrl-C in a terminal also ends the sandboxes, so the verdict may be wrong.
+    // Ctrl-C in a terminal also kills the sandboxes, so the verdict may be wrong.
     signal?.throwIfAborted();
     await verdicts.note(key, graded);
     return { kind: "judged", verdict: graded.verdict, isolation: graded.isolation };

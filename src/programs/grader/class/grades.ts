@@ -1,7 +1,8 @@
 import { earnedPoints, loadedExercise } from "../../../course/judge/index.ts";
+import { formatCount } from "../../../text/index.ts";
 import type { Change, ClassReport, Grade, Marks, Points } from "./schema.ts";
 
-/** The largest number of points of an exercise: from another row of the report, or else from its judge. */
+/** The maximum points for an exercise, taken from another row of the report or else from its judge. */
 export function allPoints(slug: string, grades: readonly Grade[]): number {
   const row = grades.find(({ exercise }) => exercise === slug);
   return row?.of ?? loadedExercise(slug).cases.reduce((sum, { points }) => sum + points, 0);
@@ -25,7 +26,7 @@ export const uncappedPointsOf = ({ result }: Grade): number =>
 export const basisOf = (grade: Grade): number =>
   grade.marks?.cases === undefined ? pointsOf(grade) : uncappedPointsOf(grade);
 
-/** Whether a change is the course's cap for an unsafe solution. Stored reports tell it only by its reason. */
+/** Whether a change is the course's cap for an unsafe solution. In stored reports, only its reason identifies it. */
 export const isCap = ({ because }: Change): boolean => /^at most [\d.]+% of the points, since /.test(because);
 
 /** The seed of each judged exercise. */
@@ -37,10 +38,10 @@ export function seedsOf(grades: readonly Grade[]): Readonly<Record<string, numbe
   );
 }
 
-/** A sentence for the student, with which somebody can ask the same questions again; none if nothing was judged. */
+/** A line for the student with the seeds that reproduce their test inputs, or no line if nothing was judged. */
 export function seedsText(grades: readonly Grade[]): readonly string[] {
   const seeds = Object.entries(seedsOf(grades)).map(([slug, seed]) => `${slug} ${seed}`);
-  return seeds.length === 0 ? [] : [`Seeds of your questions: ${seeds.join(", ")}.`];
+  return seeds.length === 0 ? [] : [`Seeds of your test inputs: ${seeds.join(", ")}.`];
 }
 
 /** The kinds of isolation that were used. */
@@ -50,13 +51,13 @@ export function isolationsOf({ grades }: ClassReport): readonly string[] {
   ];
 }
 
-/** A sentence about the submission as a whole; null if its cases were judged. */
+/** Describes a problem with the submission as a whole, or returns null if its checks were run. */
 export function problemOf({ exercise, result }: Grade): string | null {
   switch (result.kind) {
     case "judged":
       return result.verdict.disqualified?.sentence ?? null;
     case "not handed in":
-      return `There is no ${exercise}.ts.`;
+      return `${exercise}.ts was not submitted.`;
     case "not readable":
     case "not judged":
       return result.sentence;
@@ -74,11 +75,13 @@ export function classSeedsText(report: ClassReport): string {
   return `Seeds: ${report.exercises.map((exercise, nth) => `${exercise} ${seeds[nth]}`).join(", ")}`;
 }
 
-/** The last line of a report for people: with which seeds and which isolation it was graded. */
+/** The footer of a human-readable report, with the seeds and the isolation that were used. */
 export const gradingText = (report: ClassReport): string =>
   `${classSeedsText(report)}; isolation: ${isolationsOf(report).join(", ") || "nothing was run"}.`;
 
-/** Problems for the instructor: files without a known student, unreadable submissions, and grades in doubt. */
+/**
+ * Problems for the instructor to review: files without a known student, unreadable submissions, and doubtful grades.
+ */
 export function problemsToReview({ grades, leftOut = [] }: ClassReport): readonly string[] {
   const unread = new Set(
     grades.flatMap(({ student, result }) =>
@@ -155,7 +158,7 @@ export function marksOf(grade: Grade): Marks {
   return grade.marks ?? { judged: points, of: grade.of, changes: [], points };
 }
 
-/** Whether the grade has a mark. The rules of a platform decide about missing submissions. */
+/** Whether the grade should be uploaded. Missing submissions are left to the platform's own policy. */
 export const isMarked = (grade: Grade): boolean =>
   grade.result.kind !== "not handed in" || marksOf(grade).changes.length > 0;
 
@@ -164,14 +167,17 @@ export const totalOf = (grades: readonly Grade[]): { readonly points: number; re
   of: rounded(grades.reduce((sum, grade) => sum + marksOf(grade).of, 0)),
 });
 
-/** The sum of a student; null if there is no mark. What was not handed in counts as 0 beside other marks. */
+/** A student's total, or null if no grade has a mark. Otherwise, missing submissions count as 0. */
 export const totalIn = (grades: readonly Grade[]): Points | null =>
   grades.some(isMarked) ? totalOf(grades) : null;
 
 /** Rounds to two decimal places. */
 export const rounded = (points: number): number => Math.round(points * 100) / 100;
 
-/** `−4 (handed in 2 days late), +2 (explained it well)`; empty without changes. Some spreadsheets begin a cell after a semicolon. */
+/**
+ * Formats changes as `−4 (handed in 2 days late), +2 (explained it well)`. It avoids semicolons, at which some
+ * spreadsheets start a new cell.
+ */
 export const changesText = (grade: Grade): string =>
   marksOf(grade)
     .changes.map(({ points, because }) => `${signed(points)} (${because})`)
@@ -208,7 +214,7 @@ export function pointsIn(grade: Grade | undefined): Points | null {
   return { points, of };
 }
 
-/** When the solution was handed in, as the platform says it; null if it does not. */
+/** The submission time as the platform reports it, or null if there is none. */
 export function timeText({ handedIn }: Grade): string | null {
   if (handedIn?.at !== undefined) return handedIn.at;
   return handedIn?.isLate === true ? "late" : null;
@@ -219,7 +225,7 @@ export function fileText(grade: Grade): string | null {
   const { file } = grade;
   if (file === undefined) return null;
   const time = timeText(grade);
-  const size = `${file.size.toLocaleString("en-GB")} ${file.size === 1 ? "byte" : "bytes"}`;
+  const size = formatCount(file.size, "byte");
   return [file.path, size, `SHA-256 ${file.sha256}`, ...(time === null ? [] : [`handed in ${time}`])].join(
     ", ",
   );

@@ -13,7 +13,7 @@ export type ExerciseTexts = (exercise: string) => {
   readonly task?: string;
 };
 
-/** Shorter programs are equal by chance, unless their authors also wrote the same comments. */
+/** Shorter programs can be equal by chance, so they get a digest only if they also have enough comments. */
 const minTokens = 80;
 const minCommentWords = 8;
 

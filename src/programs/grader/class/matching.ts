@@ -1,29 +1,41 @@
-/** Finds a name on a roster. This is the only place that decides whether two names mean the same student. */
+/**
+ * Matches a name or identifier against a roster. This is the only module that decides whether two names mean the same
+ * student.
+ *
+ * `Directory.match` tries a group name, then identifiers (email, platform number, login), then the name, and finally
+ * the suffix of a repository name. For example, `Wei Li_4711` matches the Wei Li whose number is 4711, even if the
+ * roster has two of them; plain `Wei Li` is ambiguous.
+ *
+ * Invariant: a match never guesses silently. If it finds no member, or the evidence conflicts, it has a `doubt`.
+ */
 import { platformOf, type Platform } from "../intake/naming.ts";
 import { nameOf, normalizedName, type Member } from "./roster.ts";
 import type { Grade } from "./schema.ts";
 
-/** What a submission, a row of a table or a course file says about a student. */
+/** What a submission, a spreadsheet row or a course file says about a student. */
 export interface Identity {
-  /** Without the number and the email address; empty if there is nothing else. */
+  /** The name without any number or email address. It is empty if there is nothing else. */
   readonly name: string;
   /** The text from which the name was read, which may also be an account or a repository. */
   readonly written: string;
   readonly email: string | undefined;
   readonly number: string | undefined;
-  /** Who assigned the number. Moodle has a new number for each assignment, and others for groups. */
+  /**
+   * The platform that assigned the number. Moodle assigns new numbers for each assignment, and separate ones for
+   * groups.
+   */
   readonly platform: Platform | null;
 }
 
 export interface Match {
-  /** One student, or the members of a group; empty if it is not known who is meant. */
+  /** One student or the members of a group. Empty if the student could not be identified. */
   readonly members: readonly Member[];
   readonly basis: "decision" | "identifier" | "name" | "group" | "unknown" | "ambiguous" | "contradiction";
-  /** Who may be meant, if that is in doubt. */
+  /** The possible students, if the match is uncertain. */
   readonly candidates: readonly Member[];
-  /** Why the instructor must look at it, as a sentence. A match can have both members and a doubt. */
+  /** Why the instructor must review the match. A match can have both members and a doubt. */
   readonly doubt?: string;
-  /** What precedes the account or the group in the name of a repository. */
+  /** The part of a repository's name before the account or the group. */
   readonly prefix?: string;
 }
 
@@ -42,7 +54,7 @@ export function identityIn(student: string, grades: readonly Grade[]): Identity 
   return identityOf(student, platformOf(download), grades.find(({ email }) => email !== undefined)?.email);
 }
 
-/** For looking up a row of one table in another. */
+/** The identity in a spreadsheet row, for looking that row up in another spreadsheet. */
 export const identityOfRow = (row: Member): Identity => ({
   name: row.student === row.number ? "" : nameOf(row),
   written: row.account ?? row.student,
@@ -51,11 +63,11 @@ export const identityOfRow = (row: Member): Identity => ({
   platform: null,
 });
 
-/** For lists that span several assignments, where a number of Moodle could be that of somebody else. */
+/** Drops a Moodle number, which in a list that spans several assignments could belong to somebody else. */
 export const withoutMoodleNumber = (identity: Identity): Identity =>
   identity.platform === "moodle" ? { ...identity, written: identity.name, number: undefined } : identity;
 
-/** Matches a student of a report that joins several assignments, which may call them exactly as the roster does. */
+/** Matches a student in a report that joins several assignments, where they may already have their roster name. */
 export function matchJoined(identity: Identity, roster: Directory): Match {
   const match = roster.match(identity);
   return match.members[0]?.student === identity.written ? match : roster.match(withoutMoodleNumber(identity));
@@ -83,7 +95,7 @@ export class Directory {
     Record<"email" | "number" | "login" | "fullName" | "name" | "turnedName" | "group", Lookup>
   >;
 
-  /** @param title what messages call the list. */
+  /** @param title how messages refer to this list. */
   constructor(members: readonly Member[], title = "the roster") {
     const index = (keysOf: (member: Member) => readonly (string | null | undefined)[]): Lookup => {
       const entries = members.flatMap((member) =>
@@ -106,7 +118,7 @@ export class Directory {
     };
   }
 
-  /** An identifier outweighs a name, and a name never counts against an identifier. */
+  /** An identifier takes precedence over a name. */
   match(identity: Identity): Match {
     const named = this.#named(identity);
     const group = named.length === 0 ? this.#by.group(normalizedName(identity.name)) : [];
@@ -118,7 +130,7 @@ export class Directory {
     return this.#ambiguous([member, ...others]);
   }
 
-  /** The member in a message. Namesakes are told apart by an identifier. */
+  /** The member's name for messages. Namesakes are distinguished by an identifier. */
   label = (member: Member): string => {
     const name = nameOf(member);
     const isShared = this.#by
@@ -155,7 +167,7 @@ export class Directory {
     return found.find((members) => members.length > 0) ?? [];
   }
 
-  /** Compares the name with the member to whom an identifier points. */
+  /** Checks the name against the member whom an identifier points to. */
   #confirmed(identity: Identity, member: Member, named: readonly Member[]): Match {
     const sure = matched([member], "identifier");
     const isSimilar = sharesWord(identity.name, member);
@@ -210,7 +222,7 @@ export class Directory {
     unmatched(
       "ambiguous",
       candidates,
-      `It fits several students in ${this.#title}: ${this.labels(candidates)}.`,
+      `It matches several students in ${this.#title}: ${this.labels(candidates)}.`,
     );
 }
 
@@ -236,7 +248,10 @@ function conflictOf(identity: Identity, member: Member): string | null {
   return null;
 }
 
-/** Whether a name can be another spelling of the member's, or theirs before a marriage. A missing name always can. */
+/**
+ * Whether a name could be another spelling of the member's name, or their name before marriage. An empty name always
+ * could.
+ */
 function sharesWord(name: string, { words }: Member): boolean {
   const whole = normalizedName(name);
   const isPart = (word: string): boolean =>

@@ -1,11 +1,11 @@
-/** Gives the students of a report the names that people read. */
+/** Chooses the students' display names in a report. */
 import { oneLine } from "../../../course/judge/sentences.ts";
 import { withoutNumber } from "./roster.ts";
 import type { ClassReport, Grade } from "./schema.ts";
 
 const mostListed = 10;
 
-/** Names in a sentence. */
+/** Lists names for a message, truncating a long list. */
 export function namesText(students: readonly string[]): string {
   const more = students.length > mostListed ? `; and ${students.length - mostListed} more` : "";
   const shown = students.slice(0, mostListed).map((name) => oneLine(name));
@@ -13,13 +13,12 @@ export function namesText(students: readonly string[]): string {
 }
 
 /**
- * The name of each student for people to read, each different: `Asha Rao`. Where two have the same name, it is
- * followed by the platform's name.
+ * A unique display name for each student, such as `Asha Rao`. Namesakes are followed by their names on the platform.
  */
 export function displayNames({ grades }: ClassReport): ReadonlyMap<string, string> {
   const plain = new Map<string, string>();
   for (const { student, name } of grades) {
-    // Account names such as raoasha_4711 are known by the number, too.
+    // An account name such as raoasha_4711 keeps its number.
     const known = name ?? (/\s/.test(student) ? withoutNumber(student) : student);
     if (name !== undefined || !plain.has(student)) plain.set(student, known);
   }
@@ -33,8 +32,8 @@ export function displayNames({ grades }: ClassReport): ReadonlyMap<string, strin
 }
 
 /**
- * The report with the names of {@link namesIn}, for formats that people read. With a roster, the students are in
- * the order of the platform's names, which begin with the last name in Canvas.
+ * Replaces the students' names by those of {@link displayNames}, for human-readable formats. With a roster, students
+ * are sorted by their platform names, which in Canvas begin with the last name.
  */
 export function withDisplayNames(report: ClassReport): ClassReport {
   const names = displayNames(report);

@@ -2,7 +2,7 @@
 import type { Verdict } from "../../../course/judge/index.ts";
 import type { Text } from "../intake/entry.ts";
 
-/** Makes the messages of a verdict name the student's file, and in a notebook the cell. */
+/** Rewrites a verdict's messages to refer to the student's own file and, in a notebook, to the cell. */
 export function inOwnFile(verdict: Verdict, { file, notebook }: Text): Verdict {
   const judgedAs = `${verdict.exercise}.ts`;
   if (file === undefined || file.path.endsWith(judgedAs)) return verdict;
@@ -33,7 +33,9 @@ export function inOwnFile(verdict: Verdict, { file, notebook }: Text): Verdict {
   };
 }
 
-/** Why a person must look at a notebook: it may have lost points through the way it was read. Null if there is no such reason. */
+/**
+ * Explains why a notebook needs manual review, if it may have lost points because of how it was read. Otherwise null.
+ */
 export function doubtAbout(verdict: Verdict, { file, notebook }: Text): string | null {
   if (notebook === undefined || verdict.points === verdict.of) return null;
   const { disqualified, cases, points, of } = verdict;
@@ -50,5 +52,5 @@ export function doubtAbout(verdict: Verdict, { file, notebook }: Text): string |
   return `${reasons.join(" ")} That gives ${points} of ${of} points. If ${file?.path} deserves more, correct it and grade again.`;
 }
 
-/** The note of the grade has all of them. */
+/** The grade's note lists all of them. */
 const maxChoices = 3;

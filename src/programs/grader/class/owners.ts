@@ -1,4 +1,12 @@
-/** Decides whose each submission of a class is, from the roster, the platforms' tables and the instructor's decisions. */
+/**
+ * Assigns each submission to its owners, using the roster, the platforms' spreadsheets and the instructor's decisions.
+ *
+ * A submission is matched against the roster directly, or through a spreadsheet that links its platform number to an
+ * email address. Later passes then withdraw matches that the class as a whole contradicts. For example, if `Wei Li_17`
+ * and `Wei Li_23` both match the only Wei Li on the roster by name, neither is assigned.
+ *
+ * Invariant: an instructor's decision in `owners` overrides every other source.
+ */
 import { oneLine } from "../../../course/judge/sentences.ts";
 import { claimedAuthor } from "../intake/hand-in.ts";
 import { isHandedIn } from "./attempts.ts";
@@ -19,7 +27,7 @@ import type { Grade } from "./schema.ts";
 
 /** An entry of `owners` in a course file. */
 export interface Decision {
-  /** As reports name it: `chenwei_5005`. */
+  /** The submission's name in reports, such as `chenwei_5005`. */
   readonly submission: string;
   readonly exercises: readonly string[];
   /** Empty for a submission that counts for nobody. */
@@ -37,7 +45,7 @@ export interface Account {
   readonly rows: readonly Member[];
   readonly match: Match;
   readonly isGroup: boolean;
-  /** The name of the homework in a semester; otherwise empty. */
+  /** The name of the homework in a semester, and otherwise empty. */
   readonly homework: string;
 }
 
@@ -78,7 +86,7 @@ export function accountsIn(
     const found = tables === undefined ? onRoster(identity, sources) : throughTables(identity, roster, lists);
     const rows = found.rows.flatMap((row) => (row.isOfMoodle && participants.get(row.number)) || row);
     const match = decided(student, grades, sources) ?? withAuthorChecked(found.match, grades, roster);
-    // A folder of Moodle that only the instructor can place may have the number of a group.
+    // A Moodle folder that only the instructor's decision identifies may carry a group's number.
     const isUnconfirmed =
       identity.platform === "moodle" && found.match.basis === "unknown" && rows.length === 0;
     const isGroup = found.match.basis === "group" || match.members.length > (isUnconfirmed ? 0 : 1);
@@ -106,8 +114,8 @@ export function accountsIn(
 }
 
 /**
- * Whether a submission without an owner stays out of uploads. Its number still identifies a namesake or a newcomer on
- * the platform, unless it contradicts the roster or may be that of a group in Moodle.
+ * Whether a submission without an owner is left out of uploads. Its number still identifies a namesake or a new student
+ * on the platform, unless it contradicts the roster or could be a Moodle group's number.
  */
 export const isHeldBack = ({ match: { basis }, identity, rows }: Account): boolean =>
   basis === "unknown" ? identity.platform === "moodle" && rows.length === 0 : basis !== "ambiguous";
@@ -144,7 +152,7 @@ function throughTables(
     return { identity, rows, match: direct };
   const matches = rows.map((row) => roster.match(identityOfRow(row)));
   if (link.basis === "group") return { identity, rows, match: { ...link, ...groupOf(matches, rows) } };
-  // A table with only numbers or accounts says nothing that the roster could use.
+  // A spreadsheet with only numbers or accounts gives the roster nothing to match.
   const match = matches[0]!.basis === "unknown" ? direct : matches[0]!;
   return {
     identity: { ...identity, email: identity.email ?? rows[0]!.email },
@@ -153,7 +161,7 @@ function throughTables(
   };
 }
 
-/** Members who have left the course do not keep the others from getting their points. */
+/** Members who have left the course do not prevent the others from getting their points. */
 function groupOf(matches: readonly Match[], rows: readonly Member[]): Partial<Match> {
   const members = [...new Set(matches.flatMap((match) => match.members))];
   const doubts = matches.flatMap(({ doubt }, nth) =>
@@ -203,7 +211,10 @@ function withPrefixesChecked(accounts: readonly Account[], roster: Directory): r
   });
 }
 
-/** A table that lists only one of two namesakes tells whose a file is, unless that student has another submission. */
+/**
+ * A spreadsheet that lists only one of two namesakes identifies a file's owner, unless that student has another
+ * submission.
+ */
 function withTablesAsked(
   accounts: readonly Account[],
   table: Directory,
@@ -226,8 +237,8 @@ function withTablesAsked(
 }
 
 /**
- * One student cannot have two numbers on a platform or two email addresses. If a name leads from two of them to the
- * same member, one belongs to a namesake who is not on the roster, so the name proves nothing.
+ * Withdraws matches by name that conflict. A student cannot have two platform numbers or two email addresses, so if two
+ * of them match the same member by name, one belongs to a namesake who is not on the roster.
  */
 export function withoutRivals(accounts: readonly Account[], roster: Directory): readonly Account[] {
   const claims = accounts.flatMap((account) => account.match.members.map((member) => ({ member, account })));
@@ -237,7 +248,7 @@ export function withoutRivals(accounts: readonly Account[], roster: Directory): 
     if (basis === "decision" || basis === "identifier") return account;
     const rival = members.flatMap((one) => byMember.get(one)!).find((one) => areRivals(account, one.account));
     if (rival === undefined) return account;
-    const doubt = `${oneLine(rival.account.student)} also fits ${roster.labels(members)}, with another number or address.`;
+    const doubt = `${oneLine(rival.account.student)} also matches ${roster.labels(members)}, with a different number or address.`;
     return { ...account, match: unmatched(account.isGroup ? "contradiction" : "ambiguous", members, doubt) };
   });
 }

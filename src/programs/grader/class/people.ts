@@ -6,10 +6,10 @@ import type { Grade, ClassReport } from "./schema.ts";
 import { classSeedOf, inOrder, withMissing } from "./grades.ts";
 
 /**
- * Joins reports: those of several shards, or of several pieces of homework. Students without a submission for an exercise of
- * the other reports get a row for it.
+ * Merges the reports of several shards or homework assignments. Students get an empty row for each exercise that they
+ * did not submit.
  *
- * @param members the roster, which tells who is who in several pieces of homework.
+ * @param members the roster, which identifies the same student across assignments.
  * @throws RangeError if the reports do not belong together.
  */
 export function mergeReports(reports: readonly ClassReport[], members: readonly Member[] = []): ClassReport {
@@ -27,7 +27,7 @@ export function mergeReports(reports: readonly ClassReport[], members: readonly 
   const twice = grades.find((grade, nth) => nth > 0 && sameGrade(grade, grades[nth - 1]!));
   if (twice !== undefined) {
     throw new RangeError(
-      `${twice.student} is in two of the reports (${twice.exercise}): has one been given twice?`,
+      `${twice.student} is in two of the reports (${twice.exercise}). Was the same report given twice?`,
     );
   }
   const leftOut = new Map(reports.flatMap((report) => report.leftOut ?? []).map((one) => [one.path, one]));
@@ -55,41 +55,42 @@ function seedIn(reports: readonly ClassReport[], exercise: string): number {
   const isRegrade = [...students[0]!].some((student) => students[1]!.has(student));
   const areOther = new Set(those.map(({ exercises }) => exercises.join())).size > 1;
   const advice = areOther
-    ? ` If these are two pieces of homework, leave out ${exercise} in one of them: ` +
+    ? ` If these are two assignments, remove ${exercise} from one of them: ` +
       "--from old.json --exercise … --format json --out new.json."
     : isRegrade
-      ? " To see what a regrade has changed, say --from new.json --compare old.json."
+      ? " To see what a regrade has changed, use --from new.json --compare old.json."
       : "";
   throw new RangeError(
-    `The reports do not belong together: both have ${exercise}, but one is of seed ${seed}, another of seed ${other}.${advice}`,
+    `The reports do not belong together: both have ${exercise}, but one has seed ${seed} and another has seed ${other}.${advice}`,
   );
 }
 
 const sameGrade = (a: Grade, b: Grade): boolean => a.student === b.student && a.exercise === b.exercise;
 
-/** A student in one piece of homework. */
+/** A student in one homework assignment. */
 interface Submitter {
   readonly homework: number;
   readonly student: string;
-  /** The student without what belongs to the homework alone: a number of Moodle, or the assignment's name at GitHub. */
+  /** The name without its assignment-specific part: a Moodle number, or the assignment's prefix on GitHub. */
   readonly name: string;
   readonly email: string | undefined;
   readonly member: Member | undefined;
-  /** Whether the name fits several members of the roster, or contradicts it. */
+  /** Whether the name matches several roster members, or contradicts the roster. */
   readonly isInDoubt: boolean;
 }
 
-/** The grades of one or several pieces of homework, and sentences for the instructor. */
+/** The grades of one or more assignments, with notes for the instructor. */
 export interface Joined {
   readonly grades: readonly Grade[];
   readonly notes: readonly string[];
 }
 
 /**
- * Gives students the same name in several pieces of homework, since Moodle has another number for each assignment. A roster or
- * an email address tells who is who. Without them, equal names are one student, unless two have this name in one homework.
+ * Gives each student one name across assignments, since Moodle assigns a new number for each. The roster or an email
+ * address identifies a student. Without either, equal names are taken to be one student, unless the name occurs twice
+ * in one assignment.
  *
- * @param parts grades that were made apart. With an exercise in common, they are of the same homework.
+ * @param parts separately produced grades. Parts that share an exercise belong to the same assignment.
  */
 export function withSameNames(parts: readonly (readonly Grade[])[], roster: readonly Member[]): Joined {
   // Numbers without names belong to one assignment.
@@ -135,7 +136,7 @@ function submittersIn(grades: readonly Grade[], homework: number, roster: Direct
   });
 }
 
-/** How to shorten the names of one piece of homework. */
+/** Returns a function that strips the assignment-specific part from the names in one assignment. */
 function shortNames(grades: readonly Grade[]): (student: string) => string {
   const downloads = grades.flatMap(({ download }) => download ?? []);
   const isFromMoodle =
@@ -150,12 +151,12 @@ function shortNames(grades: readonly Grade[]): (student: string) => string {
   let start = handedIn.size < 2 ? "" : first.slice(0, first.lastIndexOf("-") + 1);
   while (start !== "" && ![...handedIn].every((student) => student.startsWith(start)))
     start = start.slice(0, start.slice(0, -1).lastIndexOf("-") + 1);
-  // Behind the name of an assignment stands an account, and not only a number.
+  // An assignment's prefix is followed by an account name, not just by a number.
   const hasAccounts = [...handedIn].every((student) => /\p{L}/u.test(student.slice(start.length)));
   return (student) => (hasAccounts && student.startsWith(start) ? student.slice(start.length) : student);
 }
 
-/** A text that is equal for the same person. */
+/** A key that is equal for the same person. */
 function keyOf(
   { student, name, email, member, isInDoubt }: Submitter,
   namesakes: readonly Submitter[],
@@ -172,7 +173,7 @@ function keyOf(
   return areSeveral ? `student ${student}` : `name ${normalizedName(name)}`;
 }
 
-/** Different names for all people, by homework and the name there. */
+/** Maps each (assignment, name) pair to a name that is unique to the person. */
 function namesOf(people: ReadonlyMap<string, readonly Submitter[]>): ReadonlyMap<string, string> {
   const named = [...people.values()].map((its) => {
     const [{ student, name, member, email = member?.email }] = its as readonly [Submitter];
@@ -191,7 +192,7 @@ function namesOf(people: ReadonlyMap<string, readonly Submitter[]>): ReadonlyMap
 const hasSeveralNames = (its: readonly Submitter[]): boolean =>
   new Set(its.map(({ student }) => student)).size > 1;
 
-/** Says who was joined by name alone, and who was not. */
+/** Reports which students were joined by name alone, and which could not be joined. */
 function guessesIn(people: ReadonlyMap<string, readonly Submitter[]>): readonly string[] {
   const joined = [...people].flatMap(([key, its]) =>
     key.startsWith("name ") && hasSeveralNames(its) ? its[0]!.name : [],
@@ -202,15 +203,18 @@ function guessesIn(people: ReadonlyMap<string, readonly Submitter[]>): readonly 
     .flat();
   return [
     joined.length > 0 &&
-      `Equal names in several pieces of homework were taken for one student: ${namesText(joined)}. ` +
-        "To be sure, give a list of the class with --roster.",
+      `Equal names in different assignments were assumed to be the same student: ${namesText(joined)}. ` +
+        "To be sure, pass the class roster with --roster.",
     apart.length > 0 &&
       `Several students have the same name, so their homework was not joined: ${namesText(apart.map(({ student }) => student))}. ` +
         "Email addresses tell them apart: grade each homework with a --roster that has them, such as Moodle's grading worksheet.",
   ].filter((note) => note !== false);
 }
 
-/** If most students have another number in the other part, it is homework that cannot be joined. */
+/**
+ * Warns if most students have different numbers in the parts, which suggests separate assignments that cannot be
+ * joined.
+ */
 function notJoinedWarning(
   all: readonly Submitter[],
   byName: ReadonlyMap<string, readonly Submitter[]>,
@@ -218,7 +222,7 @@ function notJoinedWarning(
   const twice = [...byName.values()].filter(hasSeveralNames);
   if (3 * twice.length < all.length) return [];
   return [
-    `The same exercise is in several pieces of homework, so these were not joined: ${namesText(twice.map(([one]) => one!.name))}. ` +
-      "Make a report of each piece with its own exercises: --exercise names them, also with --from.",
+    `The same exercise is in several assignments, so these students were not joined: ${namesText(twice.map(([one]) => one!.name))}. ` +
+      "Make a separate report for each assignment, selecting its exercises with --exercise (which also works with --from).",
   ];
 }

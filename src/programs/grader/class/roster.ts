@@ -8,9 +8,9 @@ import titles from "./roster-titles.json" with { type: "json" };
 export interface Member {
   /** The name in reports, followed by the platform's number if the roster has it. */
   readonly student: string;
-  /** All names that the student's submission may have, normalized by {@link spelling}. */
+  /** All names that the student's submission may have, normalised by {@link normalizedName}. */
   readonly names: readonly string[];
-  /** The name with its last words first, normalized too. */
+  /** Rotations of the name that put its last words first, also normalised. */
   readonly turned: readonly string[];
   /** The words of the name, normalized; empty if the row has no name. */
   readonly words: readonly string[];
@@ -19,7 +19,7 @@ export interface Member {
   /** The platform's number for the student. */
   readonly number: string | null;
   readonly email?: string;
-  /** The account at GitHub, with which the names of repositories end; in lower case. */
+  /** The GitHub account in lower case. Repository names end with it. */
   readonly account?: string;
   /** The group whose submission counts for the student. */
   readonly group?: string;
@@ -29,13 +29,13 @@ export interface Member {
   readonly handedInAt?: string;
   /** The maximum grade of the assignment, which Moodle's grading worksheet has in each row. */
   readonly maximum?: number;
-  /** The row is one of that worksheet, whose numbers belong to one assignment. */
+  /** Set if the row comes from Moodle's grading worksheet, whose numbers are specific to one assignment. */
   readonly isOfMoodle?: true;
-  /** The titles of columns with a time that nothing reads. */
+  /** The headers of columns that contain a time but are not recognised. */
   readonly unreadTimes?: readonly string[];
 }
 
-/** The largest number of rows above the header, such as a title or a date. */
+/** The maximum number of rows above the header, such as a title or a date. */
 const deepestHeader = 20;
 
 /**
@@ -50,13 +50,13 @@ export function readRoster(text: string, file: string, mayBeEmpty = false): read
   if (text.startsWith("PK\u0003\u0004"))
     throw new RangeError(`${file} is an Excel workbook, not a text file; save it as CSV.`);
   const rows = rowsOf(text);
-  if (rows.length === 0) throw new RangeError(`${file} is empty: a row for each student is expected there.`);
+  if (rows.length === 0) throw new RangeError(`${file} is empty, but should have a row for each student.`);
   const header = rows.slice(0, deepestHeader).findIndex((row) => hasStudents(rolesOf(row)));
   if (header === -1 && rows.every((row) => row.filter((cell) => cell !== "").length === 1))
     return rows.map((row) => memberOf({ name: row.find((cell) => cell !== "")! }));
   if (header === -1) {
     throw new RangeError(
-      `${file} has no column with the students' names: call one "Name", or two "First name" and "Last name".`,
+      `${file} has no column with the students' names. Name one column "Name", or two columns "First name" and "Last name".`,
     );
   }
   const roles = rolesOf(rows[header]!);
@@ -64,7 +64,7 @@ export function readRoster(text: string, file: string, mayBeEmpty = false): read
     .map((row) => ({ ...memberOf(cellsOf(row, roles, rows[header]!)), table: basename(file) }))
     .filter(({ student }) => student !== "" && !isNotAStudent(student));
   if (members.length > 0 || mayBeEmpty) return members;
-  throw new RangeError(`${file} has a header and no students below it.`);
+  throw new RangeError(`${file} has a header but no students below it.`);
 }
 
 /** In Classroom 50's roster.csv and scores.csv, `username` is the account at GitHub. Elsewhere it is a login. */
@@ -84,7 +84,7 @@ function studentRows(header: readonly string[], rows: Rows): Rows {
 }
 
 function rowsOf(text: string): readonly (readonly string[])[] {
-  // Excel may state the delimiter in the first line, and a chat puts back-ticks around a table.
+  // Excel may state the delimiter in the first line, and text copied from a chat may be in a code fence.
   const lines = withUnixLineEnds(text).replaceAll(/^```.*\n?/gm, "");
   const [, said] = /^sep=(.)\n/i.exec(lines) ?? [];
   const table = said === undefined ? lines : lines.slice(lines.indexOf("\n") + 1);
@@ -138,11 +138,11 @@ function cellsOf(row: readonly string[], roles: readonly (Role | null)[], titles
   };
 }
 
-/** A time, and no number that Excel could mean as one. */
+/** Whether the text is a written date, as opposed to a number that Excel might interpret as one. */
 const isWrittenTime = (text: string): boolean =>
   /\d\D+\d/.test(text) && (isTime(text, "day first") || isTime(text, "month first"));
 
-/** "Handed in (UTC)" holds for each time in the column. */
+/** A time zone in the header, as in "Handed in (UTC)", applies to every time in the column. */
 function inZoneOf(title: string, time: string): string {
   const zone = zoneOf(title);
   return zone === "" || !isWrittenTime(time) || zoneOf(time) !== "" ? time : `${time} ${zone}`;
@@ -215,7 +215,9 @@ export function nameOf(member: Member): string {
   return first === "" ? last : [`${first} ${last}`, ...more].join(", ");
 }
 
-/** `O'Neil Ben` for `Ben O'Neil`; nobody knows how many words belong to the last name. */
+/**
+ * Gives `O'Neil Ben` for `Ben O'Neil`. It returns every rotation, because the last name may have any number of words.
+ */
 const lastWordsFirst = (name: string): readonly string[] => {
   const words = name.split(" ");
   return words.slice(1).map((_, nth) => [...words.slice(nth + 1), ...words.slice(0, nth + 1)].join(" "));
@@ -253,8 +255,8 @@ export const normalizedName = (text: string): string =>
     .toLowerCase();
 
 /**
- * What a column holds, by its title in the exports of platforms. `either` is the last name beside a first one, as in
- * "Name; Vorname", and the first name beside a last one. `anyTime` is the time of the submission if no other column has it.
+ * The role of a column, by its header in platform exports. `either` is the last name if there is a first-name column,
+ * as in "Name; Vorname", and vice versa. `anyTime` is the submission time unless another column has that role.
  */
 type Role = keyof typeof titles;
 

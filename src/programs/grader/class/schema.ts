@@ -3,7 +3,7 @@ import * as v from "valibot";
 import { fileLimits, requireJsonLimits } from "../../../notebook/files/index.ts";
 import { catalogue, type Verdict } from "../../../course/judge/index.ts";
 
-/** An object that keeps the fields of other versions when it is read. Its type has only the known ones. */
+/** An object schema that preserves unknown fields from other versions, although its type has only the known ones. */
 const object = <Entries extends v.ObjectEntries>(entries: Entries) =>
   v.pipe(v.looseObject(entries) as unknown as v.ObjectSchema<Entries, undefined>, v.readonly());
 const list = <Item extends v.GenericSchema>(item: Item) => v.pipe(v.array(item), v.readonly());
@@ -11,7 +11,7 @@ const optionalText = v.exactOptional(v.string());
 
 const slug = v.pipe(
   v.string(),
-  v.check((text) => catalogue.some((entry) => entry.slug === text), "There is no such exercise."),
+  v.check((text) => catalogue.some((entry) => entry.slug === text), "Unknown exercise."),
 );
 
 const calls = v.optional(list(v.string()));
@@ -55,7 +55,7 @@ const marks = object({
   /** The judge's points on the scale of the course. */
   judged: v.number(),
   of: v.number(),
-  /** What each case counts, if the course weighs them in another way than the judge. */
+  /** The weight of each check, if the course overrides the judge's weights. */
   cases: v.exactOptional(list(v.number())),
   /** The points added or subtracted, with reasons. */
   changes: list(object({ points: v.number(), because: v.string() })),
@@ -82,22 +82,24 @@ const submissionTime = object({
 });
 
 const attemptEntries = {
-  /** The student's name when the homework was graded, on which the questions depend, if the joined report has another. */
+  /**
+   * The student's name at grading time, from which their seed was derived, if the joined report uses a different one.
+   */
   handedInAs: optionalText,
-  /** The name of the group's submission, on which the questions depend. */
+  /** The name of the group's submission, from which its seed was derived. */
   group: optionalText,
   result,
   /** How the solution was found or decoded, if that needed a guess. */
   note: optionalText,
-  /** Why a person must look at this grade, although the solution was judged. */
+  /** Why this grade needs manual review, although the solution was judged. */
   doubt: optionalText,
-  /** The text that was judged, to compare it with others. Of a group, only one member has it. */
+  /** The source that was judged, for similarity checks. In a group, only one member has it. */
   program: optionalText,
   /** Equal for programs that differ only in comments, layout and names; absent for short ones. */
   likeness: optionalText,
   /** The program has the same `likeness` as the solution that comes with the course. */
   isPublished: v.exactOptional(v.literal(true)),
-  /** Reports of older versions do not have it. */
+  /** Absent in reports of older versions. */
   file: v.exactOptional(file),
   handedIn: v.exactOptional(submissionTime),
 };
@@ -112,10 +114,10 @@ const grade = object({
   name: optionalText,
   /** The platform's number on the roster. */
   number: optionalText,
-  /** On the roster, or as the platform says it. It tells two students with the same name apart. */
+  /** From the roster or the platform. It distinguishes students with the same name. */
   email: optionalText,
   exercise: slug,
-  /** The largest number of points. */
+  /** The maximum points. */
   of: v.number(),
   ...attemptEntries,
   /** The name of the student's last file or folder in the download of a platform. */
@@ -137,11 +139,11 @@ const comparison = object({
   differences: list(
     object({ student: v.string(), exercise: slug, before: points, after: points, because: optionalText }),
   ),
-  /** What one has to know of the two gradings. */
+  /** A caveat about comparing the two gradings. */
   note: optionalText,
 });
 
-/** A file among the submissions that was not graded, or that somebody must look at. */
+/** A file among the submissions that was not graded, or that needs review. */
 const leftOut = object({ path: v.string(), because: v.string() });
 
 /** The files that a submission had when a table first gave it this time. */
@@ -155,23 +157,23 @@ const timedFiles = object({
 
 const report = object({
   version: v.literal(1),
-  /** The version of this package that has graded. Releases before 0.2.0 do not say it. */
+  /** The version of this package that did the grading. Absent before release 0.2.0. */
   paxoslab: optionalText,
   /** The class seed, from which each submission's seed is derived with its student and exercise. */
   seed: v.number(),
   /** The class seed of each exercise, if the report joins several pieces of homework. */
   seeds: v.exactOptional(v.record(v.string(), v.number())),
   exercises: list(slug),
-  /** The name of the course or the assignment, from the file of the course. */
+  /** The name of the course or the assignment, from the course file. */
   title: optionalText,
   /** Sorted by student, then in the order of the course. */
   grades: list(grade),
-  /** What the instructor should know of the class as a whole, as sentences. */
+  /** Notes for the instructor about the class as a whole. */
   notes: v.exactOptional(list(v.string())),
   leftOut: v.exactOptional(list(leftOut)),
-  /** In a semester: what the next run needs to notice a table that is older than the download, or newer. */
+  /** In a semester, what the next run needs to detect that a spreadsheet and a download are out of step. */
   timed: v.exactOptional(list(timedFiles)),
-  /** The differences to an earlier grading, if one was given. */
+  /** The differences from an earlier grading, if one was given. */
   compared: v.exactOptional(comparison),
 });
 
@@ -197,5 +199,5 @@ export function parseReport(text: string, name: string): ClassReport {
   } catch (error) {
     throw new RangeError(`${name} is not JSON: ${(error as Error).message}.`, { cause: error });
   }
-  throw new RangeError(`${name} is not a report of "paxoslab grade --format json".`);
+  throw new RangeError(`${name} is not a report from "paxoslab grade --format json".`);
 }

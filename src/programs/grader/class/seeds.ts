@@ -21,7 +21,7 @@ export function classSeedFromText(text: string): number {
   return protectedSeeds.first + Number(digest % BigInt(protectedSeeds.count));
 }
 
-/** The seed of one student's questions for one exercise: an unsigned 32-bit integer. */
+/** The seed of one student's test inputs for one exercise: an unsigned 32-bit integer. */
 export function studentSeed(classSeed: number, student: string, exercise: string): number {
   const names = JSON.stringify([student, exercise]);
   if (!isProtectedSeed(classSeed)) return murmurhash.v3(names, classSeed | 0);
@@ -37,5 +37,5 @@ function keyOf(classSeed: number): Buffer {
   return key;
 }
 
-/** Changing these parameters would change the questions of every recorded seed. */
+/** Changing these parameters would change the test inputs of every recorded seed. */
 const scryptCost = { N: 2 ** 14, r: 8, p: 1 };

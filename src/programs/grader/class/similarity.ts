@@ -1,22 +1,32 @@
 /**
- * Finds the programs of a class that may be copies. An exercise forces much of a correct solution, so two programs are similar only
- * if they share what few others have. docs/grading.md has the measurements behind the thresholds.
+ * Plagiarism detection: finds the programs in a class that may be copies.
+ *
+ * An exercise dictates much of a correct solution, so two programs count as similar only if they share expressions (see
+ * ./expressions.ts) that few others have. docs/grading.md has the measurements behind the thresholds.
+ *
+ * Invariant: programs with the same expressions form one family and count once, so that copying never makes an
+ * expression look common.
  */
 import { readProgram, wordsIn, type Program } from "./expressions.ts";
 import type { ExerciseTexts } from "./likeness.ts";
 
 /** A copy has at least this share of the original's expressions, and of its rare ones. */
 const minShare = 0.8;
-/** One unusual choice makes up to three nested expressions rare, so this stands for three choices. */
+/** One unusual design choice makes up to three nested expressions rare, so this corresponds to three such choices. */
 const minRare = 9;
-/** Chance has one opportunity with the published solution, but one with every classmate. */
+/**
+ * Lower than `minRare`, because a chance match is less likely with one published solution than with any of the
+ * classmates.
+ */
 const minRareOfPublished = 6;
-/** Fewer different programs do not show what is rare, and then only long programs are compared by their expressions. */
+/**
+ * With fewer distinct programs, rarity cannot be estimated, and only long programs are compared by their expressions.
+ */
 const minDifferentPrograms = 8;
 const minRareInSmallClass = 25;
 /** Shorter programs may be the same text by chance. */
 const minExpressionsOfSameText = 12;
-/** Of comments and messages that both programs have. */
+/** The minimum number of words in the comments and messages that two programs share. */
 const minWords = 8;
 
 export interface Authored {
@@ -24,7 +34,7 @@ export interface Authored {
   readonly text: string;
 }
 
-/** A program without what everybody was given. */
+/** One program in a comparison, without the parts that came from the stub or the task. */
 export interface Side extends Authored, Program {
   /** Equal for programs with the same expressions. They count as one, so that copying does not make an expression common. */
   readonly family: string;
@@ -101,7 +111,7 @@ interface Rule {
   readonly isRare: (expression: string) => boolean;
   readonly isRarePhrase: (phrase: string) => boolean;
   readonly minRare: number;
-  /** Those programs of a pair that may be the original. A copy has most of the original, and perhaps more. */
+  /** The programs of a pair that could be the original. A copy contains most of the original, and perhaps more. */
   readonly originals: (one: Side, other: Side) => readonly Side[];
   /** Equal for programs that count as the same text. */
   readonly identityOf: (side: Side) => string;
@@ -116,7 +126,7 @@ function rulesFor(
   const expressions = frequencies(families, (side) => side.expressions.keys());
   const phrases = frequencies(groupsOf(all, variantOf), (side) => side.phrases);
   const isSmallClass = families.length < minDifferentPrograms;
-  // The upper bound keeps both the pairs that are alike by chance and the work linear in the size of the class.
+  // The upper bound keeps both the number of chance matches and the running time linear in the size of the class.
   const limit = Math.min(10, Math.max(3, Math.sqrt(families.length)));
   // In a large class, the most obvious solution is written several times, with other names and layout.
   const isDistinctive = (side: Side): boolean =>

@@ -9,7 +9,7 @@ import type { Graded, Submission } from "../graders.ts";
 import type { Isolation } from "../isolation.ts";
 import { judged } from "./schema.ts";
 
-/** The file of verdicts cannot be written, for example on a full disk. Earlier lines stay valid. */
+/** The verdict file cannot be written, for example because the disk is full. Its earlier lines stay valid. */
 export class VerdictsNotWritten extends Error {
   override readonly name = "VerdictsNotWritten";
 }
@@ -19,10 +19,10 @@ type StoredVerdict = Omit<Graded, "took">;
 /** Stores each verdict as one line, so that an interrupted run can continue. Incomplete lines are ignored. */
 export class VerdictFile {
   readonly #known: ReadonlyMap<string, StoredVerdict>;
-  /** The class seed of the last run; null if the file of verdicts is new. */
+  /** The class seed of the previous run, or null if the file is new. */
   readonly seed: number | null;
   readonly #file: FileHandle | null;
-  /** Concurrent writes may mix. */
+  /** Serialises appends, which could otherwise interleave. */
   readonly #writing = new SerialQueue();
 
   private constructor(lines: readonly Line[], file: FileHandle | null) {
@@ -72,7 +72,7 @@ export class VerdictFile {
         await file.appendFile(`${JSON.stringify(line)}\n`);
         await file.datasync();
       } catch (error) {
-        throw new VerdictsNotWritten("The file of verdicts cannot be written.", { cause: error });
+        throw new VerdictsNotWritten("The verdict file cannot be written.", { cause: error });
       }
     });
   }
@@ -80,7 +80,7 @@ export class VerdictFile {
 
 /** A hash of everything that the verdict depends on. */
 export function keyOf({ exercise, text, seed }: Submission, isolation: Isolation): string {
-  // Judged by what this may say tomorrow, it is another question.
+  // A custom exercise's judge can change between runs, so its script is part of the key.
   const script = catalogue.find(({ slug }) => slug === exercise)?.packed?.script;
   const all = [version, isolation.kind, exercise, seed, text, ...(script === undefined ? [] : [script])];
   return createHash("sha256").update(JSON.stringify(all)).digest("hex");

@@ -19,7 +19,7 @@ export interface Rostered extends Collected {
   readonly roster: Directory;
   /** The name of each member's rows in the report. */
   readonly rows: ReadonlyMap<Member, string>;
-  /** Students who are graded and uploaded although the roster has nobody like them. */
+  /** Students who are graded and uploaded although they match nobody on the roster. */
   readonly notOnRoster: readonly string[];
 }
 
@@ -39,7 +39,7 @@ export function withRoster(
     accountsIn(byStudent(report.grades), { roster, decisions, isJoined }),
     roster,
   );
-  // A roster with times is about one homework.
+  // A roster's times apply to only one assignment.
   const collected = collectWork(accounts, isJoined ? [] : members, roster);
   const unassigned = accounts.filter(({ match }) => match.members.length === 0);
   const rows = rowNames(collected.work, accounts);
@@ -63,7 +63,7 @@ export function withRoster(
   return { ...collected, report: { ...report, grades: named }, roster, rows, notOnRoster };
 }
 
-/** Whether the report joins several pieces of homework, which have their own seeds or their own names for a student. */
+/** Whether the report joins several assignments, which have their own seeds or their own names for a student. */
 export const spansAssignments = ({ seeds, grades }: ClassReport): boolean =>
   seeds !== undefined ||
   grades.some(({ handedInAs, others }) => handedInAs !== undefined && others === undefined);
@@ -89,7 +89,10 @@ function asUnassigned(account: Account): readonly Grade[] {
   }));
 }
 
-/** A different name for each member who needs a row: the platform's, which has the number for uploads, or the roster's. */
+/**
+ * A unique row name for each member who needs one: the platform's name, which has the number for uploads, or else the
+ * roster's.
+ */
 function rowNames(work: readonly Work[], accounts: readonly Account[]): ReadonlyMap<Member, string> {
   const own = Map.groupBy(
     accounts.filter(({ match, isGroup }) => match.members.length === 1 && !isGroup),
@@ -104,7 +107,7 @@ function rowNames(work: readonly Work[], accounts: readonly Account[]): Readonly
       .filter((one) => !hasForeignNumber(one, member))
       .sort((a, b) => rank(b) - rank(a));
     if (account !== undefined) return [[member, account.student]];
-    // If two namesakes have handed in, neither is missing, although it is open who wrote what.
+    // If both namesakes have submitted, neither is missing, even though it is unknown who wrote what.
     const possible = ambiguous.filter(({ match }) => match.candidates.includes(member));
     if (entries.length === 0 && possible.length >= (possible[0]?.match.candidates.length ?? Infinity))
       return [];

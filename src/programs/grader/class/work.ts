@@ -7,7 +7,7 @@ import { platformOf } from "../intake/naming.ts";
 import type { Member } from "./roster.ts";
 import type { Attempt, Grade } from "./schema.ts";
 
-/** The table in which an instructor corrects times. It outweighs all other sources. */
+/** The spreadsheet in which an instructor corrects times. It overrides all other sources. */
 export const ownTimes = "times.csv";
 
 /** Stands for the time of a file that Canvas has not marked as late. */
@@ -16,22 +16,22 @@ export const onTimeInCanvas = "on time according to Canvas";
 /** A submission with its time. */
 export interface Entry {
   readonly account: Account;
-  /** Only those that were handed in. */
+  /** Only the grades of exercises that were submitted. */
   readonly grades: readonly Grade[];
-  /** The row from which it has its time. */
+  /** The spreadsheet row that supplied the time. */
   readonly row?: Member;
 }
 
 export interface Work {
   readonly member: Member;
   readonly entries: readonly Entry[];
-  /** Rows that say that the student has handed in something of which there is no file. */
+  /** Rows that record a submission for which there is no file. */
   readonly withoutFile: readonly Member[];
-  /** Times that differ for the same submission. The last one counts. */
+  /** Conflicting times for the same submission. The last one counts. */
   readonly rivalTimes: readonly (readonly string[])[];
   /** The number of the student's rows in {@link ownTimes}. */
   readonly corrections: number;
-  /** A row that could be about any of several submissions. */
+  /** A row that could refer to any of several submissions. */
   readonly unplaced?: Member;
 }
 
@@ -45,7 +45,7 @@ export interface Collected {
   readonly strayRows: readonly Member[];
 }
 
-/** Whether nothing says if the attempt was on time. Canvas marks late files, so its others were. */
+/** Whether it is unknown if the attempt was on time. Canvas marks late files, so its unmarked files were on time. */
 export const lacksTime = ({ handedIn }: Attempt, { download = "" }: Grade): boolean =>
   handedIn?.at === undefined && (handedIn?.isLate === true || platformOf(download) !== "canvas");
 
@@ -77,7 +77,7 @@ export function collectWork(
       row.isOfMoodle && !isRenamed ? "worksheet" : "others",
     );
     const found = workOf(member, accountsOf.get(member) ?? [], worksheet, others);
-    // The missing file may be one whose owner is in doubt, which is listed already.
+    // The missing file may be one with an uncertain owner, which is already reported.
     return inDoubt.has(member) ? { ...found, withoutFile: [] } : found;
   });
   const isStray = (row: Member): boolean => {
@@ -140,7 +140,10 @@ const timesIn = (rows: readonly Member[]): readonly string[] => rows.map(({ hand
 const needsTime = ({ grades }: Entry): boolean =>
   grades.some((grade) => attemptsOf(grade).some((attempt) => lacksTime(attempt, grade)));
 
-/** A row is about the submissions that lack a time. Without any, it corrects the only one, or the worksheet. */
+/**
+ * The submissions that a row applies to: those without a time, or else the only one, or else those timed by the
+ * worksheet.
+ */
 function targetsAmong(entries: readonly Entry[]): readonly Entry[] {
   const timeless = entries.filter(needsTime);
   if (timeless.length > 0) return timeless;
@@ -183,7 +186,7 @@ export function gradesOf({ member, entries }: Work, student: string): readonly G
   });
 }
 
-/** Records under which name an attempt was judged. A group's number must not pass for that of a member. */
+/** Records the name under which an attempt was judged. A group's number must not be mistaken for a member's. */
 function creditedTo(student: string, member: Member, account: Account, attempt: Attempt): Attempt {
   if (!account.isGroup)
     return student === account.student ? attempt : { handedInAs: account.student, ...attempt };

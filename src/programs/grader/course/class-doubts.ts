@@ -1,4 +1,6 @@
-/** The doubts of `paxoslab grade`, where roster and course file are both optional. */
+/**
+ * Collects the items that need review after `paxoslab grade`, where the roster and the course file are both optional.
+ */
 import { marksOf } from "../class/grades.ts";
 import { withDisplayNames } from "../class/members.ts";
 import { isHeldBack } from "../class/owners.ts";
@@ -43,7 +45,7 @@ export function doubtsAboutClass(
       .map((grade) => ({ ...grade, student: roster.label(member) })),
   );
   const uploaded = strangers.flatMap(({ account, grades }) => (isHeldBack(account) ? [] : grades));
-  // Whoever is merely missing from the roster is graded all the same, with a warning.
+  // A student who is merely missing from the roster is still graded, with a warning.
   const open = accounts.filter((one) => one.match.basis !== "unknown" || isHeldBack(one));
   const daysLate = daysLateIn(course, report.exercises, roster.members);
   return [

@@ -34,29 +34,32 @@ export interface Course {
   readonly file: string;
   /** The name of the course or the assignment, for the pages of students. */
   readonly title: string | null;
-  /** Folders of exercises that it adds, relative to the file. */
+  /** The folders of custom exercises, relative to the course file. */
   readonly exercises: readonly string[];
   /** The points of exercises, if they differ from the judge's. */
   readonly points: ReadonlyMap<string, number>;
-  /** The pieces of homework of a semester, in the order of the file. */
+  /** The homework assignments of a semester, in the order of the file. */
   readonly homework: readonly Homework[];
   /** The deadline of each exercise, as written. */
   readonly deadlines: ReadonlyMap<string, string>;
-  /** What comes first in times such as 1/12/2026, if the file says so. */
+  /** How to read a date such as 1/12/2026, if the file specifies that. */
   readonly dates: DayOrder | null;
   /** How late a submission may be without a deduction, in milliseconds. */
   readonly grace: number;
   readonly late: LateRule | null;
-  /** Later deadlines of single students. */
+  /** Extended deadlines for individual students. */
   readonly extensions: readonly Extension[];
-  /** What cases count, by parts of their names, for exercises in which they do not count what the judge says. */
+  /** For each exercise with custom weights, the weight of each check, keyed by a part of its name. */
   readonly weights: ReadonlyMap<string, ReadonlyMap<string, number>>;
-  /** The largest share of an exercise's points for a solution with which a whole run goes wrong. */
+  /**
+   * The maximum share of an exercise's points for an unsafe solution, which is one that fails in a run of the whole
+   * protocol.
+   */
   readonly unsafe: ReadonlyMap<string, number>;
   readonly adjust: readonly Adjustment[];
-  /** Exercises that do not count for single students. */
+  /** Exercises that do not count for individual students. */
   readonly excused: readonly Exemption[];
-  /** Whose the submissions are that the roster leaves in doubt. */
+  /** The instructor's decisions about submissions whose owner is uncertain. */
   readonly owners: readonly Decision[];
   /** The day after which `paxoslab semester` asks the instructor to delete the names, as written. */
   readonly keepUntil: string | null;
@@ -67,20 +70,22 @@ export interface Homework {
   readonly name: string;
   readonly exercises: readonly string[];
   readonly deadline: string | null;
-  /** Replaces the rule of the course. The free days are always those of the course. */
+  /** Overrides the course's late rule, except that free days are always counted across the course. */
   readonly late: LateRule | null;
 }
 
 export interface LateRule {
   /** The deduction per started day: points, or a share of the exercise's points. */
   readonly perDay: { readonly amount: number; readonly isShare: boolean };
-  /** After more days than this that are not free, a submission gets no points. */
+  /** A submission that is later than this, not counting free days, gets no points. */
   readonly most: number;
-  /** Days for which a student loses nothing, in the whole course. */
+  /** The number of penalty-free late days that each student has for the whole course. */
   readonly free: number;
 }
 
-/** The exercises whose solutions learners do not get. Those that the course adds must be known. @throws RangeError */
+/**
+ * The exercises whose solutions are hidden from learners. Custom exercises must be registered first. @throws RangeError
+ */
 export const hiddenSolutionsIn = (text: string, file: string): readonly string[] =>
   inFile(file, () => {
     const hidden = (parsed(text) as Fields)["hideSolutions"] ?? [];
@@ -91,7 +96,9 @@ export const hiddenSolutionsIn = (text: string, file: string): readonly string[]
     return hidden.map(String);
   });
 
-/** The folders of exercises that a course adds: they have to be known before the rest is read. @throws RangeError */
+/**
+ * The folders of a course's custom exercises, which must be registered before the rest is parsed. @throws RangeError
+ */
 export const exercisesIn = (text: string, file: string): readonly string[] =>
   inFile(file, () => foldersIn((parsed(text) as Fields)["exercises"]));
 
@@ -104,7 +111,7 @@ function foldersIn(value: unknown): readonly string[] {
 
 function titleIn(value: unknown): string {
   if (typeof value === "string" && value.trim() !== "") return value.trim();
-  throw new RangeError('title must be a text, for example "Distributed Systems, homework 2".');
+  throw new RangeError('title must be a string, for example "Distributed Systems, homework 2".');
 }
 
 const keys =
@@ -156,12 +163,12 @@ export const readCourse = (text: string, file: string): Course =>
 
 function homeworkOf(value: unknown = {}, order: DayOrder | null): readonly Homework[] {
   if (!isFields(value))
-    throw new RangeError(
-      'homework must hold names with values, for example "hw1: { exercises: [ballots] }".',
-    );
+    throw new RangeError('homework must be a mapping, for example "hw1: { exercises: [ballots] }".');
   const all = Object.entries(value).map(([name, its]): Homework => {
     if (!/^[\p{L}\p{N}][\p{L}\p{N}_-]*$/u.test(name) || name.toLowerCase() === "total")
-      throw new RangeError(`"${name}" cannot be the name of a homework and its folder: use one like hw1.`);
+      throw new RangeError(
+        `"${name}" is not a valid name for a homework and its folder. Use a name like hw1.`,
+      );
     const { exercises, deadline, late } = fieldsOf(its, name, ["exercises", "deadline", "late"]);
     const listed = typeof exercises === "string" ? [exercises] : listOf(exercises, `exercises of ${name}`);
     if (listed.length === 0) throw new RangeError(`${name} needs "exercises".`);
@@ -173,14 +180,14 @@ function homeworkOf(value: unknown = {}, order: DayOrder | null): readonly Homew
     };
   });
   const twice = all.flatMap(({ exercises }) => exercises).find((slug, nth, its) => its.indexOf(slug) < nth);
-  if (twice !== undefined) throw new RangeError(`homework has ${twice} twice: keep it in one place.`);
+  if (twice !== undefined) throw new RangeError(`${twice} appears twice under homework. List it only once.`);
   return all;
 }
 
 const byExercise = (value: unknown, place: string): Fields =>
   value === undefined ? {} : fieldsOf(value, place, slugs(), "exercise");
 
-/** What is written for all exercises at once, or for each. */
+/** Expands a value that is given either once for all exercises or per exercise. */
 const forExercises = (value: unknown, place: string): readonly (readonly [string, unknown])[] =>
   typeof value === "string" ? slugs().map((slug) => [slug, value]) : Object.entries(byExercise(value, place));
 
@@ -199,10 +206,10 @@ function lateRule(value: unknown, place: string, known: readonly string[]): Late
   const amount = numberIn(number);
   const isShare = unit === "%";
   if (!(amount >= 0) || (isShare && amount > 100))
-    throw new RangeError(`perDay of ${place} must be a share such as 10%, or a number of points.`);
+    throw new RangeError(`perDay of ${place} must be a percentage such as 10%, or a number of points.`);
   if (amount > 0 && amount < 1 && unit === "")
     throw new RangeError(
-      `perDay of ${place}: ${number} may be a share or points. Write "${rounded(100 * amount)}%" or "${number} points".`,
+      `perDay of ${place}: ${number} could mean a percentage or points. Write "${rounded(100 * amount)}%" or "${number} points".`,
     );
   return {
     perDay: { amount: isShare ? amount / 100 : amount, isShare },
@@ -230,7 +237,7 @@ function unsafeOf(value: unknown): Course["unsafe"] {
       const [number, unit] = numberAndUnit(share);
       const percent = numberIn(number);
       if (unit === "%" && percent >= 0 && percent <= 100) return [slug, percent / 100];
-      throw new RangeError("unsafe must be a share such as 50%, or one for each exercise.");
+      throw new RangeError("unsafe must be a percentage such as 50%, or one for each exercise.");
     }),
   );
 }

@@ -1,4 +1,7 @@
-/** Lists every guess and every disagreement between the inputs, each with the edit that settles it. */
+/**
+ * Finds what the instructor must review: every guess and every conflict between the inputs, with the edit that resolves
+ * it.
+ */
 import { oneLine } from "../../../course/judge/sentences.ts";
 import { csvTable } from "../../../notebook/files/index.ts";
 import { attemptsOf, isHandedIn } from "../class/attempts.ts";
@@ -15,9 +18,9 @@ import { isTime, type DayOrder } from "./times.ts";
 
 export interface Doubt {
   readonly text: string;
-  /** What it is about, one item on each line. Where possible, the lines can be pasted into the file to edit. */
+  /** The affected items, one per line. Where possible, the lines can be pasted into the file that needs editing. */
   readonly lines?: readonly string[];
-  /** Whether `paxoslab grade` only warns of it, and still exits with 0. */
+  /** If set, `paxoslab grade` only prints a warning and still exits with 0. */
   readonly isMild?: true;
 }
 
@@ -25,12 +28,14 @@ export interface Doubt {
 export interface Places {
   readonly roster: string;
   readonly course: string;
-  /** In a semester: the name of the homework, and its table of times. Otherwise times are in the roster. */
+  /**
+   * In a semester, the homework's name and the path of its times spreadsheet. Otherwise, times come from the roster.
+   */
   readonly homework?: { readonly name: string; readonly times: string };
 }
 
 /**
- * Asks for the times of some students, in the table that is really read.
+ * Asks the instructor to enter some students' times in the spreadsheet that is actually read.
  *
  * @param lead the text up to and including the verb of the request.
  */
@@ -42,7 +47,7 @@ export function askForTimes(lead: string, students: readonly string[], { homewor
   return { text: `${lead} their times in ${homework.times}:`, lines: table.trimEnd().split(/\r?\n/) };
 }
 
-/** Submissions whose owner is in doubt, as entries for `owners` in the course file. */
+/** Lists the submissions with an uncertain owner, as entries to paste under `owners` in the course file. */
 export function doubtsAboutOwners(
   accounts: readonly Account[],
   { work }: Collected,
@@ -69,7 +74,7 @@ export function doubtsAboutOwners(
   return [
     {
       text:
-        `It is not certain whose these submissions are. Correct ${places.roster}, or add these lines under "owners:" in ` +
+        `The owners of these submissions are uncertain. Correct ${places.roster}, or add these lines under "owners:" in ` +
         `${places.course} and replace WHO with a name, an email address, a list of them, or "nobody":`,
       lines: [...entries, ...(idle.length === 0 ? [] : [`# Without a submission: ${namesText(idle)}.`])],
     },
@@ -128,7 +133,7 @@ export function doubtsAboutTables(
       lines: withoutFile,
     },
     {
-      text: `These rows fit no student in ${places.roster}, or several. Correct their name or email address, or delete them:`,
+      text: `These rows match no student in ${places.roster}, or several. Correct their name or email address, or delete them:`,
       lines: strayRows.map((row) => rowText([row.student, row.email].filter(Boolean).join(" "), row)),
     },
     {
@@ -142,10 +147,10 @@ export function doubtsAboutTables(
 }
 
 /**
- * Submissions whose lateness is guessed.
+ * Lists the submissions whose lateness had to be guessed.
  *
- * @param grades under the names by which a table can refer to the students.
- * @param tables their rows may have times in a column with an unknown title.
+ * @param grades with the names by which a spreadsheet can refer to the students.
+ * @param tables spreadsheet rows, which may have times in a column with an unrecognised header.
  */
 export function doubtsAboutTimes(
   grades: readonly Grade[],
@@ -202,9 +207,9 @@ function unreadColumnsText(rows: readonly Member[]): string {
 }
 
 /**
- * Adjustments that may not mean what they do.
+ * Lists adjustments that may not do what the instructor intended.
  *
- * @param grades with the marks of the course.
+ * @param grades with the course's marks applied.
  */
 export function doubtsAboutPoints(grades: readonly Grade[], { adjust, file }: Course): readonly Doubt[] {
   const exercises = new Set(grades.map(({ exercise }) => exercise));

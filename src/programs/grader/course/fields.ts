@@ -1,15 +1,15 @@
-/** Reads the values of a course file. Each function throws a RangeError that names the place. */
+/** Parses the values of a course file. Each function throws a RangeError that says where the problem is. */
 import { catalogue } from "../../../course/judge/index.ts";
 import { parseYaml } from "../../../notebook/files/yaml/index.ts";
 import { nearest } from "../../../protocols/core/index.ts";
 import { isTime, twoMeanings, type DayOrder } from "./times.ts";
 
-/** What stands in a file of a course: names with values, which are all texts. */
+/** A YAML mapping in a course file. All scalars are strings. */
 export type Fields = Readonly<Record<string, unknown>>;
 
 export const slugs = (): readonly string[] => catalogue.map(({ slug }) => slug);
 
-/** Says in which file a problem is. @throws RangeError */
+/** Prefixes any RangeError from `work` with the file's name. @throws RangeError */
 export function inFile<T>(file: string, work: () => T): T {
   try {
     return work();
@@ -20,15 +20,14 @@ export function inFile<T>(file: string, work: () => T): T {
 }
 
 export const parsed = (text: string): unknown =>
-  // As texts, student numbers keep leading zeros, and the name "No" does not become false.
+  // Parse scalars as strings, so that student numbers keep leading zeros and the name "No" does not become false.
   parseYaml(text, { schema: "failsafe" }) ?? {};
 
 export const isFields = (value: unknown): value is Fields =>
   typeof value === "object" && value !== null && !Array.isArray(value);
 
 export function fieldsOf(value: unknown, place: string, known: readonly string[], noun = "key"): Fields {
-  if (!isFields(value))
-    throw new RangeError(`${place} must hold names with values, for example "${known[0]}: …".`);
+  if (!isFields(value)) throw new RangeError(`${place} must be a mapping, for example "${known[0]}: …".`);
   for (const key of Object.keys(value)) requireKnown(key, known, noun, place);
   return value;
 }
@@ -36,8 +35,8 @@ export function fieldsOf(value: unknown, place: string, known: readonly string[]
 export function requireKnown(word: string, known: readonly string[], noun: string, place: string): string {
   if (known.includes(word)) return word;
   const meant = nearest(word, known);
-  const advice = meant === null ? `there are ${known.join(", ")}.` : `did you mean "${meant}"?`;
-  throw new RangeError(`There is no ${noun} "${word}" (${place}); ${advice}`);
+  const advice = meant === null ? `expected one of ${known.join(", ")}.` : `did you mean "${meant}"?`;
+  throw new RangeError(`Unknown ${noun} "${word}" (${place}); ${advice}`);
 }
 
 export function listOf(value: unknown, place: string): readonly unknown[] {
@@ -46,7 +45,7 @@ export function listOf(value: unknown, place: string): readonly unknown[] {
   throw new RangeError(`${place} must be a list: begin each entry with "- ".`);
 }
 
-/** A number; NaN for other texts. */
+/** Parses a decimal number, or returns NaN. */
 export const numberIn = (value: unknown): number =>
   typeof value === "string" && /^[+-]?\d+(\.\d+)?$/.test(value.trim()) ? Number(value) : Number.NaN;
 
@@ -58,7 +57,7 @@ export function textIn(fields: Fields, key: string, place: string): string {
 
 export function orderOf(value: unknown): DayOrder {
   if (value === "day first" || value === "month first") return value;
-  throw new RangeError(`dates must be "day first" or "month first": it says what 1/12/2026 means.`);
+  throw new RangeError(`dates must be "day first" or "month first", which determines what 1/12/2026 means.`);
 }
 
 export function timeOf(value: unknown, place: string, order: DayOrder | null): string {
@@ -67,8 +66,8 @@ export function timeOf(value: unknown, place: string, order: DayOrder | null): s
   const days = twoMeanings(written);
   throw new RangeError(
     days === null
-      ? `${place} must be a day or a time such as 2026-12-01 23:59.`
-      : `${place}: ${written} may be ${days.join(" or ")}. Write "dates: day first" or "dates: month first".`,
+      ? `${place} must be a date or a time such as 2026-12-01 23:59.`
+      : `${place}: ${written} could mean ${days.join(" or ")}. Write "dates: day first" or "dates: month first".`,
   );
 }
 
@@ -87,7 +86,9 @@ export function graceOf(value: unknown): number {
   const form = /^(\d+(?:\.\d+)?) *(m|min(?:ute)?s?|h|hours?|d|days?)$/i;
   const [, count, unit] = form.exec(typeof value === "string" ? value.trim() : "") ?? [];
   if (unit !== undefined) return Number(count) * units[unit[0]!.toLowerCase()]!;
-  throw new RangeError(`grace must be a time with its unit, for example "15 minutes", "2 hours" or "1 day".`);
+  throw new RangeError(
+    `grace must be a duration with a unit, for example "15 minutes", "2 hours" or "1 day".`,
+  );
 }
 
 /** The number and the unit of `10 %` or `0.5 points`. */

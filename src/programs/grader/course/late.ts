@@ -1,3 +1,12 @@
+// Applies deadlines and late penalties to one student's attempts.
+//
+// A student has a budget of free late days for the whole course, and may have several attempts at an exercise. The best
+// attempt depends on how many free days its homework gets, so `allocateFreeDays` solves this as a knapsack problem. For
+// example, with one free day and two homeworks that are each a day late, the day goes to the one whose penalty is
+// larger.
+//
+// Invariant: the allocation maximises the student's final points, and never uses more days than the budget.
+
 import { attemptsOf, isHandedIn } from "../class/attempts.ts";
 import { rounded } from "../class/grades.ts";
 import type { Change, Grade, Marks, ClassReport } from "../class/schema.ts";
@@ -7,24 +16,24 @@ import type { Course, LateRule } from "./course.ts";
 import type { Extension } from "./records.ts";
 import { momentOf, zoneOf, orderAmong, twoMeanings, type DayOrder } from "./times.ts";
 
-/** One attempt at an exercise, and its points before anything is taken off for being late. */
+/** One attempt at an exercise, with its points before any late penalty. */
 export interface Judged extends Pick<Marks, "judged" | "of"> {
   readonly grade: Grade;
-  /** The final points, after the instructor's adjustments, for those that the late rule leaves. */
+  /** Applies the instructor's adjustments to the points that remain after the late penalty. */
   readonly adjusted: (points: number) => number;
 }
 
 export interface LateRules {
   readonly course: Course;
-  /** Of this student. */
+  /** This student's extensions. */
   readonly extensions: readonly Extension[];
   readonly order: DayOrder | null;
 }
 
 interface Arrival extends Judged {
-  /** After the student's own deadline, with a day that has begun. */
+  /** Days after the student's own deadline, rounded up. */
   readonly days: number;
-  /** The student's own deadline in milliseconds; exercises with the same one are one piece of homework. Null without one. */
+  /** The student's own deadline in milliseconds, or null. Exercises with the same deadline form one homework. */
   readonly until: number | null;
   readonly told: readonly Change[];
   /** The rule of its homework, or else of the course. */
@@ -93,11 +102,11 @@ const bestOf = (attempts: Attempts, free: number): Arrival =>
   attempts.toSorted((a, b) => pointsLeft(b, free) - pointsLeft(a, free) || a.days - b.days)[0]!;
 
 /**
- * How many free days each piece of homework gets, so that the student has the most points. Of equal uses, the one with the
- * fewest days counts, and then the one that helps earlier homework.
+ * Returns the number of free days for each homework that maximises the student's points. Ties go to the allocation that
+ * uses the fewest days, and then to the one that favours earlier homework.
  */
 function allocateFreeDays(homework: readonly (readonly Attempts[])[], budget: number): readonly number[] {
-  /** For each number of used days, the best use for the homework so far. */
+  /** For each number of days used, the best allocation over the homework so far. */
   let best: readonly Allocation[] = [{ cents: 0, free: [] }];
   for (const together of homework) {
     const longest = Math.max(...together.flat().map(({ days }) => days));
@@ -117,13 +126,13 @@ function allocateFreeDays(homework: readonly (readonly Attempts[])[], budget: nu
 }
 
 interface Allocation {
-  /** Whole numbers, since a sum of fractions depends on its order. */
+  /** Hundredths of a point. Integers are used because a floating-point sum depends on its order. */
   readonly cents: number;
-  /** The free days of each piece of homework. */
+  /** The free days given to each homework. */
   readonly free: readonly number[];
 }
 
-/** The points that a late submission loses if so many days are free. */
+/** The points that a late submission loses if `free` of its late days are free. */
 function costOf({ days, judged, of, late }: Arrival, free: number): number {
   if (late === null) return 0;
   const paid = Math.max(0, days - free);
@@ -144,7 +153,7 @@ function arrival(one: Judged, { course, extensions, order }: LateRules): Omit<Ar
     .find(({ until }) => endOf(until) > endOf(deadline));
   const until = endOf(longest?.until ?? deadline);
   const extended = longest === undefined ? [] : [{ points: 0, because: extensionText(longest) }];
-  // Canvas says that it came after the deadline of the class, and not when.
+  // Canvas reports only that a submission missed the class's deadline, not when it arrived.
   if (handedIn?.at === undefined) {
     const isLate = handedIn?.isLate === true;
     return { ...one, days: isLate && longest === undefined ? 1 : 0, until, told: isLate ? extended : [] };
@@ -186,7 +195,7 @@ const extensionText = ({ until, because }: Extension): string =>
 interface FreeDays {
   readonly budget: number;
   readonly sum: number;
-  /** Where they are used. */
+  /** The exercises on which they are used. */
   readonly exercises: readonly string[];
 }
 
@@ -212,9 +221,10 @@ function freeDaysText(free: number, days: number): string {
 }
 
 /**
- * What comes first in the class's dates: as the course says, or as 13/12/2026 in another row shows.
+ * The day/month order of the class's dates, from the course file or inferred from an unambiguous date such as
+ * 13/12/2026.
  *
- * @throws RangeError if a time that a deadline needs may mean two days.
+ * @throws RangeError if a submission time that matters for a deadline stays ambiguous.
  */
 export function dayOrderOf(report: ClassReport, course: Course, members: readonly Member[]): DayOrder | null {
   if (course.dates !== null) return course.dates;
@@ -231,11 +241,11 @@ export function dayOrderOf(report: ClassReport, course: Course, members: readonl
   if (order !== null || unclear === undefined) return order;
   const { student, at } = unclear;
   throw new RangeError(
-    `When ${student} handed in, "${at}", may be ${twoMeanings(at)!.join(" or ")}, and no other row settles it. ` +
+    `${student}'s submission time "${at}" could mean ${twoMeanings(at)!.join(" or ")}, and no other row settles it. ` +
       `Write "dates: day first" or "dates: month first" in ${course.file}.`,
   );
 }
 
-/** Submissions for which it matters when they came. */
+/** The submitted grades of exercises that have a deadline. */
 const withDeadline = ({ grades }: ClassReport, { deadlines }: Course): readonly Grade[] =>
   grades.filter(({ exercise, result }) => deadlines.has(exercise) && result.kind !== "not handed in");

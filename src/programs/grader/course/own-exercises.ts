@@ -1,4 +1,4 @@
-/** Exercises that a course adds to those of the package. */
+/** Loads a course's custom exercises. */
 import { existsSync, statSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
 import { build, type BuildOptions, type Plugin } from "esbuild";
@@ -12,10 +12,10 @@ import {
 import { notFoundMessage } from "../../../text/index.ts";
 
 /**
- * Adds exercises that stand in folders of the course to those of the package.
+ * Registers the custom exercises in the course's folders alongside the built-in ones.
  *
- * @param folders as the course file has them: relative to it.
- * @throws RangeError in a sentence if one of them is no exercise, or does not judge its own solution and bugs rightly.
+ * @param folders relative to the course file.
+ * @throws RangeError if a folder is not a valid exercise, or its judge misjudges its own solution or planted bugs.
  */
 export async function addExercises(folders: readonly string[], courseFile: string): Promise<void> {
   for (const folder of folders) {
@@ -23,7 +23,7 @@ export async function addExercises(folders: readonly string[], courseFile: strin
     await addCourseExercise(packed);
     const [first] = misjudged(await loadExercise(packed.slug));
     if (first !== undefined)
-      throw new RangeError(`${packed.slug}/judge.ts: ${first}. Fix its cases before you grade with them.`);
+      throw new RangeError(`${packed.slug}/judge.ts: ${first}. Fix its checks before you grade with them.`);
   }
 }
 
@@ -32,7 +32,7 @@ async function pack(folder: string): Promise<PackedExercise> {
   const file = join(folder, "judge.ts");
   if (!/^[a-z][a-z0-9-]*$/.test(slug))
     throw new RangeError(
-      `The folder of an exercise has its name: lower-case letters, digits and hyphens, not "${slug}".`,
+      `An exercise is named after its folder, so "${slug}" must consist of lower-case letters, digits and hyphens.`,
     );
   if (!existsSync(file))
     throw new RangeError(`${notFoundMessage("File", file)} (it defines how "${slug}" is judged)`);
@@ -45,7 +45,7 @@ async function pack(folder: string): Promise<PackedExercise> {
   }
 }
 
-/** A file with all that it imports, as one module of JavaScript for Node. */
+/** Bundles a file with its imports into one JavaScript module for Node. */
 export async function bundled(
   file: string,
   options: Pick<BuildOptions, "logLevel" | "tsconfigRaw"> = {},
@@ -62,7 +62,7 @@ export async function bundled(
   return outputFiles[0]!.text;
 }
 
-/** What it imports of the course is not bundled: a value has to be of the same class everywhere. */
+/** Leaves imports of this package external, so that its classes have a single identity everywhere. */
 const externalCoursePlugin: Plugin = {
   name: "the package as it is",
   setup(building) {

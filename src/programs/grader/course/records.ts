@@ -1,4 +1,4 @@
-/** The parts of a course file that are about single students. */
+/** The entries of a course file that concern individual students. */
 import type { Decision } from "../class/owners.ts";
 import { fieldsOf, numberIn, requireKnown, slugs, textIn, timeOf, type Fields } from "./fields.ts";
 import type { DayOrder } from "./times.ts";
@@ -10,7 +10,7 @@ export interface Exemption {
 }
 
 export interface Extension extends Exemption {
-  /** As written. */
+  /** The extended deadline, as written in the file. */
   readonly until: string;
 }
 
@@ -32,7 +32,7 @@ export interface Dates {
 
 const exemptionKeys = ["student", "exercise", "homework", "because"];
 
-/** Without an exercise or a homework, it holds for all exercises. */
+/** An entry without an exercise or a homework applies to all exercises. */
 function exemption(fields: Fields, place: string, { homework }: Dates): Exemption {
   const text = (key: string): string | null =>
     (fields[key] ?? "") === "" ? null : textIn(fields, key, place);

@@ -1,4 +1,4 @@
-/** Joins the homework of a semester by its roster, and parts it again for the platforms. */
+/** Joins a semester's homework by its roster, and splits the grades again for each platform. */
 import { csvTable } from "../../../notebook/files/index.ts";
 import { isHandedIn } from "../class/attempts.ts";
 import { rounded, totalOf, byStudent, marksOf, withMissing } from "../class/grades.ts";
@@ -28,16 +28,16 @@ export interface GradedHomework extends Homework {
   readonly report: ClassReport;
   /** The rows of the tables among the submissions, such as Moodle's grading worksheet. */
   readonly sheets: readonly Member[];
-  /** From the homework's report of the last run. */
+  /** The pairing of times and files that the previous run recorded. */
   readonly timed?: readonly TimedFiles[];
-  /** The submissions that were added, changed or removed after the report was made; absent if nobody has looked. */
+  /** The submissions that were added, changed or removed after the report was made. Absent if that was not checked. */
   readonly changed?: readonly string[];
 }
 
 export class Semester {
   /** All graded homework with the marks of the course, under the names of the roster. */
   readonly report: ClassReport;
-  /** The different name of each member of the roster, in its order. */
+  /** A unique name for each roster member, in roster order. */
   readonly members: ReadonlyMap<Member, string>;
   readonly #graded: readonly GradedHomework[];
   readonly #course: Course;
@@ -101,7 +101,7 @@ export class Semester {
   }
 
   #staleTimes({ name, exercises, timed = [], changed }: GradedHomework): ReturnType<typeof staleTimes> {
-    // The tables may already be about files that the report does not have.
+    // The spreadsheets may already describe files that the report does not include.
     if (changed !== undefined && changed.length > 0) return { timed, doubts: () => [] };
     const found = staleTimes(this.#collected.get(name)!.work, exercises, timed, this.#roster);
     return changed === undefined ? { ...found, timed } : found;
@@ -126,7 +126,7 @@ export class Semester {
     return { ...report, grades };
   }
 
-  /** Who gets the grade of a submission on its platform, under which name. */
+  /** The students who receive a submission's grade on its platform, with their names there. */
   #recipients(account: Account, inWorksheet: ReadonlySet<Member>): readonly Recipient[] {
     const { student, identity, match, rows, isGroup } = account;
     const download = account.grades.find((grade) => grade.download !== undefined)?.download ?? "";
@@ -155,7 +155,7 @@ export class Semester {
     const exercisesOf = new Map(
       counted.map(([student, its]) => [student, its.map(({ exercise }) => exercise)]),
     );
-    // Nothing depends on the files and times of somebody who is excused.
+    // Files and times do not matter for a student who is excused.
     const work = collected.work.filter(({ member }) => exercisesOf.has(this.members.get(member)!));
     const submitted = work.flatMap(({ member, entries }) => {
       const student = this.members.get(member)!;
@@ -192,14 +192,16 @@ export class Semester {
 }
 
 interface Recipient {
-  /** As the platform writes it. */
+  /** The student's name on the platform. */
   readonly student: string;
   /** The student in the semester's reports. */
   readonly owner: string;
   readonly download: string;
 }
 
-/** Members with the same name are told apart by their addresses. @throws RangeError if nothing tells them apart. */
+/**
+ * A unique name for each member, with an email address for namesakes. @throws RangeError if two cannot be told apart.
+ */
 function namesOf(roster: Directory): ReadonlyMap<Member, string> {
   const names = roster.members.map((member): [Member, string] => [member, roster.label(member)]);
   const twice = [...Map.groupBy(names, ([, name]) => name)].find(([, its]) => its.length > 1);
@@ -209,7 +211,9 @@ function namesOf(roster: Directory): ReadonlyMap<Member, string> {
   );
 }
 
-/** By the names under which they were judged, since judging joins equal names in different downloads. */
+/**
+ * Groups the grades by their original submission names, because judging merges equal names from different downloads.
+ */
 function submissionsIn({ exercises, report }: GradedHomework): ReadonlyMap<string, readonly Grade[]> {
   const grades = report.grades.filter(
     (grade) => exercises.includes(grade.exercise) && (isHandedIn(grade) || grade.download !== undefined),
@@ -217,7 +221,7 @@ function submissionsIn({ exercises, report }: GradedHomework): ReadonlyMap<strin
   return Map.groupBy(grades, ({ student, handedInAs }) => handedInAs ?? student);
 }
 
-/** Names that differ from each other and from those of the members, and stay the same from homework to homework. */
+/** Names for submissions without a roster member. They are unique, and stable from one homework to the next. */
 function strangersIn({ strangers }: Collected, members: ReadonlyMap<Member, string>): [Account, string][] {
   const taken = new Set(members.values());
   const stableName = ({ identity, student }: Account): string =>

@@ -1,6 +1,7 @@
 /**
- * A table and a download are fetched separately, so one may be older than the other. Neither says when it was made:
- * only an earlier run shows that a file has changed without its time, or a time without its file.
+ * Detects a spreadsheet that is out of step with the downloaded submissions. The two are fetched separately and neither
+ * has a timestamp, so only a comparison with the previous run reveals a file that changed without its time, or the
+ * reverse.
  */
 import type { Directory } from "../class/matching.ts";
 import { nameOf } from "../class/roster.ts";
@@ -9,8 +10,9 @@ import type { Work } from "../class/work.ts";
 import { askForTimes, type Doubt, type Places } from "./doubts.ts";
 
 /**
- * @param earlier what the last run has returned as `timed`.
- * @returns the files that belong to each time. A pair in doubt is kept as it was, so that the doubt lasts until it is settled.
+ * @param earlier the `timed` result of the previous run.
+ * @returns the files that belong to each time. A suspect pair keeps its old value, so that it is reported until
+ * resolved.
  */
 export function staleTimes(
   work: readonly Work[],
@@ -29,7 +31,7 @@ export function staleTimes(
           ? `${account.student}: ${member.email ?? nameOf(member)}`
           : account.student,
         at: row.handedInAt!,
-        // Another row among the corrections confirms the time for the present files.
+        // An additional row of corrections confirms the time for the current files.
         table: row.isOfMoodle ? worksheet : `${row.table}${corrections > 1 ? ` (row ${corrections})` : ""}`,
         files: Object.fromEntries(exercises.map((slug) => [slug, digestOf(slug)])),
       };

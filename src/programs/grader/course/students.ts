@@ -1,4 +1,4 @@
-/** Finds the students whom a course file names. */
+/** Resolves the student names in a course file to the students in a report. */
 import { nearest } from "../../../protocols/core/index.ts";
 import { byStudent } from "../class/grades.ts";
 import { Directory, identityIn, identityOf } from "../class/matching.ts";
@@ -29,9 +29,9 @@ export function resolveStudents(
     const onRoster = isUniqueIn(grades, student) ? null : rowOnRoster(student, key, roster, rows);
     const its = onRoster === null ? findStudents(student, students) : [onRoster];
     if (its.length > 1)
-      throw new RangeError(`"${student}" may be any of these: ${its.join("; ")}. Write the whole name.`);
+      throw new RangeError(`"${student}" could be any of these: ${its.join("; ")}. Write the full name.`);
     if (its.length === 1) found.set(student, its[0]!);
-    // When one submission is graded again, the other students are not there.
+    // When a single submission is regraded, the other students are absent, so unknown names are not an error.
     else if (students.length > 1)
       throw new RangeError(
         unknownStudentText(
@@ -60,7 +60,7 @@ function rowOnRoster(
   const row = rows.get(members[0]!);
   if (row !== undefined) return row;
   throw new RangeError(
-    `It is not known which submission is that of "${written}" (${key}): say so under "owners".`,
+    `The submission of "${written}" (${key}) cannot be identified. Specify it under "owners".`,
   );
 }
 
@@ -101,5 +101,5 @@ function unknownStudentText(written: string, key: string, students: readonly str
     .map((form) => nearest(form, [...names.keys()]))
     .find((name) => name !== null);
   const advice = meant === undefined ? "." : `; did you mean "${names.get(meant)}"?`;
-  return `There is no student "${written}" (${key})${advice}`;
+  return `Unknown student "${written}" (${key})${advice}`;
 }

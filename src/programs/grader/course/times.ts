@@ -1,4 +1,4 @@
-/** Times as people, platforms and spreadsheets write them. */
+/** Parses dates and times in the formats that people, platforms and spreadsheets use. */
 
 /** Which comes first in a date such as 1/12/2026. */
 export type DayOrder = "day first" | "month first";
@@ -8,7 +8,7 @@ export interface Reading {
   readonly zone: string;
   /** The time for a date without one. */
   readonly ofDay: "00:00:00" | "23:59:59";
-  /** Without it, 1/12/2026 has no meaning. */
+  /** Without it, a date such as 1/12/2026 is rejected as ambiguous. */
   readonly order?: DayOrder | null;
 }
 
@@ -28,7 +28,7 @@ export function momentOf(text: string, { zone, ofDay, order = null }: Reading): 
   return Number.isNaN(moment) ? null : moment;
 }
 
-/** What the dates of a column say about their order: 13/12/2026 has the day first. Null if they say nothing, or both. */
+/** Infers the day/month order from dates such as 13/12/2026. Returns null if there is no evidence, or it conflicts. */
 export function orderAmong(texts: readonly string[]): DayOrder | null {
   const isOnly = (order: DayOrder, other: DayOrder): boolean =>
     texts.some((text) => isTime(text, order) && !isTime(text, other));
@@ -42,7 +42,7 @@ const utc = { zone: "Z", ofDay: "00:00:00" } as const;
 export const isTime = (text: string, order: DayOrder | null = null): boolean =>
   momentOf(text, { ...utc, order }) !== null;
 
-/** The two days that a date such as 1/12/2026 may mean, in words; null if it has one meaning. */
+/** The two readings of an ambiguous date such as 1/12/2026, in words, or null if it is unambiguous. */
 export function twoMeanings(text: string): readonly [string, string] | null {
   const day = momentOf(text, { ...utc, order: "day first" });
   const month = momentOf(text, { ...utc, order: "month first" });
@@ -58,7 +58,7 @@ export const zoneOf = (text: string): string => withoutZone(text).offset;
 const zoneAtEnd =
   /(?:(?<=\d)|\s)(?:Z|\(?(?:UTC|GMT)\)?)$|(?:(?<=:\d\d(?:\.\d+)?)|\s)(?:UTC|GMT)?([+-]\d\d):?(\d\d)$/i;
 
-/** A time, or the title of a column with times, without its offset. */
+/** Splits the UTC offset from a time or from the header of a column of times. */
 export function withoutZone(text: string): { readonly plain: string; readonly offset: string } {
   const whole = text.replaceAll(/\s+/g, " ").trim();
   const [zone, hours, minutes] = zoneAtEnd.exec(whole) ?? [];
@@ -75,7 +75,7 @@ const clockForm =
 /** `3. december 2026 kl. 14.05` */
 const clockWithDot = /(?<=\d{4}\D* )(\d{1,2})\.(\d\d)$/;
 
-/** The time of day; in 24 hours. */
+/** Finds the time of day in the text, and converts it to the 24-hour clock. */
 function timeOfDay(text: string): { readonly written: string; readonly time: string } | null {
   const [written, hour = "", minute, second = "00", dotted, plain] =
     clockForm.exec(text) ?? clockWithDot.exec(text) ?? [];
@@ -92,14 +92,14 @@ interface Day {
 
 const pad = (part: number): string => String(part).padStart(2, "0");
 
-/** Null for days such as 30 February, which `Date.parse` takes for 2 March. */
+/** Returns null for a date such as 30 February, which `Date.parse` would roll over to 2 March. */
 function dayOf(year: number, month: number, day: number): Day | null {
   const moment = new Date(Date.UTC(year, month - 1, day));
   const isThere = moment.getUTCMonth() === month - 1 && moment.getUTCDate() === day;
   return isThere ? { date: moment.toISOString().slice(0, 10) } : null;
 }
 
-/** Excel's number of a day, with the time as its fraction: days since the end of 1899. */
+/** Parses an Excel serial date: days since the end of 1899, with the time as the fraction. */
 function serial(text: string): Day | null {
   if (!/^[4-6]\d{4}([.,]\d+)?$/.test(text)) return null;
   const days = Number(text.replace(",", ".")) - 25_569;
@@ -128,10 +128,13 @@ function dayIn(text: string, order: DayOrder | null): Day | null {
   return null;
 }
 
-/** Languages of Moodle in which months have names. */
+/** The Moodle languages whose month names are recognised. */
 const languages = "en de fr es it nl pl pt sv da nb fi cs sk tr ru uk el hu hi ca ro id sl et lv".split(" ");
 
-/** Some short names mean two months, or a day of the week: `mar` is Tuesday in Spain. Then a date has two months, and no meaning. */
+/**
+ * The months that a word can mean. Some abbreviations are ambiguous (`mar` is Tuesday in Spanish), and a date with two
+ * months is rejected.
+ */
 const monthsByWord = (word: string): readonly number[] => (monthsByName ??= monthNames()).get(word) ?? [];
 
 let monthsByName: ReadonlyMap<string, readonly number[]> | undefined;
@@ -144,7 +147,7 @@ function monthNames(): ReadonlyMap<string, readonly number[]> {
       for (let nth = 1; nth <= 12; nth++) {
         const parts = form.formatToParts(Date.UTC(2026, nth - 1, 1));
         const written = parts.find(({ type }) => type === "month")!.value.toLowerCase();
-        // Catalan has "de gener", and many languages have a dot behind a short name.
+        // Catalan has "de gener", and many languages put a full stop after an abbreviation.
         const name = written.match(/[\p{L}\p{M}]+/gu)?.at(-1);
         if (name !== undefined) names.set(name, [...(names.get(name) ?? []), nth]);
       }

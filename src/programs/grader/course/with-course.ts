@@ -12,10 +12,10 @@ import type { Adjustment } from "./records.ts";
 import { resolveStudents } from "./students.ts";
 
 /**
- * Applies the rules of a course, and replaces earlier ones.
+ * Applies a course's rules to a report, replacing any that were applied before.
  *
  * @param rows the name of each member in the report.
- * @throws RangeError for unknown students and cases, and for times that may mean two days.
+ * @throws RangeError for an unknown student or check, and for an ambiguous date.
  */
 export function withCourse(
   report: ClassReport,
@@ -51,19 +51,22 @@ export function withCourse(
   return { ...untitled, ...(course.title !== null && { title: course.title }), grades };
 }
 
-/** An excused exercise counts neither for the points nor for their maximum, and takes no free day. */
+/** An excused exercise counts towards neither the points nor the maximum, and uses no free late day. */
 function asExcused(grade: Grade, reason: string | null): Grade {
   const changes = [{ points: 0, because: reason === null ? "excused" : `excused: ${reason}` }];
   return { ...grade, marks: { judged: 0, of: 0, changes, points: 0 } };
 }
 
 interface OtherRules {
-  /** Of this student. */
+  /** This student's adjustments. */
   readonly adjust: readonly Adjustment[];
   readonly weights: ReadonlyMap<string, Weigher>;
 }
 
-/** The grades of one student: first what is unsafe, then what is late, then which attempt counts, then what is changed by hand. */
+/**
+ * Computes one student's marks, in this order: the cap for unsafe solutions, late penalties, the choice of attempt, and
+ * manual adjustments.
+ */
 function withMarks(
   grades: readonly Grade[],
   rules: LateRules,
@@ -112,7 +115,10 @@ function withMarks(
   });
 }
 
-/** Points that are set appear as their difference to those before, so that the changes still add up. */
+/**
+ * Converts manual adjustments to changes. A `set` becomes the difference from the previous points, so that the changes
+ * still add up.
+ */
 const byHand = (adjustments: readonly Adjustment[], before: number): readonly Change[] =>
   adjustments.map(({ kind, points, because }) =>
     kind === "set"
@@ -120,7 +126,10 @@ const byHand = (adjustments: readonly Adjustment[], before: number): readonly Ch
       : { points, because },
   );
 
-/** Nothing says whether other adjustments come before or after points are set. Only a bonus clearly comes on top. */
+/**
+ * Rejects a `set` combined with other adjustments, because their order would be undefined. Only a bonus clearly comes
+ * on top.
+ */
 function refuseAmbiguousSet(adjust: readonly Adjustment[], meant: ReadonlyMap<string, string>): void {
   const regular = adjust.filter(({ kind }) => kind !== "bonus");
   const groups = Map.groupBy(
@@ -130,7 +139,7 @@ function refuseAmbiguousSet(adjust: readonly Adjustment[], meant: ReadonlyMap<st
   for (const [whose, its] of groups)
     if (its.length > 1 && its.some(({ kind }) => kind === "set"))
       throw new RangeError(
-        `adjust sets the points of ${whose}, and also changes them in another entry: keep one.`,
+        `adjust sets the points of ${whose} and also changes them in another entry. Keep only one of them.`,
       );
 }
 
@@ -146,7 +155,7 @@ function withJudgesCap(grade: Grade, applies: boolean): Grade {
   return { ...grade, result: { ...result, verdict: { ...verdict, points } } };
 }
 
-/** The judge's points on the scale of the course. With weights, the points of all cases that pass. */
+/** The judge's points on the course's scale. With custom weights, the sum of the weights of the checks that passed. */
 function scaled(grade: Grade, of: number, weigher: Weigher | null): Pick<Marks, "judged" | "cases"> {
   const { result } = grade;
   if (result.kind !== "judged") return { judged: 0 };

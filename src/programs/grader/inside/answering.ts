@@ -15,47 +15,49 @@ export type Reply =
   | { readonly answer: Json }
   | { readonly threw: { readonly kind: MisbehaviourKind; readonly sentence: string } };
 
-/** The first message to the process: the code of the exercise and of the submission. */
+/** The first message to the sandbox: the code of the exercise and of the submission. */
 export interface SandboxCode {
   /** Evaluates to a function from a {@link Loader} to an {@link Answering}. */
   readonly exercise: string;
   /** Evaluates to a {@link Loader}. */
   readonly submission: string;
-  /** The submission's file name, for the places in its errors. */
+  /** The submission's file name, for the source locations in its errors. */
   readonly file: string;
 }
 
-/** Instead of a question: the submission is to be loaded again, without the state that it has. */
+/** Sent instead of a question to reload the submission, which discards its state. */
 export const reloadMessage = "again";
 
-/** The reply for a submission that the engine does not compile. */
+/** The reply for a submission that the JavaScript engine cannot compile. */
 export function compileErrorReply(file: string, error: unknown): string {
-  // The error may be of another realm.
+  // The error may come from another realm, so `instanceof` cannot be used.
   const { name, message } = error as Error;
-  const problem = name === "SyntaxError" ? `${message}.` : "the compiler crashes. Is it nested very deeply?";
+  const problem =
+    name === "SyntaxError" ? `${message}.` : "the compiler crashed. Is the code very deeply nested?";
   const sentence = `${file} cannot be read: ${problem}`;
   return JSON.stringify({ threw: { kind: "does not load", sentence } } satisfies Reply);
 }
 
-/** Loads a submission, which counts its steps (`prepare/script.ts`). */
+/** Loads a submission that has been instrumented to count its steps (`prepare/script.ts`). */
 export type Loader = (module: CountedModule, require: (name: string) => object) => void;
 
 interface CountedModule {
   /** The module sets this when it is loaded. */
   exports: object;
-  /** How many steps it has until it is loaded. */
+  /** The step budget for loading the module. */
   readonly steps: number;
   /** The submission calls this when no steps are left. */
   readonly stepsEnd: () => never;
-  /** The submission names each of its classes. */
+  /** The submission calls this to register each of its classes. */
   readonly named: (made: { readonly prototype: object }, name: string) => void;
-  /** Gives it steps for the next answer, and returns how many it had left. The module sets this. */
+  /** Sets the step budget for the next call, and returns what was left of the previous one. The module defines this. */
   giveSteps(most: number): number;
 }
 
 /**
- * Rounds of loops and calls of functions for one answer, and for all answers together. A right solution needs a thousandth.
- * Counts end an endless loop at the same place on every machine, however busy it is; a clock does not.
+ * The step budgets for one call and for all calls together. A step is a loop iteration or a function call, and a
+ * correct solution needs a thousandth of the budget. Unlike a timeout, a budget stops an endless loop at the same point
+ * on every machine.
  */
 const stepsForAnswer = 10_000_000;
 const stepsForAll = 200_000_000;
@@ -90,7 +92,10 @@ export function answering(port: AnyPort, provided: Provided, load: Loader): Answ
     named: ({ prototype }, name) => classes.add(prototype, name),
     giveSteps: () => 0,
   };
-  /** The submission may have caught the error at the last step, so only the count tells. */
+  /**
+   * Runs a call within its step budget. The submission may catch the out-of-steps error, so only the counter is
+   * trusted.
+   */
   const counted = (what: string, work: () => Json): Json => {
     const most = Math.min(stepsForAnswer, stepsForAll - used);
     module.giveSteps(most);
@@ -100,7 +105,7 @@ export function answering(port: AnyPort, provided: Provided, load: Loader): Answ
     } finally {
       rest = module.giveSteps(stepsForAnswer);
       used += most - Math.max(0, rest);
-      // oxlint-disable-next-line no-unsafe-finally -- whatever it answers or throws then comes from there.
+      // oxlint-disable-next-line no-unsafe-finally -- once the budget is exceeded, any result or error is a consequence of that.
       if (rest < 0) throw new Misbehaviour("takes too long", tooManySteps(what, most));
     }
   };
@@ -140,7 +145,7 @@ export function answering(port: AnyPort, provided: Provided, load: Loader): Answ
 
 const tooManySteps = (what: string, most: number): string =>
   most < stepsForAnswer
-    ? `All answers together take more than ${stepsForAll / 1e6} million steps. A correct solution needs a thousandth of that.`
+    ? `The solution takes more than ${stepsForAll / 1e6} million steps in total. A correct solution needs a thousandth of that.`
     : `${what} never ends, or takes far too long: no answer within ${stepsForAnswer / 1e6} million steps. Is there an endless loop?`;
 
 function requireFrom(provided: Provided, name: string): object {
@@ -153,8 +158,13 @@ function asReply(error: unknown): Reply {
   if (error instanceof Misbehaviour) return { threw: { kind: error.kind, sentence: error.message } };
   const sentence =
     error instanceof Error ? `${error.name}: ${error.message}` : `a value of type ${typeof error}`;
-  return { threw: { kind: "throws", sentence: `It throws where only data should be: ${sentence}` } };
+  return {
+    threw: {
+      kind: "throws",
+      sentence: `The solution throws an error while its data is being read: ${sentence}`,
+    },
+  };
 }
 
 const unprintableError =
-  '{"threw":{"kind":"throws","sentence":"It throws something that cannot even be looked at."}}';
+  '{"threw":{"kind":"throws","sentence":"The solution throws a value that cannot be inspected."}}';

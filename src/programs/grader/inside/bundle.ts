@@ -6,7 +6,10 @@ import { allowedImports, type AnyExercise } from "../../../course/judge/index.ts
 /** The extension differs between sources and built files. */
 const ending = extname(import.meta.url);
 
-/** Built modules lie in few files, but these also in files of their own (rolldown.config.ts): only what is needed gets in. */
+/**
+ * The build merges most modules, but also emits these separately (rolldown.config.ts), so that only what is needed is
+ * bundled.
+ */
 const folder = new URL(ending === ".ts" ? "." : "../../../beside/programs/grader/inside/", import.meta.url);
 
 const pathOf = (relative: string): string => fileURLToPath(new URL(`${relative}${ending}`, folder));
@@ -14,8 +17,8 @@ const pathOf = (relative: string): string => fileURLToPath(new URL(`${relative}$
 const bundled = new Map<string, Promise<string>>();
 
 /**
- * The exercise's part of what runs beside a submission, as one script: its port, what it provides, and the answering
- * of questions. Nothing that is hidden from learners is in it.
+ * Bundles the exercise's code that runs beside a submission: its interface (port), the imports that it provides, and
+ * the code that answers the judge's questions. The bundle contains nothing that is hidden from learners.
  */
 export function exerciseScript(exercise: AnyExercise): Promise<string> {
   const { slug } = exercise;
@@ -76,7 +79,7 @@ function providedNamesPlugin(provides: Readonly<Record<string, readonly string[]
   };
 }
 
-/** Leaves out the libraries and modules of Node that the used part of a file does not need. */
+/** Marks libraries and Node modules as free of side effects, so that unused imports are dropped. */
 const unusedImportsPlugin: Plugin = {
   name: "without unused",
   setup(building) {

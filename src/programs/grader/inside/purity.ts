@@ -1,5 +1,5 @@
-// Runs in the realm of a submission, like the other files of this folder.
-const because = "what it answers may depend on its arguments alone";
+// Runs in the submission's realm.
+const because = "results may depend only on the arguments";
 
 const absentFunctions = [
   "Date",
@@ -13,7 +13,7 @@ const absentFunctions = [
 
 const absentObjects = ["Buffer", "crypto", "navigator", "performance", "process"] as const;
 
-/** Those of Node: what a student prints or asserts beside a solution must not stop it. */
+/** Node's console methods, which become no-ops so that a student's debug output does not break a solution. */
 const consoleMethods =
   "assert clear count countReset debug dir dirxml error group groupCollapsed groupEnd info log profile profileEnd table time timeEnd timeLog timeStamp trace warn".split(
     " ",
@@ -42,7 +42,11 @@ export function purify(realm: typeof globalThis): void {
   for (const name of removed) Reflect.deleteProperty(realm, name);
   for (const name of absentFunctions) set(realm, name, forbiddenFunction(name));
   for (const made of [() => 0, async () => 0, function* () {}, async function* () {}]) {
-    set(Object.getPrototypeOf(made) as object, "constructor", forbiddenFunction("code made of text"));
+    set(
+      Object.getPrototypeOf(made) as object,
+      "constructor",
+      forbiddenFunction("compiling code from a string"),
+    );
   }
   set(realm, "Function", Object.assign(forbiddenFunction("Function"), { prototype: Function.prototype }));
   set(realm.Date, "now", forbiddenFunction("Date.now"));
@@ -57,7 +61,10 @@ export function purify(realm: typeof globalThis): void {
   set(realm, "console", Object.fromEntries(consoleMethods.map((name) => [name, ignore])));
 }
 
-/** Like the standard `structuredClone`, for what a state may hold: an object of a class becomes a plain one. */
+/**
+ * Like the standard `structuredClone`, for the values that a state may contain. A class instance becomes a plain
+ * object.
+ */
 function plainClone(value: unknown): unknown {
   if (typeof value === "function" || typeof value === "symbol")
     throw new TypeError(`${String(value)} could not be cloned.`);
@@ -74,6 +81,6 @@ function plainClone(value: unknown): unknown {
 
 function forbiddenFunction(name: string): () => never {
   return function refused(): never {
-    throw new Error(`${name} is not there in an exercise: ${because}.`);
+    throw new Error(`${name} is not available in an exercise: ${because}.`);
   };
 }

@@ -3,11 +3,11 @@ import { constants, createContext, runInContext } from "node:vm";
 import { reloadMessage, compileErrorReply, type Answering, type SandboxCode } from "./answering.ts";
 
 /**
- * The only code in the sandboxed process besides the submission. It passes lines between two pipes and a
- * separate realm, which contains the language but nothing of Node. It imports only Node's own modules, since
- * Node receives it as one text.
+ * The only code in the sandboxed process besides the submission. It passes lines between two pipes and a separate
+ * realm, which has the JavaScript built-ins but none of Node's APIs. It may import only Node's own modules, because
+ * Node receives it as a single string.
  *
- * The runner is synchronous, so that promises and timers of a submission never run.
+ * The runner is synchronous, so that a submission's promises and timers never run.
  */
 
 const chunk = Buffer.alloc(65_536);
@@ -42,7 +42,7 @@ function reply(line: string, work: (text: string) => unknown): void {
 
 let answering: Answering | null = null;
 
-/** Loads the submission into a realm of its own, where nothing is left of an earlier one. */
+/** Loads the submission into a fresh realm, so that no earlier state survives. */
 function load({ exercise, submission, file }: SandboxCode): string {
   answering = null;
   const realm = createContext(constants.DONT_CONTEXTIFY, { codeGeneration: { strings: false, wasm: false } });

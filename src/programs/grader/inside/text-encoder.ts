@@ -1,6 +1,6 @@
 /**
- * The realm has no TextEncoder, which the lab's digests need. Like the standard one, this encodes UTF-8 with
- * the replacement character for unpaired surrogates.
+ * The realm has no TextEncoder, which the protocols' digests need. Like the standard one, this encodes UTF-8 and
+ * substitutes the replacement character for unpaired surrogates.
  */
 class Utf8Encoder {
   encode(text: string): Uint8Array {

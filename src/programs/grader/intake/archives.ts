@@ -14,19 +14,20 @@ import {
   type Contents,
 } from "./entry.ts";
 
-/** The largest unpacked size, however small the archive is. */
+/** The maximum unpacked size, which guards against decompression bombs. */
 const mostUnpacked = 64 * 2 ** 20;
 
 export interface TarOptions {
   readonly isZipped: boolean;
-  /** The number of bytes kept of each file. */
+  /** The number of bytes to keep from each file. */
   readonly keep: number;
 }
 
 /**
- * Reads a tar file. It has no table of contents, so all entries are read once, and the first bytes of files are kept.
+ * Reads a tar file. It has no table of contents, so all entries are read in one pass and the start of each file is
+ * kept.
  *
- * @param tar its path, or itself if it is nested in another archive.
+ * @param tar its path, or its contents if it is nested in another archive.
  */
 export async function entriesOfTar(
   tar: string | Uint8Array,
@@ -52,7 +53,7 @@ export async function entriesOfTar(
       unpacked += chunk.length;
       if (unpacked > mostUnpacked)
         throw new IntakeProblem(
-          `It unpacks to more than ${mostUnpacked / 2 ** 20} MB; hand in the exercises only.`,
+          `It unpacks to more than ${mostUnpacked / 2 ** 20} MB. Submit only the exercises.`,
         );
       yield chunk;
     }
@@ -90,7 +91,7 @@ export async function openZip(archive: string | Buffer): Promise<Contents> {
   });
 }
 
-/** A zip of the whole checkout has tens of thousands of skipped files. */
+/** The limit on entries including skipped ones, of which a zip of a whole checkout has tens of thousands. */
 const mostListed = 200_000;
 
 async function contents(zip: ZipFile): Promise<readonly Entry[]> {
@@ -106,7 +107,7 @@ async function contents(zip: ZipFile): Promise<readonly Entry[]> {
   return found;
 }
 
-/** macOS writes names in UTF-8 without saying so; the library then reads them in the code page of DOS. */
+/** macOS writes UTF-8 names without setting the flag for that, so the library would decode them as code page 437. */
 function nameOf({ fileName, fileNameRaw }: ZipEntry): string {
   if (/^\p{ASCII}*$/u.test(fileName)) return fileName;
   try {
@@ -135,7 +136,7 @@ function zipKindOf({ externalFileAttributes, versionMadeBy }: ZipEntry): Entry["
   return type === 0o120000 ? "link" : "other";
 }
 
-/** Converts errors of the library to problems of the submission. */
+/** Converts the archive library's errors into an IntakeProblem. */
 async function orIntakeProblem<T>(format: "tar" | "zip", work: () => Promise<T>): Promise<T> {
   try {
     return await work();

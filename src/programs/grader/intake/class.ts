@@ -42,7 +42,7 @@ export class NoSuchPath extends Error {
 export interface IntakeOptions {
   /** The exercises to grade. */
   readonly slugs: readonly string[];
-  /** Treats each path as one submission, also a folder of folders, which is a class otherwise. */
+  /** Treats each path as one submission, even a folder of folders, which would otherwise be taken for a class. */
   readonly isSingle?: boolean;
 }
 
@@ -78,7 +78,7 @@ interface Split {
 
 type Place = Pick<Item, "name" | "part" | "isFolder">;
 
-/** What a folder or an archive holds: the submission of one student, or those of a class. */
+/** Splits a folder or an archive into submissions. It may be one student's submission or those of a class. */
 async function split(place: Place, slugs: readonly string[]): Promise<Split> {
   const { part } = place;
   if (!canHoldOthers(place)) return { parts: [part], leftOut: [] };
@@ -112,11 +112,11 @@ async function split(place: Place, slugs: readonly string[]): Promise<Split> {
   if (!isClass) return { parts: [part], leftOut: readAsOneWarning(place, doubtfulAmong(solutions)) };
   if (only !== undefined) return withStrangers(await classAmong(students, solutions, slugs));
   throw new NoSuchPath(
-    `There is no submission in ${part.path}: a folder, zip, tar or notebook for each student is expected there.`,
+    `No submissions found in ${part.path}. Expected a folder, zip file, tar file or notebook for each student.`,
   );
 }
 
-/** The submissions of a class, and files without a student's name beside them. */
+/** Splits the submissions of a class, and reports the files among them that have no student's name. */
 async function classAmong(
   students: readonly Item[],
   solutions: readonly Solution[],
@@ -125,7 +125,7 @@ async function classAmong(
   const nameless = solutions.filter(({ isNamed, whose }) => isNamed && whose === null);
   const named = students.filter((item) => !nameless.some((one) => one.item === item));
   const theirs = await splitItems(named, slugs);
-  // Where students have sent files with their names, one of them may have forgotten it.
+  // If students put their names on their files, a nameless file may come from one who forgot to.
   const areFiles = solutions.some(({ item, whose }) => whose !== null && !canHoldOthers(item));
   const forgotten = nameless.filter(({ isTemplate }) => areFiles && !isTemplate);
   return {
@@ -139,14 +139,14 @@ const itemsOf = ({ part, isFolder }: Place): Promise<readonly Item[]> =>
     ? orNoSuchPath(part.path, () => itemsOfFolder(part.path))
     : itemsOfArchive(part);
 
-/** Whether it is somebody's, also if it is no program. */
+/** Whether an item belongs to some student, even if it is not a program. */
 function isSubmission({ name, isFolder }: Item): boolean {
   if (isSkipped(name)) return false;
   const whose = documentNameOf(name)?.before ?? "";
   return isFolder || isSubmissionFile(name) || isNamedByPlatform(name) || (whose !== "" && !isVersion(whose));
 }
 
-/** An untouched template beside the submission of a student is no student. */
+/** Detects an untouched template beside a single student's submission, which must not be graded as another student. */
 const isTemplateBesideOne = (solutions: readonly Solution[]): boolean =>
   solutions.some(({ item, isNamed, whose }) => whose !== null && (isNamed || canHoldOthers(item))) &&
   solutions.every(({ isTemplate, whose }) => whose !== null || isTemplate);
@@ -154,23 +154,23 @@ const isTemplateBesideOne = (solutions: readonly Solution[]): boolean =>
 function readAsOneWarning({ name }: Place, solutions: readonly string[]): readonly LeftOut[] {
   if (solutions.length === 0) return [];
   const because =
-    `It was read as one submission: ${solutions.join(", ")}. If these are of several students, ` +
+    `It was read as one submission: ${solutions.join(", ")}. If these belong to several students, ` +
     'begin each name with the student\'s, as in "Asha Rao acceptor.ts".';
   return [{ path: name, because }];
 }
 
 function withoutName({ item: { name }, isTemplate }: Solution, isGraded: boolean): LeftOut {
   const because = isGraded
-    ? "Its name does not say whose it is, so it has a row of its own."
+    ? "Its name does not identify a student, so it has its own row."
     : isTemplate
       ? "It is the template of the exercise, and has no student's name."
-      : "It is not in the folder of a student.";
+      : "It is not in a student's folder.";
   return { path: name, because };
 }
 
 /**
- * Students' items, and what is in the downloads among them. A student's own archive may hold several solutions, too. So other
- * archives than those of platforms are only opened if all of them hold a class.
+ * Splits the students' items, opening any platform downloads among them. A student's own archive may also contain
+ * several solutions, so other archives are opened only if all of them look like a class.
  */
 async function splitItems(items: readonly Item[], slugs: readonly string[]): Promise<Split> {
   const kinds = new Map<Item, Kind>();
@@ -186,7 +186,7 @@ async function splitItems(items: readonly Item[], slugs: readonly string[]): Pro
     if (isOpened || kinds.get(item) === "one") continue;
     const because =
       "It was read as the submission of one student, though several folders in it solve the same exercise. " +
-      'If it holds a class, end its name with "submissions".';
+      'If it contains a whole class, end its name with "submissions".';
     leftOut.push({ path: item.name, because });
   }
   return { parts, leftOut };
@@ -198,7 +198,7 @@ type Kind = "download" | "class" | "one";
 async function kindOf(item: Item, slugs: readonly string[]): Promise<Kind> {
   if (!canHoldOthers(item) || isNamedByPlatform(item.name)) return "one";
   const inside = await itemsOf(item).catch((error: unknown) => {
-    // The student's row says why.
+    // The error is reported in the student's row.
     if (error instanceof NoSuchPath) return [];
     throw error;
   });
@@ -213,12 +213,12 @@ async function kindOf(item: Item, slugs: readonly string[]): Promise<Kind> {
   return isSure ? "download" : "class";
 }
 
-/** An archive with more solutions than this holds a class, and not the versions of one student. */
+/** An archive with more solutions than this is taken for a class rather than one student's versions. */
 const mostVersions = 7;
 
 /**
- * Whether the folder around this item is one submission: a checkout, or solutions. A student may have the
- * name of an exercise.
+ * Whether this item shows that its parent folder is a single submission: a checkout, or a set of solutions. A folder
+ * named after an exercise is not enough, because a student could have that name.
  */
 function isPartOfOneSubmission({ name, isFolder, part }: Item, slugs: readonly string[]): boolean {
   if (name === "exercises" || name === ".git") return true;

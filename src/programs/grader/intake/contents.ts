@@ -20,7 +20,7 @@ export interface Part {
   /** A path within the archive. Nested archives count as folders: `moodle/Asha Rao_4711_assignsubmission_file`. */
   readonly within?: string;
   readonly handedIn?: SubmissionTime;
-  /** The student, if another file of the platform names them. */
+  /** The student, if the platform's metadata names them. */
   readonly student?: string;
   readonly email?: string;
 }
@@ -28,7 +28,7 @@ export interface Part {
 /** Larger than for programs, since a notebook contains text and may contain images. */
 export const mostNotebookBytes = 8 * 2 ** 20;
 
-/** An archive within an archive must be read as a whole. */
+/** A nested archive has to be read into memory, so its size is limited. */
 const mostArchiveBytes = 32 * 2 ** 20;
 const deepestArchive = 2;
 
@@ -63,21 +63,21 @@ async function openPath(path: string): Promise<Contents> {
   return { entries: [entry], close: nothingToClose };
 }
 
-/** @param first the first bytes, which say what it is, whatever its name says. */
+/** @param first the first bytes, which determine the format regardless of the file's name. */
 async function openArchive(archive: string | Buffer, name: string, first: Uint8Array): Promise<Contents> {
   if (first.length === 0) throw new IntakeProblem(`${name} is empty.`);
   const found = archiveFormat(first);
   if (found?.format === "zip" || (found === null && isZip(name))) return openZip(archive);
   if (found?.format === "other" || (found === null && !isTar(name))) {
     const kind = found === null ? "" : `is ${found.name}, which `;
-    throw new IntakeProblem(`${name} ${kind}cannot be opened here; hand in a zip file.`);
+    throw new IntakeProblem(`${name} ${kind}cannot be opened. Submit a zip file.`);
   }
   const options = { isZipped: found?.format === "gzip", keep: mostArchiveBytes };
   try {
     return { entries: await entriesOfTar(archive, options), close: nothingToClose };
   } catch (error) {
     if (isTar(name) || !(error instanceof IntakeProblem)) throw error;
-    throw new IntakeProblem(`${name} contains no tar file; hand in a zip file.`, { cause: error });
+    throw new IntakeProblem(`${name} does not contain a tar file. Submit a zip file.`, { cause: error });
   }
 }
 
@@ -95,7 +95,7 @@ function inside(within: string, entries: readonly Entry[]): readonly Entry[] {
 export const unpackedName = (path: string): string =>
   isArchive(path) ? path.replace(/\.(?:tar\.)?[^/.]*$/i, "") : path;
 
-/** Opens only the archives around a path. */
+/** Unpacks only the nested archives that contain the path. */
 async function unpackedAround(within: string, entries: readonly Entry[]): Promise<readonly Entry[]> {
   if (entries.some(({ path }) => path === within || path.startsWith(`${within}/`))) return entries;
   const around = entries.find(
@@ -120,7 +120,7 @@ async function unpackNested(entries: readonly Entry[], depth: number): Promise<r
 async function unpackArchive(archive: Entry, depth: number): Promise<readonly Entry[]> {
   const { path } = archive;
   if (depth > deepestArchive)
-    return [brokenEntry(archive, `${path} lies in too many archives; hand in one.`)];
+    return [brokenEntry(archive, `${path} is nested in too many archives. Submit a single archive.`)];
   try {
     return await unpackNested(await entriesIn(archive), depth + 1);
   } catch (error) {
@@ -143,7 +143,7 @@ async function entriesIn(archive: Entry): Promise<readonly Entry[]> {
     .map((entry) => ({ ...entry, path: `${unpackedName(path)}/${entry.path}` }));
 }
 
-/** Reported only if there is no solution beside it. */
+/** An entry for an unreadable archive, which is reported only if there is no solution beside it. */
 const brokenEntry = (archive: Entry, sentence: string): Entry => ({
   ...archive,
   kind: "other",

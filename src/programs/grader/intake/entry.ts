@@ -1,4 +1,4 @@
-/** A file of a submission: which ones count, what kind it is, and its text. */
+/** The files of a submission: which ones count, what type they are, and how their text is read. */
 import { createHash } from "node:crypto";
 import { extname } from "node:path";
 import { decodeText, decodingNote } from "../../../notebook/files/index.ts";
@@ -45,7 +45,7 @@ const skipped: ReadonlySet<string> = new Set([
   ".ipynb_checkpoints",
 ]);
 
-/** Open documents of Office and LibreOffice, resource forks of macOS, and streams of Windows. */
+/** Office and LibreOffice lock files, macOS resource forks, and Windows alternate data streams. */
 const skippedForms = /^(?:\._|~\$|\.~lock\.)|^(?:eh)?thumbs\.db:|:zone\.identifier$/i;
 
 const isToolFile = (name: string): boolean => skipped.has(name.toLowerCase()) || skippedForms.test(name);
@@ -53,11 +53,11 @@ const isToolFile = (name: string): boolean => skipped.has(name.toLowerCase()) ||
 /** Whether a path is skipped, because of its own name or that of a folder above it. */
 export const isSkipped = (path: string): boolean => path.split("/").some(isToolFile);
 
-/** The largest number of entries without the skipped ones; no submission needs so many. */
+/** The maximum number of entries, not counting skipped ones. No real submission comes close. */
 export const mostEntries = 5_000;
 
 export const tooMany = (): IntakeProblem =>
-  new IntakeProblem(`It holds more than ${mostEntries} files and folders; hand in the exercises only.`);
+  new IntakeProblem(`It contains more than ${mostEntries} files and folders. Submit only the exercises.`);
 
 /** Returns up to `most` + 1 bytes of a stream, and does not unpack the rest. */
 export async function firstBytes(stream: AsyncIterable<Uint8Array>, most: number): Promise<Uint8Array> {
@@ -86,7 +86,7 @@ const signatures: readonly (readonly [start: string, name: string, format: Archi
 
 const latin = (bytes: Uint8Array): string => Buffer.from(bytes.subarray(0, 512)).toString("latin1");
 
-/** What an archive is by its first bytes, since people rename archives; null if it is none of these. */
+/** Identifies an archive by its magic number, because people rename archives. Returns null for any other file. */
 export function archiveFormat(
   bytes: Uint8Array,
 ): { readonly name: string; readonly format: ArchiveFormat } | null {
@@ -96,7 +96,7 @@ export function archiveFormat(
   return start.slice(257, 262) === "ustar" ? { name: "a tar file", format: "tar" } : null;
 }
 
-/** What a file is if it begins like no text; null for texts. */
+/** Describes a file's format if its first bytes show that it is not plain text, and otherwise returns null. */
 function formatOtherThanText(bytes: Uint8Array): string | null {
   const start = latin(bytes);
   if (start.startsWith("{\\rtf")) return "a rich text document (RTF)";
@@ -111,15 +111,15 @@ const kinds: readonly (readonly [endings: string, name: string])[] = [
   ["odt", "an OpenDocument text"],
   ["pages", "a Pages document"],
   ["pdf", "a PDF document"],
-  ["xls xlsx csv ods numbers", "a table"],
+  ["xls xlsx csv ods numbers", "a spreadsheet"],
   ["ppt pptx odp key", "a presentation"],
   ["png jpg jpeg gif heic webp bmp tif tiff svg", "a picture"],
   ["gdoc gslides gsheet", "a link to Google Drive"],
   ["lnk url webloc desktop", "a link"],
-  ["html htm", "a text without a program"],
+  ["html htm", "a web page without a program"],
 ];
 
-/** What a file is by its ending, in words; null if that tells nothing. */
+/** Describes a file's type from its extension, or returns null if the extension is unknown. */
 export function kindByEnding(path: string): string | null {
   const ending = extname(path).slice(1).toLowerCase();
   return kinds.find(([endings]) => endings.split(" ").includes(ending))?.[1] ?? null;
@@ -143,12 +143,12 @@ export interface Text {
  */
 export async function textOf(entry: Entry, most = mostBytes): Promise<Text> {
   const { path, kind } = entry;
-  if (kind === "link") throw new IntakeProblem(`${path} is a link; hand in the file itself.`);
+  if (kind === "link") throw new IntakeProblem(`${path} is a link. Submit the file itself.`);
   if (kind === "other") throw new IntakeProblem(`${path} is not a regular file.`);
   const bytes = await entry.read(2 * most);
   const format = formatOtherThanText(bytes);
   if (format !== null)
-    throw new IntakeProblem(`${path} is ${format}, and not a text file; save the program as plain text.`);
+    throw new IntakeProblem(`${path} is ${format}, not a text file. Save the program as plain text.`);
   const decoded = decodeText(bytes);
   if (bytes.length > most && (bytes.length > 2 * most || decoded.text.length > most))
     throw new IntakeProblem(`${path} is larger than ${most / 1024} KB.`);
@@ -163,5 +163,5 @@ export async function textOf(entry: Entry, most = mostBytes): Promise<Text> {
 /** Control characters other than white space, which text files do not contain. */
 const controls = /[^\P{Cc}\t\n\v\f\r]/u;
 
-/** Zeros and the end mark of DOS, which old editors and damaged disks put after a text. */
+/** NUL bytes and the DOS end-of-file mark, which old editors and damaged disks append to a text file. */
 const endMarks = /[^\P{Cc}\t\n\v\f\r]+$/u;

@@ -5,10 +5,10 @@ import { contentsOf, type Part } from "./contents.ts";
 import type { Item } from "./items.ts";
 import * as v from "valibot";
 
-/** The file in which Gradescope's export says whose the folders are. */
+/** The file in Gradescope's export that maps folders to students. */
 export const gradescopeFile = "submission_metadata.yml";
 
-/** Reads whose the folders of Gradescope's export are; null without one. */
+/** Reads the submitters of each folder in a Gradescope export, or returns null if there is no metadata file. */
 export async function submittersAmong(items: readonly Item[]): Promise<Metadata | null> {
   const list = items.find(({ name, isFolder }) => !isFolder && name === gradescopeFile);
   if (list === undefined) return null;
@@ -24,7 +24,7 @@ export async function submittersAmong(items: readonly Item[]): Promise<Metadata 
   }
 }
 
-/** The list also holds the results of every submission. */
+/** The limits are high because the file also contains every submission's results. */
 const listLimits: YamlLimits = { tokens: 5_000_000, values: 10_000_000, aliases: 50_000 };
 
 /** @throws LimitError */
@@ -42,7 +42,7 @@ const submission = v.looseObject({
   ":submitters": v.array(submitter),
   ":created_at": v.fallback(v.optional(v.string()), undefined),
 });
-/** By the name of each folder; null for an entry of another form. */
+/** Keyed by folder name. A malformed entry becomes null. */
 const metadata = v.fallback(v.record(v.string(), v.fallback(v.nullable(submission), null)), {});
 type Metadata = v.InferOutput<typeof metadata>;
 

@@ -1,12 +1,16 @@
-/** The file that the exercise page makes for a learning platform. The page and the grader load this: nothing of Node in here. */
+/**
+ * The file that the exercise page produces for submission to a learning platform. The lab loads this module too, so it
+ * must not use Node's APIs.
+ */
 
-/** The stamp is the last line, so that the grader's messages have the line numbers of the editor. */
+/** The stamp is the last line, so that line numbers in the grader's messages match those in the editor. */
 const stamp = /^\/\/ Handed in: ([a-z0-9-]+), (?:(\d+) of \d+ points so far|not checked), by (.*)\n?/gm;
 
 /**
- * Moodle and Canvas keep any name of a file. In Google Classroom and in mail, the name is all that tells whose it is.
+ * Names and stamps a solution. The name includes the student's, because in Google Classroom and in email nothing else
+ * identifies the author.
  *
- * @param points those of this text; null if it could not be checked.
+ * @param points the solution's points, or null if it could not be checked.
  */
 export function handInFile(
   { slug, text, student }: { readonly slug: string; readonly text: string; readonly student: string },
@@ -24,14 +28,14 @@ export function handInFile(
 
 const stampIn = (text: string): readonly (string | undefined)[] => [...text.matchAll(stamp)].at(-1) ?? [];
 
-/** The exercise whose page has saved the file; null if the file does not say. */
+/** The exercise named in the file's stamp, or null if it has no stamp. */
 const claimedExercise = (text: string): string | null => stampIn(text)[1] ?? null;
 
 export const claimedAuthor = (text: string): string | null => stampIn(text)[3]?.trim() || null;
 
 export const isHandInOf = (slug: string, text: string): boolean => claimedExercise(text) === slug;
 
-/** What the file says of its points, which anybody can edit; null if it says nothing. */
+/** The points claimed in the file's stamp, which anybody can edit, or null if it claims none. */
 export function claimedPoints(text: string): number | null {
   const points = stampIn(text)[2];
   return points === undefined ? null : Number(points);

@@ -1,4 +1,4 @@
-/** What lies in a folder or an archive, and whose it is. */
+/** Lists the items in a folder or an archive, and works out which student each belongs to. */
 import { readdir, stat } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { loadExercise } from "../../../course/judge/index.ts";
@@ -55,7 +55,7 @@ export async function itemsOfArchive({ path, within }: Part): Promise<readonly I
   });
 }
 
-/** Archives often contain folders around those of the students. */
+/** The common prefix of wrapper folders, which archives often have around the students' folders. */
 function folderAround(names: readonly string[]): string {
   let around = "";
   for (;;) {
@@ -87,19 +87,16 @@ async function namesIn(
 export interface StudentSubmission {
   /** Unique in the class. */
   readonly student: string;
-  /** All attempts, the last one last. */
+  /** All attempts, oldest first. */
   readonly parts: readonly Part[];
 }
 
-/**
- * Control characters, unpaired surrogates and marks for the text direction, which names contain only to
- * deceive.
- */
+/** Control characters, unpaired surrogates and text direction marks, which occur in names only to deceive. */
 const unprintable = /[\p{Cc}\p{Cs}\u200B\u200E\u200F\u2028-\u202E\u2060-\u2069\uFEFF]/gu;
 
 /**
- * Joins the attempts of a student if a platform has named them, and files that people have named after different exercises.
- * Other submissions with the same name get a number.
+ * Groups parts by student. It joins the attempts that a platform has named, and files named after different exercises.
+ * Any other submissions with the same name are numbered.
  */
 export function groupByStudent(parts: readonly Part[]): readonly StudentSubmission[] {
   const owners = parts.map(ownerOfPart);
@@ -170,7 +167,7 @@ function assignmentBefore(owners: readonly Owner[]): string {
   return first.slice(0, length);
 }
 
-/** Something in a folder that solves exercises. */
+/** An item that solves one or more exercises. */
 export interface Solution {
   readonly item: Item;
   readonly exercises: readonly string[];
@@ -178,7 +175,7 @@ export interface Solution {
   readonly whose: string | null;
   /** Whether it is a single file whose name says what it solves. */
   readonly isNamed: boolean;
-  /** Whether it still has the tasks of the stub. */
+  /** Whether it still contains the stub's TODO comments. */
   readonly isTemplate: boolean;
 }
 
@@ -213,7 +210,7 @@ async function inFile(item: Item, slugs: readonly string[]): Promise<Solution | 
   const named = solutionNameOf(name);
   const called = named?.before ?? nameAfterExercise(name) ?? withoutEnding(name);
   const whose = called === "" || isVersion(called) ? null : called;
-  // A name that says whose it is needs no look at the content, which may be damaged.
+  // If the name identifies the student, there is no need to read the contents, which may be damaged.
   if (named !== null && whose !== null)
     return { item, exercises: [named.exercise], whose, isNamed: true, isTemplate: false };
   if (!isSource(name) && !isNotebook(name)) return null;
@@ -231,7 +228,7 @@ async function inFile(item: Item, slugs: readonly string[]): Promise<Solution | 
   return exercises.length === 0 && !isNamed ? null : { item, exercises, whose, isNamed, isTemplate };
 }
 
-/** Whether the solutions are of several students. */
+/** Whether the solutions belong to several students. */
 export function areOfSeveral(solutions: readonly Solution[]): boolean {
   const areSeveral = (its: readonly Solution[]): boolean =>
     new Set(its.flatMap(({ whose }) => whose ?? [])).size > 1;
@@ -247,7 +244,7 @@ const byExercise = (solutions: readonly Solution[]): ReadonlyMap<string, readonl
     ({ exercise }) => exercise,
   );
 
-/** The names of solutions that are read as those of one student, though they may be of several. */
+/** The names of solutions that are read as one student's, although they may belong to several. */
 export function doubtfulAmong(solutions: readonly Solution[]): readonly string[] {
   const begun = solutions.filter(({ isTemplate }) => !isTemplate);
   const isDoubtful =

@@ -1,4 +1,4 @@
-/** What the name of a file tells: its kind, its exercise, and its student. */
+/** Infers a file's type, exercise and student from its name. */
 import { basename, dirname, resolve } from "node:path";
 import { catalogue } from "../../../course/judge/index.ts";
 import type { SubmissionTime } from "../class/schema.ts";
@@ -9,14 +9,17 @@ export const isTar = (path: string): boolean => /\.(tar|tar\.gz|tgz)$/i.test(pat
 const archives = "zip|tar|tgz|rar|7z|zipx|gz|bz2|tbz2?|xz|txz|zst";
 const anyArchive = new RegExp(`\\.(?:${archives})$`, "i");
 const archiveEnding = new RegExp(`\\.(?:tar\\.\\w+|${archives})$`, "i");
-/** Also of kinds that cannot be opened: some contain a zip file all the same, and for the rest the student gets a message. */
+/**
+ * Includes formats that cannot be opened, because some of those files are really zip files, and the rest get an error
+ * message.
+ */
 export const isArchive = (path: string): boolean => anyArchive.test(path);
 const notebookEnding = /\.ipynb(\.(json|txt))?$/i;
 export const isNotebook = (path: string): boolean => notebookEnding.test(path);
 /** Text that was typed or pasted into a form of a platform. */
 export const isWebPage = (path: string): boolean => /\.html?$/i.test(path);
 
-/** What browsers, editors and mail programs add: `acceptor.ts.txt`, `acceptor.ts.download`, `acceptor.ts~`. */
+/** Suffixes that browsers, editors and mail programs add: `acceptor.ts.txt`, `acceptor.ts.download`, `acceptor.ts~`. */
 const addedEnding = /(?:\.(?:txt|download|bak|backup|orig|old)|[~.\s])+$/i;
 const program = /\.[mc]?[jt]sx?$/i;
 
@@ -28,7 +31,7 @@ export function isSource(path: string): boolean {
   return program.test(name) && !/\.(d|test|spec|config)\.[mc]?[jt]sx?$/i.test(name);
 }
 
-/** A file name without the ending that says what kind of submission it is. */
+/** A file name without its extension, if that is one of a program, an archive or a notebook. */
 export function withoutEnding(name: string): string {
   if (isSource(name)) return withoutAddedEnding(name).replace(program, "");
   return name.replace(archiveEnding, "").replace(notebookEnding, "");
@@ -45,7 +48,7 @@ interface SolutionName {
   readonly before: string;
   /** 2 for `acceptor-2.ts`, `acceptor (2).ts` and `acceptor_b.ts`, as browsers, platforms and people number copies. */
   readonly copy: number;
-  /** What else the name says of the copy: `final` for `acceptor_final.ts`. Only equal series have an order. */
+  /** The rest of the suffix, such as `final` in `acceptor_final.ts`. Copies are ordered only within the same series. */
   readonly series: string;
   /** 0 for `acceptor.ts`; larger for less similar names. */
   readonly distance: number;
@@ -59,7 +62,10 @@ const word = "copy|kopie|kopia|copie|copia|cópia|kopi|final|fixed|new|latest|ve
 const separator = "[ _.\\u2013\\u2014-]";
 const ending = `(?:${separator}*\\(?\\d+(?!\\d)\\)?|${separator}+\\(?(?:${word})\\)?(?![\\p{L}\\p{M}]))*`;
 
-/** The names of all exercises as a choice, longest first, so that `asha_durable-acceptor.ts` does not match `acceptor`. */
+/**
+ * A regex alternation of all exercise names, longest first, so that `asha_durable-acceptor.ts` does not match
+ * `acceptor`.
+ */
 const anyExercise = (): string =>
   catalogue
     .map(({ slug }) => slug)
@@ -68,7 +74,7 @@ const anyExercise = (): string =>
 
 let known = { slugs: "", pattern: /$^/u };
 
-/** A name before the exercise, the exercise and the number of the copy. A course can add exercises. */
+/** Matches a prefix, an exercise and a copy number. It is rebuilt when a course adds exercises. */
 function namePattern(): RegExp {
   const slugs = anyExercise();
   if (slugs !== known.slugs)
@@ -79,7 +85,7 @@ function namePattern(): RegExp {
 /** Null if the name contains no exercise. */
 export function solutionNameOf(path: string): SolutionName | null {
   const name = basename(path);
-  // Full-width letters are equal to others here.
+  // NFKC turns full-width letters into ordinary ones.
   const plain = name.normalize("NFKC");
   const bare = withoutAddedEnding(plain);
   const isProgram = program.test(bare);
@@ -101,7 +107,7 @@ export function solutionNameOf(path: string): SolutionName | null {
 
 const documentEnding = /\.(?:docx?|rtf|odt|pages|pdf|png|jpe?g|heic|txt|eml|msg)$/i;
 
-/** The exercise in the name of what students send instead of a program: `Asha Rao acceptor.docx`. */
+/** Parses the name of a document that a student sent instead of a program, such as `Asha Rao acceptor.docx`. */
 export const documentNameOf = (path: string): SolutionName | null =>
   documentEnding.test(path) ? solutionNameOf(path.replace(documentEnding, ".ts")) : null;
 
@@ -122,7 +128,7 @@ export function nameAfterExercise(file: string): string | null {
 }
 
 /**
- * Whether a name says which version, homework or copy it is, and not whose: `old`, `homework 2`, `my final version`.
+ * Whether a name denotes a version, homework or copy rather than a student: `old`, `homework 2`, `my final version`.
  */
 export const isVersion = (name: string): boolean => versions.test(name.normalize("NFKC"));
 
@@ -136,9 +142,9 @@ export interface Owner {
   readonly student: string;
   /** Sorts the attempts of a student in order of time; empty if the name contains none. */
   readonly attempt: string;
-  /** Whether a learning platform has made the name, so that equal students are the same person. */
+  /** Whether a learning platform generated the name, in which case equal names are the same person. */
   readonly isFromPlatform: boolean;
-  /** Whether the name of the assignment may stand before the student's, as Blackboard writes it. */
+  /** Whether the assignment's name may precede the student's, as in Blackboard. */
   readonly isAfterAssignment?: true;
   /** What tells students with the same name apart: the platform's number, or an email address. */
   readonly person?: string;
@@ -179,14 +185,14 @@ const brightspace =
 /** `asha_attempt_2` */
 const numberedName = /^(?<student>.+?)[ _-]+(?:attempt|version)[ _-]*(?<attempt>\d+)$/i;
 
-/** Whether a platform has made the name, so that the file belongs to a student whatever it is. */
+/** Whether a platform generated the name, in which case the file belongs to a student whatever its type. */
 export const isNamedByPlatform = (name: string): boolean =>
   [moodle, canvas, canvasAnonymous, blackboard, brightspace].some((form) => form.test(name));
 
 /** Platforms that import grades from a table. */
 export type Platform = "canvas" | "moodle";
 
-/** Which of them has made the name of a file or folder. */
+/** The platform that generated a file's or folder's name. */
 export function platformOf(name: string): Platform | null {
   if (moodle.test(name)) return "moodle";
   return canvas.test(name) || canvasAnonymous.test(name) ? "canvas" : null;
@@ -200,7 +206,7 @@ export function ownerOf(path: string): Owner {
 function fromPlatform(name: string): Owner | null {
   const inMoodle = moodle.exec(name)?.groups;
   if (inMoodle) {
-    // A file counts more than a text that was handed in with it.
+    // A file takes precedence over online text that was submitted with it.
     const kind = inMoodle["kind"] === "file" ? "1" : "0";
     const attempt = kind + numbered(inMoodle["file"] ?? "");
     return { student: inMoodle["student"]!, attempt, isFromPlatform: true };

@@ -39,7 +39,8 @@ export async function solutionInNotebooks(
     const choices = [...found.choices];
     for (const other of notebooks.slice(nth + 1).filter((one) => attemptOf(one) === attemptOf(entry))) {
       const its = await solutionIn(slug, other, wanted).catch(asUnreadable);
-      if (its !== null && its.text !== text) choices.push(`${other.path} is there, too, and was not graded.`);
+      if (its !== null && its.text !== text)
+        choices.push(`${other.path} was also submitted but was not graded.`);
     }
     const untagged = `${entry.path} has no tag ${tagOf(slug)}; cells that declare the solution were read.`;
     const note = [...(wanted === "untagged" ? [untagged] : []), ...choices].join(" ");
@@ -54,7 +55,7 @@ function asUnreadable(error: unknown): { readonly text: null } {
   throw error;
 }
 
-/** Its process starts with the first notebook, and ends with this one. */
+/** Its process starts with the first notebook and exits together with this process. */
 const preparer = new Preparer(mostBytes);
 
 async function solutionIn(

@@ -5,7 +5,7 @@ import { isHandInOf } from "./hand-in.ts";
 import { isSource, solutionNameOf, ownerOf } from "./naming.ts";
 import { declares } from "../prepare/source-text.ts";
 
-/** Folders of a checkout of the course, which do not contain the student's work. */
+/** The folders in a checkout of the course that do not contain the student's work. */
 export const courseFolders: ReadonlySet<string> = new Set([
   "solutions",
   "test",
@@ -21,8 +21,8 @@ export const foldersOf = (path: string): readonly string[] => path.split("/").sl
 const inCheckout = /(?:^|\/)(?:exercises|src\/judge)\//;
 
 /**
- * Whether a file may be the student's: in a checkout of the course, not those of the course. Other projects may
- * have folders of the same names.
+ * Returns a filter that excludes the course's own files if the submission is a checkout of the course. Other projects
+ * may use the same folder names, so nothing is excluded from them.
  */
 export function studentFileFilter(paths: readonly string[]): (path: string) => boolean {
   if (!paths.some((path) => inCheckout.test(path))) return () => true;
@@ -67,7 +67,7 @@ export async function pick(slug: string, entries: readonly Entry[]): Promise<Tex
   for (const { entry } of others.filter(({ rank }) => isEqual(rank, best.rank))) {
     if ((await textOf(entry)).text === text.text) continue;
     throw new IntakeProblem(
-      `There are two solutions of ${slug}, ${best.entry.path} and ${entry.path}; hand in one.`,
+      `There are two solutions of ${slug}, ${best.entry.path} and ${entry.path}. Submit only one.`,
     );
   }
   if (next !== undefined && isUnfinished(text.text)) {
@@ -75,7 +75,7 @@ export async function pick(slug: string, entries: readonly Entry[]): Promise<Tex
     if (finished !== null && !isUnfinished(finished.text))
       return {
         ...finished,
-        note: `${next.entry.path} was read, since ${best.entry.path} is not begun.`,
+        note: `${next.entry.path} was read, since ${best.entry.path} is still the stub.`,
       };
   }
   const found = best.rank.distance === 0 ? text : withGuessNote(slug, best.entry, text);
@@ -103,11 +103,11 @@ const isVersionOf = ({ entry, rank }: Ranked, best: Ranked): boolean =>
   rank.distance <= 1 &&
   /^(?:v|ver|version|attempt|try)?$/.test(rank.series);
 
-/** Says which file in the same folder was not read, though it holds another text; null if there is none. */
+/** A note about a different version in the same folder that was not read, or null if there is none. */
 async function otherVersion(text: string, best: Ranked, others: readonly Ranked[]): Promise<string | null> {
   for (const other of others) {
     const { entry, rank } = other;
-    // A partner's file may lie there, too: `Bela acceptor.ts`.
+    // The folder may also contain a partner's file, such as `Bela acceptor.ts`.
     const isNamed = solutionNameOf(entry.path)?.before !== "";
     if (dirname(entry.path) !== dirname(best.entry.path) || (rank.distance > 1 && !isNamed)) continue;
     const its = await textOf(entry).catch(() => null);
@@ -115,12 +115,12 @@ async function otherVersion(text: string, best: Ranked, others: readonly Ranked[
     const isOlder = isVersionOf(other, best) && rank.copy < best.rank.copy;
     return isOlder
       ? `${entry.path} was not read: it is an older version.`
-      : `${entry.path} is there, too, and was not read.`;
+      : `${entry.path} was also submitted but was not read.`;
   }
   return null;
 }
 
-/** Whether it still has the tasks of the stub. */
+/** Whether the text still contains the stub's TODO comments. */
 export const isUnfinished = (text: string): boolean => /^\s*\/\/ TODO: /m.test(text);
 
 function withGuessNote(slug: string, { path }: Entry, found: Text): Text {
@@ -140,7 +140,10 @@ interface Rank {
   readonly copy: number;
 }
 
-/** Deeper files rank lower; a folder with the exercise's name does not count, nor does that with the work in a checkout. */
+/**
+ * Deeper files rank lower. A folder named after the exercise does not add depth, and neither does a checkout's work
+ * folder.
+ */
 function rankOf(slug: string, path: string): Rank {
   const folders = foldersOf(path.replace(/(^|\/)work\/exercises\//, "$1"));
   const { distance, copy, series } = solutionNameOf(path)!;
@@ -150,14 +153,17 @@ function rankOf(slug: string, path: string): Rank {
 
 const numberedFolder = /^(?:version|attempt|submission|try|v)[ _-]*(\d+)$|^(\d{4}-\d\d-\d\d.*)$/i;
 
-/** Teams keeps each version in a folder, and people do the same. */
+/**
+ * The version number or date in a path's folders. Microsoft Teams keeps each version in a folder, and so do some
+ * students.
+ */
 export function attemptIn(folders: readonly string[]): string {
   const [, number, date] = folders.map((name) => numberedFolder.exec(name)).find((one) => one !== null) ?? [];
   return date ?? number?.padStart(12, "0") ?? "";
 }
 
 function compare(a: Rank, b: Rank): number {
-  // What is in no numbered folder is the current version.
+  // A file outside any numbered folder is the current version.
   if (a.attempt !== b.attempt)
     return a.attempt === "" || (b.attempt !== "" && a.attempt > b.attempt) ? -1 : 1;
   return a.distance - b.distance || a.depth - b.depth || b.copy - a.copy;
@@ -167,7 +173,7 @@ function compare(a: Rank, b: Rank): number {
 const isEqual = (a: Rank, b: Rank): boolean =>
   compare({ ...a, copy: 0 }, { ...b, copy: 0 }) === 0 && (a.copy === b.copy || a.series !== b.series);
 
-/** The largest number of programs whose contents are read. */
+/** The maximum number of programs whose contents are examined. */
 const mostRead = 20;
 
 /**

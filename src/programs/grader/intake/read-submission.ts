@@ -18,8 +18,8 @@ export type HandedIn = { readonly exercise: string } & (
 );
 
 /**
- * Finds the solutions in the attempts of one student, the last one last: the last attempt at each exercise counts. Their contents
- * cannot cause an exception.
+ * Finds the solutions in one student's attempts, which are given oldest first. The last attempt at each exercise
+ * counts. A malformed submission is returned as a problem and never throws.
  */
 export async function readParts(
   parts: readonly Part[],
@@ -31,7 +31,7 @@ export async function readParts(
 export interface Attempt {
   readonly handedIn: HandedIn;
   readonly when?: SubmissionTime;
-  /** The last solution of each earlier time, since a late rule may make it worth more. */
+  /** The last solution from each earlier submission time, which may be worth more after late penalties. */
   readonly earlier?: readonly Attempt[];
 }
 
@@ -62,7 +62,7 @@ export async function lastAttempts(
 
 interface ReadPart {
   readonly handedIn: readonly HandedIn[];
-  /** If there is no solution: what there is instead, as a sentence. */
+  /** If there is no solution, a description of what was submitted instead. */
   readonly instead: string | null;
 }
 
@@ -119,13 +119,13 @@ function handedInAs(exercise: string, { text, ...found }: Text): HandedIn {
   return { kind: "text", exercise, text, ...found };
 }
 
-/** Each line becomes an element or gets a `<br>` in the editors of platforms. */
+/** The platforms' editors wrap each line in an element or end it with `<br>`. */
 const lineEnd = /<br\s*\/?>|<\/(?:p|div|li|pre|h\d)>/gi;
 
 const entities: Readonly<Record<string, string>> = { "&lt;": "<", "&gt;": ">", "&quot;": '"', "&amp;": "&" };
 
 function plainText(html: string): string {
-  // Around the one block of code, there may be a greeting.
+  // If there is exactly one code block, ignore the text around it, which may be a greeting.
   const [block, ...others] = html.match(/<pre\b[^>]*>[\s\S]*?<\/pre>/gi) ?? [];
   const program = block === undefined || others.length > 0 ? html : block;
   const text = sanitizeHtml(program.replace(lineEnd, "\n"), { allowedTags: [] });
@@ -177,5 +177,5 @@ function otherFilesNote(slugs: readonly string[], entries: readonly Entry[]): st
     return `There is ${wanted}, but there are other files: ${paths.slice(0, mostNamed).join(", ")}${more}.`;
   }
   const kind = kindByEnding(first);
-  return `There is ${wanted}, only ${first}${kind === null ? "" : `, which is ${kind}`}; hand in the program itself.`;
+  return `There is ${wanted}, only ${first}${kind === null ? "" : `, which is ${kind}`}. Submit the program itself.`;
 }

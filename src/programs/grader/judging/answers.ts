@@ -1,4 +1,4 @@
-/** What the judge gets from a submission: an answer, or the reason why there is none. The page loads this too. */
+/** Parses a submission's replies and enforces limits on them. The lab loads this module too. */
 import * as v from "valibot";
 import {
   Misbehaviour,
@@ -29,7 +29,7 @@ const replySchema = v.pipe(
   ]),
 );
 
-// The submission may take it away.
+// Created up front, because a submission could remove the global.
 const encoder = new TextEncoder();
 
 /**
@@ -68,13 +68,13 @@ export function withQuestionLimit(subject: Subject, { questions }: Limits): Subj
       if (++asked > questions) {
         throw new Misbehaviour(
           "takes too long",
-          `After ${questions} different questions there are still more: its states have no end.`,
+          `The solution is still reaching new states after ${questions} distinct calls, so it may have infinitely many.`,
         );
       }
       return subject.ask(question);
     },
     restart() {
-      // The judge now repeats earlier questions, and those are not different ones.
+      // After a restart the judge repeats earlier questions, which must not count twice.
       asked = 0;
       subject.restart?.();
     },

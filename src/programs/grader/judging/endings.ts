@@ -5,10 +5,10 @@ import { timesForAnswer, type Limits } from "../limits.ts";
 import type { Ending } from "../linux/child.ts";
 
 /**
- * Explains a missing answer: by an error of the submission, or by a sandbox that was ended from outside.
+ * Explains a missing answer, as either a fault of the submission or a sandbox that was killed from outside.
  *
- * @param what the call, such as "onPrepare", or the file while it is loaded.
- * @param unanswered how many answers did not come in time before.
+ * @param what the call, such as "onPrepare", or the file name while it is loading.
+ * @param unanswered the number of earlier calls that timed out.
  */
 export function reasonOf(ending: Ending, what: string, limits: Limits, unanswered = 0): Error {
   switch (ending.kind) {
@@ -22,12 +22,12 @@ export function reasonOf(ending: Ending, what: string, limits: Limits, unanswere
         `${what} uses more than ${ending.detail} seconds of processor time. Is there an endless loop?`,
       );
     case "signal":
-      return gone(`${what} ends its process by signal ${nameOf(ending.detail!)} instead of answering.`);
+      return gone(`${what} kills its process with signal ${nameOf(ending.detail!)} instead of answering.`);
     case "exit":
-      return gone(`${what} ends its process (exit code ${ending.detail}) instead of answering.`);
+      return gone(`${what} exits its process (exit code ${ending.detail}) instead of answering.`);
     case "interrupted":
     case "dismissed":
-      return new SandboxError(`While ${what} was asked, its sandbox was ended from outside.`);
+      return new SandboxError(`The sandbox was killed from outside during ${what}.`);
   }
 }
 

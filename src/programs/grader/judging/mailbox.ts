@@ -1,9 +1,6 @@
 import { endingKinds, type Ending } from "../linux/child.ts";
 
-/**
- * Numbers in shared memory, by which the main thread and a judging thread communicate while the latter is
- * blocked.
- */
+/** Shared memory through which the main thread and a judging thread communicate while the latter is blocked. */
 export class Mailbox {
   readonly memory: SharedArrayBuffer;
   readonly #cells: Int32Array;
@@ -27,7 +24,7 @@ export class Mailbox {
     };
   }
 
-  /** Marks the start of a wait, which {@link rest} ends. */
+  /** Marks the start of a wait, which {@link rest} ends. The main thread times each wait. */
   wait(what: "start" | "answer"): void {
     Atomics.store(this.#cells, cell.waitingFor, waiting[what]);
     Atomics.add(this.#cells, cell.count, 1);
@@ -72,7 +69,7 @@ export class Mailbox {
   }
 }
 
-/** The judge's ends of a child's two pipes. */
+/** The judge's file descriptors for a child's two pipes. */
 export interface Descriptors {
   readonly questions: number;
   readonly answers: number;

@@ -17,7 +17,7 @@ export async function quickJs(): Promise<QuickJSWASMModule> {
   return newQuickJSWASMModuleFromVariant(variant as unknown as QuickJSSyncVariant);
 }
 
-/** This thread's processor time in milliseconds; the clock's where Node is too old to tell. */
+/** This thread's CPU time in milliseconds, or wall-clock time if Node is too old to report it. */
 function threadTime(): number {
   if (typeof process.threadCpuUsage !== "function") return performance.now();
   const { user, system } = process.threadCpuUsage();
@@ -27,8 +27,8 @@ function threadTime(): number {
 const stackBytes = 512 * 1_024;
 
 /**
- * A submission in a JavaScript interpreter that is a WebAssembly program and has no access to anything
- * outside it.
+ * Runs a submission in a JavaScript interpreter compiled to WebAssembly, which has no access to anything outside
+ * itself.
  */
 export function quickJsSubject(
   interpreter: QuickJSWASMModule,

@@ -13,7 +13,7 @@ import { Mailbox } from "./mailbox.ts";
 const checkIntervalMs = 20;
 /** How long a sandbox may take to start on a busy machine, in milliseconds. */
 const startTimeoutMs = 120_000;
-/** The interval between two looks at the judge's own processor time, in milliseconds. */
+/** The interval between two checks of the judge's own CPU time, in milliseconds. */
 const judgeCheckIntervalMs = 200;
 /** The judge's memory limit in megabytes, ten times what the largest exercise needs. */
 const memory = 2_048;
@@ -25,23 +25,28 @@ export interface ThreadSettings {
   readonly pool: ChildPool | null;
 }
 
-/** The limits of time that end the whole judging. */
+/** The time limits that abort the judging of a submission. */
 export type TimeLimit = "whole" | "answering" | "wall";
 
-/** A verdict, an exceeded limit of time or memory, or a failure that is not the submission's fault. */
+/** A verdict, an exceeded time or memory limit, or a failure that is not the submission's fault. */
 export type JudgingResult =
   | {
       readonly kind: "verdict";
       readonly verdict: Verdict;
-      /** Whether a limit of time has ended an answer. */
+      /** Whether any call was stopped by a time limit. */
       readonly wasStopped: boolean;
     }
   | { readonly kind: "overrun"; readonly limit: TimeLimit }
   | { readonly kind: "no verdict"; readonly error: string };
 
 /**
- * The main thread's side of a judging thread: provides its child processes, and checks time limits while it
- * is blocked.
+ * The main thread's handle on a judging thread.
+ *
+ * The judge is synchronous, so the worker blocks on a pipe while a submission runs, and cannot time itself. This class
+ * supplies the worker's sandbox processes through the `Mailbox` and polls their CPU time. To stop a call that takes too
+ * long, it kills the sandbox, which closes the pipe and thereby unblocks the worker.
+ *
+ * Invariant: a pipe is closed on our side only when the worker can no longer be reading from it.
  */
 export class JudgingThread {
   readonly #settings: ThreadSettings;
@@ -50,7 +55,7 @@ export class JudgingThread {
   readonly #ready = Promise.withResolvers<void>();
   #judging = Promise.withResolvers<JudgingResult>();
   #isAlive = true;
-  /** How many answers of the present submission did not come in time. */
+  /** The number of calls of the current submission that have timed out. */
   #unanswered = 0;
   /** The thread's folder in /proc; null if this is not Linux. */
   #place: string | null = null;
@@ -153,8 +158,8 @@ export class JudgingThread {
   }
 
   /**
-   * Ends the judging when the judge has used up its processor time. Where the system does not tell it, the clock on the wall
-   * has to do.
+   * Returns a poll function that aborts the judging when the judge has used up its CPU time. Where the system does not
+   * report CPU time, it uses wall-clock time.
    */
   #newJudgeWatch(overrun: () => void): () => void {
     const { limits } = this.#settings;
@@ -166,11 +171,14 @@ export class JudgingThread {
     };
   }
 
-  /** Stops the child if a single answer takes too much processor time, and ends the judging if all together do. */
+  /**
+   * Returns a poll function that stops the child if one call takes too much CPU time, and aborts the judging if all
+   * calls together do.
+   */
   #newWatch(pool: ChildPool, overrun: () => void): () => void {
     const { limits } = this.#settings;
     let seen = -1;
-    /** When this wait began, and the last moment at which the submission was seen to work. */
+    /** When this wait began, and when the submission was last seen using the CPU. */
     let began = 0;
     let awake = 0;
     let usedBefore = 0;
@@ -216,11 +224,11 @@ export interface ThreadSetup {
 export interface JudgeRequest {
   /** The slug of the exercise. */
   readonly slug: string;
-  /** If a course has added it. */
+  /** Present for a course's custom exercise. */
   readonly packed?: PackedExercise;
   readonly seed: number;
   readonly sandboxCode: SandboxCode;
-  /** The variables in which it may keep something from one call to the next. */
+  /** The variables in which the submission may keep state between calls. */
   readonly outside: readonly string[];
 }
 

@@ -1,4 +1,7 @@
-/** A thread that judges one submission after the other. It may block: the main thread checks the time limits. */
+/**
+ * The entry point of a thread that judges one submission at a time. It may block, because the main thread enforces the
+ * time limits.
+ */
 import { randomBytes } from "node:crypto";
 import { readlinkSync, readSync, writeSync } from "node:fs";
 import { parentPort, workerData } from "node:worker_threads";
@@ -24,7 +27,7 @@ const mailbox = new Mailbox(sharedMemory);
 const report = (said: ThreadMessage): void => parentPort?.postMessage(said);
 const wantChild = (): void => report({ kind: "child wanted" });
 
-/** From there, the main thread reads how much processor time this one has used. */
+/** This thread's folder in /proc, from which the main thread reads its CPU time. */
 function placeInProc(): string | null {
   try {
     return readlinkSync("/proc/thread-self");
@@ -41,7 +44,7 @@ async function verdictOn({ slug, packed, seed, sandboxCode, outside }: JudgeRequ
 
   switch (isolation.kind) {
     case "bubblewrap":
-      // The main thread knows what it has stopped.
+      // The main thread stops sandboxes itself, so it fills in `wasStopped`.
       return { kind: "verdict", verdict: judgeSubject(pipedSubject(sandboxCode)), wasStopped: false };
     case "quickjs": {
       const subject = quickJsSubject(await quickJs(), sandboxCode, limits);
@@ -95,7 +98,7 @@ function pipedSubject(sandboxCode: SandboxCode): Subject {
     try {
       if (!send(whom, `${token} ${text}\n`)) return endOf(what);
       const line = lineFrom(whom, what) ?? endOf(what);
-      if (!line.startsWith(`${token} `)) breach(`${what} gets a reply to another question.`);
+      if (!line.startsWith(`${token} `)) breach(`${what} got a reply that belongs to a different call.`);
       return parseAnswer(line.slice(token.length + 1), what, limits.answer);
     } catch (error) {
       if (!isRefusedBuffer(error)) throw error;
@@ -113,7 +116,7 @@ function pipedSubject(sandboxCode: SandboxCode): Subject {
     mailbox.wait("start");
     const greeting = lineFrom(fresh, file);
     mailbox.rest();
-    if (greeting !== "ready") throw new SandboxError("The sandbox ends as soon as it starts.");
+    if (greeting !== "ready") throw new SandboxError("The sandbox exits immediately after starting.");
     child = fresh;
     exchange(fresh, JSON.stringify(sandboxCode), file);
     return fresh;
@@ -134,8 +137,8 @@ function pipedSubject(sandboxCode: SandboxCode): Subject {
 }
 
 /**
- * Whether a buffer found no memory. It depends on chance whether the system refuses a buffer or ends the process, and the
- * verdict should not.
+ * Whether a buffer allocation failed. It is a matter of chance whether the system refuses the allocation or kills the
+ * process, and the verdict should be the same either way.
  */
 function isRefusedBuffer(error: unknown): boolean {
   return (

@@ -1,7 +1,7 @@
 import { closeSync, readFileSync } from "node:fs";
 import { constants } from "node:os";
 
-/** What the judge can tell the spawner to do with a child. */
+/** The judge's handle for controlling a child through the spawner. */
 export interface ChildControl {
   /** The id of the outermost process; undefined if it did not start. */
   readonly process: number | undefined;
@@ -36,17 +36,17 @@ export class Child {
     return processorTime((this.#inner ??= childrenOf(process)[0]) ?? process);
   }
 
-  /** The start of its output on standard error, once it has ended. */
+  /** The beginning of its standard error, available once it has exited. */
   get stderr(): Promise<string> {
     return this.#control.ended.then(({ stderr }) => stderr);
   }
 
-  /** Ends it because of a timeout, or because of its memory if that is nearly full. */
+  /** Kills it after a timeout. The cause is reported as lack of memory if its heap is nearly full. */
   stop(): void {
     this.#control.end("stop");
   }
 
-  /** Ends it if it is still running. No thread may be using its pipes. */
+  /** Kills it if it is still running, and closes its pipes. No thread may be using them. */
   async dismiss(): Promise<void> {
     this.#control.end("dismiss");
     await this.#control.ended;
@@ -63,7 +63,7 @@ export const endingKinds = [
   "no processor time",
   "exit",
   "signal",
-  // By a signal from outside, such as Ctrl-C.
+  // Killed by a signal from outside, such as Ctrl-C.
   "interrupted",
   // The process was no longer needed.
   "dismissed",

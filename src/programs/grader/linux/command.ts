@@ -1,11 +1,11 @@
-/** The command that starts a sandbox, and the filter of its system calls. */
+/** Builds the command that starts a sandbox, and its seccomp filter. */
 import { existsSync } from "node:fs";
 import { dirname } from "node:path";
 
 export type Command = readonly [program: string, ...args: readonly string[]];
 
 export interface NodeCommand {
-  /** The program that Node runs, as one text. */
+  /** The source of the program that Node runs. */
   readonly script: string;
   /** In megabytes. */
   readonly heap: number;
@@ -99,8 +99,8 @@ export function sandboxCommand(options: SandboxOptions): Command {
 }
 
 /**
- * A Node from conda finds its libraries relative to its own path, which is different in the sandbox. The loader searches the
- * system's folders by itself.
+ * A Node from conda finds its libraries relative to its own path, which differs inside the sandbox. The system's
+ * library folders need no entry, because the loader searches them anyway.
  */
 function libraryPath(): readonly string[] {
   const folders = new Set(libraries().map(dirname));
@@ -173,7 +173,7 @@ interface Instruction {
   readonly label?: string;
   readonly code: number;
   readonly value: number;
-  /** The next instruction, if not the following one. */
+  /** The labels to jump to if the condition holds or fails. The default is the next instruction. */
   readonly yes?: string;
   readonly no?: string;
 }

@@ -4,8 +4,8 @@ import { endingOf, type Ending, childrenOf, processorTime } from "./child.ts";
 import type { Command } from "./command.ts";
 
 /**
- * The process that starts sandboxes. Linux copies the tables of a process's memory whenever it starts another, which
- * takes 40 ms for a judge with hundreds of megabytes, and 2 ms for this one.
+ * The helper process that starts sandboxes. A fork copies the parent's page tables, which takes 40 ms for a judge with
+ * hundreds of megabytes but only 2 ms for this small process.
  */
 
 export type SpawnerOrder = { readonly id: number } & (
@@ -43,7 +43,7 @@ process.on("message", (order: SpawnerOrder) => {
       return;
   }
 });
-// The judge decides what Ctrl-C means. Without a judge there is nothing to do; bubblewrap ends with its parent.
+// The judge handles Ctrl-C. When the judge disconnects, this process exits, and bubblewrap dies with it.
 for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const) process.on(signal, () => undefined);
 process.on("disconnect", () => {
   for (const sandbox of running.values()) sandbox.dismiss();
@@ -53,19 +53,18 @@ process.on("disconnect", () => {
 });
 
 /**
- * Node's own memory in megabytes, and the share of the heap from which a timeout is explained by lack of
- * memory.
+ * Node's baseline memory in megabytes, and the share of the heap above which a timeout is attributed to lack of memory.
  */
 const atRest = 12;
 const nearlyFull = 0.5;
 /** The interval between two checks of the processor time, in milliseconds. */
 const checkIntervalMs = 500;
-/** How much of its standard error is kept, in characters. */
+/** The number of characters of standard error that are kept. */
 const longestStderr = 2_000;
 
 interface SandboxStart {
   readonly command: Command;
-  /** The names of its standard input and output, which are pipes. */
+  /** The paths of the named pipes for its standard input and output. */
   readonly questions: string;
   readonly answers: string;
   /** The file with the filter for system calls, which becomes file descriptor 3. */
@@ -125,18 +124,18 @@ class SandboxProcess {
     return this.#process.pid;
   }
 
-  /** The start of its output on standard error. */
+  /** The beginning of its standard error. */
   get stderr(): string {
     return this.#stderr;
   }
 
-  /** Ends it because of a timeout, or because of its memory if that is nearly full. */
+  /** Kills it after a timeout. The cause is reported as lack of memory if its heap is nearly full. */
   stop(): void {
     const isFull = this.#megabytes() > atRest + nearlyFull * this.#heap;
     this.#end({ kind: isFull ? "too much memory" : "too slow" });
   }
 
-  /** Ends it if it is still running. */
+  /** Kills it if it is still running. */
   dismiss(): void {
     this.#end({ kind: "dismissed" });
   }
@@ -144,9 +143,9 @@ class SandboxProcess {
   #end(cause: Ending): void {
     this.#cause ??= cause;
     if (this.#process.exitCode !== null || this.#process.signalCode !== null) return;
-    // During its start, bubblewrap's inner process does not end with the outer one and would keep the pipe
-    // open. So the outer process is stopped first, then its children are killed. Later, the first process of
-    // the namespace ends all others.
+    // During startup, bubblewrap's inner process does not die with the outer one and would keep the pipe open. So the
+    // outer process is stopped first, and then its children are killed. After startup, killing the namespace's first
+    // process kills all the others.
     this.#process.kill("SIGSTOP");
     for (const inner of this.#children()) killed(inner);
     this.#process.kill("SIGKILL");

@@ -20,15 +20,15 @@ const batch = 32;
 
 /** A pipe whose ends both block, unlike those of Node's child processes. */
 interface Pipe {
-  /** Under which another process can open its ends, until {@link SandboxFiles.forget}. */
+  /** The path at which another process can open the pipe, until {@link SandboxFiles.forget} unlinks it. */
   readonly name: string;
   readonly reading: number;
   readonly writing: number;
 }
 
 /**
- * A temporary folder with the pipes and the filter for sandboxes. Pipes lose their names when the
- * sandbox has opened them, so that no other process can find them.
+ * A temporary folder with the sandboxes' pipes and seccomp filter. A pipe is unlinked once the sandbox has opened it,
+ * so that no other process can find it.
  */
 class SandboxFiles {
   readonly folder = mkdtempSync(join(tmpdir(), "paxoslab-grader-"));
@@ -84,7 +84,7 @@ interface PendingChild {
   readonly ended: PromiseWithResolvers<Awaited<ChildControl["ended"]>>;
 }
 
-/** Starts sandboxed processes, by way of a small process of its own. */
+/** Starts sandboxed processes through a small helper process. */
 export class Spawner {
   readonly #files = new SandboxFiles();
   readonly #pending = new Map<number, PendingChild>();
@@ -119,7 +119,7 @@ export class Spawner {
     });
   }
 
-  /** Ends all that still run. */
+  /** Kills all sandboxes that are still running. */
   close(): void {
     const running = this.#process;
     this.#process = null;
@@ -138,7 +138,7 @@ export class Spawner {
       execArgv: ["--max-old-space-size=64", "--no-warnings"],
     });
     begun.on("message", (report: SpawnerReport) => this.#hear(report));
-    // Then nothing that it started runs either.
+    // Its sandboxes die with it.
     begun.on("exit", () => {
       if (this.#process === begun) this.#process = null;
       for (const id of this.#pending.keys()) {

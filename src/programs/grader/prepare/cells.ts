@@ -23,7 +23,7 @@ export interface Cell {
   readonly exercise: "this" | "other" | null;
 }
 
-/** A top-level statement. Each imported name is a statement of its own. */
+/** A top-level statement. Each imported name counts as a separate statement. */
 export interface Statement {
   readonly cell: Cell;
   /** The line of the cell on which `comments` begins, counted from 1. */
@@ -33,7 +33,7 @@ export interface Statement {
   readonly code: string;
   /** The same declaration in a form that a module may repeat. */
   readonly asVar: string;
-  /** A function runs nothing where it is declared. An `unparsed` statement is a whole cell that the kernel would refuse. */
+  /** A function declaration executes nothing. An `unparsed` statement is a whole cell that the kernel would reject. */
   readonly kind: "import" | "function" | "other" | "unparsed";
   /** Whether its names are defined from the start of the cell. */
   readonly isHoisted: boolean;
@@ -101,7 +101,7 @@ function partsOf(node: Ast.Program["body"][number], source: string): readonly Pa
       inner.declarations.every(({ init }) => init?.type.endsWith("FunctionExpression")));
   return [
     {
-      // The statement that follows in the program may be another one than in the cell.
+      // Add a semicolon, because a different statement may follow in the extracted program.
       code: isExpression ? code : withSemicolon(code),
       asVar: withSemicolon(asVar),
       kind: isFunction ? "function" : "other",
@@ -166,7 +166,7 @@ function withoutTypes(code: string): string {
   try {
     return transform(code, { transforms: ["typescript"], disableESTransforms: true }).code;
   } catch (error) {
-    // Such as JSX. If the solution needs this statement, `prepareSubmission` reports the same error.
+    // For example JSX. If the solution needs this statement, `prepareSubmission` reports the same error.
     if (error instanceof RangeError) throw error;
     return "";
   }

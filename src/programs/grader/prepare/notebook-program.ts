@@ -1,6 +1,6 @@
 /**
- * Extracts the solution of an exercise from a notebook, as one module: the last definition of each function that the exercise asks
- * for, and the statements that those depend on. Experiments, checks and displays are left out.
+ * Extracts an exercise's solution from a notebook by program slicing: it takes the last definition of each required
+ * function and the statements that those depend on. Experiments, checks and displays are left out.
  */
 import { statementsIn, type Cell, type Statement } from "./cells.ts";
 
@@ -37,7 +37,7 @@ export function notebookProgram({ cells, exports, modules }: NotebookRequest): N
   return { ...moduleOf(statements), isComplete, choices: [...new Set(choices)] };
 }
 
-/** Resolves names as the kernel does. A time is the index of a statement on the page. */
+/** Resolves names as the kernel does. A "time" is the index of a statement in the notebook. */
 class Definitions {
   readonly #all: readonly Statement[];
   readonly #times: ReadonlyMap<Statement, number>;
@@ -157,7 +157,7 @@ function addEffects(
   return sentences;
 }
 
-/** The solution's functions may show something for debugging. */
+/** No-op replacements for the kernel's display functions, which a solution may call for debugging. */
 const silentDisplays: Readonly<Record<string, string>> = {
   display: "() => ({ update() {} })",
   ...Object.fromEntries(["clearOutput", "alert", "html", "md", "svg"].map((name) => [name, "() => {}"])),

@@ -6,22 +6,21 @@ import type { NotebookProgram, NotebookRequest } from "./notebook-program.ts";
 import type { PrepareRequest } from "./process.ts";
 import { tooDeep, type SourceRules, type Prepared } from "./read.ts";
 
-/** The processor time for one text in milliseconds; one of the allowed size takes a few. */
+/** The CPU time limit for one submission in milliseconds. One of the maximum size takes only a few. */
 const mostProcessorMs = 10_000;
-/** The time on the clock, where a busy machine may run something else. */
+/** The wall-clock limit, which is generous because the machine may be busy. */
 const timeoutMs = 300_000;
 const checkIntervalMs = 1_000;
 
 /**
- * Compiles submissions in a separate process, since input such as thirty thousand brackets crashes a parser.
- * The class stands beside process.ts, which it starts by its path.
+ * Compiles submissions in a separate process, because input such as thirty thousand nested brackets crashes a parser.
  */
 export class Preparer {
   readonly #most: number;
   #process: ChildProcess | null = null;
   readonly #queue = new SerialQueue();
 
-  /** @param most the largest number of characters. */
+  /** @param most the maximum length of a submission in characters. */
   constructor(most: number) {
     this.#most = most;
   }
@@ -33,7 +32,7 @@ export class Preparer {
       fault: { kind: "does not load", sentence },
     });
     if (text.length > this.#most)
-      return fault(`${file} has ${text.length} characters; at most ${this.#most} are read.`);
+      return fault(`${file} has ${text.length} characters, but the limit is ${this.#most}.`);
     return (await this.#queue.run(() => this.#ask<Prepared>({ text, rules }))) ?? fault(tooDeep(file));
   }
 

@@ -1,4 +1,4 @@
-/** The process that parses submissions one after the other, and may crash. `Preparer` starts it by its path. */
+/** The entry point of the process that parses submissions one at a time, and may crash. `Preparer` starts it. */
 import { notebookProgram, type NotebookRequest } from "./notebook-program.ts";
 import { prepareSubmission, type SourceRules } from "./read.ts";
 

@@ -14,25 +14,23 @@ import type * as Ast from "oxc-parser";
 /** What an exercise expects of a submission's source. */
 export type SourceRules = Pick<AnyPort, "file" | "exports" | "provides" | "solvedBy">;
 
-/**
- * A script that evaluates to a function that loads the submission (`inside/answering.ts`), or the problem that prevents it.
- */
+/** A script that evaluates to the submission's loader (see `inside/answering.ts`), or the reason why there is none. */
 export type Prepared =
   | {
       readonly kind: "prepared";
       readonly script: string;
-      /** The variables in which it may keep something from one call to the next. */
+      /** The variables in which the submission may keep state between calls. */
       readonly outside: readonly string[];
     }
   | { readonly kind: "fault"; readonly fault: Fault };
 
 /**
- * Compiles a submission without running it, for the grader, for `paxoslab check` and for the page: so all of them refuse the
- * same. Each line stays where it is. The script counts its steps, which are rounds of loops and calls of functions.
+ * Compiles a submission without running it. The grader, `paxoslab check` and the lab all use this, so they reject the
+ * same programs. Line numbers are preserved, and the script counts its steps (loop iterations and function calls).
  *
  * Deeply nested source can crash the process, so the grader calls this in a separate one.
  *
- * @param change may change the program when its types are gone.
+ * @param change an optional transformation, applied after the types have been stripped.
  */
 export function prepareSubmission(
   source: string,
@@ -47,9 +45,9 @@ export function prepareSubmission(
   }
 }
 
-/** About a text on which the compiler has crashed. */
+/** The message for a file that crashed the compiler. */
 export const tooDeep = (file: string): string =>
-  `${file} cannot be read: the compiler crashes. Is it nested very deeply?`;
+  `${file} cannot be read: the compiler crashed. Is the code very deeply nested?`;
 
 function prepared(
   source: string,
@@ -59,7 +57,7 @@ function prepared(
   // Some editors write a byte order mark.
   const text = unwrapped(source.replace(/^\uFEFF/, "").replace(/^#!.*/, ""), port.exports);
   if (text.length > defaultLimits.text) {
-    return fault(`${file} has ${text.length} characters; at most ${defaultLimits.text} are read.`);
+    return fault(`${file} has ${text.length} characters, but the limit is ${defaultLimits.text}.`);
   }
   const unreadable = (problem: string, line: number): Prepared => {
     const cause = wordProcessorIn(text) ?? { problem: sentence(problem), line };
@@ -78,7 +76,7 @@ function prepared(
   if (error !== null) return unreadable(error.message, lineOf(typeless, error.pos));
   const namespace = namespaceIn(text, typeless);
   if (namespace !== null)
-    return unreadable("it has a namespace, and needs plain functions instead", namespace);
+    return unreadable("namespaces are not supported; use plain functions instead", namespace);
 
   const { program } = parseSync("solution.js", typeless, {
     lang: "js",
@@ -87,7 +85,7 @@ function prepared(
   });
   const outerAwait = outerAwaitIn(program);
   if (outerAwait !== null)
-    return unreadable("await stands outside of any function", lineOf(typeless, outerAwait));
+    return unreadable("await is used outside a function", lineOf(typeless, outerAwait));
   const problem = importProblem(program, typeless, port);
   return problem === null
     ? {
@@ -98,7 +96,10 @@ function prepared(
     : fault(`${file} ${problem}`);
 }
 
-/** The first error by the parser that the page has too, so that everybody reads the same words; null if there is none. */
+/**
+ * The first syntax error, or null. It uses the parser that the lab also has, so that the message is the same
+ * everywhere.
+ */
 function syntaxError(script: string): { readonly message: string; readonly pos: number } | null {
   try {
     parse(script, { ecmaVersion: "latest", sourceType: "module", allowAwaitOutsideFunction: true });
@@ -107,7 +108,10 @@ function syntaxError(script: string): { readonly message: string; readonly pos: 
     if (!(error instanceof SyntaxError)) throw error;
     const { pos } = error as SyntaxError & { readonly pos: number };
     const message = error.message.replace(/ \(\d+:\d+\)$/, "");
-    return { message: message === "Unexpected character '@'" ? "it has a decorator" : message, pos };
+    return {
+      message: message === "Unexpected character '@'" ? "decorators are not supported" : message,
+      pos,
+    };
   }
 }
 
@@ -124,7 +128,7 @@ const fault = (sentence: string): Prepared => ({ kind: "fault", fault: { kind: "
 
 const sentence = (message: string): string => oneLine(message, 200).replace(/\.$/, "");
 
-/** Where the first `await` outside of any function stands; null if there is none. */
+/** The offset of the first top-level `await`, or null if there is none. */
 function outerAwaitIn(program: Program): number | null {
   let first: number | null = null;
   let depth = 0;
@@ -148,7 +152,7 @@ function outerAwaitIn(program: Program): number | null {
 function importProblem(program: Program, text: string, port: Omit<SourceRules, "file">): string | null {
   const allowed = allowedImports(port);
   const rule = importRule(port).replaceAll("`", "");
-  // The first problem of each kind. An earlier kind is told first.
+  // The first problem of each kind, in order of priority.
   let [dynamic, meta, refused, passedOn]: (string | undefined)[] = [];
   const at = ({ start }: Ast.Span): string => `(line ${lineOf(text, start)})`;
   const checkImport = (node: Ast.Span, module: string, names: readonly string[]): void => {
@@ -158,11 +162,11 @@ function importProblem(program: Program, text: string, port: Omit<SourceRules, "
     }
     const name = names.find((one) => !allowed[module]!.includes(one));
     if (name !== undefined)
-      refused ??= `imports ${oneLine(name, 80)} of ${module} ${at(node)}, which is not provided for this exercise. ${rule}`;
+      refused ??= `imports ${oneLine(name, 80)} from ${module} ${at(node)}, which is not provided for this exercise. ${rule}`;
   };
   const checkExport = (node: Ast.ExportAllDeclaration | Ast.ExportNamedDeclaration): void => {
     if (node.source)
-      passedOn ??= `exports what ${oneLine(node.source.value, 80)} exports ${at(node)}: write it yourself.`;
+      passedOn ??= `re-exports from ${oneLine(node.source.value, 80)} ${at(node)}. Write the code yourself.`;
   };
   new Visitor({
     ImportExpression(node) {
@@ -173,7 +177,7 @@ function importProblem(program: Program, text: string, port: Omit<SourceRules, "
         meta ??= `uses import.meta ${at(node)}, which is not available in an exercise.`;
     },
     ImportDeclaration: (node) => checkImport(node, node.source.value, node.specifiers.flatMap(importedName)),
-    // `import x = require("y")` of TypeScript.
+    // TypeScript's `import x = require("y")`.
     CallExpression(node) {
       const { callee, arguments: args } = node;
       const module = args[0] && "value" in args[0] ? args[0].value : null;
@@ -201,9 +205,9 @@ function lineOf(text: string, offset: number): number {
 const mutatingMethods = /^(add|clear|copyWithin|delete|fill|pop|push|reverse|set|shift|sort|splice|unshift)$/;
 
 /**
- * The variables in which functions keep something from one call to the next: those of the module, or else those of a function
- * around them, or else fields of `this`. A function may also use them for something harmless, so they matter only if the answers
- * to one question differ.
+ * The variables in which functions may keep state between calls: module variables, or failing that captured variables,
+ * or failing that fields of `this`. Such state can be harmless, so it matters only if the same call gives different
+ * answers.
  *
  * @param program parsed with ranges.
  */
@@ -227,7 +231,7 @@ function statefulVariables(program: Program): readonly string[] {
   return ways.find((names) => names.length > 0) ?? [];
 }
 
-/** Where a name stands whose value is changed, or something in it; and the fields of `this` that a method changes. */
+/** The offsets of identifiers that are assigned to or mutated, and the fields of `this` that methods mutate. */
 export function changesIn(program: Program): {
   readonly places: ReadonlySet<number>;
   readonly fields: ReadonlySet<string>;

@@ -1,13 +1,13 @@
 import MagicString from "magic-string";
 import { parseSync, Visitor, type VisitorObject, type Program } from "oxc-parser";
 
-/** What a script uses of its surroundings. A submission with such a name of its own harms nobody but itself. */
+/** The names that the instrumented script uses internally. A submission that redeclares one only harms itself. */
 const module = "paxoslabModule";
 const require = "paxoslabRequire";
 const left = "paxoslabStepsLeft";
 const end = "paxoslabStepsEnd";
 
-/** A part of a syntax tree (ESTree), as the parsers here and on the page make it. */
+/** An ESTree node, as produced by the parsers in Node and in the lab. */
 interface Node {
   readonly type: string;
   readonly start: number;
@@ -33,11 +33,11 @@ interface Node {
 }
 
 /**
- * A module as the text of a function, which scripts can load: its imports are the answers of a function, and its exports
- * one object. It counts its steps, which are rounds of loops and calls of functions. Each line stays where it is.
+ * Rewrites an ES module as a function expression, which gets its imports from a `require` callback and stores its
+ * exports in one object. The result counts its steps (loop iterations and function calls), and preserves line numbers.
  *
- * @param source JavaScript that parses, and imports and exports nothing but what `judge/imports.ts` allows.
- * @param wanted names that are exported if they are declared, as in a cell of a notebook.
+ * @param source valid JavaScript that imports and exports only what `judge/imports.ts` allows.
+ * @param wanted names that are exported implicitly if they are declared, as in a notebook cell.
  */
 export function scriptOf(source: string, wanted: readonly string[] = []): string {
   const { program } = parseSync("solution.js", source, { lang: "js", sourceType: "module" });
@@ -59,7 +59,7 @@ export function scriptOf(source: string, wanted: readonly string[] = []): string
     if (node.type === "ExportDefaultDeclaration") {
       const declaration = node.declaration!;
       blank(text, source, node.start, declaration.start);
-      // Nobody asks for it, and without a name it cannot stand alone.
+      // The default export is never used, and an anonymous declaration is not a valid statement.
       if ((declaration.id ?? null) === null)
         text.appendRight(declaration.start, "void (").appendLeft(declaration.end, ");");
     }
@@ -77,9 +77,10 @@ export function scriptOf(source: string, wanted: readonly string[] = []): string
 }
 
 /**
- * Removes a part of the text, and keeps its lines.
+ * Removes a range of the text but keeps its line breaks.
  *
- * @param instead a semicolon for a whole statement: authors who write none rely on what stood there.
+ * @param instead a semicolon when a whole statement is removed, because code without semicolons may rely on it as a
+ * separator.
  */
 function blank(text: MagicString, source: string, from: number, to: number, instead = " "): void {
   if (to > from) text.overwrite(from, to, instead + source.slice(from, to).replaceAll(/[^\n]+/g, ""));
@@ -127,8 +128,8 @@ function namesIn(pattern: Node | null | undefined): readonly string[] {
 }
 
 /**
- * Lets each round of a loop and each call of a function count. The visitor comes to the outer one first, so what closes the inner
- * one is put before what is there: both may end at the same place.
+ * Instruments each loop iteration and function call to decrement the step budget. The visitor reaches an outer node
+ * first, and both may end at the same offset, so an inner node's closing bracket is prepended.
  */
 function countSteps(text: MagicString, program: ReturnType<typeof parseSync>["program"]): void {
   const count = `if (--${left} < 0) ${end}();`;
@@ -157,18 +158,18 @@ type ClassBody = Omit<Node, "body"> & { readonly body: readonly Node[] };
 type ClassField = Node & { readonly value: Node | null };
 
 /**
- * Lets the judge carry objects of a submission's own classes from answer to answer (`judge/plain-data.ts`): they have nothing
- * but plain fields.
+ * Rewrites a submission's classes so that their instances consist only of plain fields, which the judge can pass from
+ * one call to the next (`judge/plain-data.ts`).
  *
- * - Each class says its name, so that an object gets back its methods.
+ * - Each class registers its name, so that an instance gets its methods back.
  * - A private field `#votes` becomes the field `$votes`.
- * - A function in a field becomes a getter, which makes the function for the object.
+ * - A field that holds a function becomes a getter that creates the function.
  *
- * @param named the function that a class calls with itself and its name.
+ * @param named the function that a class calls to register itself.
  */
 function openClasses(text: MagicString, program: Program, named: string): void {
   const names = new Set(["Map", "Set", "Array", "null"]);
-  /** For each class around the present place: what its private names have become. */
+  /** For each enclosing class, the new names of its private members. */
   const around: ReadonlyMap<string, string>[] = [];
   const taken = new Set<string>();
   const quoted = new Set<number>();

@@ -1,4 +1,6 @@
-/** What the text of a program tells without a parser: what it declares, and what chats and word processors have done to it. */
+/**
+ * Inspects source text without a parser: what it declares, and how chat programs and word processors have mangled it.
+ */
 
 const declaration = "(async\\s+)?(function|const|let|var|class)[\\s*]+";
 
@@ -11,10 +13,10 @@ export const declares =
 const quoted =
   /"(?:\\.|[^"\\\n])*"?|'(?:\\.|[^'\\\n])*'?|`(?:\\[\s\S]|[^`\\])*`?|\/\/.*|\/\*[\s\S]*?(?:\*\/|$)/g;
 
-/** A program without its texts and comments, on the same lines. */
+/** Blanks out strings and comments, preserving line numbers. */
 const bare = (text: string): string => text.replace(quoted, (part) => part.replaceAll(/[^\n]/g, " "));
 
-/** The program that somebody has pasted, on the same lines as in the text. */
+/** Extracts a pasted program from a code fence and HTML escaping, preserving line numbers. */
 export function unwrapped(text: string, exports: readonly string[]): string {
   const program = inFence(text, exports);
   return /&(?:lt|gt|amp);/.test(bare(program)) ? decoded(program) : program;
@@ -25,7 +27,7 @@ const entities: Readonly<Record<string, string>> = { lt: "<", gt: ">", amp: "&",
 const decoded = (text: string): string =>
   text.replace(/&(lt|gt|amp|quot|#39);/g, (_, name: string) => entities[name]!);
 
-/** A chat puts a program between two lines of back-ticks, with a greeting around them. */
+/** Text copied from a chat may have the program in a code fence, with a greeting around it. */
 function inFence(text: string, exports: readonly string[]): string {
   const lines = text.split("\n");
   const [from = -1, to = lines.length, ...more] = lines.flatMap((line, nth) =>
@@ -37,7 +39,7 @@ function inFence(text: string, exports: readonly string[]): string {
     lines.map((line, nth) => (isKept(nth) ? line : "")).join("\n");
   const [inside, outside] = [kept(isInside), kept((nth) => !isInside(nth))];
   const isThere = (code: string): boolean => exports.some((name) => declares(name)(code));
-  // In a comment, back-ticks may also stand around an example.
+  // A fence may also surround an example in a comment.
   return isThere(inside) && !isThere(outside) ? inside : text;
 }
 
@@ -45,11 +47,11 @@ const typographicMarks: readonly (readonly [characters: string, what: string, in
   ["“”„‟«»", "a word processor's quote", '"'],
   ["‘’‚‛", "a word processor's quote", "'"],
   ["−–—", "a word processor's dash", "-"],
-  ["…", "a word processor's three dots", "..."],
-  ["×", "a sign for printed texts", "*"],
-  ["≤", "a sign for printed texts", "<="],
-  ["≥", "a sign for printed texts", ">="],
-  ["≠", "a sign for printed texts", "!=="],
+  ["…", "a word processor's ellipsis", "..."],
+  ["×", "a typographic symbol", "*"],
+  ["≤", "a typographic symbol", "<="],
+  ["≥", "a typographic symbol", ">="],
+  ["≠", "a typographic symbol", "!=="],
 ];
 
 interface Typed {

@@ -1,5 +1,6 @@
-/** The report of a class for its instructor: the points, what was hard, and what somebody should look at. */
+/** The instructor's report on a class: the points, the hardest checks, and the items to review. */
 import { catalogued } from "../../../course/judge/index.ts";
+import { formatCount } from "../../../text/index.ts";
 import {
   changesText,
   marksOf,
@@ -17,7 +18,7 @@ import type { ClassReport, Grade } from "../class/schema.ts";
 import { heading, list, paragraph, table, type Block, type Document, type Row } from "./document.ts";
 import { similarPrograms, type ExerciseTexts } from "./similar-programs.ts";
 
-/** What the page has in a folder of pages. Markdown has no date: the same grades give the same text. */
+/** What the HTML version adds. The Markdown version has no date, so that the same grades give the same text. */
 interface InFolder {
   readonly day: string;
   /** The file of each student's page. */
@@ -34,11 +35,14 @@ export function classPage(report: ClassReport, given: ExerciseTexts, folder?: In
       String(totalIn(grades)?.points ?? "–"),
     ];
   });
-  const count = `${rows.length} ${rows.length === 1 ? "student" : "students"}`;
+  const count = formatCount(rows.length, "student");
   const blocks = [
     paragraph([title, count, folder?.day].filter(Boolean).join(", ")),
     table(["student", ...exercises, "points"], rows, "points"),
-    paragraph("–: nothing was handed in. A star: not judged case by case; the reason stands below.", "small"),
+    paragraph(
+      "–: nothing was submitted. *: the checks could not be run; the reason is given below.",
+      "small",
+    ),
     list(notes),
     ...changesIn(report),
     ...exercises.flatMap((slug) => exerciseSections(summaryOf(slug, report))),
@@ -57,7 +61,7 @@ function pointsCell(grade: Grade | undefined): Row[number] {
 
 type Sections = readonly (readonly Block[])[];
 
-/** Nothing if there is neither a row nor a note. */
+/** A titled table, or nothing if there is neither a row nor a note. */
 const section = (
   title: string,
   head: readonly string[],
@@ -68,10 +72,10 @@ const section = (
     ? []
     : [...heading(title), ...table(head, rows), ...paragraph(note)];
 
-/** What the rules of the course and another grading have changed. */
+/** The changes made by the course's rules, and the differences from an earlier grading. */
 function changesIn({ grades, compared }: ClassReport): Sections {
   const { seed = 0, differences = [], note } = compared ?? {};
-  const nobody = compared !== undefined && differences.length === 0 ? "Nobody's points differ." : undefined;
+  const nobody = compared !== undefined && differences.length === 0 ? "No points differ." : undefined;
   const adjusted = grades.filter((grade) => marksOf(grade).changes.length > 0).map(changeLines);
   const regraded = differences.map((one) => [
     one.student,
@@ -80,7 +84,7 @@ function changesIn({ grades, compared }: ClassReport): Sections {
     one.because ?? "",
   ]);
   return [
-    section("Added and taken off", ["student", "exercise", "judged", "changed", "points"], adjusted),
+    section("Adjustments and penalties", ["student", "exercise", "judged", "changed", "points"], adjusted),
     section(
       `Changed since the grading with seed ${seed}`,
       ["student", "exercise", "old", "new", "why"],
@@ -113,7 +117,7 @@ function exerciseSections(summary: ExerciseSummary): Sections {
   return [
     heading(catalogued(exercise).title),
     paragraph(
-      `${passed} of ${summary.students} have all ${of} points; ${notHandedIn} handed in nothing; ${meanPoints.toFixed(1)} points on average of those who did.`,
+      `${passed} of ${summary.students} have all ${of} points, and ${notHandedIn} submitted nothing. Those who submitted average ${meanPoints.toFixed(1)} points.`,
     ),
     table(["points", "students"], spread, "bars"),
     table(["what is asked, the hardest first", "passed"], hard, "bars"),
@@ -143,7 +147,7 @@ export function bandsOf(distribution: readonly number[], all = distribution.leng
   return [...bands, { points: `all ${all}`, students: distribution[of] ?? 0 }];
 }
 
-/** What somebody should look at, or may need after a complaint. */
+/** The items to review, and the details needed to handle a complaint. */
 function detailsIn(report: ClassReport): Sections {
   const { exercises, grades, leftOut = [] } = report;
   const guessed = grades.flatMap(({ student, note }) => (note === undefined ? [] : [[student, note]]));
@@ -163,9 +167,9 @@ function detailsIn(report: ClassReport): Sections {
     ),
   ];
   return [
-    section("No points, because", ["student", "exercise", "problem"], problemsIn(grades)),
-    section("Files to look at", ["file", "because"], unread),
-    section("Read with a guess", ["student", "how"], guessed),
+    section("Submissions without points", ["student", "exercise", "problem"], problemsIn(grades)),
+    section("Files to review", ["file", "because"], unread),
+    section("Files identified by guessing", ["student", "how"], guessed),
     section("Judged files", ["student", "exercise", "file", "bytes", "SHA-256", "handed in"], files),
     section("Seeds", ["student", ...exercises], seeds),
   ];
@@ -195,7 +199,7 @@ interface ExerciseSummary {
   readonly notHandedIn: number;
   /** The mean of the students with a submission. */
   readonly meanPoints: number;
-  /** The number of students with 0, 1, 2, … whole points, and at last with all of them, among those with a submission. */
+  /** Among students who submitted, the number with 0, 1, 2, … whole points. The last entry counts full marks. */
   readonly distribution: readonly number[];
   /** Hardest first. */
   readonly cases: readonly { readonly name: string; readonly passed: number; readonly judged: number }[];

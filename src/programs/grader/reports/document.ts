@@ -1,4 +1,4 @@
-/** One form of a report, from which HTML, Markdown and plain text are written. Its texts are never markup. */
+/** A format-independent report, which is rendered as HTML, Markdown or plain text. Its strings are never markup. */
 import { oneLine } from "../../../course/judge/sentences.ts";
 import { policyOfPage } from "../../../notebook/ipynb/index.ts";
 import { escapeMarkdown, escapeXml } from "../../../text/index.ts";
@@ -19,7 +19,7 @@ export type Block =
       readonly rows: readonly Row[];
       readonly look?: "points" | "bars";
     }
-  /** Lines that keep their layout. `html` is trusted, and says the same on a page, where it can have diagrams. */
+  /** Preformatted lines. `html` is trusted markup with the same content, which may include diagrams. */
   | { readonly kind: "code"; readonly text: () => string; readonly html: () => string };
 
 /** Only HTML shows a link, a tooltip, and a bar for a share from 0 to 1. */
@@ -37,7 +37,7 @@ const textsOf = (row: Row): readonly string[] =>
 
 export const heading = (text: string): readonly Block[] => [{ kind: "heading", text }];
 
-// A paragraph, a list or a table with nothing to say gives no block.
+// An empty paragraph, list or table produces no block.
 export const paragraph = (text: string | null | undefined, look?: "small" | "strong"): readonly Block[] =>
   text ? [{ kind: "paragraph", text, ...(look && { look }) }] : [];
 
@@ -50,7 +50,7 @@ export const table = (
   look?: "points" | "bars",
 ): readonly Block[] => (rows.length > 0 ? [{ kind: "table", head, rows, ...(look && { look }) }] : []);
 
-/** A page that loads nothing from elsewhere. */
+/** Renders a self-contained HTML page. */
 export const toHtml = ({ title, blocks }: Document): string =>
   `<!doctype html>\n<html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width">` +
   `<title>${escapeXml(title)}</title><style>${style}</style>${policyOfPage}</head>` +

@@ -36,7 +36,7 @@ export type Rendered =
   | {
       readonly kind: "text";
       readonly text: string;
-      /** What to know before the text is used, as sentences for the terminal. */
+      /** Notes to print on the terminal about how to use the text. */
       readonly notes?: readonly string[];
     }
   | { readonly kind: "pages"; readonly pages: readonly Page[] }
@@ -58,7 +58,7 @@ export function render(
     case "csv":
       return text(csv(report));
     case "excel":
-      // Excel needs the byte order mark for accented names. Other programs would read it as part of the first name.
+      // Excel needs the byte order mark for accented names. Other programs would read it as part of the first header.
       return text(`\uFEFF${csv(report)}`);
     case "canvas":
       return { kind: "text", ...canvas(report, upload) };
@@ -115,8 +115,8 @@ function csv(report: ClassReport): string {
 }
 
 /**
- * JUnit XML for Jenkins and similar tools (the schema junit-10.xsd of Jenkins' xunit plugin): one suite per
- * student, one test case per case.
+ * JUnit XML for Jenkins and similar tools (the schema junit-10.xsd of Jenkins' xunit plugin): one suite per student,
+ * and one test case per check.
  */
 function junit(report: ClassReport): string {
   const seed = report.seeds === undefined ? String(report.seed) : classSeedsText(report);

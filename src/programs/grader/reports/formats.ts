@@ -1,4 +1,4 @@
-// Apart from format.ts, so that `paxoslab grade --help` loads no report.
+// Separate from format.ts, so that `paxoslab grade --help` does not load the renderers.
 export const formats = [
   "json",
   "csv",

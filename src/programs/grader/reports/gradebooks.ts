@@ -18,14 +18,14 @@ import type { ClassReport, Grade } from "../class/schema.ts";
 import type { Platform } from "../intake/naming.ts";
 import { escapeXml } from "../../../text/index.ts";
 
-/** A table for a platform, and what its user must know to get the right grades. */
+/** A CSV file to import into a platform, with instructions for the instructor. */
 export interface Gradebook {
   readonly text: string;
   /** Sentences for the terminal. */
   readonly notes: readonly string[];
 }
 
-/** What the file for a platform depends on, beside the grades. */
+/** What an upload file depends on besides the grades. */
 export interface Upload {
   /** The maximum grade of the assignment in Moodle, if it is known. */
   readonly maximum?: number;
@@ -46,7 +46,10 @@ export function numberOf(student: string, platform: Platform): string | null {
   return place.exec(student)?.[1] ?? null;
 }
 
-/** The number of a student, in the platform's name or else on the roster; null if each homework has another one. */
+/**
+ * A student's platform number, from their name or else from the roster. Null if there is none, or it differs between
+ * assignments.
+ */
 export function numberIn(grades: readonly Grade[], platform: Platform): string | null {
   const numbers = grades.flatMap(
     ({ student, number, handedInAs = "" }) =>
@@ -97,13 +100,13 @@ export function canvas(report: ClassReport, { assignment }: Upload): Gradebook {
   ]);
   const needed = columns.map(({ title, maximum }) => `${title} ${maximum}`).join(", ");
   const notes = [
-    "Canvas finds an assignment by the title of its column, and takes the points as they are. " +
+    "Canvas finds an assignment by the title of its column, and imports the points without scaling. " +
       `Give the assignments these titles and maximums: ${needed}.`,
     ...(empty.length === 0
       ? []
       : [
-          `An empty cell deletes the score that Canvas has, also one that you have typed. Empty cells: ${empty.join(", ")}. ` +
-            "To keep the scores, make a file for each exercise, with --from and --exercise. It has no empty cells.",
+          `An empty cell deletes the existing score in Canvas, even one that you entered by hand. Empty cells: ${empty.join(", ")}. ` +
+            "To keep the scores, make a file for each exercise with --from and --exercise. Such a file has no empty cells.",
         ]),
   ];
   return { text, notes };
@@ -132,7 +135,7 @@ function assignmentColumn(report: ClassReport, title: string): CanvasColumn {
   };
 }
 
-/** The points that a student can get who is excused from nothing. */
+/** The maximum for a student who is not excused from anything. */
 const maximumOf = (grades: readonly Grade[]): number =>
   Math.max(0, ...byStudent(grades).map(([, own]) => totalOf(own).of));
 
@@ -148,9 +151,9 @@ const almostZero = 0.00001;
 /**
  * Moodle's grading worksheet for one assignment ("Upload grading worksheet").
  *
- * Its importer takes over the number in "Grade", whatever the maximum in the file is, and skips numbers above
- * the maximum of the assignment. It also skips students whose grade was changed after "Last modified (grade)",
- * and in some versions grades of 0.
+ * The importer copies the number in "Grade" regardless of the maximum in the file, and skips numbers above the
+ * assignment's maximum. It also skips students whose grade was changed after "Last modified (grade)" and, in some
+ * versions, grades of 0.
  */
 export function moodle(report: ClassReport, { maximum, madeAt }: Upload): Gradebook {
   const names = displayNames(report);
@@ -185,14 +188,14 @@ export function moodle(report: ClassReport, { maximum, madeAt }: Upload): Gradeb
   ];
   const scale =
     maximum === undefined
-      ? `Moodle takes over the points as they are: give the assignment the maximum grade ${most}. ` +
+      ? `Moodle imports the points without scaling, so give the assignment the maximum grade ${most}. ` +
         `They are scaled only if Moodle's grading worksheet is given and has a column "Maximum grade".`
-      : `The grades are on the scale of Moodle's worksheet: ${judgedOf} points are ${most}.`;
+      : `The grades are on the scale of Moodle's worksheet: ${judgedOf} points correspond to ${most}.`;
   const notes = [
     ...(maximum === judgedOf ? [] : [scale]),
     ...(capped.length === 0
       ? []
-      : [`Moodle refuses grades above the maximum. These get ${most}: ${capped.join("; ")}.`]),
+      : [`Moodle rejects grades above the maximum, so these are capped at ${most}: ${capped.join("; ")}.`]),
     "When you upload the file, tick “Allow updating records that have been modified more recently in Moodle " +
       "than in the spreadsheet”. Otherwise, Moodle keeps a grade that has changed there since the file was made.",
   ];
@@ -214,7 +217,10 @@ function commentOn(grades: readonly Grade[]): string {
     .join("<br>");
 }
 
-/** In what an instructor has typed. As HTML, no spreadsheet takes the plus for a formula, and students see a plus. */
+/**
+ * A plus after a semicolon in the instructor's text. As an HTML entity, it is not taken for a spreadsheet formula but
+ * still displays as a plus.
+ */
 const afterSemicolon = /(?<=;\s*)\+/g;
 
 /** Null without a mark: if nothing was handed in, if all is excused, or if the grader has failed. */

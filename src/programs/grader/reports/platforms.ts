@@ -1,4 +1,4 @@
-/** The formats of platforms that run the grader for one submission, and list its cases as tests. */
+/** The formats of platforms that run the grader on one submission and list its checks as tests. */
 import {
   callsOf,
   callsTitle,
@@ -22,21 +22,21 @@ import {
 } from "../class/grades.ts";
 import type { ClassReport, Grade } from "../class/schema.ts";
 
-/** One case of a grade, or the whole exercise if it was not judged. */
+/** One check of a grade, or the whole exercise if it was not judged. */
 export interface TestResult {
   readonly exercise: string;
   readonly name: string;
   readonly points: number;
   readonly of: number;
   readonly outcome: "passed" | "failed" | "error" | "skipped";
-  /** The problem, why it matters, and the calls or the run that show it; empty for a passed case. */
+  /** The problem, why it matters, and the calls or the run that demonstrate it. Empty for a passed check. */
   readonly message: string;
 }
 
 export function testsOf(grade: Grade): readonly TestResult[] {
   const { of, cases } = marksOf(grade);
   const lines = judgedTests(grade);
-  // One line more says that the whole solution gets no points.
+  // If there is an extra line, it says that the whole solution gets no points, and the weights do not apply.
   if (cases !== undefined && cases.length === lines.length)
     return lines.map((line, nth) => ({
       ...line,
@@ -56,7 +56,7 @@ function judgedTests(grade: Grade): readonly TestResult[] {
   const cases = result.kind === "judged" ? result.verdict.cases.map((one) => testOf(exercise, one)) : [];
   const message = problemOf(grade);
   if (message === null) return cases;
-  // The test of the whole exercise counts all lost points.
+  // The extra test for the whole exercise carries all the lost points.
   const whole = {
     exercise,
     name: `${exercise} can be judged`,
@@ -99,9 +99,7 @@ const namedTests = (grades: readonly Grade[]): readonly TestResult[] =>
 function onlySubmission(report: ClassReport, format: string): readonly Grade[] {
   const students = [...new Set(report.grades.map(({ student }) => student))];
   if (students.length === 1) return report.grades;
-  throw new RangeError(
-    `The format ${format} is about one submission; here are ${students.length}: give one.`,
-  );
+  throw new RangeError(`--format ${format} reports on one submission, but ${students.length} were given.`);
 }
 
 /** The environment variables in which Classroom 50's runner describes the submission. */
@@ -131,7 +129,9 @@ export function classroom50(report: ClassReport, context: Classroom50Context): s
   const said = (name: Variable): string => {
     const value = perhaps(name);
     if (value !== undefined) return value;
-    throw new RangeError(`The format classroom50 needs the variable ${name}.`);
+    throw new RangeError(
+      `--format classroom50 needs the environment variable ${name}, which the platform's runner sets.`,
+    );
   };
   const type = perhaps("ASSIGNMENT_TYPE") ?? perhaps("MODE") ?? "individual";
   const commit = said("COMMIT_URL");
@@ -217,7 +217,7 @@ export function exercism(report: ClassReport): string {
   const grades = onlySubmission(report, "exercism");
   const [grade] = grades;
   if (grade === undefined || grades.length > 1) {
-    throw new RangeError("The format exercism is about one exercise: name it with --exercise.");
+    throw new RangeError("--format exercism reports on one exercise. Specify it with --exercise.");
   }
   const problem = problemOf(grade);
   if (problem !== null) {
@@ -228,7 +228,7 @@ export function exercism(report: ClassReport): string {
   return jsonText({ version: 3, status: hasPassed ? "pass" : "fail", message: null, tests });
 }
 
-/** `test_code` is absent, since a case is a search or many questions and not a piece of code. */
+/** `test_code` is omitted, because a check is a search or a series of calls rather than a piece of code. */
 function exercismTest({ name, outcome, message }: TestResult): object {
   const status = outcome === "passed" ? "pass" : outcome === "failed" ? "fail" : "error";
   return { name, status, message: message === "" ? null : message };

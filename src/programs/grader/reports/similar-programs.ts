@@ -1,4 +1,7 @@
-/** The programs that may be copies. They are for a person to judge, never a reason for a penalty, and no student's page shows them. */
+/**
+ * Reports the programs that may be copies. This is evidence for a person to assess: it never causes a penalty, and no
+ * student's page shows it.
+ */
 import type { ExerciseTexts } from "../class/likeness.ts";
 import type { ClassReport, Grade } from "../class/schema.ts";
 import { compareClass, publishedAuthor, type Comparison, type Pair } from "../class/similarity.ts";
@@ -7,7 +10,7 @@ import { heading, list, paragraph, table, type Block } from "./document.ts";
 
 export type { ExerciseTexts };
 
-/** @param withTexts adds both programs of each pair beside each other, which only a page can show. */
+/** @param withTexts adds the programs of each pair side by side, which only HTML can show. */
 export function similarPrograms(
   { exercises, grades }: ClassReport,
   given: ExerciseTexts,
@@ -35,7 +38,7 @@ export function similarPrograms(
   if (rows.length === 0 && compared.length === 0) return [];
   const where = withTexts
     ? "Open a pair to read it. Marked lines contain the expressions that were counted."
-    : "The format html shows both programs of each pair.";
+    : "With --format html, the report shows both programs of each pair.";
   const html = (): string => pairs.map(sideBySide).join("");
   return [
     ...heading("Similar programs"),

@@ -1,4 +1,4 @@
-/** What students get back: a folder of pages, or the files that Moodle and Canvas hand out. */
+/** The feedback for students: a folder of pages, or the files that Moodle and Canvas distribute. */
 import { catalogued, verdictHtml, verdictText } from "../../../course/judge/index.ts";
 import { oneLine } from "../../../course/judge/sentences.ts";
 import { drawnRun } from "../../../course/verify/index.ts";
@@ -25,7 +25,7 @@ export interface Page {
   readonly text: string;
 }
 
-/** `21 December 2026`, where the report is made. */
+/** Formats a date as `21 December 2026`, in the local time zone. */
 const dayOf = (moment: Date): string =>
   new Intl.DateTimeFormat("en-GB", { dateStyle: "long" }).format(moment);
 
@@ -37,7 +37,7 @@ function studentPage(
   madeAt: Date,
 ): Document {
   const rows = grades.map((grade) => [catalogued(grade.exercise).title, pointsText(pointsIn(grade))]);
-  const last = ["Does something look wrong? Show this to the person who grades.", ...seedsText(grades)];
+  const last = ["If something looks wrong, show this page to your instructor.", ...seedsText(grades)];
   const blocks = [
     paragraph(`${title}, ${dayOf(madeAt)}`),
     table(["Exercise", "Points"], [...rows, ["Total", pointsText(totalIn(grades))]], "points"),
@@ -141,14 +141,14 @@ const canvasName = /^(?:(?:late_)?anon_[a-z0-9]+_\d+|.+?_\d+_\d+)(?=_)/i;
 export function feedback(report: ClassReport, madeAt: Date): Feedback {
   const names = displayNames(report);
   const students = byStudent(report.grades).filter(([, grades]) => grades.some(isMarked));
-  // Reports of older versions have no names of files. Moodle's names of students tell enough, Canvas's do not.
+  // Older reports have no file names. Moodle's student names are enough without them, but Canvas's are not.
   if (
     !report.grades.some(({ download }) => download !== undefined) &&
     !students.some(([student]) => /\s/.test(student))
   ) {
     throw new RangeError(
-      "The format feedback needs the names of the files in the download of Moodle or Canvas, and this report has none. " +
-        "Grade the download again, or use the format html.",
+      "--format feedback needs the file names from a Moodle or Canvas download, but this report has none. " +
+        "Grade the download again, or use --format html.",
     );
   }
   const isFromCanvas = report.grades.some(({ download = "" }) => canvasName.test(download));
@@ -166,7 +166,7 @@ export function feedback(report: ClassReport, madeAt: Date): Feedback {
   );
   if (pages.length === 0) {
     throw new RangeError(
-      "The format feedback is for Moodle and Canvas, and no student has a name as in their downloads. Use the format html.",
+      "--format feedback is for Moodle and Canvas, but no student is named as in their downloads. Use --format html.",
     );
   }
   const unplaced = found.filter(({ name }) => name === null).map(({ called }) => oneLine(called));
@@ -179,12 +179,14 @@ export function feedback(report: ClassReport, madeAt: Date): Feedback {
       upload,
       ...(unplaced.length === 0
         ? []
-        : [`Without a page, since no file of theirs has a number: ${unplaced.join("; ")}.`]),
+        : [
+            `These students get no page, because none of their files has a platform ID: ${unplaced.join("; ")}.`,
+          ]),
     ],
   };
 }
 
-/** Moodle parts the name at underscores: name, number, and where the file was. */
+/** Moodle splits the file name at underscores into the student's name, their number, and the submission type. */
 function placeInMoodle(grades: readonly Grade[], called: string): string | null {
   const number = numberIn(grades, "moodle");
   const name = called.replace(/[^\p{L}\p{M}\p{N} .'-]+/gu, " ").trim() || "Student";

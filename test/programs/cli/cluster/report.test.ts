@@ -44,7 +44,7 @@ describe("the verdict on a cluster", () => {
   it("ends with the properties that it did not check", () => {
     const text = verdictText(trial([write, balance], enough), stronger, ["one leader", "progress"]);
     expect(text.split("\n").at(-1)).toMatchInlineSnapshot(
-      `"Not checked, because a cluster sees only the calls of clients: "one leader", "progress". Use \`paxoslab verify\` for them."`,
+      `"Not checked, because a cluster run sees only the clients' calls: "one leader", "progress". Use \`paxoslab verify\` for them."`,
     );
   });
 
@@ -52,11 +52,11 @@ describe("the verdict on a cluster", () => {
     const tested = trial([write, balance], enough);
     expect(headline(tested)).toMatchInlineSnapshot(`"Linearizable, and no acknowledged write was lost"`);
     const text = verdictText(tested, stronger);
-    expect(text).toContain("1 write acknowledged, 1 of them before the last fault was over.");
+    expect(text).toContain("1 write acknowledged, 1 of them before the last fault ended.");
     expect(text).toContain(
-      "4 of 4 kills hit writes that were not on disk yet; the leader fell 2 times while commands were open.",
+      "4 of 4 kills hit writes that were not yet on disk; the leader failed 2 times with commands in flight.",
     );
-    expect(text).not.toContain("proves little");
+    expect(text).not.toContain("weak evidence");
   });
 
   it.each([
@@ -65,23 +65,23 @@ describe("the verdict on a cluster", () => {
     ["a leader that never fell", [...enough.slice(2), ...enough.slice(2)]],
   ])("says that a run with %s proves little, and what to run", (_, faults) => {
     expect(verdictText(trial([write, balance], faults), stronger)).toContain(
-      `That proves little. A stronger test: ${stronger}`,
+      `This is weak evidence. For a stronger test, run: ${stronger}`,
     );
   });
 
   it.each([
     ["No command was answered", [{ ...write, returnedAt: null }], [kill]],
     ["No write was acknowledged", [{ ...balance, result: null }], [kill]],
-    ["Linearizable, but no fault struck", [write], []],
+    ["Linearizable, but no fault was injected", [write], []],
     [
-      "Linearizable, but no fault struck after the first acknowledged write",
+      "Linearizable, but no fault was injected after the first acknowledged write",
       [{ ...write, returnedAt: 90_000 }],
       [kill],
     ],
   ] as const)("says that nothing was tested: %s", (why, calls, faults) => {
     const untested = trial(calls, faults);
     expect(untestedIn(untested)).toBe(why);
-    expect(headline(untested)).toBe(`${why}: whether a write gets lost was not tested`);
+    expect(headline(untested)).toBe(`${why}, so durability was not tested`);
   });
 });
 
@@ -109,11 +109,11 @@ describe("a write that was acknowledged and is gone", () => {
 
   it("is named first, on the clock of the faults, with at most eight calls", () => {
     const lost = trial([...before, at(4_000, 3, { kind: "balance" }, 2_005)], [strike]);
-    expect(headline(lost)).toMatchInlineSnapshot(`"Not linearizable: a write was acknowledged and is gone"`);
+    expect(headline(lost)).toMatchInlineSnapshot(`"Not linearizable: an acknowledged write was lost"`);
     const text = verdictText(lost, stronger);
-    expect(text).toContain(`This write was acknowledged and is gone:
-    2.40 s to 2.40 s    client 2: deposit 7 to fund → ok
-Then came:
+    expect(text).toContain(`This acknowledged write was lost:
+    2.40 s to 2.40 s      client 2: deposit 7 to fund → ok
+The faults that followed:
     2.50 s  power failure: all nodes killed`);
     expect(text.match(/client \d/g)!.length).toBeLessThanOrEqual(8);
   });
@@ -123,7 +123,7 @@ Then came:
       trial([...before, at(4_000, 3, { kind: "balance" }, 9_999)], [strike]),
       stronger,
     );
-    expect(text).toContain("The last faults before the wrong answer:\n    2.50 s  power failure");
+    expect(text).toContain("The last faults before the invalid result:\n    2.50 s  power failure");
   });
 
   it("is the last one of a register that has forgotten everything", () => {
@@ -135,12 +135,12 @@ Then came:
     const specification = register<number | null>(null) as object as ClusterRun["specification"];
     const verdict = checkLinearizability(calls, specification);
     const forgotten = { ...trial([write], [strike]), calls, specification, verdict };
-    expect(verdictText(forgotten, stronger)).toMatch(/acknowledged and is gone:\n.*client 0: write 39\n/);
+    expect(verdictText(forgotten, stronger)).toMatch(/acknowledged write was lost:\n.*client 0: write 39\n/);
   });
 
   it("is not claimed if a client got what is from before, and no node had lost its memory", () => {
     const stale = trial([...before, at(4_000, 3, { kind: "balance" }, 2_005)], [{ ...strike, kind: "cut" }]);
-    expect(headline(stale)).toBe("Not linearizable: a client was told what fits no order");
+    expect(headline(stale)).toBe("Not linearizable: no sequential order explains a client's result");
   });
 
   it("is not claimed if somebody has seen it since", () => {
@@ -150,8 +150,8 @@ Then came:
       at(5_000, 3, { kind: "balance" }, 2_012),
     ];
     const lost = trial(calls, [strike]);
-    expect(headline(lost)).toBe("Not linearizable: a client was told what fits no order");
-    expect(verdictText(lost, stronger)).toContain(`The last faults before the wrong answer:
+    expect(headline(lost)).toBe("Not linearizable: no sequential order explains a client's result");
+    expect(verdictText(lost, stronger)).toContain(`The last faults before the invalid result:
     2.50 s  power failure: all nodes killed`);
   });
 });

@@ -11,7 +11,7 @@ it("a run torments either a protocol or a system that others wrote", async () =>
   expect((await settingFor(undefined, flags)).nemesis).toEqual(["kill", "cut", "pause"]);
   expect((await settingFor(undefined, { ...flags, target: "etcd" })).nemesis).toContain("cut");
   await expect(settingFor("hasty.ts", { ...flags, target: "etcd" })).rejects.toThrow(
-    "Run either hasty.ts or",
+    "Specify either hasty.ts or",
   );
 });
 
@@ -19,10 +19,10 @@ it("says which options a system does not have", async () => {
   await expect(
     settingFor(undefined, { ...flags, target: "etcd", nemesis: ["fill"] }),
   ).rejects.toThrowErrorMatchingInlineSnapshot(
-    `[CliError: The fault fill cannot happen to etcd here: give none, or some of kill,cut,pause,delay.]`,
+    `[CliError: The fault fill is not supported for etcd on this platform. Use none, or any of kill,cut,pause,delay.]`,
   );
   await expect(settingFor(undefined, { ...flags, reads: "serializable" })).rejects.toThrow(
-    "is for a --target",
+    "requires --target",
   );
 });
 
@@ -35,9 +35,11 @@ it("a file says itself how many servers there are, and a single one has no links
     mayFailOverOnce: false,
   });
   await expect(settingFor(store, flags)).rejects.toThrowErrorMatchingInlineSnapshot(
-    `[CliError: The file says itself how many servers there are, 1: leave out --nodes.]`,
+    `[CliError: The protocol file sets the number of servers to 1. Remove --nodes.]`,
   );
-  await expect(settingFor(store, { ...others, nemesis: ["cut"] })).rejects.toThrow("leave out the fault cut");
+  await expect(settingFor(store, { ...others, nemesis: ["cut"] })).rejects.toThrow(
+    "remove cut from --nemesis",
+  );
 });
 
 it("lists the properties of a file that a cluster cannot check", async ({ onTestFinished }) => {
@@ -80,5 +82,5 @@ it("a file says how long its clients wait, and which nodes may crash", async ({ 
     nemesis: ["kill", "cut", "pause"],
   });
   expect(await settingWith(2)).toMatchObject({ spared: [0, 1], nemesis: ["cut", "pause"] });
-  await expect(settingWith(2, ["kill"])).rejects.toThrow("No server is one of `crashes.nodes`");
+  await expect(settingWith(2, ["kill"])).rejects.toThrow("No server is listed in `crashes.nodes`");
 });

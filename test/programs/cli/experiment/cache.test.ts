@@ -19,5 +19,5 @@ it("a damaged line of the cache loses only its own run, with a warning", () => {
   appendFileSync(file, JSON.stringify({ key: keyOf(lost), measures: null }));
   const second = open();
   expect([second.find(kept), second.find(lost)]).toEqual([kept, null]);
-  expect(second.warnings).toEqual([`${file} is damaged. The runs that it has lost are computed again.`]);
+  expect(second.warnings).toEqual([`${file} is damaged, so the runs that were lost are computed again.`]);
 });

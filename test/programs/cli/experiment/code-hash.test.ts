@@ -81,15 +81,15 @@ describe("an experiment is found", () => {
     const experiment = await load(fileOf("quorum-latency"));
     expect(experiment.name).toBe("quorum-latency");
     expect(() => fileOf("quorum")).toThrowErrorMatchingInlineSnapshot(
-      `[SweepError: There is no experiment called quorum; there are batch-size, pipeline-window, duel, availability, leader-crash, wire-bytes, disk-bytes, stickiness, thrifty, quorum-latency, flexible-quorums, fast-or-classic, collisions, reads, reconfiguration, alarms, alarm-signals, relatives, byzantine-cost, view-change-cost, and files of your own, *.ts.]`,
+      `[SweepError: Unknown experiment "quorum". Choose one of batch-size, pipeline-window, duel, availability, leader-crash, wire-bytes, disk-bytes, stickiness, thrifty, quorum-latency, flexible-quorums, fast-or-classic, collisions, reads, reconfiguration, alarms, alarm-signals, relatives, byzantine-cost, view-change-cost, or pass your own *.ts file.]`,
     );
   });
 
   it.each([
     ["throw new Error('oh');", /cannot be loaded: oh$/],
-    ["export const run = 1;", /exports no experiment: write `export default experiment/],
-    ["export default { name: 'x' };", /exports no experiment: x has no `question`/],
-    ["export default 7;", /exports no experiment: An experiment is an object/],
+    ["export const run = 1;", /does not export an experiment\. Add `export default experiment/],
+    ["export default { name: 'x' };", /does not export a valid experiment: x has no `question`/],
+    ["export default 7;", /does not export a valid experiment: An experiment is an object/],
   ])("in a file, unless that has none: %s", async (code, sentence) => {
     await write("own.ts", code);
     await expect(load(join(folder, "own.ts"))).rejects.toThrow(sentence);

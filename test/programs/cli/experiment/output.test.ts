@@ -9,7 +9,7 @@ const sweep = sweepHere(coin);
 it("is a page with the question, a figure and the numbers, and needs nothing else", async () => {
   const html = await page(sweep);
   expect(html).toContain("How often is a coin thrown until it shows its head?");
-  expect(html).toContain("40 runs of the experiment <code>coin</code>, with the seeds 1 to 5");
+  expect(html).toContain("40 runs of the experiment <code>coin</code>, with seeds 1 to 5");
   expect(html.match(/<div class="figure"/g)).toHaveLength(1);
   expect(html.match(/<table>/g)).toHaveLength(2);
   expect(html).not.toMatch(/<(link|img|script)[^>]* (href|src)=/);
@@ -26,8 +26,10 @@ it("says that an earlier sweep was made by other code", async () => {
   const noteOn = (code: Code) => compareWith({ ...sweep, code }, { kind: "baseline", earlier }).note;
   expect(noteOn({ paxoslab: "0.2.0", sha256: "f00" })).toBeUndefined();
   const note = noteOn({ paxoslab: "0.2.0", sha256: "ba5" });
-  expect(note).toContain("before.json was made by other code (paxoslab 0.1.0; this sweep: paxoslab 0.2.0).");
+  expect(note).toContain(
+    "before.json was produced by different code (paxoslab 0.1.0; this sweep: paxoslab 0.2.0).",
+  );
   expect(await page(sweep, { first: "before", second: "after", comparisons: [], note: note! })).toContain(
-    "before.json was made by other code",
+    "before.json was produced by different code",
   );
 });

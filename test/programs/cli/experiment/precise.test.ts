@@ -42,7 +42,7 @@ it("runs end at a limit, and say how many it takes", async () => {
   const { sweep, note } = await precise(0.1);
   expect(sweep.seeds.count).toBe(10_000);
   expect(note).toMatch(
-    /^Not precise enough: .* after 10,000 seeds at each point; it takes about [\d,]{7,}\.$/,
+    /^Not precise enough: .* after 10,000 seeds at each point; it would take about [\d,]{7,}\.$/,
   );
 });
 

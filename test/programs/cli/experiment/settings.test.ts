@@ -16,9 +16,12 @@ describe("what is typed behind --set", () => {
 
   it.each([
     [{ chance: ["Infinity"] }, 'The parameter chance takes numbers, such as 0.5; got "Infinity".'],
-    [{ fair: ["yes"] }, 'The parameter fair takes true and false; got "yes".'],
+    [{ fair: ["yes"] }, 'The parameter fair takes true or false; got "yes".'],
     [{ thrower: ["nobody"] }, 'The parameter thrower can be left, hand, the "right"; got "nobody".'],
-    [{ toString: ["1"] }, "coin has no parameter toString; its parameters: chance, patience, thrower, fair."],
+    [
+      { toString: ["1"] },
+      "coin has no parameter toString; its parameters are: chance, patience, thrower, fair.",
+    ],
   ])("is refused otherwise: %j", (typed, sentence) => {
     expect(() => settingsFor(coin, typed)).toThrow(sentence);
   });
@@ -43,15 +46,15 @@ describe("what a terminal shows", () => {
   it("is how far a sweep is, and how long it will take", () => {
     const after = (seconds: number, computed: number): string =>
       progressText({ total: 1_200, known: 200, computed }, seconds * 1_000);
-    expect(after(0, 0)).toBe("200 of 1,200 runs (Ctrl-C: stop and keep)");
+    expect(after(0, 0)).toBe("200 of 1,200 runs (Ctrl-C stops and keeps the results)");
     expect(after(5, 100)).toMatchInlineSnapshot(
-      `"300 of 1,200 runs, about 45 s to go (Ctrl-C: stop and keep)"`,
+      `"300 of 1,200 runs, about 45 s to go (Ctrl-C stops and keeps the results)"`,
     );
     expect(after(60, 100)).toMatchInlineSnapshot(
-      `"300 of 1,200 runs, about 9 min to go (Ctrl-C: stop and keep)"`,
+      `"300 of 1,200 runs, about 9 min to go (Ctrl-C stops and keeps the results)"`,
     );
     expect(after(9_999, 500)).toMatchInlineSnapshot(
-      `"700 of 1,200 runs, about 3 h to go (Ctrl-C: stop and keep)"`,
+      `"700 of 1,200 runs, about 3 h to go (Ctrl-C stops and keeps the results)"`,
     );
   });
 });

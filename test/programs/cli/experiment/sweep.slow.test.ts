@@ -114,10 +114,10 @@ describe("a run that goes wrong", () => {
     const { sweep: result } = await sweep({ seeds: 3, set: { base: [1, 2] } });
     expect(result.runs.map((run) => ("error" in run ? run.error : "done"))).toEqual([
       "done",
-      "The thread died of the run: it ended itself.",
+      "The worker thread died during this run: it exited by itself.",
       "done",
       "done",
-      "The thread died of the run: it ended itself.",
+      "The worker thread died during this run: it exited by itself.",
       "done",
     ]);
   });

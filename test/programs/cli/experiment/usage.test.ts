@@ -39,33 +39,45 @@ it("without a name, the command lists all experiments with their questions and p
 
 describe("bad usage: exit code 2 and a sentence", () => {
   it.each([
-    [["nope"], "There is no experiment called nope; there are batch-size, pipeline-window"],
-    [["--seeds", "3"], "Name an experiment to run with these options."],
+    [["nope"], 'Unknown experiment "nope". Choose one of batch-size, pipeline-window'],
+    [["--seeds", "3"], "These options need the name of an experiment to run."],
     [
       ["quorum-latency", "--set", "head=3"],
-      "quorum-latency has no parameter head; its parameters: nodes, phase2, jitter.",
+      "quorum-latency has no parameter head; its parameters are: nodes, phase2, jitter.",
     ],
     [["quorum-latency", "--set", "phase2=9"], "quorum-latency cannot run like this: phase2 must be"],
     [["quorum-latency", "--set", "phase2=few"], 'The parameter phase2 takes numbers, such as 1; got "few".'],
     [["quorum-latency", "--set", "phase2="], 'The parameter phase2 takes numbers, such as 1; got "".'],
-    [["quorum-latency", "--set", "phase2"], "Give a parameter and its values, for example nodes=3,5."],
+    [["quorum-latency", "--set", "phase2"], "Expected a parameter and its values, for example nodes=3,5."],
     [["quorum-latency", "--set", "phase2=1", "--set", "phase2=2"], "phase2 is set twice"],
     [["quorum-latency", "--seeds", "0"], "A sweep needs at least 1 seed for each point; got 0."],
-    [["quorum-latency", "--seeds", "many"], "Give a whole number, for example 3."],
-    [["quorum-latency", "--jobs", "0"], "Give a number from 1 to 1024."],
+    [["quorum-latency", "--seeds", "many"], "Expected a whole number, for example 3."],
+    [["quorum-latency", "--jobs", "0"], "Expected a number from 1 to 1024."],
     [
       ["quorum-latency", "--shard", "4/4"],
-      "There is no shard 4/4: shards count from 0, so of 4 they are 0/4 to 3/4.",
+      "There is no shard 4/4: shards are numbered from 0, so use 0/4 to 3/4.",
     ],
-    [["quorum-latency", "--shard", "first"], "Give a part and how many there are, for example 0/4"],
+    [
+      ["quorum-latency", "--shard", "first"],
+      "Expected a shard's index and the number of shards, for example 0/4",
+    ],
     [["quorum-latency", "--format", "xml"], "Allowed choices are json, csv."],
-    [["quorum-latency", "--figure", "a.pdf"], "--figure writes a page: name it *.html; got a.pdf."],
+    [
+      ["quorum-latency", "--figure", "a.pdf"],
+      "--figure writes an HTML page, so the file name must end in .html; got a.pdf.",
+    ],
     [
       ["quorum-latency", "--compare", "phase2=1"],
       "--compare takes two values of one parameter, such as phase2=",
     ],
-    [["quorum-latency", "--compare", "phase2=1,2", "--shard", "0/2"], "A shard has only a part of the runs"],
-    [["quorum-latency", "--precision", "0%"], "Give a number above 0, for example 5%, 0.5 or time=5%."],
+    [
+      ["quorum-latency", "--compare", "phase2=1,2", "--shard", "0/2"],
+      "A shard contains only some of the runs",
+    ],
+    [
+      ["quorum-latency", "--precision", "0%"],
+      "Expected a number greater than 0, for example 5%, 0.5 or time=5%.",
+    ],
     [["merge"], "missing required argument 'file'"],
   ])("%j", async (args, sentence) => {
     const { err, code } = await complaintOf(args);
@@ -78,18 +90,15 @@ describe("bad usage: exit code 2 and a sentence", () => {
 describe("a file that is missing or not what it should be: exit code 4 and a sentence", () => {
   it.each([
     [["FOLDER/missing.ts"], "File not found: FOLDER/missing.ts"],
-    [["FOLDER/none.ts"], "FOLDER/none.ts exports no experiment: An experiment is an object"],
-    [
-      ["merge", "FOLDER/missing.json"],
-      "FOLDER/missing.json cannot be read: there is no such file or folder.",
-    ],
+    [["FOLDER/none.ts"], "FOLDER/none.ts does not export a valid experiment: An experiment is an object"],
+    [["merge", "FOLDER/missing.json"], "File not found: FOLDER/missing.json"],
     [
       ["merge", "FOLDER/none.json"],
-      "FOLDER/none.json is no result of an experiment: it does not say that its format",
+      "FOLDER/none.json is not an experiment result: it does not say that its format",
     ],
     [
       ["quorum-latency", "--out", "FOLDER/nowhere/a.json"],
-      "FOLDER/nowhere/a.json cannot be written: the folder FOLDER/nowhere is not there, or not yours",
+      "FOLDER/nowhere/a.json cannot be written: the folder FOLDER/nowhere does not exist or is not writable",
     ],
     [["quorum-latency", "--out", "FOLDER"], "FOLDER cannot be written: it is a folder."],
     [["quorum-latency", "--cache", "FOLDER/none.json"], "paxoslab: The cache cannot be used: ENOTDIR"],

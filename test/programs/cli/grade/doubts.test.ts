@@ -44,7 +44,7 @@ async function total(): Promise<readonly number[]> {
   return [code, ...rows.map((row) => Number(row.split(",")[3]))];
 }
 
-const listed = (): string => said.slice(said.indexOf("somebody must look at this:"));
+const listed = (): string => said.slice(said.indexOf("these items need your review:"));
 
 describe("semester", () => {
   it("counts the submission that is best after the late rule", async () => {
@@ -67,8 +67,8 @@ describe("semester", () => {
     });
     expect(await total()).toEqual([5, 9, 0]);
     expect(listed()).toMatchInlineSnapshot(`
-      "somebody must look at this:
-        hw1: It is not certain whose these submissions are. Correct class.csv, or add these lines under "owners:" in course.yaml and replace WHO with a name, an email address, a list of them, or "nobody":
+      "these items need your review:
+        hw1: The owners of these submissions are uncertain. Correct class.csv, or add these lines under "owners:" in course.yaml and replace WHO with a name, an email address, a list of them, or "nobody":
           - { submission: "chenwei_5005", student: WHO } # In the roster, Wei Chen has the ID 5006, not 5005. For now it counts for nobody.
           # Without a submission: Wei Chen.
       "
@@ -90,7 +90,7 @@ describe("semester", () => {
     });
     expect(await total()).toEqual([5, 9, 9]);
     expect(listed()).toMatchInlineSnapshot(`
-      "somebody must look at this:
+      "these items need your review:
         hw1: Canvas marks these students as late without saying how late, so one day is assumed, or none with an extension. Give their times in submissions/hw1/times.csv:
           Name,Handed in
           Wei Chen,YYYY-MM-DD HH:MM

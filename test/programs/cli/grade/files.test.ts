@@ -31,7 +31,7 @@ it("the worksheet of Moodle gives the scale, and the terminal says so", async ()
   const out = join(folder, "moodle.csv");
   await grade([grades], { from: true, format: "moodle", roster, out });
   expect(await readFile(out, "utf8")).toMatch(/^Participant 4711,Asha Rao,0\.00001,100,/m);
-  expect(said.mock.calls.join("")).toContain("20 points are 100.");
+  expect(said.mock.calls.join("")).toContain("20 points correspond to 100.");
 });
 
 it("the explanations are in a zip file, under the names that Moodle knows", async () => {
@@ -40,7 +40,9 @@ it("the explanations are in a zip file, under the names that Moodle knows", asyn
   const zip = await readFile(out);
   expect(zip.subarray(0, 2).toString()).toBe("PK");
   expect(zip.includes("Asha Rao_4711_assignsubmission_file_feedback.html")).toBe(true);
-  await expect(grade([grades], { from: true, format: "feedback" })).rejects.toThrow("name it with --out");
+  await expect(grade([grades], { from: true, format: "feedback" })).rejects.toThrow(
+    "Specify the file with --out",
+  );
 });
 
 function pagesOf(students: readonly string[]): readonly Page[] {

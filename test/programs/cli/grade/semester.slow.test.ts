@@ -30,14 +30,17 @@ it("init moves the example to the first day, and overwrites nothing", async () =
   const course = readCourse(await read("course.yaml"), "course.yaml");
   expect(course.deadlines.get("ballots")).toBe("2027-02-07 23:59");
   expect(await readdir(join(folder, "submissions"))).toHaveLength(8);
-  await expect(initSemester("2027-02-01", { folder })).rejects.toThrow("is there already");
-  await expect(initSemester("2027-02-30", { folder })).rejects.toThrow('"2027-02-30" is no day');
+  await expect(initSemester("2027-02-01", { folder })).rejects.toThrow("already exists");
+  await expect(initSemester("2027-02-30", { folder })).rejects.toThrow('"2027-02-30" is not a valid date');
 });
 
 it.each([
-  ["homework: { ../up: { exercises: [ballots] } }", '"../up" cannot be the name'],
+  ["homework: { ../up: { exercises: [ballots] } }", '"../up" is not a valid name'],
   ["homework: { a: { exercises: [ballots] }, b: { exercises: ballots } }", "has ballots twice"],
-  ["homework: { a: { exercises: [ballots], late: { perDay: 1, free: 2 } } }", 'no key "free" (late of a)'],
+  [
+    "homework: { a: { exercises: [ballots], late: { perDay: 1, free: 2 } } }",
+    'Unknown key "free" (late of a)',
+  ],
   [`${homework}excused: [{ student: Asha }]`, 'entry 1 of excused needs "homework" or "exercise"'],
   [`${homework}excused: [{ student: Asha, homework: hw2 }]`, 'no homework "hw2"'],
 ])("a course file with %j is refused", (text, sentence) => {
@@ -91,7 +94,7 @@ it("nobody gets the work of a namesake, and the better of two submissions counts
     (await read("grades/total.csv")).match(/\w+(?=\n)/g)!.slice(1);
   expect(await points()).toEqual(["100", "0", "0"]);
   expect(await read("grades/hw1/moodle.csv")).toContain("Participant 1,Asha Rao,10,");
-  expect(said).toMatch(/kept until 2020.*submission: "Bela Sen_2".* fits several students/s);
+  expect(said).toMatch(/kept only until 2020.*submission: "Bela Sen_2".* matches several students/s);
 
   await put({
     "submissions/hw1/sheet.csv": "Identifier,Full name,Email\nParticipant 2,Bela Sen,b2@uni.example\n",

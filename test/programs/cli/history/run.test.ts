@@ -42,7 +42,7 @@ it.each([
   [
     "no-list.ts",
     "export default { initial: () => 0, outcomes: () => ({ state: 1 }) }",
-    'must return a list such as [{ state, result }], and returned {"state":1}',
+    'must return a list such as [{ state, result }], but returned {"state":1}',
   ],
 ])("says what is wrong with %s", async (name, code, words) => {
   await expect(judged(name, code)).rejects.toThrow(words);

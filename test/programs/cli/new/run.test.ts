@@ -27,7 +27,7 @@ it("new exercise writes a course whose judge finds nothing to mend", async () =>
 
 it("overwrites nothing, and takes no name of the package", async () => {
   await expect(newExercise("vector-clocks", folder)).rejects.toThrow(/already/);
-  await expect(newExercise("acceptor", folder)).rejects.toThrow(/has an exercise "acceptor" already/);
+  await expect(newExercise("acceptor", folder)).rejects.toThrow(/already has an exercise "acceptor"/);
   await expect(newExercise("Vector Clocks", folder)).rejects.toThrow(/lower-case letters/);
 });
 
@@ -44,6 +44,6 @@ it("a task that is still that of the example is named", async () => {
   await writeFile(join(folder, "both.yaml"), "exercises: [vector-clocks, clocks]");
   await courseIn(join(folder, "both.yaml"));
   expect(said.mock.calls.join("")).toMatch(
-    /^paxoslab: .*[\\/]clocks.README.md still has the task of the example.*\n$/,
+    /^paxoslab: .*[\\/]clocks.README.md still describes the example task.*\n$/,
   );
 });

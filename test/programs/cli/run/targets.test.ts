@@ -7,7 +7,7 @@ it("a folder that nobody can make is refused before anything runs", needsLinux, 
     {
       exitCode: 3,
       message:
-        "/proc/paxoslab cannot be written to: no folder can be made there. Name another folder with --out.",
+        "/proc/paxoslab cannot be written: a folder cannot be created there. Choose another folder with --out.",
     },
   );
 });

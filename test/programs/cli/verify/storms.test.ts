@@ -62,7 +62,7 @@ test("the summary says how many calls were answered, and how many storms are no 
   expect(outcome).toBe("held");
   expect(json).toMatchObject({ requests: 140, unchecked: [] });
   expect(text).toMatchInlineSnapshot(`
-    "Nothing wrong in 20 random storms (seeds 1 to 20). That is evidence and no proof: a storm is one run of very many.
+    "No violation in 20 randomised fault runs (seeds 1 to 20). This is evidence, not proof, because these are only a sample of all possible runs.
     Something was decided in 11 of them.
     Clients made 65 of 140 calls, and 50 were answered.
     Not counted as evidence: 11 runs in which almost nothing happened."
@@ -100,7 +100,7 @@ test("the summary names everything that storms do not check", async () => {
     [
       "Only an exhaustive search covers infinite runs, so these liveness properties were not fully checked: "progress".",
       "Randomised fault runs cannot evaluate the global state, so these invariants were not checked: "an invariant", "a state".",
-      "Storms do not stop at the constraint "a bound".",
+      "Fault runs do not stop at the constraint "a bound".",
       "Step invariants do not compare the state before a crash with the state after it.",
     ]
   `);

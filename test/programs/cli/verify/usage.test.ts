@@ -10,17 +10,17 @@ afterEach(() => {
 const nowhere = join(import.meta.dirname, "nowhere");
 
 it.each([
-  [["single-decree", "--max-depth", "0"], 2, "Give a whole number from 1, for example 3."],
-  [["single-decree", "--max-states", "0"], 2, "Give a whole number from 1, for example 3."],
-  [["single-decree", "--random", "0"], 2, "Give a whole number from 1, for example 3."],
-  [["raft", "--model", "zab"], 2, "raft and --model zab are two models: name one."],
+  [["single-decree", "--max-depth", "0"], 2, "Expected a whole number of at least 1, for example 3."],
+  [["single-decree", "--max-states", "0"], 2, "Expected a whole number of at least 1, for example 3."],
+  [["single-decree", "--random", "0"], 2, "Expected a whole number of at least 1, for example 3."],
+  [["raft", "--model", "zab"], 2, "Specify either raft or --model zab, not both."],
   [
     ["raft", "--save", `${nowhere}/run.json`],
     4,
-    `${nowhere}/run.json cannot be written: the folder ${nowhere} is not there, or not yours to write to.`,
+    `${nowhere}/run.json cannot be written: the folder ${nowhere} does not exist or is not writable.`,
   ],
   [["raft", "--test", import.meta.dirname], 4, `${import.meta.dirname} cannot be written: it is a folder.`],
-  [["--replay", `${nowhere}.json`], 4, `${nowhere}.json cannot be read: there is no such file or folder.`],
+  [["--replay", `${nowhere}.json`], 4, `File not found: ${nowhere}.json`],
 ])("%j is answered in a sentence before anything is searched", async (args, code, sentence) => {
   let err = "";
   vi.spyOn(process.stderr, "write").mockImplementation((text) => {

@@ -150,11 +150,11 @@ describe("when something was handed in", () => {
 
 describe("a course file", () => {
   it.each([
-    ["an unknown key", "dedline: 2026-12-01", /^course\.yaml: There is no key "dedline".*mean "deadline"\?$/],
-    ["an unknown exercise", "points: { aceptor: 20 }", /no exercise "aceptor".*mean "acceptor"\?$/],
+    ["an unknown key", "dedline: 2026-12-01", /^course\.yaml: Unknown key "dedline".*mean "deadline"\?$/],
+    ["an unknown exercise", "points: { aceptor: 20 }", /Unknown exercise "aceptor".*mean "acceptor"\?$/],
     ["points that are none", "points: { acceptor: many }", /points of acceptor must be a number from 1/],
-    ["a day that is none", "deadline: tomorrow", /deadline must be a day or a time/],
-    ["a time without its unit", "grace: 15", /grace must be a time with its unit/],
+    ["a day that is none", "deadline: tomorrow", /deadline must be a date or a time/],
+    ["a time without its unit", "grace: 15", /grace must be a duration with a unit/],
     ["a cost that is a share or points", "late: { perDay: 0.1 }", /Write "10%" or "0\.1 points"\.$/],
     [
       "a text with a colon",
@@ -163,7 +163,7 @@ describe("a course file", () => {
     ],
     ["a decimal comma", "points: { acceptor: 12,5 }", /Line 1: 12,5 has a comma; write 12\.5\.$/],
     ["a deadline of two meanings", "deadline: 1/12/2026", /1 December or 12 January.*"dates: day first"/],
-    ["a cost above everything", "late: { perDay: 110% }", /perDay of late must be a share/],
+    ["a cost above everything", "late: { perDay: 110% }", /perDay of late must be a percentage/],
     [
       "a change without a reason",
       "adjust: [{ student: Asha, exercise: acceptor, points: 1 }]",
@@ -171,7 +171,7 @@ describe("a course file", () => {
     ],
     ["changes that are no list", "adjust: { student: Asha }", /adjust must be a list/],
     ["broken YAML", "points: { acceptor: 20", /course\.yaml: .+ line 1/],
-    ["a list", "- 1", /must hold names with values/],
+    ["a list", "- 1", /must be a mapping/],
   ])("is refused for %s", (_, text, sentence) => {
     expect(() => course(text)).toThrow(sentence);
   });
@@ -188,7 +188,7 @@ describe("a course file", () => {
     const report = classOf([{ student: "oneilben_4712" }, { student: "raoasha_4711" }]);
     expect(pointsIn(report, change("Ben O'Neil"))).toEqual([right.of + 1, right.of]);
     expect(() => pointsIn(report, change("Ben O'Neal"))).toThrow(
-      /no student "Ben O'Neal".*"oneilben_4712"\?$/,
+      /Unknown student "Ben O'Neal".*"oneilben_4712"\?$/,
     );
     const two = classOf([{ student: "Li Wei_1" }, { student: "Wei Li_2" }]);
     expect(pointsIn(two, change("Wei Li"))).toEqual([right.of, right.of + 1]);
@@ -196,7 +196,7 @@ describe("a course file", () => {
 
   it("names the most similar student, and asks which of two is meant", () => {
     const report = classOf([{ student: "Asha Rao_1" }, { student: "Bela Sen_2" }, { student: "Bela Sen_3" }]);
-    expect(() => pointsIn(report, change("Asha Roa"))).toThrow(/no student "Asha Roa".*"Asha Rao_1"\?$/);
+    expect(() => pointsIn(report, change("Asha Roa"))).toThrow(/Unknown student "Asha Roa".*"Asha Rao_1"\?$/);
     expect(() => pointsIn(report, change("Bela Sen"))).toThrow(/any of these: Bela Sen_2; Bela Sen_3/);
     expect(pointsIn(report, change("Bela Sen_3"))).toEqual([right.of, right.of, right.of + 1]);
   });

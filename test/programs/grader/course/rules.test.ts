@@ -187,7 +187,7 @@ it("points that are set replace the late penalty, and only a bonus may be added 
   expect(told(report, rules)).toEqual(["12; handed in 2 days late; set to 12: exam"]);
   expect(told(report, rules + entry("bonus: 1"))).toEqual([expect.stringMatching(/^13;/)]);
   expect(() => told(report, rules + entry("points: +1"))).toThrow(
-    /sets the points of Asha, acceptor, and also changes them/,
+    /sets the points of Asha, acceptor and also changes them/,
   );
 });
 
@@ -254,7 +254,7 @@ it("a solution that chooses two values gets at most a share of the points", () =
 });
 
 it.each([
-  ["unsafe: half", /unsafe must be a share such as 50%/],
+  ["unsafe: half", /unsafe must be a percentage such as 50%/],
   ["extensions: [{ student: Asha, until: 2026-12-08 }]", /there is no deadline to extend/],
   ["deadline: 2026-12-01\nextensions: [{ student: Asha }]", /entry 1 of extensions needs "until"/],
   ["late: { perDay: 10%, free: some }", /free of late must be a whole number/],

@@ -86,7 +86,7 @@ it("the class's page has both programs of each pair as text, and no student's pa
     | lease | \\<Ben\\> | Asha | the same text, except perhaps for comments, layout and names |
     | lease | Dev | the published solution | 57 expressions |
 
-    The format html shows both programs of each pair.
+    With --format html, the report shows both programs of each pair.
 
     "
   `);

@@ -19,7 +19,6 @@ export {
   functionsOfRole,
   type AnyExercise,
   type AnswersOf,
-  type Repair,
   type NamedSolution,
   referenceOf,
   variationsOf,

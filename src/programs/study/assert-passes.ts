@@ -12,7 +12,7 @@ import { checkedText } from "./notebook-check.ts";
  * @param base the URL of the test.
  * @example
  * ```ts
- * test("passes the judge", () => assertPasses("./acceptor.ts", import.meta.url), 60_000);
+ * await assertPasses("./acceptor.ts", import.meta.url);
  * ```
  */
 export async function assertPasses(specifier: string, base: string): Promise<void> {

@@ -6,7 +6,7 @@ import { forgetful, verdictOn } from "./wallet.ts";
 const result = (name: string, outcome: Outcome): CaseResult => ({ name, why: "", of: 1, outcome });
 
 /** A failed check whose smallest counterexample violates the rule `first` before any other. */
-const failed = (name: string, first: string | null = name): CaseResult =>
+const failed = (name: string, first = name): CaseResult =>
   result(name, { kind: "failed", finding: { sentence: "Wrong.", rules: { violated: name, first } } });
 
 const threw = (name: string, sentence: string): CaseResult =>
@@ -30,7 +30,6 @@ it.each([
   ],
   ["the same exception is one cause", [threw("a", "x"), threw("b", "y"), threw("c", "x")], { c: "a" }],
   ["a run of the whole protocol follows from a specific check", [failed("run"), failed("a")], { run: "a" }],
-  ["a rule that was never tested follows from one that was", [failed("a", null), failed("b")], { a: "b" }],
   ["a run that fails alone is its own cause", [failed("run"), result("a", { kind: "passed" })], {}],
 ])("%s", (_, results, expected) => {
   expect(causes(results)).toEqual(expected);

@@ -173,18 +173,18 @@ it("a client that goes by the number of its node goes by its name too", () => {
 
 describe("a recording", () => {
   it.each([
-    ["no JSON", "It is not JSON"],
-    ["{}", 'It lacks "format"'],
-    [`{"format":"paxoslab-counterexample","version":9}`, "It has version 9"],
-    [`{"format":"paxoslab-counterexample","version":1,"script":[1]}`, "not a list of actions"],
-    [`{"format":"paxoslab-counterexample","version":1,"script":[]}`, "neither which model"],
+    ["no JSON", "The file is not valid JSON"],
+    ["{}", 'The file lacks "format"'],
+    [`{"format":"paxoslab-counterexample","version":9}`, "The file has version 9"],
+    [`{"format":"paxoslab-counterexample","version":1,"script":[1]}`, "must be a list of actions"],
+    [`{"format":"paxoslab-counterexample","version":1,"script":[]}`, "must name the model or the file"],
     [
       `{"format":"paxoslab-counterexample","version":1,"script":[{"kind":"DELIVER"}]}`,
-      'Action 1 of its "script" has the kind "DELIVER"; the kinds are deliver,',
+      'Action 1 of "script" has the kind "DELIVER"; expected one of deliver,',
     ],
     [
       `{"format":"paxoslab-counterexample","version":1,"script":[{"kind":"crash","node":"Ann"}]}`,
-      "not the number of a node",
+      "must be a node id",
     ],
   ])("that is %s is refused in a sentence", (text, why) => {
     expect(() => parseRecording(text)).toThrow(RecordingError);

@@ -7,7 +7,7 @@ it("random runs prove something only if something was asked, and something happe
   expect(doubtsAbout(fine)).toEqual([]);
   expect(doubtsAbout({ ...fine, properties: [] })).toMatchInlineSnapshot(`
     [
-      "Nothing was asked: the model has no \`properties\`.",
+      "Nothing was checked: the model has no \`properties\`.",
     ]
   `);
   expect(doubtsAbout({ ...fine, steps: 0 })).toMatchInlineSnapshot(`
@@ -17,7 +17,7 @@ it("random runs prove something only if something was asked, and something happe
   `);
   expect(doubtsAbout({ ...fine, silent: ["suspect"] })).toMatchInlineSnapshot(`
     [
-      "Never rang, because each storm ended before: the timer “suspect”. Set shorter times to see what follows.",
+      "Every run ended before these timers fired: “suspect”. Use shorter timeouts to test what follows.",
     ]
   `);
 });

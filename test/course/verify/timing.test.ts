@@ -62,7 +62,7 @@ const model = (protocol: Protocol<Shift>): Model<Shift> => ({
   properties: [alone],
 });
 
-const wrongClocks = "Exact clocks do not allow this run";
+const wrongClocks = "With exact clocks, neither this run";
 
 describe("a run in which timers ring in any order", () => {
   it("is said to need wrong clocks if exact ones do not allow it", async () => {

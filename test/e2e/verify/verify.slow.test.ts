@@ -300,7 +300,7 @@ describe.concurrent("a file of the user’s own", () => {
     const { out, code } = await verify(["idle.ts", "--json"]);
     expect(JSON.parse(out)).toMatchObject({
       kind: "vacuous",
-      gaps: [expect.stringContaining("Nothing was asked")],
+      gaps: [expect.stringContaining("Nothing was checked")],
     });
     expect(code).toBe(6);
   });

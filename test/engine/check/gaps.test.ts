@@ -10,12 +10,12 @@ const crossed: ClientLens<Pinger, { kind: "read" }, string> = (client, event) =>
 };
 
 test.each<readonly [string, object, string]>([
-  ["nothing is asked", { sometimes: [] }, "Nothing was asked"],
+  ["nothing is asked", { sometimes: [] }, "Nothing was checked"],
   ["no step is possible", { requests: [] }, "there are no requests, timers or messages"],
   [
     "within allows nothing",
     { within: { name: "few", message: () => false } },
-    '`within` ("few") cuts off every one',
+    '`within` ("few") excludes every step',
   ],
   [
     "a property sees nothing to judge",
@@ -47,7 +47,7 @@ test.each<readonly [string, object, string]>([
         }),
       },
     },
-    'The request "too" to node 1 was never submitted; `within` ("node 0 speaks") cuts it off.',
+    'The request "too" to node 1 was never submitted; `within` ("node 0 speaks") excludes it.',
   ],
   [
     "there is nothing to lose",
@@ -55,7 +55,7 @@ test.each<readonly [string, object, string]>([
       network: { kind: "unordered", loss: 1 },
       protocol: { name: "silent", initial: () => 0, step: () => ({ state: 1, effects: [] }) },
     },
-    "No message was ever lost or came twice",
+    "No message was ever lost or duplicated",
   ],
 ])("%s: that is told", (_, changes, sentence) => {
   const report = explore(pinger(changes));
@@ -91,7 +91,7 @@ test("a search without end says that the network fills up", () => {
     ],
   }));
   expect(explore(resending, { states: 500 }).growth).toMatchInlineSnapshot(
-    `"The number of messages in flight keeps growing: it has reached 499. If the protocol sends again whenever a timer rings, choose \`network: { kind: "set" }\`: it keeps one copy of each message."`,
+    `"The number of messages in flight keeps growing: it has reached 499. If the protocol retransmits whenever a timer fires, use \`network: { kind: "set" }\`, which keeps one copy of each message."`,
   );
   expect(explore({ ...resending, network: { kind: "set" } }).ended).toBe("exhausted");
 });

@@ -63,10 +63,10 @@ describe("looking at listeners last", () => {
 
   test("is refused for nodes that do more than listen", () => {
     expect(() => explore({ ...model(), listeners: [0] })).toThrowErrorMatchingInlineSnapshot(
-      `[RangeError: Node 0 is one of model.listeners, so no request can go to it.]`,
+      `[RangeError: Node 0 is listed in model.listeners, so it cannot receive requests.]`,
     );
     expect(() => explore({ ...model(), listeners: [2] })).toThrowErrorMatchingInlineSnapshot(
-      `[RangeError: Node 2 is one of model.listeners, but sends a message; leave it out of the list.]`,
+      `[RangeError: Node 2 is listed in model.listeners but sends a message; remove it from the list.]`,
     );
     expect(() => explore({ ...model(), listeners: [7] })).toThrow("the nodes are 0 to 3");
   });

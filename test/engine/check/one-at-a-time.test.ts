@@ -72,6 +72,6 @@ test("a node that never answers is asked nothing more, and that is told", () => 
     requestOrder: "one at a time",
   });
   expect(gaps).toContain(
-    'The request {"kind":"read"} to node 1 was never submitted; the one before it is never answered by a decision.',
+    'The request {"kind":"read"} to node 1 was never submitted; the previous request is never answered by a decision.',
   );
 });

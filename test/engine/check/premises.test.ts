@@ -49,10 +49,10 @@ describe("a predicate that does not return a boolean is refused", () => {
   const fine = { name: "p", initial: 0, observe: () => 0, violation: () => null };
 
   test.each([
-    ['The eventually "p"', { eventually: [{ name: "p", holds: list }] }],
+    ['The `eventually` property "p"', { eventually: [{ name: "p", holds: list }] }],
     ['`whenever` of "p"', { eventually: [{ name: "p", holds: yes, whenever: list }] }],
-    ['The sometimes "p"', { sometimes: [{ name: "p", event: list }] }],
-    ['The sometimes "p"', { sometimes: [{ name: "p", state: list }] }],
+    ['The `sometimes` property "p"', { sometimes: [{ name: "p", event: list }] }],
+    ['The `sometimes` property "p"', { sometimes: [{ name: "p", state: list }] }],
     ['`within` ("p")', { within: { name: "p", state: list } }],
     ['`within` ("p")', { within: { name: "p", message: list } }],
     ['`sees` of "p"', { properties: [{ ...fine, sees: list }] }],
@@ -71,7 +71,7 @@ describe("a predicate that does not return a boolean is refused", () => {
   test("a property of a message set that returns nothing", () => {
     const properties = [{ name: "p", violation: () => undefined as never }];
     const spec = { name: "idle", processes: [0], react: () => null, say: () => [], properties };
-    expect(() => exploreMessageSet(spec)).toThrow("must return a sentence or null");
+    expect(() => exploreMessageSet(spec)).toThrow("must return a string or null");
   });
 });
 
@@ -102,7 +102,7 @@ describe("`watches` and `sees`", () => {
       { sees: (_, { kind }) => kind === "decide" },
     );
     expect(() => explore(counter(150, { properties: [rare] }, writesLate))).toThrow(
-      '`sees` of "watchful" says no to',
+      '`sees` of "watchful" returns false for',
     );
   });
 
@@ -120,7 +120,7 @@ describe("`watches` and `sees`", () => {
       { watches: ["decide"] },
     );
     expect(explore(counter(200, { properties: [last] }, writesLate)).assumptions).toEqual([
-      expect.stringContaining("only sampled"),
+      expect.stringContaining("checked on a sample only"),
     ]);
     expect(explore(counter(199, { properties: [last] }, writesLate)).assumptions).toBeUndefined();
   });
@@ -273,7 +273,7 @@ describe("`symmetry`", () => {
       symmetry: { nodes: [1, 2], idsUnder: ["client"] },
     };
     expect(() => explore(model as never)).toThrowErrorMatchingInlineSnapshot(
-      `[SymmetryError: "linearizability (register)" does not support model.symmetry for nodes 1 and 2, because the checker cannot rename the calls that it remembers. Leave the clients out of the symmetry.]`,
+      `[SymmetryError: "linearizability (register)" does not support model.symmetry for nodes 1 and 2, because the checker cannot rename the calls in its memory. Leave the clients out of the symmetry.]`,
     );
   });
 });
@@ -359,7 +359,7 @@ describe("code that is not a function of its arguments is refused, however rarel
         ? [{ n, id: n === 555 ? (Object.values(state as object)[0] as number) : 0 }, timer]
         : [state];
     });
-    expect(() => explore(model)).toThrow("depends on the order in which the fields");
+    expect(() => explore(model)).toThrow("depends on the order of an object's keys");
   });
 
   test("a property that remembers something outside of its memory", () => {

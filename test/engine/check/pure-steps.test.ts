@@ -12,7 +12,7 @@ test.each<readonly [string, Answer]>([
   ["draws a random number (Math.random)", () => become(Math.random() > 2)],
   ["draws a random number (crypto.randomUUID)", () => become(crypto.randomUUID().length)],
   ["reads environment variables", () => become(process.env["HOME"] === "nowhere")],
-  ["formats a time by the settings", () => become(new Intl.DateTimeFormat("en").format(0).length)],
+  ["formats a time using the system's locale", () => become(new Intl.DateTimeFormat("en").format(0).length)],
   ["starts asynchronous work (setTimeout)", () => become(clearTimeout(setTimeout(() => 0, 0)))],
 ])("a step that %s is found out, even if it always answers the same", (deed, answer) => {
   expect(() => explore(pinger({}, answer))).toThrow(StepFault);
@@ -73,7 +73,7 @@ test("the order in which fields were written is no part of data", () => {
   const answer: Answer = (state) => become(Object.keys(state)[0]);
   const two = { ...pinger({}, answer).protocol, initial: () => ({ b: 1, a: 1 }) };
   expect(() => explore(pinger({ protocol: two }))).toThrow(
-    "the order in which the fields of an object were written",
+    "the order of an object's keys",
   );
 });
 

@@ -12,10 +12,10 @@ describe("what no model has is named, with what was probably meant", () => {
     ],
     [
       { crashes: { max: 1 } },
-      "`crashes`: `most` is missing. `crashes`: unknown key `max`; there are `most`, `disk`",
+      "`crashes`: `most` is missing. `crashes`: unknown key `max`; expected one of `most`, `disk`",
     ],
-    [{ crashes: 1 }, "`crashes`: must be an object; it is 1."],
-    [{ crashes: { most: "1" } }, '`crashes.most`: must be a number; it is "1".'],
+    [{ crashes: 1 }, "`crashes`: must be an object; got 1."],
+    [{ crashes: { most: "1" } }, '`crashes.most`: must be a number; got "1".'],
     [{ network: { kind: "unorderd" } }, "`network.kind`: unknown kind `unorderd`; did you mean `unordered`?"],
     [{ network: { kind: "fifo", los: 1 } }, "`network`: unknown key `los`; did you mean `loss`?"],
     [{ timers: "of" }, "`timers`: unknown word `of`; did you mean `off`?"],
@@ -27,7 +27,7 @@ describe("what no model has is named, with what was probably meant", () => {
     ],
     [
       { sometimes: [{ name: "happens" }] },
-      'The sometimes "happens" needs either `event` or `state`, and not both.',
+      'The `sometimes` property "happens" needs exactly one of `event` and `state`.',
     ],
     [{ properties: neverDecides }, "`properties`: must be a list"],
     [

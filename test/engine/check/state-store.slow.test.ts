@@ -20,7 +20,7 @@ test("a vector is new once, also if it begins as another one does", () => {
   const store = storeOf([...vectors, ...vectors]);
   expect(store.size).toBe(vectors.length);
   expect(vectors.map((_, state) => [...store.vector(state)])).toEqual(vectors);
-  expect(() => storeOf([Array<number>(15_001).fill(0)])).toThrow("bound them by `within`");
+  expect(() => storeOf([Array<number>(15_001).fill(0)])).toThrow("bound them with `within`");
 });
 
 test("numbers that outgrow 15 bits are kept whole while the table grows, and so is who came from whom", () => {

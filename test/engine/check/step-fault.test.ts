@@ -64,7 +64,7 @@ test.each<readonly [string, FaultKind, string, Protocol<Counting>["step"]]>([
     },
   ],
   ["returns nothing", "returns garbage", "it returned nothing", () => garbage(undefined)],
-  ["forgets the effects", "returns garbage", `no list of "effects"`, (state) => garbage({ state })],
+  ["forgets the effects", "returns garbage", `no "effects" array`, (state) => garbage({ state })],
   ["keeps a Map", "returns garbage", "a Map", () => garbage({ state: new Map(), effects: [] })],
   [
     "sends too far",
@@ -73,7 +73,7 @@ test.each<readonly [string, FaultKind, string, Protocol<Counting>["step"]]>([
     () => sends({ kind: "send", to: 7, message: "hello" }),
   ],
   ["invents effects", "returns garbage", `unknown kind "shout"`, () => sends({ kind: "shout" })],
-  ["throws dice", "is not deterministic", "two answers", () => ({ state: { count: calls++ }, effects: [] })],
+  ["throws dice", "is not deterministic", "different results", () => ({ state: { count: calls++ }, effects: [] })],
 ])(
   "a step that %s is told in one sentence, with state, input and the way there",
   (_, kind, words, second) => {
@@ -104,6 +104,6 @@ test("a model that makes no sense is refused in one sentence", () => {
     `[RangeError: limits.depth must be at least 1; got 0.]`,
   );
   expect(() => explore({ ...sound, within: { name: "few", state: ({ count }) => count > 0 } })).toThrow(
-    `outside of "few"`,
+    `outside the bound "few"`,
   );
 });

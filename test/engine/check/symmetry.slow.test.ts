@@ -130,9 +130,9 @@ describe("a symmetry that is none", () => {
     const model = separateRoles(alike);
     const refuse = (changes: Partial<typeof model>, reason: string): void =>
       expect(() => explore({ ...model, ...changes })).toThrow(reason);
-    refuse({ symmetry: { nodes: [0], idsUnder: [] } }, "two to five different nodes");
+    refuse({ symmetry: { nodes: [0], idsUnder: [] } }, "two to five distinct nodes");
     refuse({ symmetry: { nodes: [2, 3], idsUnder: [] } }, "so node 2 must get");
-    refuse({ symmetry: { nodes: [2, 5], idsUnder: [] } }, "either all are listeners or none");
+    refuse({ symmetry: { nodes: [2, 5], idsUnder: [] } }, "must be listeners, or none");
     refuse({ network: { kind: "fifo" } }, "not fifo");
     refuse({ crashes: { most: 1 } }, "between steps");
     refuse({ eventually: [{ name: "something", holds: () => true }] }, "leave out eventually");

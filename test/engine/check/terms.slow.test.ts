@@ -115,7 +115,7 @@ describe("the nodes that may crash", () => {
   test.each<[string, Model<Terms>]>([
     ["names node 3; the nodes are 0 to 2", crashing(3)],
     ["names no node", crashing()],
-    ["either all are in crashes.nodes or none", { ...crashing(1), symmetry }],
+    ["must be in crashes.nodes, or none", { ...crashing(1), symmetry }],
     ["cannot be one of crashes.nodes", { ...crashing(2), listeners: [2] }],
   ])("are checked: %s", (sentence, model) => {
     expect(() => explore(model)).toThrow(sentence);

@@ -43,9 +43,9 @@ it.each([
   ["{:a 1}\n{:b", "Line 2: unterminated value: the file is truncated"],
   ['{:a 1}\n{:b "x', "Line 2: unterminated value"],
   ["[{:a 1}\n {:b 2}", "Line 1: unterminated value"],
-  ["[{:a 1}\n {:b 2]", 'Line 2: "]" closes what "{" began on line 2'],
-  ["{:a 1}}", 'Line 1: there is a "}" too many'],
-  ["{:a 1 :b}", "Line 1: the map that begins there has a key without a value (:b)"],
+  ["[{:a 1}\n {:b 2]", 'Line 2: "]" does not match the "{" on line 2'],
+  ["{:a 1}}", 'Line 1: unmatched "}"'],
+  ["{:a 1 :b}", "Line 1: the map on this line has a key without a value (:b)"],
   ["[".repeat(5_000), "Line 1: values are nested more than 1,000 levels deep"],
   ["'".repeat(5_000), "Line 1: values are nested more than 1,000 levels deep"],
 ])("%j is refused, with its line", (text, words) => {

@@ -139,10 +139,10 @@ INFO  jepsen.util - 1	:ok	:read	3`;
 
   it.each([
     ["", "The file is empty."],
-    ["; nothing but a note", "The file holds no operation"],
-    ["hello", "Line 1: hello is no operation such as {:process 0"],
+    ["; nothing but a note", "The file contains no operations"],
+    ["hello", "Line 1: hello is not an operation; expected something like {:process 0"],
     ['{:process 0, :type :invoke, :f :read, :value "x}', "Line 1: unterminated value"],
-    ["{:process 0, :type :invoke, :f :jump, :value 1}", "Line 1: the operation jump is unknown"],
+    ["{:process 0, :type :invoke, :f :jump, :value 1}", "Line 1: unknown operation jump"],
     ["\n{:process 0, :type :ok, :f :read, :value 1}", "Line 2: process 0 has not invoked anything."],
     ['{"object":"tree"}', "Line 1: the first value must name the object"],
     ['{"object":"ledger"}\n{"client":1}', "Line 2: a call needs"],
@@ -153,33 +153,33 @@ INFO  jepsen.util - 1	:ok	:read	3`;
     ["{:process 0, :f :read, :value nil}", "Line 1: the operation has no :type;"],
     [
       "{:type :invoke, :f :read}\n{:type :invoke, :f :read}",
-      "Line 2: the read of line 1 has not ended, so both need a :process that tells whose end comes first.",
+      "Line 2: the read on line 1 has not completed, so both operations need a :process to match them with their completions.",
     ],
     [
       "{:type :invoke, :f :read}\n{:type :ok, :f :read, :value 1}\n{:process 1, :type :invoke, :f :read}",
-      "Line 3: either all operations have a :process, or none of them.",
+      "Line 3: either every operation must have a :process, or none.",
     ],
-    ["{:type :ok, :f :read, :value 1}", "Line 1: nothing that could end has been invoked."],
+    ["{:type :ok, :f :read, :value 1}", "Line 1: this completion has no matching invocation."],
     [
       "{:process 0, :type :invoked, :f :read}",
-      "Line 1: :type is one of invoke, ok, fail, info, and here :invoked.",
+      "Line 1: :type must be one of invoke, ok, fail, info; got :invoked.",
     ],
-    ['{:process "a", :type :invoke, :f :read}', "Line 1: :process must be a number, or :nemesis, and is a."],
+    ['{:process "a", :type :invoke, :f :read}', "Line 1: :process must be a number or :nemesis; got a."],
     [
       "{:process 0, :type :invoke, :f :txn, :value [[:append 1 2] [:inc 1 nil]]}",
-      "Line 1: a transaction can :append, :r (read) and :w (write), and not :inc.",
+      "Line 1: a step of a transaction must be :append, :r (read) or :w (write); got :inc.",
     ],
     [
       "{:process 0, :type :invoke, :f :read}\n{:process 0, :type :invoke, :f :read}",
-      "Line 2: process 0 invokes read, and its read of line 1 has not ended.",
+      "Line 2: process 0 invokes read, but its read on line 1 has not completed.",
     ],
     [
       "{:process 0, :type :invoke, :f :read}\n{:process 0, :type :ok, :f :read}",
-      "Line 2: a read that went well needs its :value.",
+      "Line 2: a successful read needs a :value.",
     ],
     [
       "{:process 0, :type :invoke, :f :read}\n{:process 0, :type :ok, :f :write, :value 1}",
-      "Line 2: process 0 has invoked read, and here ends write.",
+      "Line 2: process 0 invoked read, but this line completes write.",
     ],
     [`${edn("3")}\n{:process 1, :type :inv`, "Line 7: unterminated value: the file is truncated"],
     ['{"process":0,"type":"invoke","f":"read"}\n{"process":0,"ty', "Line 2: unterminated value"],

@@ -104,7 +104,7 @@ describe("playing a script", () => {
 describe("a script that cannot be played is refused in one sentence", () => {
   const refusals: readonly (readonly [Script<Puppet>, string])[] = [
     [[{ kind: "deliver", ...hello }], 'no message "“hello”" is in flight from node 0 to node 1'],
-    [[{ kind: "timer", node: 0, timer: "tea" }], 'the timer "tea" does not run there'],
+    [[{ kind: "timer", node: 0, timer: "tea" }], 'the timer "tea" is not running at that node'],
     [[{ kind: "crash", node: 7 }], "there is no node 7"],
     [[{ kind: "restart", node: 0, disk: "kept" }], "node 0 is up"],
     [

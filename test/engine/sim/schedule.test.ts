@@ -25,10 +25,10 @@ it("a schedule that is made as it goes is asked for no more than comes to pass",
 
 it("a schedule that is no list has to come in order", () => {
   expect(() => play({ schedule: inTurn(unsorted) })).toThrowErrorMatchingInlineSnapshot(
-    `[RangeError: A request at 10 is scheduled after something at 30; a schedule that is not an array has to come in order of time.]`,
+    `[RangeError: A request at 10 is scheduled after an entry at 30; a schedule that is not an array must be in chronological order.]`,
   );
   expect(() => play({ schedule: inTurn([ask(0, 7)]) })).toThrowErrorMatchingInlineSnapshot(
-    `[RangeError: A request names node 7; the nodes are 0 to 1.]`,
+    `[RangeError: A request refers to node 7; the nodes are 0 to 1.]`,
   );
 });
 
@@ -51,7 +51,7 @@ it("a client cannot ask before it has been answered", () => {
   expect(() =>
     play({ schedule: [ask(9, 0, decide("x"))], clients: () => [ask(3, 0)] }),
   ).toThrowErrorMatchingInlineSnapshot(
-    `[RangeError: setup.clients answers an event at 9 with something at 3, which is past.]`,
+    `[RangeError: setup.clients responds to a decision at 9 with an action at 3, which is in the past.]`,
   );
 });
 

@@ -20,42 +20,42 @@ const network = (odd: Partial<Network>): Partial<Setup<Puppet>> => ({ network: {
 describe("a set-up that makes no sense is refused in one sentence", () => {
   const refused: readonly (readonly [string, Partial<Setup<Puppet>>])[] = [
     ["setup.nodes must be a whole number of at least 1, or a list of names; got 0.", { nodes: 0 }],
-    ["setup.nodes names no node; a run needs at least one.", { nodes: [] }],
+    ["setup.nodes is empty; a run needs at least one node.", { nodes: [] }],
     ["A seed must be an integer; got 0.5.", { seed: 0.5 }],
-    ["network.loss is a probability from 0 to 1; got 1.5.", network({ loss: 1.5 })],
+    ["network.loss must be a probability from 0 to 1; got 1.5.", network({ loss: 1.5 })],
     [
-      "A spell of network.spells ends at 5, not after 5.",
+      "A period in network.spells ends at 5, which is not after its start at 5.",
       network({ spells: [{ from: 5, to: 5, link: {} }] }),
     ],
-    ["network.duplication is a probability from 0 to 1; got NaN.", network({ duplication: NaN })],
+    ["network.duplication must be a probability from 0 to 1; got NaN.", network({ duplication: NaN })],
     [
       "network.latency.latency must not be negative; got -1.",
       network({ latency: { kind: "constant", latency: -1 } }),
     ],
     [
-      "network.latency.latency is in whole microseconds; got 0.5.",
+      "network.latency.latency must be in whole microseconds; got 0.5.",
       network({ latency: { kind: "constant", latency: 0.5 } }),
     ],
-    ["network.latency: min 5 is above max 1.", network({ latency: { kind: "uniform", min: 5, max: 1 } })],
+    ["network.latency: min 5 is greater than max 1.", network({ latency: { kind: "uniform", min: 5, max: 1 } })],
     [
-      "network.loss is a probability from 0 to 1; got 2.",
+      "network.loss must be a probability from 0 to 1; got 2.",
       { ...network({ link: () => ({ loss: 2 }) }), schedule: [ask(0, 0, send(1, "hello"))] },
     ],
     [
       "A crash is scheduled at -5; a time must be a non-negative whole number of microseconds.",
       { schedule: [at(-5, { kind: "crash", node: 0 })] },
     ],
-    ["A crash names node 7; the nodes are 0 to 1.", { schedule: [at(5, { kind: "crash", node: 7 })] }],
+    ["A crash refers to node 7; the nodes are 0 to 1.", { schedule: [at(5, { kind: "crash", node: 7 })] }],
     [
       'The partition "split" lists node 0 twice; put it in one group.',
       { schedule: [at(5, { kind: "partition", label: "split", groups: [[0], [1, 0]] })] },
     ],
-    ["A crashBefore names node 3; the nodes are 0 to 1.", { crashBefore: [{ node: 3, effect: () => true }] }],
+    ["A crashBefore rule refers to node 3; the nodes are 0 to 1.", { crashBefore: [{ node: 3, effect: () => true }] }],
     [
       "crashBefore.nth counts matching effects from 1; got 0.",
       { crashBefore: [{ node: 0, effect: () => true, nth: 0 }] },
     ],
-    ["A clock rate must be a number above 0 (1 runs true); got 0.", { clockRates: [0] }],
+    ["A clock rate must be a positive number (1 is an exact clock); got 0.", { clockRates: [0] }],
     ["setup.clockRates lists 3 clocks for 2 nodes.", { clockRates: [1, 1, 1] }],
     ["setup.untilTime must not be negative; got -1.", { untilTime: -1 }],
     ["setup.untilSteps must not be negative; got NaN.", { untilSteps: NaN }],

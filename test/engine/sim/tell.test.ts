@@ -161,7 +161,7 @@ it("a message at the very end of a trace is told when it is sent", () => {
     schedule: [propose(0, "drains")],
   });
   const events = trace.events.slice(0, trace.events.findIndex(({ kind }) => kind === "send") + 1);
-  expect(narrate({ ...trace, events }).at(-1)).toBe("    0 µs  Bandra says: prepare (ballot 1:0)");
+  expect(narrate({ ...trace, events }).at(-1)).toBe("    0 µs  Bandra sends: prepare (ballot 1:0)");
 });
 
 describe("questions about a trace", () => {

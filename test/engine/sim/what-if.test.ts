@@ -63,11 +63,11 @@ test("a fault of a message names what is wrong with it", () => {
   const broken = (fault: object) => () =>
     simulate({ ...setup, messageFaults: [{ from: 0, to: 1, message, ...fault }] });
   expect(broken({ to: 3 })).toThrowErrorMatchingInlineSnapshot(
-    `[RangeError: A message fault names node 3; the nodes are 0 to 2.]`,
+    `[RangeError: A message fault refers to node 3; the nodes are 0 to 2.]`,
   );
-  expect(broken({ nth: 0 })).toThrow("messageFaults.nth counts equal messages from 1; got 0.");
+  expect(broken({ nth: 0 })).toThrow("messageFaults.nth counts identical messages from 1; got 0.");
   expect(broken({ delay: 0.5 })).toThrowErrorMatchingInlineSnapshot(
-    `[RangeError: messageFaults.delay is in whole microseconds from 0 on; got 0.5.]`,
+    `[RangeError: messageFaults.delay must be in whole microseconds from 0 on; got 0.5.]`,
   );
 });
 

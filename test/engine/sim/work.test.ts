@@ -115,7 +115,7 @@ describe("the costs of a step", () => {
 
   it("must be whole microseconds", () => {
     expect(() => play({ work: () => -1, schedule: [ask(0, 0)] })).toThrowErrorMatchingInlineSnapshot(
-      `[RangeError: setup.work says that a step of node 0 takes -1; work takes whole microseconds from 0 on.]`,
+      `[RangeError: setup.work returned -1 for a step of node 0; it must return a non-negative whole number of microseconds.]`,
     );
   });
 

@@ -36,7 +36,7 @@ describe("a file of the user’s own", () => {
     ["empty.mjs", "export {};", "exports no protocol"],
     ["number.mjs", "export default 7;", "exports no protocol"],
     ["half.mjs", "export const protocol = {}; export const nodes = 1;", "lacks a function `step`"],
-    ["function.mjs", "export const protocol = () => 7;", "returns no protocol"],
+    ["function.mjs", "export const protocol = () => 7;", "must return a protocol"],
     ["throwing.mjs", "export const protocol = ({ quorums }) => quorums.size;", "throws TypeError"],
     ["no-nodes.mjs", `export const protocol = ${protocol};`, "must export `nodes`"],
     ["no-node.mjs", `export const protocol = ${protocol}; export const nodes = [];`, "must export `nodes`"],

@@ -165,6 +165,6 @@ describe("the timeout of clients", () => {
   });
 
   it("is whole microseconds", () => {
-    expect(() => careless(0.5)).toThrow("`timeout` must be whole microseconds from 1");
+    expect(() => careless(0.5)).toThrow("`timeout` must be a positive integer number of microseconds");
   });
 });

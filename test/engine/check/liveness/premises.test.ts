@@ -152,7 +152,7 @@ describe("`counters`", () => {
 
   test("are tested on a sample of heights, and the verdict says so", async () => {
     expect(headline(await verify(rounds(() => false, ends)))).toMatchInlineSnapshot(
-      `"Violated: "done" may never happen, in a sketch after 1 step: the run repeats a cycle forever, and "done" never happens, assuming that the height of the \`counters\` (round) never matters (checked on a sample only)."`,
+      `"Violated: "done" may never happen, in a sketch after 1 step: the run repeats a cycle forever, and "done" never happens, assuming that only the differences between the \`counters\` (round) matter (checked on a sample only)."`,
     );
   });
 
@@ -176,7 +176,7 @@ describe("`counters`", () => {
       }),
     ],
   ])("that are compared by %s are refused", (_, model) => {
-    expect(() => explore(model)).toThrow("`counters` (round) must only be compared and counted up");
+    expect(() => explore(model)).toThrow("`counters` (round) must only be compared and incremented");
   });
 
   test("are not lowered if a request brings a fixed value", () => {

@@ -8,27 +8,27 @@ test.each([
   ["a tick of no length", { time: { tick: 0 } }, "model.time.tick must be at least 1"],
   ["part of a microsecond", { time: { tick, delay: { max: 20.5 } } }, "model.time.delay.max must be"],
   ["a clock that stands still", { time: { tick, drift: 1 } }, "model.time.drift must be at least 0"],
-  ["many clocks that drift", { nodes: 11, time: { tick, drift: 0.1 } }, "is for up to 10 nodes"],
+  ["many clocks that drift", { nodes: 11, time: { tick, drift: 0.1 } }, "supports at most 10 nodes"],
   [
     "a shortest delay above the longest",
     { time: { tick, delay: { min: 10, max: 5 } } },
-    "min 10 is above max 5",
+    "min 10 is greater than max 5",
   ],
   [
     "an eventually",
     { time: { tick }, eventually: [{ name: "x", holds: () => true }] },
-    "leave out eventually",
+    "omit either `eventually` or `time`",
   ],
   ["timers that wait", { time: { tick }, timers: "when quiet" }, "timers fire when they are due"],
   [
     "a message set that forgets",
     { time: { tick, delay: { max: 20 } }, network: { kind: "set" } },
-    "messages stay for ever",
+    "keeps messages forever",
   ],
 ])("time does not go with %s, and says so", (_, changes, sentence) => {
   expect(() => explore(pinger(changes))).toThrow(sentence);
 });
 
 test("random walks know no time, and say so", () => {
-  expect(() => new Walks(pinger({ time: { tick } }), 1)).toThrow("Random walks know no time");
+  expect(() => new Walks(pinger({ time: { tick } }), 1)).toThrow("Random walks do not support `time`");
 });

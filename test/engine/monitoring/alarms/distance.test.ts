@@ -65,7 +65,7 @@ describe("a grid of 3 by 3: a row promises, a column accepts", () => {
 
 it("says for how many it can be computed", () => {
   const many = explicit({ acceptors: nodes(17), phase1: [nodes(17)], phase2: [nodes(17)] });
-  expect(() => distanceFromQuorum(nodes(17), many)).toThrow("up to 16 acceptors");
+  expect(() => distanceFromQuorum(nodes(17), many)).toThrow("at most 16 acceptors");
   expect(distanceFromQuorum(nodes(227), majority(nodes(227)))).toEqual({ phase1: 113, phase2: 113 });
 });
 

@@ -40,7 +40,7 @@ it("tells a run from the leanest level to the fullest", () => {
       "40 ballot 1:0 is refused by node 4, which has promised 2:4",
       "40 no longer leads ballot 1:0, after 395 ms",
       "50 crashes",
-      "30 is mended: the cable",
+      "30 heals: the cable",
     ]
   `);
   expect(told("debug").filter((line) => line.startsWith("20"))).toMatchInlineSnapshot(`
@@ -76,7 +76,7 @@ it("is one JSON object a line, with pino's fields and those of the event", () =>
     time: 600,
     name: "network",
     event: "heal",
-    msg: "is mended: the cable",
+    msg: "heals: the cable",
   });
 });
 

@@ -45,29 +45,32 @@ export interface Counterexample<V extends Vocabulary> {
   readonly problem: string;
   readonly kind: Violation<V>["kind"];
   readonly script: Script<V>;
-  /** If the run never ends: where the lap begins that it takes again and again. */
+  /** For an infinite run, the cycle that repeats forever. */
   readonly loop?: Loop;
-  /** The lap in the story, and in the time of {@link run}. */
+  /** The position of the cycle in {@link story} and in the virtual time of {@link run}. */
   readonly lap?: DrawnLap;
-  /** Whether it can happen in real time. An endless run is not asked. */
+  /** Whether the run is feasible in real time. This is not checked for infinite runs. */
   readonly timing: Timing;
-  /** Of a model with `time`: how its clocks run, in a sentence; empty if all are right. */
+  /** For a model with `time`, a sentence on which clocks drift; empty if all are exact. */
   readonly clocks?: string;
-  /** The script played in the simulator. */
+  /** The script replayed in the simulator. */
   readonly run: Run<V>;
   /** A sentence for each action. */
   readonly story: readonly Sentence[];
-  /** What the property made of the run, such as the calls of clients, a line each. */
+  /** The property's own account of the run, such as the client calls, one line each. */
   readonly history: readonly string[];
-  /** The calls of clients, to be drawn; null if the property is not about calls. */
+  /** The client calls, for drawing; null if the property is not about calls. */
   readonly calls: JudgedCalls | null;
-  /** What no node could see, such as that a value was chosen, for the drawing. */
+  /** Global events that no single node observes, such as a value being chosen, for the diagram. */
   readonly milestones: readonly Milestone[];
   /** The phrases of the protocol, if given. */
   readonly phrases?: Partial<Phrasebook<V>>;
 }
 
-/** Plays the script of a violation. @throws ModelFault if the simulator does not find what the checker found. */
+/**
+ * Replays a violation in the simulator and narrates it.
+ * @throws ModelFault if the replay does not reproduce the violation.
+ */
 export function counterexample<V extends Vocabulary>(
   model: Model<V>,
   violation: Violation<V>,
@@ -102,7 +105,7 @@ export function counterexample<V extends Vocabulary>(
   };
 }
 
-/** "Clocks that run 10 % slow: Ann." */
+/** Describes the drifting clocks, as in "Clocks that run 10 % slow: Ann." */
 function clocksInWords<V extends Vocabulary>(model: Model<V>, script: Script<V>): string {
   const paces = pacesIn(model, script) ?? [];
   const share = `${Number(((model.time?.drift ?? 0) * 100).toPrecision(3))} %`;
@@ -131,10 +134,13 @@ function stepsSeen<V extends Vocabulary>(
   );
 }
 
-/** In the played run, so much time passes from one action to the next. */
+/** The virtual time between consecutive actions in a replay. */
 const pace = milliseconds(10);
 
-/** Where the lap of a script is in its story. @param length of the script. */
+/**
+ * Locates the cycle of a script in its narration.
+ * @param length the length of the script.
+ */
 export function lapOf({ from, rise }: Loop, length: number, story: readonly Sentence[]): DrawnLap {
   const begin = (from + 0.5) * pace;
   return {
@@ -146,7 +152,7 @@ export function lapOf({ from, rise }: Loop, length: number, story: readonly Sent
 }
 
 export interface PlayedRun<V extends Vocabulary> extends Run<V> {
-  /** Why the script could not be played to its end, in one sentence; the run ends before that action. Null if it could. */
+  /** If an action was impossible, a sentence that says why; the run then ends before that action. Otherwise null. */
   readonly impossible: string | null;
 }
 
@@ -170,7 +176,7 @@ export function playIn<V extends Vocabulary>(model: Model<V>, script: Script<V>,
   }
 }
 
-/** A request as the model has it: in a script, its fields are sorted. */
+/** Restores the model's key order in a request, because a script has its keys sorted. */
 function asWritten<V extends Vocabulary>(
   { requests = [] }: Model<V>,
   action: ScriptAction<V>,
@@ -186,7 +192,7 @@ export function playedText<V extends Vocabulary>(run: PlayedRun<V>): string {
   return [...story, "", endingOf(run)].join("\n");
 }
 
-/** What came of a played run, in one sentence. */
+/** Summarises the outcome of a replay in one sentence. */
 export function endingOf<V extends Vocabulary>(run: PlayedRun<V>): string {
   const { violation, impossible } = run;
   if (violation !== null) return `Violated: ${violation.property}: ${problemIn(run)}.`;
@@ -195,14 +201,17 @@ export function endingOf<V extends Vocabulary>(run: PlayedRun<V>): string {
     : `This run is not possible here, and no property is violated up to that point. ${impossible}`;
 }
 
-/** The run; and if it comes to rest or goes in circles where something should still happen, that is what it violates. */
+/**
+ * Adds the violations that the simulator cannot detect: false invariants, and `eventually` properties that stay
+ * pending.
+ */
 function withUnmet<V extends Vocabulary>(
   model: Model<V>,
   script: Script<V>,
   run: Run<V>,
   loop?: Loop,
 ): Run<V> {
-  // The simulator knows no invariants.
+  // The simulator does not evaluate invariants on the global state.
   const hasInvariants = (model.invariants ?? model.stepInvariants) !== undefined;
   const untrue = run.violation === null && hasInvariants ? outcomeAfter(model, script).broken : null;
   if (untrue !== null) return violated(run, untrue);
@@ -221,7 +230,7 @@ const violated = <V extends Vocabulary>(run: Run<V>, broken: Broken): Run<V> => 
   violation: { ...broken, seed: null, at: run.endedAt, events: run.trace.events.length },
 });
 
-/** What a property sees of an event of a trace; null if it is a fault or a timer that is set. */
+/** Converts a trace event to an observation; null for faults and for setting a timer. */
 function observationIn<V extends Vocabulary>(event: TraceEvent<V>): Observation<V> | null {
   switch (event.kind) {
     case "deliver":

@@ -1,4 +1,4 @@
-/** When work has to end. */
+/** The conditions under which to stop long-running work. */
 export interface Deadline {
   readonly seconds?: number | undefined;
   /** Ends the work early, with what it has found by then. */
@@ -6,7 +6,7 @@ export interface Deadline {
   readonly shouldStop?: (() => boolean) | undefined;
 }
 
-/** A function that tells whether to stop. The seconds count from now. */
+/** Returns a predicate that says whether to stop. `seconds` counts from this call. */
 export function stopCondition({ seconds = Infinity, signal, shouldStop }: Deadline): () => boolean {
   const end = performance.now() + 1000 * seconds;
   return () => performance.now() >= end || signal?.aborted === true || shouldStop?.() === true;

@@ -1,4 +1,4 @@
-// How a search shows itself in a notebook: a line of progress, and then the verdict as HTML.
+// Displays a search in a notebook: a progress line, followed by the verdict as HTML.
 import { ModelFault, StepFault, type Model, unlessInterrupted } from "../../engine/check/index.ts";
 import type { Phrasebook, Vocabulary } from "../../protocols/core/index.ts";
 import type { JudgedCalls } from "../../protocols/properties/index.ts";
@@ -23,8 +23,8 @@ import {
 } from "./result.ts";
 
 /**
- * Typical runs of a model below its verdict, closed: so that nobody has to believe a verdict about runs that nobody has
- * seen.
+ * A collapsed section of typical runs to show below a verdict, so that the user can check that the model does what they
+ * meant.
  */
 export function whatHappened<V extends Vocabulary>(
   model: Model<V>,
@@ -43,16 +43,15 @@ function told<V extends Vocabulary>(model: Model<V>, phrases?: Partial<Phraseboo
     const runs = unlessInterrupted(() => exampleRuns(model, phrases && { phrases }), shouldStop);
     return runs === undefined ? `<p>${tooSlow}</p>` : runsHtml(runs);
   } catch (error) {
-    // A run can lead beyond what a search that was cut short has seen.
+    // A random run can reach a faulty step that an incomplete search did not.
     if (!(error instanceof StepFault || error instanceof ModelFault)) throw error;
     return `<p class="warning">${escapeXml(error.message)}</p>`;
   }
 }
 
 /**
- * The result as HTML, with the diagram and the story of a counterexample.
- *
- * @param more markup for the end of it, such as typical runs.
+ * The result as HTML, with the diagram and narration of any counterexample.
+ * @param more extra markup to append, such as typical runs.
  */
 export function resultHtml<V extends Vocabulary>(verdict: VerificationResult<V>, more = ""): string {
   const { counterexample, outcome } = verdict;
@@ -67,7 +66,7 @@ export function resultHtml<V extends Vocabulary>(verdict: VerificationResult<V>,
     "not decided": "?",
     "bound reached": "…",
   } as const;
-  // The player says what goes wrong.
+  // The embedded player already shows the problem, so the headline omits it.
   const told = headline(verdict).replace(`: ${counterexample?.problem}.`, ".");
   return (
     `<div class="paxoslab-verdict ${isDoubtful ? "doubtful" : outcome.kind}" data-outcome="${outcome.kind}"${isDoubtful ? " data-vacuous" : ""}><style>${verdictStyle}</style>` +
@@ -89,7 +88,7 @@ const warningsOf = <V extends Vocabulary>(verdict: VerificationResult<V>): reado
   ...(verdict.report.growth === null ? [] : [verdict.report.growth]),
 ];
 
-/** What the property made of the run: drawn if these are calls, else a line each. */
+/** The property's account of the run: a timeline for client calls, and otherwise one paragraph per line. */
 const historyHtml = <V extends Vocabulary>({ calls, history }: Counterexample<V>): string =>
   calls === null ? history.map((line) => `<p>${escapeXml(line)}</p>`).join("") : callsHtml(calls);
 
@@ -97,7 +96,7 @@ function toDraw<V extends Vocabulary>({ run, story, ...rest }: Counterexample<V>
   return { ...rest, trace: run.trace, story: story.map(({ text }) => text) };
 }
 
-/** The calls of clients as bars, with the ones marked that no order explains. */
+/** Draws the client calls as a timeline, marking those that cannot be linearized. */
 function callsHtml({ calls, verdict, nameOf, describe }: JudgedCalls): string {
   const explanation = verdict.kind === "not linearizable" ? verdict.counterexample.explanation : undefined;
   const figure = historyTimeline(calls, {
@@ -113,7 +112,7 @@ function callsHtml({ calls, verdict, nameOf, describe }: JudgedCalls): string {
   return spaceTimeHtml(figure);
 }
 
-/** What multiplies the states, with a bar for each part. */
+/** A bar chart of the sources of state explosion. */
 function sourceTable(sources: Sources = []): string {
   const highest = Math.max(...sources.map(({ times }) => times));
   const rows = sources.map(({ part, times }) => {
@@ -126,17 +125,17 @@ function sourceTable(sources: Sources = []): string {
     : `<table class="sources"><caption>${sourcesTitle}</caption>${rows.join("")}</table>${advice.join("")}`;
 }
 
-/** What our kernel gives to cells: shows something and lets it be changed. */
+/** The `display` function that the kernel provides to cells. It returns a handle for updating the output. */
 type Display = (value: unknown, options: Raw) => { update(value: unknown, options: Raw): void };
 
-/** The value is a MIME bundle itself. */
+/** Marks the value as a ready-made MIME bundle. */
 interface Raw {
   readonly raw: true;
 }
 
-/** A search shorter than this needs no progress, in seconds. */
+/** The delay before progress is first shown, in seconds. */
 const quiet = 1;
-/** In seconds. */
+/** The minimum interval between updates, in seconds. */
 const interval = 0.25;
 
 /** Shows the progress of a search in a notebook, and removes it at the end. Does nothing where cells cannot display. */

@@ -1,4 +1,4 @@
-// Apart from the results of searches: the verdicts on exercises have it too, and load no model checker.
+// Kept separate from search results, because exercise verdicts also draw runs and must not load the model checker.
 import { formatDuration, type Phrasebook, type Time, type Vocabulary } from "../../protocols/core/index.ts";
 import type { Milestone } from "../figures/space-time/view.ts";
 import { playbackHtml } from "../figures/playback/html.ts";
@@ -11,29 +11,29 @@ export interface DrawnLap extends Lap {
   readonly to: Time;
 }
 
-/** A failing run as a diagram, with its story step by step below. */
+/** A failing run to draw as a diagram, with its narration below. */
 export interface RunToDraw<V extends Vocabulary> {
-  /** What it breaks. */
+  /** The name of the violated property. */
   readonly property: string;
   /** What goes wrong, in one sentence. */
   readonly problem?: string;
-  /** The run as data, if somebody has made them: where the run was judged, more is known of it than its trace says. */
+  /** Precomputed player data. The process that judged the run knows more about it than the trace contains. */
   readonly playback?: Playback;
-  /** The line of the learner's text that made a message. */
+  /** The line of the learner's code that created a message. */
   readonly lineOf?: (message: V["message"]) => number | null;
   readonly trace: Trace<V>;
   readonly story: readonly string[];
-  /** Whether no shorter run breaks the property. By default true. */
+  /** Whether no shorter run violates the property. The default is true. */
   readonly isShortest?: boolean;
-  /** If it never ends: the part that repeats. */
+  /** For an infinite run, the cycle. */
   readonly lap?: DrawnLap;
-  /** What no node could see, such as that a value was chosen. */
+  /** Global events that no single node observes, such as a value being chosen. */
   readonly milestones?: readonly Milestone[];
-  /** For the labels in the drawing. */
+  /** The phrasebook for the labels in the diagram. */
   readonly phrases?: Partial<Phrasebook<V>>;
 }
 
-/** Markup for a page: the run in a player, and where no script runs, a list of its steps of class `story`. */
+/** Renders a run as an HTML player, with a fallback list of steps (class `story`) for pages without scripts. */
 export function drawnRun<V extends Vocabulary>(run: RunToDraw<V>): string {
   return playbackHtml(run.playback ?? playbackOfRun(run));
 }
@@ -62,16 +62,16 @@ export function playbackOfRun<V extends Vocabulary>({
   });
 }
 
-/** The lap of an endless run: the sentences from this one on repeat for ever. */
+/** The cycle of an infinite run: the sentences from this index on repeat forever. */
 export interface Lap {
   readonly sentence: number;
-  /** How much higher the model's counters are each time. */
+  /** The amount by which the model's counters increase in each cycle. */
   readonly rise?: number;
 }
 
 export const timeOf = (at: Time): string => (at === 0 ? "0 ms" : formatDuration(at));
 
-/** A story in which each line begins with its time, such as "110 ms". */
+/** Prefixes each line of a narration with its time, such as "110 ms". */
 export function datedLines(
   story: readonly { readonly at: Time; readonly text: string }[],
 ): readonly string[] {
@@ -80,7 +80,7 @@ export function datedLines(
   return story.map(({ text }, index) => `${dates[index]!.padStart(width)}  ${text}`);
 }
 
-/** A numbered story for a console. A line on the left leads from the end of the lap back to its beginning. */
+/** Numbers the lines of a narration for a terminal. An arrow in the margin leads from the end of a cycle to its start. */
 export function storyLines(story: readonly string[], lap?: Lap): readonly string[] {
   const width = `${story.length}`.length;
   const numbered = story.map((line, index) => `${`${index + 1}`.padStart(width)}. ${line}`);

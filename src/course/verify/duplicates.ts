@@ -2,8 +2,8 @@ import { tell, type Detail, type Sentence, type Trace } from "../../engine/sim/i
 import type { Phrasebook, Vocabulary } from "../../protocols/core/index.ts";
 
 /**
- * As `tell`, but marks each message that has arrived before. It needs the trace of a whole run: in what a single node
- * sees, messages have no identity.
+ * Narrates a trace, marking duplicate deliveries. It needs the whole trace, because a single node's view has no message
+ * ids.
  */
 export function tellWithDuplicates<V extends Vocabulary>(
   trace: Trace<V>,

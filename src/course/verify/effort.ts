@@ -1,4 +1,5 @@
-// The words for what was looked at: the bounds of a model, the progress of a search, and what random runs show and do not show.
+// Describes the coverage of a verification: the model's bounds, the search's progress, and what random runs do and do
+// not show.
 import { type Model, type Waiting, type WalkEffort, namesOf } from "../../engine/check/index.ts";
 import {
   type Vocabulary,
@@ -13,7 +14,7 @@ export interface Progress {
   readonly states: number;
   readonly depth: number;
   readonly waiting?: Waiting;
-  /** What grows, if the search may never end, in a sentence. */
+  /** A warning about an unbounded field, if the search may never end. */
   readonly growth?: string;
   /** A limit that the search cannot honour, in a sentence. Reported once, before the search starts. */
   readonly warning?: string;
@@ -46,9 +47,8 @@ type Named = readonly { readonly name: string }[];
 type AskedOfEndlessRuns = Pick<Model<Vocabulary>, "eventually"> | { readonly eventually: Named };
 
 /**
- * What random runs cannot judge: whether something comes about in a run that never ends.
- *
- * @param untested the invariants, if these runs are storms.
+ * Lists the properties that random runs cannot check, such as liveness in infinite runs.
+ * @param untested the invariants, if these are randomised fault runs.
  */
 export function leftToSearch(model: AskedOfEndlessRuns, untested?: Named): readonly string[];
 export function leftToSearch(model: AskedOfEndlessRuns): readonly string[];
@@ -70,7 +70,7 @@ export function leftToSearch({ eventually = [] }: AskedOfEndlessRuns, invariants
   ];
 }
 
-/** What the walks found and saw, a sentence each. */
+/** Summarises the results of random walks, one sentence per entry. */
 export function walksInWords({ walks, steps, sometimes, found }: WalkEffort): readonly string[] {
   return [
     found === null
@@ -81,7 +81,7 @@ export function walksInWords({ walks, steps, sometimes, found }: WalkEffort): re
   ];
 }
 
-/** In how many random runs each *sometimes* property was seen. */
+/** Reports in how many random runs each `sometimes` property held. */
 export const timesSeen = (counts: readonly (readonly [name: string, runs: number])[]): readonly string[] =>
   counts.length === 0
     ? []
@@ -91,17 +91,17 @@ export const timesSeen = (counts: readonly (readonly [name: string, runs: number
 
 interface RandomRuns {
   readonly properties: readonly unknown[];
-  /** The names of the *sometimes* properties that were never seen. */
+  /** The names of the `sometimes` properties that never held. */
   readonly unseen: readonly string[];
-  /** Why a property had nothing to judge. */
+  /** A sentence for each property that had nothing to check. */
   readonly gaps: readonly string[];
-  /** How many steps nodes took after their start, in all runs. */
+  /** The total number of steps in all runs, not counting node starts. */
   readonly steps: number;
-  /** The timers that were set, and never rang. */
+  /** The timers that were set but never fired. */
   readonly silent?: readonly string[];
 }
 
-/** Why random runs that found nothing wrong say little, a sentence each. */
+/** The reasons why random runs without a violation may be weak evidence, one sentence each. */
 export const doubtsAbout = ({ properties, unseen, gaps, steps, silent = [] }: RandomRuns): string[] => [
   ...(properties.length === 0 ? ["Nothing was checked: the model has no `properties`."] : []),
   ...(steps === 0 ? ["No step was ever taken: there are no requests, timers or messages."] : []),
@@ -115,7 +115,7 @@ export const doubtsAbout = ({ properties, unseen, gaps, steps, silent = [] }: Ra
   ...gaps,
 ];
 
-/** What the model allows to happen, a phrase each: a verdict holds for this and nothing else. */
+/** Describes the bounds of a model as a list of phrases. A verdict applies only within them. */
 export function boundsOf<V extends Vocabulary>(model: Model<V>, until?: Time): readonly string[] {
   const {
     requests = [],
@@ -156,7 +156,10 @@ const timerBounds = {
   off: "timers never fire",
 } as const;
 
-/** What the passing of time allows. @param until when runs end. */
+/**
+ * Describes the timing assumptions.
+ * @param until the time at which runs end.
+ */
 function timeBounds({ tick, drift = 0, delay = {}, pause = 0 }: TimeBounds, until?: Time): readonly string[] {
   const { min, max } = delay;
   return [
@@ -170,7 +173,7 @@ function timeBounds({ tick, drift = 0, delay = {}, pause = 0 }: TimeBounds, unti
   ];
 }
 
-/** What is taken for granted of a run in which something must happen. */
+/** Describes the fairness assumptions of a model with `eventually` properties. */
 function fairnessOf<V extends Vocabulary>(model: Model<V>): readonly string[] {
   const { eventually = [], timers, crashes, fairness } = model;
   if (eventually.length === 0) return [];

@@ -29,7 +29,7 @@ import { storyLines, timeOf } from "./drawn-run.ts";
 import { judgesCalls, type JudgedCalls } from "../../protocols/properties/index.ts";
 
 export interface ExampleOptions<V extends Vocabulary> {
-  /** By default 5. */
+  /** The number of runs; 5 by default. */
   readonly runs?: number;
   readonly seed?: number;
   readonly phrases?: Partial<Phrasebook<V>>;
@@ -88,22 +88,22 @@ function countLines({ protocol, sample, steps }: ExampleRuns): readonly string[]
   ];
 }
 
-/** A run in words: what happens in each step, and what that means for the properties. */
+/** A narrated run, with the status of each property after every step. */
 export interface ToldRun {
-  /** What is true before the first step. */
+  /** The status of each property before the first step. */
   readonly beginning: readonly Truth[];
   readonly steps: readonly ToldStep[];
-  /** What is true at its end, and why, a sentence each. */
+  /** The final status of each property with its reason, one line each. */
   readonly end: readonly string[];
 }
 
 export interface ToldStep {
   readonly text: string;
-  /** What a property has learned, or what has happened for the first time. */
+  /** Notes on property memories that changed, and on `sometimes` properties reached for the first time. */
   readonly notes: readonly string[];
-  /** The *sometimes* properties that no step before has shown. */
+  /** The `sometimes` properties that this step is the first to satisfy. */
   readonly firstSeen: readonly string[];
-  /** What is true after it. */
+  /** The status of each property after the step. */
   readonly truths: readonly Truth[];
 }
 
@@ -122,7 +122,7 @@ function toldRun<V extends Vocabulary>(
   const beginning = truthsIn(model, before.state, waits, seen, name);
   const steps: ToldStep[] = [];
   for (const action of script) {
-    // A run ends where a property breaks.
+    // A run ends at its first violation.
     if (before.broken !== null) break;
     checkpoint();
     const after = apply(model, before.state, action);
@@ -166,19 +166,19 @@ function inSentence({ name, verdict, why }: Truth): string {
   return why === "" ? `${name}: true` : `${name}: true; ${why}`;
 }
 
-/** What is true of a property in one state, and why. */
+/** The status of a property in one state, with the reason. */
 export interface Truth {
   readonly name: string;
-  /** `open`: it must happen, and has not yet. */
+  /** `open` means that a liveness obligation is pending. */
   readonly verdict: "true" | "false" | "open";
-  /** Empty if the property tells its reasons in its own `history`. */
+  /** Empty if the property explains itself in its `history`. */
   readonly why: string;
 }
 
-/** The longest text for what a property remembers. */
+/** The maximum length of a formatted property memory. */
 const longest = 100;
 
-/** Whether what must happen has been called for (by `whenever`, or at once), and has happened since. */
+/** The status of a liveness obligation: not yet triggered by `whenever`, pending, or fulfilled. */
 type Wait = "not begun" | "open" | "over";
 
 const truthOf: Readonly<Record<Wait, Omit<Truth, "name">>> = {
@@ -187,7 +187,10 @@ const truthOf: Readonly<Record<Wait, Omit<Truth, "name">>> = {
   over: { verdict: "true", why: "it has happened" },
 };
 
-/** For each *eventually* of the model. @param before the same one step earlier. */
+/**
+ * The status of each `eventually` property.
+ * @param before the statuses one step earlier.
+ */
 function waitsIn<V extends Vocabulary>(
   { eventually = [] }: Model<V>,
   state: SystemState<V>,
@@ -199,7 +202,10 @@ function waitsIn<V extends Vocabulary>(
   });
 }
 
-/** Every property of the model in this state. @param run that led there. */
+/**
+ * The status of every property in this state.
+ * @param run the observations that led to it.
+ */
 function truthsIn<V extends Vocabulary>(
   { properties = [], eventually = [] }: Model<V>,
   state: SystemState<V>,
@@ -238,7 +244,7 @@ function explanation({ calls, verdict, nameOf, describe }: JudgedCalls): string 
   return `a valid linearization is: ${order.join(", ")}`;
 }
 
-/** Each run as a table: what happens, and beside it what is true of each property, and why. */
+/** Renders each run as a table with a row for each step and a column for each property. */
 export function runsHtml({ runs, sample, steps }: ExampleRuns): string {
   const told = runs.map((run, nth) => {
     const isOpen = nth === 0 ? " open" : "";
@@ -277,7 +283,7 @@ const isSame = (one: Truth | undefined, other: Truth): boolean =>
 
 const signs = { true: "✓ true", false: "✗ false", open: "… open" } as const;
 
-/** One cell for as many steps as it stays so. */
+/** A table cell that spans all consecutive steps with the same status. */
 const truthCell = ({ name, verdict, why }: Truth, rows: number): string =>
   `<td rowspan="${rows}" class="${verdict}"><span class="property">${escapeXml(name)}: </span><strong>${signs[verdict]}</strong>${why === "" ? "" : `: ${escapeXml(why)}`}</td>`;
 

@@ -35,11 +35,11 @@ export interface ExplorerOptions<V extends Vocabulary> {
   readonly script?: Script<V>;
   /** The phrases for this protocol. */
   readonly phrases?: Partial<Phrasebook<V>>;
-  /** About how many states the page contains; by default 400. */
+  /** The approximate number of states to embed in the output; 400 by default. */
   readonly states?: number;
 }
 
-/** A state space to walk through by hand: in a notebook, in the lab's page and in exported pages. */
+/** An interactive view of a state space, for notebooks, the lab and exported pages. */
 export interface ExplorerView {
   readonly data: ExplorerData;
 }
@@ -73,7 +73,7 @@ interface Known<V extends Vocabulary> {
   events: readonly ExplorerEvent[] | null;
 }
 
-/** First the states next to the run, then their neighbours, and so on up to the limit. */
+/** Builds a bounded part of the state graph, breadth-first outwards from the given run. */
 class Graph<V extends Vocabulary> {
   readonly #model: Model<V>;
   readonly #options: GraphOptions<V>;
@@ -126,7 +126,7 @@ class Graph<V extends Vocabulary> {
   #expand(number: number): readonly ScriptAction<V>[] {
     const known = this.#known[number] as Known<V>;
     const { state, broken } = known.outcome;
-    // A run ends where a property breaks.
+    // A run ends at its first violation.
     const actions = broken === null ? enabledActions(this.#model, state) : [];
     known.events ??= actions.map((action): ExplorerEvent => {
       const outcome = apply(this.#model, state, action);

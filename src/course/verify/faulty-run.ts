@@ -1,4 +1,4 @@
-// The run that leads to a step that breaks its contract, in words.
+// Adds a narration of the failing run to the error for a step that breaks its contract.
 import { guardedModel, StepFault, type Model, muted, whileWatched } from "../../engine/check/index.ts";
 import type { Protocol, Script, Vocabulary } from "../../protocols/core/index.ts";
 import { playIn } from "./counterexample.ts";
@@ -6,7 +6,7 @@ import { datedLines, storyLines } from "./drawn-run.ts";
 import { tellWithDuplicates } from "./duplicates.ts";
 import { phrasesOf } from "./story.ts";
 
-/** Does the work. If a step breaks its contract, the message of the error gets the run that leads there. */
+/** Runs `work`. If it throws a StepFault, rethrows that with the run leading to the faulty step in its message. */
 export function explainingFaults<V extends Vocabulary, T>(model: Model<V>, work: () => T): T {
   try {
     return work();

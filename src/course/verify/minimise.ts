@@ -6,18 +6,17 @@ import { verify } from "./verify.ts";
 import { asStorms } from "./storms.ts";
 import { formatCount } from "../../text/index.ts";
 
-/** A model that still breaks the property although less can happen in it, and a shortest run that does. */
+/** A reduced model that still violates the property, with a shortest counterexample in it. */
 export interface Minimised<V extends Vocabulary> {
   readonly model: Model<V>;
   readonly violation: Violation<V>;
 }
 
 /**
- * Breadth-first search gives a run with the fewest steps; of several such, people want the one with the
- * least trouble in it. So faults and requests are taken out of the model, one at a time, as long as it
- * still breaks the same property: fewer crashes, fewer losses, fewer duplicates, fewer requests.
- *
- * @param limits how much each smaller model may be searched; one not decided within them is not taken.
+ * Simplifies a counterexample. Breadth-first search minimises steps, but readers also want as few faults as possible.
+ * This removes crashes, losses, duplicates and requests from the model one at a time, as long as it still violates the
+ * same property.
+ * @param limits the limits for each reduced model. A model that reaches them is rejected.
  */
 export function minimise<V extends Vocabulary>(
   model: Model<V>,
@@ -43,7 +42,7 @@ function breaks<V extends Vocabulary>(
   return violation?.property === property ? violation : null;
 }
 
-/** Every model in which one thing less can happen, the worst trouble first. */
+/** Every model with one fault or request fewer, starting with the most disruptive faults. */
 function smallerModels<V extends Vocabulary>(model: Model<V>): readonly Model<V>[] {
   const { crashes, network = { kind: "unordered" }, requests = [] } = model;
   const { symmetry, ...asymmetric } = model;
@@ -58,7 +57,7 @@ function smallerModels<V extends Vocabulary>(model: Model<V>): readonly Model<V>
       ? [{ ...model, crashes: { ...crashes, most: crashes.most - 1 } }]
       : []),
     ...calmerNetworks(network).map((calmer) => ({ ...model, network: calmer })),
-    // Without one of its requests, a node is not like the others.
+    // Removing a request from one of the symmetric nodes breaks the symmetry.
     ...requests.map(({ node }, index) => ({
       ...(symmetry?.nodes.includes(node) === true ? asymmetric : model),
       requests: requests.toSpliced(index, 1),
@@ -96,7 +95,10 @@ export interface Explored {
   readonly isAll: boolean;
 }
 
-/** How many states Paxos with three acceptors and two proposers has, for each pair of bounds. For `statesExplored`. */
+/**
+ * Counts the states of Paxos with three acceptors and two proposers, for each pair of bounds. `statesExplored` draws
+ * the result.
+ */
 export async function stateGrowth({ ballots, crashes, most }: GrowthOptions): Promise<readonly Explored[]> {
   const explored: Explored[] = [];
   for (const ballot of ballots) {
@@ -121,8 +123,8 @@ export async function stateGrowth({ ballots, crashes, most }: GrowthOptions): Pr
 }
 
 /**
- * Random storms with the requests and the kinds of faults of this model, until one goes wrong. When a storm is over, nodes
- * that come back ask once more.
+ * Runs random fault schedules with the model's requests and kinds of fault, until one violates a property. After the
+ * faults, every node receives the model's first request again.
  */
 export function randomNights<V extends Vocabulary>(model: Model<V>, runs: number): SwarmReport<V> {
   const { protocol, properties = [], stepInvariants = [], requests = [] } = model;

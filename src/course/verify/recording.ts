@@ -1,7 +1,7 @@
 import type { Script, ScriptAction, Vocabulary, Settings } from "../../protocols/core/index.ts";
 import type { Loop } from "../../engine/check/index.ts";
 
-/** A counterexample as JSON: what to play, on what, and what it breaks. */
+/** A counterexample as JSON: the script, the model on which to replay it, and the violated property. */
 export interface Recording {
   readonly format: "paxoslab-counterexample";
   readonly version: 1;
@@ -11,16 +11,16 @@ export interface Recording {
   readonly property: string;
   readonly problem: string;
   readonly script: Script<Vocabulary>;
-  /** If the run never ends: where its lap begins. */
+  /** For an infinite run, where its cycle begins. */
   readonly loop?: Loop;
 }
 
 export type RecordedSubject =
   | { readonly kind: "model"; readonly name: string; readonly settings: Partial<Settings> }
-  /** A file of the user's own, by the path that was given. */
+  /** The user's model file, by the path given on the command line. */
   | { readonly kind: "file"; readonly path: string };
 
-/** A file that is no recording; the message says what it lacks. */
+/** A file is not a valid recording. The message says why. */
 export class RecordingError extends Error {
   override readonly name = "RecordingError";
 }
@@ -69,7 +69,7 @@ function isSubject(subject: RecordedSubject | undefined): boolean {
   return subject?.kind === "model" && typeof subject.name === "string" && subject.settings instanceof Object;
 }
 
-/** What each kind of action needs; those that are numbers name nodes. */
+/** The required fields of each kind of action, and whether each holds a node id or arbitrary data. */
 const fieldsOf: Readonly<
   Record<ScriptAction<Vocabulary>["kind"], Readonly<Record<string, "node" | "data">>>
 > = {
@@ -100,7 +100,7 @@ function requireFields(action: ScriptAction<Vocabulary>, name: string): void {
   }
 }
 
-/** Where a test finds the model whose counterexample it keeps. */
+/** The source code with which a generated test constructs its model. */
 export interface ModelSource {
   /** The imports that `expression` needs. */
   readonly imports: readonly string[];
@@ -109,8 +109,8 @@ export interface ModelSource {
 }
 
 /**
- * A counterexample as a test file for vitest: red as long as the run can happen and breaks a property, and a guard
- * against its return.
+ * Generates a Vitest regression test from a counterexample. It fails as long as the run is possible and violates a
+ * property.
  */
 export function asTest<V extends Vocabulary>(
   { property, script, loop }: { readonly property: string; readonly script: Script<V>; readonly loop?: Loop },

@@ -1,4 +1,4 @@
-// The words of every verdict: of a search, of random walks, and of a specification.
+// Formats the verdicts of searches, random walks and message-set specifications.
 import type { Ending, MessageSetReport, Report, Waiting } from "../../engine/check/index.ts";
 import { formatDuration, inWords, type Duration, type Vocabulary } from "../../protocols/core/index.ts";
 import { formatCount, pluralise } from "../../text/index.ts";
@@ -14,16 +14,16 @@ import type { Counterexample } from "./counterexample.ts";
 export interface VerificationResult<V extends Vocabulary> {
   readonly outcome: Outcome;
   readonly protocol: string;
-  /** The properties that were watched. */
+  /** The names of the properties that were checked. */
   readonly properties: readonly string[];
   /** The bounds of the model, in words. */
   readonly bounds: readonly string[];
   readonly report: Report<V>;
   readonly seconds: number;
   readonly statesPerSecond: number;
-  /** The *sometimes* properties that were never seen: the other properties may hold vacuously. */
+  /** The `sometimes` properties without a witness. If there are any, the other properties may hold vacuously. */
   readonly vacuous: readonly string[];
-  /** What the model contains but no run did: a request that was never submitted, a fault that never happened … */
+  /** The parts of the model that no run exercised, such as a request that was never submitted. */
   readonly gaps: readonly string[];
   readonly counterexample: Counterexample<V> | null;
 }
@@ -33,18 +33,18 @@ export interface VerificationResult<V extends Vocabulary> {
  * limit first.
  */
 export type Outcome =
-  /** All states were explored, and no property was broken. */
+  /** All states were explored, and no property was violated. */
   | { readonly kind: "held" }
   | { readonly kind: "violated"; readonly property: string }
   /**
-   * What a step does depends on its clock, and a search does not move clocks. Either nothing was wrong, or a run breaks
-   * `property` that may be impossible in real time.
+   * A step depends on its clock, which a search without `time` does not advance. Either there was no violation, or
+   * `property` is violated by a run that may be impossible in real time.
    */
   | { readonly kind: "not decided"; readonly property?: string }
-  /** No property is broken so far, but states are left. */
+  /** There is no violation so far, but some states are unexplored. */
   | { readonly kind: "bound reached"; readonly bound: Exclude<Ending, "exhausted" | "violation"> };
 
-/** The result of a search that clocks do not matter to. */
+/** The outcome of a search, ignoring any dependence on clocks. */
 export function outcomeOf({
   ended,
   violation,
@@ -80,7 +80,7 @@ export function resultText<V extends Vocabulary>(verdict: VerificationResult<V>)
   ].join("\n");
 }
 
-/** The story of a run; in a model with `time`, each line begins with its time. */
+/** The narration of a counterexample, with timestamps if the model has `time`. */
 const linesOf = <V extends Vocabulary>({ story, clocks }: Counterexample<V>): readonly string[] =>
   clocks === undefined ? story.map(({ text }) => text) : datedLines(story);
 
@@ -92,7 +92,7 @@ export const isVacuous = <V extends Vocabulary>({
 }: Pick<VerificationResult<V>, "outcome" | "vacuous" | "gaps">): boolean =>
   outcome.kind === "held" && vacuous.length + gaps.length > 0;
 
-/** What clocks have to do with the result, a sentence each. */
+/** Caveats about clocks that apply to the result, one sentence each. */
 export function timeNotes<V extends Vocabulary>(
   verdict: Pick<VerificationResult<V>, "outcome" | "report" | "counterexample">,
 ): readonly string[] {
@@ -113,14 +113,14 @@ const stoodStill =
   "`step` depends on its clock, `context.now`, which stays at 0 during a search, so time-dependent behaviour was not checked.";
 const whatHelps =
   "To make clocks advance, give the model bounds on clock drift and message delay, such as `time: { tick: milliseconds(10), drift: 0.01 }` (docs/checker.md).";
-/** Of a search or of walks without a verdict. */
+/** The caveats for an incomplete search or for walks in which a step read its clock. */
 export const clocksStoodStill = [stoodStill, whatHelps];
 const wrongClocks =
   "With exact clocks, neither this run nor any other violates the property: a search lets timers fire in any order, whatever their durations. The violation requires clock drift or a process pause.";
 const otherOrder =
   "With exact clocks, these steps cannot happen in this order. Another order may still violate the property; add `time` to the model to find out (docs/checker.md).";
 
-/** What the result is based on, besides the bounds. */
+/** The evidence for a result besides its bounds: the properties, witnesses and search statistics. */
 export function grounds<V extends Vocabulary>(verdict: VerificationResult<V>): readonly string[] {
   const { properties, report } = verdict;
   return [
@@ -136,7 +136,7 @@ export function grounds<V extends Vocabulary>(verdict: VerificationResult<V>): r
   ];
 }
 
-/** How much is left of a search that a limit has ended. */
+/** Describes the frontier of a search that a limit has stopped. */
 function inSight({ states, isGrowing }: Waiting, growth: string | null): string {
   const outlook = isGrowing
     ? "the queue is still growing, so the end is not in sight"
@@ -144,7 +144,7 @@ function inSight({ states, isGrowing }: Waiting, growth: string | null): string 
   return `${formatCount(states, "state")} found but not yet explored: ${outlook}.`;
 }
 
-/** From so many states on, a search has a speed; before, it is the time to start. */
+/** Below this many states, start-up time dominates, so no rate is reported. */
 const fewStates = 30_000;
 
 /** The result in one sentence. */
@@ -163,7 +163,8 @@ export function headline<V extends Vocabulary>(verdict: VerificationResult<V>): 
     case "violated": {
       const steps =
         counterexample === null ? "" : ` after ${formatCount(counterexample.story.length, "step")}`;
-      // The name of an *eventually* is good news: alone, it would read as the fault.
+      // An `eventually` property is named after the good outcome, so its bare name would read as if that were the
+      // fault.
       const what =
         report.violation?.kind === "eventually" ? `"${outcome.property}" may never happen` : outcome.property;
       return `Violated: ${what}, in ${protocol}${steps}: ${counterexample?.problem ?? report.violation?.problem}${assuming(report)}.`;
@@ -184,7 +185,7 @@ export function headline<V extends Vocabulary>(verdict: VerificationResult<V>): 
 const assuming = <V extends Vocabulary>({ assumptions = [] }: Report<V>): string =>
   assumptions.length === 0 ? "" : `, assuming that ${assumptions.join(", and that ")}`;
 
-/** Fingerprints of states may coincide. */
+/** The caveat for hash compaction, in which fingerprints may collide. */
 function unlessOverlooked<V extends Vocabulary>({ omissionProbability = 0 }: Report<V>): string {
   if (omissionProbability === 0) return "";
   const oneIn = Math.floor(1 / omissionProbability).toLocaleString("en", { maximumSignificantDigits: 2 });
@@ -233,7 +234,7 @@ export function effort<V extends Vocabulary>(
   );
 }
 
-/** The result of a search of a specification, which has no nodes to tell a story of. */
+/** Formats the result for a message-set specification, which has no nodes and so no narration. */
 export function specificationText(
   { states, generated, depth, ended, violation }: MessageSetReport<unknown>,
   seconds: number,
@@ -253,18 +254,18 @@ export function specificationText(
 
 export type Sources = NonNullable<Report<Vocabulary>["sources"]>;
 
-/** Sources are counted among the first states only. */
+/** Sources are measured on the first states only. */
 export const sourcesTitle = "Main sources of state explosion, measured near the start of the search:";
 
 export const factor = (times: number): string => `× ${times.toFixed(times < 10 ? 1 : 0)}`;
 
-/** What multiplies the states, as a table for a console. */
+/** The sources of state explosion, as a table for a terminal. */
 function sourceLines(sources: Sources = []): readonly string[] {
   if (sources.length === 0) return [];
   const rows = sources.map(({ part, times }) => `  ${factor(times).padEnd(6)} ${part}`);
   return [sourcesTitle, ...rows, ...adviceOn(sources)];
 }
 
-/** How to get rid of the strongest source for which a way is known. */
+/** The advice for the largest source that has any. */
 export const adviceOn = (sources: Sources): readonly string[] =>
   sources.flatMap(({ advice }) => advice ?? []).slice(0, 1);

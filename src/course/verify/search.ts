@@ -1,4 +1,4 @@
-// Drives a search in slices of time, so that it can show its progress and be stopped.
+// Runs a search in time slices, so that it can report progress and be cancelled.
 import { type Limits, type Report, interruptWhen } from "../../engine/check/index.ts";
 import type { Vocabulary } from "../../protocols/core/index.ts";
 import { stopCondition } from "./deadline.ts";
@@ -21,7 +21,7 @@ export interface SearchOptions {
   readonly help?: NonNullable<Limits["help"]>;
 }
 
-/** A search that can be driven: an explorer of a model, or one of a specification. */
+/** A search that can be advanced in batches, such as an explorer of a model or of a specification. */
 export interface Drivable<Found> {
   advance(states: number): boolean;
   report(): Found;
@@ -35,14 +35,13 @@ type Effort = Pick<Report<Vocabulary>, "states" | "depth" | "bytes" | "waiting">
 export interface SearchResult<Found> {
   readonly report: Found;
   readonly seconds: number;
-  /** How many states it had when it was taken up. */
+  /** The number of states at the start, which is not 0 for a resumed search. */
   readonly before: number;
 }
 
 /**
- * Runs a search to its end, or until a limit stops it.
- *
- * @param meanwhile called several times a second with the milliseconds since the last time; returns whether to stop.
+ * Runs a search until it ends or reaches a limit.
+ * @param meanwhile called after each time slice with its duration in milliseconds; returns whether to stop.
  */
 export async function search<Found extends Effort>(
   begin: (limits: Limits) => Drivable<Found>,

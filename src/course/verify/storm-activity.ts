@@ -10,31 +10,31 @@ import {
 import { judgesCalls, requestsAndDecisions, type ClientLens } from "../../protocols/properties/index.ts";
 import { formatCount, pluralise } from "../../text/index.ts";
 
-/** What the clients of a model achieved, summed over all storms. */
+/** The progress of a model's clients, summed over all randomised fault runs. */
 export interface ActivityCounts {
-  /** The number of requests in the model, times the number of storms. */
+  /** The number of requests in the model, times the number of runs. */
   readonly requests: number;
   readonly submitted: number;
   /** Null if the model does not say what counts as an answer. */
   readonly answered: number | null;
-  /** The storms in which almost nothing happened. */
+  /** The number of runs in which almost nothing happened. */
   readonly idleStorms: number;
 }
 
-/** A storm whose clients got stuck before this share of their requests was completed is no evidence. */
+/** A run does not count as evidence if its clients got stuck before completing this fraction of their requests. */
 const minShare = 1 / 4;
 
-/** Counts the requests and answers in storms of a model, to tell whether the storms exercised the protocol. */
+/** Counts the requests and answers in randomised fault runs, to tell whether the runs exercised the protocol. */
 export class StormActivity<V extends Vocabulary> {
   readonly #model: Model<V>;
   readonly #lens: ClientLens<V, unknown, unknown> | null;
   /** Whether a property judges the answer to each request, so that a request without an answer tests little. */
   readonly #needsAnswers: boolean;
-  /** In the current storm: the id of each client's open call, and the counts for each node. */
+  /** For the current run: the id of each client's open call, and the counts for each node. */
   readonly #open = new Map<number, unknown>();
   #submitted: number[];
   #answered: number[];
-  /** For each node, the most requests that it completed in one storm. */
+  /** For each node, the largest number of requests that it completed in one run. */
   #furthest: readonly number[];
   readonly #total = { storms: 0, submitted: 0, answered: 0, idleStorms: 0 };
 
@@ -49,7 +49,7 @@ export class StormActivity<V extends Vocabulary> {
     this.#answered = this.#zeros();
   }
 
-  /** Observes a storm, and is never violated. */
+  /** A pseudo-property that observes a run and is never violated. */
   get property(): Property<V, null> {
     return {
       name: "activity",
@@ -109,7 +109,7 @@ export class StormActivity<V extends Vocabulary> {
     ];
   }
 
-  /** Why the storms together are no evidence, a sentence for each reason. */
+  /** The reasons why the runs as a whole are weak evidence, one sentence each. */
   get gaps(): readonly string[] {
     const { requests = [], requestOrder = "any" } = this.#model;
     const { storms, idleStorms } = this.#total;

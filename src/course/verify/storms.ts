@@ -33,7 +33,7 @@ import {
   type StormProfile,
 } from "../../engine/sim/index.ts";
 
-/** What random storms play: a protocol, its clients and faults, and what must hold. */
+/** The input of a randomised fault test: a protocol, its clients and faults, and its properties. */
 export interface StormTest<V extends Vocabulary> {
   readonly protocol: Protocol<V>;
   readonly properties: readonly Property<V>[];
@@ -43,10 +43,10 @@ export interface StormTest<V extends Vocabulary> {
   readonly referee?: () => Referee<V>;
 }
 
-/** What to verify, and what random storms play instead of its model. */
+/** A model to verify, with an optional full protocol to use instead in randomised fault runs. */
 export type Subject = FamilyMember & { readonly storms?: () => AnyStormTest };
 
-/** Of any vocabulary. */
+/** A fault test with its type parameter erased. */
 export type AnyStormTest = StormTest<Vocabulary>;
 
 export function anyStormTest<V extends Vocabulary>(test: StormTest<V>): AnyStormTest {
@@ -111,13 +111,19 @@ function drawRequests<V extends Vocabulary>(
   });
 }
 
-/** About one round trip in the stormy network. */
+/** About one round trip on the unreliable network. */
 const burstLength = milliseconds(20);
 
-/** In a model, the drift is one of the time that a clock takes; in a storm, one of its speed. */
+/**
+ * Converts drift from the model's convention (relative error in durations) to the simulator's (relative error in
+ * speed).
+ */
 const speedDrift = ({ drift = 0 }: TimeBounds): number => drift / (1 + drift);
 
-/** Where time has bounds, a process stands still as long as it may, and a message that is not lost arrives in time. */
+/**
+ * Restricts faults to the model's time bounds: pauses are limited, and there are no partitions if every message must
+ * arrive in time.
+ */
 function faultsInTime<V extends Vocabulary>({ time, network }: Model<V>): Partial<FaultProfile> {
   const { pause = 0, delay = {} } = time!;
   const mayLose = network?.kind === "set" || (network?.loss ?? 0) > 0 || delay.max === undefined;
@@ -127,13 +133,16 @@ function faultsInTime<V extends Vocabulary>({ time, network }: Model<V>): Partia
   };
 }
 
-/** Messages that may take any time are mostly quick. */
+/** Unbounded delays are drawn from an exponential distribution, so most messages are fast. */
 function latencyOf({ tick, delay = {} }: TimeBounds): Latency {
   const { min = tick, max } = delay;
   return max === undefined ? { kind: "exponential", min, mean: 3 * min } : { kind: "uniform", min, max };
 }
 
-/** Partitions come and go in every storm whose links need not keep order, which is loss; what the model forbids otherwise does not happen. */
+/**
+ * The simulated network for a model, with random loss and duplication only if the model allows them. Partitions are
+ * configured separately.
+ */
 function networkOf<V extends Vocabulary>({ network = { kind: "unordered" }, time }: Model<V>): Network {
   const { loss = 0, duplication = 0 } = network.kind === "set" ? { loss: 1, duplication: 1 } : network;
   return {
@@ -145,14 +154,14 @@ function networkOf<V extends Vocabulary>({ network = { kind: "unordered" }, time
   };
 }
 
-/** In how many storms something was decided, and each *sometimes* property of events was seen. */
+/** The number of runs in which something was decided, and in which each `sometimes` property on events held. */
 export interface SightingCounts {
   readonly storms: number;
   readonly decided: number;
   readonly sometimes: readonly { readonly name: string; readonly storms: number }[];
 }
 
-/** Watches storms, one after the other. */
+/** Counts decisions and `sometimes` properties over a sequence of randomised fault runs. */
 export class StormSightings<V extends Vocabulary> {
   readonly #sometimes: readonly Extract<Sometimes<V>, { readonly event: unknown }>[];
   readonly #counts: number[];
@@ -167,7 +176,7 @@ export class StormSightings<V extends Vocabulary> {
     this.#isSeen = this.#sometimes.map(() => false);
   }
 
-  /** Sees what properties see, and is never broken. */
+  /** A pseudo-property that observes a run and is never violated. */
   get property(): Property<V, null> {
     return {
       name: "sightings",
@@ -183,7 +192,7 @@ export class StormSightings<V extends Vocabulary> {
     };
   }
 
-  /** Ends a storm. */
+  /** Ends the current run. */
   next(): void {
     this.#storms++;
     if (this.#hasDecided) this.#decided++;
@@ -199,9 +208,9 @@ export class StormSightings<V extends Vocabulary> {
 }
 
 /**
- * Holds a storm to what the model allows: its `within`, the order of its requests, its number of faults, and timers
- * that are off. Loss is free unless links keep order or messages must arrive in time: a lost message is the same as one that is
- * still in flight.
+ * A step filter that keeps a randomised run within the model's `within`, request order, fault budgets and timer
+ * setting. Loss is unlimited unless links are FIFO or delays are bounded, because a lost message is indistinguishable
+ * from one still in flight.
  */
 export function refereeOf<V extends Vocabulary>(model: Model<V>): Referee<V> {
   const desk = new RequestDesk(model);

@@ -17,7 +17,7 @@ import {
 } from "../../engine/sim/index.ts";
 import { cardOf, type NodeSeen } from "../figures/playback/cards.ts";
 
-/** How people say what happens in a model: its own phrases, or those of its protocol. */
+/** The phrasebook of a model, falling back to that of its protocol. */
 export const phrasesOf = <V extends Vocabulary>({
   phrases,
   protocol,
@@ -84,12 +84,12 @@ function asTraceEvent<V extends Vocabulary>({ node, event }: Outcome<V>["seen"][
   }
 }
 
-/** What a node knows: what it remembers, and what is on its disk, each with a name. */
+/** The labelled fields of a node's memory and disk. */
 type Facts = ReadonlyMap<string, string>;
 
 /**
- * What nodes know in a run, for a console below its story: after which sentence what is different, and all of it at the end. Empty
- * if the run cannot be repeated, because it was read from a file.
+ * Lists the state changes after each sentence of a narration, followed by the final states, for a terminal. Empty if
+ * the run cannot be repeated, as when it was read from a file.
  */
 export function stateLines<V extends Vocabulary>(
   trace: Trace<V>,
@@ -106,7 +106,7 @@ export function stateLines<V extends Vocabulary>(
     const onDisk = disk.map(([key, value]) => [`${key} (disk)`, value] as const);
     return new Map([...(role === "" ? [] : [["", role] as const]), ...memory, ...onDisk]);
   };
-  /** Takes in what happens up to this event. */
+  /** The index of the next event that `follow` will apply. */
   let next = 0;
   const follow = (until: number): void => {
     for (; next < until; next++) {

@@ -32,16 +32,18 @@ import { isPossible } from "../player/too-late.ts";
 import { followUpSeconds, stopCondition } from "./deadline.ts";
 
 /**
- * Whether what a search has found can happen in real time. In a search, clocks stand still and timers ring in any order. `unknown`: a
- * timer rings, and what a step does depends on its clock. `not in this order`: exact clocks do not allow these steps, and another order
- * may break the property or not. `only with wrong clocks`: exact clocks allow no run that breaks it.
+ * Whether a counterexample is feasible in real time, given that a search freezes clocks and fires timers in any order.
+ *
+ * - `unknown`: a timer fires, and some step depends on its clock.
+ * - `not in this order`: exact clocks rule out this order of steps, but another order may violate the property.
+ * - `only with wrong clocks`: with exact clocks, no run violates it.
  */
 export type Timing = "possible" | "unknown" | "not in this order" | "only with wrong clocks";
 
 /**
- * A run in which no timer rings can happen within a moment: then all clocks stand still in it.
- *
- * @param property what the run breaks: then other orders of its steps count, too.
+ * Checks a script against the durations of its timers. A run in which no timer fires is always possible, because it can
+ * happen in an instant.
+ * @param property the violated property. If it is given, other orders of the steps are considered too.
  */
 export function timingOf<V extends Vocabulary>(
   model: Model<V>,
@@ -112,7 +114,7 @@ export function timingOf<V extends Vocabulary>(
 const timings = { yes: "possible", perhaps: "not in this order", no: "only with wrong clocks" } as const;
 
 interface Running {
-  /** The moment when it was set. */
+  /** The index of the moment at which it was set. */
   readonly since: number;
   readonly span: TimerSpan;
 }
@@ -120,7 +122,7 @@ interface Running {
 const spansIn = <V extends Vocabulary>({ effects }: Transition<V>): readonly TimerSpan[] =>
   effects.flatMap((effect) => (effect.kind === "set-timer" ? [effect.after] : []));
 
-/** Whether what a step does depends on its clock. */
+/** Whether the result of a step depends on its clock. */
 function readsClock<V extends Vocabulary>(
   protocol: Protocol<V>,
   { node: self, before, input, transition }: StepTaken<V>,
@@ -131,16 +133,16 @@ function readsClock<V extends Vocabulary>(
   return dependsOnTime(transition, stepAt);
 }
 
-/** Differences between the moments of a run: which times could they have? */
+/** A system of difference constraints on the times of a run's steps. */
 class TimeBounds {
   readonly #bounds: { readonly later: number; readonly earlier: number; readonly most: number }[] = [];
 
-  /** The moment `later` is at most so much after `earlier`. */
+  /** Adds the constraint time(later) − time(earlier) ≤ max. */
   add(later: number, earlier: number, most: number): void {
     this.#bounds.push({ later, earlier, most });
   }
 
-  /** Whether some times keep all bounds: the system has no negative cycle (Bellman and Ford). */
+  /** Whether the constraints are satisfiable, which Bellman–Ford decides by looking for a negative cycle. */
   allow(moments: number): boolean {
     const times = Array.from({ length: moments }, () => 0);
     for (let round = 0; round <= moments; round++) {
@@ -156,15 +158,14 @@ class TimeBounds {
   }
 }
 
-/** How many states each search may look at. In the guided one, each message in flight counts as another state. */
+/** The state limits of the two searches. In the guided one, each message in flight counts as an extra state. */
 const most = { guided: 10_000, whole: 20_000 };
 
 /**
- * Whether exact clocks allow a run that breaks the same property as this script, which they do not allow as it is. `perhaps`: that was
- * too much to find out. The answer is only a remark on a known violation, so it has a deadline, and faults in other runs do not
- * replace that violation.
- *
- * @param spans how long the timers in the script run.
+ * Whether some run with exact clocks violates the same property as this script, which is itself infeasible. Returns
+ * `perhaps` if that is too expensive to decide. The answer only annotates a known violation, so it has a deadline, and
+ * faults in other runs are not reported in its place.
+ * @param spans the durations of the timers in the script.
  */
 export function allowsOtherOrder<V extends Vocabulary>(
   model: Model<V>,
@@ -186,7 +187,7 @@ export function allowsOtherOrder<V extends Vocabulary>(
   try {
     return unlessInterrupted(answer, stopCondition({ seconds: followUpSeconds })) ?? "perhaps";
   } catch (error) {
-    // A RangeError says that messages have piled up beyond what a state can hold.
+    // A RangeError means that more messages are in flight than a state can hold.
     if (error instanceof StepFault || error instanceof ModelFault || error instanceof RangeError)
       return "perhaps";
     throw error;
@@ -196,7 +197,10 @@ export function allowsOtherOrder<V extends Vocabulary>(
 const greatestCommonDivisor = (a: number, b: number): number =>
   b === 0 ? a : greatestCommonDivisor(b, a % b);
 
-/** Takes the steps of the script in their order, as soon as exact clocks allow it, and lets other timers ring in between. */
+/**
+ * A guided search that takes the script's steps in order, as early as exact clocks allow, and lets other timers fire in
+ * between.
+ */
 function happensWithMoreRings<V extends Vocabulary>(
   model: Model<V>,
   script: Script<V>,
@@ -219,7 +223,7 @@ function happensWithMoreRings<V extends Vocabulary>(
         else if (next + 1 < script.length) ahead.unshift({ state: outcome.state, next: next + 1 });
       }
     }
-    // The last one is looked at first: the step of the script, at the earliest time.
+    // The stack's top is explored first: the script's next step, at its earliest time.
     open.push(...ahead.sort((a, b) => a.next - b.next || b.state.time!.now - a.state.time!.now));
   }
   return false;

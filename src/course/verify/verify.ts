@@ -33,23 +33,23 @@ import {
 
 /** Options of {@link verify}: limits on the search, how to save and resume it, and how to describe a counterexample. */
 export interface VerifyOptions<V extends Vocabulary> extends SearchOptions {
-  /** How this protocol is spoken of, for counterexamples. */
+  /** The phrasebook with which to narrate counterexamples. */
   readonly phrases?: Partial<Phrasebook<V>>;
   /**
    * Loads a fresh copy of the protocol's code. At the end, some steps are repeated with a few of them, to find code that
    * caches results outside of its state.
    */
   readonly again?: () => Promise<Protocol<V>>;
-  /** Goes on with a saved search. @throws ChangedModelError if it is one of another model. */
+  /** A saved search to resume. `verify` throws a ChangedModelError if it belongs to a different model. */
   readonly resume?: SavedSearch;
-  /** If a limit ends the search: called with all that it takes to go on later, or with null if that cannot be saved. */
+  /** Called if a limit stops the search, with the data needed to resume it, or with null if it cannot be saved. */
   readonly keep?: (saved: SavedSearch | null) => Promise<void>;
   /**
    * By default, a search of more than 100,000 states shares its time with random walks, and ends if these find a violation.
    * `off`: only search, so that every counterexample is a shortest one.
    */
   readonly walks?: "beside the search" | "off";
-  /** Who takes these walks, such as other threads. By default, the thread of the search does. */
+  /** The walkers that take these walks, such as worker threads. By default, the search's own thread takes them. */
   readonly walkers?: readonly Walker<V>[];
 }
 
@@ -141,9 +141,8 @@ async function checkWithFreshCopies<V extends Vocabulary>(
 }
 
 /**
- * Takes random walks through the states of a model, until one breaks a property: for models that are too large to
- * search. The result displays itself in a notebook.
- *
+ * Takes random walks through a model that is too large to search, until one violates a property. The result displays
+ * itself in a notebook.
  * @throws StepFault if the protocol's code breaks its contract.
  * @throws RangeError if the model is invalid.
  */
@@ -175,7 +174,7 @@ export interface SearchFindings<V extends Vocabulary> {
   readonly model: Model<V>;
   readonly report: Report<V>;
   readonly seconds: number;
-  /** How many states had been found before these seconds, in a search that was taken up again. */
+  /** For a resumed search, the number of states that had already been found. */
   readonly before?: number;
   readonly counterexample: Counterexample<V> | null;
   readonly phrases?: Partial<Phrasebook<V>> | undefined;
@@ -212,7 +211,7 @@ function outcomeInTime<V extends Vocabulary>(
   return outcome;
 }
 
-/** The names of all that must hold in a model. */
+/** The names of all safety and liveness properties of a model. */
 export const propertiesOf = <V extends Vocabulary>(model: Model<V>): readonly string[] =>
   [
     ...(model.properties ?? []),

@@ -16,9 +16,9 @@ import { explainingFaults } from "./faulty-run.ts";
 export interface WalkPlan {
   /** The seed of the first batch; the next batch has the next one. By default 1. */
   readonly seed?: number;
-  /** Take only every so many-th seed, if several threads share the work. By default 1. */
+  /** The increment between seeds, for threads that share the work. The default is 1. */
   readonly stride?: number;
-  /** Stop after so many walks. By default 100,000. */
+  /** Stop after this many walks. The default is 100,000. */
   readonly walks?: number;
   readonly seconds?: number;
   /** The memory for the tables of all walkers together. By default, each has 2,048. */
@@ -28,18 +28,18 @@ export interface WalkPlan {
   readonly signal?: AbortSignal;
   /** Like `signal`, but polled, so it also works in the middle of a walk. */
   readonly shouldStop?: () => boolean;
-  /** Asked before each batch: whether it is still of interest. */
+  /** Called before each batch; returning false ends the walks. */
   readonly isWanted?: (seed: number) => boolean;
 }
 
 export interface WalkOptions<V extends Vocabulary> extends WalkPlan {
-  /** How this protocol is spoken of, for counterexamples. */
+  /** The phrasebook with which to narrate counterexamples. */
   readonly phrases?: Partial<Phrasebook<V>>;
-  /** Who shares the walks, such as other threads. By default, this thread takes them all. */
+  /** The walkers that share the work, such as worker threads. By default, this thread takes all walks. */
   readonly walkers?: readonly Walker<V>[];
 }
 
-/** Takes the walks of a plan, up to the first that breaks a property. Resolves with a report for each batch. */
+/** Takes the walks of a plan until one violates a property, and resolves with a report for each batch. */
 export type Walker<V extends Vocabulary> = (plan: WalkPlan) => Promise<readonly WalkReport<V>[]>;
 
 export const usualWalks = 100_000;
@@ -98,15 +98,16 @@ function endOfBatch<V extends Vocabulary>(
 }
 
 /**
- * Lets walkers share the seeds of a plan. The violation with the lowest seed counts, so the run that is found does not depend on
- * the number of walkers. Resolves with the batches of the walker that found it, or else with all.
+ * Distributes the seeds of a plan over several walkers. The violation with the lowest seed wins, so the counterexample
+ * does not depend on the number of walkers. Resolves with the batches of the walker that found it, or else with all
+ * batches.
  */
 export async function shareWalks<V extends Vocabulary>(
   walkers: readonly Walker<V>[],
   { seed = 1, stride = 1, walks = usualWalks, megabytes, onProgress, signal, ...plan }: WalkPlan,
 ): Promise<readonly WalkReport<V>[]> {
   const taken = walkers.map(() => 0);
-  /** Later seeds are of no interest. */
+  /** The lowest seed with a violation so far. Higher seeds can be abandoned. */
   let lastSeed = Infinity;
   const overdue = new AbortController();
   // Another thread starts late, so its own count of the seconds would end late too.
@@ -146,12 +147,13 @@ export async function shareWalks<V extends Vocabulary>(
   return lastSeed < Infinity ? parts.find((part) => seedOfViolation(part) === lastSeed)! : parts.flat();
 }
 
-/** Infinite if no walk has found one. */
+/** The seed that found a violation; Infinity if there is none. */
 const seedOfViolation = (batches: readonly WalkEffort[]): number => batches.at(-1)?.found?.seed ?? Infinity;
 
 /**
- * When walks begin: most searches are over by then, with a shortest counterexample. It is a number of states and not a
- * time, so that the result does not depend on how busy the machine is; only very slow protocols are timed.
+ * Whether a search has run long enough to start random walks. Most searches end before that, with a shortest
+ * counterexample. The threshold is a state count, so that results do not depend on machine load; the time limit is for
+ * very slow protocols.
  */
 export const isLong = ({ states, seconds }: { readonly states: number; readonly seconds: number }): boolean =>
   states >= 100_000 || seconds >= 20;
@@ -164,7 +166,7 @@ export class WalksBeside<V extends Vocabulary> {
   #batches: Promise<readonly WalkReport<V>[]> | null = null;
   #hasFoundFault = false;
 
-  /** @param limits those of the search. The walks get a tenth of its memory on top. */
+  /** @param limits the limits of the search. The walks may use an additional tenth of its memory. */
   constructor(
     walkers: readonly Walker<V>[],
     limits: { shouldStop: () => boolean; megabytes: number | undefined },
@@ -175,7 +177,10 @@ export class WalksBeside<V extends Vocabulary> {
     this.#plan = { walks: Infinity, signal: this.#end.signal, shouldStop, megabytes: megabytes / 10 };
   }
 
-  /** Takes in how far the search is. Returns whether it can stop: a walk has broken a property, or has thrown. */
+  /**
+   * Starts the walks when the search has become long. Returns whether the search can stop, because a walk has found a
+   * violation or thrown.
+   */
   follow(progress: Parameters<typeof isLong>[0]): boolean {
     if (this.#batches === null && isLong(progress)) {
       this.#batches = shareWalks(this.#walkers, this.#plan);
@@ -192,7 +197,7 @@ export class WalksBeside<V extends Vocabulary> {
     this.#end.abort();
   }
 
-  /** After the end: the report of the search, with what the walks found if the search has no verdict of its own. */
+  /** Merges the results of the finished walks into the search's report, unless the search has a verdict of its own. */
   async addTo(report: Report<V>): Promise<Report<V>> {
     if (this.#batches === null || report.ended === "exhausted" || report.violation !== null) return report;
     const { walks, violation } = reportOfWalks(await this.#batches);
@@ -201,7 +206,7 @@ export class WalksBeside<V extends Vocabulary> {
   }
 }
 
-/** The sum of some batches, as the report of a search that has seen no state by itself. */
+/** Combines batches of walks into the report of a search with no states. */
 export function reportOfWalks<V extends Vocabulary>(
   batches: readonly WalkReport<V>[],
 ): Report<V> & { readonly walks: WalkEffort } {
@@ -231,7 +236,7 @@ export function reportOfWalks<V extends Vocabulary>(
 
 export const noWalks: WalkEffort = { walks: 0, steps: 0, sometimes: [], found: null };
 
-/** The sum of two efforts. */
+/** Adds up the statistics of two sets of walks. */
 export function together(one: WalkEffort, other: WalkEffort): WalkEffort {
   const names = new Set([...one.sometimes, ...other.sometimes].map(({ name }) => name));
   const seen = ({ sometimes }: WalkEffort, name: string): number =>

@@ -39,7 +39,7 @@ import { logEventIn as zabLog, zab } from "../../protocols/zab/index.ts";
 import { committee } from "../scenarios/index.ts";
 import { anyStormTest, type AnyStormTest, type StormTest, type Subject } from "./storms.ts";
 
-/** Whole protocols for random storms, by the name of their family. Searches play a smaller part of them. */
+/** The full protocols for randomised fault runs, by family name. Exhaustive searches use reduced models of them. */
 export const wholeProtocols: ReadonlyMap<string, () => AnyStormTest> = new Map(
   Object.entries({
     "single-decree": () => anyStormTest(singleDecreeStorms()),
@@ -83,7 +83,7 @@ type Logging = Vocabulary & {
   readonly decision: { readonly kind: string };
 };
 
-/** The protocol in storms of payments, and what a replicated log must never break. */
+/** A fault test of a replicated log, with a workload of payments and the log's safety properties. */
 function storming<V extends Logging>(
   protocol: Protocol<V>,
   log: LogLens<V>,
@@ -103,8 +103,8 @@ function storming<V extends Logging>(
 }
 
 /**
- * Three clients with up to four commands each. A client goes on after a while, answered or not, and may ask again at
- * any node. After the storm, every node gets one more request.
+ * Three clients with up to four commands each. A client moves on after a while, whether or not it has an answer, and
+ * may retry at any node. After the faults, every node gets one more request.
  */
 function payments<V extends Vocabulary>(replicas: number): StormProfile<V> {
   const execute = (client: number, sequence: number, command: LedgerCommand): V["request"] => {
@@ -134,7 +134,7 @@ function payments<V extends Vocabulary>(replicas: number): StormProfile<V> {
   };
 }
 
-/** Where a client asks: once, or again and again. */
+/** The nodes to which a client sends one request, including its retries. */
 const visits = (everybody: readonly NodeId[], random: Random): readonly NodeId[] =>
   Array.from({ length: random.pick([1, 1, 2, 3]) }, () => random.pick(everybody));
 
@@ -147,7 +147,7 @@ const drawCommand = (random: Random): LedgerCommand =>
 
 type Proposing = Vocabulary & { readonly request: { readonly kind: "propose"; readonly value: string } };
 
-/** Two to six values are proposed during the storm, and one more at each node after it. */
+/** Two to six values are proposed during the faults, and one more at each node afterwards. */
 const proposals = <V extends Proposing>(count: number): StormProfile<V> => ({
   nodes: committee.slice(0, count),
   requests: (everybody, calm, random) =>
@@ -231,7 +231,7 @@ function paxosCommitStorms(): StormTest<PaxosCommit<string>> {
   };
 }
 
-/** Seen when a node sends a message of one of these kinds. */
+/** A `sometimes` property that holds when a node sends a message of one of these kinds. */
 const sends = <V extends Vocabulary & { readonly message: { readonly kind: string } }>(
   name: string,
   ...kinds: readonly V["message"]["kind"][]
@@ -240,7 +240,10 @@ const sends = <V extends Vocabulary & { readonly message: { readonly kind: strin
   event: (_, event) => event.kind === "send" && kinds.includes(event.message.kind),
 });
 
-/** The model of this name. Without settings, storms play its whole protocol. @throws SettingError */
+/**
+ * Looks up a model by name. Without settings, randomised fault runs use its full protocol.
+ * @throws SettingError
+ */
 export function subjectNamed(name: string, settings: Partial<Settings>): Subject {
   const family = familyNamed(name);
   if (family === undefined) {

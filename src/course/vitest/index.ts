@@ -3,7 +3,7 @@ import type { Model } from "../../engine/check/index.ts";
 import type { Vocabulary } from "../../protocols/core/index.ts";
 import { isVacuous, resultText, verify, type VerifyOptions } from "../verify/index.ts";
 
-/** The bounds of the search, besides those of the model. Without them it may take two thirds of the test's timeout. */
+/** Limits on the search, besides the model's own bounds. By default it may use two thirds of the test's timeout. */
 export type ToHoldOptions = Pick<
   VerifyOptions<Vocabulary>,
   "depth" | "states" | "megabytes" | "seconds" | "phrases"
@@ -14,8 +14,8 @@ declare global {
   namespace Chai {
     interface Assertion {
       /**
-       * Explores every run of a model, or of a module that exports one. Fails with the shortest run that breaks a property,
-       * and where the search says neither that the model holds nor that it does not: `await expect(model).toHold()`.
+       * Explores every run of a model, or of a module that exports one: `await expect(model).toHold()`. It fails with a
+       * shortest counterexample if a property is violated, and also fails if the search is inconclusive or vacuous.
        */
       toHold(options?: ToHoldOptions): Promise<void>;
     }
@@ -45,7 +45,7 @@ function modelIn(value: unknown): Model<Vocabulary> {
   const candidates = [value, (value as { readonly default?: unknown } | null | undefined)?.default].filter(
     (candidate) => typeof candidate === "object" && candidate !== null && "protocol" in candidate,
   );
-  // A module may export its protocol by name, too, beside the model.
+  // A module may also export its protocol by name, next to the model.
   const model = candidates.find((candidate) => "nodes" in (candidate as object)) ?? candidates[0];
   if (model !== undefined) return model as Model<Vocabulary>;
   throw new TypeError(

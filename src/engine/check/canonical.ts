@@ -4,11 +4,9 @@ export class PlainDataError extends TypeError {
 }
 
 /**
- * Plain data as canonical text: equal data has equal text, whatever the order of keys. A key whose value is `undefined`
- * counts as missing, and -0 as 0.
- *
- * @throws PlainDataError if it holds anything but objects, arrays, text, numbers, booleans, null and
- *   undefined, or contains itself.
+ * Serialises plain data canonically, so that equal data gives equal strings whatever the order of its keys. A key whose
+ * value is `undefined` counts as missing, and -0 counts as 0.
+ * @throws PlainDataError if the data is circular or contains a function, a symbol or an instance of a class.
  */
 export function canonicalText(data: unknown, depth = 0): string {
   switch (typeof data) {
@@ -28,10 +26,10 @@ export function canonicalText(data: unknown, depth = 0): string {
   }
 }
 
-/** Data nested deeper than this is taken to contain itself. */
+/** Data nested deeper than this is assumed to be circular. */
 const deepest = 1_000;
 
-/** The texts of frozen copies. */
+/** Caches the canonical strings of frozen copies. */
 const texts = new WeakMap<object, string>();
 
 function textOfObject(data: object, depth: number): string {
@@ -51,7 +49,7 @@ function textOfList(data: readonly unknown[], depth: number): string {
 
 function textOfFields(data: object, depth: number): string {
   let text = "{";
-  // Frozen copies too: keys that are whole numbers come first in every object.
+  // Frozen copies need sorting too, because JavaScript always lists integer keys first.
   for (const key of Object.keys(data).sort()) {
     const value: unknown = data[key as keyof typeof data];
     if (value !== undefined) text += `${JSON.stringify(key)}:${canonicalText(value, depth)},`;
@@ -59,7 +57,10 @@ function textOfFields(data: object, depth: number): string {
   return `${text}}`;
 }
 
-/** A hash of plain data: data with the same {@link canonicalText} has the same. It is quicker, and keeps nothing. @throws PlainDataError */
+/**
+ * Hashes plain data consistently with {@link canonicalText}, but faster and without building a string.
+ * @throws PlainDataError
+ */
 export function hashOf(data: unknown, depth = 0): number {
   if (typeof data === "string") return hashOfText(data);
   if (typeof data === "number" && (data | 0) === data) return data + 0;
@@ -70,13 +71,13 @@ export function hashOf(data: unknown, depth = 0): number {
   let hash = 1;
   if (Array.isArray(data)) for (const item of data) hash = mix(hash, hashOf(item, depth + 1));
   else {
-    // A sum, so that the order of the fields makes no difference.
+    // Summing makes the hash independent of the order of the fields.
     for (const key of Object.keys(data)) {
       const value: unknown = data[key as keyof typeof data];
       if (value !== undefined) hash = (hash + mix(hashOfText(key), hashOf(value, depth + 1))) | 0;
     }
   }
-  // The engine keeps 30 bits without a box around them.
+  // V8 stores integers of 30 bits without boxing them.
   hash >>= 2;
   if (known !== undefined) frozenCopies.set(data, hash);
   return hash;
@@ -89,7 +90,7 @@ function hashOfText(text: string): number {
   return hash >> 2;
 }
 
-/** A well mixed 32-bit number from two others (the finaliser of MurmurHash3 over their combination). */
+/** Combines two integers into a well-mixed 32-bit hash, in the manner of MurmurHash3's finaliser. */
 export function mix(a: number, b: number): number {
   let x = Math.imul(a, 0x9e3779b1) ^ Math.imul(b + 0x7f4a7c15, 0x85ebca6b);
   x = Math.imul(x ^ (x >>> 16), 0x7feb352d);
@@ -128,7 +129,7 @@ export function classOf(data: object): string | null {
   const plain = Array.isArray(data) ? Array.prototype : Object.prototype;
   if (prototype === plain || prototype === null) return null;
   const maker = (data.constructor as { readonly name?: string } | undefined)?.name;
-  // Objects and arrays of another realm (a notebook's cell) are plain too.
+  // Objects and arrays from another realm, such as a notebook cell, are plain too.
   const depth = Array.isArray(data) ? 2 : 1;
   if (maker === (Array.isArray(data) ? "Array" : "Object") && ancestorsOf(data) === depth) return null;
   return maker ?? "nameless class";
@@ -142,12 +143,15 @@ function ancestorsOf(data: object): number {
 
 export const sameText = (a: unknown, b: unknown): boolean => canonicalText(a) === canonicalText(b);
 
-/** Results of {@link frozenCopy}, known to be plain data, and their hashes; 0 if nobody has asked for it yet. */
+/** The results of {@link frozenCopy}, which are known to be plain data, with their hashes (0 until first computed). */
 const frozenCopies = new WeakMap<object, number>();
 
 export const isFrozenCopy = (data: object): boolean => frozenCopies.has(data);
 
-/** A frozen copy with sorted keys. Shares the parts that are frozen copies already: steps change little of their state. */
+/**
+ * Returns a frozen copy with sorted keys. Parts that are already frozen copies are shared, since a step changes little
+ * of a state.
+ */
 export function frozenCopy<T>(data: T): T {
   if (typeof data !== "object" || data === null) return withoutSign(data);
   if (isFrozenCopy(data)) return data;
@@ -156,7 +160,6 @@ export function frozenCopy<T>(data: T): T {
   return Object.freeze(copy) as T;
 }
 
-/** An unfrozen copy. */
 export function unfrozenCopy<T>(data: T): T {
   if (typeof data !== "object" || data === null) return withoutSign(data);
   if (Array.isArray(data)) return data.map(unfrozenCopy) as T;
@@ -170,7 +173,7 @@ export function reversedCopy<T>(data: T): T {
   return copyOfObject(data, reversedCopy, Object.keys(data).sort().reverse());
 }
 
-/** -0 is 0. */
+/** Normalises -0 to 0. */
 const withoutSign = <T>(data: T): T => (data === 0 ? (0 as T) : data);
 
 function copyOfObject<T extends object>(
@@ -182,7 +185,7 @@ function copyOfObject<T extends object>(
   for (const key of keys) {
     const value: unknown = data[key as keyof T];
     if (value === undefined) continue;
-    // To assign to this key would set the prototype.
+    // Assigning to this key would set the prototype.
     if (key === "__proto__") Object.defineProperty(result, key, { enumerable: true, writable: true });
     result[key] = copy(value);
   }

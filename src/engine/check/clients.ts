@@ -32,23 +32,23 @@ export interface WithClients<Server extends Vocabulary> {
 
 /** The servers and clients of {@link withClients}, and how the clients retry. */
 export interface ClientsOptions<Operation> {
-  /** How many, or their names. They are the first nodes. */
+  /** The number of servers, or their names. They are the first nodes. */
   readonly servers: number | readonly string[];
-  /** By the name of each client, what it does, one operation after the other. */
+  /** The operations that each client performs in sequence, by client name. */
   readonly clients: Readonly<Record<string, readonly Operation[]>>;
-  /** How often a client makes a call that is not answered in time. By default once: it waits for ever. */
+  /** The maximum number of times that a client sends a call. The default is 1: it never retries. */
   readonly attempts?: number;
-  /** How long a client waits for an answer before it calls again; by default a second. */
+  /** How long a client waits for a reply before it retries. The default is one second. */
   readonly timeout?: Duration;
-  /** By default each client begins with another server, and goes on to the next at each attempt. */
+  /** Picks the server for an attempt. By default, clients start at different servers and move to the next on each retry. */
   readonly serverFor?: (client: NodeId, attempt: number) => NodeId;
 }
 
-/** How to call the servers, for a program that brings clients of its own, such as a cluster of processes. */
+/** The client settings of a model, for programs that run their own clients, such as a cluster of real processes. */
 export interface ClientPlan {
-  /** The nodes from 0 on are servers, so many of them. */
+  /** The number of servers, which are the first nodes. */
   readonly servers: number;
-  /** How many nodes after them are clients. */
+  /** The number of clients, which follow the servers. */
   readonly clients: number;
   readonly attempts: number;
   readonly timeout: Duration;
@@ -56,7 +56,7 @@ export interface ClientPlan {
   readonly serverFor: ((client: NodeId, attempt: number) => NodeId) | null;
 }
 
-/** Null for a protocol that {@link withClients} has not made. */
+/** Returns null if the protocol was not created by {@link withClients}. */
 export function clientPlanOf(protocol: object): ClientPlan | null {
   return "clientPlan" in protocol ? (protocol.clientPlan as ClientPlan) : null;
 }
@@ -117,7 +117,7 @@ function clientsAndServers<Server extends Vocabulary>(
     initial: (self) => (self < servers ? server.initial(self) : newClient),
     step(state, input, context) {
       const { self } = context;
-      // The number of a node says which of the two vocabularies it has.
+      // The node id determines whether the state and input are a server's or a client's.
       if (self < servers) {
         return server.step(state, input, context) as Transition<WithClients<Server>>;
       }
@@ -138,31 +138,31 @@ export interface ClientCall<Operation> {
 /** A server's response to the {@link ClientCall} with the same sequence number. */
 export interface ClientReply<Result> {
   readonly kind: "reply";
-  /** That of the call. */
+  /** The sequence number of the call. */
   readonly sequence: number;
   readonly result: Result;
 }
 
 export interface ClientState<Operation> {
-  /** The number of its latest call. It is on disk, so that no call after a crash has an old number. */
+  /** The sequence number of the latest call. It is persisted, so that numbers are not reused after a crash. */
   readonly sequence: number;
-  /** The call without a reply. */
+  /** The call that is still waiting for a reply. */
   readonly waiting: { readonly operation: Operation; readonly attempt: number } | null;
 }
 
 /** The timer of a client. */
 export type ClientTimer = "call again";
 
-/** How often a client calls before it only waits, and whom. */
+/** How one client retries, and which servers it contacts. */
 export interface ClientHabits {
-  /** How many operations it has in all. With an end to them, the checker finds out which messages can matter again. */
+  /** The total number of its operations. The bound lets the dead-message analysis terminate. */
   readonly calls: number;
   readonly attempts: number;
   readonly timeout: Duration;
   readonly serverFor: (client: NodeId, attempt: number) => NodeId;
 }
 
-/** The vocabulary of clients alone. */
+/** The protocol types of a client. */
 export interface Clients<Operation, Result> {
   readonly state: ClientState<Operation>;
   readonly message: ClientCall<Operation> | ClientReply<Result>;
@@ -174,7 +174,7 @@ export interface Clients<Operation, Result> {
 
 const newClient: ClientState<never> = { sequence: 0, waiting: null };
 
-/** A client calls, waits for the reply, and calls again if none comes in time. The reply is its decision. */
+/** A client sends a call, waits for the reply and retries after a timeout. It reports the reply as its decision. */
 function clientStep<Operation, Result>(
   state: ClientState<Operation>,
   input: Input<Clients<Operation, Result>>,

@@ -24,11 +24,10 @@ import { whileWatched } from "./surroundings.ts";
 import { TimedSpace } from "./time/timed-space.ts";
 
 /**
- * Begins a search. It expands no state before the first `advance`.
- *
- * @param saved a search that was saved: go on with it.
+ * Creates a search. No state is expanded before the first call of `advance`.
+ * @param saved a saved search to resume.
  * @throws RangeError if the model or the limits are invalid.
- * @throws ChangedModelError if the saved search is one of another model.
+ * @throws ChangedModelError if the saved search belongs to a different model.
  */
 export function explorer<V extends Vocabulary>(
   model: Model<V>,
@@ -51,55 +50,55 @@ export function explorer<V extends Vocabulary>(
   return asksEventually ? new LivenessExplorer(model, limits, safety) : safety;
 }
 
-/** Explores the model until all states are seen, a property is broken or a limit is reached. */
+/** Explores a model until all states have been visited, a property is violated or a limit is reached. */
 export function explore<V extends Vocabulary>(model: Model<V>, limits: Limits = {}): Report<V> {
   const search = explorer(model, limits);
   while (search.advance(10_000));
   return search.report();
 }
 
-/** From so many states on, the report says what multiplies them. */
+/** From this many states on, the report lists the sources of state explosion. */
 const manyStates = 100_000;
 
-/** At how many states to look for a field that grows. */
+/** The number of states at which to first look for an unbounded field. */
 const firstLook = 2_000;
 
-/** A search, and what it takes. */
+/** One attempt at the search, with a particular set of reductions. */
 interface Attempt<V extends Vocabulary> {
   readonly model: GuardedModel<V>;
   readonly space: ProtocolSpace<V> | TimedSpace<V>;
   readonly search: Search<ScriptAction<V>>;
   readonly sightings: StateSightings<V>;
-  /** Null unless the search renames nodes, because of the model's symmetry. */
+  /** Null unless symmetry reduction is in use. */
   readonly symmetry: SymmetryCheck<V> | null;
-  /** Whether it continues a saved search that could be compared with the model only in part. */
+  /** Whether it resumes a saved search that could be compared with the model only in part. */
   readonly isUnconfirmed: boolean;
   readonly looks: Looks;
 }
 
 /**
- * A breadth-first search of all states of a model, with or without `time`.
+ * A breadth-first search for safety violations in a model, with or without `time`.
  *
- * The first attempt has coarse states: messages that change nothing need not arrive, and states with `time` have no date. If the
- * model's code looks at what is left out, the search begins again with exact states. It also begins again without a
- * reduction whose premise cannot be confirmed.
+ * The first attempt uses coarse states: no-op deliveries are skipped, and timed states do not include the absolute
+ * time. If the model's code reads what was left out, the search restarts with exact states. It also restarts without
+ * any reduction whose premise cannot be confirmed.
  */
 export class SafetyExplorer<V extends Vocabulary> implements Explorer<V> {
   readonly #author: Model<V>;
   readonly #limits: Limits;
   #attempt: Attempt<V>;
-  /** The reductions that the search does without. */
+  /** The reductions that have been abandoned. */
   #without: readonly Reduction[];
   #assumptions: readonly string[] = [];
   /** Null until the search has ended. */
   #gaps: readonly string[] | null = null;
-  /** What grows while a long search goes on, and at how many states to look again. */
+  /** The warning about an unbounded field, and the number of states at which to look again. */
   #growth: string | null = null;
   #nextLook = firstLook;
   #sources: readonly StateSource[] | undefined;
   #unmet: { readonly property: string; readonly state: number } | null = null;
 
-  /** @throws ChangedModelError if the saved search is one of another model. */
+  /** @throws ChangedModelError if the saved search belongs to a different model. */
   constructor(author: Model<V>, limits: Limits, saved?: SavedSearch) {
     this.#author = author;
     this.#limits = limits;
@@ -167,7 +166,7 @@ export class SafetyExplorer<V extends Vocabulary> implements Explorer<V> {
     });
   }
 
-  /** Returns true, as `advance` does when states are left. */
+  /** Restarts the search without a reduction. Returns true, as `advance` does when states are left. */
   #beginWithout(reduction: Reduction): true {
     const { space } = this.#attempt;
     this.#without = [...this.#without, reduction];
@@ -196,7 +195,7 @@ export class SafetyExplorer<V extends Vocabulary> implements Explorer<V> {
     return this.#limits.surroundings === "not watched" ? work() : whileWatched(work);
   }
 
-  /** Finds what needs a search that has ended. Returns false if its result depends on when the listeners take their steps. */
+  /** Runs the checks that need a finished search. Returns false if the `listeners` reduction turns out to be unsound. */
   #lookBack(): boolean {
     const { model, space, search, isUnconfirmed } = this.#attempt;
     const { states, outsideSteps: outside } = search;
@@ -205,7 +204,7 @@ export class SafetyExplorer<V extends Vocabulary> implements Explorer<V> {
       const isWatched = this.#limits.surroundings !== "not watched";
       const violated = search.violation?.property;
       const assumptions = checkPremises(model, space, { isExhausted, violated, isWatched, isUnconfirmed });
-      // The check of the listeners shows the properties further events, so the gaps come first.
+      // The listener check passes extra events to the properties, so the gaps must be computed first.
       const gaps = isExhausted ? gapsIn(model, space.parts, { states, outside }) : [];
       const delaysListeners = isExhausted && space instanceof ProtocolSpace && model.listeners !== undefined;
       return { assumptions, gaps, isSound: !delaysListeners || mayDelayListeners(space.parts) };
@@ -218,13 +217,13 @@ export class SafetyExplorer<V extends Vocabulary> implements Explorer<V> {
     return checked?.isSound ?? true;
   }
 
-  /** With `time`, every field that holds a date grows: that is no fault. */
+  /** With `time`, every timestamp grows, so growth is not reported. */
   #growthSoFar(looks?: Looks): string | null {
     const { model, space, search } = this.#attempt;
     return space instanceof TimedSpace ? null : growthIn(model, space.parts, search.sample("spread"), looks);
   }
 
-  /** What multiplies the states, if a limit has ended the search or it has seen many. */
+  /** The sources of state explosion, if the search was large or was stopped by a limit. */
   #sourcesOfStates(): readonly StateSource[] | undefined {
     const { model, space, search } = this.#attempt;
     if (this.#gaps === null || search.ended === "violation" || space instanceof TimedSpace) return undefined;
@@ -268,12 +267,13 @@ export class SafetyExplorer<V extends Vocabulary> implements Explorer<V> {
     if (search.violation === null) return null;
     const { property, problem, arrival } = search.violation;
     const script = search.scriptTo(arrival);
-    // With the real nodes in their places, the problem has other ids, and another of several mirrored invariants may be broken.
+    // With the original node ids, the message differs, and a different one of several symmetric invariants may be
+    // violated.
     const broken = symmetry === null ? { property, problem } : outcomeAfter(model, script).broken!;
     return { kind: "always", ...broken, script };
   }
 
-  /** Ends the search if a run comes to rest in this state, and an `eventually` has not happened. */
+  /** Ends the search if this state is quiescent (a deadlock) and an `eventually` property is not satisfied in it. */
   #rest(vector: Int32Array, state: number): void {
     const { model, space, search } = this.#attempt;
     if (!space.isAtRest || search.violation !== null) return;

@@ -1,12 +1,13 @@
-// Ends synchronous work in the middle, for deadlines and Ctrl-C. A model's code can be arbitrarily slow, so no count of
-// states bounds the time. The engine has no clock: callers supply conditions, and long loops poll them at checkpoints.
+// Cooperative cancellation of synchronous work, for deadlines and Ctrl-C. A model's code can be arbitrarily slow, so no
+// state count bounds the running time. The engine has no clock: callers supply conditions, and long loops poll them at
+// checkpoints.
 
 /** Thrown by {@link checkpoint}. The interrupted work cannot be continued. */
 export class Interruption extends Error {
   override readonly name = "Interruption";
 }
 
-/** Those of all enclosing calls of {@link interruptWhen}. */
+/** The stop conditions of all enclosing calls of {@link interruptWhen}. */
 let conditions: readonly (() => boolean)[] = [];
 
 /** @throws Interruption if an enclosing {@link interruptWhen} asks for it. */
@@ -14,11 +15,11 @@ export function checkpoint(): void {
   for (const shouldStop of conditions) if (shouldStop()) throw new Interruption("The work was interrupted.");
 }
 
-/** Does the work with one more condition for its checkpoints. */
+/** Runs `work` with an additional stop condition. */
 export const interruptWhen = <T>(shouldStop: () => boolean, work: () => T): T =>
   withConditions([...conditions, shouldStop], work);
 
-/** Does work that must be completed, such as reconstructing a counterexample. */
+/** Runs work that must be completed, such as reconstructing a counterexample, with all stop conditions suspended. */
 export const uninterrupted = <T>(work: () => T): T => withConditions([], work);
 
 /** The result of the work, or undefined if it was interrupted, whether by `shouldStop` or by an enclosing condition. */

@@ -11,11 +11,11 @@ export type MessageSetStep<Message> =
   | { readonly kind: "say"; readonly message: Message };
 
 export interface MessageSetReport<Message> {
-  /** Different states reached, the initial one included. */
+  /** The number of distinct states reached, including the initial state. */
   readonly states: number;
   /** As in {@link Report}. */
   readonly generated: number;
-  /** As in {@link Report}: 1 if there is only the initial one. */
+  /** As in {@link Report}: 1 if there is only the initial state. */
   readonly depth: number;
   readonly ended: Ending;
   readonly violation: {
@@ -34,13 +34,13 @@ export interface MessageSetExplorer<Message> {
   report(): MessageSetReport<Message>;
 }
 
-/** Begins a search. It expands no state before the first `advance`. */
+/** Creates a search. No state is expanded before the first call of `advance`. */
 export function messageSetExplorer<Process, Message>(
   spec: MessageSetSpec<Process, Message>,
   limits: Limits = {},
 ): MessageSetExplorer<Message> {
   const space = new MessageSetSpace(spec);
-  /** The first violation. Its run is worked out when somebody asks. */
+  /** The first violation. Its script is reconstructed on demand. */
   let found: (() => MessageSetReport<Message>["violation"]) | null = null;
   const search: Search<MessageSetStep<Message>> = new Search(space, limits, {
     isExpanded(vector, length, state) {
@@ -171,7 +171,7 @@ class MessageSetSpace<Process, Message> implements Space<MessageSetStep<Message>
     sink.offer(candidate, end, how, what);
   }
 
-  /** The new end of the vector. */
+  /** Inserts a message into the candidate's sorted set and returns the new length. */
   #insert(end: number, message: number): number {
     const candidate = this.#candidate;
     let place = end;

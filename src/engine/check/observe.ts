@@ -39,7 +39,10 @@ export function observeAll<V extends Vocabulary>(
   return { memories, broken };
 }
 
-/** What is wrong with a run in which something never comes about. @param isUp for each node, whether it is up for ever. */
+/**
+ * Describes a run that violates a liveness property.
+ * @param isUp for each node, whether it is up at the end of the run.
+ */
 export function waitingProblem<V extends Vocabulary>(
   model: Model<V>,
   property: string,

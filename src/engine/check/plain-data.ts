@@ -2,12 +2,12 @@ import { classOf, isFrozenCopy, PlainDataError } from "./canonical.ts";
 import { configure } from "safe-stable-stringify";
 
 /**
- * Requires plain data, as all states, messages, requests, decisions, disks and property memories must be: what JSON can
- * hold. That is strings, finite numbers, booleans, null, arrays without holes, and objects with nothing but their own
- * fields. A field that is `undefined` counts as missing, and -0 as 0. The whole may be `undefined`.
- *
- * @param known objects that have been found plain; they are not looked at again, and further ones are added.
- * @throws PlainDataError whose message ends a sentence: what is wrong, and where.
+ * Checks that a value is plain data, as all states, messages, requests, decisions, disks and property memories must be.
+ * Plain data is what JSON can represent: strings, finite numbers, booleans, null, arrays without holes, and objects
+ * with only their own fields. An `undefined` field counts as missing, -0 counts as 0, and the value itself may be
+ * `undefined`.
+ * @param known a cache of objects that have passed the check.
+ * @throws PlainDataError whose message is a noun phrase that says what was found, and where.
  */
 export function requirePlainData(data: unknown, known: WeakSet<object> | null = null): void {
   if (data === undefined) return;
@@ -17,10 +17,10 @@ export function requirePlainData(data: unknown, known: WeakSet<object> | null = 
   throw new PlainDataError(trail.length === 0 ? problem : `${problem} at ${placeOf(trail)}`);
 }
 
-/** Data nested deeper than this is taken to contain itself. */
+/** Data nested deeper than this is assumed to be circular. */
 const deepest = 1_000;
 
-/** What is not plain data, or null. `trail` is then the path to it. */
+/** Describes the first part that is not plain data and leaves its path in `trail`; null if there is none. */
 function problemIn(data: unknown, trail: string[], known: WeakSet<object> | null): string | null {
   switch (typeof data) {
     case "string":
@@ -87,7 +87,7 @@ function problemInObject(data: object, trail: string[], known: WeakSet<object> |
   return null;
 }
 
-/** `votes.3.ballot` in backquotes; long paths are shortened in the middle. */
+/** Formats a path such as `votes.3.ballot`, shortening long ones in the middle. */
 function placeOf(trail: readonly string[]): string {
   const steps = trail.length <= 8 ? trail : [...trail.slice(0, 4), "…", ...trail.slice(-3)];
   return `\`${steps.join(".")}\``;
@@ -95,7 +95,7 @@ function placeOf(trail: readonly string[]): string {
 
 const stringify = configure({ deterministic: false });
 
-/** Any value as text similar to JSON, for error messages. */
+/** Formats any value in a JSON-like form, for error messages. */
 export function shown(value: unknown): string {
   if (value === undefined) return "nothing";
   if (typeof value === "number") return String(value);
@@ -103,7 +103,7 @@ export function shown(value: unknown): string {
   return stringify(value) ?? `a ${typeof value}`;
 }
 
-/** A thrown value in words. */
+/** Converts a thrown value to a string. */
 export function thrown(error: unknown): string {
   try {
     return String(error);

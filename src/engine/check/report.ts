@@ -13,8 +13,8 @@ export interface Explorer<V extends Vocabulary> {
   /** The results so far. */
   report(): Report<V>;
   /**
-   * The search as data, to go on with it later. Null if it has run short of memory, and has only fingerprints of its states. A
-   * search for `eventually` or with `time` cannot be saved.
+   * Returns the data needed to resume the search. Returns null after hash compaction, and for models with `eventually`
+   * or `time`.
    */
   save?(): SavedSearch | null;
   /**
@@ -30,55 +30,55 @@ export interface Explorer<V extends Vocabulary> {
 export interface Limits {
   /** The depth of the deepest states to explore; the initial state has depth 1. */
   readonly depth?: number;
-  /** Stop at this many different states. */
+  /** Stop after this many distinct states. */
   readonly states?: number;
   /**
-   * How many bytes the search may use; by default 2 GiB. When it needs more, it keeps only a fingerprint of each state (see
-   * `omissionProbability` of the report), and stops when these take as much. Stored states never take more than 3.25 GiB; with a
-   * higher limit, the report has a `warning` from the start.
+   * The memory limit in bytes, 2 GiB by default. At the limit, the search keeps only a fingerprint of each state (see
+   * the report's `omissionProbability`), and it stops when the fingerprints reach the limit too. Stored states never
+   * take more than 3.25 GiB; with a higher limit, the report has a `warning` from the start.
    */
   readonly memory?: number;
   /** For deadlines and stop buttons. Called often, at the latest after each state for which the model's code had to run. */
   readonly shouldStop?: () => boolean;
   /**
-   * By default, a step that reads the machine's clock or draws a random number is an error. `not watched` is for steps
-   * that run behind other code, which needs a clock.
+   * By default, a step that reads the system clock or draws a random number is an error. Use `not watched` if steps run
+   * behind a wrapper that needs a clock.
    */
   readonly surroundings?: "watched" | "not watched";
-  /** A second thread that may help. By default, a search has one thread. */
+  /** A worker thread that may help to store states. By default, a search uses one thread. */
   readonly help?: Help;
 }
 
 /** The results of a search. */
 export interface Report<V extends Vocabulary> {
-  /** Different states reached, the initial one included. */
+  /** The number of distinct states reached, including the initial state. */
   readonly states: number;
   /** States generated, duplicates included. */
   readonly generated: number;
   /** The number of states on the longest shortest path: 1 if there is only the initial state. */
   readonly depth: number;
-  /** States that are still to be looked at. Missing if none are, or if the search looks for something else by now. */
+  /** The frontier of unexpanded states. Missing if it is empty, or if the search has moved on to liveness. */
   readonly waiting?: Waiting;
   /** Why the search ended; `exhausted` if all states have been seen. */
   readonly ended: Ending;
   /**
-   * An upper bound on the chance that the search overlooked a state. Missing if it cannot have: a search that runs out of memory goes
-   * on with a fingerprint of each state, and two states may have the same.
+   * An upper bound on the probability that the search missed a state. It is present only if the search ran short of
+   * memory and continued with fingerprints, which can collide.
    */
   readonly omissionProbability?: number;
   /** Steps not taken because they leave the model's `within`. */
   readonly outside: number;
-  /** When runs end, in a model with `time`; missing if they may go on for ever. */
+  /** The time at which runs end in a model with `time`; missing if they are unbounded. */
   readonly until?: Time;
-  /** Lengths of time that are no multiple of the model's tick, some of them. With a smaller tick, there may be more runs. */
+  /** Some durations that are not multiples of the model's tick. A smaller tick may allow more runs. */
   readonly offTick?: readonly Duration[];
   /** Whether dead messages were left out of states (see `deadMessages` of the model). */
   readonly deadMessages: "left out" | "kept";
   readonly violation: Violation<V> | null;
   readonly sometimes: readonly Sighting<V>[];
   /**
-   * What the model contains but no run did, a sentence each: no request was submitted, a fault never happened … Then
-   * properties may hold vacuously. Empty until all states have been seen.
+   * The parts of the model that no run exercised, such as a request that was never submitted, each as a sentence. If
+   * there are any, properties may hold vacuously. Empty until the search is exhaustive.
    */
   readonly gaps: readonly string[];
   /**
@@ -86,18 +86,24 @@ export interface Report<V extends Vocabulary> {
    * there are none.
    */
   readonly assumptions?: readonly string[];
-  /** The `eventually` properties that are open: runs are cut off that still wait for them, or there were only random walks. */
+  /**
+   * The `eventually` properties that are undecided, because the bounds cut off runs in which they are pending or
+   * because only random walks were taken.
+   */
   readonly undecided?: readonly string[];
   /**
-   * Whether what a step does depends on `context.now`, which is always 0. Then the search decides nothing. False in a model with
-   * `time`.
+   * Whether the result of a step depends on `context.now`, which is always 0, so that the search is inconclusive.
+   * Always false in a model with `time`.
    */
   readonly readsClock: boolean;
-  /** If a limit ended the search, or it is long: which field was still growing, in one sentence; else null. */
+  /** For a long or incomplete search, a sentence that names a field which keeps growing; otherwise null. */
   readonly growth: string | null;
-  /** Of a search that a limit ended, or of a large one: what multiplies the states, the strongest first. */
+  /** For a large or incomplete search, the sources of state explosion, largest first. */
   readonly sources?: readonly StateSource[];
-  /** What to know about the limits of the search. If it cannot honour one, this says so before the first `advance`. */
+  /**
+   * A limit that the search cannot honour, which is reported before the first `advance`, or a note on where a limit
+   * struck.
+   */
   readonly warning?: string;
   /** The random walks, if some were taken. */
   readonly walks?: WalkEffort;
@@ -107,14 +113,14 @@ export interface Report<V extends Vocabulary> {
   readonly bytes: number;
 }
 
-/** What a search has found and not looked at. */
+/** The frontier of a search: states that have been found but not yet expanded. */
 export interface Waiting {
   readonly states: number;
-  /** Whether there are more of them than a while ago. If there are fewer, the search may come to an end. */
+  /** Whether the frontier has grown recently. If not, the search may be nearing its end. */
   readonly isGrowing: boolean;
 }
 
-/** A part of states, and how many times fewer states there would be without it. */
+/** A component of the state, and the factor by which it multiplies the number of states. */
 export interface StateSource {
   readonly part: string;
   readonly times: number;
@@ -126,7 +132,7 @@ export interface StateSource {
 export interface WalkEffort {
   readonly walks: number;
   readonly steps: number;
-  /** For each *sometimes* property of the model, in how many walks it was seen. */
+  /** For each `sometimes` property, the number of walks that satisfied it. */
   readonly sometimes: readonly { readonly name: string; readonly walks: number }[];
   /** If a walk found the violation: the seed of its batch, and its length before it was shortened. */
   readonly found: { readonly seed: number; readonly steps: number } | null;
@@ -134,7 +140,7 @@ export interface WalkEffort {
 
 export type Ending =
   | "exhausted"
-  /** All states within the bounds have been seen, but `within` or `constraint` cuts off runs that still wait for an `eventually`. */
+  /** The search was exhaustive, but `within` or `constraint` cuts off runs in which an `eventually` property is pending. */
   | "runs cut off"
   | "violation"
   | "depth limit"
@@ -142,37 +148,37 @@ export type Ending =
   | "memory limit"
   /** All random walks have been taken, and there was no search. */
   | "walks ended"
-  /** {@link Limits.shouldStop} said so. */
+  /** {@link Limits.shouldStop} returned true. */
   | "stopped"
   /** The search can go on. */
   | "unfinished";
 
-/** A shortest run that breaks a property; an endless one is short, but perhaps not the shortest. */
+/** A counterexample. A finite one is a shortest run; an infinite one is short, but may not be the shortest. */
 export interface Violation<V extends Vocabulary> {
   readonly kind: "always" | "eventually";
   readonly property: string;
   /** What is wrong, in one sentence. */
   readonly problem: string;
   readonly script: Script<V>;
-  /** Of an endless run: its script ends with a lap that is taken again and again. */
+  /** For an infinite run, the cycle at the end of the script that repeats forever. */
   readonly loop?: Loop;
 }
 
 export interface Loop {
-  /** The index of the first action of the lap. */
+  /** The index of the cycle's first action. */
   readonly from: number;
-  /** How much higher the model's `counters` are after each lap; by default they are not. */
+  /** The amount by which the model's `counters` increase in each cycle; 0 by default. */
   readonly rise?: number;
 }
 
-/** A *sometimes* property of the model, and whether it was seen. */
+/** A `sometimes` property of the model, with its witness. */
 export interface Sighting<V extends Vocabulary> {
   readonly name: string;
   /** A shortest run to the first time it held, or null. */
   readonly witness: Script<V> | null;
 }
 
-/** The names of the *sometimes* properties that were never seen. */
+/** Returns the names of the `sometimes` properties for which no witness was found. */
 export function vacuous<V extends Vocabulary>(report: Report<V>): readonly string[] {
   return report.sometimes.filter(({ witness }) => witness === null).map(({ name }) => name);
 }

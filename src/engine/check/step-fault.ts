@@ -7,12 +7,12 @@ export type FaultKind = "throws" | "changes its input" | "returns garbage" | "is
 interface Circumstances {
   readonly protocol: string;
   readonly fault: FaultKind;
-  /** The details, as the end of a sentence. */
+  /** The details, worded as the end of a sentence. */
   readonly detail: string;
   readonly node: NodeId;
   readonly state: unknown;
   readonly input: Input<Vocabulary>;
-  /** Of a step that chooses: in which outcome, if not in the first. */
+  /** For a step that calls `choose`, the index of the faulty outcome, if it is not the first. */
   readonly outcome?: number | undefined;
 }
 
@@ -74,6 +74,6 @@ export class SymmetryError extends Error {
   override readonly name = "SymmetryError";
 }
 
-/** The initial state must be one of those to look at. */
+/** The error for an initial state that violates `within`. */
 export const outsideFromTheStart = (within: string): RangeError =>
   new RangeError(`The initial state is already outside the bound "${within}", so no step can be taken.`);

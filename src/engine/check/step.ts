@@ -17,17 +17,16 @@ export interface StepQuestion<V extends Vocabulary> {
   readonly node: NodeId;
   readonly state: V["state"];
   readonly input: Input<V>;
-  /** Which outcome is asked for, if not the first. */
+  /** The index of the outcome, if it is not the first. */
   readonly outcome?: number;
 }
 
 /**
  * Calls `step` and validates the result.
- *
  * @param nodes the number of nodes.
  * @param known see {@link requirePlainData}.
- * @throws StepFault if the code throws, reads the machine's clock, draws a random number, or returns anything but plain
- * data of the right shape.
+ * @throws StepFault if the code throws, reads the system clock, draws a random number, or returns anything other than
+ *   plain data of the right shape.
  */
 export function takeStep<V extends Vocabulary>(
   protocol: Protocol<V>,
@@ -62,7 +61,7 @@ export function takeStep<V extends Vocabulary>(
   return answer;
 }
 
-/** Wraps a protocol so that every step is validated, for runs outside of a search, such as storms. */
+/** Wraps a protocol so that every step is validated, for use outside a search, such as in randomised fault runs. */
 export function guardedProtocol<V extends Vocabulary>(protocol: Protocol<V>, nodes: number): Protocol<V> {
   const known = new WeakSet();
   return {
@@ -100,7 +99,7 @@ function answerOf<V extends Vocabulary>(
 
 export const inPlace = "the state and the input belong to the caller; return a new state instead.";
 
-/** Whether the step changes its arguments; called with copies. */
+/** Reruns the step on unfrozen copies to find out whether it mutates its arguments. */
 function changes<V extends Vocabulary>(
   protocol: Protocol<V>,
   { state, input }: StepQuestion<V>,
@@ -110,12 +109,12 @@ function changes<V extends Vocabulary>(
   try {
     muted(() => protocol.step(copies.state, copies.input, { self, now, choose }));
   } catch {
-    // Errors do not matter here, only what it did before.
+    // The error is already being reported; all that matters here is whether the copies were mutated.
   }
   return !sameData(copies, unfrozenCopy({ state, input }));
 }
 
-/** What is wrong with the shape of a transition, as the end of a sentence; null if it is one. */
+/** Describes what is wrong with the shape of a transition, as the end of a sentence; null if it is valid. */
 function problemOf(transition: unknown, nodes: number): string | null {
   if (transition instanceof Promise) return "it returned a promise; `step` must be synchronous.";
   if (typeof transition !== "object" || transition === null) {
@@ -160,7 +159,7 @@ function problemOfEffect(effect: unknown, nodes: number): string | null {
 
 const namesTimer = (effect: object): boolean => "timer" in effect && typeof effect.timer === "string";
 
-/** Whether a timer can run so long. The simulator, which replays counterexamples, has this rule too. */
+/** Whether this is a valid timer duration. The simulator, which replays counterexamples, has the same rule. */
 function isSpan(value: unknown): boolean {
   const { min, max } = (value ?? {}) as { readonly min?: unknown; readonly max?: unknown };
   return Number.isInteger(min) && Number.isInteger(max) && 0 <= Number(min) && Number(min) <= Number(max);

@@ -10,8 +10,8 @@ import {
 } from "../../protocols/core/index.ts";
 
 /**
- * What makes a step impure: clocks, random numbers, timers, environment variables. During a search, they are wrapped on the global
- * objects. They still work; the wrapper only records the call.
+ * A global that makes a step impure: a clock, a random number generator, a timer or the environment. During a search
+ * these globals are wrapped. They still work, and the wrapper only records the call.
  */
 export interface ImpureFunction {
   readonly owner: object;
@@ -20,7 +20,7 @@ export interface ImpureFunction {
   readonly name: string;
   /** What a call does, as in "step reads the clock". */
   readonly impurity: string;
-  /** Only without arguments: `new Date(0)` is pure. */
+  /** Whether only calls without arguments are impure; `new Date(0)`, for example, is pure. */
   readonly withoutArguments?: boolean;
 }
 
@@ -68,10 +68,10 @@ function at(path: string): object | null {
   return (typeof found === "object" || typeof found === "function") && found !== null ? found : null;
 }
 
-/** How many searches run. The first one installs the wrappers, the last one removes them. */
+/** The number of active searches. The first installs the wrappers, and the last removes them. */
 let watchers = 0;
 let takeDown: readonly (() => void)[] = [];
-/** Whether a pure call is in progress, and the first impure call in it. */
+/** Whether code that should be pure is running, and the first impure call that it has made. */
 let isAsking = false;
 let found: string | null = null;
 let calls = 0;
@@ -104,7 +104,7 @@ export function whileWatched<T>(work: () => T): T {
   }
 }
 
-/** Calls code that should be pure. Also returns what impure thing it did, or null. */
+/** Calls code that should be pure. Returns its result and a description of its first impure call, if any. */
 export function askPurely<T>(question: () => T): { readonly answer: T; readonly impurity: string | null } {
   const isOuter = !isAsking;
   isAsking = true;
@@ -118,7 +118,7 @@ export function askPurely<T>(question: () => T): { readonly answer: T; readonly 
   }
 }
 
-/** Does the work without the output of the model's code, so that a step that is repeated as a test prints only once. */
+/** Runs `work` with console output suppressed, so that a step which is repeated as a check prints only once. */
 export function muted<T>(work: () => T): T {
   const wasMuted = isMuted;
   isMuted = true;
@@ -129,7 +129,7 @@ export function muted<T>(work: () => T): T {
   }
 }
 
-/** The host's console reads clocks and environment variables, which cannot affect the result of a step that prints. */
+/** Exempts printing. The console reads clocks and environment variables, but that cannot affect the result of a step. */
 function allowPrinting(): readonly (() => void)[] {
   const consoleMethods = [
     "log",
@@ -211,7 +211,7 @@ function holderOf(owner: object, key: string): object | null {
   return null;
 }
 
-/** The clock of a node in a search. It notes whether somebody looks at it. Without `time` in the model, it stands still at 0. */
+/** Provides step contexts whose `now` records whether it has been read. Without `time` in the model, it is always 0. */
 export class WatchedClock {
   readonly #contexts: { -readonly [Key in keyof Context]: Context[Key] }[] = [];
   #hasLooked = false;
@@ -234,7 +234,7 @@ export class WatchedClock {
     return context;
   }
 
-  /** Whether somebody has looked since this was last asked. */
+  /** Whether `now` has been read since the last call. */
   hasLooked(): boolean {
     const hasLooked = this.#hasLooked;
     this.#hasLooked = false;
@@ -245,7 +245,10 @@ export class WatchedClock {
 /** A second, and thirty years. */
 const otherTimes = [milliseconds(1_000) + 1, milliseconds(1e12) + 1];
 
-/** Whether a step does something else when its clock shows another time. @param step asks it again at that time. */
+/**
+ * Whether a step behaves differently at a later time.
+ * @param step reruns the step at the given time.
+ */
 export function dependsOnTime<V extends Vocabulary>(
   atZero: Transition<V>,
   step: (now: number) => Transition<V>,

@@ -4,10 +4,10 @@ import { PlainDataError } from "./canonical.ts";
 import { requirePlainData } from "./plain-data.ts";
 import { requireLimits, requireModel } from "./schema.ts";
 
-/** The engine has one bit for each. */
+/** The engine uses one bit for each `sometimes` property. */
 const mostSometimes = 30;
 
-/** With more nodes there are too many ways in which their clocks can be wrong. */
+/** The number of combinations of fast and slow clocks is exponential in the number of nodes. */
 const mostDriftingNodes = 10;
 
 /** @throws RangeError that names the first invalid setting. */

@@ -2,12 +2,12 @@ import { sortedElements } from "../../protocols/properties/index.ts";
 import { cutOff, wrongLine, type Entry } from "./objects.ts";
 
 /**
- * A value of EDN, the notation of Clojure, as plain data. Keywords keep their colon, so that `:a` is not `"a"`. Lists and
- * vectors become arrays, and sets `{ "#{}": [its sorted elements] }`. Ratios, and numbers that JavaScript would round, become
- * texts.
+ * A value in EDN, Clojure's data notation, as plain data. Keywords keep their colon, so that `:a` differs from `"a"`.
+ * Lists and vectors become arrays, and a set becomes `{ "#{}": [sorted elements] }`. Ratios, and numbers that
+ * JavaScript would round, become strings.
  *
- * This is a reader of our own because messages need the line of each value: edn-data, the package that is kept up, has none, and
- * takes a file that is cut off for a whole one.
+ * The parser is custom because error messages need the line of each value. The maintained package, edn-data, does not
+ * report lines, and accepts a truncated file as complete.
  */
 export type Edn = null | boolean | number | string | readonly Edn[] | { readonly [key: string]: Edn };
 
@@ -17,13 +17,13 @@ interface Token {
 }
 
 const space = /(?:[\s,]|;[^\n]*)+/y;
-/** A text, a regular expression, a character, a bracket, a mark before a value, or a word. */
+/** Matches a string, a regular expression, a character, a bracket, a prefix such as a tag or quote, or an atom. */
 const token =
   /#?"(?:[^"\\]|\\.)*"|\\(?:[a-zA-Z\d]+|.)|#[{_(^]|#:[^\s,;"()[\]{}]*|[()[\]{}^'`]|[^\s,;"()[\]{}]+/sy;
 
 const endOf: Readonly<Record<string, string>> = { "(": ")", "[": "]", "{": "}", "#{": "}", "#(": ")" };
 
-/** The deepest nesting in a history of any format. Values are read and compared recursively. */
+/** The nesting limit for histories in any format, since values are parsed and compared recursively. */
 export const maxDepth = 1_000;
 
 export const tooDeep = (line: number): Error =>
@@ -32,7 +32,10 @@ export const tooDeep = (line: number): Error =>
     `values are nested more than ${maxDepth.toLocaleString("en")} levels deep, which is the limit`,
   );
 
-/** All values of a text; of a single list or vector, its items. @throws HistoryError */
+/**
+ * Parses all top-level values or, if there is just one list or vector, its items.
+ * @throws HistoryError
+ */
 export function readEdn(text: string): readonly Entry[] {
   const reader = new Reader(text);
   const [first, ...rest] = reader.all();
@@ -43,11 +46,11 @@ export function readEdn(text: string): readonly Entry[] {
 class Reader {
   readonly #tokens: readonly Token[];
   readonly #lastLine: number;
-  /** Where the items of the outermost lists begin. */
+  /** The line of each item of the top-level lists. */
   readonly #lines = new Map<unknown, readonly number[]>();
   #at = 0;
   #depth = 0;
-  /** The marks whose value is still being read. */
+  /** The number of prefixes whose value is still being read. */
   #marks = 0;
 
   constructor(text: string) {
@@ -68,7 +71,7 @@ class Reader {
     return (value as readonly Edn[]).map((item, nth) => ({ value: item, line: lines[nth] ?? line }));
   }
 
-  /** The next token that does not belong to a value left out with `#_`; null at the end. */
+  /** The next token, skipping values discarded with `#_`; null at the end of the input. */
   #next(): Token | null {
     for (;;) {
       const next = this.#tokens[this.#at++];
@@ -77,7 +80,7 @@ class Reader {
     }
   }
 
-  /** The value after a mark. */
+  /** Reads the value that follows a prefix. */
   #following(mark: Token): Edn {
     if (++this.#marks > maxDepth) throw tooDeep(mark.line);
     const next = this.#next();
@@ -91,14 +94,14 @@ class Reader {
     const { text, line } = from;
     if (Object.hasOwn(endOf, text)) return this.#collection(from);
     if (text === "]" || text === "}" || text === ")") throw wrongLine(line, `unmatched "${text}"`);
-    // What a value is marked with, such as ^:private, is no part of it.
+    // Metadata, such as ^:private, is not part of the value.
     if (text === "^" || text === "#^") {
       this.#following(from);
       return this.#following(from);
     }
     if (text === "'" || text === "`") return this.#following(from);
     if (text.startsWith("#:")) return inNamespace(this.#following(from), text.slice(2));
-    // A tag says what the next value is, such as #inst or #jepsen.history.Op.
+    // Tags, such as #inst or #jepsen.history.Op, are ignored.
     if (/^#[^#"]/.test(text)) return this.#following(from);
     return atom(from);
   }
@@ -176,7 +179,7 @@ function inNamespace(value: Edn, namespace: string): Edn {
   return Object.fromEntries(Object.entries(value).map(([key, held]) => [full(key), held]));
 }
 
-/** Texts as they are, and all else as data. */
+/** Returns a string unchanged, and any other value as JSON. */
 export const textOf = (value: unknown): string =>
   typeof value === "string" ? value : (JSON.stringify(value) ?? "nothing");
 

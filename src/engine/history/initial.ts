@@ -1,12 +1,11 @@
-// What an object holds before the first call of a history, which the history itself does not say.
+// Sets the initial value of an object, which a history does not record.
 import { sameData } from "../../protocols/core/index.ts";
 import type { Transaction, TransactionStep } from "../../protocols/properties/index.ts";
 import type { RecordedHistory } from "./jepsen.ts";
 import { HistoryError, type AnyCall, type AnySpecification } from "./objects.ts";
 
 /**
- * The history, with a register or every key beginning at `value`.
- *
+ * The same history, with the register or every key initialised to `value`.
  * @throws HistoryError if its object does not hold single values.
  */
 export function withInitial(history: RecordedHistory, value: unknown): RecordedHistory {
@@ -26,13 +25,13 @@ export function withInitial(history: RecordedHistory, value: unknown): RecordedH
   const beginning = (keys: readonly string[]): object => Object.fromEntries(keys.map((key) => [key, value]));
   if (specification.partition !== undefined)
     return { ...history, specification: { ...specification, initial: (key) => beginning([key]) } };
-  // The shortcut for transactions of several steps assumes empty keys.
+  // The shortcut for multi-step transactions assumes that all keys start empty.
   const { shortcut: _, ...searched } = specification;
   const state = beginning(calls.flatMap(stepsOf).map(([, key]) => key));
   return { ...history, specification: { ...searched, initial: () => state } };
 }
 
-/** A value that the call saw although no call writes it and the object does not begin with it; null if there is none. */
+/** A value that this call read although it is neither written by any call nor the initial value; null if there is none. */
 export function unwrittenValue(history: RecordedHistory, call: AnyCall): { readonly value: unknown } | null {
   if (!holdsValues(history)) return null;
   const { specification, calls } = history;
@@ -68,7 +67,7 @@ interface Operation extends Partial<Transaction> {
   readonly expected?: unknown;
 }
 
-/** Any call as the steps of a transaction: what it has read, and what it may have written. */
+/** Expresses any call as a transaction: the values that it read, and those that it may have written. */
 function stepsOf(call: AnyCall): readonly TransactionStep[] {
   const { steps, kind, key = "", value = null, expected } = call.operation as Operation;
   const result = call.returnedAt === null ? null : call.result;

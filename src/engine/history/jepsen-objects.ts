@@ -17,7 +17,7 @@ interface JepsenObject {
   readonly judged: (operations: readonly Recorded[]) => Omit<Judged, "object">;
 }
 
-/** What the operations of a history have in common determines the object. */
+/** The built-in objects. A history is checked against the first that supports all its operations. */
 const objects: readonly JepsenObject[] = [
   { name: "a register", kinds: ["read", "write", "cas"], judged: () => registers },
   { name: "a map of texts", kinds: ["get", "put", "append", "delete", "cas"], judged: () => texts },
@@ -27,10 +27,13 @@ const objects: readonly JepsenObject[] = [
   { name: "transactions", kinds: ["txn"], judged: transactionsIn },
 ];
 
-/** @throws HistoryError for operations that no object has, or that belong to several. */
+/**
+ * Infers the object from the operations of a history.
+ * @throws HistoryError if no single object supports them all.
+ */
 export function judgedAs(operations: readonly Recorded[]): Judged {
   const used = [...new Set(operations.map(({ f }) => f))];
-  // Of a set to which nothing was added, only what its reads return tells that it is one.
+  // A history with only reads is recognised as a set by the values that they return.
   const sign = used.join() === "read" && operations.some(({ end }) => isSet(end?.value)) ? ["add"] : [];
   const object = objects.find(({ kinds }) => [...used, ...sign].every((f) => kinds.includes(f)));
   if (object !== undefined) return { object: object.name, ...object.judged(operations) };
@@ -60,7 +63,7 @@ interface Keyed {
 const keyOf = ({ key }: Recorded): { readonly key?: string } =>
   key === undefined ? {} : { key: textOf(key) };
 
-/** An object for each key. Its words say which one: `read (key 7) → 3`. */
+/** Makes one independent object per key, and adds the key to descriptions: `read (key 7) → 3`. */
 function byKey<State, Operation extends object, Result>(
   specification: SequentialSpecification<State, Operation, Result>,
 ): AnySpecification {
@@ -82,12 +85,12 @@ const registers: Omit<Judged, "object"> = {
 };
 
 const texts: Omit<Judged, "object"> = {
-  // Missing texts are empty, as in the tests of Porcupine.
+  // A missing key reads as the empty string, as in Porcupine's tests.
   specification: { ...keyValueMap, initial: () => "" } as object as AnySpecification,
   effectsOf(recorded) {
     const { f, key, line } = recorded;
     if (key === undefined) throw wrongLine(line, `the operation ${f} needs a :key`);
-    // So a text that was deleted is empty, too.
+    // For the same reason, deleting a key is writing the empty string.
     if (f === "delete") return registers.effectsOf({ ...recorded, f: "put", value: "" });
     return registers
       .effectsOf(recorded)
@@ -170,7 +173,8 @@ const queues: Omit<Judged, "object"> = {
       return [{ operation: { kind: f, ...queue, item: valueOf(recorded) }, ...resultOf(recorded) }];
     const operation = { kind: "dequeue", ...queue };
     if (f === "dequeue") return [{ operation, ...resultOf(recorded) }];
-    // A drain takes one item after the other, until there is none. How many it took before it was lost is unknown.
+    // A drain dequeues until the queue is empty. If it did not complete, the number of items that it removed is
+    // unknown.
     if (end === null)
       throw wrongLine(
         recorded.line,
@@ -179,7 +183,7 @@ const queues: Omit<Judged, "object"> = {
     const items = elementsOf(readIn(f, end));
     if (items === null) throw wrongLine(end.line, `a drain must return a list; got ${textOf(end.value)}`);
     const results = [...items, null];
-    // If nothing else happened meanwhile, their order is known.
+    // If no other operation overlaps the drain, the order of its dequeues is known.
     const isAlone = end.at === recorded.at + 1;
     return results.map((result, nth) => {
       const from = recorded.at + nth / results.length;

@@ -12,34 +12,34 @@ import {
   type Recorded,
 } from "./objects.ts";
 
-/** An operation of a Jepsen history: the invocation of a call, or its end. */
+/** One entry of a Jepsen history: the invocation or the completion of a call. */
 interface Operation {
   readonly line: number;
-  /** Null if it names none: then each end belongs to the invocation before it. */
+  /** Null if the history has no processes. Each completion then belongs to the preceding invocation. */
   readonly process: number | null;
   readonly type: "invoke" | "ok" | "fail" | "info";
   readonly f: string;
-  /** Undefined if it has none. */
+  /** Undefined if the entry has no `:value`. */
   readonly value: unknown;
   readonly key: unknown;
 }
 
-/** A history that somebody has recorded, and what it is judged by. */
+/** A recorded history, with the specification against which it is checked. */
 export interface RecordedHistory {
-  /** What it is judged as: "a register". */
+  /** The kind of object, such as "a register". */
   readonly object: string;
-  /** The calls that have happened, or may have. */
+  /** The calls that took effect, or may have. */
   readonly calls: readonly AnyCall[];
   readonly specification: AnySpecification;
-  /** How many calls failed: they have never happened. */
+  /** The number of calls that ended with `:fail`, and so did not take effect. */
   readonly failed: number;
-  /** What the nemesis did. */
+  /** The faults that Jepsen's nemesis injected. */
   readonly faults: readonly Fault[];
-  /** Whether a specification of the user's own judges it. */
+  /** Whether it is checked against a specification that the user supplied. */
   readonly isOwn: boolean;
 }
 
-/** A call before it is known what kind of object it is about. */
+/** A call before the kind of object has been inferred. */
 interface RawCall {
   readonly process: Operation["process"];
   readonly invokedAt: number;
@@ -49,7 +49,9 @@ interface RawCall {
 }
 
 /**
- * @param own - judges the operations `{ kind, value, key }`, whose results are the values with which they end.
+ * Pairs the invocations and completions of a Jepsen history into calls.
+ * @param own a custom specification for operations of the form `{ kind, value, key }`, whose results are their
+ *   completion values.
  * @throws HistoryError
  */
 export function readJepsen(entries: readonly Entry[], own?: AnySpecification): RecordedHistory {
@@ -140,19 +142,19 @@ const judgedBy = (specification: AnySpecification): Judged => ({
   ],
 });
 
-/** What a specification without words of its own calls an operation: `push 2 → ok`. */
+/** The default description of an operation, such as `push 2 → ok`. */
 function describeOperation(operation: unknown, observed: { readonly result: unknown } | null): string {
   const { kind, key, value } = operation as { readonly [field: string]: unknown };
   const parts = [kind, key, value].filter((part) => part !== undefined && part !== null);
   const asked = parts.map(wordsOf).join(" ");
-  // Jepsen repeats the value of an operation that went well.
+  // Jepsen repeats the argument as the value of a successful write, which is not worth showing.
   const isNews = observed !== null && !sameData(observed.result, value);
   return isNews ? `${asked} → ${wordsOf(observed.result)}` : asked;
 }
 
 const wordsOf = (value: unknown): string => (typeof value === "string" ? value : brief(value));
 
-/** jepsen.independent puts a key before each value: [key value]. */
+/** Unwraps the [key value] pairs that jepsen.independent uses in place of values. */
 function withKeys(calls: readonly RawCall[]): readonly RawCall[] {
   const values = calls.flatMap(({ recorded: { f, value, end } }) =>
     [value, end?.value].flatMap((held) => (held === undefined || held === null ? [] : [{ f, held }])),
@@ -184,7 +186,7 @@ function operationIn({
     fieldOf(entry, name),
   );
   if (nameIn(process) === "nemesis") return { strike: { f: nameIn(f), value } };
-  // Elle's histories name no operation: all are transactions.
+  // Elle's histories have no :f, because every operation is a transaction.
   const named = f === undefined && isTransaction(value) ? "txn" : f;
   const missing = Object.entries({ type, f: named }).filter(([, held]) => held === undefined);
   if (missing.length > 0) {
@@ -204,7 +206,7 @@ function operationIn({
 const types = ["invoke", "ok", "fail", "info"] as const;
 const example = "{:process 0, :type :invoke, :f :read, :value nil}";
 
-/** Written as a keyword, with or without a namespace, or as a text. */
+/** Looks up a field whose name is a keyword, with or without a namespace, or a string. */
 function fieldOf(entry: object, name: string): unknown {
   const fields = Object.entries(entry);
   const spellings = [`:${name}`, name];
@@ -218,12 +220,12 @@ const quoted = (value: unknown): string => {
   return text.length <= 40 ? text : `${text.slice(0, 40)}…`;
 };
 
-/** The end of a line such as `INFO jepsen.util - 3 :ok :read 4`. */
+/** Matches the end of a log line such as `INFO jepsen.util - 3 :ok :read 4`. */
 const logged = /(?:^|\s)(\d+|:nemesis)\s+:(invoke|ok|fail|info)\s+:([\w-]+)(?:\s+(\S.*))?$/;
 
 export const isLog = (text: string): boolean => new RegExp(logged, "m").test(text);
 
-/** The operations in a log. Its other lines are no part of the history. */
+/** Extracts the operations from a Jepsen log, ignoring all other lines. */
 export const readLog = (text: string): readonly Entry[] =>
   text.split("\n").flatMap((row, index): readonly Entry[] => {
     const [, process, type, f, rest = "nil"] = logged.exec(row.trimEnd()) ?? [];
@@ -237,7 +239,7 @@ export const readLog = (text: string): readonly Entry[] =>
   });
 
 export function valueIn(text: string, line: number): unknown {
-  // A list of one value, so that an array stays one.
+  // Wrap the value in a vector, because `readEdn` unwraps a single top-level vector.
   const [first, ...others] = readEdn(`[${text}\n]`);
   if (first === undefined || others.length > 0) throw wrongLine(line, `${text} is not a single value`);
   return first.value;
@@ -256,7 +258,7 @@ export interface NemesisLine {
   readonly value: unknown;
 }
 
-/** What ends a fault; `start-clock-skew` is ended by `stop-clock-skew`. */
+/** The nemesis operations that end a fault. For example, `stop-clock-skew` ends `start-clock-skew`. */
 const endsOf = (f: string): readonly string[] => ends.get(f) ?? [f.replace(/^start(?=-|$)/, "stop")];
 
 const ends = new Map([
@@ -265,7 +267,7 @@ const ends = new Map([
   ["partition", ["heal", "stop"]],
 ]);
 
-/** What the nemesis did, from its first line to its second: Jepsen writes one when it begins, and one when it is done. */
+/** An action of the nemesis. Jepsen logs one line when it starts and another when it completes. */
 interface NemesisAction extends Omit<NemesisLine, "at"> {
   readonly from: number;
   readonly to: number | null;

@@ -11,11 +11,11 @@ export type { AnySpecification };
 
 export type AnyCall = Call<unknown, unknown>;
 
-/** The objects whose histories can be judged. */
+/** The objects that the native history format supports. */
 export const objectNames = ["ledger", "key-value", "register"] as const;
 export type ObjectName = (typeof objectNames)[number];
 
-/** What an object does when its clients use it one after the other. */
+/** The sequential specification of an object. */
 export function specificationOf(object: ObjectName, calls: readonly AnyCall[] = []): AnySpecification {
   switch (object) {
     case "ledger":
@@ -27,7 +27,7 @@ export function specificationOf(object: ObjectName, calls: readonly AnyCall[] = 
   }
 }
 
-/** Each account is an object of its own, unless something concerns several: that takes much longer to judge. */
+/** Checks each account separately, which is much faster, unless some operation spans several accounts. */
 function ledgerFor(calls: readonly AnyCall[]): object {
   const spansAccounts = calls.some(({ operation }) => !("account" in (operation as BookOperation)));
   if (spansAccounts) return accountBook;
@@ -37,40 +37,43 @@ function ledgerFor(calls: readonly AnyCall[]): object {
   };
 }
 
-/** An operation of Jepsen, with the values of its invocation and, if it ended with `:ok`, of its end. */
+/** A Jepsen operation, with the value of its invocation and, if it completed with `:ok`, of its completion. */
 export interface Recorded {
   readonly line: number;
-  /** The place of the operation in the history. */
+  /** The index of the invocation in the history. */
   readonly at: number;
   readonly f: string;
-  /** Undefined if it has none. */
+  /** Undefined if the invocation has no `:value`. */
   readonly value: unknown;
   readonly key?: unknown;
   readonly end: { readonly line: number; readonly at: number; readonly value: unknown } | null;
 }
 
-/** How the operations of one object are judged. */
+/** How to check the operations of one kind of object. */
 export interface Judged {
-  /** What the history is judged as: "a register". */
+  /** The kind of object, such as "a register". */
   readonly object: string;
   readonly specification: AnySpecification;
-  /** An operation may stand for several. */
+  /** Translates a recorded operation into operations of the specification. A drain, for example, becomes several. */
   readonly effectsOf: (operation: Recorded) => readonly Effect[];
 }
 
-/** `result` is that of a call which has returned. The times are those of the recorded operation, unless it says others. */
+/**
+ * An operation of the specification, with its result if the call returned. It inherits the recorded times unless it
+ * sets its own.
+ */
 interface Effect {
   readonly operation: unknown;
   readonly result?: unknown;
 }
 
-/** A value of a file, and the line on which it begins. */
+/** A parsed value and the line on which it begins. */
 export interface Entry {
   readonly value: unknown;
   readonly line: number;
 }
 
-/** The message says which line is wrong, and why. */
+/** A history file is invalid. The message gives the line and the reason. */
 export class HistoryError extends Error {
   override readonly name = "HistoryError";
 }
@@ -78,7 +81,7 @@ export class HistoryError extends Error {
 export const wrongLine = (line: number, why: string, cause?: unknown): HistoryError =>
   new HistoryError(`Line ${line}: ${why}.`, { cause });
 
-/** For a file that is cut off in the middle of the value that begins on this line. */
+/** The error for a file that ends in the middle of the value that begins on `line`. */
 export function cutOff(line: number, lastLine: number): HistoryError {
   const advice = line === lastLine && line > 1 ? " If you delete this line, the rest can be checked." : "";
   return new HistoryError(

@@ -14,10 +14,9 @@ import { isLog, readJepsen, readLog, valueIn, type RecordedHistory } from "./jep
 import { formatList } from "../../text/index.ts";
 
 /**
- * Reads a history: our own format, Jepsen's operations in EDN or JSON, or a log in which Jepsen has printed them, such as
- * those in Porcupine's tests. Values may follow each other or stand in one list, and each may take several lines.
- *
- * @param own - judges the history in place of the objects that are known.
+ * Parses a history in the native format, as Jepsen operations in EDN or JSON, or as a Jepsen log such as those in
+ * Porcupine's tests. Values may be top-level or inside a single list, and may span several lines.
+ * @param own a custom specification to use instead of the built-in objects.
  * @throws HistoryError
  */
 export function readHistory(text: string, own?: AnySpecification): RecordedHistory {
@@ -56,7 +55,7 @@ function entriesOf(text: string): readonly Entry[] {
   return isLog(text) ? readLog(text) : readEdn(text);
 }
 
-/** A map whose first key is followed by a colon, which EDN has only at the beginning of a keyword. */
+/** Recognises JSON by the colon after the first key. In EDN, a colon only starts a keyword. */
 const isJson = /^\s*(?:\[\s*)?\{\s*"(?:[^"\\]|\\.)*"\s*:(?:\s|["[{\d-]|(?:true|false|null)\b)/;
 
 const isOwn = ({ value }: Entry): boolean =>
@@ -65,8 +64,8 @@ const isOwn = ({ value }: Entry): boolean =>
   ["format", "object", "client", "operation"].some((key) => key in value);
 
 /**
- * Why an order of the calls proves nothing, in one sentence; null if it does: then a call has returned a result that
- * another order could contradict.
+ * Explains why a history is trivially linearizable. Returns null if some call returned a result that constrains the
+ * order.
  */
 export function nothingToJudge({ calls, failed, isOwn }: RecordedHistory): string | null {
   if (calls.length === 0) {
@@ -78,7 +77,7 @@ export function nothingToJudge({ calls, failed, isOwn }: RecordedHistory): strin
   return isTelling ? null : "no call of the history has read anything";
 }
 
-/** Whether it returns the same whatever was there before. */
+/** Whether an operation's result is independent of the object's state. */
 function isSilent(operation: unknown): boolean {
   const { kind, steps = [] } = operation as { readonly kind?: string; readonly steps?: readonly unknown[][] };
   if (kind === undefined) return steps.every(([step]) => step !== "r");
@@ -86,8 +85,7 @@ function isSilent(operation: unknown): boolean {
 }
 
 /**
- * All values of a text: JSON lines, values over several lines, or the items of a single array.
- *
+ * Parses JSON Lines, a sequence of multi-line values, or the items of a single array.
  * @throws HistoryError
  */
 function readJson(text: string): readonly Entry[] {
@@ -103,10 +101,10 @@ interface Piece {
   readonly line: number;
 }
 
-/** White space, a comma between two values, a line break, a text, a bracket, or other signs. */
+/** Matches whitespace, a line break, a comma, a string, a bracket, or a run of other characters. */
 const token = /[^\S\n]+|\n|,|"(?:[^"\\]|\\.)*"|[[{]|[\]}]|[^\s,"[\]{}]+/sy;
 
-/** The values that follow each other in a text, still as text. */
+/** Splits the input into the source text of its top-level values. */
 function piecesOf(text: string, firstLine: number): readonly Piece[] {
   const pieces: Piece[] = [];
   const lastLine = firstLine + text.trimEnd().split("\n").length - 1;
@@ -140,16 +138,16 @@ function valueOf({ text, line }: Piece): unknown {
   }
 }
 
-/** Numbers that JavaScript would round stay texts: two of them may differ in the last digit. */
+/** A reviver that keeps unsafe integers as strings, because rounding could make two different ones equal. */
 const exact = (_: string, value: unknown, context?: { readonly source?: string }): unknown =>
   typeof value === "number" && Number.isInteger(value) && !Number.isSafeInteger(value)
     ? (context?.source ?? value)
     : value;
 
-/** The first value of a file in the lab's own format; each one after it is a call. */
+/** The first value of a file in the native format. Every later value is a call. */
 export interface Header {
   readonly format: "paxoslab-history";
-  /** One of {@link objectNames}, or the name of a specification that the reader must bring. */
+  /** One of {@link objectNames}, or the name of a custom specification that must be supplied when reading. */
   readonly object: string;
   /** The unit of times. */
   readonly unit: "µs";
@@ -162,7 +160,7 @@ export function formatHistory(object: string, calls: readonly AnyCall[]): string
 }
 
 /**
- * @param isOwnObject - the file may name any object, and its operations may be any data.
+ * @param isOwnObject whether a custom specification is in use, which allows any object name and any operations.
  * @throws HistoryError
  */
 function readOwnFormat(
@@ -217,7 +215,7 @@ function requireKnown(operation: unknown, object: ObjectName, line: number): voi
     throw wrongLine(line, `the operation ${String(kind)} has no ${formatList(missing, "or")}`);
 }
 
-/** What each operation needs besides its kind. */
+/** The required fields of each operation, besides `kind`. */
 const fieldsOf: Readonly<Record<ObjectName, Readonly<Record<string, readonly string[]>>>> = {
   ledger: {
     open: ["account", "amount"],

@@ -32,7 +32,7 @@ export function transactionsIn(operations: readonly Recorded[]): Omit<Judged, "o
 export const isTransaction = (value: unknown): value is readonly (readonly unknown[])[] =>
   Array.isArray(value) && value.length > 0 && value.every((step) => Array.isArray(step) && step.length === 3);
 
-/** As Elle writes them, and Knossos. */
+/** The step names used by Elle and by Knossos. */
 const stepKinds: ReadonlyMap<string, TransactionStep[0]> = new Map([
   ["append", "append"],
   ["r", "r"],
@@ -54,7 +54,7 @@ function stepsIn(value: unknown, line: number): readonly TransactionStep[] {
         line,
         `a step of a transaction must be :append, :r (read) or :w (write); got ${textOf(name)}`,
       );
-    // An empty list is as good as none.
+    // Reading an empty list is the same as reading a missing key.
     return [kind, textOf(key), Array.isArray(held) && held.length === 0 && kind !== "append" ? null : held];
   });
 }
@@ -63,8 +63,8 @@ type Held = Readonly<Record<string, unknown>>;
 type Transactions = SequentialSpecification<Held, Transaction, readonly TransactionStep[]>;
 
 /**
- * A multi-register of Knossos begins with values that its history does not say. So each key may begin with any value that
- * somebody has read while no write of the key had ended.
+ * A Knossos multi-register starts with values that its history does not record. Each key may therefore start with any
+ * value that was read before the first write of that key completed.
  */
 function beginningAsRead(specification: Transactions, operations: readonly Recorded[]): Transactions {
   const first = firstValues(operations);
@@ -90,7 +90,7 @@ function beginningAsRead(specification: Transactions, operations: readonly Recor
   };
 }
 
-/** By key, with what it may have begun. */
+/** The possible initial values of each key. */
 function firstValues(operations: readonly Recorded[]): ReadonlyMap<string, readonly unknown[]> {
   const steps = operations.flatMap(({ at, value, end }) => {
     const told = end?.value ?? value;
@@ -98,7 +98,7 @@ function firstValues(operations: readonly Recorded[]): ReadonlyMap<string, reado
     const until = end?.at ?? Infinity;
     return told.map(([name, key, held]) => ({ kind: nameIn(name), key: textOf(key), held, from: at, until }));
   });
-  /** When a key was written at the latest, and when each of its values was written at the earliest. */
+  /** The earliest completion of a write to each key, and the earliest invocation of a write of each value. */
   const ended = new Map<string, number>();
   const begun = new Map<unknown, number>();
   for (const { kind, key, held, from, until } of steps) {

@@ -28,12 +28,12 @@ export interface Alarm extends Breaches {
   /** The node that noticed. */
   readonly observer: NodeId;
   readonly raisedAt: Time;
-  /** Null while it lasts. */
+  /** Null while the alarm is active. */
   readonly clearedAt: Time | null;
   readonly why: "the rule is kept again" | "it no longer asks" | null;
 }
 
-/** A period in which a node asked others, and so could detect silent nodes. */
+/** A period during which a node was sending requests, and so could detect unresponsive nodes. */
 export interface ObservationPeriod {
   readonly observer: NodeId;
   readonly from: Time;
@@ -49,8 +49,8 @@ export interface AlarmReport {
 
 export interface AlarmOptions {
   /**
-   * How long an answer may take before its node counts as silent. By default 150 ms, three heartbeats of Multi-Paxos.
-   * It must be longer than the time from one question to the next.
+   * The timeout after which a node that has not replied counts as unresponsive. The default is 150 ms, or three
+   * Multi-Paxos heartbeats. It must be longer than the interval between requests.
    */
   readonly within?: Duration;
 }
@@ -71,14 +71,14 @@ interface Observer {
   readonly node: NodeId;
   readonly since: Time;
   lastAsked: Time;
-  /** Since when it has waited for an answer of each node. */
+  /** For each node, the time of the oldest unanswered request to it. */
   readonly waiting: Map<NodeId, Time>;
   silent: NodeSet;
-  /** By rule. */
+  /** The active alarm for each rule. */
   readonly open: (Alarm | null)[];
 }
 
-/** When to check whether the node has answered or, if null, whether the observer still asks. */
+/** When to check whether `node` has replied or, if it is null, whether the observer is still sending requests. */
 interface Deadline {
   readonly at: Time;
   readonly observer: Observer;
@@ -86,10 +86,10 @@ interface Deadline {
 }
 
 /**
- * Detects, for every node that asks others something, which nodes do not answer in time, and applies the alarm rules.
- * Uses only what that node can see: its messages and its clock.
+ * A timeout-based failure detector for every node that sends requests, with the alarm rules applied to its output. It
+ * uses only what that node can see: its own messages and its clock.
  *
- * A node that asks nothing, such as a follower, detects nothing. After a crash or pause, a node starts again.
+ * A node that sends no requests, such as a follower, detects nothing. A crash or pause resets a node's detector.
  */
 export class AlarmMonitor<V extends Vocabulary> {
   readonly #lens: MonitoringLens<V>;
@@ -126,7 +126,10 @@ export class AlarmMonitor<V extends Vocabulary> {
     }
   };
 
-  /** All alarms so far. @param until - a later moment than that of the last event, if the run went on without any. */
+  /**
+   * All alarms so far.
+   * @param until the end of the run, if that is later than the last event.
+   */
   report(until: Time = this.#now): AlarmReport {
     this.#pass(until);
     const observers = [...this.#observers.values()];
@@ -139,7 +142,7 @@ export class AlarmMonitor<V extends Vocabulary> {
     };
   }
 
-  /** Handles the deadlines before this time. An answer exactly at its deadline is in time. */
+  /** Processes the deadlines before this time. A reply that arrives exactly at its deadline is on time. */
   #pass(at: Time): void {
     for (;;) {
       const due = this.#deadlines.peek();
@@ -262,16 +265,19 @@ function explains(danger: ActualBreach, { observer, raisedAt, clearedAt }: Alarm
 
 const end = (...times: readonly (Time | null)[]): Time => Math.min(...times.map((time) => time ?? Infinity));
 
-/** What the two rules say when so many nodes answer. */
+/** A comparison of the two rules for a given number of responsive nodes. */
 export interface RuleRow {
   readonly responsive: number;
   readonly shareAlarms: boolean;
   readonly distance: QuorumDistance;
-  /** `cries wolf`: it alarms although more nodes may fail; `sleeps`: it does not, although none may. */
+  /** The accuracy of the percentage rule: `cries wolf` is a false alarm, and `sleeps` is a missed one. */
   readonly share: "right" | "cries wolf" | "sleeps";
 }
 
-/** The rule of thumb against the distance from a quorum, from all nodes answering to none; the first so many answer. */
+/**
+ * Compares the percentage rule with the distance from a quorum, as the acceptors fail one by one from the last to the
+ * first.
+ */
 export function compareRules(quorums: QuorumSystem, percent = 60): readonly RuleRow[] {
   const { acceptors } = quorums;
   const rule = shareResponsive(quorums, percent);

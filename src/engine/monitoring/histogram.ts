@@ -2,14 +2,14 @@ import { Float64Histogram } from "hdr-histogram-js";
 import type { Duration } from "../../protocols/core/index.ts";
 
 /**
- * How durations are distributed, with relative errors of less than one in a thousand at any magnitude, in memory that
- * does not grow with their number. (Tene's HDR histogram, with three significant digits.)
+ * A histogram of durations with a relative error below 0.1% at any magnitude, whose size does not depend on the number
+ * of samples (Tene's HDR histogram, with three significant digits).
  */
 export class DurationHistogram {
   readonly #counts: Float64Histogram;
 
   constructor() {
-    // Values from 1 µs, in buckets for as much as was recorded so far.
+    // The resolution is 1 µs, and the range grows with the recorded values.
     this.#counts = new Float64Histogram(1, 2, 3);
     this.#counts.autoResize = true;
   }
@@ -51,7 +51,7 @@ export interface Distribution {
   readonly p99: Duration;
   readonly p999: Duration;
   readonly max: Duration;
-  /** Those that hold something, from the shortest duration to the longest. */
+  /** The non-empty buckets, in ascending order of duration. */
   readonly buckets: readonly Bucket[];
 }
 
@@ -98,7 +98,7 @@ function bucketsOf(counts: Float64Histogram): readonly Bucket[] {
   const recorded = counts.recordedValuesIterator;
   recorded.reset();
   while (recorded.hasNext()) {
-    // The library fills in one and the same object again and again.
+    // The iterator reuses one object, so copy its fields.
     const { valueIteratedTo: upTo, countAtValueIteratedTo: count } = recorded.next();
     buckets.push({ upTo, count });
   }

@@ -7,22 +7,22 @@ import type { Served } from "../sim/index.ts";
  * reported as ballots, and a leaderless protocol reports no leaders.
  */
 export interface MonitoringLens<V extends Vocabulary> {
-  /** Which sets of nodes are enough: for progress in the log and for the alarm. */
+  /** The quorum system, which is used to log progress towards a quorum and to evaluate alarm rules. */
   readonly quorums: QuorumSystem;
-  /** What a client wants, by asking this of this node. */
+  /** The proposal that a client makes by sending this request to this node. */
   readonly asked: (request: V["request"], node: number) => Proposal | null;
-  /** Which proposal comes to its end when this node decides this. */
+  /** The proposal that this decision of this node completes. */
   readonly settled: (decision: V["decision"], node: number) => Proposal | null;
   readonly kind: (message: V["message"]) => string;
-  /** Whether the message is a question or an answer. Missing answers reveal silent nodes. */
+  /** Classifies a message as a request (`question`) or a reply (`answer`). Missing replies reveal unresponsive nodes. */
   readonly part: (message: V["message"]) => "question" | "answer" | null;
-  /** By sending it, a node goes through phase 1 of this ballot. */
+  /** The ballot for which the sender of this message is running phase 1. */
   readonly campaign: (message: V["message"]) => Ballot | null;
-  /** By sending it, a node shows that it leads this ballot. */
+  /** The ballot that the sender of this message leads. */
   readonly leads: (message: V["message"]) => Ballot | null;
-  /** A node that sets this timer does not lead. */
+  /** Whether setting this timer shows that a node is not the leader. */
   readonly isFollowersTimer: (timer: V["timer"]) => boolean;
-  /** Whether a message sent when this timer rings has been sent before, and was not answered. */
+  /** Whether a message that is sent when this timer fires is a retransmission. */
   readonly isRepeat: (message: V["message"], timer: V["timer"]) => boolean;
   readonly vote: (message: V["message"]) => Vote | null;
   /** Whether a node votes for its own ballots without a message. */
@@ -31,13 +31,13 @@ export interface MonitoringLens<V extends Vocabulary> {
 }
 
 /**
- * A session has one proposal at a time under way and numbers them upwards: asking for the same one again is no new
- * proposal, and asking for the next one gives up the one before.
+ * A client's proposal. A session has one proposal in flight at a time, with increasing sequence numbers. Repeating a
+ * number is a retry, and using a higher one abandons the previous proposal.
  */
 export interface Proposal {
   readonly session: number;
   readonly sequence: number;
-  /** What is proposed, where proposals exclude each other: if another value is chosen, this one has failed. */
+  /** The proposed value, if proposals compete. The proposal fails if another value is chosen. */
   readonly value?: unknown;
 }
 
@@ -45,17 +45,17 @@ export interface Proposal {
 export interface Vote {
   readonly phase: 1 | 2;
   readonly ballot: Ballot;
-  /** The place in a log; null if the vote is not about one. */
+  /** The log index; null if the vote is not for a particular slot. */
   readonly slot: number | null;
 }
 
 export interface Refusal {
   readonly ballot: Ballot;
-  /** The higher one that stands in its way. */
+  /** The higher ballot that the acceptor has promised. */
   readonly promised: Ballot;
 }
 
-/** When an input reached its node, which may have had other work to do first. */
+/** The time at which an input reached its node, before any queueing and processing. */
 export function reachedAt({ at, work = 0, waited = 0 }: { readonly at: Time } & Partial<Served>): Time {
   return at - work - waited;
 }

@@ -9,22 +9,22 @@ export const levels = { debug: 20, info: 30, warn: 40, error: 50 } as const;
 
 export type Level = keyof typeof levels;
 
-/** One line of a log. `level`, `time`, `name` and `msg` are the fields that every reader of pino's logs knows. */
+/** One log record. `level`, `time`, `name` and `msg` are pino's standard fields. */
 export interface LogRecord {
   readonly level: (typeof levels)[Level];
   /** Virtual time in milliseconds since the run began. */
   readonly time: number;
   /** The name of the node; `network` for events of no node. */
   readonly name: string;
-  /** The number of the node; not there for the network. */
+  /** The node id; missing for network events. */
   readonly node?: number;
-  /** What happened, as fixed words to search for. */
+  /** The kind of event, as a fixed string to search for. */
   readonly event: string;
-  /** What it is about, as the event has it. Ballots are text: `2.1` is round 2 of node 1. */
+  /** The following fields are present where they apply. A ballot is formatted with `formatBallot`. */
   readonly ballot?: string;
   readonly slot?: number;
   readonly phase?: 1 | 2;
-  /** Progress towards a quorum: how many votes there are, and of how many in all one could be complete. */
+  /** Progress towards a quorum: the votes received, and the total needed. */
   readonly got?: number;
   readonly needs?: number;
   readonly session?: number;
@@ -37,11 +37,11 @@ export interface LogRecord {
   readonly msg: string;
 }
 
-/** What a record says besides when and where. */
+/** A log record without its time and node. */
 type Entry = Omit<LogRecord, "level" | "time" | "name" | "node"> & { readonly severity: Level };
 
 export interface LogOptions {
-  /** The least severe records to be kept. By default `info`. */
+  /** The minimum severity to include. The default is `info`. */
   readonly level?: Level;
   /** Alarms of this run, to include in the log. */
   readonly alarms?: AlarmReport;
@@ -86,7 +86,7 @@ interface TimedEntry {
   readonly entry: Entry;
 }
 
-/** Every alarm when it is raised, when what it is about changes, and when it is over. */
+/** An entry each time an alarm is raised, changes or is cleared. */
 function alarmEntries({ alarms }: AlarmReport): readonly TimedEntry[] {
   return alarms.flatMap((alarm) => [...raised(alarm), ...cleared(alarm)]);
 }
@@ -106,7 +106,7 @@ function cleared({ observer: node, raisedAt, clearedAt: at, rule, why }: Alarm):
   return [{ at, node, entry: { severity: "info", event: "alarm over", rule, took: lasted / 1_000, msg } }];
 }
 
-/** Says of each event what a log has to say of it, in the terms of the lens. */
+/** Turns trace events into log entries, using a protocol's monitoring adapter. */
 class LogFormatter<V extends Vocabulary> {
   readonly #lens: MonitoringLens<V>;
   readonly #proposals = new Proposals();

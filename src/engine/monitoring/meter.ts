@@ -22,7 +22,7 @@ export interface Metrics {
 
 /** Options for computing the metrics of a run. */
 export interface MeterOptions {
-  /** How long a window of {@link AnswerMetrics} is. By default 50 ms. */
+  /** The window length for {@link AnswerMetrics}. The default is 50 ms. */
   readonly window?: Duration;
 }
 
@@ -43,8 +43,8 @@ export function measure<V extends Vocabulary>(
 }
 
 /**
- * Takes the metrics of a run, event by event, in constant time each. To watch a run whose trace is not kept, give its
- * `observe` to the simulator as observer.
+ * Computes the metrics of a run incrementally, in constant time per event. For a run whose trace is not kept, pass
+ * `observe` to the simulator as its observer.
  */
 export class Meter<V extends Vocabulary> {
   readonly #lens: MonitoringLens<V>;
@@ -54,7 +54,7 @@ export class Meter<V extends Vocabulary> {
   readonly #answers: Answers;
   readonly #campaigns = new Map<NodeId, Ballot>();
   #now: Time = 0;
-  /** The timer whose ringing the current step answers. */
+  /** The timer that triggered the current step, if any. */
   #cause: V["timer"] | null = null;
 
   constructor(lens: MonitoringLens<V>, { window = milliseconds(50) }: MeterOptions = {}) {
@@ -108,7 +108,10 @@ export class Meter<V extends Vocabulary> {
     return this.#leaders.current?.node ?? null;
   }
 
-  /** The metrics so far. @param until - a later moment than that of the last event, if the run went on without any. */
+  /**
+   * The metrics so far.
+   * @param until the end of the run, if that is later than the last event.
+   */
   metrics(until: Time = this.#now): Metrics {
     return {
       until,
@@ -137,18 +140,18 @@ export class Meter<V extends Vocabulary> {
 
 /** Answers to clients over time: the availability that clients see. */
 export interface AnswerMetrics {
-  /** How long a window is. */
+  /** The length of a window. */
   readonly window: Duration;
   /** How many proposals succeeded in each window, from time 0 to the last that had one. */
   readonly perWindow: readonly number[];
-  /** The longest time without an answer, between two of them; null if there were not two. */
+  /** The longest gap between two answers; null if there were fewer than two. */
   readonly longestSilence: Silence | null;
 }
 
 export interface Silence {
-  /** The last answer before. */
+  /** The time of the answer before the gap. */
   readonly from: Time;
-  /** The first answer after. */
+  /** The time of the answer after the gap. */
   readonly to: Time;
 }
 
@@ -182,23 +185,22 @@ class Answers {
 export interface MessageMetrics {
   /** By kind. */
   readonly kinds: Readonly<Record<string, MessageCounts>>;
-  /** Messages sent again because there was no answer. */
+  /** The number of retransmissions. */
   readonly repeated: number;
-  /** Ballots for which some node went through phase 1, or tried to. */
+  /** The number of ballots for which a node started phase 1. */
   readonly campaigns: number;
 }
 
 export interface MessageCounts {
   readonly sent: number;
-  /** One that the network doubles is delivered twice. */
+  /** A duplicated message counts twice. */
   readonly delivered: number;
   readonly dropped: number;
 }
 
-/** What an event does to a message. */
 type Fate = keyof MessageCounts;
 
-/** Counts messages by what they are and what becomes of them. */
+/** Counts the messages sent, delivered and dropped, by kind. */
 class Messages {
   readonly #kinds = new Map<string, Record<Fate, number>>();
   repeated = 0;

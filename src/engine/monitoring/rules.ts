@@ -2,10 +2,10 @@ import type { NodeId, NodeSet, QuorumSystem, Time, Vocabulary } from "../../prot
 import type { Trace, TraceEvent } from "../sim/index.ts";
 import { Partitions } from "../sim/transport.ts";
 
-/** When to raise an alarm, by which nodes answer. */
+/** A condition on the set of responsive nodes under which to raise an alarm. */
 export interface AlarmRule {
   readonly name: string;
-  /** What is wrong if only these nodes answer, the observer included; null if nothing. */
+  /** Describes the problem if only these nodes, including the observer, are responsive; null if there is none. */
   finding(responsive: NodeSet): RuleBreach | null;
 }
 
@@ -16,8 +16,9 @@ export interface RuleBreach {
 }
 
 /**
- * The rule of thumb: fewer than so many per cent of the nodes answer, by default 60. It knows nothing of quorums: of
- * 5 nodes it lets 3 pass, where one more loss stops everything, and of 227 it cries at 136, where 22 more may fail.
+ * The rule of thumb that raises an alarm when fewer than `percent` of the nodes respond. It ignores quorums. With the
+ * default of 60%, it stays silent at 3 of 5 nodes, where one more failure stops progress, and fires at 136 of 227,
+ * where 22 more may fail.
  */
 export function shareResponsive({ acceptors }: QuorumSystem, percent = 60): AlarmRule {
   const total = acceptors.length;
@@ -32,16 +33,16 @@ export function shareResponsive({ acceptors }: QuorumSystem, percent = 60): Alar
 }
 
 export interface DistanceOptions {
-  /** The alarm is raised at this distance. By default 0: the next loss stops everything. */
+  /** The distance at or below which the alarm is raised. The default is 0, where the next failure stops progress. */
   readonly atMost?: number;
   /**
-   * Which quorums it is about: by default those of both phases. Those of phase 2 alone tell whether it goes on as long
-   * as its leader lives.
+   * The quorums to consider; by default those of both phases. Phase-2 quorums alone determine whether the current
+   * leader can continue.
    */
   readonly phases?: "both" | "phase 2";
 }
 
-/** The distance from a quorum is not greater than it may be. */
+/** The rule that raises an alarm when the responsive nodes are close to losing a quorum. */
 export function quorumDistance(
   quorums: QuorumSystem,
   { atMost = 0, phases = "both" }: DistanceOptions = {},
@@ -69,25 +70,23 @@ function inWords(distance: QuorumDistance, least: number): string {
 }
 
 /**
- * How far a system is from standing still: in each phase, how many of the nodes that answer may still fall silent,
- * whichever they are, before no quorum is left. If none is left now, how many must come back at least, as a negative
- * number.
+ * The remaining fault tolerance of each phase: how many more responsive nodes, chosen adversarially, may fail with a
+ * quorum still left. If there is no quorum now, it is minus the smallest number of nodes that must recover.
  *
- * Without a phase-2 quorum nothing is decided any more. Without one of phase 1 the leader that there is goes on, but
- * nobody could succeed it.
+ * Without a phase-2 quorum nothing can be decided. Without a phase-1 quorum the current leader can continue, but no
+ * successor can be elected.
  */
 export interface QuorumDistance {
   readonly phase1: number;
   readonly phase2: number;
 }
 
-/** Above this many acceptors, sets of them are too many to go through. */
+/** The largest number of acceptors whose subsets are enumerated. */
 const mostAcceptors = 16;
 
 /**
- * Exact: by counting where only numbers matter, else by going through sets of acceptors.
- *
- * @throws RangeError for more than 16 acceptors whose quorums are no matter of counting.
+ * Computes the exact distance, by subtraction for size-based quorums and otherwise by enumerating subsets.
+ * @throws RangeError if there are more than 16 acceptors and the quorums are not size-based.
  */
 export function distanceFromQuorum(responsive: NodeSet, quorums: QuorumSystem): QuorumDistance {
   const { acceptors, sizes, name } = quorums;
@@ -110,7 +109,7 @@ export function distanceFromQuorum(responsive: NodeSet, quorums: QuorumSystem): 
   };
 }
 
-/** One less than the smallest number of losses that leaves no quorum. */
+/** One less than the smallest number of failures that leaves no quorum. */
 function spare(answering: NodeSet, isQuorum: (members: NodeSet) => boolean): number {
   for (let lost = 1; lost <= answering.length; lost++) {
     for (const rest of subsets(answering, answering.length - lost)) if (!isQuorum(rest)) return lost - 1;
@@ -118,7 +117,7 @@ function spare(answering: NodeSet, isQuorum: (members: NodeSet) => boolean): num
   return answering.length;
 }
 
-/** The smallest number of returns that makes a quorum. */
+/** The smallest number of recoveries that restores a quorum. */
 function missing(answering: NodeSet, silent: NodeSet, isQuorum: (members: NodeSet) => boolean): number {
   for (let back = 1; back < silent.length; back++) {
     for (const returned of subsets(silent, back)) {
@@ -137,7 +136,10 @@ function* subsets(nodes: readonly NodeId[], size: number, from = 0): Generator<r
   }
 }
 
-/** A period in which a rule was really broken for a node, computed from the faults of the trace. */
+/**
+ * The ground truth for an alarm: a period in which a rule was violated for a node, computed from the faults in the
+ * trace.
+ */
 export interface ActualBreach extends Breaches {
   readonly observer: NodeId;
   readonly from: Time;
@@ -146,10 +148,9 @@ export interface ActualBreach extends Breaches {
 }
 
 /**
- * The periods in which the nodes that an observer could really communicate with broke the rule. Ignores observers that
- * are down or paused.
- *
- * @param observers - for which nodes; by default all.
+ * Finds the periods in which the set of nodes that an observer could actually reach violated the rule. Observers that
+ * are down or paused are ignored.
+ * @param observers the nodes to consider; by default all.
  */
 export function actualBreaches<V extends Vocabulary>(
   { events, names }: Trace<V>,
@@ -189,7 +190,7 @@ class Reachability {
     this.#everybody = Array.from({ length: nodes }, (_, node) => node);
   }
 
-  /** Whether the event changed anything about it. */
+  /** Applies an event and returns whether reachability may have changed. */
   apply<V extends Vocabulary>(event: TraceEvent<V>): boolean {
     switch (event.kind) {
       case "start":

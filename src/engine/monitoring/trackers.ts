@@ -1,4 +1,4 @@
-/* What metrics and logs both follow through a run: proposals, leaders, and votes towards a quorum. */
+/** Trackers for proposals, leaders and quorum progress, shared by the metrics and the log. */
 import {
   isAbove,
   sameBallot,
@@ -16,15 +16,15 @@ import type { Proposal, Vote } from "./lens.ts";
 import { distanceFromQuorum } from "./rules.ts";
 
 export interface ProposalMetrics {
-  /** How many there were. The next three numbers add up to it. */
+  /** The total number of proposals, which is the sum of the next three fields. */
   readonly asked: number;
   readonly succeeded: number;
-  /** Another value was chosen, or the client went on to its next proposal without an answer. */
+  /** Proposals that lost to another value, or that the client abandoned. */
   readonly failed: number;
   readonly open: number;
-  /** How often clients asked for one again. */
+  /** The number of client retries. */
   readonly askedAgain: number;
-  /** From the moment a client first asked to the first answer, of those that succeeded. */
+  /** The latency of successful proposals, from the first request to the first answer. */
   readonly timeToDecide: Distribution;
 }
 
@@ -37,7 +37,7 @@ interface Session {
   isOpen: boolean;
 }
 
-/** Follows each session's latest proposal from its asking to its answer. */
+/** Tracks each session's latest proposal from request to answer. */
 export class Proposals {
   readonly #sessions = new Map<number, Session>();
   readonly #durations = new DurationHistogram();
@@ -46,7 +46,7 @@ export class Proposals {
   #failed = 0;
   #askedAgain = 0;
 
-  /** A client asks. `gaveUp` is the proposal before, if nobody had answered it. */
+  /** Records a client request. `abandoned` is the session's previous proposal, if it was never answered. */
   ask(proposal: Proposal, at: Time): { readonly turn: ProposalChange; readonly gaveUp: Proposal | null } {
     const session = this.#sessions.get(proposal.session);
     if (session !== undefined && proposal.sequence <= session.proposal.sequence) {
@@ -66,7 +66,7 @@ export class Proposals {
     return { turn: "asked", gaveUp };
   }
 
-  /** A proposal comes to its end, unless it had done so before. `took` is the time since it was asked. */
+  /** Completes a proposal, unless it is already complete. `took` is its latency. */
   settle(outcome: Proposal, at: Time): { readonly turn: ProposalChange; readonly took: Duration } {
     const session = this.#sessions.get(outcome.session);
     if (session === undefined || !session.isOpen) return nothing;
@@ -100,9 +100,9 @@ const nothing = { turn: "nothing", took: 0 } as const;
 
 export interface LeaderMetrics {
   readonly reigns: readonly LeaderPeriod[];
-  /** How often leadership passed on: to another node, or to the same one again in an election of its own. */
+  /** The number of leader changes, including re-elections of the same node. */
   readonly changes: number;
-  /** Since the first leader was elected; 0 if none ever was. */
+  /** The total time without a leader since the first election; 0 if there was none. */
   readonly timeWithout: Duration;
 }
 
@@ -111,7 +111,7 @@ export interface LeaderPeriod {
   readonly node: NodeId;
   readonly ballot: Ballot;
   readonly from: Time;
-  /** Null while it lasts. */
+  /** Null while the node still leads. */
   readonly to: Time | null;
   readonly ended: Ending | null;
 }
@@ -119,10 +119,13 @@ export interface LeaderPeriod {
 type Ending =
   | "crashed"
   | "stepped down"
-  /** A higher ballot got its leader; the old one may learn of it later, but can decide nothing any more. */
+  /**
+   * A leader was elected for a higher ballot. The old leader may not know yet, but it can no longer get anything
+   * decided.
+   */
   | "succeeded by another";
 
-/** Follows who leads. */
+/** Tracks the current leader and the history of leadership. */
 export class Leaders {
   readonly #reigns: LeaderPeriod[] = [];
   #current: LeaderPeriod | null = null;
@@ -132,7 +135,7 @@ export class Leaders {
     return this.#current;
   }
 
-  /** A node shows that it leads; true if that is news. */
+  /** Records that a node acts as leader. Returns whether this starts a new period of leadership. */
   lead(node: NodeId, ballot: Ballot, at: Time): boolean {
     const last = this.#current ?? this.#reigns.at(-1);
     if (last !== undefined && (sameBallot(ballot, last.ballot) || !isAbove(ballot, last.ballot)))
@@ -143,7 +146,7 @@ export class Leaders {
     return true;
   }
 
-  /** A node shows that it does not lead; returns its reign, if it did. */
+  /** Records that a node is not the leader. Returns its period of leadership, if that ends now. */
   resign(node: NodeId, ended: "crashed" | "stepped down", at: Time): LeaderPeriod | null {
     const reign = this.#current;
     if (reign?.node !== node) return null;
@@ -168,17 +171,17 @@ export class Leaders {
   }
 }
 
-/** How far a quorum has come with the latest vote. */
+/** The progress towards a quorum after the latest vote. */
 interface Progress {
   readonly got: number;
   readonly needs: number;
-  /** Whether it is complete now; false if it was so before. */
+  /** Whether this vote completed the quorum. */
   readonly isNews: boolean;
 }
 
 interface Tally {
   readonly ballot: Ballot;
-  /** By slot; phase 1 has one for all of them. */
+  /** The voters for each slot. Phase 1 has a single entry, under null. */
   readonly slots: Map<number | null, NodeSet>;
 }
 
@@ -193,7 +196,7 @@ export class QuorumProgress {
     this.#votesSilently = lens.votesSilently;
   }
 
-  /** A vote reaches a node; null if it counts no more: it came twice, or a quorum was complete without it. */
+  /** Counts a vote at its receiver. Returns null if it is a duplicate or the quorum was already complete. */
   count(at: NodeId, from: NodeId, { phase, ballot, slot }: Vote): Progress | null {
     const tally = this.#tally(at, phase, ballot);
     const before = tally.slots.get(slot) ?? (this.#votesSilently ? [at] : []);
@@ -204,7 +207,7 @@ export class QuorumProgress {
     return { got: votes.length, needs: votes.length + Math.max(0, -distance), isNews: distance >= 0 };
   }
 
-  /** Votes of an older ballot are of no use to a node that counts those of another. */
+  /** Each node keeps a tally for only one ballot per phase, so a vote for another ballot starts a new one. */
   #tally(at: NodeId, phase: 1 | 2, ballot: Ballot): Tally {
     const key = `${at} ${phase}`;
     const known = this.#tallies.get(key);

@@ -20,8 +20,8 @@ import { PropertyMonitor, type BrokenProperty } from "./property-monitor.ts";
 import type { Decided, DropReason, InputEvent, TraceEvent } from "./trace.ts";
 
 /**
- * Enforces rules that a schedule drawn in advance cannot, such as "ballots up to round 3" or "a client waits for its
- * answer". Stateful, so each run needs a new one.
+ * A filter on steps and faults. It enforces rules that a schedule drawn in advance cannot, such as "ballots up to round
+ * 3" or "a client waits for its answer". It is stateful, so each run needs a new one.
  */
 export interface Referee<V extends Vocabulary> {
   /** Whether the node takes this step. If not, the input is ignored. */
@@ -30,15 +30,15 @@ export interface Referee<V extends Vocabulary> {
   allows(fault: "crash" | "loss" | "duplication"): boolean;
 }
 
-/** One step of a node: what it was, what happened to it, and what it makes of that. */
+/** A record of one step: the node's previous state, its input and the resulting transition. */
 export interface StepTaken<V extends Vocabulary> {
   readonly node: NodeId;
   readonly input: Input<V>;
   readonly context: Context;
-  /** The state before. */
+  /** The state before the step. */
   readonly before: V["state"];
   readonly transition: Transition<V>;
-  /** Which event of the trace its input is, counted from 0. */
+  /** The index of the input event in the trace. */
   readonly event: number;
 }
 
@@ -46,7 +46,7 @@ export interface StepTaken<V extends Vocabulary> {
 export interface Environment<V extends Vocabulary> {
   /** Takes a message that a node has sent. */
   transmit(sent: Sent<V>): void;
-  /** Starts a timer; returns how long it will run, in true time. */
+  /** Starts a timer and returns its duration in real time. */
   setTimer(host: Host<V>, timer: V["timer"], after: TimerSpan): Duration;
   /** Called after each decision. */
   onDecision(decided: Decided<V>): void;
@@ -69,7 +69,7 @@ export interface ClusterOptions<V extends Vocabulary> {
   readonly choose?: Context["choose"];
 }
 
-/** The state of a run at one time, from which it can be reported without what follows. */
+/** The state of a run at one moment, so that the run can later be reported as if it had ended there. */
 export interface Snapshot<V extends Vocabulary> {
   readonly lastProgressStep: number;
   readonly now: Time;
@@ -97,7 +97,7 @@ export class Cluster<V extends Vocabulary> {
   #requestsSinceDecision = 0;
   readonly monitor: PropertyMonitor<V>;
   readonly #options: ClusterOptions<V>;
-  /** Whether anybody sees the events. If not, they are only counted. */
+  /** Whether events are kept or observed. If not, they are only counted. */
   readonly #isWatched: boolean;
   #nextMessage = 0;
 
@@ -112,7 +112,7 @@ export class Cluster<V extends Vocabulary> {
     this.#isWatched = options.keepsTrace || options.observer !== undefined;
   }
 
-  /** The first broken property; it ends the run. */
+  /** The first violation, which ends the run. */
   get broken(): BrokenProperty | null {
     return this.monitor.broken;
   }
@@ -151,9 +151,8 @@ export class Cluster<V extends Vocabulary> {
   }
 
   /**
-   * A node takes the step that a message, a timer or a request asks of it.
-   *
-   * @param job - the step, if the node has been working on it until now.
+   * Has a node handle a message, timer or request.
+   * @param job the precomputed step, if a work model has delayed it until now.
    */
   handle(host: Host<V>, incoming: Incoming<V>, job?: Job<V>): void {
     const input = job?.input ?? inputOf(incoming);
@@ -206,7 +205,7 @@ export class Cluster<V extends Vocabulary> {
     this.#options.observer?.(event);
   }
 
-  /** The transition, if it is already known; or `refused` if the referee forbids it. */
+  /** Returns `refused` if the referee forbids the step, and otherwise its transition if that has been computed. */
   #permitted(host: Host<V>, input: Input<V>, known?: Transition<V>): Transition<V> | undefined | "refused" {
     const { referee } = this.#options;
     if (referee === undefined) return known;
@@ -232,7 +231,7 @@ export class Cluster<V extends Vocabulary> {
     if (input.kind !== "start") this.monitor.observeStep(node, before, taken.state);
   }
 
-  /** The input of a step is in the trace before the step is taken. */
+  /** Adds the results of `choose` to the step's input event, which was recorded before the step ran. */
   #noteChoices({ chosen }: Host<V>): void {
     this.events.push({ ...(this.events.pop() as InputEvent<V>), chose: chosen.map(inWords) });
   }
@@ -278,7 +277,7 @@ export class Cluster<V extends Vocabulary> {
     }
     const sent: Sent<V> = { at: this.now, node: from, kind: "send", id: this.#nextMessage++, to, message };
     this.record(sent);
-    // The trace ends with the event that broke a property.
+    // The trace ends with the event that violated a property.
     if (this.monitor.broken === null) this.#options.environment.transmit(sent);
   }
 }

@@ -4,10 +4,10 @@ import { isSparseArray } from "../../protocols/core/index.ts";
 type Fields = Record<string, unknown>;
 
 /**
- * A deep copy, which later changes to `data` do not affect. Instances of classes other than `Map` and `Set` are shared,
- * because they cannot be copied faithfully. So are sparse arrays, which never change, so that a long log costs nothing.
- *
- * @param earlier a copy that nobody changes. The result shares the parts that are still equal to it.
+ * A deep copy that later changes to `data` do not affect. Instances of classes other than `Map` and `Set` are shared,
+ * because they cannot be copied faithfully. Sparse arrays are immutable and are shared too, so a long log costs
+ * nothing.
+ * @param earlier an immutable earlier copy, with which the result shares all unchanged parts.
  */
 export function copyOf<T>(data: T, earlier?: unknown): T {
   return unlessCircular(copy, data, earlier) as T;
@@ -22,7 +22,7 @@ export function normalised<T>(data: T, earlier?: unknown): T {
   return Object.is(data, earlier) ? data : (unlessCircular(normalise, data, earlier) as T);
 }
 
-/** As in the model checker, data nested deeper than this is taken to contain itself. */
+/** As in the model checker, data nested deeper than this is assumed to be circular. */
 const maxDepth = 1_000;
 const tooDeep = new RangeError("The data contains itself.");
 
@@ -65,7 +65,7 @@ function copyFields(data: Fields, earlier: Fields | undefined, depth: number): F
     if (value === undefined) continue;
     if (isObject(value)) value = copy(value, earlier?.[key], depth);
     else if (value === 0) value = 0;
-    // To assign to this key would set the prototype.
+    // Assigning to this key would set the prototype.
     if (key === "__proto__")
       Object.defineProperty(result, key, { enumerable: true, writable: true, configurable: true });
     result[key] = value;
@@ -74,7 +74,7 @@ function copyFields(data: Fields, earlier: Fields | undefined, depth: number): F
   return isEqual && haveSameKeys(result, earlier!) ? earlier! : result;
 }
 
-/** Goes by the name of the class, because `instanceof` fails for objects of another realm, such as a notebook. */
+/** Compares class names, because `instanceof` fails for objects from another realm, such as a notebook. */
 function copyCollection(data: object, depth: number): object {
   const { name } = data.constructor;
   const copyItem = (item: unknown): unknown => copy(item, undefined, depth);
@@ -134,7 +134,7 @@ function isPlain(data: object): boolean {
 
 const emptyLike = (data: Fields): Fields => ("toString" in data ? {} : (Object.create(null) as Fields));
 
-/** The order counts, because a step can observe it. */
+/** Key order matters, because a step can observe it. */
 function haveSameKeys(a: object, b: object): boolean {
   const [left, right] = [Object.keys(a), Object.keys(b)];
   return isPlain(b) && left.length === right.length && left.every((key, index) => key === right[index]);

@@ -11,7 +11,7 @@ import type {
 import { normalised } from "./copy.ts";
 import type { EffectEvent } from "./trace.ts";
 
-/** An event that will happen. */
+/** An event in the simulator's queue. */
 export type Pending<V extends Vocabulary> = PendingInput<V> | WorkDone | PendingFault;
 
 /** An event that makes a node take a step. */
@@ -26,7 +26,7 @@ export interface Arrival<V extends Vocabulary> extends Due {
 /** The `send` event of the message. */
 export type Sent<V extends Vocabulary> = Extract<EffectEvent<V>, { kind: "send" }>;
 
-/** A timer expires, unless it has been set again (with another ticket) or cancelled. */
+/** A timer expires. It is ignored if the timer has since been cancelled or reset, which gives it a new ticket. */
 interface TimerExpiry<V extends Vocabulary> extends Due {
   readonly kind: "timer";
   readonly node: NodeId;
@@ -42,7 +42,7 @@ export interface ClientRequest<V extends Vocabulary> extends Due {
   readonly waitsFor?: Scheduled<V>["waitsFor"];
 }
 
-/** What reaches a node: a message, the end of a timer, or a request. */
+/** A message, timer expiry or request, without its scheduling fields. */
 export type Incoming<V extends Vocabulary> =
   | Pick<Arrival<V>, "kind" | "sent">
   | Pick<TimerExpiry<V>, "kind" | "timer">
@@ -50,7 +50,7 @@ export type Incoming<V extends Vocabulary> =
 
 export type Handled<V extends Vocabulary> = Exclude<Input<V>, { readonly kind: "start" }>;
 
-/** What the `step` of the protocol gets. */
+/** Converts an incoming event to the input of the protocol's `step`. */
 export function inputOf<V extends Vocabulary>(incoming: Incoming<V>): Handled<V> & Input<V> {
   switch (incoming.kind) {
     case "arrival":

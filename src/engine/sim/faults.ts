@@ -12,12 +12,12 @@ import {
 
 /** How many faults of each kind {@link randomFaults} generates, and until when. */
 export interface FaultProfile {
-  /** Faults begin between 0 and this moment; all have ended at it. */
+  /** All faults start after time 0 and are repaired by this time. */
   readonly until: Time;
   readonly crashes: number;
   /** The nodes that may crash; by default all. */
   readonly crashing?: readonly NodeId[];
-  /** Share of the crashes after which the disk is gone; above 0 not even Paxos is safe. */
+  /** The fraction of crashes that lose the disk. Above 0, not even Paxos is safe. */
   readonly diskLoss?: number;
   readonly pauses: number;
   /** How long a pause may last; by default until all faults end. */

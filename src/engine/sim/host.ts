@@ -18,7 +18,7 @@ import type { Served } from "./trace.ts";
 
 const nothing: readonly never[] = [];
 
-/** A machine with one process of the protocol on it: memory, disk, clock, timers. */
+/** A simulated machine that runs one process of the protocol, with its memory, disk, clock and timers. */
 export class Host<V extends Vocabulary> {
   readonly node: NodeId;
   readonly #code: NodeCode<V>;
@@ -30,9 +30,9 @@ export class Host<V extends Vocabulary> {
   disk: V["persisted"] | null = null;
   isUp = false;
   isPaused = false;
-  /** What its clock shows, if a script says so. */
+  /** Overrides the clock reading while a script is replayed. */
   clock: Time | null = null;
-  /** Which outcome its next step has, if a script says so. */
+  /** Selects the outcome of the next step while a script is replayed. */
   outcome = 0;
   /** The options that its latest step got from `choose`. */
   chosen: readonly unknown[] = nothing;
@@ -42,12 +42,12 @@ export class Host<V extends Vocabulary> {
   hasDecided = false;
   /** The cluster's decision count when this process last got a request; null if it got none. */
   decisionsAtLastRequest: number | null = null;
-  /** What the node knew of the world in its latest step. */
+  /** The context of the latest step. */
   context: Context;
   /** Total time spent on finished steps. */
   busyTime: Duration = 0;
 
-  /** @param draw makes the choices of steps; without it, a script does. */
+  /** @param draw makes the random choices for `choose`. Without it, {@link outcome} selects them. */
   constructor(code: NodeCode<V>, node: NodeId, clockRate: number, draw?: Chooser) {
     this.#code = code;
     this.node = node;
@@ -56,7 +56,7 @@ export class Host<V extends Vocabulary> {
     this.context = { self: node, now: 0 };
   }
 
-  /** A copy for a trial run, without the queued inputs, and with draws of its own. */
+  /** A copy for a trial run, with its own source of randomness and without the queued inputs. */
   copy(draw: Chooser): Host<V> {
     const copy = new Host(this.#code, this.node, this.#clockRate, draw);
     copy.#state = copyOf(this.#state);
@@ -138,7 +138,7 @@ export class Host<V extends Vocabulary> {
     return effects;
   }
 
-  /** Sets the timer under the number `ticket`; replaces an earlier setting. */
+  /** Starts or resets a timer. `ticket` identifies this setting, so that stale expiries can be ignored. */
   setTimer(timer: V["timer"], ticket: number): void {
     this.#timers.set(timer, ticket);
   }
@@ -160,18 +160,18 @@ export class Host<V extends Vocabulary> {
     return this.#timers.get(timer) === ticket && this.#timers.delete(timer);
   }
 
-  /** Returns whether the timer runs, and if so removes it, whenever it was due. */
+  /** Expires a timer regardless of its deadline. Returns whether it was running. */
   expireTimerNow(timer: V["timer"]): boolean {
     return this.#timers.delete(timer);
   }
 
-  /** Converts a duration on this machine's clock to true time. */
+  /** Converts a duration on this machine's clock to real time. */
   trueDuration(local: number): number {
     return Math.round(local / this.#clockRate);
   }
 }
 
-/** A step in progress: the transition is computed, its effects are not yet done. */
+/** A step in progress, whose transition has been computed but whose effects have not been performed yet. */
 export interface Job<V extends Vocabulary> {
   readonly pending: PendingInput<V>;
   readonly input: Handled<V>;

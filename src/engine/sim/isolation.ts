@@ -15,17 +15,17 @@ import { copyOf, normalised } from "./copy.ts";
 export type NodeCode<V extends Vocabulary> = Pick<Protocol<V>, "initial" | "step">;
 
 /**
- * The protocol for one node, isolated unless it is known never to change data in place.
- *
- * @param keepsStates also protects the state before each step, for step invariants. This costs a copy of the whole state.
+ * Returns the code for one node, wrapped to isolate its memory unless the protocol is known not to mutate data.
+ * @param keepsStates also preserves the state before each step, for step invariants. This costs a copy of the whole
+ *   state.
  */
 export function isolated<V extends Vocabulary>(protocol: Protocol<V>, keepsStates = false): NodeCode<V> {
   return isKnownPure(protocol) ? protocol : new IsolatedNode(protocol, keepsStates);
 }
 
 /**
- * Gives a node memory of its own, as a process has. Whatever enters or leaves the node is copied, so a step
- * that changes its state in place cannot alter the disk, a message in flight, or the state of another node.
+ * Gives a node private memory, like a real process. Everything that enters or leaves the node is copied, so a step that
+ * mutates its state cannot alter the disk, a message in flight, or another node's state.
  */
 class IsolatedNode<V extends Vocabulary> implements NodeCode<V> {
   readonly #protocol: Protocol<V>;

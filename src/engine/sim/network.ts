@@ -35,7 +35,7 @@ export type Latency =
  */
 export interface Network extends Link {
   readonly link?: (from: NodeId, to: NodeId) => Partial<Link> | undefined;
-  /** Periods in which every link differs; where two overlap, the first counts. */
+  /** Periods during which the settings of every link are overridden. If two overlap, the first applies. */
   readonly spells?: readonly Spell[];
 }
 
@@ -78,7 +78,7 @@ export function drawLatency(latency: Latency, random: Random): Duration {
   }
 }
 
-/** The lowest and about the highest latency: in an unbounded tail, one message in a thousand is slower. */
+/** The minimum and approximate maximum latency. For an unbounded tail, about one message in a thousand is slower. */
 export function latencyBounds(latency: Latency): { readonly least: Duration; readonly most: Duration } {
   switch (latency.kind) {
     case "constant":
@@ -143,10 +143,8 @@ export function requireSoundLink(link: Partial<Link>): void {
 }
 
 /**
- * `exp` and `ln` from plain arithmetic.
- *
- * `Math.exp` and `Math.log` may round differently on another engine or machine, which would change the trace. `+ - * /`
- * and square roots may not.
+ * Portable `exp` and `ln`. `Math.exp` and `Math.log` may round differently on another JavaScript engine or machine,
+ * which would change the trace, whereas `+ - * /` and square roots are exactly specified.
  */
 
 /** e to the power of `x`, by range reduction to less than ln 2 / 2 and Taylor's series. */
@@ -158,7 +156,7 @@ export function exp(x: number): number {
   return sum * powerOfTwo(doublings);
 }
 
-/** The natural logarithm of `x` above 0: its binary exponent, and the series of artanh for what is left. */
+/** The natural logarithm of a positive `x`, from its binary exponent and the artanh series for the remainder. */
 export function ln(x: number): number {
   let doublings = 0;
   let rest = x;

@@ -21,26 +21,26 @@ import { Cluster, type Environment, type StepTaken } from "./cluster.ts";
 /** The input of {@link play}: a protocol, and the exact sequence of actions to execute. */
 export interface Play<V extends Vocabulary> {
   readonly protocol: Protocol<V>;
-  /** How many nodes, or their names. */
+  /** The number of nodes, or their names. */
   readonly nodes: number | readonly string[];
   readonly script: Script<V>;
   /** Checked after every event; the run ends at the first violation. */
   readonly properties?: readonly Property<V>[];
-  /** `set`: a message stays in flight when it is delivered, as the model checker's network of that name has it. */
+  /** With `set`, a message stays in flight after delivery, as in the model checker's network of that name. */
   readonly network?: "set";
   /**
-   * Virtual time from one action to the next, for diagrams; the protocol's clocks stand still. By default 10 ms. Actions that say
-   * when they happen happen then, and clocks go on.
+   * The virtual time between actions, for diagrams; 10 ms by default. The protocol's clocks stay at 0, except in
+   * actions that specify their own time.
    */
   readonly pace?: Duration;
   /** Receives each step of a node before its effects happen. */
   readonly onStep?: (step: StepTaken<V>) => void;
 }
 
-/** An action of a script that is not possible where it stands. */
+/** An action of a script is not enabled at its position. */
 export class ScriptError extends Error {
   override readonly name = "ScriptError";
-  /** Which action it is, counted from 1. */
+  /** The 1-based position of the action. */
   readonly position: number;
 
   constructor(sentence: string, position: number) {
@@ -71,7 +71,7 @@ class Playing<V extends Vocabulary> implements Environment<V> {
   readonly #names: readonly string[];
   readonly #cluster: Cluster<V>;
   readonly #inFlight: Sent<V>[] = [];
-  /** How many effects the node of the current step still does before it crashes. */
+  /** The number of effects that the current step may still perform before its node crashes. */
   #effectsLeft = Infinity;
 
   constructor(play: Play<V>) {
@@ -90,7 +90,10 @@ class Playing<V extends Vocabulary> implements Environment<V> {
     });
   }
 
-  /** @param isFree - with other code, some actions are not possible. They are left out, and in the end all messages arrive. */
+  /**
+   * @param isLenient skips impossible actions and delivers all remaining messages at the end, for replaying with
+   *   different code.
+   */
   run(isFree = false): Run<V> {
     const cluster = this.#cluster;
     const { script, pace = milliseconds(10) } = this.#play;
@@ -117,7 +120,7 @@ class Playing<V extends Vocabulary> implements Environment<V> {
     });
   }
 
-  /** In the order in which they were sent. A node that is down gets none. */
+  /** Delivers the remaining messages in sending order, dropping those to crashed nodes. */
   #deliverRest(position: number, pace: Duration): void {
     const most = 200;
     for (let next = 1; next <= most && this.#cluster.broken === null; next++) {
@@ -177,7 +180,7 @@ class Playing<V extends Vocabulary> implements Environment<V> {
     }
   }
 
-  /** The message of this action; of several equal ones, the one that was sent first. */
+  /** Finds the oldest matching message in flight, and removes it unless it `stays`. */
   #find({ from, to, message }: InFlight<V>, stays: boolean): Sent<V> | undefined {
     const index = this.#inFlight.findIndex(
       (sent) => sent.node === from && sent.to === to && sameData(sent.message, normalised(message)),

@@ -20,7 +20,7 @@ export interface BrokenProperty {
 /** Passes every observation to the properties that watch its kind, and keeps the first violation. */
 export class PropertyMonitor<V extends Vocabulary> {
   #watched: readonly Watched<V>[];
-  /** Those that watch this kind of event. */
+  /** The properties that watch each kind of event. */
   readonly #watching: Partial<Record<Observation<V>["kind"], readonly Watched<V>[]>> = {};
   #broken: BrokenProperty | null = null;
 
@@ -46,7 +46,7 @@ export class PropertyMonitor<V extends Vocabulary> {
     return this.#watched.filter(({ property }) => property.watches?.includes(kind) !== false);
   }
 
-  /** A node has taken a whole step. */
+  /** Checks the step invariants after a completed step. */
   observeStep(node: NodeId, before: V["state"], after: V["state"]): void {
     this.#broken ??= brokenByStep(this.#stepInvariants, node, before, after);
   }

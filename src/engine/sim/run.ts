@@ -15,7 +15,7 @@ import type { Setup } from "./setup.ts";
  * that ended it, if any.
  */
 export interface Run<V extends Vocabulary> {
-  /** All events, or none if the set-up turned the trace off. */
+  /** All events, or none if the setup turned the trace off. */
   readonly trace: Trace<V>;
   /** The state of each node at the end; null for one that is down. */
   readonly states: readonly (V["state"] | null)[];
@@ -25,13 +25,13 @@ export interface Run<V extends Vocabulary> {
   /** Virtual time at the end. */
   readonly endedAt: Time;
   readonly ended: Ending;
-  /** Why nothing (more) can ever be decided; null otherwise. */
+  /** Why nothing more can be decided; null if progress is still possible. */
   readonly explanation: Explanation | null;
-  /** How long each node worked on its finished steps, in true time; all 0 without a work model. */
+  /** The real time that each node spent on completed steps; all 0 without a work model. */
   readonly busy: readonly Duration[];
-  /** How many inputs nodes have reacted to. */
+  /** The number of inputs that nodes have handled. */
   readonly steps: number;
-  /** The property that failed, if one did; the trace then ends with the event that broke it. */
+  /** The violation, if any. The trace then ends with the event that caused it. */
   readonly violation: Violation | null;
 }
 
@@ -66,10 +66,10 @@ export function report<V extends Vocabulary>(
 export type Ending =
   /** No event was pending. */
   | "quiet"
-  /** `untilTime` or `untilSteps` of the set-up was reached. */
+  /** The setup's `untilTime` or `untilSteps` was reached. */
   | "time limit"
   | "step limit"
-  /** Nodes went on, but nothing more could be decided; `explanation` says why. */
+  /** The nodes kept running, but nothing more could be decided; `explanation` says why. */
   | "no progress"
   | "violation";
 
@@ -78,10 +78,10 @@ export interface Violation {
   readonly property: string;
   /** What is wrong, in one sentence. */
   readonly problem: string;
-  /** The seed that leads to it again; null if the run was a script, which needs none. */
+  /** The seed that reproduces it; null if the run followed a script. */
   readonly seed: number | null;
   readonly at: Time;
-  /** How many events it took: the first `events` of the trace are the shortest failing prefix. */
+  /** The length of the shortest prefix of the trace that contains the violation. */
   readonly events: number;
 }
 
@@ -131,15 +131,15 @@ export function problemIn<V extends Vocabulary>({ violation, trace }: Run<V>): s
   );
 }
 
-/** What is different when a run is repeated; all else is as it was. */
+/** Overrides for repeating a run. Everything else stays the same. */
 export interface Repetition<V extends Vocabulary> {
-  /** The code of the nodes. */
+  /** A replacement for the protocol's code. */
   readonly protocol?: Protocol<V>;
   /** Receives each step of a node before its effects happen. */
   readonly onStep?: (step: StepTaken<V>) => void;
 }
 
-/** What a run came from, so that it can be repeated with the same faults and delays. */
+/** The inputs of a run, with which it can be repeated under the same faults and delays. */
 export interface Origin<V extends Vocabulary> {
   readonly protocol: Protocol<V>;
   readonly properties: readonly Property<V>[];
@@ -150,7 +150,7 @@ export interface Origin<V extends Vocabulary> {
 
 const origins = new WeakMap<object, unknown>();
 
-/** Notes what a run came from, for as long as its trace is kept. */
+/** Associates a run with its origin for as long as its trace is reachable. */
 export function withOrigin<V extends Vocabulary>(run: Run<V>, origin: Origin<V>): Run<V> {
   origins.set(run.trace, origin);
   return run;

@@ -19,7 +19,7 @@ import type { WorkModel } from "./work.ts";
  */
 export interface Setup<V extends Vocabulary> {
   readonly protocol: Protocol<V>;
-  /** How many nodes, or their names. */
+  /** The number of nodes, or their names. */
   readonly nodes: number | readonly string[];
   readonly seed: number;
   /** By default {@link calmNetwork}. */
@@ -30,7 +30,7 @@ export interface Setup<V extends Vocabulary> {
    * without limits that makes no progress, to see whether a later entry could change that.
    */
   readonly schedule?: Iterable<Scheduled<V>>;
-  /** After this time, a generated schedule ends no more faults. Arrays do not need this setting. */
+  /** Declares that a generated schedule repairs no more faults after this time. An array does not need this setting. */
   readonly repairedBy?: Time;
   /** How long steps keep their nodes busy; see {@link costs}. By default they take no time. */
   readonly work?: WorkModel<V>;
@@ -41,11 +41,11 @@ export interface Setup<V extends Vocabulary> {
   readonly clients?: (decided: Decided<V>) => readonly Scheduled<V>[];
   readonly crashBefore?: readonly CrashBefore<V>[];
   readonly messageFaults?: readonly MessageFault<V>[];
-  /** Refuses steps and faults that break its rules; by default none. */
+  /** A filter that may reject steps and faults; by default there is none. */
   readonly referee?: Referee<V>;
   /**
-   * Clock of each node: 1 runs true, 0.9 is slow by a tenth. Timers and `context.now` follow it. Nodes
-   * that are not listed have a true clock.
+   * The speed of each node's clock, which drives its timers and `context.now`: 1 is exact, and 0.9 is 10% slow. Nodes
+   * that are not listed have an exact clock.
    */
   readonly clockRates?: readonly number[];
   /** Checked after every event; the run ends at the first violation. */
@@ -176,6 +176,6 @@ function nodesIn<V extends Vocabulary>(action: Scheduled<V>["action"]): readonly
   }
 }
 
-/** A generator and a referee can be used once. */
+/** Whether a setup can be run again. A generator or a referee is stateful and can be used only once. */
 export const canRepeat = <V extends Vocabulary>({ schedule = [], referee }: Setup<V>): boolean =>
   Array.isArray(schedule) && referee === undefined;

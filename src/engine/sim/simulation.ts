@@ -36,7 +36,12 @@ import type { Decided } from "./trace.ts";
 import { Partitions, Transport } from "./transport.ts";
 import { InputProcessor } from "./work.ts";
 
-/** An environment that draws latencies, losses and timers from the seed. */
+/**
+ * A discrete-event simulation: the environment that draws latencies, losses and timeouts from the seed.
+ *
+ * Invariant: events are processed in order of time, with ties broken by scheduling order, and all randomness comes from
+ * the seed. The same setup therefore always produces the same trace.
+ */
 export class Simulation<V extends Vocabulary> implements Environment<V> {
   readonly #setup: Setup<V>;
   readonly #names: readonly string[];
@@ -149,7 +154,7 @@ export class Simulation<V extends Vocabulary> implements Environment<V> {
       }
       cluster.now = next.at;
       this.#dispatch(next);
-      // Not earlier: a generated entry may depend on what has just happened.
+      // Read the next entry only now, because a generated entry may depend on what has just happened.
       if (next.order === scheduleOrder) this.#scheduleNext();
     }
   }
@@ -183,7 +188,7 @@ export class Simulation<V extends Vocabulary> implements Environment<V> {
     this.#processor.receive(host, arrival);
   }
 
-  /** A request to a node that is down is lost, unless it waits. */
+  /** A request to a crashed node is lost, unless it has a `waitsFor`. */
   #request(demand: ClientRequest<V>): void {
     const host = this.#cluster.host(demand.node);
     if (demand.waitsFor !== undefined) this.#waitingRequests.add(host, demand);
@@ -231,7 +236,7 @@ export class Simulation<V extends Vocabulary> implements Environment<V> {
   }
 
   #scheduleArrival(sent: Sent<V>, fault: MessageFault<V> | undefined): void {
-    // Drawn for a lost message too, so that the others take as long as they would have.
+    // Draw a latency even for a lost message, so that the latencies of all other messages are unchanged.
     const usual = this.#transport.arrivalTime(sent.node, sent.to, this.#cluster.now);
     if (fault !== undefined && fault.delay === undefined) return;
     const at = usual + (fault?.delay ?? 0);

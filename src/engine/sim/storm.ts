@@ -23,16 +23,16 @@ import { namesOf } from "./setup.ts";
 import { simulate } from "./simulate.ts";
 
 /**
- * The requests and faults of one randomised run, as data. Each can be removed independently, which lets
- * {@link shrinkStorm} minimise a failing run.
+ * A fault schedule: the requests and faults of one randomised run, as data. Each can be removed independently, which
+ * lets {@link shrinkStorm} minimise a failing run.
  */
 export interface Storm<V extends Vocabulary> {
   /** Seeds the network and the timers. */
   readonly seed: number;
-  /** How many nodes, or their names. */
+  /** The number of nodes, or their names. */
   readonly nodes: number | readonly string[];
   readonly network: Network;
-  /** Clock of each node; 1 runs true. */
+  /** The speed of each node's clock; 1 is exact. */
   readonly clockRates: readonly number[];
   readonly happenings: readonly Happening<V>[];
 }
@@ -44,7 +44,7 @@ export interface Planned<V extends Vocabulary> extends Scheduled<V> {
   readonly kind: "planned";
 }
 
-/** The node crashes just before its `nth` effect of this kind, counted from 1. */
+/** A crash point: the node crashes just before its `nth` effect of this kind, counted from 1. */
 export interface Strike {
   readonly kind: "strike";
   readonly node: NodeId;
@@ -61,9 +61,9 @@ export interface SystemUnderTest<V extends Vocabulary> {
   readonly untilSteps?: number;
   /** Stop at this moment, for a protocol that never becomes quiet, because its leader sends heartbeats. */
   readonly untilTime?: Time;
-  /** Once the storm is over, stop after this many steps without a decision. */
+  /** Once the schedule has ended, stop after this many steps without a decision. */
   readonly untilIdle?: number;
-  /** `off` keeps no events of a storm that breaks nothing. */
+  /** `off` keeps no events for runs without a violation. */
   readonly trace?: "full" | "off";
   /** Makes a referee for each run; see {@link Setup.referee}. */
   readonly referee?: () => Referee<V>;
@@ -95,7 +95,7 @@ function crashBefore<V extends Vocabulary>(happening: Happening<V>): readonly Cr
   return [{ node, nth, effect: (effect) => effect.kind === kind }];
 }
 
-/** Turns requests and faults into happenings of a storm. */
+/** Converts scheduled requests and faults into the events of a {@link Storm}. */
 export function planned<V extends Vocabulary>(schedule: readonly Scheduled<V>[]): readonly Planned<V>[] {
   return schedule.map((scheduled) => ({ kind: "planned", ...scheduled }));
 }
@@ -103,32 +103,36 @@ export function planned<V extends Vocabulary>(schedule: readonly Scheduled<V>[])
 /** Describes the requests and faults from which {@link drawStorm} generates randomised runs. */
 export interface StormProfile<V extends Vocabulary> {
   readonly nodes: number | readonly string[];
-  /** The requests of clients between 0 and `calm`. */
+  /** Draws the client requests between time 0 and `calm`, when the faults end. */
   readonly requests: (everybody: readonly NodeId[], calm: Time, random: Random) => readonly Scheduled<V>[];
   /**
-   * A request to each node after the storm, so that a correct protocol finishes. Without it, nodes are only restarted.
+   * A request to send to each node after the faults, so that a correct protocol finishes. Without it, nodes are only
+   * restarted.
    */
   readonly late?: (node: NodeId) => V["request"];
   /** By default {@link stormyNetwork}. */
   readonly network?: Network;
   /** By default {@link everyFault}. */
   readonly faults?: Omit<FaultProfile, "until">;
-  /** The most crashes in the middle of a step; by default 3. */
+  /** The maximum number of crashes in the middle of a step; 3 by default. */
   readonly strikes?: number;
-  /** Each happens at one of the first effects of its kind at its node: this many, by default 8. */
+  /** Such a crash precedes one of a node's first `strikesAmong` effects of some kind; 8 by default. */
   readonly strikesAmong?: number;
-  /** A clock may be wrong by this share; by default 0.2. */
+  /** The maximum relative clock drift; 0.2 by default. */
   readonly clockDrift?: number;
-  /** The possible lengths of a storm; each storm draws one. */
+  /** The possible durations of the fault period, from which each run draws one. */
   readonly lengths?: readonly Time[];
   /**
-   * How long after the storm each node is restarted, if it is down, and gets a request. By default four times, the last
-   * after 1,000 seconds; waiting costs nothing in virtual time.
+   * The delays after the fault period at which each crashed node is restarted and each node gets the `late` request. By
+   * default there are four, the last after 1,000 seconds, since waiting costs nothing in virtual time.
    */
   readonly wakeUps?: readonly Duration[];
 }
 
-/** Short storms put all faults into one round of messages (some 40 ms in the stormy network), long ones spread them. */
+/**
+ * A short fault period packs all faults into one round of messages (about 40 ms on the unreliable network), and a long
+ * one spreads them out.
+ */
 const lengths: readonly Time[] = [milliseconds(100), milliseconds(400), everyFault.until];
 
 /**
@@ -170,7 +174,7 @@ export function drawStorm<V extends Vocabulary>(profile: StormProfile<V>, seed: 
 }
 
 /**
- * Leaves out each kind of fault in every other storm, because kinds of faults hide each other (Groce and others, *Swarm
+ * Disables each kind of fault in half of the runs, because one kind can mask another (Groce and others, *Swarm
  * Testing*, 2012). This finds the hardest planted bugs several times sooner.
  */
 function someOf(faults: Omit<FaultProfile, "until">, random: Random): Omit<FaultProfile, "until"> {
@@ -189,7 +193,7 @@ function strike(crashing: readonly NodeId[], among: number, random: Random): Str
   return { kind: "strike", node: random.pick(crashing), effect, nth: random.integer(1, among) };
 }
 
-/** Restarts each node several times, because a crash in the middle of a step may come after the storm. */
+/** Restarts a node several times, because a crash in the middle of a step may happen after the fault period. */
 function wakeUp<V extends Vocabulary>(
   node: NodeId,
   times: readonly Time[],

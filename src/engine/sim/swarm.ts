@@ -13,23 +13,26 @@ export interface Swarm<V extends Vocabulary> extends SystemUnderTest<V> {
   readonly runs: number;
   /** Called after every run, for example to count rare events. */
   readonly onRun?: (run: Run<V>) => void;
-  /** Asked before each attempt to shrink a failing storm. Once it is true, the smallest storm so far is reported. */
+  /**
+   * Polled before each attempt to shrink a failing schedule. Once it returns true, the smallest schedule so far is
+   * reported.
+   */
   readonly shouldStopShrinking?: () => boolean;
 }
 
 /** The result of {@link swarm}: the number of runs, and the first one that violated a property, if any. */
 export interface SwarmReport<V extends Vocabulary> {
-  /** Storms run so far, the failing one included. */
+  /** The number of runs so far, including the failing one. */
   readonly runs: number;
   readonly failure: StormFailure<V> | null;
 }
 
 export interface StormFailure<V extends Vocabulary> {
-  /** The storm as drawn; its seed replays it. */
+  /** The original fault schedule, which its seed reproduces. */
   readonly storm: Storm<V>;
-  /** The smallest storm that still fails. */
+  /** The smallest schedule found that still fails. */
   readonly shrunk: Storm<V>;
-  /** The run of the shrunk storm. */
+  /** The run of the shrunk schedule. */
   readonly run: Run<V>;
   readonly violation: Violation;
 }
@@ -55,7 +58,7 @@ export function swarm<V extends Vocabulary>(search: Swarm<V>): SwarmReport<V> {
   }
 }
 
-/** {@link swarm} as a generator that yields after every storm, to show progress or to stop early. */
+/** {@link swarm} as a generator that yields after every run, so that the caller can show progress or stop early. */
 export function* swarmStepwise<V extends Vocabulary>(
   search: Swarm<V>,
 ): Generator<SwarmReport<V>, SwarmReport<V>> {
@@ -81,10 +84,10 @@ function explain<V extends Vocabulary>(system: Swarm<V>, storm: Storm<V>): Storm
 }
 
 /**
- * Minimises a failing {@link Storm} until removing any single request or fault makes it pass. This is delta
- * debugging (Zeller and Hildebrandt, *Simplifying and Isolating Failure-Inducing Input*, 2002): it removes ever
- * smaller portions and starts again after each success. Each trial reruns the whole storm, because removing a fault
- * changes later random draws.
+ * Minimises a failing {@link Storm} until removing any single request or fault makes it pass. This is delta debugging
+ * (Zeller and Hildebrandt, *Simplifying and Isolating Failure-Inducing Input*, 2002): it removes ever smaller chunks
+ * and starts again after each success. Each trial repeats the whole run, because removing a fault changes later random
+ * draws.
  */
 export function shrinkStorm<V extends Vocabulary>(
   storm: Storm<V>,
@@ -100,7 +103,7 @@ export function shrinkStorm<V extends Vocabulary>(
   return smallest;
 }
 
-/** All storms that lack `size` consecutive happenings. */
+/** The schedules obtained by removing each chunk of `size` consecutive events. */
 export function withoutSomePortion<V extends Vocabulary>(storm: Storm<V>, size: number): readonly Storm<V>[] {
   const { happenings } = storm;
   const starts = Array.from({ length: Math.ceil(happenings.length / size) }, (_, nth) => nth * size);

@@ -13,8 +13,8 @@ import { formatList } from "../../text/index.ts";
 import type { EffectEvent, FaultEvent, InputEvent, Trace, TraceEvent } from "./trace.ts";
 
 /**
- * `brief` leaves out that a node writes to its disk before it answers, and what it tells itself: for readers who see the
- * disks.
+ * `brief` omits messages that a node sends to itself and disk writes that precede its replies, for views that already
+ * show the disks.
  */
 export type Detail = "full" | "brief";
 
@@ -61,7 +61,7 @@ export function tell<V extends Vocabulary>(
   return sentences;
 }
 
-/** What a node does in a step, a deed each: "promises ballot 1:0 → Bandra". */
+/** Describes each effect of a step as a verb phrase, such as "promises ballot 1:0 → Bandra". */
 export function deedsOf<V extends Vocabulary>(
   node: NodeId,
   effects: readonly Effect<V>[],
@@ -77,8 +77,8 @@ export function deedsOf<V extends Vocabulary>(
 }
 
 /**
- * Where the step ends that begins with the event `from`. To a step belong its effects, and the loss of each message that
- * it has sent.
+ * The end index of the step that starts at `from`. A step includes its effects and the immediate loss of messages that
+ * it sends.
  */
 function endOfStep<V extends Vocabulary>(events: readonly TraceEvent<V>[], from: number): number {
   const first = events[from]!;
@@ -165,7 +165,7 @@ class Teller<V extends Vocabulary> {
     }
   }
 
-  /** The effects of a step in words, in order. The same message to several nodes counts once. */
+  /** Describes the effects of a step in order, merging a broadcast into one phrase. */
   deeds(effects: readonly EffectEvent<V>[]): readonly string[] {
     const deeds: { readonly act: string; readonly to: string[] }[] = [];
     for (const effect of this.#detail === "brief" ? withoutDetails(effects) : effects) {
@@ -201,7 +201,7 @@ function withoutDetails<V extends Vocabulary>(effects: readonly EffectEvent<V>[]
   });
 }
 
-/** More receivers than anybody reads are counted, and so are equal messages to one of them. */
+/** Lists the receivers, abbreviating long lists and counting repeats. */
 function receivers(names: readonly string[]): string {
   if (names.length > 9) return `${names.slice(0, 3).join(", ")} and ${names.length - 3} more`;
   const told = [...new Set(names)].map((name) => {
@@ -226,11 +226,10 @@ const possessive = (name: string): string => (name.endsWith("s") ? `${name}’` 
 const capital = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
 /**
- * A trace as readable lines, one for each input of a node and each fault.
+ * Formats a trace with one line for each input, decision and fault.
  *
- * Leaves out most effects (sends, writes, timers set): a message has a line when it arrives or is dropped. It has one
- * when it is sent only if that is the last event, as when it breaks a property. If the run made no progress, the last
- * line says why.
+ * Other effects are omitted. A message gets a line when it is delivered or dropped, or when sending it is the last
+ * event, as when that violates a property. If the run made no progress, the last line says why.
  */
 export function narrate<V extends Vocabulary>(trace: Trace<V>): readonly string[] {
   const crashed = new Set<NodeId>();

@@ -7,7 +7,7 @@ import Line from "yocto-queue";
 export const scheduleOrder = -1;
 
 /**
- * Reads a schedule one entry at a time, in order of time. So a generated schedule of a million requests needs little
+ * Reads a schedule lazily in chronological order, so that a generated schedule of a million requests needs little
  * memory.
  */
 export class Timetable<V extends Vocabulary> {
@@ -21,8 +21,8 @@ export class Timetable<V extends Vocabulary> {
   readonly #isList: boolean;
 
   /**
-   * @param schedule - a valid array in any order; or an iterable in order of time, whose entries are checked when they
-   * are read.
+   * @param schedule a validated array in any order, or a chronological iterable whose entries are validated as they are
+   *   read.
    */
   constructor(schedule: Iterable<Scheduled<V>>, nodes: number) {
     this.#isList = Array.isArray(schedule);
@@ -31,12 +31,12 @@ export class Timetable<V extends Vocabulary> {
     this.#nodes = nodes;
   }
 
-  /** Whether the last one has been read. */
+  /** Whether every entry has been consumed. */
   get isOver(): boolean {
     return this.#isOver && this.#seen.size === 0;
   }
 
-  /** The next one; null after the last. */
+  /** The next entry; null at the end. */
   next(): Pending<V> | null {
     const entry = this.#seen.dequeue() ?? this.#take();
     if (entry === null) return null;
@@ -53,8 +53,8 @@ export class Timetable<V extends Vocabulary> {
   }
 
   /**
-   * The remaining entries. Of a generated schedule only the next 100,000, and null unless `mayLookAhead`: its entries
-   * may depend on what happens until then.
+   * The remaining entries. For a generated schedule it returns at most 100,000, and null unless `mayLookAhead`, because
+   * its entries may depend on what happens in the meantime.
    */
   rest(mayLookAhead: boolean): readonly Scheduled<V>[] | null {
     if (!this.#isList && !this.#isOver && !mayLookAhead) return null;
@@ -88,7 +88,7 @@ function sorted<V extends Vocabulary>(schedule: readonly Scheduled<V>[]): readon
   return isInOrder ? schedule : schedule.toSorted((a, b) => a.at - b.at);
 }
 
-/** Rules of the set-up that strike at their `nth` match. */
+/** Fault-injection rules that each trigger on their `nth` match. */
 export class CountedRules<Rule extends { readonly nth?: number }, What> {
   readonly #counted: readonly { readonly rule: Rule; seen: number }[];
   readonly #matches: (rule: Rule, node: NodeId, what: What) => boolean;
@@ -101,7 +101,7 @@ export class CountedRules<Rule extends { readonly nth?: number }, What> {
     this.#matches = matches;
   }
 
-  /** Counts what a node does. Returns the rule that strikes now. */
+  /** Counts an event against every rule, and returns the rule that it triggers, if any. */
   striking(node: NodeId, what: What): Rule | undefined {
     let struck: Rule | undefined;
     for (const counted of this.#counted) {

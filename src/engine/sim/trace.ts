@@ -7,11 +7,11 @@ import type { Duration, NodeId, Time, Vocabulary, NetworkFault } from "../../pro
 export interface Trace<V extends Vocabulary = Vocabulary> {
   /** The protocol's name. */
   readonly protocol: string;
-  /** The seed that, with the same set-up, gives this trace again; null if it plays a script. */
+  /** The seed that reproduces this trace with the same setup; null if the run followed a script. */
   readonly seed: number | null;
   /** The names of the nodes: `names[node]`. */
   readonly names: readonly string[];
-  /** Why nothing (more) can ever be decided. */
+  /** Why nothing more can be decided, if the run ended without progress. */
   readonly explanation?: Explanation;
   readonly events: readonly TraceEvent<V>[];
 }
@@ -25,16 +25,16 @@ export interface Trace<V extends Vocabulary = Vocabulary> {
 export type TraceEvent<V extends Vocabulary = Vocabulary> = InputEvent<V> | EffectEvent<V> | FaultEvent<V>;
 
 interface At {
-  /** When, in virtual time. */
+  /** The virtual time of the event. */
   readonly at: Time;
 }
 
 interface AtNode extends At {
-  /** Where: the node that takes the step or suffers the fault. */
+  /** The node that takes the step or suffers the fault. */
   readonly node: NodeId;
 }
 
-/** How long an input waited and took. It reached the node at `at − work − waited`. */
+/** The queueing and service time of an input, which reached the node at `at − work − waited`. */
 export interface Served {
   /** How long the node was busy with it, until `at`. */
   readonly work: Duration;
@@ -58,7 +58,7 @@ export type InputEvent<V extends Vocabulary = Vocabulary> = Chose &
   );
 
 interface Chose {
-  /** Of a step that calls `choose`: the options that it got, in words. */
+  /** For a step that calls `choose`, descriptions of the options that were picked. */
   readonly chose?: readonly string[];
 }
 
@@ -104,9 +104,7 @@ export function formatTrace(trace: Trace): string {
   return [heading, ...events].map((line) => JSON.stringify(line)).join("\n") + "\n";
 }
 
-/**
- * Parts of a message or decision: `{ kind: "accepted", slot: 4 }`. What it does not name may be anything.
- */
+/** A pattern for a message or decision, such as `{ kind: "accepted", slot: 4 }`. Omitted fields match anything. */
 export type Like = Readonly<Record<string, unknown>>;
 
 /**
@@ -161,12 +159,12 @@ export function isLike(data: unknown, like: unknown): boolean {
   return Object.entries(like).every(([key, value]) => isLike((data as Like)[key], value));
 }
 
-/** Why a run can decide nothing (more). */
+/** The reason why a run can decide nothing more. */
 export interface Explanation {
-  /** In a sentence: `Nothing can be decided: 2 of 5 wards are alive, 3 are needed.` */
+  /** For example, "Nothing can be decided: 2 of 5 nodes are alive, but 3 are needed." */
   readonly text: string;
   readonly cause: Cause;
-  /** The nodes that are left: alive, and able to communicate. */
+  /** The nodes that are still up and able to communicate. */
   readonly left: readonly NodeId[];
   /** How many nodes are needed, if only their number matters. */
   readonly needed: number | null;

@@ -49,7 +49,7 @@ export class Transport {
     return inOrder;
   }
 
-  /** Whether some used link loses every message, now or during a later spell. */
+  /** Whether some link in use loses every message, now or during a later period. */
   get mayLoseAll(): boolean {
     const { loss, spells = [] } = this.#network;
     return loss >= 1 || this.#hasDeafLink || spells.some(({ link }) => (link.loss ?? 0) >= 1);
@@ -60,7 +60,7 @@ export class Transport {
     return this.#changes(span).every((at) => this.#link(from, to, at).loss >= 1);
   }
 
-  /** Whether a spell of the network begins or ends before the run does. */
+  /** Whether the link settings change before the run ends. */
   willChange(span: Span): boolean {
     return this.#changes(span).length > 1;
   }

@@ -13,21 +13,21 @@ import type { Setup } from "./setup.ts";
 import { simulate } from "./simulate.ts";
 import type { Trace } from "./trace.ts";
 
-/** Something in a run that is to go differently. */
+/** A user's edit to a run. */
 export type Change =
-  /** A message is lost; if a change has lost it, it is late; if a change has made it late, it is as it was. */
+  /** Cycles a message through three states: lost, delayed, and delivered normally. */
   | { readonly kind: "message"; readonly id: number }
-  /** A node crashes, or starts again if it is down. */
+  /** Crashes a node, or restarts it if it is down. */
   | { readonly kind: "node"; readonly node: NodeId; readonly at: Time };
 
-/** What a change came to. */
+/** The fault that an edit injected or removed. */
 export type Changed<V extends Vocabulary> =
   | {
       readonly kind: "lost" | "late" | "as it was";
       readonly from: NodeId;
       readonly to: NodeId;
       readonly message: V["message"];
-      /** Which of the equal messages between the two it is, from 1. */
+      /** The 1-based index among identical messages on this link. */
       readonly nth: number;
     }
   | { readonly kind: "crash" | "restart"; readonly node: NodeId; readonly at: Time };
@@ -38,8 +38,8 @@ export interface WhatIf<V extends Vocabulary> {
 }
 
 /**
- * The run as it goes with some changes, each of which refers to the run with those before it. Null if the run cannot be
- * repeated.
+ * Reruns a simulation with edits, each of which refers to the run that the earlier edits produced. Returns null if the
+ * run cannot be repeated.
  */
 export function whatIf<V extends Vocabulary>(trace: Trace<V>, changes: readonly Change[]): WhatIf<V> | null {
   const origin = originOf(trace);
@@ -108,7 +108,7 @@ function changeMessage<V extends Vocabulary>(setup: Setup<V>, trace: Trace<V>, i
   return { setup: { ...setup, messageFaults: [...others, late] }, changed: { kind: "late", ...about } };
 }
 
-/** The longest time that a message took. */
+/** The highest message latency in a trace. */
 function slowestIn(trace: Trace): Duration {
   const sentAt = new Map<number, Time>();
   let slowest = 1;

@@ -18,7 +18,7 @@ export interface Costs<V extends Vocabulary> {
   readonly send: Duration;
   /** Each write to disk; an fsync takes some 100 µs on a good drive and 10 ms on a rotating one. */
   readonly persist: Duration;
-  /** Reading or writing one byte of a message, in addition. */
+  /** The additional cost of receiving or sending each byte of a message. */
   readonly perByte?: { readonly cost: Duration; readonly sizeOf: (message: V["message"]) => number };
 }
 

@@ -39,7 +39,7 @@ export const lengthPrefix = 4;
 /** An IPv4 header without options (RFC 791, section 3.1) and a TCP header without options (RFC 9293, section 3.1). */
 export const headers = 20 + 20;
 
-/** What is left of an Ethernet frame of 1,500 bytes (RFC 894). */
+/** The TCP payload that fits into an Ethernet frame of 1,500 bytes (RFC 894). */
 export const segmentSize = 1_500 - headers;
 
 /**

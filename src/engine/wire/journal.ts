@@ -99,13 +99,13 @@ export class DiskMeter<V extends Vocabulary> {
   }
 }
 
-/** What turns one version of plain data into another one: a journal that holds these can be read back. */
+/** The difference between two versions of plain data, from which {@link withDelta} reconstructs the later one. */
 export type Delta =
   | { readonly to: unknown }
   | { readonly fields: Readonly<Record<string, Delta>>; readonly gone: readonly string[] }
   | { readonly items: readonly Indexed<unknown>[]; readonly gone: readonly number[] };
 
-/** Null if nothing has changed. What both versions share is not looked at. */
+/** Computes a delta, or null if nothing has changed. Parts that both versions share by reference are skipped. */
 export function deltaBetween(before: unknown, after: unknown): Delta | null {
   if (before === after) return null;
   if (!isRecord(before) || !isRecord(after) || isSparseArray(before) !== isSparseArray(after)) {
@@ -125,7 +125,7 @@ export function deltaBetween(before: unknown, after: unknown): Delta | null {
   return gone.length + Object.keys(fields).length === 0 ? null : { fields, gone };
 }
 
-/** The later version again. */
+/** Applies a delta to the earlier version. */
 export function withDelta(before: unknown, delta: Delta): unknown {
   if ("to" in delta) return delta.to;
   if ("items" in delta) {
@@ -141,7 +141,7 @@ export function withDelta(before: unknown, delta: Delta): unknown {
   return after;
 }
 
-/** An account may be called `__proto__`. */
+/** Avoids assignment, because a key from user data may be `__proto__`. */
 function define(record: object, name: string, value: unknown): void {
   Object.defineProperty(record, name, { value, enumerable: true, writable: true, configurable: true });
 }

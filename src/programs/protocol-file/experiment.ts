@@ -3,10 +3,10 @@ import { namesOf, type Model } from "../../engine/check/index.ts";
 import { calmNetwork, simulate } from "../../engine/sim/index.ts";
 import { seconds, type Vocabulary } from "../../protocols/core/index.ts";
 
-/** In simulated time. Who has no answer by then is left out. */
+/** The limit on simulated time. Clients without an answer by then are excluded from the mean. */
 const patience = seconds(20);
 
-/** What can be measured on any model: each client makes its first call at once, and waits for the answer. */
+/** A generic experiment for any model, in which each client makes its first call at time 0 and waits for the answer. */
 export function experimentOn({ protocol, requests = [], ...model }: Model<Vocabulary>): Experiment {
   const nodes = namesOf({ protocol, ...model });
   const clients = [...new Set(requests.map(({ node }) => node))];

@@ -19,16 +19,22 @@ import {
   type RegisterOperation,
 } from "../../protocols/properties/index.ts";
 
-/** What a file says of a protocol and its runs. */
+/** The model that a user's file defines. */
 export interface FileModel {
   readonly model: Model<Vocabulary>;
-  /** Whether the model is the default export, its parts are exported by their names, or a function builds its protocol. */
+  /**
+   * How the file exports it: as the default export, as named exports of its fields, or as a function that builds the
+   * protocol.
+   */
   readonly form: "default" | "parts" | "builder";
-  /** What the file exports besides. */
+  /** The names of the exports that are not part of the model. */
   readonly unknownExports: readonly string[];
 }
 
-/** The model of a file, and how to load a fresh copy of its protocol. @throws as {@link modelIn} */
+/**
+ * Loads the model in a file, with a function that loads a fresh copy of its protocol.
+ * @throws the errors of {@link modelIn}.
+ */
 export async function loadModel(
   path: string,
 ): Promise<FileModel & { readonly again: () => Promise<Protocol<Vocabulary>> }> {
@@ -39,10 +45,10 @@ export async function loadModel(
 }
 
 /**
- * The model in the default export of a file, or in its parts by their names. A function `protocol` that builds one for any
- * service is checked with a register.
- *
- * @throws FileError, and RangeError for each part that is probably misspelt.
+ * Extracts the model from a module's default export or named exports. If `protocol` is a function that builds a
+ * protocol for any service, the model checks it with a register.
+ * @throws FileError if the module has no valid model.
+ * @throws RangeError if an export looks like a misspelt field.
  */
 export function modelIn(module: Exported, path: string): FileModel {
   const exported = partsIn(module);
@@ -58,14 +64,14 @@ export function modelIn(module: Exported, path: string): FileModel {
       unknownExports: unknownKeysIn(exported),
     };
   }
-  // Phrases may be exported by their name too.
+  // `phrases` may also be a named export.
   const { phrases } = module;
   const model = phrases === undefined ? exported : { phrases, ...exported };
   requireNothingElse(model);
   return { model: model as unknown as Model<Vocabulary>, form: "default", unknownExports: [] };
 }
 
-/** A protocol may be exported by its name for others, beside the model in the default export. */
+/** The object that holds the model's fields. A module may export `protocol` by name next to a default model. */
 function partsIn(module: Exported): unknown {
   const { default: model } = module;
   return "protocol" in module && ("nodes" in module || !isModel(model)) ? module : model;
@@ -96,26 +102,26 @@ function requireNodes(nodes: unknown, path: string): void {
   throw new FileError(`${path} must export \`nodes\`, a number of at least 1 or a list of names.`);
 }
 
-/** What a file's `protocol` gets, if it is a function. */
+/** The argument of a file's `protocol` export, if that is a function. */
 export interface ClusterSetup {
   /** How many nodes there are; they are numbered from 0. */
   readonly nodes: number;
-  /** What the nodes replicate. */
+  /** The state machine that the nodes replicate. */
   readonly service: Service;
-  /** Times that suit real processes. */
+  /** Timeouts that suit real processes. */
   readonly timing: LeaderTiming;
 }
 
-/** A protocol for any service. Its clients send an {@link Execute} to any node, which decides an {@link Answered}. */
+/** Builds a protocol for any service. Clients send an {@link Execute} to any node, which decides an {@link Answered}. */
 export type Builder = (setup: ClusterSetup) => unknown;
 
-/** Null if the file exports none. */
+/** The module's protocol builder; null if it exports none. */
 export function builderIn(module: Exported): Builder | null {
   const exported = module["protocol"] ?? module["default"];
   return typeof exported === "function" ? (exported as Builder) : null;
 }
 
-/** Real disks and processors keep a node waiting longer than simulated ones. etcd waits as long by default. */
+/** Real disks and processors are slower than simulated ones. The heartbeat and election timeout are etcd's defaults. */
 export const timing: LeaderTiming = {
   heartbeat: milliseconds(100),
   patience: milliseconds(1_000),
@@ -123,7 +129,10 @@ export const timing: LeaderTiming = {
   retry: milliseconds(500),
 };
 
-/** @throws FileError if it throws, or returns no protocol. */
+/**
+ * Calls a builder.
+ * @throws FileError if it throws or does not return a protocol.
+ */
 export function built(builder: Builder, setup: ClusterSetup, path: string): Protocol<Vocabulary> {
   let protocol: unknown;
   try {
@@ -144,7 +153,7 @@ type Command = RegisterOperation<number>;
 
 const object = register(0);
 
-/** What the clients of a model use: the smallest service that shows a lost write. */
+/** The service for the generated model: a register, the smallest one that exposes a lost write. */
 const registerService: Service<number, Command> = {
   name: object.name,
   initial: 0,
@@ -156,7 +165,7 @@ const ask = (client: number, sequence: number, command: Command) => ({
   request: { kind: "execute", client, sequence, command } satisfies Execute,
 });
 
-/** Two clients, of which each asks its own node. */
+/** Two clients, each of which sends its requests to a different node. */
 const requests = [
   ask(1, 1, { kind: "write", value: 1 }),
   ask(1, 2, { kind: "read" }),
@@ -191,7 +200,7 @@ function modelOfBuilder(builder: Builder, path: string): Model<Vocabulary> {
   };
 }
 
-/** A node may decide more than answers, such as the next entry of its log. A client does not see it. */
+/** Hides decisions other than answers, such as new log entries, which clients do not see. */
 function onlyAnswering(protocol: Protocol<Vocabulary>): Protocol<Vocabulary> {
   return {
     name: protocol.name,

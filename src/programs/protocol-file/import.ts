@@ -14,7 +14,7 @@ import {
 import type { Answered, Execute, Protocol, Vocabulary } from "../../protocols/core/index.ts";
 import { notFoundMessage } from "../../text/index.ts";
 
-/** A file of the user's own that is not what it should be; the message is a sentence that says what it lacks. */
+/** A user's file cannot be loaded or lacks something. The message is a sentence that says what. */
 export class FileError extends Error {
   override readonly name = "FileError";
 }
@@ -56,7 +56,10 @@ const formats: Readonly<Record<string, string>> = {
 
 let areWindowsFilesAccepted = false;
 
-/** Windows PowerShell saves files in UTF-16, and some programs write endings in capitals. Node loads neither by itself. */
+/**
+ * Windows PowerShell saves files as UTF-16, and some programs write extensions in upper case. Node loads neither
+ * without help.
+ */
 function acceptWindowsFiles(): void {
   if (areWindowsFilesAccepted) return;
   areWindowsFilesAccepted = true;
@@ -76,7 +79,7 @@ function acceptWindowsFiles(): void {
 const isUsersFile = (url: string): boolean =>
   url.startsWith("file:") && !url.includes("/node_modules/") && !url.startsWith(home);
 
-/** In milliseconds. A file that takes longer to load probably waits for ever. */
+/** The timeout for loading a file, in milliseconds. A slower file is probably waiting forever. */
 const longestLoad = 60_000;
 
 async function overdue(): Promise<never> {
@@ -84,7 +87,7 @@ async function overdue(): Promise<never> {
   throw new Error(`its top-level await has not finished after ${longestLoad / 1000} seconds`);
 }
 
-/** Distinguishes the modules of each further copy. */
+/** Counts the fresh copies, to give each one distinct module URLs. */
 let copies = 0;
 
 async function importAnew(url: string): Promise<unknown> {
@@ -106,9 +109,7 @@ async function importAnew(url: string): Promise<unknown> {
 /** The folder of this package. */
 const home = new URL("../../", import.meta.url).href;
 
-/**
- * What went wrong, with the line, if it did in a file of the user's own and not in this package; null otherwise.
- */
+/** Formats an error with its location if it was thrown in a user's file rather than in this package; otherwise null. */
 export function faultInFile(error: unknown): string | null {
   if (!(error instanceof Error)) return null;
   const [, url, line] = /\(?(file:[^\s()]+?):(\d+):\d+\)?/.exec(error.stack ?? "") ?? [];
@@ -116,13 +117,16 @@ export function faultInFile(error: unknown): string | null {
   return `${error.name}: ${error.message} (${fileURLToPath(url)}, line ${line})`;
 }
 
-/** Node says at the top of the stack where TypeScript's syntax is broken, and nowhere else. Empty for other errors. */
+/**
+ * The line of a TypeScript syntax error as a message prefix, or "" for other errors. Node reports it only at the top of
+ * the stack.
+ */
 function lineOf(error: unknown): string {
   const line = error instanceof SyntaxError ? /^file:.*:(\d+)\n/.exec(error.stack ?? "")?.[1] : undefined;
   return line === undefined ? "" : `line ${line}: `;
 }
 
-/** What a file of the user's own may hold, known by its fields. */
+/** Recognises a protocol in a user's file by its fields. */
 
 export function isProtocol(data: unknown): data is Protocol<Vocabulary> {
   const { step, initial } = Object(data) as Partial<Protocol<Vocabulary>>;

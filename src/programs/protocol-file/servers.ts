@@ -20,31 +20,31 @@ import { judgesCalls, type Judges } from "../../protocols/properties/index.ts";
 import { FileError, isExecute } from "./import.ts";
 
 /**
- * The servers of a model, for clients from outside: each sends an {@link Execute} to a node, and some node decides the
- * {@link Answered}.
+ * The servers of a model, adapted for external clients. A client sends an {@link Execute} to a node, and some node
+ * decides the {@link Answered}.
  */
 export interface Servers {
   readonly protocol: Protocol<Vocabulary>;
   /** How many nodes are servers. */
   readonly count: number;
-  /** What the clients of the model ask for. */
+  /** The commands that the model's clients submit. */
   readonly commands: readonly unknown[];
-  /** What the clients use. */
+  /** The sequential specification of the service. */
   readonly specification: Judges<Vocabulary>["specification"];
-  /** What a command is to the specification, and what its result is. */
+  /** Translate a command and a result into the terms of the specification. */
   readonly operationOf: (command: unknown) => unknown;
   readonly resultOf: (result: unknown) => unknown;
-  /** Whether a client may ask again, with the same number. */
+  /** Whether a client may retry with the same sequence number. */
   readonly canRepeat: boolean;
-  /** How long a client waits before it asks again, if the model says so. */
+  /** The client's retry timeout, if the model specifies one. */
   readonly timeout?: Duration;
-  /** The servers that are none of `crashes.nodes`. */
+  /** The servers that must not crash, because `crashes.nodes` excludes them. */
   readonly spared: readonly NodeId[];
   /** Null if any server will do. */
   readonly serverFor: ((client: number, attempt: number) => NodeId) | null;
 }
 
-/** @throws FileError if no client from outside could use the model, or nothing could judge its answers. */
+/** @throws FileError if external clients cannot use the model, or if it has no property that checks their answers. */
 export function serversOf(model: Model<Vocabulary>, path: string): Servers {
   const plan = clientPlanOf(model.protocol);
   const { requests = [] } = model;
@@ -62,7 +62,7 @@ export function serversOf(model: Model<Vocabulary>, path: string): Servers {
   return plan === null ? executing(model, judges) : called(model, plan, judges);
 }
 
-/** What says which answers are right; null if nothing does. */
+/** The specification and adapter of the model's linearizability property; null if it has none. */
 export const judgesOf = ({ properties = [] }: Model<Vocabulary>): Judges<Vocabulary> | null =>
   properties.find(judgesCalls)?.judges ?? null;
 
@@ -71,7 +71,7 @@ const sparedOf = (
   servers: number,
 ): readonly NodeId[] => [...Array(servers).keys()].filter((node) => crashes?.nodes?.includes(node) === false);
 
-/** Nodes whose requests name their client already. */
+/** Adapts a model whose requests are already {@link Execute} commands. */
 function executing(model: Model<Vocabulary>, { specification, lens }: Judges<Vocabulary>): Servers {
   const [sample] = model.requests!;
   return {
@@ -95,7 +95,10 @@ function executing(model: Model<Vocabulary>, { specification, lens }: Judges<Voc
   };
 }
 
-/** Servers that get a {@link ClientCall} and send back a {@link ClientReply}. The nodes after them are clients. */
+/**
+ * Adapts a model built by `withClients`, whose servers receive a {@link ClientCall} and send back a
+ * {@link ClientReply}.
+ */
 function called(
   { protocol, requests, crashes }: Model<Vocabulary>,
   { servers, clients, attempts, timeout, serverFor }: ClientPlan,
@@ -118,7 +121,7 @@ function called(
     canRepeat: attempts > 1,
     ...(attempts > 1 && { timeout }),
     spared: sparedOf({ crashes }, servers),
-    // The model may say it for its own clients only.
+    // The model's `serverFor` knows only its own clients, so external ones are mapped onto them.
     serverFor: serverFor && ((client, attempt) => serverFor(servers + (client % clients), attempt)),
   };
 }

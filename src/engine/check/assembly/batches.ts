@@ -1,32 +1,37 @@
 /**
- * Carries states to the store, in a ring of batches. The searching thread fills them. Whoever has the lock stores the oldest: a
- * second thread if one is there, else the searching one. So states are stored in the order in which they were found.
+ * Passes successor states to the state store through a ring buffer of batches.
+ *
+ * The search thread fills the batches. Whichever thread holds the lock stores the oldest one: the helper thread if
+ * there is one, and otherwise the search thread itself.
+ *
+ * Invariant: batches are stored in the order in which they were filled, so states get the same ids with one thread as
+ * with two.
  */
 import { allocate, Cells, chunkSize, requireMemory } from "./memory";
 import { addAll, Offer, size } from "./store";
 
-// What both threads see. Each has a line of the cache for itself.
+// Fields shared by both threads. The counters are on separate cache lines, to avoid false sharing.
 const shared = memory.data(320, 16);
 /** How many batches have been filled, and how many stored. */
 const filled = shared + 64;
 const stored = shared + 128;
 const lock = shared + 132;
 const isHelped = shared + 192;
-/** The address of the first batch, and how many there are: a power of two. */
+/** The address of the first batch, and the number of batches (a power of two). */
 const ring = shared + 196;
 const ringSize = shared + 200;
 const isOver = shared + 204;
 
-/** The next offer, and where its batch ends. */
+/** Where the next offer will be written, and the end of the current batch. */
 let offer = changetype<Offer>(0);
 let end: usize = 0;
-/** How many offers a batch may have, and how many more this one. */
+/** The maximum number of offers per batch, and how many more fit into the current one. */
 let portion = 0;
 let left = 0;
 
-/** The state whose successors are offered; -1 before the first. */
+/** The state being expanded; -1 while the initial state is offered. */
 export let parent = -1;
-/** The store will have no more states than this, when all offers have arrived. */
+/** An upper bound on the size of the store once all pending offers have been stored. */
 export let atMost: f64 = 0;
 
 export function openBatches(count: i32, offers: i32): void {
@@ -40,7 +45,7 @@ export function offerFrom(state: i32): void {
   parent = state;
 }
 
-/** A batch begins with the address at which its offers end. */
+/** The address of a batch. Its first word holds the address at which its offers end. */
 function batchAt(nth: i32): usize {
   return load<usize>(ring) + (nth & (load<i32>(ringSize) - 1)) * chunkSize;
 }
@@ -51,7 +56,7 @@ function begin(nth: i32): void {
   left = portion;
 }
 
-/** Where to write the numbers of a state. It counts from {@link endState} on. */
+/** Reserves room for a state vector and returns it. The offer takes effect with {@link endState}. */
 export function beginState(length: i32): Cells<i32> {
   if (left <= 0 || changetype<usize>(offer.vector) + 4 * length > end)
     send(helped() ? load<i32>(ringSize) - 1 : 0);
@@ -59,7 +64,10 @@ export function beginState(length: i32): Cells<i32> {
   return offer.vector;
 }
 
-/** @param step where the step lies, if that is known; else 0. */
+/**
+ * Commits the state begun with {@link beginState}.
+ * @param step the address of the cached step, or 0 if it is unknown.
+ */
 export function endState(how: i32, what: i32, step: usize): void {
   offer.step = step;
   offer.parent = parent;
@@ -70,7 +78,7 @@ export function endState(how: i32, what: i32, step: usize): void {
   left--;
 }
 
-/** Waits until the store has all offers. */
+/** Blocks until all pending offers have been stored. */
 export function settle(): void {
   send(0);
   atMost = size();
@@ -80,10 +88,10 @@ export function helped(): bool {
   return atomic.load<i32>(isHelped) !== 0;
 }
 
-/** To wake a thread takes as long as to store a few hundred states. */
+/** The backlog, in batches, at which to wake the helper. Waking a thread costs as much as storing a few hundred states. */
 const worthWaking = 2;
 
-/** Hands over the batch, and goes on when no more than `waiting` batches wait for the store. */
+/** Publishes the current batch, then helps to store batches until at most `waiting` are pending. */
 function send(waiting: i32): void {
   const count = load<i32>(filled) + 1;
   store<Offer>(batchAt(count - 1), offer);
@@ -91,7 +99,7 @@ function send(waiting: i32): void {
   if (waiting > 0 && count - atomic.load<i32>(stored) >= worthWaking) atomic.notify(filled, 1);
   begin(count);
   while (count - atomic.load<i32>(stored) > waiting) {
-    // The other thread may have ended with the lock in its hand.
+    // The other thread may have run out of memory while holding the lock.
     requireMemory();
     storeNext();
   }
@@ -111,10 +119,10 @@ function storeNext(): void {
   atomic.store<i32>(lock, 0);
 }
 
-/** How long the second thread waits for a batch, in nanoseconds. */
+/** How long the helper thread waits for a batch, in nanoseconds. */
 const patience: i64 = 100_000_000;
 
-/** The work of the second thread, for some batches. Returns false if none came for a while, or the search is over. */
+/** One round of the helper thread's loop. Returns false if no batch arrived in time or the search is over. */
 export function help(): bool {
   atomic.store<i32>(isHelped, 1);
   const count = atomic.load<i32>(filled);
@@ -128,10 +136,10 @@ export function help(): bool {
   return false;
 }
 
-/** Lets the second thread go. */
+/** Tells the helper thread to exit. */
 export function dismiss(): void {
   atomic.store<i32>(isOver, 1);
-  // An empty batch, so that it cannot begin to wait just now.
+  // Publishing an empty batch changes `filled`, so a helper that is just about to wait cannot miss the notification.
   settle();
   atomic.notify(filled, 1);
 }

@@ -1,4 +1,4 @@
-/** For each local state, the messages that can arrive. Those that would never change anything are left out. */
+/** A message that can be delivered in a local state. Deliveries that could never change anything are not listed. */
 import { Local, localOf, longest, rankOf } from "./local-states";
 import { Arena, Cells, Growing } from "./memory";
 import { hostOf, isAnswer, isChoice, isOutside, isStill, rules, Step, stepOf } from "./tables";
@@ -10,22 +10,25 @@ export class Delivery {
   node: i32;
   /** Null if the receiver is down, and the message is lost. */
   step: Step | null;
-  /** The local state after it; -1 until somebody asks. */
+  /** The local state after the delivery; -1 until it is first needed. */
   after: i32;
 }
 
 const deliverySize: usize = offsetof<Delivery>();
 
-/** The deliveries that are possible in one state, in the order in which the search tries them. */
+/** The deliveries enabled in the current state, in the order in which the search tries them. */
 export const due = changetype<Growing<Delivery>>(memory.data(8));
 const kept = changetype<Arena>(memory.data(16));
-/** Those to listeners are not kept: most of their local states occur once, and there are many. */
+/**
+ * Scratch space. Deliveries to listeners are not cached, because listeners have many local states that mostly occur
+ * once.
+ */
 const passing = changetype<Growing<i32>>(memory.data(8));
 
-/** The message for which the protocol is asked; -1 if none. */
+/** The message whose step is being computed, for error reports; -1 if there is none. */
 export let asking = -1;
 
-/** Finds the deliveries of a state, and returns how many there are. */
+/** Fills {@link enabled} with the deliveries of a state, sorted by rank, and returns their number. */
 export function collect(vector: Cells<i32>, withListeners: bool): i32 {
   const messages = rules.nodes * longest;
   due.makeRoom(messages);
@@ -61,7 +64,7 @@ function open(local: Local, scratch: usize): void {
   memory.copy(local.deliveries, scratch, size);
 }
 
-/** Writes the deliveries of a local state, and returns where they end. */
+/** Writes the deliveries of a local state from `begin` on, and returns the end address. */
 function list(local: Local, begin: usize): usize {
   const host = hostOf(local.host);
   if (!host.isUp && rules.skipsNoOps) return begin;
@@ -85,7 +88,10 @@ function list(local: Local, begin: usize): usize {
   return end;
 }
 
-/** Counts the deliveries to a listener, without a list: `deliveries` is 1 + those within the bounds, `deliveriesEnd` the others. */
+/**
+ * Counts a listener's deliveries without listing them. Afterwards `deliveries` is 1 + the number within the bounds, and
+ * `deliveriesEnd` is the number outside.
+ */
 export function countFor(listener: Local): void {
   if (listener.deliveries !== 0) return;
   let within = 0;
@@ -93,7 +99,7 @@ export function countFor(listener: Local): void {
   for (let index = 0; index < listener.length; index++) {
     if (isBehind(listener, index)) continue;
     const step = stepOf(listener.host, listener.message(index));
-    // The search does not count what changes nothing.
+    // No-op deliveries do not count as generated states.
     if (rules.skipsNoOps && isUnnoticed(step)) continue;
     if (step.flags & isOutside) outside++;
     else within++;
@@ -102,12 +108,12 @@ export function countFor(listener: Local): void {
   listener.deliveriesEnd = outside;
 }
 
-/** Whether a message must wait for the one before it, or is the same. */
+/** Whether a message is a duplicate of the previous one or is queued behind it on a FIFO link. */
 function isBehind(local: Local, index: i32): bool {
   return index > 0 && rankOf(local.message(index - 1)) === rankOf(local.message(index));
 }
 
-/** Whether it changes nothing, whatever the properties remember and the clients wait for, unless the node crashes on the way. */
+/** Whether the completed step is a no-op in every monitor state and with every budget. */
 function isUnnoticed(step: Step): bool {
   return (step.flags & (isStill | isAnswer | isChoice)) === isStill && step.sight === 0;
 }

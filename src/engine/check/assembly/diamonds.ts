@@ -1,17 +1,24 @@
 /**
- * Recognises steps to states that the search has already, so that nobody needs to compute them.
+ * Skips transitions whose target the search has provably found already, so that it need not be computed or hashed.
  *
- * Let the search first reach a state *s* by a step *t* from a state *p*. Let *u* be a step that was possible in *p* too, and that
- * the search took there before *t*. If *ut* and *tu* lead from *p* to the same state *x* (a diamond), then *x* is known when the
- * search expands *s*, and it may leave out *u*. For the search found the state after *u* before it found *s*, so it also expanded
- * it before *s*. There it took *t* and found *x*; or it left out *t*, because it had *x* even earlier (by induction over the order
- * of expansion).
+ * Suppose that the search first reached state s from state p by step t, and that step u was also enabled in p and was
+ * tried there before t. If both orders lead to the same state x, the two steps form a diamond:
  *
- * Steps of different nodes always make a diamond, unless the properties remember their order. Steps of one node do if the node
- * ends in the same state and sends the same messages. A step with a choice makes none.
+ *     p --t--> s
+ *     |u       |u
+ *     v        v
+ *     r --t--> x
  *
- * These are the sleep sets of Godefroid's "Partial-Order Methods for the Verification of Concurrent Systems" (1996, chapter 5),
- * for one step back. The search finds the same states in the same order, from the same predecessors.
+ * The search found r before s, so it also expanded r before s. There it either took t and found x, or skipped t because
+ * it had found x even earlier (by induction on the order of expansion). It can therefore skip u in s.
+ *
+ * Steps of different nodes always commute, unless a monitor records their order. Two steps of the same node commute if
+ * the node ends in the same state and sends the same messages. A step that calls `choose` is never skipped.
+ *
+ * These are the sleep sets of Godefroid's "Partial-Order Methods for the Verification of Concurrent Systems" (1996,
+ * chapter 5), limited to one step of history.
+ *
+ * Invariant: the search finds the same states, in the same order and from the same parents, as it would without this.
  */
 import { localOf, rankOf } from "./local-states";
 import { Cells } from "./memory";
@@ -31,7 +38,7 @@ import {
   stepOf,
 } from "./tables";
 
-/** The order in which a search takes the steps of a state. */
+/** The order in which the search tries the kinds of step in a state. */
 enum Phase {
   arrivals,
   timers,
@@ -43,27 +50,27 @@ function phaseOf(kind: i32): i32 {
   return kind <= Kind.drop ? Phase.arrivals : min(kind - Kind.drop, Phase.crashes);
 }
 
-// The step t. Its node is -1 if it is unknown, or not the step of one node.
+// The step t. `lastNode` is -1 if t is unknown or is not a step of a single node.
 let lastNode = -1;
 let lastHow = 0;
 let lastWhat = 0;
 let lastPhase = 0;
 /** Null for a crash. */
 let last: Step | null = null;
-// The host of that node in p, and what the properties remember in p.
+// The host of that node in p, and the monitor state in p.
 let hostBefore = 0;
 let memoryBefore = 0;
 
-/** Whether the listeners are as they were in *p*, with the same messages on the way to them. */
+/** Whether the listeners and the messages in flight to them are the same as in p. */
 export let keepsListeners = false;
 
-/** Nobody knows how the next state was reached. */
+/** Disables the reduction for the next state, whose parent is unknown. */
 export function forgetOrigin(): void {
   lastNode = -1;
   keepsListeners = false;
 }
 
-/** The search expands `vector` next, and first reached it from `parent` by this step. */
+/** Records that the search first reached `vector`, which it expands next, from `parent` by this step. */
 export function noteOrigin(
   vector: Cells<i32>,
   parent: Cells<i32>,
@@ -87,7 +94,7 @@ export function noteOrigin(
   if (rules.hasListeners) keepsListeners = leavesListeners(vector, parent);
 }
 
-/** The step with these numbers; of a choice, any outcome. */
+/** Looks up the cached step for an action. If the step calls `choose`, it returns an arbitrary outcome. */
 function stepAt(host: i32, how: i32, event: i32): Step | null {
   let step: Step | null = stepOf(host, event);
   for (let done = how; done >= cutShort && step !== null && !(step.flags & isChoice); done -= cutShort)
@@ -96,9 +103,9 @@ function stepAt(host: i32, how: i32, event: i32): Step | null {
 }
 
 /**
- * Whether the search has the state after this step, which is possible, breaks no property and stays within the bounds.
- *
- * @param before the memory of the properties before the step, and `after` after it.
+ * Whether this step closes a diamond, so that its target is already known. The step must be enabled, stay within the
+ * bounds and violate no property.
+ * @param before the monitor state before the step; `after` is the one after it.
  */
 export function closes(how: i32, event: i32, node: i32, step: Step, before: i32, after: i32): bool {
   if (lastNode < 0 || step.flags & isChoice || !wasTakenBefore(how & (cutShort - 1), event, node))
@@ -108,7 +115,7 @@ export function closes(how: i32, event: i32, node: i32, step: Step, before: i32,
   return memoryIfTaken(memoryIfTaken(memoryBefore, step), last) === after;
 }
 
-/** Both steps deliver a message to the same node. */
+/** The case in which t and u are both deliveries to the same node. */
 function closesAtNode(how: i32, event: i32, u: Step, after: i32): bool {
   const t = last;
   if (t === null || how > Kind.duplicate || lastHow > Kind.duplicate) return false;
@@ -123,14 +130,14 @@ function closesAtNode(how: i32, event: i32, u: Step, after: i32): bool {
   return (isSwapped || (isKept && !rules.isFifo)) && memoryIfTaken(between, second) === after;
 }
 
-/** The memory after a step; below 0 if the search does not take it, or if it breaks a property. */
+/** The monitor state after a step; negative if the search would not take the step or if it violates a property. */
 function memoryIfTaken(memory: i32, step: Step | null): i32 {
   if (memory < 0 || step === null) return memory;
   const after = memoryAfter(memory, step.sight);
   return (after === memory && step.flags & isStill) || step.flags & isOutside ? -1 : after;
 }
 
-/** Whether the step was possible in *p*, and its turn came before *t*. */
+/** Whether the step was enabled in p and was tried there before t. */
 function wasTakenBefore(kind: i32, event: i32, node: i32): bool {
   const phase = phaseOf(kind);
   if (phase > lastPhase) return false;

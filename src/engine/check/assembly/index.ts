@@ -1,4 +1,11 @@
-/** The loop of the search, and all that TypeScript can call (../engine/core.ts). */
+/**
+ * The entry point of the WebAssembly core: the breadth-first loop, and every function that ../engine/core.ts calls.
+ *
+ * The queue needs no storage of its own. The store appends states in order of discovery, so the frontier is simply the
+ * states from {@link next} to the end, and the readers below are cursors into the store.
+ *
+ * Invariant: `parents` ≤ `queue` ≤ the end of the store. Chunks behind `parents` are no longer needed for expansion.
+ */
 import { atMost, offerFrom, openBatches, settle } from "./batches";
 import { forgetOrigin, noteOrigin } from "./diamonds";
 import { Cells, chunkSize, release } from "./memory";
@@ -26,11 +33,11 @@ export { takeGenerated, takeOutside } from "./sink";
 export { currentHow, currentWhat } from "./successors";
 export { keep, openTables } from "./tables";
 
-/** The numbers of one state. */
+/** The buffer through which state vectors are passed to and from TypeScript. */
 export const state = memory.data(i32(chunkSize), 16);
 const vector = changetype<Cells<i32>>(state);
 
-/** Reads a chain from its start on. */
+/** A cursor that reads a chain of chunks sequentially. */
 @unmanaged
 class Reader {
   chunk: usize;
@@ -40,7 +47,10 @@ class Reader {
     this.chunk = this.at = chunk;
   }
 
-  /** The place of what comes next. @param releases whether nobody needs what lies before it. */
+  /**
+   * The address of the next record, moving on to the next chunk if necessary.
+   * @param releases whether to free a chunk once it has been read.
+   */
   enter(releases: bool): usize {
     const place = entered(this.at);
     if (place === this.at) return place;
@@ -50,18 +60,18 @@ class Reader {
   }
 }
 
-/** The states that are expanded, how they were reached, and their parents. */
+/** Cursors over the states to expand, their origins, and their parents. */
 const queue = changetype<Reader>(memory.data(8));
 const origins = changetype<Reader>(memory.data(8));
 const parents = changetype<Reader>(memory.data(8));
-/** The states that TypeScript looks at when they are new. It is never behind {@link queue}. */
+/** Cursors over newly found states, for TypeScript's `onDiscovered` hook. They are never behind {@link queue}. */
 const news = changetype<Reader>(memory.data(8));
 const newOrigins = changetype<Reader>(memory.data(8));
 
-/** The state whose turn is next. */
+/** The id of the next state to expand. */
 let next = 0;
 let arrival = changetype<Arrival>(0);
-/** The state at which {@link parents} stands, and the one that {@link parentVector} has. */
+/** The id of the state at {@link parents}, and the id of the state decoded in {@link parentVector}. */
 let parentState = 0;
 let decoded = -1;
 let parentVector = changetype<Cells<i32>>(0);
@@ -76,12 +86,12 @@ export function openSearch(ring: i32, portion: i32): void {
   newOrigins.start(origins.at);
 }
 
-/** Room for a state of the protocol. */
+/** Provides the buffer into which parent states are decoded. */
 export function openProtocol(forParent: Cells<i32>): void {
   parentVector = forParent;
 }
 
-/** Takes the next state from the queue into {@link state}, and returns its length. */
+/** Dequeues the next state into {@link state} and returns its length. */
 export function takeNext(): i32 {
   arrival = changetype<Arrival>(origins.enter(true));
   origins.at += offsetof<Arrival>();
@@ -99,31 +109,34 @@ function read(reader: Reader): i32 {
   return decode(place, vector);
 }
 
-/** Takes the next new state into {@link state}, and returns its length. */
+/** Reads the next newly found state into {@link state} and returns its length. */
 export function takeNew(): i32 {
   return read(news);
 }
 
-/** Where parent, how and what of the next new state stand. */
+/** The address of the next new state's parent id, action code and action id. */
 export function takeNewOrigin(): usize {
   const place = newOrigins.enter(false);
   newOrigins.at += offsetof<Arrival>();
   return place + offsetof<Arrival>("parent");
 }
 
-/** Lets {@link takeNew} go on with the states that wait. */
+/** Resets {@link takeNew} to the start of the frontier. */
 export function rewindNew(): void {
   news.at = queue.at;
   newOrigins.at = origins.at;
 }
 
-/** Whether the store has so many states. */
+/** Whether the store holds at least this many states. */
 export function hasReached(states: f64): bool {
   if (atMost >= states) settle();
   return atMost >= states;
 }
 
-/** Expands the states before `until` and stores what follows, unless a property is broken or the store has so many states. Returns whose turn is next. */
+/**
+ * Expands the states before `until` and stores their successors. Stops early at a violation or when the store holds
+ * `states` states. Returns the id of the next state to expand.
+ */
 export function run(until: i32, states: f64): i32 {
   while (next < until) {
     if (isBroken || hasReached(states)) break;
@@ -134,7 +147,10 @@ export function run(until: i32, states: f64): i32 {
   return next;
 }
 
-/** Tells the steps from a state, and returns whether it is at rest. @param isInTurn whether it is the last one taken from the queue. */
+/**
+ * Reports the successors of a state to TypeScript instead of storing them, and returns whether the state is quiescent.
+ * @param isInTurn whether it is the state that was dequeued last, so that its origin is known.
+ */
 export function tellSteps(from: Cells<i32>, successor: Cells<i32>, isInTurn: bool): bool {
   if (isInTurn) recallOrigin(from);
   else forgetOrigin();
@@ -143,19 +159,19 @@ export function tellSteps(from: Cells<i32>, successor: Cells<i32>, isInTurn: boo
 }
 
 function recallOrigin(taken: Cells<i32>): void {
-  // If timers wait until it is quiet, the step of one node can forbid that of another.
+  // If timers fire only when the network is quiet, a step of one node can disable a step of another.
   if (arrival.parent < 0 || rules.ringsWhenQuiet) return forgetOrigin();
   if (decoded !== parentState) decode(parents.at, parentVector);
   decoded = parentState;
   noteOrigin(taken, parentVector, arrival.how, arrival.what, changetype<Step | null>(arrival.step - 1));
 }
 
-/** Reads any state into {@link state}, and returns its length. */
+/** Reads the state with this id into {@link state} and returns its length. */
 export function readState(nth: i32): i32 {
   return decode(placeOf(nth), vector);
 }
 
-/** Whether {@link state} is the one with this number. */
+/** Whether the vector in {@link state} is the state with this id. */
 export function recognises(nth: i32, length: i32): bool {
   return isState(nth, vector, length);
 }

@@ -1,17 +1,18 @@
 /**
- * Gives an id to each local state: a host, and the messages under way to it. They are sorted; on a fifo network by link, then in
- * the order sent.
+ * Interns local states. A local state is a host (one node's protocol state, disk and timers) together with the messages
+ * in flight to it. The messages are sorted by id or, on a FIFO network, by link and then in sending order.
  *
- * A run has far fewer local states than global ones. So a global state is a short list of ids, and each change of a local state
- * is computed only once (Holzmann, "State Compression in SPIN: Recursive Indexing and Compression Training Runs", 1997).
+ * A model has far fewer local states than global ones. A global state is therefore a short vector of ids, and each
+ * change to a local state is computed only once (Holzmann, "State Compression in SPIN: Recursive Indexing and
+ * Compression Training Runs", 1997).
  */
 import { allocate, Arena, Cells, Growing, hashOf, List, PairMap, release, zeros } from "./memory";
 import { eventOf, hostOf, Parcel, rules } from "./tables";
 
-/** What the search needs of a local state each time. Many of these fit into the cache. */
+/** The fields of a local state that every expansion reads, kept small so that many fit into the CPU cache. */
 @unmanaged
 export class Local {
-  /** The messages that can arrive (./deliveries.ts); 0 until somebody asks. Of a listener, how many there are. */
+  /** The address of the enabled deliveries (./deliveries.ts); 0 until first needed. For a listener, a count instead. */
   deliveries: usize;
   deliveriesEnd: usize;
   host: i32;
@@ -29,7 +30,7 @@ export class Local {
 @unmanaged
 class Content {
   id: i32;
-  /** How many messages there are. */
+  /** The number of messages. */
   length: i32;
 
   /** The host, then the messages. */
@@ -38,7 +39,7 @@ class Content {
   }
 }
 
-/** The local states of a page, as a power of two. */
+/** Log2 of the number of local states per page. */
 const pageBits = 9;
 const pages = changetype<Growing<usize>>(memory.data(8));
 const contents = changetype<Arena>(memory.data(16));
@@ -48,16 +49,16 @@ const changed = changetype<PairMap>(memory.data(16));
 const draft = changetype<Growing<i32>>(memory.data(8));
 
 let count = 0;
-/** The most messages that a local state has. */
+/** The largest number of messages in any local state. */
 export let longest = 0;
-/** An open-addressing table. A slot has 8 bytes: a content, and its hash. */
+/** An open-addressing hash table. Each 8-byte slot holds the address of a `Content` and its hash. */
 let table: usize = 0;
 let mask: u32 = 127;
 
-/** Which messages can still change something at which hosts: a bit for each pair. Null if all messages are kept. */
+/** A bit for each pair of host and message, set if the message can still have an effect. Null if all messages are kept. */
 let liveBits: Cells<i32> | null = null;
 let liveCells = 0;
-/** The cells of a host. */
+/** The number of 32-bit words per host in {@link liveBits}. */
 let liveWidth = 0;
 
 export function openLocals(): void {
@@ -82,18 +83,18 @@ export function localOf(id: i32): Local {
   );
 }
 
-/** Where its length stands. The host and the messages follow. */
+/** The address of a local state's message count, which is followed by the host and the messages. */
 export function localAt(id: i32): usize {
   return changetype<usize>(localOf(id).content) + offsetof<Content>("length");
 }
 
-/** Where to write so many messages, from cell 1 on, before {@link endLocal}. */
+/** Returns the draft buffer. The caller writes the messages from index 1 on and then calls {@link endLocal}. */
 export function beginLocal(messages: i32): Cells<i32> {
   draft.makeRoom(messages + 1);
   return draft.cells;
 }
 
-/** The id of the local state with this host and the messages of the draft. */
+/** Interns the local state made of this host and the messages in the draft, and returns its id. */
 export function endLocal(host: i32, messages: i32, keepsDead: bool): i32 {
   const whole = draft.cells;
   const length = keepsDead ? messages : withoutDead(host, messages);
@@ -143,7 +144,7 @@ function growTable(): void {
   release(old, size);
 }
 
-/** Takes from the draft the messages that can change nothing at their receiver. Returns how many are left. */
+/** Removes dead messages, which can no longer affect their receiver, from the draft. Returns how many remain. */
 function withoutDead(host: i32, messages: i32): i32 {
   const bits = liveBits;
   if (bits === null || messages === 0 || rules.isListener.get(hostOf(host).node)) return messages;
@@ -156,14 +157,14 @@ function withoutDead(host: i32, messages: i32): i32 {
   return kept;
 }
 
-/** The local state with the same messages, and another host. */
+/** The local state with the same messages and a different host. */
 export function become(id: i32, host: i32): i32 {
   if (localOf(id).host === host) return id;
   const known = changed.get(id, host);
   return known !== -1 ? known : changed.add(id, host, without(localOf(id), -1, host));
 }
 
-/** Another host, with this message taken from the network; with none if it is -1. */
+/** The local state with a different host and one copy of `message` removed; -1 removes nothing. */
 export function without(local: Local, message: i32, host: i32): i32 {
   const whole = beginLocal(local.length);
   let length = 0;
@@ -173,7 +174,7 @@ export function without(local: Local, message: i32, host: i32): i32 {
   return endLocal(host, length, false);
 }
 
-/** The local state after these messages were sent to it. */
+/** The local state after these messages have been sent to its node. */
 export function receive(id: i32, parcel: Parcel): i32 {
   const known = received.get(id, changetype<i32>(parcel));
   return known !== -1
@@ -196,7 +197,7 @@ function withAll(local: Local, sent: List<i32>): i32 {
   return endLocal(local.host, length, false);
 }
 
-/** Messages are delivered in this order. Of two with one rank, only the first can arrive. */
+/** The order in which deliveries are tried. Of several messages with the same rank, only the first can be delivered. */
 export function rankOf(message: i32): i32 {
   return rules.isFifo ? eventOf(message).link : message;
 }

@@ -1,19 +1,25 @@
-/** Memory, and the collections that the core is made of. There is no garbage collector: the memory ends with its search. */
+/** The core's allocator and collections. There is no garbage collector: the whole memory is dropped with its search. */
 
-/** @throws always */
+/**
+ * Imported from TypeScript.
+ * @throws OutOfMemoryError always.
+ */
 declare function outOfMemory(): void;
 
-/** Whatever grows with the number of states lies in chunks of this size. So it never moves, and free chunks fit everywhere. */
+/**
+ * Data that grows with the number of states is allocated in chunks of this size, so it never moves and any free chunk
+ * can be reused.
+ */
 export const chunkSize: usize = 1 << 16;
 
-/** Variables of a module belong to one thread. What two threads share lies in the memory. */
+/** The allocator's state. It lives in linear memory, because WebAssembly globals are private to a thread. */
 @unmanaged
 class Heap {
   lock: i32;
-  /** How many bytes have been taken, and how many of them are free again. */
+  /** The number of bytes allocated, and how many of them have been released again. */
   top: usize;
   released: usize;
-  /** The first free chunk. Each begins with the address of the next. */
+  /** The head of the free list. Each free chunk begins with the address of the next. */
   free: usize;
   isFull: i32;
 }
@@ -24,7 +30,7 @@ export function bytes(): f64 {
   return heap.top - heap.released;
 }
 
-/** Whether a thread has got no more memory. */
+/** Whether an allocation has failed on any thread. */
 export function isFull(): bool {
   return atomic.load<i32>(changetype<usize>(heap), offsetof<Heap>("isFull")) !== 0;
 }
@@ -41,7 +47,7 @@ function unlock(): void {
   atomic.store<i32>(changetype<usize>(heap), 0);
 }
 
-/** Room for so many bytes, with anything in it. */
+/** Allocates uninitialised memory. */
 export function allocate(size: usize): usize {
   lock();
   let address = heap.free;
@@ -80,12 +86,12 @@ export function release(address: usize, size: usize): void {
   unlock();
 }
 
-/** Holds small objects that stay until the end. Each kind has its own, so that what is read together lies together. */
+/** A bump allocator for small objects that are never freed. Each kind of object has its own arena, for locality. */
 @unmanaged
 export class Arena {
   at: usize;
   end: usize;
-  /** The size of the last block. The first ones are small, for small searches. */
+  /** The size of the current block. Blocks start small and double, so that small searches use little memory. */
   block: usize;
 
   keep(size: usize): usize {
@@ -99,7 +105,7 @@ export class Arena {
   }
 }
 
-/** Values of four bytes, one behind the other. Nothing checks an index. */
+/** An array of four-byte values, without bounds checks. */
 @unmanaged
 export class Cells<T> {
   get(index: i32): T {
@@ -111,7 +117,7 @@ export class Cells<T> {
   }
 }
 
-/** Cells with their length before them. */
+/** An array of four-byte values, preceded by its length. */
 @unmanaged
 export class List<T> {
   length: i32;
@@ -121,7 +127,7 @@ export class List<T> {
   }
 }
 
-/** Cells that grow when they are told to. They begin as 0, and may move. */
+/** A zero-initialised array that grows on request. Growing may move its cells. */
 @unmanaged
 export class Growing<T> {
   cells: Cells<T>;
@@ -142,7 +148,7 @@ export class Growing<T> {
 
 const pairSize: usize = 12;
 
-/** A hash map from pairs of numbers to numbers. An entry is `a + 1` (0 if it is free), `b`, and the value. */
+/** A hash map from pairs of integers to integers. An entry holds `a + 1` (0 marks a free entry), `b` and the value. */
 @unmanaged
 export class PairMap {
   entries: usize;
@@ -160,7 +166,7 @@ export class PairMap {
     return load<i32>(entry) === 0 ? -1 : load<i32>(entry, 8);
   }
 
-  /** Adds a pair that it does not have, and returns the value. */
+  /** Adds a pair that is not in the map yet, and returns the value. */
   add(a: i32, b: i32, value: i32): i32 {
     if (8 * ++this.size > 5 * this.mask) this.grow();
     this.put(a, b, value);
@@ -196,7 +202,7 @@ export class PairMap {
   }
 }
 
-/** 64 well mixed bits, as in MurmurHash3. */
+/** A 64-bit hash of a vector, using the mixing steps of MurmurHash3. */
 export function hashOf(numbers: Cells<i32>, length: i32): u64 {
   let hash = u64(length);
   for (let index = 0; index < length; index += 2) {

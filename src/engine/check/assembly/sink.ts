@@ -1,4 +1,4 @@
-/** Where the successors of a state go: straight to the store, or one by one to a `Sink` of ../engine/space.ts. */
+/** Routes successors either straight to the store or, one by one, to a `Sink` in TypeScript (../engine/space.ts). */
 import { beginState, endState } from "./batches";
 import { beginLocal, endLocal } from "./local-states";
 import { Cells } from "./memory";
@@ -13,14 +13,14 @@ declare function tellBroken(memory: i32, sight: i32): void;
 /** The successor under construction. */
 export let next = changetype<Cells<i32>>(0);
 let isStoring = false;
-/** The *sometimes* properties that were told while storing, and whether a property was broken then. */
+/** The `sometimes` bits already reported while storing, and whether a violation has been found while storing. */
 let seen = 0;
 export let isBroken = false;
-/** Steps that nobody was told of: those within the bounds, and those that leave them. */
+/** Counts of the steps that were not reported individually: those within the bounds, and those that leave them. */
 let generated = 0;
 let outside = 0;
 
-/** How many there were since the last call. */
+/** Returns the number of states generated since the last call. */
 export function takeGenerated(): i32 {
   const count = generated;
   generated = 0;
@@ -33,18 +33,21 @@ export function takeOutside(): i32 {
   return count;
 }
 
-/** So many steps lead to states that the search has. */
+/** Counts steps whose targets are already known. */
 export function countKnown(steps: i32): void {
   generated += steps;
 }
 
-/** @param into where to write the successors, to tell them; 0 to store them. */
+/**
+ * Selects the destination.
+ * @param into the buffer through which to report successors, or 0 to store them.
+ */
 export function sendTo(into: Cells<i32>): void {
   next = into;
   isStoring = changetype<usize>(into) === 0;
 }
 
-/** Begins a successor in which one node has another local state. */
+/** Starts a successor as a copy of `vector` in which one node has a different local state. */
 export function beginFrom(vector: Cells<i32>, node: i32, local: i32): void {
   const length = rules.nodes + 2;
   if (isStoring) next = beginState(length);
@@ -60,11 +63,11 @@ export function offer(how: i32, what: i32, budget: Budget, step: Step | null): v
   endState(how, what, changetype<usize>(step));
 }
 
-/** Forgets all nodes that are no listeners, and the messages to them. */
+/** Erases all nodes other than listeners, and the messages to them, from the successor. */
 function forgetOthers(): void {
   for (let node = 0; node < rules.nodes; node++) {
     if (rules.isListener.get(node)) continue;
-    // From the first time on, the list has `~` of the local state.
+    // On first use, the host id is replaced by the bitwise complement of its local state's id.
     if (rules.forgotten.get(node) >= 0) {
       beginLocal(0);
       rules.forgotten.set(node, ~endLocal(rules.forgotten.get(node), 0, false));
@@ -73,13 +76,13 @@ function forgetOthers(): void {
   }
 }
 
-/** Tells what the step that was just offered shows. */
+/** Reports the `sometimes` properties that the step just offered satisfies. */
 export function showOffered(how: i32, event: i32, step: Step): void {
   if (isStoring) show(how, event, step, true);
   else if (step.sightings !== 0) tellSighted(step.sightings);
 }
 
-/** Even a step that leads nowhere can show what should happen sometimes. Returns `isTaken`. */
+/** Reports the `sometimes` properties that a step satisfies, even if it has no successor. Returns `isTaken`. */
 export function show(how: i32, event: i32, step: Step, isTaken: bool): bool {
   if ((isStoring ? step.sightings & ~seen : step.sightings) === 0) return isTaken;
   if (isStoring) seen |= step.sightings;
@@ -96,7 +99,7 @@ export function complain(how: i32, event: i32, memory: i32, sight: i32): void {
   tellBroken(memory, sight);
 }
 
-/** A step leaves the bounds. Returns true: it would change something. */
+/** Records a step that leaves the bounds. Returns true, because such a step would change the state. */
 export function leave(): bool {
   if (isStoring) outside++;
   else tellOutside();

@@ -1,13 +1,18 @@
 /**
- * All states that a search has found, in the order of discovery. Only one thread at a time is in here (./batches.ts).
+ * The set of visited states, in order of discovery. A state's id is its position in that order.
  *
- * A hash table finds a state. Each of its chunks is a table with open addressing, and it grows by one chunk at a time (Litwin,
- * "Linear Hashing: A New Tool for File and Table Addressing", 1980). So it never needs its memory twice.
+ * Vectors are appended to a chain of chunks (./vectors.ts) and found through a hash table. Each chunk of the table is
+ * an open-addressing table of its own, and the table grows by splitting one chunk at a time (Litwin, "Linear Hashing: A
+ * New Tool for File and Table Addressing", 1980), so growing never needs twice the memory.
+ *
+ * Invariant: only the thread that holds the lock in ./batches.ts adds states.
+ * Invariant: parents are non-decreasing in the state id, which lets {@link ancestry} store the search tree in two bits
+ * per state.
  */
 import { allocate, Cells, chunkSize, Growing, hashOf, release, zeros } from "./memory";
 import { append, behind, Chain, decode, entered, isAt } from "./vectors";
 
-/** A state on its way to the store. Its numbers follow. */
+/** A successor waiting to be stored. Its vector follows it in memory. */
 @unmanaged
 export class Offer {
   length: i32;
@@ -25,10 +30,10 @@ export class Offer {
   }
 }
 
-/** How a state was first reached. It is kept until the state is expanded. */
+/** The parent and the step by which a state was first reached. It is kept until the state is expanded. */
 @unmanaged
 export class Arrival {
-  /** The address of the step, or 0 if it is not known. It is 1 more, because in a {@link Chain} nothing begins with 0. */
+  /** 1 + the address of the step, or 1 if it is unknown. A record in a {@link Chain} must not begin with 0. */
   step: usize;
   parent: i32;
   how: i32;
@@ -38,7 +43,7 @@ export class Arrival {
 /** A slot of the table. */
 @unmanaged
 class Slot {
-  /** Of the vector, or of the fingerprint's lower half; 0 if the slot is free. */
+  /** The address of the vector or of the fingerprint's lower half; 0 if the slot is free. */
   place: usize;
   /** The upper half of the hash. */
   hash: u32;
@@ -47,7 +52,7 @@ class Slot {
 const slotBits = 13;
 const slots: u32 = 1 << slotBits;
 
-/** How many states there are between two marks. */
+/** The number of states between two entries of {@link marks}. */
 const period = 256;
 
 @unmanaged
@@ -58,31 +63,31 @@ class Store {
   split: i32;
   /** The size at which the table grows next. */
   growsAt: i32;
-  /** The slots of a chunk, less one. A small search uses only a part of the first chunk. */
+  /** The number of slots per chunk, minus one. A small search uses only part of the first chunk. */
   mask: u32;
-  /** Room for a chunk while it is split. */
+  /** Scratch space for the chunk being split. */
   spare: usize;
   hasFingerprints: bool;
   fingerprints: Cells<u32>;
-  /** Keeps the compiler from leaving out the reads that only fill the cache. */
+  /** Keeps the compiler from optimising away the reads that only prefetch. */
   touched: usize;
 }
 
 const store = changetype<Store>(memory.data(128, 16));
-/** For each value of some bits of the hash, its chunk. */
+/** Maps the middle bits of a hash to a chunk of the table. */
 const directory = changetype<Growing<usize>>(memory.data(8));
 export const vectors = changetype<Chain>(memory.data(8));
 export const arrivals = changetype<Chain>(memory.data(8));
-/** Place and parent of state 0, `period`, 2 × `period`, … */
+/** A sparse index with the address and the parent of states 0, `period`, 2 × `period`, and so on. */
 const marks = changetype<Growing<i32>>(memory.data(8));
 /**
- * From which state each state was first reached, in two bits a state. A breadth-first search finds the children of a state one
- * after the other, and those of an earlier state earlier. So the tree can be written as a one for each child, then a zero
- * (Jacobson, "Space-efficient Static Trees and Graphs", 1989): the one of state s is bit `s + parent + 1`.
+ * The search tree, in two bits per state. A breadth-first search finds the children of a state consecutively, and those
+ * of earlier states first. The tree can therefore be written as a 1 for each child followed by a 0 (Jacobson,
+ * "Space-efficient Static Trees and Graphs", 1989), so that the 1 of state s is bit `s + parent + 1`.
  */
 const ancestry = changetype<Growing<u32>>(memory.data(8));
 
-/** So many reads from memory can be under way at once. */
+/** The number of lookups to prefetch at once. */
 const together = 32;
 const hashes = memory.data(8 * together + 64, 16);
 
@@ -105,7 +110,10 @@ export function hasFingerprints(): bool {
   return store.hasFingerprints;
 }
 
-/** Adds those of the offers that are new. Most of this is waiting for memory, so it first reads for many of them at once. */
+/**
+ * Adds the offered states that are new. Cache misses dominate the cost, so it prefetches the slots of many offers at
+ * once.
+ */
 export function addAll(first: Offer, end: usize): void {
   for (let offer = first; changetype<usize>(offer) < end;) {
     let count = 0;
@@ -132,7 +140,7 @@ function firstSlot(hash: u32): Slot {
   return changetype<Slot>(chunkOf(hash) + ((hash & store.mask) << 3));
 }
 
-/** The slot of a vector, or the free one where it belongs. */
+/** The slot that holds a vector, or the free slot in which it belongs. */
 function slotOf(vector: Cells<i32>, length: i32, whole: u64): Slot {
   const hash = u32(whole >> 32);
   const chunk = chunkOf(hash);
@@ -174,7 +182,7 @@ function markOf(state: i32): i32 {
   return 2 * (state / period);
 }
 
-/** Splits the next chunk. A round begins when seven slots of ten are taken, and ends at eight. */
+/** Splits the next chunk. A round of splits starts at a load factor of 0.7 and ends at 0.8. */
 function grow(): void {
   if (store.spare === 0) store.spare = allocate(chunkSize);
   const used: usize = 8 * (store.mask + 1);
@@ -201,7 +209,7 @@ function grow(): void {
   store.growsAt = i32(((store.mask + 1) / 10) * (7 * store.round + store.split));
 }
 
-/** The state from which this one was first reached; -1 for the first. */
+/** The state from which this one was first reached; -1 for the initial state. */
 export function parentOf(state: i32): i32 {
   let bit = state - (state % period) + marks.cells.get(markOf(state) + 1) + 1;
   for (let left = state % period; left > 0;) {
@@ -211,7 +219,7 @@ export function parentOf(state: i32): i32 {
   return bit - state - 1;
 }
 
-/** Where the vector of a state lies, or its fingerprint. */
+/** The address of a state's vector or, after compaction, of its fingerprint. */
 export function placeOf(state: i32): usize {
   let place = usize(u32(marks.cells.get(markOf(state))));
   if (store.hasFingerprints) return place + 4 * (state % period);
@@ -219,12 +227,12 @@ export function placeOf(state: i32): usize {
   return place;
 }
 
-/** Whether a vector is that of the state. */
+/** Whether a vector is the state with this id. */
 export function isState(state: i32, vector: Cells<i32>, length: i32): bool {
   return slotOf(vector, length, hashOf(vector, length)).place === placeOf(state);
 }
 
-/** Keeps the lower half of the hash of a state, and returns its place. */
+/** Stores the lower half of a state's hash and returns its address. */
 function fingerprint(state: i32, hash: u64): usize {
   const index = state % i32(chunkSize >> 2);
   if (index === 0) store.fingerprints = changetype<Cells<u32>>(allocate(chunkSize));
@@ -233,10 +241,10 @@ function fingerprint(state: i32, hash: u64): usize {
 }
 
 /**
- * From here on, a state is known by its hash of 64 bits (hash compaction: Stern and Dill, "Improved Probabilistic Verification by
- * Hash Compaction", 1995). Two states with one hash count as one, so a state can be overlooked.
- *
- * @param needed the first chunk of vectors that the search still reads. Those before it are released.
+ * Switches to hash compaction, in which a state is identified by its 64-bit hash alone (Stern and Dill, "Improved
+ * Probabilistic Verification by Hash Compaction", 1995). States with the same hash are merged, so a state may be
+ * missed.
+ * @param needed the first chunk of vectors that the search still reads. Earlier chunks are released.
  */
 export function keepFingerprints(needed: usize, scratch: Cells<i32>): void {
   let chunk = placeOf(0);

@@ -1,4 +1,15 @@
-/** Finds every step from a state of a protocol. A state is the local state of each node, a memory of the properties, and a budget. */
+/**
+ * Generates the successors of a state of a protocol.
+ *
+ * A state vector is `[local state of node 0, …, local state of node n − 1, monitor state, budget]`, where the budget is
+ * the set of remaining requests and faults. A successor differs from its parent in the node that takes the step, in the
+ * receivers of the messages that it sends, and possibly in the last two slots. Every such change is a cached lookup.
+ *
+ * Steps are tried in a fixed order: deliveries (each with its duplicate and its loss), timers, requests, and then
+ * restarts and crashes.
+ *
+ * Invariant: this order must match `Phase` in ./diamonds.ts, and saved searches depend on it.
+ */
 import { collect, countFor, Delivery, due } from "./deliveries";
 import { closes, keepsListeners } from "./diamonds";
 import { become, Local, localOf, receive, without } from "./local-states";
@@ -25,24 +36,30 @@ import {
 } from "./tables";
 
 declare function tellSubmitted(budget: i32): void;
-/** @throws always */
+/**
+ * Reports a listener that sends a message or sets a timer.
+ * @throws RangeError always.
+ */
 declare function refuseListener(node: i32, sends: bool): void;
 
 /** The state that is being expanded. */
 let vector = changetype<Cells<i32>>(0);
-/** Whether only faults can change the state, as far as steps have been taken. */
+/** Whether only faults can change the state, judging by the steps tried so far. */
 export let isAtRest = false;
 /** The step that is being computed, for error reports. */
 export let currentHow = 0;
 export let currentWhat = 0;
-/** @param into where to write the successors, to tell them; 0 to store them. */
+/**
+ * Generates all successors.
+ * @param into the buffer through which to report them, or 0 to store them.
+ */
 export function expand(state: Cells<i32>, into: Cells<i32>): void {
   vector = state;
   sendTo(into);
   isAtRest = true;
   const budget = budgetOf(state.get(rules.nodes + 1));
   takeArrivals(budget);
-  // So far, only messages have been delivered. That has asked for the host of each node.
+  // Only deliveries have been tried so far, and they have loaded every node's host, so `hasTimers` is up to date.
   if (hasTimers && (rules.ringsAlways || (rules.ringsWhenQuiet && isAtRest))) takeTimers(budget);
   const submissions = budget.submissions;
   for (let index = 0; index < submissions.length; index += 2) {
@@ -58,9 +75,9 @@ function localIn(node: i32): Local {
   return localOf(vector.get(node));
 }
 
-/** Each message under way arrives, is lost, or comes twice. */
+/** Delivers, duplicates or drops each message in flight. */
 function takeArrivals(budget: Budget): void {
-  // Then all deliveries to listeners lead to the same states as before the last step.
+  // If so, every delivery to a listener leads to the same state as it did before the last step.
   const isAsBefore = keepsListeners && !budget.isListenersOnly && !budget.mayDuplicate;
   const count = collect(vector, !isAsBefore);
   if (isAsBefore) countListeners();
@@ -93,7 +110,7 @@ function countListeners(): void {
   }
 }
 
-/** Delivers to a listener. From then on, only listeners get messages. */
+/** Delivers a message to a listener. From then on, only listeners take steps. */
 function tell(delivery: Delivery, step: Step, budget: Budget): void {
   const node = delivery.node;
   if (step.sent.length > 0 || hostOf(step.host).timers.length > 0) refuseListener(node, step.sent.length > 0);
@@ -129,7 +146,7 @@ function drop(delivery: Delivery, budget: Budget): void {
   offer(Kind.drop, delivery.message, budget, null);
 }
 
-/** Gives a node an input that is no message. */
+/** Gives a node an input other than a message. */
 function give(kind: i32, event: i32, node: i32, budget: Budget): void {
   currentHow = kind;
   currentWhat = event;
@@ -137,9 +154,9 @@ function give(kind: i32, event: i32, node: i32, budget: Budget): void {
 }
 
 /**
- * Takes each outcome of a step and, if crashes are possible, the same cut short. Returns false if it is sure to change nothing.
- *
- * @param delivery takes a message from the network.
+ * Takes each outcome of a step and, if the budget allows a crash, each prefix of its effects. Returns false if the step
+ * certainly changes nothing.
+ * @param delivery the message to remove from the network, if any.
  */
 function takeAll(
   kind: i32,
@@ -166,7 +183,7 @@ function takeAll(
   return mayChange;
 }
 
-/** Offers the state after one step. Returns false if the step changes nothing. */
+/** Offers the successor for one step. Returns false if the step changes nothing. */
 function take(how: i32, event: i32, node: i32, delivery: Delivery | null, budget: Budget, step: Step): bool {
   const after = step.flags & isAnswer ? budget.after(Change.answer + node) : budget;
   const before = vector.get(rules.nodes);
@@ -191,7 +208,7 @@ function take(how: i32, event: i32, node: i32, delivery: Delivery | null, budget
     const parcel = step.sent.get(index);
     next.set(parcel.receiver, receive(next.get(parcel.receiver), parcel));
   }
-  // In a message set, sending an old message again changes nothing.
+  // In a message set, resending a message changes nothing.
   if (rules.isSet && kind <= Kind.duplicate && after === budget && isSame())
     return show(how, event, step, false);
   offer(how, event, after, step);
@@ -200,21 +217,21 @@ function take(how: i32, event: i32, node: i32, delivery: Delivery | null, budget
   return true;
 }
 
-/** Whether the search has the successor already. */
+/** Whether the search has already found the successor. */
 function leadsBack(how: i32, event: i32, node: i32, step: Step, memory: i32): bool {
-  // The first message to a listener ends the steps of all other nodes.
+  // The first delivery to a listener disables the steps of all other nodes.
   if (
     rules.hasListeners &&
     rules.isListener.get(node) &&
     !budgetOf(vector.get(rules.nodes + 1)).isListenersOnly
   )
     return keepsListeners;
-  // In a message set, the step may change nothing: then it does not count.
+  // In a message set the step may be a no-op, which must not be counted as generated.
   if (rules.isSet && step.host === localIn(node).host) return false;
   return closes(how, event, node, step, vector.get(rules.nodes), memory);
 }
 
-/** The local state of the node that takes the step, before its own messages reach it. */
+/** The local state of the stepping node, before the messages that it sends to itself are added. */
 function localAfter(how: i32, id: i32, delivery: Delivery | null, host: i32): i32 {
   if (delivery === null || rules.isSet) return become(id, host);
   const local = localOf(id);

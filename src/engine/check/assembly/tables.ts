@@ -1,6 +1,6 @@
 /**
- * What the core knows of the model. It begins with nothing, asks ../engine/successors.ts for what it lacks, and keeps each answer.
- * That file writes the objects, so it has their fields in the same order.
+ * The core's cache of the model. It starts empty, fetches each missing entry from ../engine/successors.ts, and keeps
+ * it. That file writes the objects below directly into memory, so both must list their fields in the same order.
  */
 import { Arena, Cells, Growing, List, PairMap } from "./memory";
 
@@ -13,7 +13,7 @@ declare function askBudgetAfter(budget: i32, change: i32): i32;
 declare function askSubmissions(budget: i32): List<i32>;
 declare function askMemoryAfter(memory: i32, sight: i32): i32;
 
-/** As `stepKind` in ../engine/step-kind.ts. */
+/** Must match `stepKind` in ../engine/step-kind.ts. */
 export enum Kind {
   deliver,
   duplicate,
@@ -27,13 +27,13 @@ export enum Kind {
 export const cutShort = 8;
 export const nextOutcome = 1 << 16;
 
-/** The flags of a step, as in ../engine/step-result.ts. */
+/** The flags of a step. They must match ../engine/step-result.ts. */
 export const isStill = 1;
 export const isOutside = 2;
 export const isAnswer = 8;
 export const isChoice = 16;
 
-/** What may happen in the model. ../engine/successors.ts fills it. */
+/** The settings of the model, written by ../engine/successors.ts. */
 @unmanaged
 class Rules {
   nodes: i32;
@@ -47,7 +47,7 @@ class Rules {
   hasListeners: i32;
   isListener: Cells<i32>;
   mayCrash: Cells<i32>;
-  /** For each node, the host that means "forgotten". */
+  /** For each node, the placeholder host that replaces it once only listeners take steps. */
   forgotten: Cells<i32>;
 }
 
@@ -60,16 +60,16 @@ export class Parcel {
   messages: List<i32>;
 }
 
-/** What a host does with an input: a `StepResult` of ../engine/step-result.ts. */
+/** The result of giving an input to a host. It mirrors `StepResult` in ../engine/step-result.ts. */
 @unmanaged
 export class Step {
   host: i32;
   sight: i32;
-  /** Equal lists have the same address. */
+  /** Interned, so equal lists have the same address. */
   sent: List<Parcel>;
   flags: i32;
   sightings: i32;
-  /** The first of the same step cut short by a crash, or the next of them. */
+  /** A linked list of the variants of this step in which the node crashes after 1, 2, … effects. */
   cut: Step | null;
   /** The next outcome of the same input. */
   other: Step | null;
@@ -81,18 +81,18 @@ export class Host {
   isUp: i32;
   timers: List<i32>;
   restarts: List<i32>;
-  /** The host after a crash; -1 until somebody asks. */
+  /** The host after a crash; -1 until it is first needed. */
   crashed: i32;
 }
 
 @unmanaged
 class Event {
   node: i32;
-  /** Of a message: sender and receiver as one number. */
+  /** For a message, its sender and receiver encoded as one number. */
   link: i32;
 }
 
-/** What can change a budget. The answer of node n is `answer + n`. */
+/** The events that change a budget. A decision of node n, which answers its client, is `answer + n`. */
 export enum Change {
   crash,
   loss,
@@ -101,7 +101,7 @@ export enum Change {
   answer,
 }
 
-/** The requests and faults that are left. */
+/** The remaining requests and faults. */
 @unmanaged
 export class Budget {
   id: i32;
@@ -109,9 +109,9 @@ export class Budget {
   mayLose: i32;
   mayDuplicate: i32;
   isListenersOnly: i32;
-  /** Whether a request has led here. */
+  /** Whether some request has led to this budget. */
   isAfterRequest: i32;
-  /** Event, budget after it, event, … */
+  /** The enabled requests, as pairs of an event and the budget after it. */
   knownSubmissions: List<i32> | null;
   changed: Cells<Budget | null>;
 
@@ -136,7 +136,7 @@ const hosts = changetype<Growing<Host | null>>(memory.data(8));
 const events = changetype<Growing<Event | null>>(memory.data(8));
 const budgets = changetype<Growing<Budget | null>>(memory.data(8));
 
-/** Room for an answer. */
+/** Allocates permanent memory for an object that TypeScript writes. */
 export function keep(size: usize): usize {
   return answers.keep(size);
 }
@@ -154,15 +154,15 @@ export function stepOf(host: i32, event: i32): Step {
   );
 }
 
-/** What the properties remember after they have seen this. Where one is broken, it is `~` of that, so below 0. */
+/** The monitor state after a transition with this label, or its bitwise complement if a property is violated. */
 export function memoryAfter(memory: i32, sight: i32): i32 {
   if (sight === 0) return memory;
-  // -1 is a value here.
+  // Values are stored doubled, because -1 is both a valid result and the map's "not found".
   const known = memories.get(memory, sight);
   return (known !== -1 ? known : memories.add(memory, sight, askMemoryAfter(memory, sight) << 1)) >> 1;
 }
 
-/** Whether a timer runs at any host that was asked for. */
+/** Whether any host loaded so far has a running timer. */
 export let hasTimers = false;
 
 export function hostOf(id: i32): Host {

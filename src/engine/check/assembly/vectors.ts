@@ -1,25 +1,28 @@
 /**
- * Vectors end to end, in a chain of chunks. A vector is 16-bit units: first how many units it takes, this one included, then its
- * numbers. A number below 2^15 takes one unit, any other two. A chunk ends with a zero, and the address of the next chunk.
+ * Stores variable-length vectors end to end in a chain of chunks.
+ *
+ * A vector is a sequence of 16-bit units: its total length in units, followed by its numbers. A number below 2^15 takes
+ * one unit, and any other takes two. For example, [5, 40000] is stored as 4, 5, 0x8001, 0x1c40. A chunk ends with a
+ * zero unit and the address of the next chunk.
  */
 import { allocate, Cells, chunkSize } from "./memory";
 
 const wide: u32 = 0x8000;
 
-/** The end of a chain of chunks, where something is written next. */
+/** The write position at the end of a chain of chunks. */
 @unmanaged
 export class Chain {
   at: usize;
   end: usize;
 
-  /** Returns where the chain begins. */
+  /** Starts a new chunk and returns its address. */
   open(): usize {
     this.at = allocate(chunkSize);
     this.end = this.at + chunkSize - 8;
     return this.at;
   }
 
-  /** A place with room for so many bytes. The first two of them must not become 0. */
+  /** Returns an address with room for `size` bytes. The first two must not be set to 0, which marks the end of a chunk. */
   room(size: usize): usize {
     const last = this.at;
     if (last + size <= this.end) return last;
@@ -29,21 +32,21 @@ export class Chain {
   }
 }
 
-/** The place of what follows: this one, or the start of the next chunk. */
+/** Returns the address unchanged or, if it is the end of a chunk, the start of the next chunk. */
 export function entered(place: usize): usize {
   return load<u16>(place) !== 0 ? place : load<usize>(place, 2);
 }
 
-/** Where the vector at this place ends. */
+/** The end address of the vector at this address. */
 export function behind(place: usize): usize {
   return place + (usize(load<u16>(place)) << 1);
 }
 
-/** Adds a vector, and returns its place. */
+/** Appends a vector and returns its address. */
 export function append(chain: Chain, vector: Cells<i32>, length: i32): usize {
   const place = chain.room(2 + 4 * length);
   let at = place + 2;
-  // Without branches: small and large numbers come in no order.
+  // Branch-free, because small and large numbers alternate unpredictably.
   for (let slot = 0; slot < length; slot++) {
     const id = u32(vector.get(slot));
     store<u32>(at, select<u32>(wide | (id >> 15) | ((id & (wide - 1)) << 16), id, id >= wide));
@@ -54,7 +57,7 @@ export function append(chain: Chain, vector: Cells<i32>, length: i32): usize {
   return place;
 }
 
-/** Reads the vector at a place, and returns its length. */
+/** Decodes the vector at an address and returns its length. */
 export function decode(place: usize, into: Cells<i32>): i32 {
   const end = behind(place);
   let length = 0;
@@ -76,7 +79,7 @@ export function isAt(place: usize, vector: Cells<i32>, length: i32): bool {
   return at === behind(place);
 }
 
-/** The number that begins with these two units. */
+/** Decodes the number that starts with these two units. */
 function numberIn(units: u32): i32 {
   return select<u32>(((units & (wide - 1)) << 15) | (units >> 16), units & 0xffff, units & wide);
 }

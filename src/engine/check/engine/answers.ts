@@ -19,22 +19,22 @@ export interface Answer<V extends Vocabulary> {
   readonly effectsId: number;
   /** For each effect, the message it sends, or -1. */
   readonly sent: readonly number[];
-  /** Whether it may be another one when the clock shows another time. */
+  /** Whether the step read its clock, so that the result may depend on the time. */
   readonly hasLooked: boolean;
 }
 
-/** Calls the protocol's code once for each state and input, and caches the result. */
+/** Memoises the protocol's `step`, so that it runs only once for each pair of state and input. */
 export class Answers<V extends Vocabulary> {
   readonly states: Interner<V["state"]>;
   readonly disks: Interner<V["persisted"] | null>;
   readonly #effects: Interner<readonly Effect<V>[]>;
   readonly #stepper: Stepper<V>;
   readonly #events: Events<V>;
-  /** (event, disk) → input: a restart input contains the disk. */
+  /** Maps (event, disk) to an input id. The disk matters because a restart input contains it. */
   readonly #inputIds = new PairMap();
   readonly #inputs: Input<V>[] = [];
   readonly #known = new PairMap();
-  /** (node, effects) → messages. */
+  /** Maps (node, effects) to the messages sent. */
   readonly #sentIds = new PairMap();
   readonly #sent: (readonly number[])[] = [];
   readonly #answers: (readonly Answer<V>[])[] = [];
@@ -59,7 +59,7 @@ export class Answers<V extends Vocabulary> {
     return this.#effects.bytes + this.#inputIds.bytes + this.#known.bytes + 100 * this.#answers.length;
   }
 
-  /** Every input that was answered and every effect of an answer. Each message occurs once as an input and once as an effect. */
+  /** Every input and effect seen so far. Each message appears once as an input and once as an effect. */
   *observations(): Generator<Seen<V>> {
     const inputs = this.#inputIds.entries();
     for (let at = 0; at < inputs.length; at += 3)
@@ -75,18 +75,22 @@ export class Answers<V extends Vocabulary> {
     }
   }
 
-  /** The id of the state of a node before its start. */
+  /** The id of a node's state before it starts. */
   initial(node: number): number {
     return this.#stepper.initial(node);
   }
 
-  /** Each outcome of a step. @param now what the clock of the node shows, in a model with `time`. @throws StepFault */
+  /**
+   * Returns every outcome of a step.
+   * @param now the reading of the node's clock, in a model with `time`.
+   * @throws StepFault
+   */
   of(state: number, event: number, disk: number, now?: Time): readonly Answer<V>[] {
     const inputId = this.#inputId(event, disk);
     const known = this.#known.get(state, inputId);
     if (known >= 0) return this.#answers[known]!;
     const outcomes = this.#ask(state, event, inputId, now);
-    // Another time may give another answer.
+    // A result that depends on the clock cannot be reused at another time.
     if (now === undefined || !outcomes.some(({ hasLooked }) => hasLooked))
       this.#known.add(state, inputId, this.#answers.push(outcomes) - 1);
     return outcomes;

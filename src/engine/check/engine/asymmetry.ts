@@ -14,13 +14,13 @@ export interface RenamedResult {
   readonly isAnswer: boolean;
 }
 
-/** The checker cannot tell nodes that differ from ids that it cannot rename, so its advice covers both. */
+/** The checker cannot distinguish real asymmetry from ids that it fails to rename, so the advice covers both. */
 const advice =
   "Either the model treats these nodes differently, or it stores their ids where the checker does not rename them. " +
   "It renames an id or a sorted list of ids under the keys in `idsUnder`; ids as the keys of a record, as positions in a list " +
   "or as the order of a list are not supported. Add the missing key to `idsUnder`, or leave symmetry out.";
 
-/** The errors for whatever does not commute with a swap of two nodes. */
+/** Builds the errors for steps, properties and predicates that do not commute with a swap of two nodes. */
 export class Asymmetry<V extends Vocabulary> {
   readonly #model: GuardedModel<V>;
   readonly #parts: Parts<V>;
@@ -32,7 +32,7 @@ export class Asymmetry<V extends Vocabulary> {
     this.#renaming = renaming;
   }
 
-  /** @param results of the step, of the step after renaming, and of the mirrored step. */
+  /** @param results the step's own result, that result renamed, and the result of the renamed step. */
   ofStep(
     swap: number,
     host: number,
@@ -62,7 +62,7 @@ export class Asymmetry<V extends Vocabulary> {
     const expected = observers.partsOf(this.#renaming.memory(next, swap));
     const at = observers.partsOf(mirrored).findIndex((part, index) => part !== expected[index]);
     const { name, unguarded = {} } = this.#model.properties![at]!;
-    // Its memory is not the author's to change.
+    // A built-in property: the author cannot change the form of its memory.
     if ("judges" in unguarded) {
       return new SymmetryError(
         `"${name}" does not support model.symmetry for nodes ${this.#swapped(swap)}, because the checker cannot rename ` +
@@ -73,7 +73,7 @@ export class Asymmetry<V extends Vocabulary> {
     return this.#error(swap, `after a step, "${name}" ${remembers(next)}`, `it ${remembers(mirrored)}`);
   }
 
-  /** @param invariant its name; undefined if it is the constraint that differs. */
+  /** @param invariant the invariant's name, or undefined if it is the constraint that differs. */
   ofState(invariant: string | undefined, hosts: Int32Array, image: Int32Array): SymmetryError {
     const who =
       invariant === undefined
@@ -105,7 +105,7 @@ export class Asymmetry<V extends Vocabulary> {
     return `node ${hosts.node[host]}${where} on ${shown(events.input(event, disk))}`;
   }
 
-  /** What a step does, aspect by aspect. */
+  /** Describes each aspect of a step's result, so that the first difference can be reported. */
   #aspects(result: RenamedResult | null): readonly string[] {
     if (result === null) return ["leaves `within`"];
     const { hosts, events } = this.#parts;

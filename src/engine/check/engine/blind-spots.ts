@@ -8,11 +8,11 @@ import type { Seen } from "./answers.ts";
 import type { Parts } from "./parts.ts";
 
 /**
- * Checks `watches` and `sees`: shows each property every event that they hide from it, with every memory that it has had.
- *
- * @param maxCalls if a property has more combinations of event and memory, it gets an even sample of them.
- * @param only the name of the one property to check; by default all are.
- * @returns what the verdict has to assume.
+ * Checks that a property's event filters, `watches` and `sees`, hide nothing that it needs. It passes every hidden
+ * event to `observe` in every monitor state that the property has reached.
+ * @param maxCalls the limit on such calls per property, above which they are sampled evenly.
+ * @param only the name of a single property to check; by default all are checked.
+ * @returns the assumptions on which the verdict depends.
  * @throws ModelFault if a property needs a hidden event.
  */
 export function checkBlindSpots<V extends Vocabulary>(
@@ -75,14 +75,14 @@ function checkProperty<V extends Vocabulary>(
   ];
 }
 
-/** Any use of a revoked proxy throws. So an `observe` that hands it back would hand back every other object unread. */
+/** Any use of a revoked proxy throws, so an `observe` that returns it would return any other object without reading it. */
 const { proxy: opaque, revoke } = Proxy.revocable({}, {});
 revoke();
 
 const ignoresAllObjects = <V extends Vocabulary>(property: Property<V>, seen: Seen<V>): boolean =>
   observed(property, opaque, seen) === opaque;
 
-/** In place of a memory: `observe` throws, or returns nothing. */
+/** The result of an `observe` that throws or returns nothing. */
 const failure = Symbol("failure");
 
 function observed<V extends Vocabulary>(
@@ -100,10 +100,10 @@ function observed<V extends Vocabulary>(
 }
 
 /**
- * An `observe` may leave it to `watches` to select its events, as `(count) => count + 1` does. Such code fails on other events, or
- * treats them like an event of an unknown kind. Code that singles out a hidden kind was meant to see it.
- *
- * @throws ModelFault unless this reaction to a hidden event is of the first sort.
+ * An `observe` may rely on `watches` to select its events, as `(count) => count + 1` does. Such code fails on other
+ * events or treats them like an event of an unknown kind, whereas code that singles out a hidden kind was meant to see
+ * it.
+ * @throws ModelFault if the reaction to a hidden event shows that the property was meant to see it.
  */
 function requireFilter<V extends Vocabulary>(
   property: Property<V>,

@@ -6,21 +6,21 @@ import {
   type FaultsLeft,
 } from "../../../protocols/core/index.ts";
 
-/** A possible request: its event, and the budget after it. */
+/** An enabled request: its event id, and the budget after it. */
 interface Submission {
   readonly event: number;
   readonly after: number;
 }
 
 export interface Budget {
-  /** Positions in the model's list. */
+  /** The remaining requests, as indices into `model.requests`. */
   readonly requests: readonly number[];
   readonly faults: FaultsLeft;
-  /** The nodes that still have to answer a client, sorted; empty unless requests come one at a time. */
+  /** The nodes that owe a client an answer, sorted. Empty unless `requestOrder` is "one at a time". */
   readonly awaited: readonly number[];
 }
 
-/** Gives an id to each combination of remaining requests and faults. */
+/** Interns budgets. A budget is the part of a state that records the remaining requests and faults. */
 export class Budgets<V extends Vocabulary> {
   readonly #requests: readonly ClientRequest<V>[];
   readonly #events: readonly number[];
@@ -30,17 +30,17 @@ export class Budgets<V extends Vocabulary> {
   readonly #budgets: Budget[] = [];
   readonly #submissions: (readonly Submission[] | null)[] = [];
   readonly #spent: Record<keyof FaultsLeft, number>[] = [];
-  /** For each budget, the one after the first message to a listener; -1 if not computed yet. */
+  /** For each budget, the budget after the first delivery to a listener; -1 if not computed yet. */
   readonly #listenersOnly: number[] = [];
-  /** The budgets after each request that was submitted in some run. */
+  /** The budgets that some submitted request has led to. */
   readonly afterRequests = new Set<number>();
-  /** Whether only listeners are left. */
+  /** For each budget, whether only listeners may still take steps. */
   readonly isListenersOnly: boolean[] = [];
 
-  /** With `symmetry`: for each permutation of the nodes, the position that takes the place of each request. */
+  /** With `symmetry`: for each permutation of the nodes, the index of the request to which each request is mapped. */
   images: readonly (readonly number[])[] = [];
 
-  /** @param events those of the requests. */
+  /** @param events the event id of each request. */
   constructor(
     model: Pick<Model<V>, "requests" | "requestOrder" | "network" | "crashes">,
     events: readonly number[],
@@ -56,17 +56,17 @@ export class Budgets<V extends Vocabulary> {
     return this.#budgets.length;
   }
 
-  /** By their ids. */
+  /** All budgets, indexed by id. `isAftermath` is the saved name of {@link isListenersOnly}. */
   get values(): readonly (Budget & { readonly isAftermath: boolean })[] {
     return this.#budgets.map((budget, id) => ({ ...budget, isAftermath: this.isListenersOnly[id]! }));
   }
 
-  /** The id of one of the {@link values}. */
+  /** Interns one of the {@link values} of a saved search. */
   idOf({ isAftermath, ...budget }: Budget & { readonly isAftermath: boolean }): number {
     return isAftermath ? this.#onlyListenersWith(budget.faults.duplication) : this.#id(budget);
   }
 
-  /** The positions of the requests that no run has submitted. */
+  /** The indices of the requests that no run has submitted. */
   get neverSubmitted(): readonly number[] {
     const left = new Set(this.#requests.keys());
     for (const id of this.afterRequests) {
@@ -76,7 +76,7 @@ export class Budgets<V extends Vocabulary> {
     return [...left].filter((position) => this.images.every((image) => left.has(image[position]!)));
   }
 
-  /** The budget after the nth permutation of the nodes; see {@link images}. */
+  /** Applies the nth permutation of the nodes to a budget; see {@link images}. */
   permuted(id: number, nth: number, nodes: readonly number[]): number {
     if (this.isListenersOnly[id]!) return id;
     const { requests, faults, awaited } = this.#budgets[id]!;
@@ -85,7 +85,7 @@ export class Budgets<V extends Vocabulary> {
     return this.#id({ requests: moved(requests, this.images[nth]!), faults, awaited: moved(awaited, nodes) });
   }
 
-  /** The nodes that have yet to answer; undefined unless requests come one at a time. */
+  /** The nodes that owe a client an answer; undefined unless `requestOrder` is "one at a time". */
   awaited(id: number): readonly number[] | undefined {
     return this.#awaitsAnswers ? this.#budgets[id]!.awaited : undefined;
   }
@@ -109,7 +109,7 @@ export class Budgets<V extends Vocabulary> {
     return (this.#submissions[id] ??= this.#submissionsOf(this.#budgets[id]!));
   }
 
-  /** The budget when only listeners are left. Messages to them may still be duplicated. */
+  /** The budget once only listeners take steps. Messages to them may still be duplicated. */
   listenersOnly(id: number): number {
     const known = this.#listenersOnly[id]!;
     return known >= 0

@@ -2,7 +2,7 @@ import { equalsCopy, frozenCopy, hashOf, isFrozenCopy, mix } from "../canonical.
 
 /** A hash map from pairs of small integers to integers, for caches. */
 export class PairMap {
-  /** Three cells an entry: `a + 1` (0 if free), `b`, value. */
+  /** Three cells per entry: `a + 1` (0 if the entry is free), `b` and the value. */
   #cells = new Int32Array(3 * 64);
   #mask = 63;
   /** Uses the top bits of the hash, which are mixed best. */
@@ -27,7 +27,7 @@ export class PairMap {
     }
   }
 
-  /** All entries, as `a`, `b`, value, `a`, … */
+  /** All entries, as consecutive triples of `a`, `b` and value. */
   entries(): Int32Array {
     const cells = this.#cells;
     const entries = new Int32Array(3 * this.#size);
@@ -69,13 +69,13 @@ export class PairMap {
 
 const hash = (a: number, b: number): number => Math.imul(Math.imul(a, 0x9e3779b1) + b, 0x85ebca6b);
 
-/** Copies the first numbers of a vector. For short ones, this is much quicker than `set` or `slice`. */
+/** Copies a prefix of a vector. For short vectors, this loop is much faster than `set` or `slice`. */
 export function copy(from: Int32Array, into: Int32Array, length: number): Int32Array {
   for (let index = 0; index < length; index++) into[index] = from[index]!;
   return into;
 }
 
-/** A list of 32-bit integers that grows. */
+/** A growable list of 32-bit integers. */
 export class IntList {
   #cells = new Int32Array(64);
   length = 0;
@@ -84,7 +84,7 @@ export class IntList {
     return this.#cells.byteLength;
   }
 
-  /** The cells in use, and behind them unused ones. Invalid after the next `push`. */
+  /** The backing array, which may be longer than the list. The next `push` invalidates it. */
   get cells(): Int32Array {
     return this.#cells;
   }
@@ -94,7 +94,7 @@ export class IntList {
     this.#cells[this.length++] = value;
   }
 
-  /** Adds the first numbers of a vector. */
+  /** Appends a prefix of a vector. */
   pushAll(vector: Int32Array, length: number): void {
     this.makeRoom(length);
     const cells = this.#cells;
@@ -112,9 +112,9 @@ export class IntList {
   }
 }
 
-/** Gives ids to plain data, counted from 0. Equal data has the same id. */
+/** Interns plain data: equal values get the same id, and ids count up from 0. */
 export class Interner<T> {
-  /** (hash, how many with that hash came before) → id. */
+  /** Maps (hash, collision index) to an id. */
   readonly #ids = new PairMap();
   readonly #values: T[] = [];
   #bytes = 0;
@@ -124,7 +124,7 @@ export class Interner<T> {
     return this.#bytes + this.#ids.bytes;
   }
 
-  /** The data by id. */
+  /** The values, indexed by id. */
   get values(): readonly T[] {
     return this.#values;
   }
@@ -142,13 +142,13 @@ export class Interner<T> {
     }
   }
 
-  /** The data, frozen. */
+  /** The frozen value with this id. */
   value(id: number): T {
     return this.#values[id] as T;
   }
 }
 
-/** About how much a frozen copy takes, without the parts that it shares. */
+/** Estimates the size of a frozen copy, not counting shared parts. */
 function bytesOf(data: unknown): number {
   if (typeof data === "string") return 8 + data.length;
   if (typeof data !== "object" || data === null || isFrozenCopy(data)) return 8;
@@ -157,12 +157,15 @@ function bytesOf(data: unknown): number {
   return bytes;
 }
 
-/** Gives ids to vectors of integers, counted from 0. Equal vectors have the same id. */
+/** Interns integer vectors: equal vectors get the same id, and ids count up from 0. */
 export class VectorTable {
-  /** Each vector behind its length, and where each begins. */
+  /** The vectors, each preceded by its length, and the offset of each. */
   readonly #cells = new IntList();
   readonly #starts = new IntList();
-  /** An open-addressing table. A slot has three cells, so that a look-up reads little: id + 1 (0 if it is free), hash, start. */
+  /**
+   * An open-addressing table with three cells per slot: id + 1 (0 if free), hash and offset. Most lookups read only the
+   * slot.
+   */
   #slots = new Int32Array(3 * 64);
   #mask = 63;
 

@@ -1,9 +1,9 @@
 import { shared, unshared } from "./compiled.ts";
 
-// Kept while it is there: a process that judges a solution removes it from the globals, and then searches.
+// Captured at load time, because the process that judges a solution removes this global before it searches.
 const { WebAssembly } = globalThis;
 
-/** The functions of ../assembly/index.ts. Where the core means true or false, it returns 1 or 0. */
+/** The exports of ../assembly/index.ts. Booleans are returned as 1 or 0. */
 export interface CoreCalls {
   readonly state: WebAssembly.Global<"i32">;
   readonly parent: WebAssembly.Global<"i32">;
@@ -48,28 +48,31 @@ export interface CoreCalls {
   dismiss(): void;
 }
 
-/** What the core asks about a protocol, and tells of its steps: see ../assembly/tables.ts and ../assembly/sink.ts. */
+/** The callbacks with which the core fetches the model (../assembly/tables.ts) and reports steps (../assembly/sink.ts). */
 export type CoreImports = Readonly<Record<string, (a: number, b: number) => number | void>>;
 
-/** The machine, or WebAssembly, gives a search no more memory. */
+/** The search could not allocate more WebAssembly memory. */
 export class OutOfMemoryError extends Error {
   override readonly name = "OutOfMemoryError";
 }
 
-/** Sends a message to another thread, which gives it to {@link helpSearch}. */
+/** Posts a message to a worker thread, which passes it to {@link runHelperThread}. */
 export type Post = (message: Order) => void;
 
-/** Another thread that may store the states of a search. With it or without it, the report is the same. */
+/** A worker pool whose first thread may store the states of a search. The report is the same with or without it. */
 export interface Help {
-  /** Starts threads, and returns how to send a message to each. Only the first gets work. */
+  /** Starts the workers and returns a `postMessage` function for each. Only the first is used. */
   readonly start: () => readonly Post[];
-  /** Called when the search has so many states: by default 10,000, because a small search ends before a thread has started. */
+  /**
+   * The number of states at which to start the worker. The default is 10,000, because smaller searches end before a
+   * thread has started.
+   */
   readonly from?: number;
-  /** How many states the thread gets at once; by default as many as fit into 64 KB. */
+  /** The maximum number of states per batch. By default, as many as fit into 64 KB. */
   readonly portion?: number;
 }
 
-/** Asks a thread to store states, until none has come for a while. */
+/** The worker message that asks a thread to store states until none has arrived for a while. */
 export interface Order {
   readonly module: WebAssembly.Module;
   readonly memory: WebAssembly.Memory;
@@ -78,14 +81,14 @@ export interface Order {
 /** @deprecated Use {@link Order}. */
 export type Contract = Order;
 
-/** The work of the second thread. Returns how many batches of states it has stored. */
+/** The main function of the helper thread. Returns the number of batches that it stored. */
 export function helpSearch({ module, memory }: Order): number {
   const calls = instantiate(module, memory, () => ({}));
   try {
-    // In many calls: a function that never returns keeps the code of the quick compiler.
+    // The loop is on this side because a WebAssembly function that never returns is never replaced by optimised code.
     while (calls.help() === 1);
   } catch (error) {
-    // The searching thread finds this out too, and reports it.
+    // The search thread gets the same error and reports it.
     if (!(error instanceof OutOfMemoryError)) throw error;
   }
   return calls.batches.value;
@@ -93,10 +96,10 @@ export function helpSearch({ module, memory }: Order): number {
 
 const pageSize = 2 ** 16;
 
-/** The most bytes that a core may use. Its addresses have 32 bits, and a table that grows needs room for a moment. */
+/** The memory limit of a core. Addresses have 32 bits, and a growing table briefly needs extra room. */
 export const mostCoreBytes = 3.25 * 2 ** 30;
 
-/** The most numbers of a state: they must fit into a chunk. */
+/** The maximum length of a state vector, which must fit into one chunk. */
 export const longestVector = 15_000;
 
 const modules = new Map<string, WebAssembly.Module>();
@@ -112,7 +115,7 @@ function instantiate(
   memory: WebAssembly.Memory,
   imports: () => CoreImports,
 ): CoreCalls {
-  // The core is made before the tables that answer it.
+  // Imports are bound lazily, because the core is instantiated before the tables that implement them.
   const late = (name: string, found?: CoreImports[string]) => (a: number, b: number) =>
     (found ??= imports()[name]!)(a, b);
   const all = new Proxy({}, { get: (_, name: string) => late(name) });
@@ -123,7 +126,10 @@ function instantiate(
   return new WebAssembly.Instance(module, given).exports as unknown as CoreCalls;
 }
 
-/** Null if the machine does not give so much. It has its full size at once: one thread would learn too late that the other has grown it. */
+/**
+ * Allocates shared memory, or returns null if that fails. It has its full size from the start, because one thread would
+ * not notice in time that the other had grown it.
+ */
 function sharedMemory(bytes: number): WebAssembly.Memory | null {
   const pages = Math.min(2 ** 16, Math.ceil((1.25 * bytes + 2 ** 27) / pageSize));
   try {
@@ -134,18 +140,21 @@ function sharedMemory(bytes: number): WebAssembly.Memory | null {
   }
 }
 
-/** The inner loop of a search in WebAssembly (../assembly), with its memory. It holds one protocol and one search. */
+/**
+ * An instance of the search's inner loop in WebAssembly (../assembly), with its memory. It serves one protocol and one
+ * search.
+ */
 export class Core {
   readonly calls: CoreCalls;
-  /** What a second thread needs; null if the memory cannot be shared. */
+  /** The message that starts the helper thread; null if the memory is not shared. */
   readonly order: Order | null;
-  /** Where the core takes and gives the numbers of one state, in {@link cells}. */
+  /** The index in {@link cells} of the buffer through which state vectors are exchanged. */
   readonly state: number;
   imports: CoreImports = {};
   readonly #memory: WebAssembly.Memory;
   #cells: Int32Array;
 
-  /** @param sharedBytes how much a search with two threads may use; by default it has one thread. */
+  /** @param sharedBytes the memory limit of a two-threaded search. Omit it for a single thread. */
   constructor(sharedBytes?: number) {
     if (typeof WebAssembly !== "object")
       throw new Error(
@@ -160,13 +169,13 @@ export class Core {
     this.state = this.calls.state.value >>> 2;
   }
 
-  /** The memory as numbers: address `a` is cell `a >>> 2`. Invalid after the next call of the core. */
+  /** The memory as 32-bit integers, so that address `a` is at index `a >>> 2`. Any call into the core invalidates it. */
   get cells(): Int32Array {
-    // The array loses its length when the memory grows.
+    // Growing the memory detaches the array, which then has length 0.
     return this.#cells.length === 0 ? (this.#cells = new Int32Array(this.#memory.buffer)) : this.#cells;
   }
 
-  /** Copies numbers into the core for good, and returns their address. */
+  /** Copies numbers into permanently allocated memory of the core and returns their address. */
   keep(numbers: ArrayLike<number>): number {
     const address = this.calls.keep(4 * numbers.length);
     this.write(numbers, numbers.length, address >>> 2);

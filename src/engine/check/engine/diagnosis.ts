@@ -9,14 +9,14 @@ import type { GuardedModel } from "../guards.ts";
 import { shown } from "../plain-data.ts";
 import type { Parts } from "./parts.ts";
 
-/** Facts about all runs, known after an exhaustive search. */
+/** Statistics of an exhaustive search. */
 interface Happened {
   readonly states: number;
   /** Steps not taken because of `within`. */
   readonly outside: number;
 }
 
-/** What the model contains but no run did, a sentence each. */
+/** Finds the parts of the model that no run exercised, and describes each in a sentence. */
 export function gapsIn<V extends Vocabulary>(
   model: GuardedModel<V>,
   parts: Parts<V>,
@@ -58,7 +58,7 @@ function unasked<V extends Vocabulary>(model: GuardedModel<V>, { budgets }: Part
   });
 }
 
-/** Crashes are always possible, and so are loss and duplication once there is a message. */
+/** Crashes are always possible, whereas loss and duplication need at least one message. */
 function faultsUnseen<V extends Vocabulary>(model: GuardedModel<V>, { events }: Parts<V>): readonly string[] {
   const { loss, duplication } = faultsOf(model);
   const isSilent = events.link.every((link) => link < 0);
@@ -69,22 +69,21 @@ function faultsUnseen<V extends Vocabulary>(model: GuardedModel<V>, { events }: 
     : [];
 }
 
-/** How many values of a long sequence to look at. */
+/** The number of values to sample from a long sequence. */
 const samples = 800;
-/** A field with fewer different sizes may be bounded. */
+/** A field with fewer distinct sizes than this may well be bounded. */
 const fewest = 12;
-/** How many parts of each value to look at, so that large states take no longer than small ones. */
+/** The number of parts to inspect in each value, so that large states take no longer than small ones. */
 const mostParts = 300;
-/** How many items to look at, from the end of a list. */
+/** The number of items to inspect at the end of an array. */
 const mostItems = 16;
 const mostKeys = 64;
 
 /**
- * Endless searches usually have an unbounded counter. Looks for a field that grew until the search stopped, in states,
- * messages and property memories, and then at the number of messages under way.
- *
- * @param spread some states, from the first of the search to the last.
- * @param looks what earlier calls found in each list. A list is read again when it is twice as long.
+ * A search that never ends usually has an unbounded counter. This looks for a field that kept growing in node states,
+ * monitor states and messages, and then at the number of messages in flight.
+ * @param spread a sample of states, spread evenly over the search.
+ * @param cache the findings of earlier calls. A list is scanned again once its length has doubled.
  */
 export function growthIn<V extends Vocabulary>(
   model: Model<V>,
@@ -117,12 +116,12 @@ export function growthIn<V extends Vocabulary>(
   return networkGrowth(spread.map(inFlight));
 }
 
-/** How many local states to read at most, spread evenly. */
+/** The maximum number of local states to sample. */
 const mostLocals = 20_000;
 
 /**
- * The states of each node and the messages that real runs have reached, in the order of discovery. The tables of hosts
- * and events cannot tell: they also hold what the analysis of dead messages has over-approximated.
+ * The node states and messages that occur in real runs, in order of discovery. The host and event tables cannot be used
+ * for this, because they also contain the over-approximation of the dead-message analysis.
  */
 function reachedIn<V extends Vocabulary>({
   hosts,
@@ -152,10 +151,10 @@ function reachedIn<V extends Vocabulary>({
 
 export type Looks = { readonly length: number; readonly grown: Grown | null }[];
 
-/** Searches that end differ in fewer numbers of messages. */
+/** In a finite model, the number of messages in flight rarely takes this many distinct values. */
 const manyNumbers = 24;
 
-/** @param inFlight how many messages were in flight, from the first state of the search to the last. */
+/** @param inFlight the number of messages in flight in each sampled state, in order of discovery. */
 function networkGrowth(inFlight: readonly number[]): string | null {
   const grown = growingField(inFlight);
   if (grown === null || new Set(inFlight).size < manyNumbers) return null;
@@ -170,7 +169,10 @@ interface Grown {
   readonly size: number;
 }
 
-/** The sizes of one field in a sequence, and the fields inside it. The items of an array count as one field, `[]`. */
+/**
+ * The sizes that one field takes over a sequence, and its nested fields. All items of an array count as one field,
+ * `[]`.
+ */
 interface Field {
   readonly path: string;
   readonly depth: number;
@@ -192,7 +194,7 @@ function growingField(values: readonly unknown[]): Grown | null {
   const inside = ({ path, depth, inner }: Field, key: string): Field =>
     inner.get(key) ??
     inner.set(key, fieldAt(path === "" || key === "[]" ? path + key : `${path}.${key}`, depth + 1)).get(key)!;
-  // Each number counts, and the length of each string and array.
+  // The size of a number is its magnitude, and that of a string or array is its length.
   let partsLeft = 0;
   const note = (data: unknown, field: Field, quarter: number): void => {
     // The outer fields always count, however large their siblings are.

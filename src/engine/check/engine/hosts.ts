@@ -1,7 +1,7 @@
 import type { Input, NodeId, Vocabulary, NodeView } from "../../../protocols/core/index.ts";
 import { Interner } from "./collections.ts";
 
-/** A node as ids of its parts. */
+/** A host, with its protocol state and disk as interned ids. */
 export interface NodeParts {
   readonly node: NodeId;
   readonly isUp: boolean;
@@ -10,7 +10,10 @@ export interface NodeParts {
   readonly timers: readonly string[];
 }
 
-/** Gives an id to each condition of a node: up or down, state, disk, timers. */
+/**
+ * Interns hosts. A host is a snapshot of one node: whether it is up, its protocol state, its disk and its running
+ * timers.
+ */
 export class Hosts<V extends Vocabulary> {
   readonly states = new Interner<V["state"]>();
   readonly disks = new Interner<V["persisted"] | null>();
@@ -19,11 +22,11 @@ export class Hosts<V extends Vocabulary> {
   readonly #hosts: NodeParts[] = [];
   readonly node: NodeId[] = [];
   readonly isUp: boolean[] = [];
-  /** The events of the running timers. */
+  /** For each host, the event ids of its running timers. */
   readonly timers: (readonly number[])[] = [];
   /** The host after a crash; -1 if not computed yet. */
   readonly #crashed: number[] = [];
-  /** The possible restart events. */
+  /** For each host, the event ids of its possible restarts. */
   readonly restarts: (readonly number[])[] = [];
   readonly #mayLoseDisk: boolean;
 
@@ -37,7 +40,7 @@ export class Hosts<V extends Vocabulary> {
     return this.#hosts.length;
   }
 
-  /** By their ids. */
+  /** All hosts, indexed by id. */
   get values(): readonly NodeParts[] {
     return this.#hosts;
   }
@@ -63,7 +66,7 @@ export class Hosts<V extends Vocabulary> {
     return (this.#crashed[id] = after);
   }
 
-  /** A forgotten node: it takes no more steps. */
+  /** The placeholder that replaces a node once only listeners take steps. */
   forgotten(node: NodeId): number {
     return this.id({ node, isUp: false, state: -1, disk: forgotten, timers: [] });
   }
@@ -76,7 +79,7 @@ export class Hosts<V extends Vocabulary> {
   #add(host: NodeParts, key: string): number {
     const id = this.#hosts.push(host) - 1;
     const { node, isUp, disk } = host;
-    // Predicates get this list.
+    // Frozen because the model's predicates receive this array.
     Object.freeze(host.timers);
     const restart = (found: "kept" | "lost"): number =>
       this.#events.id({ kind: "restart", node, disk: found });
@@ -92,32 +95,30 @@ export class Hosts<V extends Vocabulary> {
   }
 }
 
-/** In place of the disk's id: the node is forgotten. */
+/** The disk id that marks a placeholder host. */
 export const forgotten = -2;
 
-/**
- * The nodes that only listen, and the forgotten hosts that replace the others after the first message to a listener.
- */
+/** Which nodes are listeners, and the placeholders that replace all other nodes after the first delivery to a listener. */
 export interface Listeners {
   readonly isListener: readonly boolean[];
-  /** For each node, the host that means "forgotten". */
+  /** For each node, its placeholder host. */
   readonly forgotten: readonly number[];
 }
 
-/** An input of one node, without the content of its disk. */
+/** An input at a particular node. A restart does not include the contents of the disk. */
 export type Event<V extends Vocabulary> =
   | { readonly kind: "message"; readonly node: NodeId; readonly from: NodeId; readonly message: V["message"] }
   | { readonly kind: "timer"; readonly node: NodeId; readonly timer: V["timer"] }
   | { readonly kind: "request"; readonly node: NodeId; readonly request: V["request"] }
   | { readonly kind: "restart"; readonly node: NodeId; readonly disk: "kept" | "lost" };
 
-/** Gives ids to events. A message in flight is the event of its delivery. */
+/** Interns events. A message in flight is represented by the event of its delivery. */
 export class Events<V extends Vocabulary> {
   readonly #interner = new Interner<Event<V>>();
   readonly #nodes: number;
   /** The node of each event. */
   readonly node: number[] = [];
-  /** For messages, sender and receiver as one number. */
+  /** For a message, its sender and receiver encoded as one number; -1 for other events. */
   readonly link: number[] = [];
 
   constructor(nodes: number) {

@@ -6,26 +6,27 @@ import { mostCoreBytes } from "./core.ts";
 /** The default memory limit, in bytes. */
 export const defaultMemory = 2 ** 31;
 
-/** What a search cannot honour of these limits, in a sentence. */
+/** A warning if the search cannot honour these limits. */
 export function warningAbout({ memory = defaultMemory }: Limits): string | undefined {
   if (memory <= mostCoreBytes) return undefined;
   const most = (mostCoreBytes / 2 ** 20).toLocaleString("en");
   return `The memory limit cannot be used in full: WebAssembly has 32-bit addresses, so a search stores at most ${most} MB of states, with any number of threads.`;
 }
 
-/** An upper bound on the memory needed for the states that the second thread has not stored yet. */
+/** An upper bound on the memory needed for states that the helper thread has not stored yet. */
 export const unsettledBytes = (memory: number): number => 2 ** 23 + Math.min(memory, mostCoreBytes) / 64;
 
 /** How many states may be expanded or generated between two checks, as long as all steps are cached. */
 const period = 1_024;
 
-/** How many states the core expands in one call, as long as they have proved cheap. */
+/** The number of states that the core expands per call while all steps are cache hits. */
 const longStride = 32;
 
 /**
- * A check costs as much as expanding a cached state, so it is rare while the search runs on its caches. The model's code
- * may take any time and return states of any size, so a check is due after each call of it. The schedule depends on
- * counts alone, so a memory limit always ends a search at the same state.
+ * Decides when a search checks its time and memory limits. A check costs as much as expanding a cached state, so checks
+ * are rare while the search runs on its caches. The model's code may take any time and return states of any size, so a
+ * check is due after each call to it. The schedule depends only on counts, so a memory limit always stops a search at
+ * the same state.
  */
 export class CheckSchedule {
   #dueAt = 0;
@@ -36,7 +37,7 @@ export class CheckSchedule {
   /** Checks happen only at multiples of this. */
   #stride = 1;
 
-  /** How many states will have been expanded when a check may be due next. */
+  /** The number of expanded states at which the next check may be due. */
   nextStop(expanded: number): number {
     return expanded + this.#stride - (expanded % this.#stride);
   }
@@ -46,7 +47,7 @@ export class CheckSchedule {
     return this.hasCalledModel() || this.#wasModelCalled || expanded + generated >= this.#dueAt;
   }
 
-  /** Whether the model's code has run since this was last asked. */
+  /** Whether the model's code has run since the last call of this method. */
   hasCalledModel(): boolean {
     if (this.#modelCalls === modelCalls()) return false;
     this.#modelCalls = modelCalls();

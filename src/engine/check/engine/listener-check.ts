@@ -5,15 +5,15 @@ import { PairMap } from "./collections.ts";
 import type { Parts } from "./parts.ts";
 
 /**
- * Checks the premise of `listeners` after an exhaustive search: no violation disappears when the step of a listener is moved
- * behind the step of another node.
+ * Checks the premise of `listeners` after an exhaustive search: no violation disappears when a listener's step is moved
+ * after the step of another node.
  *
- * Any run becomes one that the search has seen by a series of such swaps. Each swap happens at a memory that the search has
- * reached with the steps of other nodes followed by those of listeners, so it is enough to try the swaps at these memories. Some of
- * them may occur in no run, which is why a false result does not prove the declaration wrong.
+ * A series of such swaps turns any run into one that the search has explored. Each swap happens in a monitor state that
+ * the search reached by steps of other nodes followed by steps of listeners, so it suffices to try the swaps in those
+ * states. Some of them may occur in no real run, which is why a false result does not prove the declaration wrong.
  */
 export function mayDelayListeners<V extends Vocabulary>({ observers, listeners }: Parts<V>): boolean {
-  /** By memory, the sights of the listeners' steps. */
+  /** For each monitor state, the labels of the listeners' steps from it. */
   const ofListeners: number[][] = [];
   const ofOthers: (readonly [memory: number, sight: number])[] = [];
   const known = new PairMap();
@@ -47,11 +47,11 @@ export function mayDelayListeners<V extends Vocabulary>({ observers, listeners }
     }
     return true;
   } catch (error) {
-    // A property fails in the other order. The search without the reduction reports that, if a run gets there.
+    // A property throws in the other order. If a real run gets there, the search without the reduction reports it.
     if (error instanceof ModelFault) return false;
     throw error;
   }
 }
 
-/** In place of a memory: a property was violated on the way. */
+/** Stands for any monitor state after a violation. */
 const broken = -1;

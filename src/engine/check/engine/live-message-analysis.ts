@@ -6,40 +6,42 @@ import type { Parts } from "./parts.ts";
 import { isOutside, isSilent, type StepResult } from "./step-result.ts";
 import type { Steps } from "./steps.ts";
 
-/** A host, an event that reaches it, and the crashes needed for that. */
+/** A work item: a host, an event that can reach it, and the number of crashes needed to get there. */
 interface Pair {
   readonly host: number;
   readonly event: number;
   readonly crashes: number;
 }
 
-/** With more pairs of host and event, the analysis would cost more than it saves. */
+/** Above this many work items, the analysis would cost more than it saves. */
 const mostPairs = 30_000;
 
 /**
- * Finds out which messages can still change something at their receivers.
+ * A static analysis that finds the messages which can still affect their receivers.
  *
- * A message is *dead* at a host if delivering it would change nothing, now or in any later condition of the node.
- * States with and without it then have the same futures, and the search keeps the one without. (The two are bisimilar:
- * every step of one is a step of the other, with the same observations, to states that again differ by dead messages
- * only.)
+ * A message is *dead* at a host if delivering it would change nothing, either now or in any later state of that node.
+ * For example, a promise for ballot 3 is dead at a proposer that has moved on to ballot 5 for good. States with and
+ * without a dead message are bisimilar: every step of one is a step of the other, with the same observations, and leads
+ * to states that again differ only in dead messages. The search stores the one without.
  *
- * The analysis over-approximates, which is safe: it follows each node alone, through all messages that others could
- * send it, each any number of times, and through all timers, requests, crashes and restarts.
+ * The analysis follows each node in isolation through all messages that others could send it, each any number of times,
+ * and through all timers, requests, crashes and restarts.
+ *
+ * Invariant: it over-approximates. A dead message may be marked live, but a live one is never marked dead.
  */
 export class LiveMessageAnalysis<V extends Vocabulary> {
   readonly #model: Model<V>;
   readonly #events: Events<V>;
   readonly #hosts: Hosts<V>;
   readonly #steps: Steps<V>;
-  /** The hosts that each node can become, each with the fewest crashes it takes; and what may happen to it. */
+  /** For each node, its reachable hosts with the fewest crashes needed for each, and the events that can occur at it. */
   readonly #become: Map<number, number>[];
   readonly #happen: Set<number>[];
-  /** For each host, the hosts one step before it. */
+  /** For each host, its predecessors. */
   readonly #before = new Map<number, Set<number>>();
   /** For each message, the hosts at which its delivery changes something. */
   readonly #effective = new Map<number, number[]>();
-  /** Hosts at which the protocol's code failed: there, all messages count as live. */
+  /** Hosts at which the protocol's code failed. All messages count as live there. */
   readonly #unknown = new Set<number>();
   readonly #crashes: number;
 
@@ -53,7 +55,7 @@ export class LiveMessageAnalysis<V extends Vocabulary> {
     this.#happen = Array.from({ length: nodes }, () => new Set());
   }
 
-  /** Looks ahead from these hosts, one for each node, and messages; null if there is too much to look at. */
+  /** Runs the analysis from the initial hosts and messages. Returns null if it exceeds its work limit. */
   liveness(starts: readonly number[], inFlight: readonly number[]): LiveMessages | null {
     for (const message of inFlight) this.#happen[this.#events.node[message]!]!.add(message);
     for (const { node, request } of this.#model.requests ?? []) {
@@ -61,10 +63,10 @@ export class LiveMessageAnalysis<V extends Vocabulary> {
     }
     const work: Pair[] = [];
     for (const [node, start] of starts.entries()) {
-      // Listeners send nothing, and their messages are always kept.
+      // Listeners send nothing, and messages to them are always kept.
       if (this.#model.listeners?.includes(node) !== true) this.#reach(node, start, 0, work);
     }
-    // Breadth-first, so that no node gets far ahead of the others if the analysis does not end.
+    // Breadth-first, so that no node gets far ahead of the others if the analysis does not terminate.
     for (let next = 0; next < work.length; next++) {
       if (next >= mostPairs) return null;
       this.#follow(work[next]!, work);
@@ -77,7 +79,7 @@ export class LiveMessageAnalysis<V extends Vocabulary> {
     return liveness;
   }
 
-  /** Adds a reachable host: all events of the node can reach it. */
+  /** Adds a reachable host and pairs it with every known event of its node. */
   #reach(node: NodeId, host: number, crashes: number, work: Pair[]): void {
     const before = this.#become[node]!.get(host);
     if (before !== undefined && before <= crashes) return;
@@ -91,7 +93,7 @@ export class LiveMessageAnalysis<V extends Vocabulary> {
     }
   }
 
-  /** Adds a possible event: it can reach all hosts of the node. */
+  /** Adds a possible event and pairs it with every known host of its node. */
   #meet(node: NodeId, event: number, work: Pair[]): void {
     this.#happen[node]!.add(event);
     for (const [host, crashes] of this.#become[node]!) work.push({ host, event, crashes });
@@ -115,7 +117,7 @@ export class LiveMessageAnalysis<V extends Vocabulary> {
     }
   }
 
-  /** None if the protocol's code fails: the host may be unreachable in real runs. */
+  /** Returns no results if the protocol's code fails, since the host may be unreachable in real runs. */
   #resultsOf(host: number, event: number): readonly StepResult[] {
     try {
       return this.#steps.of(host, event);
@@ -139,7 +141,7 @@ export class LiveMessageAnalysis<V extends Vocabulary> {
     else hosts.push(host);
   }
 
-  /** A message is live at every host from which a host that it changes can be reached. */
+  /** Marks a message as live at every host that can reach a host at which it has an effect. */
   #mark(message: number, liveness: LiveMessages): void {
     const work = [...(this.#effective.get(message) ?? []), ...this.#unknown];
     for (let host = work.pop(); host !== undefined; host = work.pop()) {
@@ -151,8 +153,8 @@ export class LiveMessageAnalysis<V extends Vocabulary> {
 }
 
 /**
- * Dead messages must be kept if a property or a predicate could see them, and where they block something: other messages on a fifo
- * network, or timers that ring when it is quiet.
+ * Dead messages must be kept if a property or predicate could observe them, or if they block something: later messages
+ * on a FIFO link, or timers that fire only when the network is quiet.
  */
 export const maySkipDeadMessages = <V extends Vocabulary>(model: Model<V>): boolean =>
   model.deadMessages !== "kept" &&

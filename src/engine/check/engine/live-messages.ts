@@ -1,7 +1,7 @@
-/** Which messages can still change something at which hosts: a bit for each pair. */
+/** A bit matrix that records which messages can still have an effect at which hosts. */
 export class LiveMessages {
   readonly bits: Int32Array;
-  /** The cells of a host. */
+  /** The number of 32-bit words per host. */
   readonly width: number;
   readonly #hosts: number;
   readonly #messages: number;
@@ -22,7 +22,7 @@ export class LiveMessages {
     return (this.bits[host * this.width + (message >> 5)]! & (1 << (message & 31))) !== 0;
   }
 
-  /** Whether the test is true of every host and each message that is alive there. */
+  /** Whether `test` holds for every pair of a host and a message that is live at it. */
   every(test: (host: number, message: number) => boolean): boolean {
     for (let host = 0; host < this.#hosts; host++) {
       for (let message = 0; message < this.#messages; message++)

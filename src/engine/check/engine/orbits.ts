@@ -2,17 +2,17 @@ import type { Vocabulary } from "../../../protocols/core/index.ts";
 import type { Parts } from "./parts.ts";
 import type { Renaming } from "./renaming.ts";
 
-/** Finds the representative of all vectors that are equal up to permuted nodes: the lexicographically smallest. */
+/** Finds the canonical representative of a state's orbit under node permutations: the lexicographically smallest vector. */
 export class Orbits<V extends Vocabulary> {
   readonly #parts: Parts<V>;
   readonly #renaming: Renaming<V>;
-  /** For each permutation and node, the slot from which its local state comes. */
+  /** For each permutation and target slot, the slot from which the local state is taken. */
   readonly #sources: readonly (readonly number[])[];
   readonly #best: Int32Array;
 
-  // The last representative found.
+  // The representative that `represent` found last.
   vector: Int32Array;
-  /** The permutation that leads to it. */
+  /** The index of the permutation that produces it. */
   nth = 0;
 
   constructor(parts: Parts<V>, renaming: Renaming<V>) {
@@ -35,7 +35,7 @@ export class Orbits<V extends Vocabulary> {
     this.vector = this.nth === 0 ? vector : this.#best;
   }
 
-  /** Writes the permuted vector. */
+  /** Writes the nth permutation of a vector to `into`. */
   permute(vector: Int32Array, nth: number, into: Int32Array): void {
     const { nodes, memorySlot, budgetSlot } = this.#parts;
     const renaming = this.#renaming;

@@ -23,8 +23,19 @@ import type { Broken } from "../observe.ts";
 import { outsideFromTheStart } from "../step-fault.ts";
 
 /**
- * All tables of ids for one search, and the layout of a vector: the local state of each node, the memories of the properties, and
- * the remaining requests and faults.
+ * The interning tables and caches of one search, and the layout of its state vectors.
+ *
+ * A state is a short vector of ids. With three nodes, it is:
+ *
+ *     [local state 0, local state 1, local state 2, monitor state, budget]
+ *
+ * - A *local state* is a host together with the messages in flight to it.
+ * - A *host* is one node's protocol state, disk and timers, and whether it is up (./hosts.ts).
+ * - The *monitor state* combines the `memory` of all properties (./monitors.ts).
+ * - The *budget* is the remaining requests and faults (./budgets.ts).
+ *
+ * Invariant: equal values have equal ids, so two states are equal exactly if their vectors are. Ids are assigned in
+ * order of first use and are meaningful only within one search.
  */
 export class Parts<V extends Vocabulary> {
   /** The number of nodes. */
@@ -41,7 +52,10 @@ export class Parts<V extends Vocabulary> {
   readonly stepper: Stepper<V>;
   readonly answers: Answers<V>;
   readonly rules: StateRules<V>;
-  /** Is told what the core looks up for the first time, which is exactly what occurs in an expanded state. */
+  /**
+   * Notified of each cache miss in the core, and thus of exactly the steps and monitor transitions that occur in
+   * expanded states.
+   */
   onLookup: Lookups | null = null;
 
   constructor(model: Model<V>, core = new Core()) {
@@ -75,17 +89,17 @@ export class Parts<V extends Vocabulary> {
     this.locals = new LocalStates(core);
   }
 
-  /** The slot of the properties' memories. */
+  /** The index of the monitor state in a vector. */
   get memorySlot(): number {
     return this.nodes;
   }
 
-  /** The slot of the remaining requests and faults. */
+  /** The index of the budget in a vector. */
   get budgetSlot(): number {
     return this.nodes + 1;
   }
 
-  /** How many ids a vector has. In a flat one ({@link flat}), messages follow. */
+  /** The length of a vector. In a flat vector ({@link flatten}), the messages start at this index. */
   get base(): number {
     return this.nodes + 2;
   }
@@ -101,7 +115,7 @@ export interface Lookups {
   transition(memory: number, sight: number): void;
 }
 
-/** The first step of each node, and what the properties make of these steps. */
+/** The start step of each node, and the monitor state after these steps. */
 interface Beginning {
   readonly results: readonly StepResult[];
   readonly memory: number;
@@ -109,7 +123,10 @@ interface Beginning {
   readonly broken: Broken | null;
 }
 
-/** Starts all nodes, in the order of their ids. @throws RangeError if that leaves the model's `within`. */
+/**
+ * Starts all nodes in order of their ids.
+ * @throws RangeError if that violates the model's `within`.
+ */
 export function startNodes<V extends Vocabulary>(
   { within }: Model<V>,
   { hosts, observers, nodes }: Parts<V>,
@@ -132,7 +149,7 @@ export function startNodes<V extends Vocabulary>(
   return { results, memory, sightings, broken };
 }
 
-/** Decodes a flat vector ({@link flat}) into a state as plain data. */
+/** Decodes a flat vector ({@link flatten}) into plain data. */
 export function decode<V extends Vocabulary>(parts: Parts<V>, vector: Int32Array): SystemState<V> {
   const { events, hosts, budgets, observers, nodes, memorySlot, budgetSlot, base, kind } = parts;
   const budget = vector[budgetSlot]!;
@@ -159,8 +176,8 @@ const sortedByData = <V extends Vocabulary>(messages: readonly Envelope<V>[]): r
     .map(({ message }) => message);
 
 /**
- * A flat vector has hosts in place of local states, and ends with all messages under way. They are sorted; on a fifo network by
- * link, then in the order sent.
+ * Converts a vector to its flat form, which has hosts in place of local states and ends with all messages in flight.
+ * These are sorted by id or, on a FIFO network, by link and then in sending order.
  */
 export function flat<V extends Vocabulary>(
   { core, locals, events, nodes, base, kind }: Parts<V>,
@@ -191,7 +208,7 @@ export function flat<V extends Vocabulary>(
   return result;
 }
 
-/** The vector of a flat one. */
+/** The inverse of {@link flatten}. */
 export function folded<V extends Vocabulary>(
   { locals, events, nodes, base }: Parts<V>,
   vector: Int32Array,
@@ -207,10 +224,10 @@ export function folded<V extends Vocabulary>(
   return result;
 }
 
-/** The ids of local states: a host, and the messages under way to it. The core keeps them (../assembly/local-states.ts). */
+/** Access to the interned local states, which live in the core (../assembly/local-states.ts). */
 class LocalStates {
   readonly #core: Core;
-  /** Null if all messages are kept, even the dead ones, which can change nothing at their receiver. */
+  /** The result of the dead-message analysis; null if all messages are kept. */
   live: LiveMessages | null = null;
 
   constructor(core: Core) {
@@ -226,7 +243,7 @@ class LocalStates {
     return this.live !== null;
   }
 
-  /** Call it before the first id is given. */
+  /** Enables the removal of dead messages. Call it before the first local state is interned. */
   leaveOutDead(live: LiveMessages): void {
     const { bits, width } = live;
     this.#core.calls.leaveOutDead(this.#core.keep(bits), bits.length, width);
@@ -238,26 +255,29 @@ class LocalStates {
     return this.#core.cells[at + 1]!;
   }
 
-  /** How many messages are under way to it. */
+  /** The number of messages in flight to this local state. */
   messages(id: number): number {
     const at = this.cellOf(id);
     return this.#core.cells[at]!;
   }
 
-  /** The host, then the messages. */
+  /** The host id, followed by the message ids. */
   whole(id: number): Int32Array {
     const length = this.messages(id) + 1;
     return this.#core.read(this.cellOf(id) + 1, length, new Int32Array(length));
   }
 
-  /** The local state of a host and messages, which must be in order. @param keepsDead also keeps dead ones. */
+  /**
+   * Interns a host with its messages, which must be sorted.
+   * @param keepsDead whether to keep dead messages.
+   */
   id(host: number, messages: ArrayLike<number>, keepsDead = false): number {
     const { calls } = this.#core;
     this.#core.write(messages, messages.length, (calls.beginLocal(messages.length) >>> 2) + 1);
     return calls.endLocal(host, messages.length, keepsDead);
   }
 
-  /** Where the number of its messages stands in the core's cells. The host and the messages follow. */
+  /** The index in the core's cells of the message count, which is followed by the host and the messages. */
   cellOf(id: number): number {
     return this.#core.calls.localAt(id) >>> 2;
   }

@@ -11,13 +11,16 @@ import type { Parts } from "./parts.ts";
 import type { ProtocolSpace } from "./protocol-space.ts";
 import type { Reduction } from "./saved-format.ts";
 
-/** A message to a listener holds back timers that ring `when quiet`, so it cannot wait until the end of a run. */
+/**
+ * The reductions known to be unsound for a model. A message to a listener blocks timers that fire `when quiet`, so it
+ * cannot be postponed.
+ */
 export const unsoundFromTheStart = <V extends Vocabulary>({
   listeners = [],
   timers,
 }: Model<V>): readonly Reduction[] => (listeners.length > 0 && timers === "when quiet" ? ["listeners"] : []);
 
-/** A model with the same runs that does not use these reductions. */
+/** An equivalent model that does not use these reductions. */
 export function without<V extends Vocabulary>(model: Model<V>, reductions: readonly Reduction[]): Model<V> {
   const kept: Model<V> = reductions.includes("dead messages") ? { ...model, deadMessages: "kept" } : model;
   if (!reductions.includes("listeners")) return kept;
@@ -28,25 +31,24 @@ export function without<V extends Vocabulary>(model: Model<V>, reductions: reado
   return { ...rest, ...(crashes && { crashes: { ...crashes, nodes } }) };
 }
 
-/** How many combinations of a memory and a hidden event to try for each property: before a proof, and before any other result. */
+/** How many pairs of monitor state and hidden event to try per property, after an exhaustive search and after any other. */
 const maxCalls = { exhausted: 2_000_000, otherwise: 20_000 };
 
 interface Circumstances {
   readonly isExhausted: boolean;
-  /** The property that the search found violated. That verdict does not depend on the others. */
+  /** The violated property, if any. That verdict does not depend on the other properties. */
   readonly violated: string | undefined;
-  /** As `surroundings` of the limits. Steps that run behind other code are too expensive to repeat them all. */
+  /** From `Limits.surroundings`. Unwatched steps run behind a wrapper and are too expensive to repeat in full. */
   readonly isWatched: boolean;
-  /** Whether the search continues a saved one that has no digests. */
+  /** Whether the search resumes a saved search that has no digests. */
   readonly isUnconfirmed: boolean;
 }
 
 /**
- * Checks the premises that need all steps and memories of a search that has ended.
- *
- * @returns those that could not be checked exhaustively, as `assumptions` of the report.
+ * Checks the premises that can be tested only after a search, when all its steps and monitor states are known.
+ * @returns the premises that could not be checked exhaustively, for the report's `assumptions`.
  * @throws StepFault if a step is not deterministic.
- * @throws ModelFault if a property is not, or needs an event that it does not get.
+ * @throws ModelFault if a property is not deterministic, or needs an event that is hidden from it.
  */
 export function checkPremises<V extends Vocabulary>(
   model: GuardedModel<V>,
@@ -86,7 +88,7 @@ export function checkPremises<V extends Vocabulary>(
   return [...blindSpots, ...assumptions.flatMap(([applies, clause]) => (applies ? [clause] : []))];
 }
 
-/** The search caches what a property makes of an event, so the property must do the same when it is asked again. */
+/** Recomputes every cached monitor transition, because the cache is valid only if the properties are deterministic. */
 function repeatObservations<V extends Vocabulary>(
   { properties = [] }: GuardedModel<V>,
   { observers }: Parts<V>,
@@ -97,7 +99,7 @@ function repeatObservations<V extends Vocabulary>(
     for (let at = 0; at < entries.length; at += 3) {
       checkpoint();
       const { node, event } = observations[entries[at + 1]!]!;
-      // Below 0, the property was broken.
+      // A negative state marks a violation.
       const next = entries[at + 2]!;
       if (next < 0 || equalsCopy(property.observe(values[entries[at]!], node, event), values[next])) continue;
       throw new ModelFault(

@@ -11,17 +11,20 @@ import type { Report } from "../report.ts";
 const interruptedAnalysis =
   'The limit was reached before the first step, while the checker analysed which messages it can leave out. `deadMessages: "kept"` in the model skips that analysis.';
 
-/** A protocol, its network and its faults as a {@link Space}. Does the same as ../reference, with ids. */
+/**
+ * The state space of a protocol with its network and faults. It implements the semantics of ../reference on interned
+ * ids.
+ */
 export class ProtocolSpace<V extends Vocabulary> implements Space<ScriptAction<V>> {
   readonly parts: Parts<V>;
-  /** Whether each message has to arrive, because something looks at those under way. */
+  /** Whether a predicate reads the messages in flight, so that even no-op messages must be delivered. */
   readonly seesMessages: boolean;
   readonly #model: Model<V>;
   readonly #successors: Successors<V>;
   readonly #hosts: Int32Array;
   /** Null if the model has no invariants. */
   readonly #invariants: Invariants<V> | null;
-  /** Whether the `constraint` of the model ends all runs in the last expanded state. */
+  /** Whether the last expanded state is outside the model's `constraint`, and so has no successors. */
   isBeyond = false;
   #isAnalysisInterrupted = false;
 
@@ -42,12 +45,12 @@ export class ProtocolSpace<V extends Vocabulary> implements Space<ScriptAction<V
     return this.parts.core;
   }
 
-  /** Whether a question has looked at the messages under way, and some of them are left out. */
+  /** Whether a predicate has read the messages in flight although no-op deliveries are being skipped. */
   get isTooCoarse(): boolean {
     return !this.seesMessages && this.parts.rules.looksAtMessages;
   }
 
-  /** What only this kind of space can tell. */
+  /** The fields of the report that depend on the kind of space. */
   report(): Pick<Report<V>, "deadMessages" | "readsClock" | "warning"> {
     const { locals, stepper } = this.parts;
     return {
@@ -85,7 +88,7 @@ export class ProtocolSpace<V extends Vocabulary> implements Space<ScriptAction<V
       this.#isAnalysisInterrupted = live === undefined;
       if (live) parts.locals.leaveOutDead(live);
     }
-    // With the budget of the model, which has the id 0.
+    // The model's full budget has id 0.
     const vector = folded(parts, Int32Array.from([...hosts, memory, 0, ...messages]));
     const { how, what } = this.current;
     sink.offer(vector, vector.length, how, what);
@@ -102,12 +105,12 @@ export class ProtocolSpace<V extends Vocabulary> implements Space<ScriptAction<V
     const sink = this.#invariants?.before(to) ?? to;
     if (this.#model.constraint === undefined) return this.#successors.expand(vector, sink, isInTurn);
     this.isBeyond = !this.parts.rules.isWithin(this.hostsOf(vector), () => this.view(vector));
-    // Not in turn: a step that the core takes for known may begin in a state beyond the constraint.
+    // Disable the diamond reduction: the other side of a diamond may pass through a state outside the constraint.
     if (this.isBeyond) sink.outside();
     else this.#successors.expand(vector, sink);
   }
 
-  /** The hosts of the nodes, until the next call. */
+  /** The host of each node. The array is reused by the next call. */
   hostsOf(vector: Int32Array): Int32Array {
     const { locals, nodes } = this.parts;
     const hosts = this.#hosts;
@@ -115,7 +118,7 @@ export class ProtocolSpace<V extends Vocabulary> implements Space<ScriptAction<V
     return hosts;
   }
 
-  /** A state as plain data. */
+  /** Decodes a state into plain data. */
   view(vector: Int32Array): SystemState<V> {
     return decode(this.parts, flat(this.parts, vector));
   }
@@ -125,7 +128,7 @@ export class ProtocolSpace<V extends Vocabulary> implements Space<ScriptAction<V
   }
 }
 
-/** Says of each state that a space finds whether the invariants of the model are true in it. */
+/** A sink that evaluates the model's invariants in each successor. */
 class Invariants<V extends Vocabulary> extends Filter {
   readonly #space: ProtocolSpace<V>;
 

@@ -10,20 +10,24 @@ import { Orbits } from "./orbits.ts";
 import { SymmetryCheck } from "./symmetry-check.ts";
 
 /**
- * A space that keeps one representative of all states that are equal up to permuted nodes.
+ * Symmetry reduction: a state space that keeps one representative of all states that are equal up to a permutation of
+ * the symmetric nodes. With three interchangeable acceptors, "only A has promised" and "only B has promised" are one
+ * state.
  *
- * Sound and complete for properties that do not tell these nodes apart (Ip and Dill, "Better Verification Through
- * Symmetry", 1996, theorem 3; Emerson and Sistla, "Symmetry and Model Checking", 1996): a permutation that commutes
- * with the step relation is an automorphism of the state graph, so the map of states to representatives is a
- * bisimulation. Distances from the initial state stay the same, so shortest runs stay shortest. {@link SymmetryCheck}
- * checks the premise.
+ * This is sound and complete for properties that do not distinguish these nodes (Ip and Dill, "Better Verification
+ * Through Symmetry", 1996, theorem 3; Emerson and Sistla, "Symmetry and Model Checking", 1996). A permutation that
+ * commutes with the transition relation is an automorphism of the state graph, so the map from states to
+ * representatives is a bisimulation. Distances from the initial state are preserved, so counterexamples are still
+ * shortest.
+ *
+ * Invariant: every vector passed on to the sink is a representative. {@link SymmetryCheck} verifies the premise.
  */
 export class QuotientSpace<V extends Vocabulary> extends Filter implements Space<ScriptAction<V>> {
   readonly #inner: ProtocolSpace<V>;
   readonly #renaming: Renaming<V>;
   readonly #orbits: Orbits<V>;
   readonly check: SymmetryCheck<V>;
-  /** The vector before permutation. */
+  /** The initial state, before permutation. */
   #initial: Int32Array = new Int32Array(0);
   #isBeginning = false;
   /** The last successor that was offered, before permutation. */
@@ -50,7 +54,8 @@ export class QuotientSpace<V extends Vocabulary> extends Filter implements Space
 
   expand(vector: Int32Array, length: number, sink: Sink): void {
     this.#inner.expand(vector, length, this.before(sink));
-    // A violation is reported even if time is up, and its run can be rebuilt only from steps that were checked.
+    // A violation is reported even after the deadline, and its run can be reconstructed only from steps that were
+    // checked.
     if (this.#isBroken) uninterrupted(() => this.check.expanded(vector));
     else this.check.expanded(vector);
   }
@@ -101,8 +106,8 @@ export class QuotientSpace<V extends Vocabulary> extends Filter implements Space
   }
 
   /**
-   * A node that chooses among nodes numbers its outcomes by their ids. So the real outcome is the one that does what the stored
-   * outcome does in the last representative, after renaming.
+   * A step that chooses among nodes numbers its outcomes by node id. This finds the real outcome that, after renaming,
+   * has the same result as the stored outcome has in the last representative.
    */
   #realOutcome({ how, what }: NumberedStep, undo: number, real: Int32Array, realEvent: number): number {
     const { steps, locals, events, memorySlot } = this.#inner.parts;

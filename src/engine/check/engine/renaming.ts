@@ -11,13 +11,13 @@ import { SymmetryError } from "../step-fault.ts";
 import { forgotten } from "./hosts.ts";
 import type { Parts } from "./parts.ts";
 
-/** How ids of local states, events, memories and budgets change when nodes are permuted. */
+/** Applies node permutations to the ids of local states, hosts, events, monitor states and budgets. */
 export class Renaming<V extends Vocabulary> {
   /** The first is the identity. */
   readonly permutations: readonly Permutation[];
   /** For each permutation, the index of its inverse. */
   readonly inverse: readonly number[];
-  /** The permutations that swap two neighbours. All others are composed of these. */
+  /** The indices of the adjacent transpositions, which generate all other permutations. */
   readonly swaps: readonly number[];
   readonly #parts: Parts<V>;
   readonly #keys: ReadonlySet<string>;
@@ -46,7 +46,10 @@ export class Renaming<V extends Vocabulary> {
     parts.budgets.images = this.permutations.map((permutation) => this.#imageOfRequests(model, permutation));
   }
 
-  /** For each request, the position of the one that it becomes. @throws RangeError if the model has none such. */
+  /**
+   * For each request, the index of the request to which the permutation maps it.
+   * @throws RangeError if there is none.
+   */
   #imageOfRequests(
     { requests = [], requestOrder = "any" }: Model<V>,
     permutation: Permutation,
@@ -98,7 +101,7 @@ export class Renaming<V extends Vocabulary> {
     return locals.id(
       this.#hosts.get(host!, nth),
       renamed.sort((a, b) => a - b),
-      // The check of the symmetry finds out whether the same messages are dead at the other node.
+      // Keep dead messages: the symmetry check verifies separately that the same messages are dead at the other node.
       true,
     );
   }
@@ -143,8 +146,8 @@ export class Renaming<V extends Vocabulary> {
 }
 
 /**
- * Caches the new id for each permutation. Only swaps of neighbours rename data; all other permutations are composed of
- * them.
+ * Caches the image of each id under each permutation. Only adjacent transpositions rename data; all others are composed
+ * from them.
  */
 class Renumbering {
   readonly #count: number;
@@ -210,30 +213,30 @@ function renameIds(key: string, value: unknown, permutation: Permutation): unkno
   return value.map(renamed).sort((a, b) => a - b);
 }
 
-/** For each node, the node that it replaces. */
+/** Maps each node id to its new id. */
 export type Permutation = readonly NodeId[];
 
-/** All permutations of `everybody` that move only nodes of `group`; the first moves none. */
+/** All permutations of `allNodes` that move only nodes in `group`. The first is the identity. */
 function permutationsOf(everybody: readonly NodeId[], group: readonly NodeId[]): readonly Permutation[] {
   return arrangementsOf(group).map((places) =>
     everybody.map((node) => (group.includes(node) ? places[group.indexOf(node)]! : node)),
   );
 }
 
-/** A permutation as two others: first a swap of neighbours, then `next`. */
+/** A permutation as a product: the adjacent transposition `first`, followed by `next`. */
 interface Factors {
   readonly first: number;
   readonly next: number;
 }
 
-/** Decomposes a permutation into two simpler ones; null for the identity and for swaps of neighbours. */
+/** Factors a permutation into two simpler ones. Returns null for the identity and for adjacent transpositions. */
 function factorsOf(
   permutation: Permutation,
   group: readonly NodeId[],
   numberOf: (one: Permutation) => number,
 ): Factors | null {
   const neighbours = group.toSorted((a, b) => a - b);
-  // As in sorting by exchanges: with the two neighbours in order, one inversion fewer is left.
+  // As in bubble sort, swapping two neighbours that are out of order removes one inversion.
   const index = neighbours.findIndex(
     (node, nth) => permutation[node]! > permutation[neighbours[nth + 1] ?? -1]!,
   );

@@ -4,27 +4,27 @@ import type { Event, NodeParts } from "./hosts.ts";
 import type { Lessons } from "./observers.ts";
 import type { Arrival, SavedStates } from "./state-store.ts";
 
-/** A way to save states that a search gives up if it cannot confirm the premise. */
+/** A state-space reduction that a search abandons if it cannot confirm its premise. */
 export type Reduction = "listeners" | "dead messages";
 
-/** A search that a limit has ended, as data that can be written to a file and taken up later. */
+/** A search that a limit has stopped, as data that can be saved to a file and resumed. */
 export interface SavedSearch {
   readonly format: "paxoslab-search";
   readonly version: 1;
-  /** The parts of the model that are data, as text. */
+  /** The data fields of the model, serialised for comparison. */
   readonly model: Readonly<Record<string, string>>;
   readonly tables: SavedTables;
   readonly states: SavedStates;
   readonly stateSightings: readonly (readonly [index: number, arrival: Arrival])[];
-  /** As of the `ProtocolSpace`. */
+  /** See `ProtocolSpace.seesMessages`. */
   readonly seesMessages?: true;
-  /** The reductions that the search does without. */
+  /** The reductions that the search has abandoned. */
   readonly without?: readonly Reduction[];
-  /** Of what the properties see of each step, and of the states outside the constraint. Earlier versions did not save them. */
+  /** Digests of the transition labels and of the states outside the constraint. Earlier versions did not save them. */
   readonly digests?: { readonly sights: number; readonly constraint: number };
 }
 
-/** What the ids in states mean. All lists are in the order of the ids. */
+/** The interning tables that give the ids in states their meaning. Every list is indexed by id. */
 export interface SavedTables {
   readonly states: readonly unknown[];
   readonly disks: readonly unknown[];
@@ -35,7 +35,7 @@ export interface SavedTables {
   readonly budgets: Budgets<Vocabulary>["values"];
   readonly afterRequests: readonly number[];
   readonly lessons: Lessons<Vocabulary>;
-  /** What the protocol was asked, and a digest of all answers. */
+  /** The (host, event) pairs whose steps were computed, and a digest of their results. */
   readonly asked: Int32Array;
   readonly answers: number;
 }

@@ -22,7 +22,7 @@ export class ChangedModelError extends Error {
   override readonly name = "ChangedModelError";
 }
 
-/** The parts of a model that are data. */
+/** Serialises the data fields of a model, and the names of its functions. */
 function dataOf<V extends Vocabulary>(model: Model<V>): Readonly<Record<string, string>> {
   const {
     protocol,
@@ -73,7 +73,7 @@ export function savedSearchOf<V extends Vocabulary>(
   };
 }
 
-/** A step may keep its state and its messages, and yet decide something else. */
+/** Hashes the transition labels, because a changed step may keep its state and messages and yet decide something else. */
 function digestOfSights<V extends Vocabulary>({ steps, observers }: Parts<V>, asked: Int32Array): number {
   const known: number[] = [];
   const add = (digest: number, { sight, cuts }: StepResult): number =>
@@ -122,9 +122,8 @@ function tablesOf<V extends Vocabulary>({ listeners }: Model<V>, parts: Parts<V>
 }
 
 /**
- * Gives everything the id that it had. Asks the protocol and the properties again what they were asked before: so a changed model
- * is found out, wherever the change is.
- *
+ * Restores the ids of a saved search. It recomputes every saved step and monitor transition, so that it detects any
+ * change to the model's behaviour, wherever in the code that change was made.
  * @throws ChangedModelError
  */
 export function restore<V extends Vocabulary>(
@@ -167,7 +166,7 @@ export function askStatesAgain<V extends Vocabulary>(
 ): void {
   const { rules } = space.parts;
   const outside = statesOutside(model, space, states);
-  // Without `within`, each step that was not taken stands for one state outside the constraint.
+  // Without `within`, each excluded step corresponds to one state outside the constraint.
   const isSame =
     digests === undefined
       ? model.within !== undefined || outside.length === states.outsideSteps
@@ -178,7 +177,7 @@ export function askStatesAgain<V extends Vocabulary>(
     const decode = (): SystemState<V> => space.view(vector);
     const broken = rules.broken(space.hostsOf(vector), decode);
     if (broken !== null) throw changedIn(`the invariant "${broken.property}"`);
-    // The search itself looks at the states that wait.
+    // The resumed search will visit the frontier itself.
     if (state >= states.next) return;
     sightings.lookAt(space.hostsOf(vector), decode, stay(state));
     symmetry?.requireSameAnswers(vector);

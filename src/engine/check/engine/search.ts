@@ -6,22 +6,32 @@ import { SecondThread } from "./second-thread.ts";
 import { findStep, type NumberedStep, type Sink, type Space } from "./space.ts";
 import { StateStore, type Arrival, type SavedStates } from "./state-store.ts";
 
-/** How many states a sample has at least, if there are so many. */
+/** The minimum size of each kind of sample, if there are that many states. */
 const sampleSize = { spread: 800, first: 4_000 };
 
-/** A core for a search within these limits. */
+/** Creates a core for a search with these limits. */
 export const coreFor = ({ help, memory = defaultMemory }: Limits): Core =>
   help === undefined ? new Core() : new Core(memory);
 
 /** Optional callbacks for each state. */
 export interface Interest {
-  /** Called for every new state. */
+  /** Called once for each state, after it has been stored. */
   readonly isNew?: ((vector: Int32Array, length: number, arrival: Arrival) => void) | undefined;
-  /** Called for every state when it has been expanded. */
+  /** Called once for each state, after it has been expanded. */
   readonly isExpanded?: ((vector: Int32Array, length: number, state: number) => void) | undefined;
 }
 
-/** Breadth-first search of a space: every state within the limits, each once, nearest first. */
+/**
+ * Breadth-first search of a {@link Space}, which visits each state within the limits once.
+ *
+ * States are numbered in order of discovery, so three indices describe the whole search:
+ *
+ *     0 … expanded … #next … rest of this level … #levelEnd … next level … states
+ *
+ * Invariant: the states before `#next` have been expanded, and the others are the frontier. Depth never decreases with
+ * the state id, so the first violation found has a shortest counterexample. Successors reach the store in batches, so
+ * `states` is exact only after `#flush`.
+ */
 export class Search<Step> implements Sink {
   readonly #space: Space<Step>;
   readonly #limits: Required<Omit<Limits, "surroundings" | "help">>;
@@ -31,13 +41,13 @@ export class Search<Step> implements Sink {
   readonly #store: StateStore;
   readonly #checks = new CheckSchedule();
   #initial: Int32Array = new Int32Array(0);
-  /** Some of the states, from the time when all were whole; null while they are. */
+  /** Samples taken just before hash compaction discarded the vectors; null until then. */
   #samples: Record<"spread" | "first", readonly Int32Array[]> | null = null;
   #next = 0;
   /** States before this one have at most depth {@link #level}. */
   #levelEnd = 1;
   #level = 1;
-  /** Whether the search was interrupted in the middle of a state. */
+  /** Whether the search was interrupted while expanding a state, so that it cannot be saved. */
   #isTorn = false;
 
   // The last step offered.
@@ -48,7 +58,7 @@ export class Search<Step> implements Sink {
   outsideSteps = 0;
   ended: Ending = "unfinished";
   violation: { readonly property: string; readonly problem: string; readonly arrival: Arrival } | null = null;
-  /** The first state for each *sometimes* property of events, by its bit. */
+  /** The first witness for each `sometimes` property on events, by its bit index. */
   readonly sightings = new Map<number, Arrival>();
   #seen = 0;
 
@@ -80,7 +90,7 @@ export class Search<Step> implements Sink {
     return this.states > this.#levelEnd ? this.#level + 1 : this.#level;
   }
 
-  /** Compares with the time when an eighth fewer states had been expanded. */
+  /** The size of the frontier, and whether it has grown during the last eighth of the search. */
   get waiting(): Waiting | undefined {
     const states = this.states - this.#next;
     if (states === 0) return undefined;
@@ -89,14 +99,14 @@ export class Search<Step> implements Sink {
   }
 
   /**
-   * An upper bound on the chance that the search overlooked a state; 0 unless memory ran short, and it went on with fingerprints.
-   * Any two states have the same one with a chance of 1 in 2^64, and there are n² / 2 pairs.
+   * An upper bound on the probability that hash compaction missed a state; 0 if it was not needed. Two states share a
+   * fingerprint with probability 2^-64, and there are n² / 2 pairs.
    */
   get omissionProbability(): number {
     return this.#samples === null ? 0 : this.states ** 2 / 2 ** 65;
   }
 
-  /** Expands up to this many more states. Returns whether states are left. */
+  /** Expands up to this many more states. Returns whether the search can continue. */
   advance(states: number): boolean {
     if (this.ended !== "unfinished") return false;
     try {
@@ -129,14 +139,14 @@ export class Search<Step> implements Sink {
   }
 
   #begin(): void {
-    // A space may analyse the protocol before its first state, and gives that up when it is interrupted.
+    // A space may analyse the protocol before its initial state, and abandons that analysis if it is interrupted.
     const shouldStop = (): boolean => (this.#isTorn ||= this.#limits.shouldStop());
     interruptWhen(shouldStop, () => this.#space.begin(this));
     this.#settle();
     this.#initial = this.#store.vector(0);
   }
 
-  /** Stores the states that are still on their way. */
+  /** Waits until all offered states have been stored. */
   #settle(): void {
     this.#core.calls.settle();
     if (this.#interest.isNew !== undefined) this.#store.lookAtNew(this.#interest.isNew);
@@ -149,7 +159,7 @@ export class Search<Step> implements Sink {
     this.#levelEnd = this.states;
   }
 
-  /** Expands the states before this one, or fewer if the search has to end or to check its limits. */
+  /** Expands the states before `until`, or fewer if the search ends or a check of its limits is due. */
   #expand(until: number): void {
     const { calls } = this.#core;
     const { isExpanded } = this.#interest;
@@ -189,7 +199,7 @@ export class Search<Step> implements Sink {
     if (this.#isTorn || shouldStop()) return "stopped";
     checkpoint();
     if (this.#freeBytes > unsettledBytes(memory)) return "unfinished";
-    // Near the limit it waits for the second thread, so that the search ends at the same state with it and without it.
+    // Near the limit, wait for the helper thread, so that the search stops at the same state with or without it.
     this.#settle();
     if (this.#samples === null && this.#freeBytes < 0) {
       this.#samples = { spread: this.sample("spread"), first: this.sample("first") };
@@ -202,7 +212,7 @@ export class Search<Step> implements Sink {
     return Math.min(this.#limits.memory - this.bytes, mostCoreBytes - this.#store.bytes);
   }
 
-  /** Some of the states, in the order in which they were found: some from everywhere, or the first ones. */
+  /** A sample of states in order of discovery, either spread over the whole search or taken from its start. */
   sample(which: "spread" | "first"): readonly Int32Array[] {
     if (this.#samples !== null) return this.#samples[which];
     const size = which === "first" ? Math.min(this.states, sampleSize.first) : this.states;
@@ -210,7 +220,7 @@ export class Search<Step> implements Sink {
     return Array.from({ length: Math.ceil(size / stride) }, (_, index) => this.#store.vector(index * stride));
   }
 
-  /** All that it takes to go on later; null if it has only fingerprints of its states, or has lost some. */
+  /** The data needed to resume the search; null after hash compaction or if successors may have been lost. */
   save(): SavedStates | null {
     if (this.#samples !== null || this.#isTorn || this.ended === "memory limit") return null;
     return {
@@ -224,7 +234,7 @@ export class Search<Step> implements Sink {
     };
   }
 
-  /** Goes on with a saved search. The space has begun, and its ids mean what they did. */
+  /** Resumes a saved search. The space must already have been started and its ids restored. */
   resume(saved: SavedStates): void {
     this.#store.refill(saved);
     this.#initial = this.#store.vector(0);
@@ -239,7 +249,10 @@ export class Search<Step> implements Sink {
     }
   }
 
-  /** A shortest run. The store knows which states are on the way; each step is found again by expanding them. */
+  /**
+   * Reconstructs a shortest run to a state. The store records only parents, so each step is found by expanding them
+   * again.
+   */
   scriptTo({ state, how, what }: Arrival): readonly Step[] {
     const steps: NumberedStep[] = [];
     let vector = this.#initial;
@@ -260,7 +273,7 @@ export class Search<Step> implements Sink {
     return { state, how: state < 0 ? -1 : this.#how, what: this.#what };
   }
 
-  /** Ends the search: the last step offered breaks a property. */
+  /** Ends the search because the last step offered violates a property. */
   broken(property: string, problem: string): void {
     if (this.violation !== null) return;
     this.violation = { property, problem, arrival: this.arrival };

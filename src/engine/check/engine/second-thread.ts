@@ -1,18 +1,18 @@
 import type { Core, Help, Post } from "./core.ts";
 
-/** From so many states on, a second thread is worth its start. */
+/** The number of states from which a helper thread repays its start-up time. */
 const worthHelp = 10_000;
 
-/** How many states to expand before it is called again. */
+/** The number of states to expand before waking the helper again. */
 const interval = 2 ** 18;
 
-/** Calls the thread that stores the states of a search. */
+/** Starts and wakes the helper thread that stores the states of a search. */
 export class SecondThread {
   readonly #core: Core;
   readonly #help: Help;
-  /** Undefined until the thread is wanted. */
+  /** Undefined until the thread is first needed. */
   #helpers: readonly Post[] | undefined;
-  /** At which state it was called last. */
+  /** The number of expanded states when the helper was last woken. */
   #calledAt = -Infinity;
 
   constructor(core: Core, help: Help) {
@@ -20,7 +20,7 @@ export class SecondThread {
     this.#help = help;
   }
 
-  /** The thread leaves when it has had nothing to do for a while. So it is called again, but gets time to come. */
+  /** The helper stops after being idle for a while, so it is woken again, but not before it has had time to respond. */
   callIfNeeded(expanded: number): void {
     const { calls, order } = this.#core;
     if (order === null || expanded < this.#calledAt + interval) return;

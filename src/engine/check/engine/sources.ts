@@ -4,19 +4,19 @@ import { Interner, IntList, PairMap, VectorTable } from "./collections.ts";
 import type { Event } from "./hosts.ts";
 import type { Parts } from "./parts.ts";
 
-/** How many parts to name, and how much each must multiply the states. */
+/** How many sources to report, and the minimum factor by which each must multiply the states. */
 const most = 5;
 const least = 1.1;
 
-/** How much of the nodes' states to read, in bytes, and how many messages in flight. */
+/** Limits on the sample: bytes of node states, and messages in flight. */
 const mostBytes = 2 ** 22;
 const mostMessages = 500_000;
 
-/** What to take out of all states. */
+/** A component to erase from all states. */
 interface Part {
   /** See {@link Aspects}. */
   readonly aspects?: readonly string[];
-  /** The memory of this property. */
+  /** The index of the property whose monitor state to erase. */
   readonly memory?: number;
   /** Messages of this kind. */
   readonly kind?: string;
@@ -25,9 +25,9 @@ interface Part {
 }
 
 /**
- * Which parts of states multiply them. For each part, it counts how many states are left if the part is taken out of all.
- *
- * @param sample different states, with everything that comes before them in the search.
+ * Finds the sources of state explosion. For each component of a state, it counts how many distinct states remain when
+ * that component is erased from all of them.
+ * @param sample a prefix of the search's states, in order of discovery.
  */
 export function sourcesOf<V extends Vocabulary>(
   model: Model<V>,
@@ -69,7 +69,7 @@ export function sourcesOf<V extends Vocabulary>(
     .slice(0, most);
 }
 
-/** A function that counts how many of these states still differ without a part. */
+/** Returns a function that counts how many of these states remain distinct without a component. */
 function counterOf<V extends Vocabulary>(
   { nodes, memorySlot, budgetSlot, events, locals, observers }: Parts<V>,
   states: readonly Int32Array[],
@@ -114,7 +114,7 @@ function counterOf<V extends Vocabulary>(
   };
 }
 
-/** The first of these states: the larger they are, the fewer. */
+/** The longest prefix of these states that fits the sample's limits. */
 function affordable<V extends Vocabulary>(
   { hosts, locals, nodes }: Parts<V>,
   states: readonly Int32Array[],
@@ -133,8 +133,8 @@ function affordable<V extends Vocabulary>(
 }
 
 /**
- * The kinds of message whose receivers never send anything in response, each with the aspects that it changes. Such a
- * message is either in flight or recorded at its receiver, so taking out only one of the two merges no states.
+ * The kinds of message to which no receiver ever replies, each with the aspects that it changes. Such a message is
+ * either in flight or recorded at its receiver, so erasing only one of the two merges no states.
  */
 function unansweredKinds<V extends Vocabulary>(
   { events, locals, nodes, steps }: Parts<V>,
@@ -171,7 +171,7 @@ const fewerMessages = (kind: string): string =>
   `No node replies to ${kind}, yet every subset of these messages that has been delivered is a separate state. ` +
   "Send them to one node instead of all, or to a separate node that only receives and is listed in `listeners`.";
 
-/** What a node consists of: its disk, its timers, and each field of its state. */
+/** Splits the sampled hosts into aspects: the disk, the timers, and each top-level field of the protocol state. */
 class Aspects<V extends Vocabulary> {
   readonly #names: readonly string[];
   readonly #known = new Map<number, ReadonlyMap<string, number>>();
@@ -205,13 +205,13 @@ class Aspects<V extends Vocabulary> {
     }
   }
 
-  /** The nodes at which it has more than one value. */
+  /** The names of the nodes at which an aspect takes more than one value. */
   #places(aspect: string): readonly string[] {
     const places = [...this.#values.get(aspect)!].filter(([, values]) => values.size > 1);
     return places.map(([node]) => this.#names[node]!);
   }
 
-  /** Those that differ at some node. */
+  /** The aspects that take more than one value at some node. */
   get varied(): readonly string[] {
     return [...this.#values.keys()].filter((aspect) => aspect !== "" && this.#places(aspect).length > 0);
   }
@@ -228,7 +228,7 @@ class Aspects<V extends Vocabulary> {
     return [...after.keys()].filter((aspect) => before.get(aspect) !== after.get(aspect));
   }
 
-  /** The aspects of a host, without some of them. */
+  /** A key made of a host's aspects, excluding some of them. */
   text(host: number, without: readonly string[]): string {
     let text = "";
     for (const [aspect, value] of this.#known.get(host)!) {
@@ -238,7 +238,7 @@ class Aspects<V extends Vocabulary> {
   }
 }
 
-/** What messages of one kind have in common: their text, or their `kind`. */
+/** The name by which messages are grouped: the message itself if it is a string, and otherwise its `kind`. */
 function kindOfMessage<V extends Vocabulary>(event: Event<V>): string {
   const message: unknown = event.kind === "message" ? event.message : null;
   if (typeof message === "string") return `“${message}”`;

@@ -1,27 +1,25 @@
 import type { Core } from "./core.ts";
 
 /**
- * What a search explores: states as vectors of small integers, and the steps between them.
- *
- * Protocols on a network are one space ({@link ProtocolSpace}); a specification over shared variables is another.
+ * A transition system for the search to explore. States are vectors of small integers, and a step is identified by two
+ * integers whose meaning is up to the space. {@link ProtocolSpace} and message-set specifications both implement it.
  */
 export interface Space<Step> {
   /** Offers the initial states to the sink. */
   begin(sink: Sink): void;
   /**
-   * Offers every state that one step leads to from `vector`.
-   *
-   * @param isInTurn whether a search in the space's own {@link core} has just taken the state from its queue. Then the space knows
-   *   how the state was reached, and may report successors as {@link Sink.known | known} instead of offering them.
+   * Offers every successor of `vector` to the sink.
+   * @param isInTurn whether a search in the space's own {@link core} has just dequeued the state. The space then knows
+   *   its parent, and may report successors as {@link Sink.known | known} instead of offering them.
    */
   expand(vector: Int32Array, length: number, sink: Sink, isInTurn?: boolean): void;
-  /** A run from an initial state, in plain data. Each step is given by the two numbers with which it was offered. */
+  /** Converts a path from the initial state into a script of plain data. */
   script(steps: readonly NumberedStep[]): readonly Step[];
-  /** The approximate size of the space's tables outside of a core, in bytes. */
+  /** The approximate size in bytes of the space's tables outside the core. */
   readonly bytes: number;
-  /** The core that finds its steps, if one does. */
+  /** The core that generates its successors, if it uses one. */
   readonly core?: Core;
-  /** Returns whether the core may store the successors unseen. If so, the sink hears only of what is broken or sighted. */
+  /** Returns whether the core may store successors directly. The sink is then told only of violations and witnesses. */
   handOver?(sink: Sink): boolean;
 }
 
@@ -32,22 +30,25 @@ export interface NumberedStep {
 
 /** Receives the successors that a space finds. */
 export interface Sink {
-  /** A state reached by the step (`how`, `what`); the sink copies the vector. */
+  /** Receives a successor and the step that leads to it. The sink must copy the vector if it keeps it. */
   offer(vector: Int32Array, length: number, how: number, what: number): void;
-  /** So many steps to states that were offered before. With 0, it only names the step that the next call is about. */
+  /**
+   * Counts steps to states that were offered before. With `times` 0, it only identifies the step to which the next call
+   * refers.
+   */
   known?(how: number, what: number, times: number): void;
-  /** A step that is not taken because it leaves the bounds. */
+  /** Counts a step that is not taken because it leaves the bounds. */
   outside(): void;
-  /** The last step offered breaks a property. */
+  /** Reports that the last step violates a property. */
   broken(property: string, problem: string): void;
-  /** The last step offered satisfies these *sometimes* properties, one bit each. */
+  /** Reports that the last step satisfies these `sometimes` properties, one bit each. */
   sighted(bits: number): void;
 }
 
-/** A sink that wants the states and nothing else. */
+/** A sink that ignores everything except successors. */
 export const sinkOf = (offer: Sink["offer"]): Sink => ({ offer, outside() {}, broken() {}, sighted() {} });
 
-/** The first step from a state that is wanted, with the state that it leads to; null if there is none. */
+/** The first step from a state that satisfies `isWanted`, with its successor; null if there is none. */
 export function findStep(
   space: Space<unknown>,
   from: Int32Array,
@@ -62,7 +63,7 @@ export function findStep(
   return found;
 }
 
-/** A sink in front of another one. It does something with each state, and passes on the rest. */
+/** A sink that processes each successor and forwards all other calls to another sink. */
 export abstract class Filter implements Sink {
   protected sink = sinkOf(() => undefined);
 

@@ -11,16 +11,16 @@ import { VectorTable } from "./collections.ts";
 import type { Hosts } from "./hosts.ts";
 
 /**
- * A question about whole states. Most look at the nodes only: then states with equal nodes share the answer, and the rest of the
- * state need not be decoded.
+ * A memoised predicate on global states. Most predicates read only the nodes, so states with the same hosts share a
+ * result and the rest of the state need not be decoded.
  */
 export class StateQuestion<V extends Vocabulary> {
   readonly #hosts: Hosts<V>;
   readonly #ask: StatePredicate<V>;
   readonly #nodes = new VectorTable();
-  /** By the number of the nodes; missing if the answer depends on more. */
+  /** Results by the id of the host vector; missing where the predicate read more than the nodes. */
   readonly #known: boolean[] = [];
-  /** Whether it has looked at the time of a state, and at the messages under way. */
+  /** Whether the predicate has ever read `time`, and `inFlight`. */
   looksAtTime = false;
   looksAtMessages = false;
 
@@ -29,7 +29,10 @@ export class StateQuestion<V extends Vocabulary> {
     this.#ask = ask;
   }
 
-  /** @param hosts of the nodes. @param decode gives the whole state. */
+  /**
+   * @param hosts the host of each node.
+   * @param decode decodes the whole state.
+   */
   answer(hosts: Int32Array, decode: () => SystemState<V>): boolean {
     const nodes = this.#nodes.id(hosts);
     const known = this.#known[nodes];
@@ -43,7 +46,7 @@ export class StateQuestion<V extends Vocabulary> {
     return answer;
   }
 
-  /** The same answer without the cache. */
+  /** Evaluates the predicate without the cache. */
   evaluate(hosts: Int32Array, decode: () => SystemState<V>): boolean {
     let whole: SystemState<V> | null = null;
     const rest = (): SystemState<V> => (whole ??= decode());
@@ -79,11 +82,11 @@ export class StateQuestion<V extends Vocabulary> {
   }
 }
 
-/** The invariants and the constraint of a model, and what should be true sometimes. */
+/** A model's predicates on states: its invariants, its constraint, and its `sometimes` properties on states. */
 export class StateRules<V extends Vocabulary> {
   readonly #invariants: readonly { readonly name: string; readonly question: StateQuestion<V> }[];
   readonly #constraint: StateQuestion<V> | null;
-  /** By their index in the model. */
+  /** Keyed by index in `model.sometimes`. */
   readonly sometimes: ReadonlyMap<number, StateQuestion<V>>;
 
   constructor(model: Model<V>, hosts: Hosts<V>) {
@@ -123,7 +126,7 @@ export class StateRules<V extends Vocabulary> {
     return found === undefined ? null : brokenInvariant(found.name);
   }
 
-  /** The first invariant that is false in this state, else the constraint if it is false, else null. Nothing is cached. */
+  /** The first false invariant, or else the constraint if that is false, or else null. Bypasses the cache. */
   firstFalse(
     hosts: Int32Array,
     decode: () => SystemState<V>,
@@ -132,7 +135,7 @@ export class StateRules<V extends Vocabulary> {
     return broken ?? (this.#constraint?.evaluate(hosts, decode) === false ? "constraint" : null);
   }
 
-  /** Whether a run may go on from this state. */
+  /** Whether the state satisfies the constraint, and so may be expanded. */
   isWithin(hosts: Int32Array, decode: () => SystemState<V>): boolean {
     return this.#constraint?.answer(hosts, decode) ?? true;
   }

@@ -5,11 +5,14 @@ import type { Search } from "./search.ts";
 import type { StateRules } from "./state-questions.ts";
 import type { Arrival } from "./state-store.ts";
 
-/** The first state for each *sometimes* property of states. The search itself finds those of events. */
+/**
+ * Finds the first witness for each `sometimes` property on states. The search itself finds those for properties on
+ * events.
+ */
 export class StateSightings<V extends Vocabulary> {
   readonly #properties: NonNullable<GuardedModel<V>["sometimes"]>;
   readonly #questions: StateRules<V>["sometimes"];
-  /** By the property's index in the model. */
+  /** Keyed by index in `model.sometimes`. */
   readonly arrivals = new Map<number, Arrival>();
 
   constructor(model: GuardedModel<V>, { sometimes }: StateRules<V>) {
@@ -22,14 +25,18 @@ export class StateSightings<V extends Vocabulary> {
     return this.#questions.size > 0;
   }
 
-  /** @param hosts of the nodes. @param decode gives the whole state. */
+  /**
+   * Records this state as a witness where it is the first.
+   * @param hosts the host of each node.
+   * @param decode decodes the whole state.
+   */
   lookAt(hosts: Int32Array, decode: () => SystemState<V>, arrival: Arrival): void {
     for (const [index, question] of this.#questions) {
       if (!this.arrivals.has(index) && question.answer(hosts, decode)) this.arrivals.set(index, arrival);
     }
   }
 
-  /** All *sometimes* properties, each with a shortest run to it. */
+  /** Every `sometimes` property, with a shortest run to its witness. */
   report(search: Search<ScriptAction<V>>): Report<V>["sometimes"] {
     return this.#properties.map(({ name }, index) => {
       const arrival = search.sightings.get(index) ?? this.arrivals.get(index);

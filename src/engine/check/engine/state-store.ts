@@ -1,22 +1,25 @@
 import { longestVector, type Core, type CoreCalls } from "./core.ts";
 
-/** A run to `state`, then the step (`how`, `what`); `how` is -1 for no step. */
+/**
+ * The end of a path: a shortest run to `state`, followed by one step. `how` is that step's action code, or -1 for no
+ * step, and `what` is its action id. Saved searches store these field names.
+ */
 export interface Arrival {
   readonly state: number;
   readonly how: number;
   readonly what: number;
 }
 
-/** The empty step at a state. */
+/** The path that ends at a state, without a further step. */
 export const stay = (state: number): Arrival => ({ state, how: -1, what: -1 });
 
-/** The states of a search and how far it has come, to go on later. */
+/** The states and the progress of a saved search. */
 export interface SavedStates {
   readonly size: number;
-  /** The vectors, as ../assembly/vectors.ts writes them. */
+  /** The vectors, in the encoding of ../assembly/vectors.ts. */
   readonly segments: readonly Uint16Array[];
   readonly parents: Int32Array;
-  /** How each state that was not expanded yet was reached: its parent, `how` and `what`. */
+  /** For each unexpanded state, its parent and the action code and action id of the step that reached it. */
   readonly frontier: Int32Array;
   readonly next: number;
   readonly level: number;
@@ -26,26 +29,29 @@ export interface SavedStates {
   readonly sightings: readonly (readonly [bit: number, arrival: Arrival])[];
 }
 
-/** With a second thread: so many that the search goes on while the table grows. */
+/** The size of the ring buffer with a helper thread, large enough for the search to continue while the table grows. */
 const sharedBatches = 32;
 
-/** All states that a search has found, in the order of discovery. The core keeps them (../assembly/store.ts). */
+/** Access to the visited states, which live in the core in order of discovery (../assembly/store.ts). */
 export class StateStore {
   readonly #core: Core;
   readonly #calls: CoreCalls;
-  /** How many states {@link lookAtNew} has shown. */
+  /** The number of states that {@link forEachNew} has visited. */
   #shown = 0;
-  /** The last state that was taken from the queue. Only as many numbers count as it has. */
+  /** The state that was dequeued last. The array may be longer than the vector. */
   taken = new Int32Array(16);
 
-  /** @param portion the most states of a batch. */
+  /** @param batchSize the maximum number of states per batch. */
   constructor(core: Core, portion = 2 ** 30) {
     this.#core = core;
     this.#calls = core.calls;
     core.calls.openSearch(core.order === null ? 1 : sharedBatches, portion);
   }
 
-  /** All that the core holds. The batches for a second thread do not count, so that a limit means the same with it. */
+  /**
+   * The core's memory use, excluding the extra batches for a helper thread so that a limit means the same with or
+   * without it.
+   */
   get bytes(): number {
     return this.#calls.bytes() - (this.#core.order === null ? 0 : (sharedBatches - 1) * 2 ** 16);
   }
@@ -54,7 +60,7 @@ export class StateStore {
     return this.#calls.size();
   }
 
-  /** A successor of the last state that was taken. It is stored if it is new, at the latest when the core settles. */
+  /** Offers a successor of the last dequeued state. If it is new, it is stored by the next flush at the latest. */
   offer(vector: Int32Array, length: number, how: number, what: number): void {
     if (length > longestVector)
       throw new RangeError("A state has more than 4,000 messages in flight; bound them with `within`.");
@@ -62,7 +68,7 @@ export class StateStore {
     this.#calls.endState(how, what, 0);
   }
 
-  /** Takes the next state from the queue into {@link taken}, and returns its length. */
+  /** Dequeues the next state into {@link taken} and returns its length. */
   takeNext(): number {
     const length = this.#calls.takeNext();
     if (length > this.taken.length) this.taken = new Int32Array(2 * length);
@@ -70,7 +76,7 @@ export class StateStore {
     return length;
   }
 
-  /** Shows the states that were stored since the last call. None of them may have been taken. */
+  /** Visits the states stored since the last call. None of them may have been dequeued yet. */
   lookAtNew(look: (vector: Int32Array, length: number, arrival: Arrival) => void): void {
     for (const { size } = this; this.#shown < size; this.#shown++) {
       const at = this.#calls.takeNewOrigin() >>> 2;
@@ -81,7 +87,7 @@ export class StateStore {
     }
   }
 
-  /** The vector of a state, while all are whole. */
+  /** The vector of a state. It is not available after hash compaction. */
   vector(state: number): Int32Array {
     return this.#copy(this.#calls.readState(state));
   }
@@ -90,20 +96,20 @@ export class StateStore {
     return this.#core.read(this.#core.state, length, new Int32Array(length));
   }
 
-  /** Whether a vector is that of the state. */
+  /** Whether a vector is the state with this id. */
   recognises(state: number, vector: Int32Array): boolean {
     this.#core.write(vector, vector.length, this.#core.state);
     return this.#calls.recognises(state, vector.length) === 1;
   }
 
-  /** The states of a shortest run to this one, without the initial state. */
+  /** The states on a shortest path to this one, excluding the initial state. */
   wayTo(state: number): readonly number[] {
     const way: number[] = [];
     for (let at = state; at > 0; at = this.#calls.parentOf(at)) way.push(at);
     return way.reverse();
   }
 
-  /** How many states had been found when so many had been expanded. */
+  /** How many states had been found at the time when `expanded` states had been expanded. */
   foundFrom(expanded: number): number {
     let [low, high] = [0, this.size];
     while (low < high) {
@@ -114,7 +120,7 @@ export class StateStore {
     return low;
   }
 
-  /** @param next the first state that waits. */
+  /** @param next the first state of the frontier. */
   save(next: number): Pick<SavedStates, "size" | "segments" | "parents" | "frontier"> {
     const { size } = this;
     const { buffer } = this.#core.cells;
@@ -136,7 +142,7 @@ export class StateStore {
     return { size, segments, parents, frontier };
   }
 
-  /** Adds all saved states in their order, and takes those that were expanded. */
+  /** Adds all saved states in order, and dequeues those that had been expanded. */
   refill({
     segments,
     parents,
@@ -155,7 +161,7 @@ export class StateStore {
   }
 }
 
-/** Visits saved states in their order. The vector is reused from one call to the next. */
+/** Visits the saved states in order. The vector is reused between calls. */
 export function forEachVector(
   segments: SavedStates["segments"],
   visit: (vector: Int32Array, length: number, state: number) => void,
@@ -171,7 +177,7 @@ export function forEachVector(
 
 const wide = 0x8000;
 
-/** Reads a vector as ../assembly/vectors.ts writes it, and returns its length. */
+/** Decodes a vector in the encoding of ../assembly/vectors.ts and returns its length. */
 function decode(units: Uint16Array, start: number, into: Int32Array): number {
   let length = 0;
   for (let at = start + 1; at < start + units[start]!; at++) {

@@ -1,7 +1,14 @@
 import type { ScriptAction, Vocabulary } from "../../../protocols/core/index.ts";
 import type { Events } from "./hosts.ts";
 
-/** The kinds of steps as numbers. A crash in the middle adds {@link cutShort} for each effect done. */
+/**
+ * A step is identified by an action code and an action id. The code is
+ *
+ *     kind + crashStride × (effects performed before a crash) + outcomeStride × (outcome of `choose`)
+ *
+ * and the id is an event id or, for a crash, a node id. For example, code 16 is a delivery whose receiver crashes after
+ * two effects.
+ */
 export const stepKind = {
   deliver: 0,
   duplicate: 1,
@@ -12,16 +19,16 @@ export const stepKind = {
   restart: 6,
 } as const;
 export const cutShort = 8;
-/** A step that chooses adds this for each outcome before its own. */
+/** Added to an action code once for each earlier outcome of a step that calls `choose`. */
 export const nextOutcome = 1 << 16;
 
-/** How many effects a step does before its node crashes; 0 if the step is whole. */
+/** The number of effects that a step performs before its node crashes; 0 if the step completes. */
 export const effectsDone = (how: number): number => Math.floor((how % nextOutcome) / cutShort);
 export const outcomeOf = (how: number): number => Math.floor(how / nextOutcome);
 
 const kinds = Object.keys(stepKind) as readonly (keyof typeof stepKind)[];
 
-/** A step in plain data: `what` is the number of an event, or at a crash the node. */
+/** Decodes an action code and id into a script action. */
 export function actionOf<V extends Vocabulary>(
   events: Events<V>,
   code: number,

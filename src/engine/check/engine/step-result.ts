@@ -1,25 +1,25 @@
 import type { TimerSpan } from "../../../protocols/core/index.ts";
 import { mix } from "../canonical.ts";
 
-/** One outcome of what a host does with an input, as ids. */
+/** One outcome of giving an input to a host, as interned ids. */
 export interface StepResult {
   /** The host after the step. */
   readonly host: number;
-  /** What properties see of the step. */
+  /** The transition label, which is what the properties observe of the step. */
   readonly sight: number;
   /** The messages that it sends. */
   readonly sent: readonly number[];
-  /** In a model with `time`: what becomes of each timer that it touches. */
+  /** In a model with `time`, the timers that the step sets or cancels. */
   readonly timers: readonly TimerChange[];
   /** {@link isStill}, {@link isOutside}, {@link isSilent}, {@link isAnswer}, {@link isChoice} and {@link isWrong}. */
   readonly flags: number;
-  /** The *sometimes* properties that the step satisfies, one bit each. */
+  /** The `sometimes` properties that the step satisfies, one bit each. */
   readonly sightings: number;
-  /** The same step cut short by a crash after 1, 2, … effects. */
+  /** The variants of this step in which the node crashes after 1, 2, … effects. */
   cuts: readonly StepResult[];
 }
 
-/** A timer, by the id of its event. It is set, or stopped if `after` is null. */
+/** Sets the timer with this event id, or cancels it if `after` is null. */
 export interface TimerChange {
   readonly timer: number;
   readonly after: TimerSpan | null;
@@ -31,13 +31,13 @@ export const isStill = 1;
 export const isOutside = 2;
 /** The step changes nothing at the node and has no effects: properties can see only its input. */
 export const isSilent = 4;
-/** The node decides something while requests come one at a time: a client may be waiting for that. */
+/** The step makes a decision, which answers a waiting client when `requestOrder` is "one at a time". */
 export const isAnswer = 8;
 /** The step is one of several outcomes of its input. */
 export const isChoice = 16;
-/** The step breaks one of the `stepInvariants`. Its sight says which. */
+/** The step violates one of the `stepInvariants`. Its label records which. */
 export const isWrong = 32;
-/** A number that depends on all these results. Saved searches hold it, so the formula must stay. */
+/** Hashes step results. Saved searches store this value, so the formula must not change. */
 export function digestOf(results: readonly StepResult[], seed: number): number {
   let digest = seed;
   for (const { host, sent, flags, sightings, cuts } of results) {

@@ -19,13 +19,13 @@ import { requirePlainData, thrown } from "../plain-data.ts";
 import { faultOf, inPlace, takeStep, type StepQuestion } from "../step.ts";
 import type { Interner } from "./collections.ts";
 
-/** The sample size: large enough to find mistakes, small enough to repeat quickly. */
+/** The number of steps to repeat: enough to find mistakes, and few enough to be quick. */
 const most = 256;
 
-/** Repeats all of the first steps, later only samples, to find random results. */
+/** To detect nondeterminism, the first steps are all run twice, and later ones are sampled. */
 const alwaysProbed = 500;
 const probedEvery = 32;
-/** Reverses the fields only in some repeated steps: objects of many shapes slow down all code. */
+/** Only some repeated steps have their keys reversed, because objects of many shapes slow down all code. */
 const reversedFirst = 50;
 const reversedEvery = 16;
 
@@ -33,21 +33,21 @@ const reversedEvery = 16;
 export interface Next {
   readonly state: number;
   readonly effectsId: number;
-  /** Whether the step looked at its clock. */
+  /** Whether the step read its clock. */
   readonly hasLooked: boolean;
 }
 
 interface Asked<V extends Vocabulary> extends StepQuestion<V> {
-  /** Each outcome. */
+  /** One entry per outcome. */
   readonly next: readonly Next[];
-  /** What the clock of the node showed. */
+  /** The reading of the node's clock. */
   readonly now: Time;
 }
 
 /**
- * Calls the protocol's code and checks that it is pure. The data is frozen, so the code cannot change the engine's
- * copy. Some steps are repeated at once on a copy with reversed fields, and all at the end of an exhaustive search, to find data
- * that the code keeps outside of its state.
+ * Calls the protocol's code and checks that it is pure. Arguments are frozen, so the code cannot modify the engine's
+ * data. Some steps are repeated immediately on a copy with reversed key order, and all are repeated after an exhaustive
+ * search, to detect code that keeps data outside its state.
  */
 export class Stepper<V extends Vocabulary> {
   readonly #protocol: Protocol<V>;
@@ -61,9 +61,9 @@ export class Stepper<V extends Vocabulary> {
   #probes = 0;
   #calls = 0;
   readonly #clock = new WatchedClock();
-  /** Whether what a step does depends on `context.now`, which is always 0. */
+  /** Whether the result of some step depends on `context.now`, which is always 0. */
   readsClock = false;
-  /** Whether any step has looked at its clock. */
+  /** Whether any step has read its clock. */
   hasLooked = false;
 
   constructor(
@@ -83,7 +83,10 @@ export class Stepper<V extends Vocabulary> {
     return this.#calls;
   }
 
-  /** The id of the state of a node before its start. @throws ModelFault */
+  /**
+   * The id of a node's state before it starts.
+   * @throws ModelFault
+   */
   initial(node: NodeId): number {
     const id = this.#initialOf(this.#protocol, node);
     this.#initial[node] ??= this.#initialOf(this.#protocol, node);
@@ -112,7 +115,10 @@ export class Stepper<V extends Vocabulary> {
     }
   }
 
-  /** Each outcome of a step. `state` and `input` must be frozen. @throws StepFault */
+  /**
+   * Returns every outcome of a step. `state` and `input` must be frozen.
+   * @throws StepFault
+   */
   step(node: NodeId, state: V["state"], input: Input<V>, now: Time = 0): readonly Next[] {
     const question = { node, state, input, now };
     const next = this.#ask(this.#protocol, question);
@@ -124,10 +130,9 @@ export class Stepper<V extends Vocabulary> {
   }
 
   /**
-   * Repeats a sample of the steps, the last first.
-   *
-   * @param protocol by default the same; or a freshly loaded copy of its code.
-   * @throws StepFault if a repeated step gives another result.
+   * Repeats a sample of the steps in reverse order.
+   * @param protocol a freshly loaded copy of the protocol's code; by default the original.
+   * @throws StepFault if a result differs.
    */
   askAgain(protocol: Protocol<V> = this.#protocol): void {
     const stride = Math.ceil(this.#asked.length / most);
@@ -138,7 +143,10 @@ export class Stepper<V extends Vocabulary> {
     }
   }
 
-  /** Repeats every step, the last first, on a copy with its fields reversed. @throws StepFault if one gives another result. */
+  /**
+   * Repeats every step in reverse order, on copies with reversed keys.
+   * @throws StepFault if a result differs.
+   */
   repeatAll(): void {
     // Many steps share their state or their input.
     const copies = new Map<unknown, unknown>();
@@ -154,7 +162,7 @@ export class Stepper<V extends Vocabulary> {
     }
   }
 
-  /** Only compares, which is several times faster than {@link #ask}. That finds out what went wrong. */
+  /** Only compares the results, which is several times faster than {@link #ask}. The caller diagnoses a mismatch. */
   #repeats({ node: self, state, now, next }: Asked<V>, before: V["state"], on: Input<V>): boolean {
     let picks: readonly number[] | null = [];
     try {
@@ -216,7 +224,7 @@ export class Stepper<V extends Vocabulary> {
     return outcomes;
   }
 
-  /** Adds the outcome with these picks. Returns those of the next one, or null. */
+  /** Adds the outcome for these choices, and returns the choices for the next outcome or null. */
   #addOutcome(
     outcomes: Next[],
     picks: readonly number[],
@@ -250,16 +258,15 @@ const isSame = (a: readonly Next[], b: readonly Next[]): boolean =>
   a.length === b.length &&
   a.every(({ state, effectsId }, at) => state === b[at]!.state && effectsId === b[at]!.effectsId);
 
-/** The number of fresh copies: each is asked another question first. */
+/** The number of fresh copies of the code to load. Each starts with a different step. */
 const copies = 6;
 
 type StepArguments<V extends Vocabulary> = Parameters<Protocol<V>["step"]>;
 
 /**
- * Repeats a search's sample of steps with fresh copies of the code, each time after another first question. A copy that
- * keeps data outside of its state then gives other answers than in the search.
- *
- * @param askAgain repeats the sample, and throws if an answer differs.
+ * Repeats a search's sample of steps on fresh copies of the code, each primed with a different first step. A copy that
+ * keeps data outside its state then returns different results from those in the search.
+ * @param askAgain repeats the sample and throws if a result differs.
  */
 export async function askInOtherOrders<V extends Vocabulary>(
   askAgain: (protocol: Protocol<V>) => void,

@@ -34,7 +34,7 @@ import {
 interface Before {
   readonly node: NodeId;
   readonly host: number;
-  /** The state, if the step can leave the host as it is; else -1. */
+  /** The id of the protocol state if the step could leave the host unchanged, and otherwise -1. */
   readonly state: number;
   readonly disk: number;
   readonly timers: readonly string[];
@@ -42,16 +42,16 @@ interface Before {
   readonly chooses: boolean;
 }
 
-/** Most results share it. */
+/** A shared empty array, to save memory. */
 const none: readonly never[] = [];
 
 /**
- * Caches steps: (host, event) → the result of each outcome. So almost every transition is a look-up, however slow the
- * protocol's code is.
+ * The transition cache, which maps (host, event) to the result of each outcome. Almost every transition of a search is
+ * a hit, so the speed of the protocol's code hardly matters.
  */
 export class Steps<V extends Vocabulary> {
   readonly #results: (readonly StepResult[])[] = [];
-  /** (host, event) → the place in {@link #results}. */
+  /** Maps (host, event) to an index into {@link #results}. */
   readonly #known = new PairMap();
   #count = 0;
   readonly #model: Model<V>;
@@ -64,7 +64,7 @@ export class Steps<V extends Vocabulary> {
   readonly #isCutShort: boolean;
   readonly #keepsOrder: boolean;
   readonly #awaitsAnswers: boolean;
-  /** In a model with `time`: the steps that looked at their clock. */
+  /** In a model with `time`, the steps that read their clock, keyed by time as well. */
   readonly #dated = new Map<string, readonly StepResult[]>();
   /** Whether any input has had several outcomes. */
   hasChoices = false;
@@ -95,18 +95,24 @@ export class Steps<V extends Vocabulary> {
     return this.#answers.bytes + this.#known.bytes + 160 * this.#count;
   }
 
-  /** Each outcome of this host's step on this event. @throws StepFault */
+  /**
+   * Returns every outcome of an event at a host.
+   * @throws StepFault
+   */
   of(host: number, event: number): readonly StepResult[] {
     const known = this.#known.get(host, event);
     return known >= 0 ? this.#results[known]! : this.#work(host, event);
   }
 
-  /** As {@link of}, but without calling the protocol: no outcome if the step has not been taken yet. */
+  /** Like {@link of}, but never calls the protocol, and returns no outcomes on a cache miss. */
   cached(host: number, event: number): readonly StepResult[] {
     return this.#results[this.#known.get(host, event)] ?? [];
   }
 
-  /** Each outcome of a step in a model with `time`, when the clock of the node shows `now`. @throws StepFault */
+  /**
+   * Like {@link of}, for a model with `time` in which the node's clock reads `now`.
+   * @throws StepFault
+   */
   at(now: Time, host: number, event: number): readonly StepResult[] {
     const known = this.#known.get(host, event);
     if (known >= 0) return this.#results[known]!;
@@ -114,12 +120,15 @@ export class Steps<V extends Vocabulary> {
     return this.#dated.get(key) ?? this.#work(host, event, { now, key });
   }
 
-  /** The hosts and events that it was asked for: host, event, host, … */
+  /** The keys of the cache, as consecutive pairs of host and event. */
   get asked(): Int32Array {
     return this.#known.entries().filter((_, index) => index % 3 < 2);
   }
 
-  /** One number for all answers to these questions. @throws StepFault */
+  /**
+   * Hashes the results of these (host, event) pairs.
+   * @throws StepFault
+   */
   digest(asked: Int32Array): number {
     let digest = 0;
     for (let at = 0; at < asked.length; at += 2) {
@@ -232,7 +241,7 @@ export class Steps<V extends Vocabulary> {
   }
 }
 
-/** @throws ModelFault if the search cannot follow each outcome of this step. */
+/** @throws ModelFault if the search does not support `choose` in this step. */
 function requireMayChoose<V extends Vocabulary>(model: Model<V>, node: NodeId, input: Input<V>): void {
   const refuse = (rest: string): never => {
     throw new ModelFault(`Node ${node} of ${model.protocol.name} calls \`choose\` ${rest}.`);

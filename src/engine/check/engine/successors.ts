@@ -5,36 +5,36 @@ import { sinkOf, type NumberedStep, type Sink } from "./space.ts";
 import { stepKind } from "./step-kind.ts";
 import type { StepResult } from "./step-result.ts";
 
-/** As `Change` in ../assembly/tables.ts. Then come the change to listeners only, and the answer of each node. */
+/** In the order of `Change` in ../assembly/tables.ts, which continues with `listenersOnly` and the answer of each node. */
 const faults = ["crashes", "loss", "duplication"] as const;
 
 /**
- * Finds every step from a state. The core does that (../assembly/successors.ts). This class answers its questions, with objects as
- * ../assembly/tables.ts declares them, and passes on what it finds.
+ * The TypeScript side of successor generation, which runs in the core (../assembly/successors.ts). This class serves
+ * the core's cache misses, writing objects in the layout of ../assembly/tables.ts, and forwards the results to a sink.
  */
 export class Successors<V extends Vocabulary> {
   readonly #core: Core;
   readonly #parts: Parts<V>;
-  /** The address of each list of sent messages, and of each parcel, by the messages. */
+  /** The addresses of interned lists of sent messages, and of their per-receiver groups. */
   readonly #sent = new Map<string, number>();
   readonly #parcels = new Map<string, number>();
-  /** Where the core reads a state and writes a successor, and the copy that the sink gets. */
+  /** The core's buffers for a state and a successor, and the copy that is passed to the sink. */
   readonly #state: number;
   readonly #successor: number;
   readonly #vector: Int32Array;
-  /** Hears of the steps. */
+  /** Receives the successors. */
   sink = sinkOf(() => undefined);
   /** Whether only faults can change the last expanded state. */
   isAtRest = false;
 
-  /** @param seesMessages whether something looks at the messages under way. */
+  /** @param seesMessages whether a predicate reads the messages in flight. */
   constructor(model: Model<V>, parts: Parts<V>, seesMessages: boolean) {
     const { core, kind, listeners, nodes } = parts;
     const { isListener } = listeners;
     const { timers = "any moment", crashes, network } = model;
     const mayLose = network !== undefined && network.kind !== "set" && (network.loss ?? 0) > 0;
     const flags = (list: readonly boolean[]): number => core.keep(list.map(Number));
-    // As `Rules` in ../assembly/tables.ts.
+    // In the field order of `Rules` in ../assembly/tables.ts.
     const all = [
       nodes,
       ...[kind === "fifo", kind === "set", timers === "any moment", timers === "when quiet"].map(Number),
@@ -68,7 +68,7 @@ export class Successors<V extends Vocabulary> {
     this.#core.calls.currentWhat.value = what;
   }
 
-  /** As `expand` of a `Space`. */
+  /** See `Space.expand`. */
   expand(vector: Int32Array, sink: Sink, isInTurn = false): void {
     const core = this.#core;
     this.sink = sink;
@@ -137,7 +137,7 @@ export class Successors<V extends Vocabulary> {
     };
   }
 
-  /** The address of the first outcome. Each points to the next one, and to the first of its cuts. */
+  /** Writes the outcomes as a linked list and returns its head. Each also points to the list of its crash variants. */
   #outcomes(results: readonly StepResult[]): number {
     return results.reduceRight((other, result) => {
       const cut = result.cuts.reduceRight((next, one) => this.#step(one, next, 0), 0);
@@ -171,9 +171,9 @@ export class Successors<V extends Vocabulary> {
 }
 
 /**
- * Whether a message that would change nothing need not arrive. In a message set, its arrival leads back to the same state. On an
- * unordered network, every step that is possible without the message is possible with it too. So this keeps all that properties
- * can see, but not what states say of the messages under way, nor what happens in the end.
+ * Whether the search may skip deliveries that change nothing. In a message set, such a delivery leads back to the same
+ * state. On an unordered network, every step that is enabled without the message is also enabled with it. Skipping
+ * therefore preserves everything that safety properties observe, but not predicates on `inFlight` or liveness.
  */
 function skipsNoOps<V extends Vocabulary>(
   { network, timers, eventually = [] }: Model<V>,

@@ -10,7 +10,7 @@ import type { ProtocolSpace } from "./protocol-space.ts";
 import type { Renaming } from "./renaming.ts";
 import { isAnswer, isOutside, isStill, type StepResult } from "./step-result.ts";
 
-/** What the properties see of the outcomes of a step that have the same result, and what they see after a swap of two nodes. */
+/** The labels of those outcomes of a step that share a result, and the corresponding labels after a swap of two nodes. */
 interface MirroredSights {
   readonly swap: number;
   readonly own: readonly number[];
@@ -38,11 +38,14 @@ class Worklist {
 }
 
 /**
- * Checks the premise of `symmetry` exhaustively: renaming the nodes commutes with every step of a node, with every change of the
- * properties' memories, and with the invariants and the constraint.
+ * Checks the premise of `symmetry` exhaustively: renaming the nodes must commute with every step of a node, with every
+ * monitor transition, and with the invariants and the constraint.
  *
- * Steps and changes of memory are checked under swaps of neighbours, and the image of each is checked in turn, which covers all
- * permutations. Each distinct one is checked once, so the cost does not grow with the number of states.
+ * For a swap π of two adjacent nodes and a step from host h on event e, it checks that π(step(h, e)) = step(π(h),
+ * π(e)). The image (π(h), π(e)) is then queued and checked in turn, which covers all permutations because adjacent
+ * swaps generate them. Each distinct step is checked once, so the cost does not grow with the number of global states.
+ *
+ * Invariant: when `expanded` returns, every step and monitor transition of that state has been checked.
  */
 export class SymmetryCheck<V extends Vocabulary> implements Lookups {
   readonly #space: ProtocolSpace<V>;
@@ -51,16 +54,19 @@ export class SymmetryCheck<V extends Vocabulary> implements Lookups {
   readonly #orbits: Orbits<V>;
   readonly #asymmetry: Asymmetry<V>;
   readonly #hasRules: boolean;
-  /** Pairs of a host and an event, and pairs of a memory and a sight. */
+  /** Pairs of host and event, and pairs of monitor state and label. */
   readonly #steps = new Worklist();
   readonly #transitions = new Worklist();
-  /** By sight: the memories with which it occurs, and what it becomes. Every combination of the two is checked. */
+  /** For each label, the monitor states in which it occurs and its images. Every combination of the two is checked. */
   readonly #memories: number[][] = [];
   readonly #mirrors: Map<string, MirroredSights>[] = [];
   /** The combinations of hosts for which the invariants and the constraint are known to be symmetric. */
   readonly #hosts = new VectorTable();
   readonly #areHostsChecked: boolean[] = [];
-  /** Whether a message was left out as dead although its image is not. Then the search must begin again and keep all messages. */
+  /**
+   * Whether a message was dropped as dead although its image is live. The search must then restart and keep all
+   * messages.
+   */
   dropsLiveMessages: boolean | undefined;
 
   constructor(model: GuardedModel<V>, space: ProtocolSpace<V>, renaming: Renaming<V>, orbits: Orbits<V>) {
@@ -88,7 +94,7 @@ export class SymmetryCheck<V extends Vocabulary> implements Lookups {
   /** Checks a state that has just been expanded, and the steps that first occurred in it. @throws SymmetryError */
   expanded(vector: Int32Array): void {
     this.dropsLiveMessages ??= !this.#areDeadMessagesSymmetric();
-    // The core does not look up a step of which the properties see nothing, but they may see its image.
+    // The core does not look up a transition with the empty label, but the label of its image may not be empty.
     this.transition(vector[this.#parts.memorySlot]!, 0);
     for (let next; (next = this.#steps.take());) this.#checkStep(...next);
     for (let next; (next = this.#transitions.take());) this.#checkTransition(...next);
@@ -122,7 +128,10 @@ export class SymmetryCheck<V extends Vocabulary> implements Lookups {
     this.#areHostsChecked[id] = !isDecoded;
   }
 
-  /** All that a search can tell about an outcome from a state with this memory, after the nth permutation. */
+  /**
+   * A key for everything that a search can distinguish about an outcome in this monitor state, after the nth
+   * permutation.
+   */
   signature(result: StepResult, memory: number, nth: number): string {
     return `${keyOf(this.#renamed(result, nth))}; ${this.#memoryAfter(memory, result.sight, nth)}`;
   }
@@ -198,7 +207,7 @@ export class SymmetryCheck<V extends Vocabulary> implements Lookups {
     for (const sight of mirrored) this.transition(image, sight);
   }
 
-  /** The memory after a step and the nth permutation; -1 if the step breaks a property, since no run continues from there. */
+  /** The monitor state after a step and the nth permutation; -1 after a violation, since no run continues from there. */
   #memoryAfter(memory: number, sight: number, nth: number): number {
     const { observers } = this.#parts;
     const next = observers.after(memory, sight);
@@ -206,7 +215,10 @@ export class SymmetryCheck<V extends Vocabulary> implements Lookups {
     return nth === 0 ? next : this.#renaming.memory(next, nth);
   }
 
-  /** The analysis of dead messages also follows steps that no run takes, so an asymmetry here is no reason to refuse the model. */
+  /**
+   * The dead-message analysis also follows steps that no run takes, so an asymmetry here is no reason to reject the
+   * model.
+   */
   #areDeadMessagesSymmetric(): boolean {
     const { locals, hosts, events } = this.#parts;
     const { live } = locals;

@@ -16,15 +16,18 @@ import { ModelFault } from "../step-fault.ts";
 import { raised } from "./relative-states.ts";
 import type { StateGraph } from "./state-graph.ts";
 
-/** The small heights expose a comparison with a small constant, and the last one any threshold below a million. */
+/**
+ * The offsets to add to all counters. The small ones expose comparisons with small constants, and the last exposes any
+ * threshold below a million.
+ */
 const heights = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 1_000_003];
 
-/** A predicate is tested at all heights in this many states, and at one height in each further state. */
+/** A predicate is tested with all offsets in this many states, and with one offset in each further state. */
 const statesAtAllHeights = 100;
 
 /**
- * Tests the premise of `counters`: raising all counters by the same amount changes neither what a step does nor what a predicate
- * answers. There are infinitely many heights, so this is a sample, and the verdict says so.
+ * Tests the premise of `counters`: adding the same offset to all counters changes neither the behaviour of a step nor
+ * the result of a predicate. There are infinitely many offsets, so this is only a sample, and the verdict says so.
  */
 export class CounterCheck<V extends Vocabulary> {
   readonly #model: Model<V>;
@@ -32,8 +35,8 @@ export class CounterCheck<V extends Vocabulary> {
   readonly #keys: ReadonlySet<string>;
   #hasCheckedMemories = false;
   /**
-   * The steps that take a counter from `initial` or from a request. Those values are not lowered with the rest of a state, so the
-   * graph is wrong about where such a step leads.
+   * The steps that take a counter from `initial` or from a request. Those values are not normalised with the rest of
+   * the state, so the graph's target for such a step is unreliable.
    */
   readonly absolute = new Set<number>();
 
@@ -51,7 +54,7 @@ export class CounterCheck<V extends Vocabulary> {
     ];
   }
 
-  /** The same property, with predicates that throw a ModelFault if their answer depends on the height. */
+  /** Wraps a property so that its predicates throw a ModelFault if their result depends on the offset. */
   checked({ name, holds, whenever }: Eventually<V>): Eventually<V> {
     return {
       name,
@@ -91,7 +94,10 @@ export class CounterCheck<V extends Vocabulary> {
     }
   }
 
-  /** What a search can see of a step. That excludes the duration of a timer, which may well grow with a round. */
+  /**
+   * The part of a step's result that a search can observe. That excludes timer durations, which may well grow with the
+   * round.
+   */
   #resultOf(self: NodeId, state: V["state"], input: Input<V>, outcome: number): unknown {
     try {
       const { result, next } = inOutcome(outcome, (choose) =>
@@ -116,7 +122,7 @@ export class CounterCheck<V extends Vocabulary> {
     };
   }
 
-  /** Raises each part of the state only when it is read, because answers that depend on the nodes alone are cached. */
+  /** Shifts each part of the state lazily, because results that depend only on the nodes are cached. */
   #raisedView(state: SystemState<V>, by: number): SystemState<V> {
     return new Proxy(state, {
       get: (_, key: keyof SystemState<V>) => {
@@ -126,7 +132,7 @@ export class CounterCheck<V extends Vocabulary> {
     });
   }
 
-  /** The memories of the properties matter to this graph only if a predicate reads them. */
+  /** The monitor states matter to this graph only if a predicate reads them. */
   #checkMemories(): void {
     this.#hasCheckedMemories = true;
     const { parts, observations, lessons } = this.#graph.space.parts.observers.lessons;

@@ -1,11 +1,12 @@
 /**
- * The parts of a graph in which a fair path can stay for ever and visit everything again and again. Every fair path ends
- * up inside one of them.
+ * Finds the fair components among these states: subgraphs in which a path can stay forever, visit everything infinitely
+ * often and be fair. Every fair path eventually stays inside one of them.
  *
- * The textbook check of Streett automata: a strongly connected component that demands a condition and cannot meet it is
- * searched again without the states and edges that demand it, until all demands are met or nothing is left (Lichtenstein
- * and Pnueli, "Checking That Finite State Concurrent Programs Satisfy Their Linear Specification", 1985; with conditions
- * on edges, Duret-Lutz, Poitrenaud and Couvreur, "On-the-fly Emptiness Check of Transition-based Streett Automata", 2009).
+ * This is the textbook emptiness check for Streett automata. If a strongly connected component demands a condition that
+ * it cannot meet, the states and edges that demand it are removed and the rest is decomposed again, until all demands
+ * are met or nothing is left (Lichtenstein and Pnueli, "Checking That Finite State Concurrent Programs Satisfy Their
+ * Linear Specification", 1985; for conditions on edges, Duret-Lutz, Poitrenaud and Couvreur, "On-the-fly Emptiness
+ * Check of Transition-based Streett Automata", 2009).
  */
 export function fairComponents(graph: FairGraph, states: readonly number[]): readonly Part[] {
   const components = new Components(graph);
@@ -50,7 +51,7 @@ function unmetIn(graph: FairGraph, { states, barred }: Part, isInside: Uint8Arra
  */
 class Components {
   readonly #graph: FairGraph;
-  /** The order in which the depth-first search reached each state; 0 if it is not in the part, -1 if not reached yet. */
+  /** The depth-first index of each state; 0 if it is not in the subgraph, and -1 if it has not been reached yet. */
   readonly #order: Int32Array;
   readonly #low: Int32Array;
   readonly #nextEdge: Int32Array;
@@ -64,7 +65,7 @@ class Components {
     this.#isOpen = new Uint8Array(graph.size);
   }
 
-  /** The components of a part; a state that is on no cycle is a component of its own. */
+  /** The components of a subgraph. A state on no cycle is a component by itself. */
   of({ states, barred }: Part): readonly (readonly number[])[] {
     const order = this.#order;
     for (const state of states) order[state] = -1;
@@ -121,11 +122,11 @@ class Components {
 }
 
 /**
- * A graph with strong fairness conditions (*compassion*; a transition-based Streett automaton). Conditions are small
- * integers.
+ * A graph with strong fairness conditions (compassion), that is, a transition-based Streett automaton. Conditions are
+ * small integers.
  *
- * An infinite path is fair if each condition that it demands infinitely often is met infinitely often. Doing nothing is
- * always possible: each state has a loop that demands and meets nothing.
+ * An infinite path is fair if every condition that it demands infinitely often is met infinitely often. Stuttering is
+ * always possible: each state has an implicit self-loop that demands and meets nothing.
  */
 export interface FairGraph {
   /** The number of states. */
@@ -134,7 +135,7 @@ export interface FairGraph {
   readonly starts: Int32Array;
   /** Where each edge leads. */
   readonly targets: Int32Array;
-  /** The conditions that a state demands while the path is there. */
+  /** The conditions that visiting a state demands. */
   demandedAt(state: number): readonly number[];
   /** The conditions that taking an edge demands. */
   demandedBy(edge: number): readonly number[];
@@ -142,7 +143,7 @@ export interface FairGraph {
   metBy(edge: number): readonly number[];
 }
 
-/** A part of a graph: some of its states, and the edges between them that demand none of `barred`. */
+/** A subgraph: some states, and those edges between them that demand none of the `barred` conditions. */
 export interface Part {
   readonly states: readonly number[];
   readonly barred: ReadonlySet<number>;

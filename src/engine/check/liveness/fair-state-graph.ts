@@ -5,23 +5,24 @@ import type { FairGraph } from "./fair-components.ts";
 import { sending } from "./fair-steps.ts";
 import type { Edges, StateGraph } from "./state-graph.ts";
 
-/** The condition that the counters rise. */
+/** The condition that the counters increase. */
 const rise = -1;
 /** A condition that nothing meets. */
 const impossible = -2;
 
 /**
- * What is fair in a model. A condition is the id of an event:
+ * The state graph of a model, annotated with fairness conditions. A condition is the id of an event that must happen:
  *
- * - a message in flight arrives, or is lost because the node is down. In a message set, where it stays for ever, it arrives again and
- *   again exactly if somebody keeps sending it to a node that is up;
- * - a timer that runs rings, unless it is set again or cancelled;
- * - a request that can be submitted is submitted;
- * - a node that is down restarts, if the model says so.
+ * - A message in flight is delivered, or is lost because its receiver is down. In a message set, where messages stay
+ *   forever, it is delivered infinitely often exactly if it is sent infinitely often to a node that is up.
+ * - A running timer fires, unless it is reset or cancelled.
+ * - An enabled request is submitted.
+ * - A crashed node restarts, if the model says so.
  *
- * If counters rise in each lap, every message that bears one is consumed in time, or its counter would stay the least. What
- * is left to demand is about messages that are equal up to their height. So there are two graphs to look at: one in which
- * nothing rises, with the messages as they are, and one in which something rises again and again.
+ * If the counters increase in every cycle, each message that carries one is eventually consumed, or else its counter
+ * would remain the minimum. The remaining demands concern messages that are equal up to a counter offset. So two graphs
+ * are checked: one in which counters never increase, with messages as they are, and one in which they increase
+ * infinitely often.
  */
 export class FairStateGraph<V extends Vocabulary> implements FairGraph {
   readonly size: number;
@@ -32,7 +33,7 @@ export class FairStateGraph<V extends Vocabulary> implements FairGraph {
   readonly #model: Model<V>;
   readonly #graph: StateGraph<V>;
   readonly #degrees = new Map<number, "strong" | "weak" | "none">();
-  /** The conditions that only weak fairness demands. */
+  /** The conditions that are only weakly fair. */
   readonly #weak: ReadonlySet<number>;
 
   constructor(model: Model<V>, graph: StateGraph<V>, counters: "stay" | "rise") {
@@ -49,7 +50,7 @@ export class FairStateGraph<V extends Vocabulary> implements FairGraph {
     this.#weak = new Set(demanded.filter((condition) => this.#degree(condition) === "weak"));
   }
 
-  /** How fair a run is to this event. */
+  /** The strength of fairness that the model gives this event. */
   #degree(condition: number): "strong" | "weak" | "none" {
     const { fairness } = this.#model;
     if (fairness === undefined) return "strong";
@@ -85,7 +86,7 @@ export class FairStateGraph<V extends Vocabulary> implements FairGraph {
   metBy(edge: number): readonly number[] {
     const { met } = this.#graph.steps.get(this.#edges.steps[edge]!);
     if (this.#weak.size > 0) {
-      // Weak fairness is content if the event is impossible again and again.
+      // Weak fairness is satisfied if the event is disabled infinitely often.
       const possible = new Set(this.demandedAt(this.targets[edge]!));
       return [...met, ...[...this.#weak].filter((condition) => !possible.has(condition))];
     }
@@ -122,7 +123,7 @@ export class FairStateGraph<V extends Vocabulary> implements FairGraph {
     const { base, events, kind } = this.#graph.space.parts;
     if (kind === "set") return [];
     const messages = vector.subarray(base);
-    // What waits behind a message that need not arrive cannot arrive itself.
+    // On a FIFO link, a message that need not be delivered blocks those behind it.
     const isAlone = kind === "fifo" && this.#model.fairness !== undefined;
     const isFirst = (message: number, index: number): boolean =>
       events.link[messages[index - 1] ?? -1] !== events.link[message];

@@ -14,8 +14,8 @@ import { checkpoint } from "../interruption.ts";
 import { muted } from "../surroundings.ts";
 
 /**
- * A step as fairness sees it. Conditions are ids of events, "this message arrives" and "this timer rings", or {@link sending} of a
- * message.
+ * A step with its fairness conditions. A condition is an event id ("this message is delivered", "this timer fires") or
+ * {@link sendCondition} of a message.
  */
 interface FairStep extends NumberedStep {
   /** The host that takes the step. */
@@ -25,14 +25,14 @@ interface FairStep extends NumberedStep {
   readonly sent: readonly number[];
 }
 
-/** The condition that a message is sent, and back. */
+/** Converts a message id to the condition that the message is sent. It is its own inverse. */
 export const sending = (message: number): number => -3 - message;
 
-/** Gives ids to the steps of a model. */
+/** Interns the steps of a model together with their fairness conditions. */
 export class FairSteps<V extends Vocabulary> {
   readonly #model: Model<V>;
   readonly #parts: Parts<V>;
-  /** (host, what) → a number, and (that number, how) → id. */
+  /** Map (host, action id) to an input number, and (input number, action code) to a step id. */
   readonly #inputs = new PairMap();
   readonly #ids = new PairMap();
   readonly #steps: FairStep[] = [];
@@ -50,7 +50,7 @@ export class FairSteps<V extends Vocabulary> {
     return this.#steps[id]!;
   }
 
-  /** The id of a step, taken in the state of this vector. */
+  /** The id of a step taken in this state. */
   id(how: number, what: number, vector: Int32Array): number {
     const isCrash = how % cutShort === stepKind.crash;
     const host = this.#parts.locals.host(vector[isCrash ? what : this.#parts.events.node[what]!]!);
@@ -66,7 +66,7 @@ export class FairSteps<V extends Vocabulary> {
   #conditions(how: number, what: number, host: number): Pick<FairStep, "met" | "sent"> {
     const { events, hosts, kind } = this.#parts;
     const code = how % cutShort;
-    // A message to a node that is down arrives, and is lost.
+    // Losing a message at a crashed node counts as its delivery.
     if (code === stepKind.drop) return { met: hosts.isUp[host]! ? [] : [what], sent: [] };
     if (code === stepKind.crash) return { met: [], sent: [] };
     const node = events.node[what]!;
@@ -82,13 +82,14 @@ export class FairSteps<V extends Vocabulary> {
         ? [events.id({ kind: "message", node: effect.to, from: node, message: effect.message })]
         : [],
     );
-    // A duplicate leaves the original in flight, which must still arrive: so no fair run repeats one message for ever.
+    // A duplicate leaves the original in flight, which must still be delivered, so no fair run duplicates one message
+    // forever.
     if (code === stepKind.duplicate) return { met: timers, sent: [] };
     if (kind !== "set") return { met: [own, ...timers], sent: [] };
     return { met: [own, ...timers, ...sent.map(sending)], sent };
   }
 
-  /** What the node does, up to its crash. */
+  /** The effects that the node performs before it crashes, if it does. */
   #effects(how: number, what: number, host: number): readonly Effect<V>[] {
     const { self, state, input } = this.argumentsOf(host, what);
     checkpoint();
@@ -98,7 +99,7 @@ export class FairSteps<V extends Vocabulary> {
     return result.effects.slice(0, effectsDone(how) || undefined);
   }
 
-  /** What the protocol is called with when this host handles this event. */
+  /** The arguments of `step` when this host handles this event. */
   argumentsOf(
     host: number,
     event: number,

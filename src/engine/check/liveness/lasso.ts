@@ -6,30 +6,33 @@ import { decode } from "../engine/parts.ts";
 import { ModelFault } from "../step-fault.ts";
 import { StateQuestion } from "../engine/state-questions.ts";
 
-/** A path that goes on for ever: first `stem`, then `lap` again and again. With an empty lap, it stays where it is. */
+/**
+ * An infinite path: the edges of `stem`, followed by those of `cycle` repeated forever. With an empty cycle, the path
+ * stutters.
+ */
 export interface Lasso {
   readonly stem: readonly number[];
   readonly lap: readonly number[];
-  /** The state in which the laps begin. */
+  /** The state in which the cycle begins. */
   readonly start: number;
 }
 
-/** States that wait for something, each with the edges of a shortest run to it. */
+/** The states in which a liveness obligation is pending, and a shortest run to each. */
 export interface Waiting {
   readonly states: readonly number[];
   runTo(state: number): readonly number[];
 }
 
-/** How many beginnings of a lap to try, for a short counterexample. */
+/** How many starting states to try for the cycle, in search of a short counterexample. */
 const attempts = 30;
 
-/** A short fair path that waits for ever; null if there is none. */
+/** A short fair lasso on which the obligation stays pending forever; null if there is none. */
 export function lassoAmong(graph: FairGraph, waiting: Waiting): Lasso | null {
   const { states } = waiting;
   const parts = fairComponents(graph, states);
   if (parts.length === 0) return null;
   const partOf = new Map(parts.flatMap((part) => part.states.map((state) => [state, part] as const)));
-  // `states` begins with those that are reached first.
+  // `states` is ordered by distance from the initial state.
   const starts = states.filter((state) => partOf.has(state)).slice(0, attempts);
   let best: Lasso | null = null;
   for (const start of starts) {
@@ -42,8 +45,8 @@ export function lassoAmong(graph: FairGraph, waiting: Waiting): Lasso | null {
 const lengthOf = ({ stem, lap }: Lasso): number => stem.length + lap.length;
 
 /**
- * A closed walk inside a fair part: it begins and ends at `start`, and meets all that it demands. Empty if the path can
- * stay at `start` and do nothing. Goes to the nearest unmet demand each time, so it is short, but not always the shortest.
+ * A cycle through `start`, inside a fair component, that meets every condition it demands. It is empty if stuttering at
+ * `start` is fair. It greedily visits the nearest unmet demand, so it is short but not always the shortest.
  */
 function lapFrom(graph: FairGraph, part: Part, start: number): readonly number[] {
   const isInside = new Set(part.states);
@@ -70,7 +73,10 @@ function lapFrom(graph: FairGraph, part: Part, start: number): readonly number[]
   }
 }
 
-/** The edges of a shortest path that ends with a goal. @throws Error if there is none. */
+/**
+ * The edges of a shortest path that ends with a goal edge.
+ * @throws Error if there is none.
+ */
 function nearest(
   { starts, targets }: FairGraph,
   from: number,
@@ -105,8 +111,8 @@ export interface Found extends Waiting {
 }
 
 /**
- * The expanded states in which a run may wait for what should happen: `holds` is false in each of them and has been so since
- * `whenever` was true. Those with the shortest runs come first.
+ * Finds the expanded states in which a liveness obligation can be pending: `holds` is false, and has been since
+ * `whenever` was true. States with shorter runs come first.
  */
 export function waitingFor<V extends Vocabulary>(
   graph: StateGraph<V>,
@@ -121,7 +127,7 @@ export function waitingFor<V extends Vocabulary>(
     try {
       return question.answer(graph.hosts(state), () => decode(parts, graph.vector(state)));
     } catch (error) {
-      // A predicate may rely on the constraint, for example on a node being up. Outside of it, a failure means "not true".
+      // A predicate may rely on the constraint, for example on a node being up. Outside it, a failure counts as false.
       if (error instanceof ModelFault && graph.isBeyond(state)) return false;
       throw error;
     }
@@ -135,7 +141,7 @@ export function waitingFor<V extends Vocabulary>(
     isEverDue ||= isIt;
     return isIt && waits[state] === 1;
   };
-  /** For each state found, the state before it that waits too, and the edge; -1 where the waiting begins. */
+  /** For each state found, its pending predecessor and the edge from there; -1 where the obligation arises. */
   const before = new Map<number, readonly [number, number]>();
   const depths = depthsOf(graph);
   let level: number[] = [];
@@ -173,7 +179,7 @@ export function waitingFor<V extends Vocabulary>(
   };
 }
 
-/** How many steps each state is from the initial one. */
+/** The distance of each state from the initial state. */
 function depthsOf<V extends Vocabulary>(graph: StateGraph<V>): Int32Array {
   const depths = new Int32Array(graph.size);
   for (let state = 1; state < graph.size; state++) depths[state] = depths[graph.parent(state)]! + 1;

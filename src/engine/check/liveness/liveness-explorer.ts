@@ -20,8 +20,8 @@ import { CounterCheck } from "./counter-check.ts";
 import { whileWatched } from "../surroundings.ts";
 
 /**
- * Searches for a broken property, and for a run in which something never comes about. The second search needs the steps
- * between states as well. It begins when the first has found nothing, or at once if the model has no `properties`.
+ * Checks safety and then liveness. The liveness search needs the edges between states, so it builds a separate graph.
+ * It starts when the safety search has found no violation, or immediately if the model has no `properties`.
  */
 export class LivenessExplorer<V extends Vocabulary> implements Explorer<V> {
   #model: Model<V>;
@@ -29,12 +29,12 @@ export class LivenessExplorer<V extends Vocabulary> implements Explorer<V> {
   readonly #safety: Explorer<V>;
   #graph: StateGraph<V> | null = null;
   #result: LivenessResult<V> | null = null;
-  /** At how many states to look for an endless run, before all of them are known. */
+  /** The graph size at which to next look for a lasso, without waiting for the whole graph. */
   #nextLook = 5_000;
-  /** Why the second search ended early, if it did. */
+  /** Why the liveness search ended early, if it did. */
   #ended: Ending | null = null;
 
-  /** @param safety the first search. */
+  /** @param safety the safety search. */
   constructor(model: Model<V>, limits: Limits, safety: Explorer<V>) {
     this.#model = guarded(model);
     this.#limits = limits;
@@ -80,20 +80,20 @@ export class LivenessExplorer<V extends Vocabulary> implements Explorer<V> {
     };
   }
 
-  /** Why the second search ended. */
+  /** Why the liveness search ended. */
   #ending(): Ending {
     if (this.#result === null) return "unfinished";
     return this.#ended ?? (this.#result.undecided.length > 0 ? "runs cut off" : "exhausted");
   }
 
-  /** Returns whether there is more to look at. */
+  /** Advances the liveness search and returns whether it can continue. */
   #look(states: number): boolean {
     const isGoing = unlessInterrupted(() => this.#extendGraph(states), this.#limits.shouldStop);
     if (isGoing === undefined) {
       this.#ended = "stopped";
       this.#result = { violation: null, undecided: [], gaps: [], assumptions: [] };
     }
-    // The first search may go on, and needs the memory.
+    // Free the graph, because the safety search may continue and need the memory.
     if (this.#ended !== null && this.#result?.violation === null) this.#graph = null;
     return isGoing ?? false;
   }
@@ -128,10 +128,10 @@ export class LivenessExplorer<V extends Vocabulary> implements Explorer<V> {
   }
 }
 
-/** What came of looking for runs in which something never comes about. */
+/** The result of a liveness check. */
 interface LivenessResult<V extends Vocabulary> {
   readonly violation: Violation<V> | null;
-  /** The properties for which a run is cut off while it still waits. */
+  /** The properties that are still pending in a run that the bounds cut off. */
   readonly undecided: readonly string[];
   /** As in a {@link Report}. */
   readonly gaps: readonly string[];
@@ -139,10 +139,9 @@ interface LivenessResult<V extends Vocabulary> {
 }
 
 /**
- * Looks among the expanded states for a fair run, endless or at rest, that breaks an `eventually` of the model. Returns null if the
- * result would depend on a step for which `counters` cannot be lowered.
- *
- * @throws ModelFault if something depends on the height of the `counters`.
+ * Searches the expanded states for a fair run, infinite or quiescent, that violates an `eventually` property. Returns
+ * null if the result would depend on a step for which `counters` cannot be normalised.
+ * @throws ModelFault if anything depends on the absolute values of the `counters`.
  */
 function livenessOf<V extends Vocabulary>(model: Model<V>, graph: StateGraph<V>): LivenessResult<V> | null {
   const { eventually = [] } = model;
@@ -201,7 +200,7 @@ function violationOf<V extends Vocabulary>(
   };
 }
 
-/** The steps along these edges, with the counters as high as they are in a real run. */
+/** The script for these edges, with the counters shifted back to their real values. */
 function scriptOf<V extends Vocabulary>(graph: StateGraph<V>, edges: readonly number[]): Script<V> {
   const { steps, rises } = graph.edges();
   let height = graph.initialHeight;

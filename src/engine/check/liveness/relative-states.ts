@@ -3,11 +3,11 @@ import type { Parts } from "../engine/parts.ts";
 import { PairMap } from "../engine/collections.ts";
 
 /**
- * States up to the height of the model's counters: all of them are lowered until the least is 0. Then a duel with ever
- * higher ballots is a circle.
+ * Normalises states by lowering all of the model's `counters` until the smallest is 0. A duel with ever higher ballots,
+ * such as (5, 6), (7, 8), …, then becomes a cycle through (0, 1).
  *
- * This keeps all runs: to raise every counter by the same amount is a bijection of states that commutes with every step, so
- * a state and its lowered form are bisimilar. ./counter-check.ts tests the premise.
+ * This preserves all runs. Adding the same offset to every counter is a bijection on states that commutes with every
+ * step, so a state and its normal form are bisimilar. ./counter-check.ts tests that premise.
  */
 export class RelativeStates<V extends Vocabulary> {
   readonly #parts: Parts<V>;
@@ -24,7 +24,7 @@ export class RelativeStates<V extends Vocabulary> {
     this.#keys = new Set(keys);
   }
 
-  /** Lowers the counters of a vector in place; returns by how much. */
+  /** Normalises a flat vector in place and returns the offset that was subtracted. */
   lower(vector: Int32Array): number {
     const { length } = vector;
     const { nodes, memorySlot, base, kind } = this.#parts;
@@ -40,12 +40,12 @@ export class RelativeStates<V extends Vocabulary> {
     return least;
   }
 
-  /** An event with its counters higher by `by`. */
+  /** The event with `by` added to its counters. */
   event(id: number, by: number): number {
     return this.#raise("event", id, by);
   }
 
-  /** An event with its own least counter at 0. */
+  /** The event shifted so that its own smallest counter is 0. */
   loweredEvent(id: number): number {
     const least = this.#leastOf("event", id);
     return least === Infinity ? id : this.event(id, -least);
@@ -95,7 +95,7 @@ export class RelativeStates<V extends Vocabulary> {
 
 type Kind = "host" | "event" | "memory";
 
-/** A copy of plain data in which the numbers under these keys are higher by `by`. */
+/** A copy of plain data with `by` added to the numbers under these keys. */
 export function raised<T>(data: T, keys: ReadonlySet<string>, by: number): T {
   if (by === 0 || typeof data !== "object" || data === null) return data;
   if (Array.isArray(data)) return data.map((item) => raised<unknown>(item, keys, by)) as T;
@@ -106,7 +106,7 @@ export function raised<T>(data: T, keys: ReadonlySet<string>, by: number): T {
   return Object.fromEntries(entries) as T;
 }
 
-/** The least number under one of these keys; infinite if there is none. */
+/** The smallest number under any of these keys; Infinity if there is none. */
 function leastIn(data: unknown, keys: ReadonlySet<string>): number {
   if (typeof data !== "object" || data === null) return Infinity;
   if (Array.isArray(data)) return Math.min(...data.map((item) => leastIn(item, keys)));
@@ -116,7 +116,7 @@ function leastIn(data: unknown, keys: ReadonlySet<string>): number {
   return Math.min(...least);
 }
 
-/** The data with its least counter at 0. */
+/** The data shifted so that its smallest counter is 0. */
 export function lowered<T>(data: T, keys: ReadonlySet<string>): T {
   const least = leastIn(data, keys);
   return least === Infinity ? data : raised(data, keys, -least);

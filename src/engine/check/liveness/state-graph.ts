@@ -13,11 +13,11 @@ export interface Edges {
   readonly starts: Int32Array;
   readonly targets: Int32Array;
   readonly steps: Int32Array;
-  /** By how much each has raised all counters. */
+  /** For each edge, the amount by which the smallest counter increases. */
   readonly rises: Int32Array;
 }
 
-/** The states of a model and all steps between them, in breadth-first order. */
+/** The explicit state graph of a model, with all its edges, built in breadth-first order. */
 export class StateGraph<V extends Vocabulary> implements Sink {
   readonly space: ProtocolSpace<V>;
   readonly steps: FairSteps<V>;
@@ -42,7 +42,7 @@ export class StateGraph<V extends Vocabulary> implements Sink {
   readonly #duplicatesForEver: boolean;
   /** By how much the counters of the initial state have been lowered. */
   initialHeight = 0;
-  /** Whether the counters of any state have been lowered. If not, the graph does not rely on `counters`. */
+  /** Whether any state has been normalised. If not, the graph does not rely on `counters`. */
   isLowered = false;
 
   constructor(model: Model<V>) {
@@ -66,16 +66,14 @@ export class StateGraph<V extends Vocabulary> implements Sink {
     );
   }
 
-  /** How many steps the last state is from the initial one. */
+  /** The distance of the last state from the initial state. */
   get depth(): number {
     let depth = 0;
     for (let at = this.size - 1; at > 0; at = this.parent(at)) depth++;
     return depth;
   }
 
-  /**
-   * Expands up to this many more states, until so many have been found. Returns whether there are more to expand.
-   */
+  /** Expands up to `states` more states, stopping once `until` have been found. Returns whether any are left to expand. */
   advance(states: number, until = Infinity): boolean {
     for (let count = 0; count < states && this.size < until && this.#starts.length < this.size; count++) {
       this.#expand(this.#starts.length);
@@ -83,7 +81,7 @@ export class StateGraph<V extends Vocabulary> implements Sink {
     return this.#starts.length < this.size;
   }
 
-  /** The hosts of the nodes in a state, until the next call. */
+  /** The host of each node in a state. The array is reused by the next call. */
   hosts(state: number): Int32Array {
     return this.space.hostsOf(this.#table.get(state));
   }
@@ -93,7 +91,7 @@ export class StateGraph<V extends Vocabulary> implements Sink {
     return flat(this.space.parts, this.#table.get(state));
   }
 
-  /** How many states have been expanded: the first ones. Nothing is known about the steps of the others. */
+  /** The number of expanded states, which come first. The edges of the others are unknown. */
   get expanded(): number {
     return this.#flags.length;
   }
@@ -103,7 +101,7 @@ export class StateGraph<V extends Vocabulary> implements Sink {
     return (this.#flags.cells[state]! & (isCut | isBeyond)) !== 0;
   }
 
-  /** Whether a message is under way; in a message set, one that would change something. */
+  /** Whether a message is in flight or, in a message set, whether some delivery would change the state. */
   isBusy(state: number): boolean {
     return (this.#flags.cells[state]! & isBusy) !== 0;
   }
@@ -172,7 +170,7 @@ export class StateGraph<V extends Vocabulary> implements Sink {
       this.#arrivals.push(this.#targets.length);
     }
     this.isLowered ||= rise !== 0;
-    // The initial state has no edge to it.
+    // The initial state has no incoming edge.
     if (before === 0) {
       this.initialHeight = rise;
       return;
@@ -188,7 +186,7 @@ export class StateGraph<V extends Vocabulary> implements Sink {
     return [rise === 0 ? vector : folded(this.space.parts, whole), rise];
   }
 
-  /** In a message set, a message that changes nothing arrives without a step. Here its arrival is a loop. */
+  /** In a message set, the search skips no-op deliveries. Fairness needs them, so they are added as self-loops. */
   #addNoOps(vector: Int32Array): void {
     const { base, events, hosts } = this.space.parts;
     const whole = flat(this.space.parts, vector);
@@ -198,7 +196,10 @@ export class StateGraph<V extends Vocabulary> implements Sink {
     }
   }
 
-  /** The search skips a duplicate that changes no state. It can still restart a timer, which matters to fairness, so here it is a loop. */
+  /**
+   * The search skips a duplicate that changes no state. It can still reset a timer, which matters to fairness, so it is
+   * added as a self-loop.
+   */
   #addNoOpDuplicates(vector: Int32Array): void {
     const { base, events, hosts, kind, memorySlot, budgetSlot, budgets, observers, steps } = this.space.parts;
     const whole = flat(this.space.parts, vector);

@@ -19,7 +19,7 @@ export interface Successor<V extends Vocabulary> {
   readonly outcome: Outcome<V>;
 }
 
-/** All possible next steps, within bounds or not. In a model with `time`, also those at later moments. */
+/** All enabled steps, whether or not they stay within the bounds. With `time`, this includes steps at later moments. */
 export function successors<V extends Vocabulary>(
   model: Model<V>,
   state: SystemState<V>,
@@ -29,7 +29,7 @@ export function successors<V extends Vocabulary>(
   return next === null ? now : [...now, ...successors(model, at(state, next))];
 }
 
-/** The actions whose time has come, with their time. */
+/** Keeps the actions that are due, and stamps them with the current time. */
 function timed<V extends Vocabulary, Action extends ScriptAction<V>>(
   model: Model<V>,
   state: SystemState<V>,
@@ -45,7 +45,7 @@ function timed<V extends Vocabulary, Action extends ScriptAction<V>>(
     });
 }
 
-/** The possible next steps by name, for the explorer. */
+/** The actions that are enabled, change the state and stay within the bounds. */
 export function enabledActions<V extends Vocabulary>(
   model: Model<V>,
   state: SystemState<V>,
@@ -74,7 +74,7 @@ export function isWithin<V extends Vocabulary>({ within }: Model<V>, state: Syst
 
 type NodeStep<V extends Vocabulary> = Extract<ScriptAction<V>, { crashAfter?: number }>;
 
-/** Each outcome of each step of a node: whole, and cut short by a crash. */
+/** Every outcome of every step of a node, both completed and interrupted by a crash. */
 function stepsOfNodes<V extends Vocabulary>(
   model: Model<V>,
   state: SystemState<V>,
@@ -103,8 +103,8 @@ function stepsOfNodes<V extends Vocabulary>(
 }
 
 /**
- * Whether a message arrives, stays under way, and changes nothing, not even a property's memory. This is no step: it would lead back
- * to the same state.
+ * Whether a delivery leaves the message in flight and changes nothing, not even a monitor state. Such a self-loop is
+ * not a step.
  */
 export function isNoOp<V extends Vocabulary>(
   model: Model<V>,
@@ -139,7 +139,7 @@ function rings<V extends Vocabulary>(model: Model<V>, state: SystemState<V>): re
   );
 }
 
-/** Whether no message is under way. In a message set, where they stay: none that would change anything. */
+/** Whether no message is in flight or, in a message set, whether no delivery would change anything. */
 function isQuiet<V extends Vocabulary>(model: Model<V>, state: SystemState<V>): boolean {
   if (model.network?.kind !== "set") return state.inFlight.length === 0;
   const changesNothing = (action: NodeStep<V>): boolean => {
@@ -172,7 +172,7 @@ function restarts<V extends Vocabulary>(model: Model<V>, state: SystemState<V>):
 
 function faults<V extends Vocabulary>(model: Model<V>, state: SystemState<V>): readonly Successor<V>[] {
   const isUp = (node: NodeId): boolean => state.nodes[node]!.isUp;
-  // What arrives at a node that is down is lost, and that is no fault of the network.
+  // A message that arrives at a crashed node is lost without using up the loss budget.
   const isLost = ({ to }: Envelope<V>): boolean =>
     isUp(to) ? state.faultsLeft.loss > 0 : model.network?.kind !== "set";
   const crashes = [...namesOf(model).keys()].filter(

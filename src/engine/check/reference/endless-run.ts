@@ -14,9 +14,9 @@ import { apply, initialOutcome, type Outcome } from "./semantics.ts";
 import { isNoOp, successors, type Successor } from "./actions.ts";
 
 /**
- * The property that a run waits for in vain, and the state in which it ends. The run takes the last part of its script,
- * the lap, again and again; without a lap, nothing happens any more. Null if it waits for nothing, or cannot go on like
- * that, or is not fair.
+ * Checks a liveness counterexample. The run repeats the end of its script (the cycle) forever, or stutters if there is
+ * no cycle. Returns the `eventually` property that it violates and its final state, or null if no obligation is
+ * pending, the cycle cannot repeat, or the run is unfair.
  */
 export function unmetIn<V extends Vocabulary>(
   model: Model<V>,
@@ -29,13 +29,13 @@ export function unmetIn<V extends Vocabulary>(
   const property = model.eventually?.find((one) => waitsSince(one, states) <= from);
   const keys = new Set(model.counters);
   if (property === undefined || !sameText(raised(states[from], keys, rise), state)) return null;
-  // Where counters rise, messages are told apart only up to their height: see `FairStateGraph`.
+  // If counters increase, messages are compared only up to a counter offset; see `FairStateGraph`.
   const name = (condition: unknown): string =>
     canonicalText(rise === 0 ? condition : lowered(condition, keys));
   return isFair(model, states.slice(from), script.slice(from), name) ? { property, state } : null;
 }
 
-/** Since which state the run has been waiting for `holds`; infinite if it is not waiting at its end. */
+/** The index of the state since which `holds` has been false; Infinity if no obligation is pending at the end. */
 function waitsSince<V extends Vocabulary>(
   { holds, whenever = () => true }: Eventually<V>,
   states: readonly SystemState<V>[],
@@ -45,7 +45,7 @@ function waitsSince<V extends Vocabulary>(
   return since === -1 ? Infinity : last + 1;
 }
 
-/** Whether a lap does all that it demands. */
+/** Whether a cycle meets every fairness condition that it demands. */
 function isFair<V extends Vocabulary>(
   model: Model<V>,
   states: readonly SystemState<V>[],
@@ -68,18 +68,21 @@ function isFair<V extends Vocabulary>(
 }
 
 /**
- * What is fair: the readable definition. What a run demands again and again must happen again and again. Demands are
- * text, such as "the retry timer of node 2 rings".
+ * The reference definition of fairness: a condition that a run demands infinitely often must be met infinitely often. A
+ * condition is a string that identifies an action, such as the firing of node 2's retry timer.
  */
 export interface Demands {
   readonly demanded: readonly string[];
   readonly met: readonly string[];
 }
 
-/** Tells conditions apart. */
+/** Converts a condition to its identifying string. */
 type NameOf = (condition: readonly unknown[]) => string;
 
-/** All steps, also those that change nothing: arrivals in a message set, and duplicates if there is no limit on them. */
+/**
+ * All steps, including the no-ops that matter to fairness: deliveries in a message set, and duplicates if they are
+ * unlimited.
+ */
 export const fairSteps = <V extends Vocabulary>(
   model: Model<V>,
   state: SystemState<V>,
@@ -92,8 +95,8 @@ export const fairSteps = <V extends Vocabulary>(
   );
 
 /**
- * What a state demands: whatever can happen, except faults. What arrives at a node that is down is lost, and that is no fault. A
- * message set keeps its messages for ever: see {@link demandsOf}.
+ * The conditions that a state demands: every enabled action except faults. Losing a message at a crashed node is not a
+ * fault. For message sets, which keep their messages forever, see {@link demandsOf}.
  */
 export function demandedIn<V extends Vocabulary>(
   model: Model<V>,
@@ -112,7 +115,7 @@ export function demandedIn<V extends Vocabulary>(
   });
 }
 
-/** Those of the demands that are met if they are impossible again and again. */
+/** The weakly fair conditions, which are also met by being disabled infinitely often. */
 export function weakIn<V extends Vocabulary>(
   model: Model<V>,
   state: SystemState<V>,
@@ -129,7 +132,7 @@ export function weakIn<V extends Vocabulary>(
   );
 }
 
-/** A step as fairness sees it: a message arrives, whatever becomes of it. Null for a crash. */
+/** The action that fairness sees in a step, where any arrival of a message counts as a delivery. Null for a crash. */
 function fairActionOf<V extends Vocabulary>(action: ScriptAction<V>): FairAction<V> | null {
   if ("to" in action) return { kind: "deliver", from: action.from, to: action.to, message: action.message };
   const { kind, node } = action;
@@ -147,9 +150,9 @@ function degreeOf<V extends Vocabulary>(
 }
 
 /**
- * What a step demands and meets. Setting a timer again or cancelling it counts as its ringing, but a duplicate does not count as the
- * arrival of its original. In a message set, who sends a message
- * demands that it arrives, and its arrival demands that it is sent again.
+ * The conditions that a step demands and meets. Resetting or cancelling a timer counts as its firing, but a duplicate
+ * does not count as the delivery of its original. In a message set, sending a message demands its delivery, and its
+ * delivery demands that it is sent again.
  */
 export function demandsOf<V extends Vocabulary>(
   model: Model<V>,
@@ -179,7 +182,7 @@ export function demandsOf<V extends Vocabulary>(
   return { demanded: [...sent, ...again], met: [...met, ...sending] };
 }
 
-/** The name of a fair action: its kind and then its fields, as in {@link demandsOf}. */
+/** The identifying string of a fair action: its kind followed by its fields, as in {@link demandsOf}. */
 function conditionOf<V extends Vocabulary>(action: ScriptAction<V>, name: NameOf): string | null {
   const fair = fairActionOf(action);
   return fair && name(Object.values(fair));

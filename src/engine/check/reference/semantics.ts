@@ -23,29 +23,27 @@ import { pacesIn } from "../time/clocks.ts";
 import { at, timeAfter, timeAtStart } from "./time.ts";
 
 /**
- * What an action does to a system: the readable definition of a {@link Model}'s meaning.
- *
- * The engine computes the same with integers; tests compare both.
+ * The result of applying an action to a state. This file is the reference semantics of a {@link Model}, written for
+ * readability. The engine computes the same on interned ids, and tests compare the two.
  */
 export interface Outcome<V extends Vocabulary> {
   readonly state: SystemState<V>;
   /** The observations of the step, in order. */
   readonly seen: readonly { readonly node: NodeId; readonly event: Observation<V> }[];
-  /** The first property that the step breaks. */
+  /** The first property that the step violates. */
   readonly broken: Broken | null;
   /** How many effects the step has. */
   readonly effects: number;
-  /** Of a step that calls `choose`: the options that it got, and whether it has an outcome after this one. */
+  /** For a step that calls `choose`: the options that were picked, and whether a further outcome exists. */
   readonly choice?: { readonly chosen: readonly unknown[]; readonly hasNext: boolean };
 }
 
-/** Which outcome a step has, and where a crash ends it. */
+/** Selects the outcome of a step, and the point at which a crash interrupts it. */
 type Course = Pick<Extract<ScriptAction<Vocabulary>, { kind: "timer" }>, "crashAfter" | "outcome">;
 
 /**
- * All nodes have started, in the order of their ids; nothing else has happened.
- *
- * @param paces of the clocks, in a model with `time`; by default all are right.
+ * The state after all nodes have started, in order of their ids.
+ * @param paces the speed of each clock in a model with `time`; by default all clocks are exact.
  */
 export function initialOutcome<V extends Vocabulary>(model: Model<V>, paces?: readonly number[]): Outcome<V>;
 export function initialOutcome<V extends Vocabulary>(model: Model<V>): Outcome<V>;
@@ -75,7 +73,7 @@ export function initialOutcome<V extends Vocabulary>(model: Model<V>, paces?: re
   return judged(model, outcome);
 }
 
-/** The state after an action that is possible in `state`, or at the time of the action if that is later. */
+/** Applies an action, which must be enabled in `state` or, if it has a later time, at that time. */
 export function apply<V extends Vocabulary>(
   model: Model<V>,
   state: SystemState<V>,
@@ -85,7 +83,7 @@ export function apply<V extends Vocabulary>(
   return judged(model, inTime(model, before, action));
 }
 
-/** An invariant that is not true counts before a property. */
+/** Evaluates the invariants. A false invariant takes precedence over a violated property. */
 function judged<V extends Vocabulary>(model: Model<V>, outcome: Outcome<V>): Outcome<V> {
   const untrue = invariantsOf(model).find(({ holds }) => !holds(outcome.state));
   return untrue === undefined ? outcome : { ...outcome, broken: brokenInvariant(untrue.name) };
@@ -130,7 +128,7 @@ function happen<V extends Vocabulary>(
     case "request": {
       const { node } = action;
       const index = state.requestsLeft.findIndex((left) => sameText(left, { node, request: action.request }));
-      // A recorded script may contain a request that the model has no more.
+      // A recorded script may contain a request that the model no longer has.
       const { request } = state.requestsLeft[index] ?? action;
       const requestsLeft = state.requestsLeft.filter((_, position) => position !== index);
       const left = { ...state, requestsLeft };
@@ -149,7 +147,7 @@ function happen<V extends Vocabulary>(
   }
 }
 
-/** The message as its sender wrote it: in a script, its fields are sorted. */
+/** The input with the message as its sender created it, because a script has its keys sorted. */
 function arrival<V extends Vocabulary>(
   { inFlight }: SystemState<V>,
   { from, to, message }: Envelope<V>,
@@ -169,7 +167,7 @@ function start<V extends Vocabulary>(
   return step(model, withNode(state, node, booted), node, { kind: "start", persisted: disk }, course);
 }
 
-/** A node takes a step: all of its effects one after the other, or the first `crashAfter` and then the crash. */
+/** Runs one step of a node, performing all its effects in order, or only the first `crashAfter` before it crashes. */
 function step<V extends Vocabulary>(
   model: Model<V>,
   before: SystemState<V>,
@@ -274,7 +272,7 @@ function add<V extends Vocabulary>(
   return position === -1 ? [...inFlight, envelope] : inFlight.toSpliced(position, 0, envelope);
 }
 
-/** The messages that may arrive next, each once: all of them, or on a fifo network the first of each link. */
+/** The distinct messages that may be delivered next: all of them or, on a FIFO network, the first on each link. */
 export function arriving<V extends Vocabulary>(
   kind: NetworkModel["kind"],
   inFlight: Messages<V>,
@@ -283,7 +281,7 @@ export function arriving<V extends Vocabulary>(
   return inFlight.filter((envelope, index) => index === 0 || key(inFlight[index - 1]!) !== key(envelope));
 }
 
-/** Sender and receiver as text that sorts like numbers. */
+/** A key for a link that sorts numerically by sender and receiver. */
 const link = <V extends Vocabulary>({ from, to }: Envelope<V>): string =>
   `${String(from).padStart(6, "0")} ${String(to).padStart(6, "0")}`;
 

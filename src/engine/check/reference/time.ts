@@ -14,9 +14,9 @@ import {
 import { sameText } from "../canonical.ts";
 import { boundsIn, pacesOf, shownAt, trueLength, type Bounds } from "../time/clocks.ts";
 
-/** What time allows: the readable definition. The engine in ../time computes the same with integers. */
+/** The reference semantics of time. The engine in ../time computes the same on interned ids. */
 
-/** The beginning, with clocks of these paces; by default all are right. */
+/** The time state at the start of a run with these clock speeds; by default all clocks are exact. */
 export function timeAtStart<V extends Vocabulary>(
   model: Model<V>,
   paces: readonly number[] = pacesOf(namesOf(model).length, boundsIn(model.time!))[0]!,
@@ -29,14 +29,14 @@ export function at<V extends Vocabulary>(state: SystemState<V>, now: Time): Syst
   const time = state.time!;
   if (now === time.now) return state;
   const clocks = time.paces.map((pace) => shownAt(now, pace));
-  // How long a message has waited does not matter if it may wait for ever.
+  // The age of a message does not matter if its delay is unbounded.
   const arrivals = time.arrivals.map((one) =>
     one.latest === null && one.earliest < now ? { ...one, earliest: now } : one,
   );
   return { ...state, time: { ...time, now, clocks, arrivals } };
 }
 
-/** The next moment to look at, or null: something has to happen before it, the run ends, or waiting changes nothing more. */
+/** The next moment to explore. Null if an event must happen now, the run is over, or further waiting changes nothing. */
 export function nextMoment<V extends Vocabulary>(
   { time: given }: Model<V>,
   { time }: SystemState<V>,
@@ -51,7 +51,7 @@ export function nextMoment<V extends Vocabulary>(
   return next > until ? null : next;
 }
 
-/** Whether the time of an action has come. */
+/** Whether an action's earliest time has been reached. */
 export function isDue<V extends Vocabulary>(
   { time: given }: Model<V>,
   { time }: SystemState<V>,
@@ -67,7 +67,7 @@ export function isDue<V extends Vocabulary>(
       const own = rings.filter(({ node }) => node === action.node);
       const { earliest } = own.find(({ timer }) => timer === action.timer)!;
       const { pause } = boundsIn(given!);
-      // After a pause, timers ring in the order in which they were due.
+      // After a pause, timers fire in the order in which they were due.
       return earliest <= now && own.every(({ latest }) => latest! - pause >= earliest);
     }
     case "request":
@@ -82,7 +82,10 @@ interface Happened<V extends Vocabulary> {
   readonly state: SystemState<V>;
 }
 
-/** What time knows after an action: what it ended, then what its effects began. */
+/**
+ * Updates the pending timers and arrivals: removes those that the action consumed, and adds those that its effects
+ * created.
+ */
 export function timeAfter<V extends Vocabulary>(
   model: Model<V>,
   time: TimeState<V>,

@@ -5,15 +5,16 @@ import { trueLength, type Bounds } from "./clocks.ts";
 import type { Numbers } from "./timed-vector.ts";
 
 /**
- * What is going to happen, by the ids of events: when running timers ring and messages arrive. Times count from a state on.
+ * The pending timers and messages of a timed state, each an event id with the earliest and latest time at which it can
+ * happen. Times are relative to the state.
  */
 export class Agenda<V extends Vocabulary> {
   size = 0;
   readonly events: number[] = [];
   readonly earliest: Duration[] = [];
-  /** Infinite if it may happen at any later time. */
+  /** Infinity if there is no deadline. */
   readonly latest: Duration[] = [];
-  /** The first lengths of timers that are no multiple of the tick. */
+  /** The first few timer durations that are not multiples of the tick. */
   readonly offTick = new Set<Duration>();
   readonly #parts: Parts<V>;
   readonly #bounds: Bounds;
@@ -23,18 +24,18 @@ export class Agenda<V extends Vocabulary> {
     this.#bounds = bounds;
   }
 
-  /** The order of events. The messages of a fifo link have one rank, and stay in the order in which they were sent. */
+  /** The sort key of an event. The messages on a FIFO link share a rank and stay in sending order. */
   #rank(event: number): number {
     const { events, kind, nodes } = this.#parts;
     return kind === "fifo" && events.link[event]! >= 0 ? events.link[event]! - nodes * nodes : event;
   }
 
-  /** Whether no equal message, or none of the same fifo link, comes before this one. */
+  /** Whether this entry is not preceded by an identical message or by another message on its FIFO link. */
   isFirst(index: number): boolean {
     return index === 0 || this.#rank(this.events[index - 1]!) !== this.#rank(this.events[index]!);
   }
 
-  /** After a pause, the timers of a node ring in the order in which they were due. */
+  /** Whether this timer may fire next. After a pause, a node's timers fire in the order in which they were due. */
   isNextTimer(index: number): boolean {
     const node = this.#parts.events.node[this.events[index]!]!;
     for (let other = 0; other < this.size; other++) {
@@ -49,7 +50,7 @@ export class Agenda<V extends Vocabulary> {
     return events.link[this.events[index]!]! < 0 && events.node[this.events[index]!] === node;
   }
 
-  /** Stops all timers of a node. */
+  /** Cancels all timers of a node. */
   silence(node: NodeId): void {
     for (let index = this.size - 1; index >= 0; index--)
       if (this.#isTimerOf(node, index)) this.#remove(index);
@@ -66,7 +67,7 @@ export class Agenda<V extends Vocabulary> {
     return this.size > before;
   }
 
-  /** Sets and stops the timers of a step, by a clock of this pace. Returns whether that changes anything. */
+  /** Sets and cancels the timers of a step on a clock with this pace. Returns whether anything changed. */
   setTimers({ timers }: StepResult, pace: number): boolean {
     let hasChanged = false;
     for (const { timer, after } of timers) {
@@ -103,7 +104,7 @@ export class Agenda<V extends Vocabulary> {
     this.latest[place] = latest;
   }
 
-  /** Where the first entry for this event is; -1 if there is none. */
+  /** The index of the first entry for this event; -1 if there is none. */
   #find(event: number): number {
     for (let index = 0; index < this.size; index++) if (this.events[index] === event) return index;
     return -1;
@@ -114,7 +115,7 @@ export class Agenda<V extends Vocabulary> {
     for (let at = index; at < this.size; at++) this.#copy(at + 1, at);
   }
 
-  /** Becomes the other agenda after this time, without the entry `gone`. */
+  /** Overwrites this agenda with `other` as it is after `wait` has elapsed, omitting the entry at index `consumed`. */
   follow(other: Agenda<V>, wait: Duration, gone: number): void {
     this.size = 0;
     for (let index = 0; index < other.size; index++) {
@@ -123,13 +124,13 @@ export class Agenda<V extends Vocabulary> {
       const latest = other.latest[index]! - wait;
       const earliest = other.earliest[index]! - wait;
       this.events[at] = other.events[index]!;
-      // How long a message has waited does not matter if it may wait for ever.
+      // The age of a message does not matter if its delay is unbounded.
       this.earliest[at] = latest === Infinity ? Math.max(0, earliest) : earliest;
       this.latest[at] = latest;
     }
   }
 
-  /** The next time after `wait` at which something can or must happen; infinite if there is none. */
+  /** The next time after `wait` at which an event becomes possible or reaches its deadline; Infinity if there is none. */
   turnAfter(wait: Duration): Time {
     let next = Infinity;
     for (let index = 0; index < this.size; index++) {
@@ -151,7 +152,7 @@ export class Agenda<V extends Vocabulary> {
     }
   }
 
-  /** Returns where it ends. The vector must have room for three numbers an entry. */
+  /** Encodes the agenda as three numbers per entry, and returns the end index. The vector must be large enough. */
   write(vector: Int32Array, from: number, numbers: Numbers): number {
     let at = from;
     for (let index = 0; index < this.size; index++) {

@@ -11,12 +11,12 @@ import {
 /** The {@link TimeBounds} of a model with all defaults filled in. */
 export interface Bounds {
   readonly tick: Duration;
-  /** The most that a clock goes wrong, in microseconds a second. */
+  /** The maximum clock drift, in microseconds per second. */
   readonly drift: number;
-  /** The longest is infinite if messages may take any time. */
+  /** `max` is Infinity if delays are unbounded. */
   readonly delay: { readonly min: Duration; readonly max: Duration };
   readonly pause: Duration;
-  /** Infinite if a run may go on for ever. */
+  /** Infinity if runs are unbounded. */
   readonly until: Time;
 }
 
@@ -25,17 +25,17 @@ export function boundsIn({ tick, drift = 0, delay = {}, pause = 0, until = Infin
   return { tick, drift: Math.round(drift * million), delay: { min, max }, pause, until };
 }
 
-/** How long a run of a protocol that looks at its clock lasts by default, in ticks. */
+/** The default length of a run, in ticks, for a protocol that reads its clock. */
 export const usualTicks = 50;
 
 const million = 1_000_000;
 
-/** Of a clock that is right: see {@link pacesOf}. */
+/** The pace of an exact clock; see {@link pacesOf}. */
 export const rightPace = million;
 
 /**
- * A pace is how many true microseconds a clock takes for a million of its own. These are the paces that clocks have in a run: all
- * are right, or each is as fast or as slow as the drift allows.
+ * The *pace* of a clock is the number of real microseconds in one of its seconds. Returns the assignments of paces that
+ * a search explores: all clocks exact, and every combination of fastest and slowest.
  */
 export function pacesOf(nodes: number, { drift }: Bounds): readonly (readonly number[])[] {
   const right = Array.from({ length: nodes }, () => million);
@@ -46,7 +46,7 @@ export function pacesOf(nodes: number, { drift }: Bounds): readonly (readonly nu
   return [right, ...wrong];
 }
 
-/** The paces that the clocks must have had in a run; by default all were right. */
+/** Infers the paces of the clocks from the clock readings in a script, preferring exact clocks. */
 export function pacesIn<V extends Vocabulary>(
   model: Model<V>,
   script: Script<V>,
@@ -60,9 +60,9 @@ export function pacesIn<V extends Vocabulary>(
   );
 }
 
-/** What a clock of this pace shows at this moment. */
+/** The reading of a clock with this pace at a real time. */
 export const shownAt = (at: Time, pace: number): Time => Math.floor((at * million) / pace);
 
-/** How long it truly takes until a clock of this pace has gone on by `duration`. */
+/** The real time that a clock with this pace needs to advance by `duration`. */
 export const trueLength = (duration: Duration, pace: number): Duration =>
   Math.ceil((duration * pace) / million);

@@ -20,33 +20,33 @@ import type { Change, Input, Moment, TimedTables } from "./timed-vector.ts";
 import { boundsIn, pacesOf, shownAt, usualTicks, type Bounds } from "./clocks.ts";
 
 /**
- * The states of a model with `time`, as ../reference/time.ts defines them, with ids.
+ * The state space of a model with `time`. It implements ../reference/time.ts on interned ids.
  *
- * A vector has the host of each node, the memories of the properties, the remaining requests and faults, the paces of the clocks
- * and the date, then the {@link Agenda}, which counts from now on. So a run in which nobody looks at a clock needs no date, and may
- * go on for ever in finitely many states. Waiting is no step of its own: a step waits first, and then something happens.
+ * A vector is `[hosts…, monitor state, budget, clock paces, absolute time, agenda…]`. The times in the {@link Agenda}
+ * are relative, so if nothing reads a clock, the absolute time is omitted and an infinite run needs only finitely many
+ * states. Waiting is not a step of its own: each step consists of a wait followed by an event.
  */
 export class TimedSpace<V extends Vocabulary> implements Space<ScriptAction<V>>, TimedTables<V> {
   readonly parts: Parts<V>;
-  /** Nobody asks what must happen at last. */
+  /** Only liveness checks need this, and they do not support `time`. */
   readonly isAtRest = false;
   readonly #model: Model<V>;
   readonly #bounds: Bounds;
   readonly #hasDates: boolean;
   readonly paces: readonly (readonly number[])[];
   readonly numbers = new Numbers();
-  /** Of the state that is being expanded, and of the one that follows. */
+  /** The agendas of the state being expanded and of its successor. */
   readonly #agenda: Agenda<V>;
   readonly #after: Agenda<V>;
   readonly #slots: ReturnType<typeof slotsAfter>;
-  /** Room for the state that is offered. */
+  /** The buffer for the successor. */
   #next = new Int32Array(64);
   readonly #head: Int32Array;
   readonly #hosts: Int32Array;
-  /** The step for which the protocol was asked last, for error reports. */
+  /** The step being computed, for error reports. */
   current: NumberedStep = { how: 0, what: 0 };
 
-  /** @param hasDates whether states at different times are different. Where a step looks at its clock, they must be. */
+  /** @param hasDates whether states include the absolute time, which is necessary if a step reads its clock. */
   constructor(model: Model<V>, hasDates: boolean, core?: Core) {
     const { listeners: _, ...rest } = model;
     const bounds = boundsIn(model.time!);
@@ -67,12 +67,12 @@ export class TimedSpace<V extends Vocabulary> implements Space<ScriptAction<V>>,
     return this.parts.bytes + this.numbers.bytes;
   }
 
-  /** Whether a step has looked at its clock, and states have no dates. */
+  /** Whether the model has read a clock although states omit the absolute time. */
   get isTooCoarse(): boolean {
     return !this.#hasDates && (this.parts.stepper.hasLooked || this.parts.rules.looksAtTime);
   }
 
-  /** What only this kind of space can tell. Its clocks go on, so a step may read them. */
+  /** The fields of the report that depend on the kind of space. Clocks advance here, so a step may read them. */
   report(): Pick<Report<V>, "until" | "offTick" | "deadMessages" | "readsClock"> {
     const { until } = this.#bounds;
     return {
@@ -87,7 +87,10 @@ export class TimedSpace<V extends Vocabulary> implements Space<ScriptAction<V>>,
     this.#start(this.paces.length === 1 ? 1 : 0, sink);
   }
 
-  /** All nodes start. @param paces which of the paces clocks have, from 1 on; 0 before that is chosen. */
+  /**
+   * Starts all nodes.
+   * @param paces the 1-based index of the clock paces, or 0 before they have been chosen.
+   */
   #start(paces: number, sink: Sink): void {
     const { base, memorySlot } = this.parts;
     const vector = new Int32Array(this.#slots.agenda);
@@ -132,7 +135,7 @@ export class TimedSpace<V extends Vocabulary> implements Space<ScriptAction<V>>,
     }
   }
 
-  /** Lets each message arrive and each timer ring that may do so now. Returns whether none of them must. */
+  /** Offers every delivery and timer that is due now. Returns whether time may advance further. */
   #takeDueEvents(moment: Moment): boolean {
     const { budgets, budgetSlot, events, hosts, kind } = this.parts;
     const { earliest, latest, size } = this.#agenda;
@@ -187,7 +190,7 @@ export class TimedSpace<V extends Vocabulary> implements Space<ScriptAction<V>>,
     }
   }
 
-  /** Gives a node an input: takes each outcome of its step whole, and cut short by a crash after each effect. */
+  /** Gives a node an input, and offers each outcome both completed and interrupted by a crash after each effect. */
   #give(moment: Moment, input: Input): void {
     const { budgets, events } = this.parts;
     const { code, event } = input;
@@ -229,7 +232,7 @@ export class TimedSpace<V extends Vocabulary> implements Space<ScriptAction<V>>,
     if (broken !== null) sink.broken(broken.property, broken.problem);
   }
 
-  /** Adds what the step sends and which timers it sets. Returns whether that changes anything. */
+  /** Adds a step's messages and timers to the successor's agenda. Returns whether anything changed. */
   #plan({ vector }: Moment, node: NodeId, result: StepResult): boolean {
     const hasSent = this.#after.addMessages(result);
     if (!this.parts.hosts.isUp[result.host]!) this.#after.silence(node);
@@ -238,12 +241,12 @@ export class TimedSpace<V extends Vocabulary> implements Space<ScriptAction<V>>,
     );
   }
 
-  /** Before the paces are chosen, clocks are right. */
+  /** Clocks are exact until the paces have been chosen. */
   #paceOf(vector: Int32Array, node: NodeId): number {
     return this.paces[Math.max(0, vector[this.#slots.paces]! - 1)]![node]!;
   }
 
-  /** Each outcome of what a host does at an event, with the time that its clock shows. */
+  /** The outcomes of an event at a host, at the current reading of its clock. */
   #ask(moment: Moment, code: number, event: number, host: number): readonly StepResult[] {
     const { events, steps } = this.parts;
     const { vector, date, wait } = moment;
@@ -280,7 +283,7 @@ export class TimedSpace<V extends Vocabulary> implements Space<ScriptAction<V>>,
     if (broken !== null) sink.broken(broken.property, broken.problem);
   }
 
-  /** The hosts of the nodes, until the next call. */
+  /** The host of each node. The array is reused by the next call. */
   hostsOf(vector: Int32Array): Int32Array {
     return copy(vector, this.#hosts, this.#hosts.length);
   }

@@ -1,4 +1,4 @@
-// How states and steps with time are written as ids, and read again.
+// The encoding of timed states and steps as integers.
 import {
   type Duration,
   type NodeId,
@@ -13,7 +13,7 @@ import type { NumberedStep, Sink } from "../engine/space.ts";
 import { actionOf, nextOutcome, outcomeOf } from "../engine/step-kind.ts";
 import { shownAt } from "./clocks.ts";
 
-/** Gives ids to numbers, counted from 0: times can be larger than what fits into a vector, and below 0. */
+/** Interns numbers, because times may be negative or too large for a vector. */
 export class Numbers {
   readonly #ids = new Map<number, number>();
   readonly #values: number[] = [];
@@ -35,16 +35,19 @@ export class Numbers {
   }
 }
 
-/** The step that chooses the paces of the clocks, before all others. No story tells it. */
+/** The kind of the initial pseudo-step that chooses the clock paces. It does not appear in scripts. */
 export const wind = 7;
 const codeBits = 12;
 const codeMask = 2 ** codeBits - 1;
 
-/** The code of a step with time. Above kind and crash stands the id of its wait, a whole number, with its outcome as a fraction. */
+/**
+ * The action code of a timed step. The low bits hold the kind and crash point. The high bits hold the id of a number
+ * whose integer part is the wait and whose fraction encodes the outcome.
+ */
 export const timedCode = (numbers: Numbers, code: number, wait: Duration): number =>
   (code & codeMask) | (numbers.id(wait + outcomeOf(code) / mostOutcomes) << codeBits);
 
-/** Where a state with time has more than one without: the paces of the clocks, the date, and the agenda. */
+/** The indices of the extra slots in a timed vector: the clock paces, the absolute time and the start of the agenda. */
 export const slotsAfter = (
   base: number,
 ): { readonly paces: number; readonly date: number; readonly agenda: number } => ({
@@ -53,12 +56,12 @@ export const slotsAfter = (
   agenda: base + 2,
 });
 
-/** A state that is being expanded, some time after it began. */
+/** The state being expanded, after waiting for `wait` from its absolute time `date`. */
 export interface Moment {
   readonly vector: Int32Array;
   readonly date: Time;
   readonly wait: Duration;
-  /** Receives the states that follow. */
+  /** Receives the successors. */
   readonly sink: Sink;
 }
 
@@ -67,9 +70,9 @@ export interface Input {
   /** One of `stepKind`. */
   readonly code: number;
   readonly event: number;
-  /** The entry of the agenda that it uses up; -1 for none. */
+  /** The index of the agenda entry that it consumes; -1 for none. */
   readonly gone: number;
-  /** The requests and faults that are left after it. */
+  /** The budget after it. */
   readonly budget: number;
 }
 
@@ -81,10 +84,10 @@ export interface Change {
   readonly memory?: number;
 }
 
-/** What the ids in a state with time mean. */
+/** The tables that give the ids in a timed state their meaning. */
 export interface TimedTables<V extends Vocabulary> {
   readonly parts: Parts<V>;
-  /** The possible paces of the clocks, by node. */
+  /** Each possible assignment of clock paces to nodes. */
   readonly paces: readonly (readonly number[])[];
   readonly numbers: Numbers;
 }
@@ -110,7 +113,7 @@ export function scriptOf<V extends Vocabulary>(
   });
 }
 
-/** A state as plain data. Without dates, it is always the beginning. */
+/** Decodes a timed state into plain data. If states omit the absolute time, `now` is 0. */
 export function viewOf<V extends Vocabulary>(
   { parts, numbers, ...tables }: TimedTables<V>,
   vector: Int32Array,

@@ -10,21 +10,21 @@ import { TimedSpace } from "../time/timed-space.ts";
 
 /** A violation at the current state, or after one of its steps. */
 export interface Wrong extends Pick<Violation<Vocabulary>, "kind" | "property" | "problem"> {
-  /** Null if the state itself is wrong. */
+  /** The violating step; null if the state itself is the violation. */
   readonly step: NumberedStep | null;
 }
 
 /**
- * The states of a model, one at a time.
+ * Steps through the states of a model one at a time, for random walks.
  *
- * Walks do without the reductions of a search: symmetry, listeners that are told last, dead messages left out. These
- * only save states, and a walk stores none. In a model with `time`, all clocks are right.
+ * Walks do not use the search's reductions (symmetry, postponed listeners, dead messages), because these only save
+ * states and a walk stores none. In a model with `time`, all clocks are exact.
  */
 export class Cursor<V extends Vocabulary> {
   readonly space: ProtocolSpace<V> | TimedSpace<V>;
   readonly start: Int32Array;
   readonly choices = new Choices();
-  /** What is wrong before the first step. */
+  /** A violation in the initial state, if there is one. */
   readonly wrongAtStart: Wrong | null;
   readonly #model: GuardedModel<V>;
   readonly #eventually: NonNullable<GuardedModel<V>["eventually"]>;
@@ -39,14 +39,14 @@ export class Cursor<V extends Vocabulary> {
           )
         : new TimedSpace<V>({ ...rest, time: { ...model.time, drift: 0 } }, true);
     this.#model = model;
-    // What must follow something else needs the history of the walk: that is left to the search.
+    // A property with `whenever` depends on the history of the walk, so it is left to the search.
     this.#eventually = (model.eventually ?? []).filter(({ whenever }) => whenever === undefined);
     this.space.begin(this.choices);
     this.start = this.choices.state(0);
     this.wrongAtStart = this.#broken(null);
   }
 
-  /** Finds all steps from a state, and the first violation among them. */
+  /** Fills {@link choices} with the successors of a state, and returns the first violation found. */
   look(state: Int32Array): Wrong | null {
     this.choices.clear();
     this.space.expand(state, state.length, this.choices);
@@ -71,7 +71,7 @@ export class Cursor<V extends Vocabulary> {
     return this.space.view(state);
   }
 
-  /** Steps of one shape differ only in the details of a message. */
+  /** A key shared by steps that differ only in the contents of a message of the same kind. */
   shape({ how, what }: NumberedStep): string {
     const { events } = this.space.parts;
     const link = how % cutShort === stepKind.crash ? -1 : events.link[what]!;
@@ -85,7 +85,7 @@ export class Cursor<V extends Vocabulary> {
     return this.space.script(steps);
   }
 
-  /** Does the work; a fault of the protocol's code gets the run that leads to it. */
+  /** Runs `work`, and attaches the run so far to any StepFault that it throws. */
   blaming<T>(steps: readonly NumberedStep[], work: () => T): T {
     try {
       return work();
@@ -96,21 +96,21 @@ export class Cursor<V extends Vocabulary> {
   }
 }
 
-/** A step that breaks a property. */
+/** A step that violates a property. */
 export interface BrokenBy {
   readonly step: NumberedStep;
   readonly property: string;
   readonly problem: string;
 }
 
-/** The states to which one step leads from the current one. */
+/** The successors of the current state. */
 export class Choices implements Sink {
   /** The vectors end to end; `starts` says where each begins. */
   #cells = new Int32Array(1 << 14);
   readonly #starts: number[] = [0];
   readonly #steps: NumberedStep[] = [];
   readonly #sightings: number[] = [];
-  /** Steps that change nothing, so they are no choice, but satisfy *sometimes* properties. */
+  /** No-op steps, which cannot be chosen but satisfy `sometimes` properties. */
   readonly idle: { readonly step: NumberedStep; readonly bits: number }[] = [];
   #lastIdle: NumberedStep | null = null;
   /** The first violation among them. */
@@ -137,7 +137,7 @@ export class Choices implements Sink {
     return this.#cells.slice(this.#starts[choice], this.#starts[choice + 1]);
   }
 
-  /** One id of the vector. */
+  /** One slot of a successor's vector. */
   idAt(choice: number, slot: number): number {
     return this.#cells[this.#starts[choice]! + slot]!;
   }
@@ -147,12 +147,12 @@ export class Choices implements Sink {
     return this.#sightings[choice]!;
   }
 
-  /** The choice that is this step, or -1. */
+  /** The index of this step, or -1. */
   find({ how, what }: NumberedStep): number {
     return this.#steps.findIndex((step) => step.how === how && step.what === what);
   }
 
-  /** The first choice of the same shape, or -1. */
+  /** The index of the first step with the same shape, or -1. */
   findAlike(step: NumberedStep, shape: (step: NumberedStep) => string): number {
     const sought = shape(step);
     return this.#steps.findIndex((other) => shape(other) === sought);

@@ -11,25 +11,25 @@ export interface WrongRun {
   readonly wrong: Wrong;
 }
 
-/** How many states the search among the steps of a run may see. */
+/** The state limit for the search among a run's own steps. */
 const mostStates = 20_000;
 
-/** A shorter run that breaks the same property; after an interruption, the shortest one found until then. */
+/** Shrinks a run while it still violates the same property. If interrupted, it returns the shortest run found so far. */
 export function shorten<V extends Vocabulary>(cursor: Cursor<V>, run: WrongRun): WrongRun {
   const shorter = withoutNeedless(cursor, run);
   return unlessInterrupted(() => amongItsSteps(cursor, shorter)) ?? shorter;
 }
 
 /**
- * Leaves out smaller and smaller parts of the run, as long as it still breaks the property (Zeller and Hildebrandt,
- * *Simplifying and Isolating Failure-Inducing Input*, 2002). What depended on a part is left out with it.
+ * Delta debugging (Zeller and Hildebrandt, *Simplifying and Isolating Failure-Inducing Input*, 2002): removes ever
+ * smaller parts of the run while it still violates the property. Steps that depended on a removed part are dropped too.
  */
 function withoutNeedless<V extends Vocabulary>(cursor: Cursor<V>, run: WrongRun): WrongRun {
   let shortest = run;
   for (let part = Math.ceil(run.steps.length / 2); part > 0;) {
     const { steps, wrong } = shortest;
     let shorter: WrongRun | null = null;
-    // From the end: what comes late depends on more.
+    // Start from the end, because fewer steps depend on late ones.
     for (let end = steps.length; end > 0 && shorter === null; end -= part) {
       const start = Math.max(0, end - part);
       const rest = steps.toSpliced(start, end - start);
@@ -43,7 +43,7 @@ function withoutNeedless<V extends Vocabulary>(cursor: Cursor<V>, run: WrongRun)
   return shortest;
 }
 
-/** Takes those of the steps that are possible, until the property is broken; null if it never is. */
+/** Replays those of the steps that are enabled, until the property is violated. Returns null if it never is. */
 function retrace<V extends Vocabulary>(
   cursor: Cursor<V>,
   steps: readonly NumberedStep[],
@@ -70,7 +70,7 @@ function retrace<V extends Vocabulary>(
   }
 }
 
-/** A shortest run that takes only steps of this one, in any order; null if there are too many to try. */
+/** A shortest violating run that uses only steps of this run, in any order; null if none is found within the limits. */
 function amongItsSteps<V extends Vocabulary>(cursor: Cursor<V>, { steps, wrong }: WrongRun): WrongRun | null {
   const among = new RestrictedSpace(cursor, steps, wrong.property);
   const search = new Search(
@@ -92,12 +92,12 @@ function amongItsSteps<V extends Vocabulary>(cursor: Cursor<V>, { steps, wrong }
   return last === null ? shorter : { ...shorter, steps: [...shorter.steps, last] };
 }
 
-/** The states that some of the steps lead to. */
+/** The state space restricted to a given set of steps. */
 class RestrictedSpace<V extends Vocabulary> implements Space<NumberedStep> {
   readonly #cursor: Cursor<V>;
   readonly #steps: ReadonlySet<string>;
   readonly #property: string;
-  /** What is wrong with the last expanded state, or with a step from it. */
+  /** The violation in the last expanded state or in a step from it. */
   wrong: Wrong | null = null;
 
   constructor(cursor: Cursor<V>, steps: readonly NumberedStep[], property: string) {

@@ -12,7 +12,7 @@ import { checkpoint } from "../interruption.ts";
 import { requireValid } from "../validate.ts";
 import { Cursor } from "./cursor.ts";
 
-/** How many runs to choose from, and where to end one that goes on for ever. */
+/** The number of runs to sample, and the maximum length of each. */
 const sample = 200;
 const longest = 60;
 
@@ -24,16 +24,13 @@ export interface TypicalRuns<V extends Vocabulary> {
   readonly steps: readonly StepCount[];
 }
 
-/** In how many runs a kind of step was taken: `message query`, `timer retry`, `crash`. */
+/** The number of runs that took a kind of step, such as `message query`, `timer retry` or `a crash`. */
 export interface StepCount {
   readonly kind: string;
   readonly runs: number;
 }
 
-/**
- * Draws runs in which each possible step is as likely as the others, and chooses some that differ: each shows most that
- * the ones before it did not show.
- */
+/** Samples runs with uniformly random steps, and greedily picks those that show the most kinds of step not shown before. */
 export function typicalRuns<V extends Vocabulary>(model: Model<V>, count: number, seed = 1): TypicalRuns<V> {
   requireValid(model, {});
   const cursor = new Cursor(guarded(model));
@@ -104,7 +101,7 @@ function kindOfEvent<V extends Vocabulary>(cursor: Cursor<V>, what: number): str
   }
 }
 
-/** What messages of one kind have in common: their text, or their `kind`. */
+/** The name by which messages are grouped: the message itself if it is a string, and otherwise its `kind`. */
 function nameOf(data: unknown): string {
   if (typeof data === "string") return `“${data}”`;
   const { kind } = Object(data) as { readonly kind?: unknown };

@@ -16,10 +16,10 @@ import { shorten, type WrongRun } from "./shorten.ts";
 import { cutShort, nextOutcome, stepKind } from "../engine/step-kind.ts";
 import type { Parts } from "../engine/parts.ts";
 
-/** A batch ends after this many walks, or when it has looked at this many states. */
+/** A batch ends after this many walks or this many generated states. */
 const mostWalks = 1_000;
 const mostStates = 1_000_000;
-/** The lengths at which a walk may give up. Most models come to rest earlier. */
+/** The length limits from which each walk draws one. Most models become quiescent earlier. */
 const lengths = [60, 250, 1_000];
 
 /** The results of a batch of walks. */
@@ -27,15 +27,15 @@ export interface WalkReport<V extends Vocabulary> extends WalkEffort {
   /** Short, but perhaps not the shortest. */
   readonly violation: Violation<V> | null;
   readonly sometimes: readonly (Sighting<V> & { readonly walks: number })[];
-  /** Why a property had nothing to judge, a sentence each. */
+  /** A sentence for each property that had nothing to check. */
   readonly gaps: readonly string[];
   readonly readsClock: boolean;
   readonly handlerCalls: number;
 }
 
 /**
- * Random walks through the states of a model, for models that are too large to search. The same model and seed give the
- * same walks. Walks of a batch learn from each other, so a batch is played again as a whole.
+ * One batch of random walks through a model that is too large to search. The same model and seed give the same walks.
+ * Each walk is steered by the earlier ones in its batch, so only a whole batch can be reproduced.
  */
 export class Walks<V extends Vocabulary> {
   readonly #model: GuardedModel<V>;
@@ -43,14 +43,14 @@ export class Walks<V extends Vocabulary> {
   readonly #random: Random;
   readonly #steering: Steering<V>;
   readonly #seed: number;
-  /** For each *sometimes* property, the number of walks in which it was seen, and the first of them. */
+  /** For each `sometimes` property, the number of walks that satisfied it, and its first witness. */
   readonly #sightings: number[];
   readonly #witnesses: (Script<V> | null)[];
   #violation: Violation<V> | null = null;
   #found: WalkEffort["found"] = null;
   #walks = 0;
   #steps = 0;
-  /** How many states it has looked at: those that it visited, and their neighbours. */
+  /** The number of states generated, which includes the successors that were not chosen. */
   #states = 0;
   #isInterrupted = false;
 
@@ -72,8 +72,7 @@ export class Walks<V extends Vocabulary> {
   }
 
   /**
-   * Takes so many more walks. Returns whether the batch goes on.
-   *
+   * Takes up to this many more walks. Returns whether the batch can continue.
    * @throws StepFault if the protocol's code breaks its contract.
    */
   advance(walks: number): boolean {
@@ -94,7 +93,7 @@ export class Walks<V extends Vocabulary> {
     return this.#walks;
   }
 
-  /** Whether a walk has broken a property. It is true while that walk is being shortened. */
+  /** Whether a walk has found a violation. It is already true while that walk is being shortened. */
   get hasFound(): boolean {
     return this.#found !== null;
   }
@@ -129,7 +128,7 @@ export class Walks<V extends Vocabulary> {
     };
   }
 
-  /** Walks from the start until something is wrong, nothing is left to do, or the walk is long enough. */
+  /** Walks from the initial state until it finds a violation, has no successor, or reaches its length limit. */
   #walk(): WrongRun | null {
     const cursor = this.#cursor;
     const { choices, wrongAtStart } = cursor;
@@ -189,19 +188,19 @@ export class Walks<V extends Vocabulary> {
   }
 }
 
-/** The fastest link of a walk is this many powers of ten faster than the slowest. */
+/** Link speeds span this many orders of magnitude. */
 const decades = 3;
-/** Not 0, because a walk may have no other way to go on. */
+/** The weight of a crash before `#crashesFrom`. It is not 0, because a walk may have no other step. */
 const earlyCrash = 1e-6;
 /** The speeds of links change this many times in a walk. */
 const changes = 3;
 
 /**
- * Chooses the next step of a walk at random, but not evenly. There are two ways, and each walk draws one or both:
+ * Picks the next step of a walk with a biased random choice. Each walk uses one or both of two heuristics:
  *
- * - *Rare conditions first*: a step that brings a node into a condition seldom seen in earlier walks is more likely.
- * - *Slow and fast links*: each link gets a speed of its own, so some messages wait for very long. This is in the manner
- *   of Burckhardt and others, *A Randomized Scheduler with Probabilistic Guarantees of Finding Bugs* (2010).
+ * - *Rare states first*: a step is more likely if it takes a node to a state that earlier walks seldom visited.
+ * - *Slow and fast links*: each link gets a random speed, so that some messages are delayed for a long time. This
+ *   follows Burckhardt and others, *A Randomized Scheduler with Probabilistic Guarantees of Finding Bugs* (2010).
  */
 class Steering<V extends Vocabulary> {
   readonly #parts: Parts<V>;
@@ -212,7 +211,7 @@ class Steering<V extends Vocabulary> {
   #prefersRare = false;
   #speeds: number[] | null = null;
   #changesAt: readonly number[] = [];
-  /** Before this step of the walk, nothing crashes: else crashes would come early in most walks. */
+  /** Crashes are unlikely before this step, because otherwise most walks would use them up early. */
   #crashesFrom = 0;
   /** The length of the longest walk so far. */
   #longest = 0;
@@ -222,7 +221,7 @@ class Steering<V extends Vocabulary> {
     this.#random = random;
   }
 
-  /** Draws the ways of the next walk. */
+  /** Draws the heuristics for the next walk. */
   begin(): void {
     const random = this.#random;
     this.#crashesFrom = random.integer(0, this.#longest);
@@ -235,7 +234,10 @@ class Steering<V extends Vocabulary> {
     this.#changesAt = Array.from({ length: changes }, () => random.integer(0, this.#longest));
   }
 
-  /** The number of the chosen step. @param taken how many steps the walk has taken. */
+  /**
+   * Returns the index of the chosen step.
+   * @param taken the length of the walk so far.
+   */
   choose(choices: Choices, taken: number): number {
     this.#longest = Math.max(this.#longest, taken);
     if (this.#speeds !== null && this.#changesAt.includes(taken)) {
@@ -267,7 +269,7 @@ class Steering<V extends Vocabulary> {
     return weight * this.#speeds[link >= 0 ? link : nodes * nodes + actor]!;
   }
 
-  /** The host that the node becomes. */
+  /** The node's host after the step. */
   #hostAfter(choices: Choices, choice: number, node: number): number {
     return this.#parts.locals.host(choices.idAt(choice, node));
   }

@@ -27,7 +27,7 @@ export interface Repetition {
   readonly isAsked: boolean;
 }
 
-/** Enough nodes are up and connected, but nothing is decided. */
+/** Explains a run in which enough nodes are up and connected, but nothing is decided (a livelock). */
 export function explainRepetition(
   outlook: Outlook,
   names: readonly string[],

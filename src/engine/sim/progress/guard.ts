@@ -18,27 +18,27 @@ export interface Progress<V extends Vocabulary> {
   readonly cluster: Cluster<V>;
   readonly names: readonly string[];
   readonly untilTime: Time;
-  /** Null if the set-up does not set it. */
+  /** Null if the setup has no step limit. */
   readonly untilSteps: number | null;
   /** Whether there are faults that could stop all progress. */
   isInTrouble(): boolean;
   needs(): readonly Participation[] | null;
   /** All pending events, in any order. */
   pending(): readonly Pending<V>[];
-  /** The rest of the schedule; null if it is generated and `mayLookAhead` is false. */
+  /** The rest of the schedule; null if it comes from a generator and `mayLookAhead` is false. */
   schedule(mayLookAhead: boolean): readonly Scheduled<V>[] | null;
   outlook(ahead: readonly Scheduled<V>["action"][]): Outlook;
   readonly latency: TrialStart<V>["latency"];
 }
 
-/** The step limit if the set-up has none. */
+/** The step limit if the setup has none. */
 export const usualStepLimit = 1_000_000;
 
 /**
  * Ends a run in which nothing more can be decided. It checks only after many steps without a decision, fault or
- * request, and then at growing intervals.
+ * request, and then at doubling intervals.
  *
- * To be sure, it first simulates the best case in a {@link TrialRun}: only if that decides nothing does the run end.
+ * Before it ends a run, it simulates the best case in a {@link TrialRun} and confirms that even that decides nothing.
  */
 export class ProgressGuard<V extends Vocabulary> {
   /** The step at which to check next. */
@@ -54,7 +54,7 @@ export class ProgressGuard<V extends Vocabulary> {
     this.next = this.#first;
   }
 
-  /** The run when it began to repeat itself; null to report the whole run. */
+  /** The state of the run when it stopped making progress; null if the whole run should be reported. */
   get snapshot(): Snapshot<V> | null {
     return this.#explanation === null ? null : this.#snapshot;
   }
@@ -127,7 +127,7 @@ export class ProgressGuard<V extends Vocabulary> {
       : explainShortage(shortage, outlook, names, hasDecided);
   }
 
-  /** After how many steps without progress to end the run: more if the set-up has a limit of its own. */
+  /** The number of steps without progress after which to end the run. It is higher if the setup has its own limit. */
   #patience(shortage: Shortage | null): number {
     const { cluster, untilTime, untilSteps } = this.#run;
     const isBounded = untilTime < Infinity || untilSteps !== null;
@@ -149,7 +149,7 @@ export class ProgressGuard<V extends Vocabulary> {
     return needs === null ? null : shortageOf(needs, everybody, outlook);
   }
 
-  /** The pace of a trial run that decided nothing; null if some trial run decided something or might have. */
+  /** The timing statistics of a trial run that decided nothing; null if any trial decided something or might have. */
   #trialPace(
     pending: readonly Pending<V>[],
     rest: readonly Scheduled<V>[],
@@ -174,11 +174,11 @@ export class ProgressGuard<V extends Vocabulary> {
   }
 }
 
-/** In steps without a decision, fault or request. */
+/** Thresholds, in steps without a decision, fault or request. */
 const patience = {
-  /** While the schedule has entries left. */
+  /** The wait while the schedule still has entries. */
   scheduled: 400,
-  /** Before a generated schedule is read ahead. */
+  /** The wait before reading ahead in a generated schedule. */
   generated: 400,
   repeating: 1_000,
   bounded: 10_000,

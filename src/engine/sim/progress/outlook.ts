@@ -10,9 +10,9 @@ import type { Partitions, Transport } from "../transport.ts";
 
 type Fault = NodeFault | NetworkFault;
 
-/** Which nodes and links will work again. Faults that will end are not counted. */
+/** The long-term reachability of nodes and links, ignoring faults that will be repaired. */
 export interface Outlook {
-  /** Nodes that are down for good, and why. */
+  /** The nodes that are permanently crashed or paused. */
   readonly absent: ReadonlyMap<NodeId, "crashed" | "paused">;
   /** Whether a message can get from one node to the other, now or later. */
   readonly connects: (from: NodeId, to: NodeId) => boolean;
@@ -44,7 +44,7 @@ export function outlookFor<V extends Vocabulary>(
     absent.set(node, isUp ? "paused" : "crashed");
   }
   const lasting = partitions.without(changing);
-  /** By pair: 0 not asked yet, 1 connected, 2 not. */
+  /** A cache by pair of nodes: 0 for unknown, 1 for connected and 2 for disconnected. */
   const known = new Uint8Array(hosts.length ** 2);
   const obstacle = (from: NodeId, to: NodeId): Obstacle | null => {
     if (from === to) return null;
@@ -64,18 +64,17 @@ export function outlookFor<V extends Vocabulary>(
   };
 }
 
-/** A quorum or node that is missing for good. */
+/** A required quorum or node that is permanently unavailable. */
 export interface Shortage {
   readonly need: Participation;
-  /** The nodes that are left: alive, or the largest group that can communicate. */
+  /** The remaining nodes: those that are up, or the largest group that can communicate. */
   readonly left: readonly NodeId[];
   readonly because: "absent" | "apart";
 }
 
 /**
- * What is missing for good; null if some node can exchange messages with enough others for every need.
- *
- * All needs must be met around one node, because quorums that cannot communicate are useless.
+ * Finds a requirement that can never be met again. Returns null if some node can exchange messages with enough others
+ * for every requirement. The same node must reach all of them, because quorums that cannot communicate are useless.
  */
 export function shortageOf(
   needs: readonly Participation[],

@@ -29,7 +29,7 @@ export interface TrialStart<V extends Vocabulary> {
 }
 
 /**
- * How a trial run chooses latencies and timers within the bounds of the set-up. A favourite node gets the fastest
+ * How a trial run picks latencies and timeouts within the setup's bounds. The `favourite` node gets the fastest
  * messages.
  */
 export interface Timing {
@@ -37,13 +37,13 @@ export interface Timing {
   readonly timers: "short" | "long" | "drawn";
 }
 
-/** How long nodes wait, compared with how long messages take. */
+/** The timeouts of a trial run, compared with its latencies. */
 export interface Pace {
   /** The longest timer. */
   readonly longestWait: Duration;
   /** The fastest round trip. */
   readonly roundTrip: Duration;
-  /** Whether timers or choices are random: then one node may get far enough ahead of the others at some time. */
+  /** Whether timeouts or choices are random, so that one node may eventually get far enough ahead of the others. */
   readonly isRandom: boolean;
 }
 
@@ -56,8 +56,8 @@ export function isTooSlow({ roundTrip, longestWait }: Pace): boolean {
 }
 
 /**
- * Simulates the best case from here: no avoidable loss, nodes that will restart are up, and clients ask at once. The
- * real run is not affected, because steps are pure.
+ * Simulates the best case from the current state: no avoidable loss, all recovering nodes up, and all client requests
+ * submitted at once. It works on copies, so the real run is not affected.
  */
 export class TrialRun<V extends Vocabulary> {
   readonly #start: TrialStart<V>;
@@ -87,8 +87,9 @@ export class TrialRun<V extends Vocabulary> {
   }
 
   /**
-   * Null if something is decided or a property breaks, or if it takes more than `most` steps until all that is pending
-   * has happened. Messages in flight arrive at once and do not count.
+   * Runs for at least `steps` steps and returns the timing statistics. Returns null if something is decided, a property
+   * is violated, or the events pending at the start take more than `max` steps. Messages already in flight arrive at
+   * once and do not count.
    */
   run(steps: number, most: number): Pace | null {
     this.#prepare();

@@ -1,5 +1,5 @@
 import { startEtcd } from "../../src/programs/cluster/etcd/cluster.ts";
-import { startOwnCluster } from "../../src/programs/cluster/own-cluster.ts";
+import { startProtocolCluster } from "../../src/programs/cluster/protocol-cluster.ts";
 import { median } from "../measure.ts";
 import { EtcdClient } from "./etcd-client.ts";
 import { children, processorTime } from "./processor-time.ts";
@@ -65,7 +65,7 @@ async function work({ put, processes }: Candidate, clients: number): Promise<Wor
 
 async function startOurs(): Promise<Candidate> {
   const others = children();
-  const target = await startOwnCluster({
+  const target = await startProtocolCluster({
     nodes: 3,
     seed: 1,
     source: { kind: "course" },
@@ -75,7 +75,11 @@ async function startOurs(): Promise<Candidate> {
   return {
     async put(client, value) {
       const command = { kind: "put", key: `ward ${client}`, value };
-      const reply = await target.ask(target.busiest(), { client, sequence: sequence++, command }, 10_000);
+      const reply = await target.ask(
+        target.presumedLeader(),
+        { client, sequence: sequence++, command },
+        10_000,
+      );
       return typeof reply === "object";
     },
     processes: children().filter((id) => !others.includes(id)),
@@ -89,7 +93,7 @@ async function startTheirs(): Promise<Candidate> {
   const target = await startEtcd({ nodes: 3, reads: "linearizable", nemesis: [], signal });
   const members = target.clientPorts.map((port) => new EtcdClient(port));
   return {
-    put: (client, value) => members[target.busiest()]!.put(`ward ${client}`, value),
+    put: (client, value) => members[target.presumedLeader()]!.put(`ward ${client}`, value),
     processes: children().filter((id) => !others.includes(id)),
     async end() {
       for (const member of members) member.close();

@@ -47,7 +47,7 @@ const exceptions: Readonly<Record<string, readonly string[]>> = {
   "They read only what the operating system, or the same run of the program, has written.": [
     "notebook/kernel/ipc.ts",
     "programs/cluster/node/journal.ts",
-    "programs/cluster/warden.ts",
+    "programs/cluster/watchdog.ts",
     "programs/grader/isolation.ts",
     "programs/grader/linux/child.ts",
     "programs/grader/linux/spawner-process.ts",

@@ -4,7 +4,7 @@ import { InvalidArgumentError } from "commander";
 import { classSeedFromText } from "../grader/class/seeds.ts";
 
 /** Parses an option's value as a non-negative integer. */
-export function toCount(text: string): number {
+export function parseCount(text: string): number {
   const count = Number(text);
   if (!/^\d+$/.test(text) || !Number.isSafeInteger(count)) {
     throw new InvalidArgumentError("Expected a whole number, for example 3.");
@@ -13,15 +13,15 @@ export function toCount(text: string): number {
 }
 
 /** Parses an option's value as a positive integer. */
-export function toPositive(text: string): number {
-  const count = toCount(text);
+export function parsePositive(text: string): number {
+  const count = parseCount(text);
   if (count < 1) throw new InvalidArgumentError("Expected a whole number of at least 1, for example 3.");
   return count;
 }
 
 /** Parses a number of threads or processes. */
-export function toJobs(text: string): number {
-  const jobs = toCount(text);
+export function parseJobs(text: string): number {
+  const jobs = parseCount(text);
   if (jobs < 1 || jobs > 1_024) throw new InvalidArgumentError("Expected a number from 1 to 1024.");
   return jobs;
 }
@@ -32,7 +32,7 @@ export interface Shard {
   readonly count: number;
 }
 
-export function toShard(text: string): Shard {
+export function parseShard(text: string): Shard {
   const [, index, count] = /^(\d+)\/(\d+)$/.exec(text) ?? [];
   if (index === undefined || count === undefined || Number(count) === 0) {
     throw new InvalidArgumentError(
@@ -47,7 +47,7 @@ export function toShard(text: string): Shard {
 }
 
 /** Reads the value of `--port`. */
-export function toPort(text: string): number {
+export function parsePort(text: string): number {
   const port = Number(text);
   if (text.trim() === "" || !Number.isInteger(port) || port < 0 || port > 65_535) {
     throw new InvalidArgumentError("Expected a port number from 0 to 65535.");
@@ -74,7 +74,7 @@ async function matchesOf(pattern: string): Promise<readonly string[]> {
 }
 
 /** Parses a seed: an integer, or a string such as a CI secret, from which a seed is derived that does not reveal it. */
-export function toSeed(text: string): number {
+export function parseSeed(text: string): number {
   const seed = Number(text);
   if (/^-?\d+$/.test(text) && Number.isSafeInteger(seed)) return seed;
   if (!/\p{L}/u.test(text) || !Number.isNaN(seed))
@@ -85,7 +85,7 @@ export function toSeed(text: string): number {
 }
 
 /** Parses a positive number, such as a number of seconds. */
-export function toAmount(text: string): number {
+export function parseAmount(text: string): number {
   const amount = Number(text);
   if (!(amount > 0 && amount < Infinity))
     throw new InvalidArgumentError("Expected a number greater than 0, for example 60.");

@@ -1,7 +1,7 @@
 import { InvalidArgumentError, Option, type Command } from "commander";
-import { faultKinds, usualFaults, type FaultKind, readKinds, systemNames } from "../cluster/names.ts";
-import { toCount, toPositive } from "./arguments.ts";
-import type { ClusterFlags } from "./cluster/setting.ts";
+import { faultKinds, defaultFaults, type FaultKind, readKinds, systemNames } from "../cluster/names.ts";
+import { parseCount, parsePositive } from "./arguments.ts";
+import type { ClusterFlags } from "./cluster/config.ts";
 import { clusterExitCode } from "./exit-codes.ts";
 
 /** Declares `paxoslab cluster`, which runs protocols as real processes. */
@@ -32,39 +32,39 @@ export function addClusterCommand(program: Command): void {
     .option(
       "--nodes <n>",
       "number of nodes (default: 5, or the number of servers in the protocol file)",
-      toPositive,
+      parsePositive,
     )
     .addOption(
       new Option("--for <time>", "how long to inject faults, such as 30s or 2m")
-        .argParser(toMilliseconds)
+        .argParser(parseDuration)
         .default(60_000, "60s"),
     )
     .option(
       "--nemesis <faults>",
-      `the faults to inject: none, or any of ${faultKinds.join(",")} (default: ${usualFaults.join(",")})`,
-      toFaults,
+      `the faults to inject: none, or any of ${faultKinds.join(",")} (default: ${defaultFaults.join(",")})`,
+      parseFaults,
     )
-    .option("--seed <n>", "random seed for the faults and the commands", toCount, 1)
-    .option("--clients <n>", "number of clients", toPositive, 10)
-    .option("--rate <n>", "maximum commands per second, across all clients", toPositive, 1_000)
+    .option("--seed <n>", "random seed for the faults and the commands", parseCount, 1)
+    .option("--clients <n>", "number of clients", parsePositive, 10)
+    .option("--rate <n>", "maximum commands per second, across all clients", parsePositive, 1_000)
     .option("--html <file>", "write the timeline as an HTML page")
     .option("--history <file>", "write the history of calls, for `paxoslab history`")
     .addHelpText("after", clusterExitCode.inHelp)
-    .action(async (what: string | undefined, flags: ClusterFlags) => {
+    .action(async (protocolPath: string | undefined, flags: ClusterFlags) => {
       const { runCluster } = await import("./cluster/run.ts");
-      process.exitCode = await runCluster(what, flags);
+      process.exitCode = await runCluster(protocolPath, flags);
     });
   command
     .command("maelstrom")
     .description("act as one node in Maelstrom's lin-kv workload, on standard input and output")
     .argument("[what]", "a protocol file or a folder of solutions, as for `paxoslab cluster run`")
-    .action(async (what: string | undefined) => {
+    .action(async (protocolPath: string | undefined) => {
       const { runMaelstromNode } = await import("./cluster/maelstrom.ts");
-      await runMaelstromNode(what);
+      await runMaelstromNode(protocolPath);
     });
 }
 
-function toMilliseconds(text: string): number {
+function parseDuration(text: string): number {
   const [, amount, unit = "s"] = /^(\d+(?:\.\d+)?)\s*(ms|s|m|min)?$/.exec(text) ?? [];
   const span = Number(amount) * { ms: 1, s: 1_000, m: 60_000, min: 60_000 }[unit as "ms"];
   if (!(span >= 100 && span <= 86_400_000)) {
@@ -73,13 +73,13 @@ function toMilliseconds(text: string): number {
   return span;
 }
 
-function toFaults(text: string): readonly FaultKind[] {
+function parseFaults(text: string): readonly FaultKind[] {
   if (text === "none") return [];
   const names = text.split(",").map((name) => name.trim());
-  const stranger = names.find((name) => !(faultKinds as readonly string[]).includes(name));
-  if (stranger !== undefined) {
+  const unknown = names.find((name) => !(faultKinds as readonly string[]).includes(name));
+  if (unknown !== undefined) {
     throw new InvalidArgumentError(
-      `Unknown fault "${stranger}". Use none, or any of ${faultKinds.join(",")}.`,
+      `Unknown fault "${unknown}". Use none, or any of ${faultKinds.join(",")}.`,
     );
   }
   return [...new Set(names as FaultKind[])];

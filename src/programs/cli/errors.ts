@@ -11,14 +11,14 @@ export class CliError extends Error {
   override readonly name = "CliError";
   readonly exitCode: number;
 
-  constructor(sentence: string, code: number, options?: ErrorOptions) {
-    super(sentence, options);
+  constructor(message: string, code: number, options?: ErrorOptions) {
+    super(message, options);
     this.exitCode = code;
   }
 }
 
 /** An error for invalid arguments or options. */
-export const badUsage = (sentence: string): CliError => new CliError(sentence, exitCode.badUsage);
+export const badUsage = (message: string): CliError => new CliError(message, exitCode.badUsage);
 
 /** Fails early for commands that delegate to another process, which would otherwise die with a stack trace. */
 export function requireCompleteInstallation(): void {
@@ -27,7 +27,7 @@ export function requireCompleteInstallation(): void {
 }
 
 /** The exit code that most commands use for an unreadable file. The others convert a LimitError themselves. */
-const fileBeyondLimit = 3;
+const unreadableFileExitCode = 3;
 
 /**
  * Reports an error on standard error and returns the exit code. An unexpected error is a bug, unless the installation is
@@ -38,7 +38,7 @@ export function report(error: unknown): number {
     process.stderr.write(`paxoslab: ${error.message}\n`);
     return error.exitCode;
   }
-  if (error instanceof LimitError) return report(new CliError(error.message, fileBeyondLimit));
+  if (error instanceof LimitError) return report(new CliError(error.message, unreadableFileExitCode));
   if (error instanceof CommanderError) {
     // Commander has already printed its error, the help or the version.
     return error.exitCode === 0 ? exitCode.ok : exitCode.badUsage;
@@ -53,25 +53,25 @@ export function report(error: unknown): number {
 }
 
 /** Describes why a file cannot be read or written, as a clause to follow a colon. */
-export function fileTrouble(error: unknown): string {
+export function describeFileError(error: unknown): string {
   if (error instanceof LimitError) return error.reason;
   const { code, message, syscall } = error as NodeJS.ErrnoException;
   // This happens under `/proc` and similar file systems, and for a missing drive on Windows.
   if (code === "ENOENT" && syscall === "mkdir") return "a folder cannot be created there";
-  const words = code !== undefined && Object.hasOwn(reasonsByCode, code) ? reasonsByCode[code] : undefined;
-  return words ?? message;
+  const reason = code !== undefined && Object.hasOwn(reasonsByCode, code) ? reasonsByCode[code] : undefined;
+  return reason ?? message;
 }
 
 export function cannotBeRead(path: string, error: unknown, exitCode: number): CliError {
   const isMissing = (error as NodeJS.ErrnoException).code === "ENOENT";
   const message = isMissing
     ? notFoundMessage("File", path)
-    : `${path} cannot be read: ${fileTrouble(error)}.`;
+    : `${path} cannot be read: ${describeFileError(error)}.`;
   return new CliError(message, exitCode, { cause: error });
 }
 
 export const cannotBeWritten = (path: string, error: unknown, exitCode: number): CliError =>
-  new CliError(`${path} cannot be written: ${fileTrouble(error)}.`, exitCode, { cause: error });
+  new CliError(`${path} cannot be written: ${describeFileError(error)}.`, exitCode, { cause: error });
 
 const reasonsByCode: Readonly<Record<string, string>> = {
   ENOENT: "no such file or folder",

@@ -1,8 +1,8 @@
 import { InvalidArgumentError, Option, type Command } from "commander";
-import { toCount, toJobs, toShard } from "./arguments.ts";
+import { parseCount, parseJobs, parseShard } from "./arguments.ts";
 import { experimentExitCode } from "./exit-codes.ts";
 import type { OutputFlags } from "./experiment/output.ts";
-import type { TypedPrecision } from "./experiment/precise.ts";
+import type { PrecisionOption } from "./experiment/precise.ts";
 import type { ExperimentFlags } from "./experiment/run.ts";
 
 /** Declares `paxoslab experiment`, which runs parameter sweeps in the simulator on all processors. */
@@ -14,28 +14,28 @@ export function addExperimentCommand(program: Command): void {
       "[what]",
       "the name of a built-in experiment, or your own *.ts file; omit it to list the built-in experiments",
     )
-    .option("--set <k=v,…>", "override the values of a parameter (repeatable)", toSetting)
-    .option("--seeds <n>", "number of seeds at each point of the grid", toCount)
-    .option("--first-seed <n>", "the first seed (default: 1)", toCount)
+    .option("--set <k=v,…>", "override the values of a parameter (repeatable)", parseSetting)
+    .option("--seeds <n>", "number of seeds at each point of the grid", parseCount)
+    .option("--first-seed <n>", "the first seed (default: 1)", parseCount)
     .option(
       "--compare <k=A,B>",
       "compare two values of a parameter in paired runs, with confidence intervals for difference and ratio",
-      toSetting,
+      parseSetting,
     )
     .option("--baseline <file>", "compare in paired runs with an earlier JSON result written by --out")
     .option(
       "--precision <p>",
       "add runs until the main measure is known to ± p: 5%, 0.5 (in its unit), or time=5% for another measure",
-      toPrecision,
+      parsePrecision,
     )
-    .option("--jobs <n>", "number of threads (default: one per processor)", toJobs)
-    .option("--shard <i/n>", "run only shard i of n, numbered from 0", toShard)
+    .option("--jobs <n>", "number of threads (default: one per processor)", parseJobs)
+    .option("--shard <i/n>", "run only shard i of n, numbered from 0", parseShard)
     .option("--cache <dir>", "the folder in which results are cached, so that no run is repeated")
     .option("--no-cache", "neither read nor write the cache")
     .addHelpText("after", helpText + experimentExitCode.inHelp)
-    .action(async (what: string | undefined, flags: ExperimentFlags) => {
+    .action(async (nameOrPath: string | undefined, flags: ExperimentFlags) => {
       const { runExperiment } = await import("./experiment/run.ts");
-      process.exitCode = await runExperiment(what, flags);
+      process.exitCode = await runExperiment(nameOrPath, flags);
     });
   addOutputOptions(command);
   const merge = command
@@ -58,7 +58,7 @@ function addOutputOptions(command: Command): void {
 }
 
 /** Parses `name=v1,v2` and adds it to the values from earlier occurrences of the option. */
-function toSetting(
+function parseSetting(
   text: string,
   before: Readonly<Record<string, readonly string[]>> = {},
 ): Readonly<Record<string, readonly string[]>> {
@@ -74,7 +74,7 @@ function toSetting(
   return { ...before, [name]: values.split(",") };
 }
 
-function toPrecision(text: string): TypedPrecision {
+function parsePrecision(text: string): PrecisionOption {
   const [, measure, number, percent] = /^(?:([^=]+)=)?(\d+(?:\.\d+)?)\s*(%?)$/.exec(text) ?? [];
   const margin = Number(number);
   if (!(margin > 0)) {

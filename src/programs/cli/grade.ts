@@ -1,6 +1,6 @@
 import { Option, type Command } from "commander";
 import { formats } from "../grader/reports/formats.ts";
-import { toJobs, toSeed, toShard, expandPatterns } from "./arguments.ts";
+import { parseJobs, parseSeed, parseShard, expandPatterns } from "./arguments.ts";
 import { badUsage } from "./errors.ts";
 import { gradeExitCode, semesterInitExitCode } from "./exit-codes.ts";
 import type { GradeFlags } from "./grade/deliver.ts";
@@ -23,13 +23,17 @@ export function addGradeCommand(program: Command): void {
     .option(
       "--seed <number or text>",
       "the class's seed, from which each student's test inputs are derived (default: a random seed, recorded in the report)",
-      toSeed,
+      parseSeed,
     )
-    .option("--jobs <n>", "number of submissions to grade in parallel (default: one per processor)", toJobs)
+    .option(
+      "--jobs <n>",
+      "number of submissions to grade in parallel (default: one per processor)",
+      parseJobs,
+    )
     .option(
       "--shard <i/n>",
       "grade only shard i of n, numbered from 0; give every shard the same --seed, and merge their JSON reports with --from",
-      toShard,
+      parseShard,
     )
     .addOption(new Option("--format <name>", "report format").choices(formats).default("markdown"))
     .option(
@@ -103,7 +107,7 @@ export function addSemesterCommands(program: Command): void {
     .option(
       "--seed <number or text>",
       "the class's seed, from which the test inputs are derived (default: the previous run's seed, or a random one)",
-      toSeed,
+      parseSeed,
     )
     .option("--allow-weak-isolation", weakIsolation)
     .action(async (name: string, flags: SemesterFlags) => {

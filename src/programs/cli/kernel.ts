@@ -91,13 +91,13 @@ function targetOf({ prefix }: TargetOptions): InstallTarget {
 }
 
 /** Converts a file system error into a CliError. */
-async function withWriteErrors<T>(what: string, task: () => Promise<T>): Promise<T> {
+async function withWriteErrors<T>(verb: string, task: () => Promise<T>): Promise<T> {
   try {
     return await task();
   } catch (cause) {
     const { code, path } = cause as NodeJS.ErrnoException;
     if (code === undefined || path === undefined) throw cause;
-    const sentence = `Cannot ${what} the kernel: ${path} cannot be written (${code}). Choose another folder with --prefix.`;
-    throw new CliError(sentence, cannotWrite, { cause });
+    const message = `Cannot ${verb} the kernel: ${path} cannot be written (${code}). Choose another folder with --prefix.`;
+    throw new CliError(message, cannotWrite, { cause });
   }
 }

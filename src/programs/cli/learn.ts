@@ -42,9 +42,9 @@ export function addCheckCommand(program: Command): void {
     .option("--work <folder>", "your work folder, as for paxoslab lab", useWork)
     .option("--course <file>", "a course file that adds exercises, as for paxoslab grade")
     .addHelpText("after", helpText + checkExitCode.inHelp)
-    .action(async (what: string, flags: CheckFlags) => {
+    .action(async (exerciseOrFile: string, flags: CheckFlags) => {
       const { checkOnce } = await import("./learn/check.ts");
-      process.exitCode = await checkOnce(what, flags);
+      process.exitCode = await checkOnce(exerciseOrFile, flags);
     });
 }
 

@@ -1,9 +1,9 @@
 import { Command, Help } from "commander";
 import { version } from "../../notebook/runtime/index.ts";
 import type { Requirement } from "../grader/index.ts";
-import { toAmount, toPort } from "./arguments.ts";
+import { parseAmount, parsePort } from "./arguments.ts";
 import { addClusterCommand } from "./cluster.ts";
-import { report, fileTrouble } from "./errors.ts";
+import { report, describeFileError } from "./errors.ts";
 import { doctorExitCode, siteExitCode, newExitCode, historyExitCode, workExitCode } from "./exit-codes.ts";
 import { addExperimentCommand } from "./experiment.ts";
 import { addGradeCommand, addSemesterCommands } from "./grade.ts";
@@ -96,7 +96,7 @@ function watchStandardOutput(): void {
     // The reader, such as `head`, has closed the pipe. Windows reports EOF.
     if (error.code === "EPIPE" || error.code === "EOF" || isReported) return;
     isReported = true;
-    process.stderr.write(`paxoslab: standard output cannot be written: ${fileTrouble(error)}.\n`);
+    process.stderr.write(`paxoslab: standard output cannot be written: ${describeFileError(error)}.\n`);
     // The command sets its own exit code later.
     process.once("exit", () => (process.exitCode ||= outputFailed));
   });
@@ -227,7 +227,7 @@ function addHistoryCommand(program: Command): void {
     .option(
       "--max-seconds <s>",
       "time limit of the search, in seconds (default: a limit of 5 million steps)",
-      toAmount,
+      parseAmount,
     )
     .option("--html <file>", "draw the minimal counterexample as an HTML page")
     .addHelpText("after", historyExitCode.inHelp)
@@ -245,7 +245,7 @@ function addLabCommand(program: Command): void {
     .option(
       "--port <number>",
       "port to listen on, or 0 for any free port (default: the previous port, 8227, or the next free one)",
-      toPort,
+      parsePort,
     )
     .option("--host <address>", "address to listen on", "127.0.0.1")
     .option("--new-token", "invalidate the links printed by earlier starts")

@@ -21,7 +21,7 @@ export function addRunCommand(program: Command): void {
     .addOption(new Option("--in-place", "write the outputs into the notebooks themselves").conflicts("out"))
     .option("--html", "write a self-contained HTML page beside each executed notebook")
     .option("--facts", "also check the fact comments in Markdown cells (see docs/kernel.md)")
-    .option("--timeout <seconds>", "time limit for each cell (default: none)", toSeconds)
+    .option("--timeout <seconds>", "time limit for each cell (default: none)", parseSeconds)
     .addOption(
       new Option("--lang <language>", "the language of the prose, for lessons that have a translation")
         .choices(["english", ...otherLanguages])
@@ -41,7 +41,7 @@ export function addRunCommand(program: Command): void {
     });
 }
 
-function toSeconds(text: string): number {
+function parseSeconds(text: string): number {
   const seconds = Number(text);
   if (!(seconds > 0 && seconds <= 1_000_000)) {
     throw new InvalidArgumentError("Expected a number of seconds greater than 0, for example 60.");

@@ -1,5 +1,5 @@
 import { Option, type Command } from "commander";
-import { toAmount, toCount, toPositive } from "./arguments.ts";
+import { parseAmount, parseCount, parsePositive } from "./arguments.ts";
 import { verifyExitCode } from "./exit-codes.ts";
 import type { VerifyFlags } from "./verify/run.ts";
 
@@ -13,39 +13,43 @@ export function addVerifyCommand(program: Command): void {
       "the name of a built-in model, or your own *.ts file; omit it to list the built-in models",
     )
     .option("--model <name>", "the built-in model to check (the same as the argument)")
-    .option("--nodes <n>", "number of nodes", toCount)
-    .option("--faulty <n>", "number of Byzantine nodes", toCount)
-    .option("--clients <n>", "number of clients", toCount)
-    .option("--proposers <n>", "number of proposers", toCount)
-    .option("--values <n>", "number of values to choose from", toCount)
-    .option("--ballots <n>", "number of ballots", toCount)
-    .option("--slots <n>", "maximum length of the log", toCount)
-    .option("--crashes <n>", "maximum crashes per run, each followed by a restart", toCount)
+    .option("--nodes <n>", "number of nodes", parseCount)
+    .option("--faulty <n>", "number of Byzantine nodes", parseCount)
+    .option("--clients <n>", "number of clients", parseCount)
+    .option("--proposers <n>", "number of proposers", parseCount)
+    .option("--values <n>", "number of values to choose from", parseCount)
+    .option("--ballots <n>", "number of ballots", parseCount)
+    .option("--slots <n>", "maximum length of the log", parseCount)
+    .option("--crashes <n>", "maximum crashes per run, each followed by a restart", parseCount)
     .addOption(oneOrMore("--loss [n]", "maximum lost messages per run (1 if no number is given)"))
     .addOption(oneOrMore("--duplicate [n]", "maximum duplicated messages per run (1 if no number is given)"))
     .addOption(
       new Option("--walk [walks]", "take this many random walks instead of searching (default: 100,000)")
         .preset("100000")
-        .argParser(toPositive),
+        .argParser(parsePositive),
     )
     .option("--no-walk", "do not take random walks alongside a long search")
     .addOption(
       new Option("--runs [n]", "show this many typical runs instead of searching (default: 5)")
         .preset("5")
-        .argParser(toPositive),
+        .argParser(parsePositive),
     )
-    .option("--random <runs>", "simulate this many randomised fault runs instead of searching", toPositive)
-    .option("--seed <n>", "random seed for --walk, --runs and --random", toCount)
-    .option("--threads <n>", "number of threads (default: one per core; a search uses at most 2)", toPositive)
-    .option("--max-depth <n>", "do not search beyond this many steps", toPositive)
-    .option("--max-states <n>", "stop after this many states", toPositive)
-    .option("--max-seconds <s>", "stop after this many seconds", toAmount)
+    .option("--random <runs>", "simulate this many randomised fault runs instead of searching", parsePositive)
+    .option("--seed <n>", "random seed for --walk, --runs and --random", parseCount)
+    .option(
+      "--threads <n>",
+      "number of threads (default: one per core; a search uses at most 2)",
+      parsePositive,
+    )
+    .option("--max-depth <n>", "do not search beyond this many steps", parsePositive)
+    .option("--max-states <n>", "stop after this many states", parsePositive)
+    .option("--max-seconds <s>", "stop after this many seconds", parseAmount)
     .option(
       "--max-memory <mb>",
       "memory limit of the search in megabytes, beyond which it stores only state fingerprints (default: 2048; maximum about 3300)",
-      toAmount,
+      parseAmount,
     )
-    .option("--step-seconds <s>", "time limit for one step of the protocol, in seconds", toAmount, 10)
+    .option("--step-seconds <s>", "time limit for one step of the protocol, in seconds", parseAmount, 10)
     .option("--save-search <file>", "if a limit stops the search, save it to this file for --resume")
     .option("--resume <file>", "resume a search saved by --save-search")
     .option("--minimise", "among the shortest counterexamples, find one with the fewest faults and requests")
@@ -64,18 +68,18 @@ export function addVerifyCommand(program: Command): void {
     .action(runVerify);
 }
 
-async function runVerify(what: string | undefined, flags: VerifyFlags): Promise<void> {
+async function runVerify(nameOrPath: string | undefined, flags: VerifyFlags): Promise<void> {
   if (flags.watch === true) {
     const { watchFile } = await import("./verify/watch.ts");
-    process.exitCode = await watchFile(what);
+    process.exitCode = await watchFile(nameOrPath);
   } else {
     const { verify } = await import("./verify/run.ts");
-    process.exitCode = await verify(what, flags);
+    process.exitCode = await verify(nameOrPath, flags);
   }
 }
 
 const oneOrMore = (flags: string, description: string): Option =>
-  new Option(flags, description).preset("1").argParser(toCount);
+  new Option(flags, description).preset("1").argParser(parseCount);
 
 const helpText = `
 Your own file must export a model: \`protocol\` and \`nodes\`, and optionally \`requests\`, \`properties\`,

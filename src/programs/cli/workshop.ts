@@ -1,5 +1,5 @@
 import type { Command } from "commander";
-import { toPort } from "./arguments.ts";
+import { parsePort } from "./arguments.ts";
 import { workshopExitCode } from "./exit-codes.ts";
 import type { WorkshopFlags } from "./workshop/run.ts";
 
@@ -9,7 +9,7 @@ export function addWorkshopCommand(program: Command): void {
     .command("workshop")
     .description("run a live workshop: participants join in their browsers, and you see who needs help")
     .option("--host <address>", "address to listen on (default: all interfaces, for the local network)")
-    .option("--port <number>", "port to listen on (default: 8270, or the next free one)", toPort)
+    .option("--port <number>", "port to listen on (default: 8270, or the next free one)", parsePort)
     .option("--name <name>", "the workshop's name (default: the title of its plan); saved with the room")
     .option(
       "--plan [plan]",

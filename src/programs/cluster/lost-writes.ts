@@ -11,13 +11,13 @@ import { isCrash } from "./nemesis.ts";
 import type { ClusterRun } from "./run.ts";
 
 /** The maximum number of writes before a crash that are considered as lost. */
-const mostSuspects = 30;
+const maxSuspects = 30;
 /**
  * Responses sent just before a crash still arrive within this many milliseconds, which is less than a restart takes.
  */
 const answersInFlight = 100;
 /** The step limit of one linearizability check. */
-const mostSteps = 100_000;
+const maxSteps = 100_000;
 /** The time limit of the whole search, in milliseconds. */
 const timeLimit = 5_000;
 
@@ -33,47 +33,43 @@ export function lostWrites(
   const { part, blamed } = verdict.counterexample;
   const { partition } = specification;
   const blamedAt = calls[blamed]!.returnedAt!;
-  const places = [...calls.keys()].filter((place) => (partition?.(calls[place]!.operation) ?? "") === part);
+  const indexes = [...calls.keys()].filter((index) => (partition?.(calls[index]!.operation) ?? "") === part);
   const isWrite = (call: AnyCall): boolean => isAcknowledgedWrite(call, specification);
   const until = performance.now() + timeLimit;
   /** Whether the history up to `horizon` is linearizable without the `lost` writes. */
   const explains = (lost: readonly number[], horizon: number): boolean => {
     if (performance.now() > until) return false;
-    const left = places
-      .filter((place) => !lost.includes(place))
-      .flatMap((place) => seenBy(horizon, calls[place]!));
-    return decide(partsOf(left, specification), specification, mostSteps).kind === "linearizable";
+    const left = indexes
+      .filter((index) => !lost.includes(index))
+      .flatMap((index) => seenBy(horizon, calls[index]!));
+    return decide(partsOf(left, specification), specification, maxSteps).kind === "linearizable";
   };
   /**
    * Whether the calls after `since` fit an object that was reset to its initial state. The last write then represents
    * all lost ones.
    */
-  const hasForgotten = (since: number, horizon: number): boolean => {
-    const later = places
-      .map((place) => calls[place]!)
+  const wasReset = (since: number, horizon: number): boolean => {
+    const later = indexes
+      .map((index) => calls[index]!)
       .filter(({ returnedAt }) => returnedAt === null || returnedAt > since)
       .flatMap((call) => seenBy(horizon, call));
-    return decide(partsOf(later, specification), specification, mostSteps).kind === "linearizable";
+    return decide(partsOf(later, specification), specification, maxSteps).kind === "linearizable";
   };
-  const killing = faults.filter((fault) => isCrash(fault.kind) && fault.from * 1_000 < blamedAt);
+  const crashes = faults.filter((fault) => isCrash(fault.kind) && fault.from * 1_000 < blamedAt);
   // A later crash may have lost further writes, so in that case also try the history up to the invalid result.
   const isLast = !faults.some((fault) => isCrash(fault.kind) && fault.from * 1_000 > blamedAt);
   for (const horizon of isLast ? [Infinity] : [Infinity, blamedAt]) {
-    for (const { from } of killing.toReversed()) {
-      const suspects = places
+    for (const { from } of crashes.toReversed()) {
+      const suspects = indexes
         .filter(
-          (place) => isWrite(calls[place]!) && calls[place]!.returnedAt! <= (from + answersInFlight) * 1_000,
+          (index) => isWrite(calls[index]!) && calls[index]!.returnedAt! <= (from + answersInFlight) * 1_000,
         )
         .sort((a, b) => calls[b]!.returnedAt! - calls[a]!.returnedAt!)
-        .slice(0, mostSuspects);
+        .slice(0, maxSuspects);
       const lost =
-        suspects.map((place) => [place]).find((one) => explains(one, horizon)) ??
+        suspects.map((index) => [index]).find((single) => explains(single, horizon)) ??
         suspects.map((_, last) => suspects.slice(0, last + 1)).find((last) => explains(last, horizon));
-      if (
-        lost === undefined &&
-        suspects.length > 0 &&
-        hasForgotten((from + answersInFlight) * 1_000, horizon)
-      )
+      if (lost === undefined && suspects.length > 0 && wasReset((from + answersInFlight) * 1_000, horizon))
         return [suspects[0]!];
       if (lost !== undefined) return lost.toSorted((a, b) => calls[a]!.returnedAt! - calls[b]!.returnedAt!);
     }

@@ -4,7 +4,7 @@ export const faultKinds = ["kill", "cut", "pause", "delay", "fill"] as const;
 export type FaultKind = (typeof faultKinds)[number];
 
 /** The faults that are injected without `--nemesis`. */
-export const usualFaults: readonly FaultKind[] = ["kill", "cut", "pause"];
+export const defaultFaults: readonly FaultKind[] = ["kill", "cut", "pause"];
 
 /** The third-party systems that `cluster run --target` can start. */
 export const systemNames = ["etcd"] as const;

@@ -16,7 +16,7 @@ export interface PlannedFault {
   /** The affected nodes. For a partition, these are the minority side. */
   readonly nodes: readonly NodeId[];
   /** Whether the current leader replaces one of these nodes. */
-  readonly isForLeader: boolean;
+  readonly targetsLeader: boolean;
   /** The nodes that must not be affected, even if one is the leader. */
   readonly spared: readonly NodeId[];
   /** Whose disks stall before a power failure. */
@@ -33,7 +33,7 @@ type Stall = (typeof stalls)[number];
 /** A fault that was injected, with its times in milliseconds since the clients started. */
 export interface Fault extends Pick<PlannedFault, "kind" | "nodes"> {
   /** A description for the report. */
-  readonly words: string;
+  readonly description: string;
   readonly from: number;
   readonly to: number;
   /** Whether it hit the presumed leader, which is the node that had sent the most messages. */
@@ -41,7 +41,7 @@ export interface Fault extends Pick<PlannedFault, "kind" | "nodes"> {
   /** Whether nodes lost writes that were not on disk yet. */
   readonly hitsUnsynced: boolean;
   /** The number of commands in flight when it took effect. */
-  readonly underWay: number;
+  readonly inFlight: number;
 }
 
 /**
@@ -49,7 +49,7 @@ export interface Fault extends Pick<PlannedFault, "kind" | "nodes"> {
  *
  * @param neverCrash the nodes that no fault kills.
  */
-export function* drawFaults(
+export function* generateFaults(
   kinds: readonly FaultKind[],
   nodes: number,
   seed: number,
@@ -64,11 +64,11 @@ export function* drawFaults(
       const isForAll = kind === "kill" && kills % 2 === 0;
       const spared = isCrash(kind) ? neverCrash : [];
       const exposed = allNodes(nodes).filter((node) => !spared.includes(node));
-      const victims = isForAll ? exposed : drawVictims(kind, nodes, exposed, random);
+      const victims = isForAll ? exposed : pickVictims(kind, nodes, exposed, random);
       yield {
         kind,
         nodes: victims,
-        isForLeader: !isForAll && random.chance(0.8),
+        targetsLeader: !isForAll && random.chance(0.8),
         spared,
         stalls: stalls[(kills >> 1) % stalls.length]!,
         duration: random.integer(200, kind === "kill" ? 700 : 2_500),
@@ -82,7 +82,7 @@ export function* drawFaults(
 /** Whether a fault kills processes. A node with a full disk is killed and restarted. */
 export const isCrash = (kind: FaultKind): boolean => kind === "kill" || kind === "fill";
 
-function drawVictims(
+function pickVictims(
   kind: FaultKind,
   count: number,
   exposed: readonly NodeId[],
@@ -126,15 +126,15 @@ export interface NemesisOptions {
   readonly duration: number;
   readonly now: () => number;
   /** The number of commands in flight. */
-  readonly underWay: () => number;
+  readonly inFlight: () => number;
   /** Resolves with true as soon as any client gets a response, or with false after `within` milliseconds. */
   readonly answered: (within: number) => Promise<boolean>;
   readonly signal: AbortSignal;
   /** Called when a fault begins. */
-  readonly onFault: (fault: Pick<Fault, "kind" | "nodes" | "words" | "hitsLeader">) => FaultUnderWay;
+  readonly onFault: (fault: Pick<Fault, "kind" | "nodes" | "description" | "hitsLeader">) => ActiveFault;
 }
 
-export interface FaultUnderWay {
+export interface ActiveFault {
   /** Called when the fault takes effect, which for a crash may be after the disks have stalled for a while. */
   readonly strike: (hitsUnsynced: boolean) => void;
   readonly end: () => void;
@@ -142,19 +142,19 @@ export interface FaultUnderWay {
 
 /** Injects faults into a cluster one at a time, and heals the cluster after each. */
 export async function injectFaults(target: Target, options: NemesisOptions): Promise<void> {
-  const { faults, duration, now, answered, underWay, signal, onFault } = options;
+  const { faults, duration, now, answered, inFlight, signal, onFault } = options;
   for (const planned of faults) {
     // Wait until the cluster makes progress, because a fault reveals little otherwise.
     await answered(duration - now());
     await sleep(Math.min(planned.calmBefore, Math.max(0, duration - now())), undefined, { signal });
     if (now() >= duration) return;
     // A fault reveals most while commands are in flight.
-    for (let wait = 0; wait < 100 && underWay() === 0; wait++) await sleep(1, undefined, { signal });
-    const leader = target.busiest();
-    const fault = aimedAt(leader, planned);
+    for (let wait = 0; wait < 100 && inFlight() === 0; wait++) await sleep(1, undefined, { signal });
+    const leader = target.presumedLeader();
+    const fault = targetLeader(leader, planned);
     const { kind, nodes } = fault;
-    const words = describeFault(kind, nodes, target.nodes);
-    const current = onFault({ kind, nodes, words, hitsLeader: nodes.includes(leader) });
+    const description = describeFault(kind, nodes, target.nodes);
+    const current = onFault({ kind, nodes, description, hitsLeader: nodes.includes(leader) });
     if (kind === "kill" && nodes.length === target.nodes) {
       await failPower(target, fault, options, current);
       continue;
@@ -169,8 +169,8 @@ export async function injectFaults(target: Target, options: NemesisOptions): Pro
   }
 }
 
-function aimedAt(leader: NodeId, fault: PlannedFault): PlannedFault {
-  if (!fault.isForLeader || fault.nodes.includes(leader) || fault.spared.includes(leader)) return fault;
+function targetLeader(leader: NodeId, fault: PlannedFault): PlannedFault {
+  if (!fault.targetsLeader || fault.nodes.includes(leader) || fault.spared.includes(leader)) return fault;
   return { ...fault, nodes: [leader, ...fault.nodes.slice(1)].sort((a, b) => a - b) };
 }
 
@@ -182,10 +182,10 @@ async function failPower(
   target: Target,
   { nodes, duration, stalls }: PlannedFault,
   options: NemesisOptions,
-  current: FaultUnderWay,
+  current: ActiveFault,
 ): Promise<void> {
   const { answered, signal } = options;
-  const leader = target.busiest();
+  const leader = target.presumedLeader();
   const others = nodes.filter((node) => node !== leader);
   const order = stalls === "majority without the leader" ? [...others, leader] : [leader, ...others];
   const early = order.slice(0, majoritySize(nodes.length));

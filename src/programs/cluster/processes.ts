@@ -12,7 +12,7 @@ import type { NodeId } from "../../protocols/core/index.ts";
 export class Processes {
   readonly folder = mkdtempSync(join(tmpdir(), "paxoslab-cluster-"));
   readonly #children = new Map<NodeId, ChildProcess>();
-  readonly #warden: ChildProcess;
+  readonly #watchdog: ChildProcess;
   readonly #failed = Promise.withResolvers<never>();
   /** Rejects when the cluster has failed. */
   readonly failure = this.#failed.promise;
@@ -20,12 +20,12 @@ export class Processes {
 
   constructor() {
     // Detached, so that signals to this program's process group do not reach the watchdog.
-    this.#warden = spawn(process.execPath, [entry("warden"), this.folder], {
+    this.#watchdog = spawn(process.execPath, [entry("watchdog"), this.folder], {
       stdio: ["pipe", "ignore", "ignore"],
       detached: true,
       windowsHide: true,
     });
-    this.#warden.stdin?.on("error", () => {});
+    this.#watchdog.stdin?.on("error", () => {});
     this.failure.catch(() => {});
   }
 
@@ -51,10 +51,10 @@ export class Processes {
     const { pid } = child;
     if (pid !== undefined) {
       this.#children.set(node, child);
-      this.#warden.stdin?.write(`+${pid}\n`);
+      this.#watchdog.stdin?.write(`+${pid}\n`);
       child.once("exit", () => {
         this.#children.delete(node);
-        this.#warden.stdin?.write(`-${pid}\n`);
+        this.#watchdog.stdin?.write(`-${pid}\n`);
       });
     }
     return child;
@@ -83,9 +83,9 @@ export class Processes {
 
   async end(): Promise<void> {
     await this.kill(this.running);
-    const wardenEnded = once(this.#warden, "exit");
-    this.#warden.stdin?.end();
-    await wardenEnded;
+    const watchdogExited = once(this.#watchdog, "exit");
+    this.#watchdog.stdin?.end();
+    await watchdogExited;
   }
 }
 

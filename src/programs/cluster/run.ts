@@ -7,7 +7,7 @@ import {
   type LinearizabilityVerdict,
 } from "../../protocols/properties/index.ts";
 import type { FaultKind } from "./names.ts";
-import { drawFaults, injectFaults, type Fault, type NemesisOptions } from "./nemesis.ts";
+import { generateFaults, injectFaults, type Fault, type NemesisOptions } from "./nemesis.ts";
 import type { Target } from "./target.ts";
 import type { Workload } from "./workload.ts";
 
@@ -37,7 +37,7 @@ export interface Progress {
 
 /** The result of a cluster run, as its clients observed it. */
 export interface ClusterRun {
-  readonly words: string;
+  readonly description: string;
   readonly nodes: number;
   readonly seed: number;
   /** In milliseconds. */
@@ -76,8 +76,8 @@ export async function runWithFaults(
     const calls = recorder.calls.map((call) => workload.seen?.(call) ?? call);
     const specification = workload.specification(calls);
     const verdict = checkLinearizability(calls, specification);
-    const [{ words, nodes }, { faults }, { object }] = [target, recorder, workload];
-    return { words, nodes, seed, duration, faults, object, specification, calls, verdict, unanswered };
+    const [{ description, nodes }, { faults }, { object }] = [target, recorder, workload];
+    return { description, nodes, seed, duration, faults, object, specification, calls, verdict, unanswered };
   } finally {
     clients.stop();
     clearInterval(interval);
@@ -94,10 +94,10 @@ async function workUnderFaults(
   const { signal } = clients;
   const working = clients.work();
   await injectFaults(target, {
-    faults: drawFaults(nemesis, target.nodes, seed, spared),
+    faults: generateFaults(nemesis, target.nodes, seed, spared),
     duration,
     now: () => recorder.now(),
-    underWay: () => recorder.underWay,
+    inFlight: () => recorder.inFlight,
     answered: (within) => recorder.isAnsweredWithin(within, signal),
     signal,
     onFault: recorder.recordFault,
@@ -149,8 +149,8 @@ class Clients {
   async #work(client: Client, random: Random): Promise<void> {
     const { clients, duration, rate } = this.#options;
     const recorder = this.#recorder;
-    for (let nth = 0; recorder.now() < duration && !this.signal.aborted; nth++) {
-      const early = ((nth * clients + client.number) * 1_000) / rate - recorder.now();
+    for (let index = 0; recorder.now() < duration && !this.signal.aborted; index++) {
+      const early = ((index * clients + client.number) * 1_000) / rate - recorder.now();
       if (early > 0) await sleep(early);
       const isAfterKill = recorder.awaitsReadAfterKill;
       const reads = isAfterKill ? this.#workload.lastReads().slice(-objectsReadAfterKill) : [];
@@ -183,7 +183,7 @@ class Recorder {
   /** The description of the current fault. */
   #fault: string | null = null;
   /** The number of commands in flight. */
-  underWay = 0;
+  inFlight = 0;
   /**
    * True from a kill until the next response. Clients read meanwhile, to observe a lost write before it is overwritten.
    */
@@ -206,13 +206,13 @@ class Recorder {
   /** Executes a command through the client and records the call. Resolves with whether it got a response. */
   async record(client: Client, operation: unknown, signal: AbortSignal): Promise<boolean> {
     const call = { client: client.number, operation, invokedAt: Math.round(this.now() * 1_000) };
-    const place = this.calls.length;
+    const index = this.calls.length;
     this.calls.push({ ...call, returnedAt: null });
-    this.underWay++;
-    const answer = await client.execute(operation, this.#timeout, signal).finally(() => this.underWay--);
+    this.inFlight++;
+    const answer = await client.execute(operation, this.#timeout, signal).finally(() => this.inFlight--);
     if (answer === null) return false;
     this.#answered++;
-    this.calls[place] = { ...call, returnedAt: Math.round(this.now() * 1_000), result: answer.result };
+    this.calls[index] = { ...call, returnedAt: Math.round(this.now() * 1_000), result: answer.result };
     return true;
   }
 
@@ -224,11 +224,11 @@ class Recorder {
   }
 
   readonly recordFault: NemesisOptions["onFault"] = (fault) => {
-    let strike = { from: this.now(), underWay: 0, hitsUnsynced: false };
-    this.#fault = fault.words;
+    let strike = { from: this.now(), inFlight: 0, hitsUnsynced: false };
+    this.#fault = fault.description;
     return {
       strike: (hitsUnsynced) => {
-        strike = { from: this.now(), underWay: this.underWay, hitsUnsynced };
+        strike = { from: this.now(), inFlight: this.inFlight, hitsUnsynced };
         this.awaitsReadAfterKill = fault.kind === "kill";
       },
       end: () => {
@@ -265,15 +265,15 @@ class Client {
     timeout: number,
     signal: AbortSignal,
   ): Promise<{ readonly result: unknown } | null> {
-    const asked = { client: this.number, sequence: this.#sequence++, command };
-    const leader = this.#target.busiest();
+    const request = { client: this.number, sequence: this.#sequence++, command };
+    const leader = this.#target.presumedLeader();
     const { nodes } = this.#target;
     if (this.#prefersLeader(this.number)) this.#node = leader;
     else if (this.#node === leader)
       this.#node = (leader + 1 + (this.number % Math.max(1, nodes - 1))) % nodes;
     for (let attempt = 1; !signal.aborted; attempt++) {
       this.#node = this.#target.serverFor?.(this.number, attempt) ?? this.#node;
-      const reply = await this.#target.ask(this.#node, asked, timeout);
+      const reply = await this.#target.ask(this.#node, request, timeout);
       if (typeof reply === "object") return reply;
       this.#node = this.#random.integer(0, this.#target.nodes - 1);
       if (reply === "no answer" && !this.#target.canRepeat(command)) return null;

@@ -4,13 +4,13 @@ import type { FaultKind, ReadKind } from "./names.ts";
 /** The system under test, as the nemesis and the clients see it: our own nodes, or those of a third-party system. */
 export interface Target {
   /** Describes the code under test, for the report. */
-  readonly words: string;
+  readonly description: string;
   readonly nodes: number;
   /** Kills the nodes simultaneously, as a power failure would. */
   kill(nodes: readonly NodeId[]): Promise<void>;
   restart(nodes: readonly NodeId[]): Promise<void>;
   /** The node that has recently sent the most messages, which is the leader if there is one. */
-  busiest(): NodeId;
+  presumedLeader(): NodeId;
   /** @param duration when `resume` will be called, in milliseconds. */
   pause(nodes: readonly NodeId[], duration: number): void;
   resume(nodes: readonly NodeId[]): void;

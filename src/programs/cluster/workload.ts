@@ -21,14 +21,14 @@ export interface Workload {
 }
 
 /** The prefixes of account names and keys. */
-const wards = ["Bandra", "Kurla", "Andheri", "Dadar", "Colaba", "Worli"];
+const namePrefixes = ["Bandra", "Kurla", "Andheri", "Dadar", "Colaba", "Worli"];
 
 /** A long history of one object is slow to check, so each object is replaced by a new one after this many commands. */
 const commandsPerObject = 150;
 
 /** A workload of bank accounts. The amounts differ, so that a balance reveals which deposits it includes. */
 export function ledgerWorkload(): Workload {
-  const names = new ObjectNames(wards);
+  const names = new ObjectNames(namePrefixes);
   return {
     object: "ledger",
     specification: (calls) => specificationOf("ledger", calls),
@@ -54,7 +54,7 @@ export function ledgerWorkload(): Workload {
 
 /** A key-value workload. No value is written twice, so that each get identifies the put that it observed. */
 export function keyValueWorkload(): Workload {
-  const names = new ObjectNames(wards);
+  const names = new ObjectNames(namePrefixes);
   /** The value most recently submitted for each key. */
   const latest = new Map<string, string>();
   let puts = 0;
@@ -86,11 +86,11 @@ class ObjectNames {
   }
 
   next(random: Random): { readonly name: string; readonly isNew: boolean } {
-    const place = random.integer(0, this.#prefixes.length - 1);
-    const current = this.#current[place]!;
+    const index = random.integer(0, this.#prefixes.length - 1);
+    const current = this.#current[index]!;
     const isNew = current.uses === 0;
     if (isNew) {
-      current.name = `${this.#prefixes[place]} ${1 + Math.floor(this.all.length / this.#prefixes.length)}`;
+      current.name = `${this.#prefixes[index]} ${1 + Math.floor(this.all.length / this.#prefixes.length)}`;
       while (this.all.includes(current.name)) current.name += "'";
       this.all.push(current.name);
     }
@@ -109,7 +109,7 @@ const valueFields: Readonly<Record<string, { readonly object?: ObjectName; reado
 type Command = Readonly<Record<string, unknown>>;
 
 /** A workload that repeats the commands of a protocol file's clients, on the same objects but with unique values. */
-export function ownWorkload({ commands, specification, operationOf, resultOf }: Servers): Workload {
+export function customWorkload({ commands, specification, operationOf, resultOf }: Servers): Workload {
   const { object = null, field = "" } = valueFields[specification.name] ?? {};
   const samples = commands as readonly Command[];
   // Every kind of command is equally likely.
@@ -128,7 +128,7 @@ export function ownWorkload({ commands, specification, operationOf, resultOf }: 
       operation: operationOf(call.operation),
       ...(call.returnedAt !== null && { result: resultOf(call.result) }),
     }),
-    next: (random) => withFreshValue(queues.keepingReserve(random.pick(random.pick(kinds)))),
+    next: (random) => withFreshValue(queues.keepMinLength(random.pick(random.pick(kinds)))),
     lastReads() {
       const reads = samples.filter(isRead).map((read) => [JSON.stringify(read), read] as const);
       if (reads.length > 0) return [...new Map(reads).values()];
@@ -138,7 +138,7 @@ export function ownWorkload({ commands, specification, operationOf, resultOf }: 
 }
 
 /** The minimum length of a queue. A dequeue from an empty queue would make a long history too expensive to check. */
-const reserve = 50;
+const minQueueLength = 50;
 
 /** Tracks the length of each queue, as implied by the commands generated so far. */
 class QueueLengths {
@@ -150,11 +150,11 @@ class QueueLengths {
   }
 
   /** Returns the command, or an enqueue instead if a dequeue would make the queue too short. */
-  keepingReserve(command: Command): Command {
+  keepMinLength(command: Command): Command {
     const { kind, queue } = command;
     const items = this.#items.get(queue) ?? 0;
     const adding = this.#samples.find((other) => other["kind"] === "enqueue" && other["queue"] === queue);
-    const chosen = kind === "dequeue" && items < reserve ? (adding ?? command) : command;
+    const chosen = kind === "dequeue" && items < minQueueLength ? (adding ?? command) : command;
     this.#items.set(queue, items + (chosen["kind"] === "enqueue" ? 1 : -1));
     return chosen;
   }
@@ -174,6 +174,6 @@ class QueueLengths {
 }
 
 /** A unique value of the same type as the sample. */
-function freshValue(sample: unknown, nth: number): unknown {
-  return typeof sample === "number" ? nth : typeof sample === "string" ? String(nth) : sample;
+function freshValue(sample: unknown, index: number): unknown {
+  return typeof sample === "number" ? index : typeof sample === "string" ? String(index) : sample;
 }

@@ -54,7 +54,7 @@ export class Graders {
   /** Resolves when no judging is in progress any more. */
   #allEnded = Promise.withResolvers<void>();
   /** Pending while a submission is being judged exclusively, and otherwise null. */
-  #alone: Promise<void> | null = null;
+  #exclusive: Promise<void> | null = null;
 
   constructor(options: GradersOptions) {
     this.#options = options;
@@ -84,7 +84,7 @@ export class Graders {
     // Under load, an answer takes more CPU time. Retry a timed-out submission alone, so that contention never costs
     // points.
     const hasTime = performance.now() - began < this.#limits.wall / 2;
-    const judging = isCutShort(first) && hasTime ? await this.#judgeAlone(request) : first;
+    const judging = isCutShort(first) && hasTime ? await this.#judgeExclusively(request) : first;
     switch (judging.kind) {
       case "verdict":
         return graded(judging.verdict);
@@ -96,7 +96,7 @@ export class Graders {
   }
 
   async #judge(request: JudgeRequest): Promise<JudgingResult> {
-    while (this.#alone !== null) await this.#alone;
+    while (this.#exclusive !== null) await this.#exclusive;
     this.#judgings++;
     return this.#judgeInSlot(request).finally(() => {
       if (--this.#judgings === 0) this.#allEnded.resolve();
@@ -104,21 +104,21 @@ export class Graders {
   }
 
   /** Waits until all other judging has finished, and lets none start in the meantime. */
-  async #judgeAlone(request: JudgeRequest): Promise<JudgingResult> {
-    while (this.#alone !== null) await this.#alone;
+  async #judgeExclusively(request: JudgeRequest): Promise<JudgingResult> {
+    while (this.#exclusive !== null) await this.#exclusive;
     const alone = Promise.withResolvers<void>();
-    this.#alone = alone.promise;
+    this.#exclusive = alone.promise;
     this.#allEnded = Promise.withResolvers();
     if (this.#judgings > 0) await this.#allEnded.promise;
     return this.#judgeInSlot(request).finally(() => {
-      this.#alone = null;
+      this.#exclusive = null;
       alone.resolve();
     });
   }
 
   async #judgeInSlot(request: JudgeRequest): Promise<JudgingResult> {
-    const slot = await this.#take();
-    return slot.thread.judge(request).finally(() => this.#leave(slot));
+    const slot = await this.#acquire();
+    return slot.thread.judge(request).finally(() => this.#release(slot));
   }
 
   /** Stops all processes and threads. All calls to `grade` must have finished. */
@@ -131,7 +131,7 @@ export class Graders {
     this.#spawner?.close();
   }
 
-  async #take(): Promise<JudgingSlot> {
+  async #acquire(): Promise<JudgingSlot> {
     const idle = this.#idle.pop();
     if (idle !== undefined) return idle;
     if (this.#slots >= (this.#options.jobs ?? 1))
@@ -145,7 +145,7 @@ export class Graders {
     return { pool, thread: new JudgingThread({ isolation, limits: this.#limits, pool }) };
   }
 
-  #leave(slot: JudgingSlot): void {
+  #release(slot: JudgingSlot): void {
     const next = slot.thread.isAlive ? slot : this.#slot(slot.pool);
     const waiting = this.#waiting.shift();
     if (waiting === undefined) this.#idle.push(next);
@@ -160,11 +160,11 @@ export class Graders {
 
   #overrun(limit: TimeLimit): Fault {
     const seconds = this.#limits[limit] / 1_000;
-    const sentence =
+    const message =
       limit === "answering"
         ? `The solution takes more than ${seconds} seconds of processor time in total. A correct solution needs a tenth of that.`
         : `Judging did not finish within ${seconds} seconds${limit === "whole" ? " of processor time" : ""}: the solution is too slow, or has infinitely many states.`;
-    return { kind: "takes too long", sentence };
+    return { kind: "takes too long", sentence: message };
   }
 }
 

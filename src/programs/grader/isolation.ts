@@ -72,11 +72,11 @@ interface Examination {
 
 /** The programs that a sandbox needs, each with its purpose as the end of a sentence. */
 const programs = [
-  { name: "prlimit", what: "limits on memory, files and processor time", fix: "apt install util-linux." },
-  { name: "mkfifo", what: "pipes between judge and sandbox", fix: "apt install coreutils." },
+  { name: "prlimit", purpose: "limits on memory, files and processor time", fix: "apt install util-linux." },
+  { name: "mkfifo", purpose: "pipes between judge and sandbox", fix: "apt install coreutils." },
   {
     name: "bwrap",
-    what: "isolation of files, network and processes",
+    purpose: "isolation of files, network and processes",
     fix: "apt install bubblewrap (Debian, Ubuntu), dnf install bubblewrap (Fedora), apk add bubblewrap (Alpine).",
   },
 ];
@@ -97,8 +97,8 @@ export async function checkRequirements(): Promise<Examination> {
   return { requirements: [machine(), ...found, systemCalls(), sandbox], isStrong: error === null };
 }
 
-const fine = (sentence: string): Requirement => ({ kind: "fine", sentence });
-const missing = (sentence: string, fix: string): Requirement => ({ kind: "missing", sentence, fix });
+const fine = (message: string): Requirement => ({ kind: "fine", sentence: message });
+const missing = (message: string, fix: string): Requirement => ({ kind: "missing", sentence: message, fix });
 
 const notLinux = missing(
   `The strongest isolation needs Linux, but this is ${process.platform}.`,
@@ -124,36 +124,36 @@ function machine(): Requirement {
 }
 
 /** Checks whether a program is installed, by asking for its version. */
-async function examineProgram({ name, what, fix }: (typeof programs)[number]): Promise<Requirement> {
+async function examineProgram({ name, purpose, fix }: (typeof programs)[number]): Promise<Requirement> {
   try {
     const { stdout } = await promisify(execFile)(name, ["--version"], { timeout: 10_000 });
     const [version = name] = stdout.trim().split("\n");
-    return fine(`${name} is installed, for ${what}: ${version}.`);
+    return fine(`${name} is installed, for ${purpose}: ${version}.`);
   } catch (error) {
     // On small systems, a program may exist without a --version option.
     return (error as NodeJS.ErrnoException).code === "ENOENT"
-      ? missing(`${name} is not installed; it is needed for ${what}.`, fix)
-      : fine(`${name} is installed, for ${what}.`);
+      ? missing(`${name} is not installed; it is needed for ${purpose}.`, fix)
+      : fine(`${name} is installed, for ${purpose}.`);
   }
 }
 
 /** How an administrator can allow user namespaces, as the end of a sentence. */
 function howToAllowNamespaces(): string {
   const settings = [
-    { file: "/proc/sys/user/max_user_namespaces", bad: "0", mend: "sysctl user.max_user_namespaces=15000" },
+    { file: "/proc/sys/user/max_user_namespaces", bad: "0", fix: "sysctl user.max_user_namespaces=15000" },
     {
       file: "/proc/sys/kernel/unprivileged_userns_clone",
       bad: "0",
-      mend: "sysctl kernel.unprivileged_userns_clone=1",
+      fix: "sysctl kernel.unprivileged_userns_clone=1",
     },
     {
       // Since Ubuntu 23.10, AppArmor allows them only to programs with a profile.
       file: "/proc/sys/kernel/apparmor_restrict_unprivileged_userns",
       bad: "1",
-      mend: "sysctl kernel.apparmor_restrict_unprivileged_userns=0, or give bwrap an AppArmor profile with userns",
+      fix: "sysctl kernel.apparmor_restrict_unprivileged_userns=0, or give bwrap an AppArmor profile with userns",
     },
   ];
-  const found = settings.filter(({ file, bad }) => kernelSetting(file) === bad).map(({ mend }) => mend);
+  const found = settings.filter(({ file, bad }) => kernelSetting(file) === bad).map(({ fix }) => fix);
   if (found.length > 0) return `as root, ${found.join("; ")}.`;
   return existsSync("/.dockerenv") || existsSync("/run/.containerenv")
     ? "start the container with --security-opt seccomp=unconfined --security-opt apparmor=unconfined --security-opt systempaths=unconfined."

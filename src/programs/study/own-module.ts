@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
 import { catalogued, type FunctionVerdict, type OwnFunctions } from "../../course/judge/index.ts";
-import { bundled } from "../grader/course/own-exercises.ts";
+import { bundleModule } from "../grader/course/own-exercises.ts";
 import { checkFile, type Checked, type CheckOptions } from "./check-exercise.ts";
 import {
   areFunctions,
@@ -45,7 +45,7 @@ export const ownLedger = async (): Promise<OwnLedger> => ledgerFrom(ownModule);
 
 /** Compiles the file first, because the kernel may run on a Node that cannot import TypeScript. */
 async function importFile(file: string): Promise<object> {
-  const text = await bundled(file);
+  const text = await bundleModule(file);
   return (await import(`data:text/javascript;base64,${Buffer.from(text).toString("base64")}`)) as object;
 }
 

@@ -6,7 +6,7 @@ import { promisify } from "node:util";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { parse } from "yaml";
 import { formatJson, planSweep } from "../../../src/course/experiments/index.ts";
-import { fileOf } from "../../../src/programs/cli/experiment/run.ts";
+import { resolveExperiment } from "../../../src/programs/cli/experiment/run.ts";
 import { load } from "../../../src/programs/cli/experiment/load.ts";
 import { runSweep } from "../../../src/programs/cli/experiment/sweep.ts";
 import { program } from "../program.ts";
@@ -111,7 +111,7 @@ beforeAll(async () => {
   await mkdir(join(folder, "node_modules/.bin"), { recursive: true });
   const command = `#!/bin/sh\nexec "${process.execPath}" "${program}" "$@"\n`;
   await writeFile(join(folder, "node_modules/.bin/paxoslab"), command, { mode: 0o755 });
-  const file = fileOf("quorum-latency");
+  const file = resolveExperiment("quorum-latency");
   const plan = planSweep(await load(file), { seeds: 2 });
   expected = formatJson((await runSweep({ plan, file, jobs: 1, cacheFolder: null })).sweep);
 });

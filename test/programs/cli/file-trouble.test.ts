@@ -2,9 +2,10 @@ import { readFile, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import { fileTrouble } from "../../../src/programs/cli/errors.ts";
+import { describeFileError } from "../../../src/programs/cli/errors.ts";
 
-const troubleOf = (attempt: Promise<unknown>): Promise<string> => attempt.then(() => "none", fileTrouble);
+const troubleOf = (attempt: Promise<unknown>): Promise<string> =>
+  attempt.then(() => "none", describeFileError);
 
 it("says in words what the file system refuses", async () => {
   expect(await troubleOf(readFile(join(tmpdir(), "no-such-folder-at-all/x")))).toMatchInlineSnapshot(
@@ -17,5 +18,5 @@ it("says in words what the file system refuses", async () => {
 });
 
 it("gives the message of what it does not know", () => {
-  expect(fileTrouble(new Error("The dog ate it."))).toBe("The dog ate it.");
+  expect(describeFileError(new Error("The dog ate it."))).toBe("The dog ate it.");
 });

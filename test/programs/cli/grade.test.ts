@@ -1,7 +1,7 @@
 import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { beforeAll, describe, expect, it } from "vitest";
-import { toSeed, toShard } from "../../../src/programs/cli/arguments.ts";
+import { parseSeed, parseShard } from "../../../src/programs/cli/arguments.ts";
 import type { GradeFlags } from "../../../src/programs/cli/grade/deliver.ts";
 import { grade } from "../../../src/programs/cli/grade/run.ts";
 import { init } from "../../../src/programs/cli/grade/init.ts";
@@ -96,7 +96,7 @@ describe("paxoslab grade answers nonsense in a sentence, with an exit code", () 
   });
 
   it.each(["3/2", "2/2", "1", "-1/2", "a/b", "1/0"])("--shard %s", (text) => {
-    expect(() => toShard(text)).toThrow(/0\/\d/);
+    expect(() => parseShard(text)).toThrow(/0\/\d/);
   });
 
   it("two folders to write an autograder into, or an exercise for it that is none", async () => {
@@ -117,12 +117,12 @@ describe("paxoslab grade answers nonsense in a sentence, with an exit code", () 
 
 describe("the seed of a class", () => {
   it("is a number, or is drawn from a text, each time the same", () => {
-    expect(toSeed("-7")).toBe(-7);
-    expect(toSeed("monsoon over Mumbai")).toBe(toSeed("monsoon over Mumbai"));
-    expect(toSeed("monsoon over Mumbai")).not.toBe(toSeed("monsoon over Pune"));
+    expect(parseSeed("-7")).toBe(-7);
+    expect(parseSeed("monsoon over Mumbai")).toBe(parseSeed("monsoon over Mumbai"));
+    expect(parseSeed("monsoon over Mumbai")).not.toBe(parseSeed("monsoon over Pune"));
   });
 
   it.each(["", "7.5", "1e3", "12345678901234567890"])("is not %j: that is a slip", (text) => {
-    expect(() => toSeed(text)).toThrow("Expected a whole number");
+    expect(() => parseSeed(text)).toThrow("Expected a whole number");
   });
 });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { drawFaults, type PlannedFault } from "../../../src/programs/cluster/nemesis.ts";
+import { generateFaults, type PlannedFault } from "../../../src/programs/cluster/nemesis.ts";
 import type { FaultKind } from "../../../src/programs/cluster/names.ts";
 
 /** The first 60 faults. */
@@ -10,7 +10,7 @@ function some(
   spared?: readonly number[],
 ): readonly PlannedFault[] {
   const faults: PlannedFault[] = [];
-  for (const fault of drawFaults(kinds, nodes, seed, spared)) if (faults.push(fault) === 60) break;
+  for (const fault of generateFaults(kinds, nodes, seed, spared)) if (faults.push(fault) === 60) break;
   return faults;
 }
 
@@ -43,7 +43,9 @@ describe("the faults of a cluster", () => {
     const faults = some(["kill", "cut", "pause"], 5, 2);
     expect(faults.filter(({ kind }) => kind === "kill")).toHaveLength(30);
     const kills = faults.filter(({ kind, nodes }) => kind === "kill" && nodes.length < 5);
-    expect(kills.filter(({ isForLeader }) => isForLeader).length).toBeGreaterThan(kills.length / 2);
+    expect(kills.filter(({ targetsLeader: isForLeader }) => isForLeader).length).toBeGreaterThan(
+      kills.length / 2,
+    );
   });
 
   it("stall the disks of the leader, and those of a majority with it and without it", () => {

@@ -16,7 +16,7 @@ it("an unchanged stub is no solution: the course's own code stands in for it, an
   await expect(load()).rejects.toThrow("contains no solution that has been started");
 
   await cp(join(course, "solutions/acceptor"), join(folder, "acceptor"), { recursive: true });
-  expect((await load()).words).toBe(
+  expect((await load()).description).toBe(
     `the solutions in ${folder} (acceptor; the course's own code stands in for the unchanged ` +
       "durable-acceptor, replica)",
   );

@@ -1,11 +1,11 @@
 import { expect, it } from "vitest";
-import { ownWorkload } from "../../../src/programs/cluster/workload.ts";
+import { customWorkload } from "../../../src/programs/cluster/workload.ts";
 import type { Servers } from "../../../src/programs/protocol-file/servers.ts";
 import { createRandom } from "../../../src/protocols/core/index.ts";
 import { fifoQueue, keyValueMap, typicalCalls } from "../../../src/protocols/properties/index.ts";
 
 const workload = (commands: readonly unknown[], specification: object) =>
-  ownWorkload({
+  customWorkload({
     commands,
     specification: specification as Servers["specification"],
     operationOf: (command) => command,

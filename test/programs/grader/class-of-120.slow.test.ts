@@ -1,7 +1,7 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { beforeAll, expect, it } from "vitest";
-import { classIn } from "../../../src/programs/grader/intake/class.ts";
+import { findSubmissions } from "../../../src/programs/grader/intake/class.ts";
 import { lastAttempts } from "../../../src/programs/grader/intake/read-submission.ts";
 import { Graders, readRoster, withRoster } from "../../../src/programs/grader/index.ts";
 import { folderOfSuite } from "../../folders.ts";
@@ -18,7 +18,7 @@ beforeAll(async () => {
 
 /** What the grader reads of each student, in the form of what was put in. */
 async function readIn(paths: readonly string[]): Promise<ReadonlyMap<string, unknown>> {
-  const { submissions, leftOut } = await classIn(paths, { slugs });
+  const { submissions, leftOut } = await findSubmissions(paths, { slugs });
   expect(leftOut).toEqual([]);
   const found = new Map<string, unknown>();
   for (const { student, parts } of submissions) {

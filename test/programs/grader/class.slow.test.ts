@@ -119,7 +119,7 @@ describe("a class", () => {
     expect(ballots.distribution.reduce((sum, count) => sum + count, 0)).toBe(4);
     const shares = ballots.cases.map(({ passed, judged }) => passed / judged);
     expect(shares).toEqual(shares.toSorted((a, b) => a - b));
-    expect(ballots.ideas.flatMap(({ students }) => students)).toEqual(["Bela", "Chandra"]);
+    expect(ballots.mistakes.flatMap(({ students }) => students)).toEqual(["Bela", "Chandra"]);
   });
 });
 

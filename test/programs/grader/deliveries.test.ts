@@ -1,6 +1,6 @@
 import { gzipSync } from "node:zlib";
 import { describe, expect, it } from "vitest";
-import { classIn } from "../../../src/programs/grader/intake/class.ts";
+import { findSubmissions } from "../../../src/programs/grader/intake/class.ts";
 import { lastAttempts } from "../../../src/programs/grader/intake/read-submission.ts";
 import { folderOfTest } from "../../folders.ts";
 import { writeFiles, zip, tar, type Files } from "./fixtures.ts";
@@ -15,7 +15,7 @@ async function handedIn(files: Files): Promise<{
   readonly leftOut: readonly string[];
 }> {
   const folder = await writeFiles(folderOfTest(), files);
-  const { submissions, leftOut } = await classIn([folder], { slugs });
+  const { submissions, leftOut } = await findSubmissions([folder], { slugs });
   const students: Record<string, string> = {};
   for (const { student, parts } of submissions) {
     const [attempt] = await lastAttempts(parts, slugs);

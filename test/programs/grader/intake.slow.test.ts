@@ -7,7 +7,11 @@ import { buffer } from "node:stream/consumers";
 import { pack } from "tar-stream";
 import { describe, expect, it } from "vitest";
 import { ZipFile } from "yazl";
-import { classIn, NoSuchPath, type IntakeOptions } from "../../../src/programs/grader/intake/class.ts";
+import {
+  findSubmissions,
+  NoSuchPath,
+  type IntakeOptions,
+} from "../../../src/programs/grader/intake/class.ts";
 import type { StudentSubmission } from "../../../src/programs/grader/intake/items.ts";
 import { readParts, type HandedIn } from "../../../src/programs/grader/intake/read-submission.ts";
 import { tagOf } from "../../../src/programs/grader/intake/notebook.ts";
@@ -17,7 +21,7 @@ import { writeFiles, zip, tar, type Files } from "./fixtures.ts";
 const submissionsIn = async (
   paths: readonly string[],
   wanted: IntakeOptions,
-): Promise<readonly StudentSubmission[]> => (await classIn(paths, wanted)).submissions;
+): Promise<readonly StudentSubmission[]> => (await findSubmissions(paths, wanted)).submissions;
 
 const code = "export function acceptorRole() {}\n";
 const slugs = ["acceptor"];
@@ -380,7 +384,7 @@ describe("a class", () => {
 
   it("goes on beside a solution that lies there too, and tells of it", async () => {
     const path = await folder({ "acceptor.ts": code, "Asha/acceptor.ts": code, "Bela/acceptor.ts": code });
-    const { submissions, leftOut } = await classIn([path], { slugs });
+    const { submissions, leftOut } = await findSubmissions([path], { slugs });
     expect(submissions.map(({ student }) => student)).toEqual(["Asha", "Bela"]);
     expect(leftOut).toEqual([
       { path: "acceptor.ts", because: expect.stringContaining("not in a student's folder") },
@@ -463,7 +467,7 @@ describe("a class", () => {
 
   it("tells of files that are no submissions", async () => {
     const path = await folder({ "Asha/acceptor.ts": code, "Bela/acceptor.ts": code, "notes.pdf": "%PDF" });
-    expect((await classIn([path], { slugs })).leftOut).toMatchObject([{ path: "notes.pdf" }]);
+    expect((await findSubmissions([path], { slugs })).leftOut).toMatchObject([{ path: "notes.pdf" }]);
   });
 
   it("says what is not there", async () => {

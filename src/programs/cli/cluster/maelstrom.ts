@@ -6,18 +6,18 @@ import { NodeRunner } from "../../cluster/node/runner.ts";
 import { FileError } from "../../protocol-file/import.ts";
 import { CliError, report } from "../errors.ts";
 import { clusterExitCode } from "../exit-codes.ts";
-import { sourceOf } from "./setting.ts";
+import { resolveSource } from "./config.ts";
 
 /** Speaks Maelstrom's protocol on standard input and output until the input ends. */
-export async function runMaelstromNode(what: string | undefined): Promise<void> {
-  const source = await sourceOf(what);
+export async function runMaelstromNode(protocolPath: string | undefined): Promise<void> {
+  const source = await resolveSource(protocolPath);
   // Only messages may go to standard output.
   console.log = console.info = console.debug = console.error;
   const node = new MaelstromNode(source);
   try {
     for await (const line of linesOf(process.stdin, "Standard input")) {
       requireJsonLimits("A line of standard input", line, fileLimits.line);
-      const message = envelopeIn(line);
+      const message = parseEnvelope(line);
       if (message === null) process.stderr.write(`paxoslab: this line is not a Maelstrom message: ${line}\n`);
       else void node.receive(message).catch(fail);
     }
@@ -35,7 +35,7 @@ function fail(error: unknown): void {
   process.exit(clusterExitCode.brokenStep);
 }
 
-function envelopeIn(line: string): Envelope | null {
+function parseEnvelope(line: string): Envelope | null {
   try {
     const message = JSON.parse(line) as Partial<Envelope> | null;
     return typeof message?.src === "string" && typeof message.body?.type === "string"
@@ -95,7 +95,7 @@ class MaelstromNode {
       self: nodes.indexOf(self),
       journal: memory,
       random: createRandom(nodes.indexOf(self)),
-      send: (to, message) => this.#send(nodes[to]!, { type: nameOf(message), message }),
+      send: (to, message) => this.#send(nodes[to]!, { type: messageTypeOf(message), message }),
       answer: ({ client, sequence, result }) =>
         this.#reply(`c${client}`, sequence, result as Envelope["body"]),
       onError: fail,
@@ -135,7 +135,7 @@ class MaelstromNode {
 }
 
 /** The message type that Maelstrom shows in its diagrams. */
-function nameOf(message: unknown): string {
+function messageTypeOf(message: unknown): string {
   const { kind } = (message ?? {}) as { readonly kind?: unknown };
   return typeof kind === "string" ? kind : "message";
 }
@@ -170,15 +170,15 @@ const registers: Service<State, RegisterCommand, RegisterResult> = {
   initial: {},
   apply(state, command) {
     const key = JSON.stringify(command.key);
-    const held = Object.hasOwn(state, key) ? state[key]! : null;
+    const stored = Object.hasOwn(state, key) ? state[key]! : null;
     const set = (value: unknown): State => ({ ...state, [key]: JSON.stringify(value) });
     if (command.kind === "write") return { state: set(command.value), result: { type: "write_ok" } };
-    if (held === null)
+    if (stored === null)
       return { state, result: error(errorCode.keyDoesNotExist, `Key ${key} does not exist.`) };
-    if (command.kind === "read") return { state, result: { type: "read_ok", value: JSON.parse(held) } };
+    if (command.kind === "read") return { state, result: { type: "read_ok", value: JSON.parse(stored) } };
     const expected = JSON.stringify(command.from);
-    if (held !== expected) {
-      return { state, result: error(errorCode.preconditionFailed, `${key} is ${held}, not ${expected}.`) };
+    if (stored !== expected) {
+      return { state, result: error(errorCode.preconditionFailed, `${key} is ${stored}, not ${expected}.`) };
     }
     return { state: set(command.to), result: { type: "cas_ok" } };
   },

@@ -19,9 +19,9 @@ import { escapeMarkdown, formatCount, pluralise } from "../../../text/index.ts";
  * @param unchecked the names of the model's properties that the run did not check.
  */
 export function verdictText(run: ClusterRun, stronger: string, unchecked: readonly string[] = []): string {
-  const { words, nodes, faults, verdict } = run;
+  const { description, nodes, faults, verdict } = run;
   const lines = [
-    `${formatCount(nodes, "node")} ran ${words}. ${summaryOf(run)}`,
+    `${formatCount(nodes, "node")} ran ${description}. ${summaryOf(run)}`,
     ...faults.map((fault) => `  ${seconds(fault.from).padStart(8)}  ${faultText(fault)}`),
     "",
     headline(run),
@@ -39,15 +39,15 @@ function uncheckedLines(names: readonly string[]): readonly string[] {
   ];
 }
 
-function faultText({ words, from, to, underWay, hitsUnsynced }: Fault): string {
-  const open = underWay === 0 ? "" : `; ${formatCount(underWay, "command")} in flight`;
-  return `${words}, for ${time(to - from)}${open}${hitsUnsynced ? ", writes not yet on disk" : ""}`;
+function faultText({ description, from, to, inFlight, hitsUnsynced }: Fault): string {
+  const open = inFlight === 0 ? "" : `; ${formatCount(inFlight, "command")} in flight`;
+  return `${description}, for ${time(to - from)}${open}${hitsUnsynced ? ", writes not yet on disk" : ""}`;
 }
 
 export function headline(run: ClusterRun): string {
   const { verdict, unanswered } = run;
   if (verdict.kind === "not linearizable") {
-    const lost = lostIn(run).length;
+    const lost = cachedLostWrites(run).length;
     return lost === 0
       ? "Not linearizable: no sequential order explains a client's result"
       : `Not linearizable: ${lost === 1 ? "an acknowledged write was" : `${lost} acknowledged writes were`} lost`;
@@ -55,14 +55,14 @@ export function headline(run: ClusterRun): string {
   if (unanswered > 0)
     return `${formatCount(unanswered, "command")} never got a response, even after all nodes had recovered`;
   if (verdict.kind === "unknown") return "Undecided: the history is too complex to check";
-  const untested = untestedIn(run);
+  const untested = whyUntested(run);
   return untested === null
     ? "Linearizable, and no acknowledged write was lost"
     : `${untested}, so durability was not tested`;
 }
 
 /** Explains briefly why the run could not have revealed a lost write, or returns null if it could have. */
-export function untestedIn(run: ClusterRun): string | null {
+export function whyUntested(run: ClusterRun): string | null {
   const { calls, faults } = run;
   if (calls.every(({ returnedAt }) => returnedAt === null)) return "No command was answered";
   const { writes, exposed } = coverageOf(run);
@@ -74,17 +74,19 @@ export function untestedIn(run: ClusterRun): string | null {
 /** Describes how well the run tested durability. */
 function coverageText(run: ClusterRun, stronger: string): readonly string[] {
   const coverage = coverageOf(run);
-  const { writes, exposed, kills, killHits, leaderFalls } = coverage;
+  const { writes, exposed, kills, killHits, leaderFailures } = coverage;
   if (run.faults.length === 0) return [`${formatCount(writes, "write")} acknowledged, no faults.`];
   const hits =
     kills === 0
       ? "No node was killed"
       : `${killHits} of ${formatCount(kills, "kill")} hit writes that were not yet on disk`;
-  const falls =
-    run.nodes === 1 ? "" : `; the leader failed ${formatCount(leaderFalls, "time")} with commands in flight`;
+  const failovers =
+    run.nodes === 1
+      ? ""
+      : `; the leader failed ${formatCount(leaderFailures, "time")} with commands in flight`;
   return [
     `${formatCount(writes, "write")} acknowledged, ${exposed.toLocaleString("en")} of them before the last fault ended.`,
-    `${hits}${falls}.`,
+    `${hits}${failovers}.`,
     ...(isWeak(coverage, run.nodes) ? [`This is weak evidence. For a stronger test, run: ${stronger}`] : []),
   ];
 }
@@ -108,15 +110,15 @@ function summaryOf({ calls }: ClusterRun): string {
 /** Caches the search for lost writes, which takes seconds and is needed by several parts of the report. */
 const lost = new WeakMap<ClusterRun, readonly number[]>();
 
-function lostIn(run: ClusterRun): readonly number[] {
+function cachedLostWrites(run: ClusterRun): readonly number[] {
   const known = lost.get(run) ?? lostWrites(run);
   lost.set(run, known);
   return known;
 }
 
-const mostLostShown = 3;
-const mostCallsShown = 8;
-const mostFaultsShown = 3;
+const maxLostShown = 3;
+const maxCallsShown = 8;
+const maxFaultsShown = 3;
 
 /** Lists the lost writes, the faults that preceded the invalid result, and the few calls that demonstrate it. */
 function violationLines(run: ClusterRun): readonly string[] {
@@ -124,38 +126,45 @@ function violationLines(run: ClusterRun): readonly string[] {
   if (verdict.kind !== "not linearizable") return [];
   const { counterexample } = verdict;
   const { blamed, couldReturn } = counterexample;
-  const gone = lostIn(run);
-  const line = (place: number): string => {
-    const call = calls[place]!;
+  const lostIndexes = cachedLostWrites(run);
+  const line = (index: number): string => {
+    const call = calls[index]!;
     const { client, operation, invokedAt, returnedAt } = call;
     const observed = call.returnedAt === null ? null : call;
     const until = returnedAt === null ? "no response" : seconds(returnedAt / 1_000);
     const description = describeOperation(specification, operation, observed);
     return `  ${seconds(invokedAt / 1_000).padStart(8)} to ${until.padEnd(11)} client ${client}: ${description}`;
   };
-  const told = calls[blamed]!.returnedAt! / 1_000;
-  const earlier = gone.length === 0 ? shownCalls(run) : gone;
-  const since = Math.min(told, ...earlier.map((place) => (calls[place]!.returnedAt ?? Infinity) / 1_000));
-  const before = faults.filter(({ from }) => from <= told);
+  const violationAt = calls[blamed]!.returnedAt! / 1_000;
+  const earlier = lostIndexes.length === 0 ? shownCalls(run) : lostIndexes;
+  const since = Math.min(
+    violationAt,
+    ...earlier.map((index) => (calls[index]!.returnedAt ?? Infinity) / 1_000),
+  );
+  const before = faults.filter(({ from }) => from <= violationAt);
   const between = before.filter(({ to }) => to >= since);
   // The cause of an invalid result may be a much earlier fault, so fall back to the latest ones.
-  const last = (between.length > 0 ? between : before).slice(-mostFaultsShown);
-  const struck = gone.length === 0 ? last : between.slice(0, mostFaultsShown);
+  const last = (between.length > 0 ? between : before).slice(-maxFaultsShown);
+  const relevantFaults = lostIndexes.length === 0 ? last : between.slice(0, maxFaultsShown);
   const possible = couldReturn?.map((result) => inWords(result)).join(" or ") ?? "";
-  const shown = shownCalls(run).filter((place) => !gone.includes(place) && place !== blamed);
+  const shown = shownCalls(run).filter((index) => !lostIndexes.includes(index) && index !== blamed);
   return [
-    ...(gone.length === 0
+    ...(lostIndexes.length === 0
       ? []
       : [
-          gone.length === 1 ? "This acknowledged write was lost:" : "These acknowledged writes were lost:",
-          ...gone.slice(0, mostLostShown).map(line),
-          ...(gone.length > mostLostShown ? [`  and ${gone.length - mostLostShown} more`] : []),
+          lostIndexes.length === 1
+            ? "This acknowledged write was lost:"
+            : "These acknowledged writes were lost:",
+          ...lostIndexes.slice(0, maxLostShown).map(line),
+          ...(lostIndexes.length > maxLostShown ? [`  and ${lostIndexes.length - maxLostShown} more`] : []),
         ]),
-    ...(struck.length === 0
+    ...(relevantFaults.length === 0
       ? []
       : [
-          gone.length === 0 ? "The last faults before the invalid result:" : "The faults that followed:",
-          ...struck.map(({ words, from }) => `  ${seconds(from).padStart(8)}  ${words}`),
+          lostIndexes.length === 0
+            ? "The last faults before the invalid result:"
+            : "The faults that followed:",
+          ...relevantFaults.map(({ description, from }) => `  ${seconds(from).padStart(8)}  ${description}`),
         ]),
     "No sequential order of the calls explains this result:",
     line(blamed),
@@ -172,9 +181,9 @@ function shownCalls(run: ClusterRun): readonly number[] {
   const { counterexample } = verdict as Extract<ClusterRun["verdict"], { readonly kind: "not linearizable" }>;
   const { blamed, sources, calls: part } = counterexample;
   const latest = [...part, ...sources].toSorted((a, b) => calls[b]!.invokedAt - calls[a]!.invokedAt);
-  const first = [blamed, ...lostIn(run).slice(0, mostLostShown)];
+  const first = [blamed, ...cachedLostWrites(run).slice(0, maxLostShown)];
   return [...new Set([...first, ...latest])]
-    .slice(0, mostCallsShown)
+    .slice(0, maxCallsShown)
     .sort((a, b) => calls[a]!.invokedAt - calls[b]!.invokedAt);
 }
 
@@ -186,14 +195,14 @@ function counterexampleOf(run: ClusterRun): HistoryOptions<unknown, unknown> {
 
 /** Converts a run to the input of the timeline figure. */
 function recordOf(run: ClusterRun): ClusterRecord {
-  const { words, nodes, duration, faults, calls, verdict } = run;
+  const { description, nodes, duration, faults, calls, verdict } = run;
   const answeredAt = calls.flatMap(({ returnedAt }) => (returnedAt === null ? [] : [returnedAt / 1_000]));
   const blamed = verdict.kind === "not linearizable" ? calls[verdict.counterexample.blamed] : undefined;
   return {
-    words,
+    words: description,
     nodes,
     duration,
-    faults,
+    faults: faults.map((fault) => ({ ...fault, words: fault.description })),
     answeredAt: answeredAt.sort((a, b) => a - b),
     verdict: headline(run),
     violationAt: blamed === undefined ? null : blamed.returnedAt! / 1_000,
@@ -208,7 +217,7 @@ const time = (span: number): string => formatDuration(milliseconds(Math.round(sp
 export async function reportHtml(run: ClusterRun, unchecked: readonly string[] = []): Promise<string> {
   const cells = [
     markdownCell(`# ${headline(run)}`),
-    markdownCell(`${run.nodes} nodes ran ${escapeMarkdown(run.words)}. ${summaryOf(run)}`),
+    markdownCell(`${run.nodes} nodes ran ${escapeMarkdown(run.description)}. ${summaryOf(run)}`),
     ...uncheckedLines(unchecked).map((line) => markdownCell(escapeMarkdown(line))),
     figureCell(clusterTimeline(recordOf(run), { title: "Cluster throughput and faults" })),
     ...(run.verdict.kind === "not linearizable"
@@ -232,7 +241,7 @@ interface Coverage {
   /** Kills that destroyed unsynced writes while clients were waiting for responses. */
   readonly killHits: number;
   /** How often the leader was killed, paused or partitioned away while commands were in flight. */
-  readonly leaderFalls: number;
+  readonly leaderFailures: number;
 }
 
 function coverageOf(run: Pick<ClusterRun, "calls" | "faults" | "nodes" | "specification">): Coverage {
@@ -246,8 +255,8 @@ function coverageOf(run: Pick<ClusterRun, "calls" | "faults" | "nodes" | "specif
     writes: writes.length,
     exposed: writes.filter(({ returnedAt }) => returnedAt! < last).length,
     kills: kills.length,
-    killHits: kills.filter(({ underWay, hitsUnsynced }) => underWay > 0 && hitsUnsynced).length,
-    leaderFalls: faults.filter((fault) => !isPowerFailure(fault) && fault.hitsLeader && fault.underWay > 0)
+    killHits: kills.filter(({ inFlight, hitsUnsynced }) => inFlight > 0 && hitsUnsynced).length,
+    leaderFailures: faults.filter((fault) => !isPowerFailure(fault) && fault.hitsLeader && fault.inFlight > 0)
       .length,
   };
 }
@@ -256,8 +265,8 @@ function coverageOf(run: Pick<ClusterRun, "calls" | "faults" | "nodes" | "specif
  * The thresholds of a convincing run. If a protocol responds before it syncs, about every second kill reveals a lost
  * write.
  */
-const enough = { killHits: 4, leaderFalls: 2 };
+const thresholds = { killHits: 4, leaderFailures: 2 };
 
 /** Whether such a run would often miss a protocol that responds too early, or that loses data in a failover. */
-const isWeak = ({ killHits, leaderFalls }: Coverage, nodes: number): boolean =>
-  killHits < enough.killHits || (nodes > 1 && leaderFalls < enough.leaderFalls);
+const isWeak = ({ killHits, leaderFailures }: Coverage, nodes: number): boolean =>
+  killHits < thresholds.killHits || (nodes > 1 && leaderFailures < thresholds.leaderFailures);

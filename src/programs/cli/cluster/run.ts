@@ -5,33 +5,36 @@ import { NodeFailed, SystemMissing, type Target } from "../../cluster/target.ts"
 import { FileError } from "../../protocol-file/import.ts";
 import { CliError } from "../errors.ts";
 import { clusterExitCode } from "../exit-codes.ts";
-import { requirePageName, requireWritable, writeNamed } from "../named-files.ts";
+import { requireHtmlExtension, requireWritable, writeOutputFile } from "../output-files.ts";
 import { ProgressLine } from "../terminal.ts";
-import { type ClusterFlags, settingFor, type Setting } from "./setting.ts";
-import { reportHtml, untestedIn, verdictText } from "./report.ts";
+import { type ClusterFlags, resolveConfig, type ClusterConfig } from "./config.ts";
+import { reportHtml, whyUntested, verdictText } from "./report.ts";
 
 /** Runs a cluster, prints the result, and returns the exit code. */
-export async function runCluster(what: string | undefined, flags: ClusterFlags): Promise<number> {
+export async function runCluster(protocolPath: string | undefined, flags: ClusterFlags): Promise<number> {
   const { history, html } = flags;
-  requirePageName("--html", html);
+  requireHtmlExtension("--html", html);
   await requireWritable([html, history], clusterExitCode.file);
-  const setting = await settingFor(what, flags).catch(rethrowExplained);
+  const config = await resolveConfig(protocolPath, flags).catch(rethrowExplained);
   const stop = new AbortController();
   const interrupt = (): void => stop.abort();
   for (const signal of signals) process.on(signal, interrupt);
   const line = new ProgressLine();
   try {
-    const run = await startAndRun(setting, flags, stop.signal, line);
+    const run = await startAndRun(config, flags, stop.signal, line);
     if (run === null) return clusterExitCode.interrupted;
     line.clear();
-    process.stdout.write(`${verdictText(run, strongerCommand(what, flags, setting), setting.unchecked)}\n`);
-    if (history !== undefined) await writeNamed(history, historyOf(run), clusterExitCode.file, writeFile);
+    process.stdout.write(
+      `${verdictText(run, strongerCommand(protocolPath, flags, config), config.unchecked)}\n`,
+    );
+    if (history !== undefined)
+      await writeOutputFile(history, historyOf(run), clusterExitCode.file, writeFile);
     if (html !== undefined)
-      await writeNamed(html, await reportHtml(run, setting.unchecked), clusterExitCode.file, writeFile);
+      await writeOutputFile(html, await reportHtml(run, config.unchecked), clusterExitCode.file, writeFile);
     if (run.verdict.kind === "not linearizable") return clusterExitCode.violated;
     // With `--nemesis none`, the user does not expect durability to be tested.
     const isUntested =
-      untestedIn(run) !== null &&
+      whyUntested(run) !== null &&
       !(flags.nemesis?.length === 0 && run.calls.some(({ returnedAt }) => returnedAt !== null));
     return run.verdict.kind === "unknown" || run.unanswered > 0 || isUntested
       ? clusterExitCode.undecided
@@ -55,11 +58,11 @@ function rethrowExplained(error: unknown): never {
 
 /** Suggests a stronger test: a longer run, or another seed if the servers can fail over only once. */
 function strongerCommand(
-  what: string | undefined,
+  protocolPath: string | undefined,
   { target, for: duration, seed }: ClusterFlags,
-  { mayFailOverOnce }: Setting,
+  { mayFailOverOnce }: ClusterConfig,
 ): string {
-  const subject = target === undefined ? (what ?? "") : `--target ${target}`;
+  const subject = target === undefined ? (protocolPath ?? "") : `--target ${target}`;
   const time = duration < 60_000 ? "60s" : `${Math.ceil(duration / 30_000)}m`;
   const more = mayFailOverOnce ? `--seed ${seed + 1}` : `--for ${time}`;
   const why = mayFailOverOnce ? "(a run may contain only one failover)" : "";
@@ -82,7 +85,7 @@ const signals = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
 
 /** Returns null if the run was interrupted. In every case, all processes have exited by the time it settles. */
 async function startAndRun(
-  { nodes, start, workload, nemesis, spared, timeout }: Setting,
+  { nodes, start, workload, nemesis, spared, timeout }: ClusterConfig,
   flags: ClusterFlags,
   signal: AbortSignal,
   line: ProgressLine,

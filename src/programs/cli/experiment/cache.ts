@@ -132,7 +132,7 @@ interface Manifest {
  * Identifies what an experiment computes: a hash of its module and all that it imports, directly or
  * indirectly.
  */
-export function codeOf(file: string): Code {
+export function fingerprintCode(file: string): Code {
   const hash = createHash("sha256");
   // Hash the files in import order, so that their location does not affect the result.
   for (const part of partsOf(file, new Set())) hash.update(createHash("sha256").update(part).digest());
@@ -160,13 +160,13 @@ function* partsOf(file: string, seen: Set<string>): Generator<string | Buffer> {
 function specifiersIn(file: string, source: string): readonly string[] {
   const { module } = parseSync(file, source);
   const { staticImports, staticExports } = module;
-  const passedOn = staticExports
+  const reexported = staticExports
     .flatMap(({ entries }) => entries)
     .flatMap(({ moduleRequest, isType }) => (moduleRequest === null || isType ? [] : moduleRequest.value));
   const imported = staticImports
     .filter(({ entries }) => entries.length === 0 || entries.some(({ isType }) => !isType))
     .map(({ moduleRequest }) => moduleRequest.value);
-  return [...new Set([...imported, ...passedOn, ...dynamicRequests(module, source)])];
+  return [...new Set([...imported, ...reexported, ...dynamicRequests(module, source)])];
 }
 
 /** Returns a file path, another package's manifest, or null for Node's built-in modules and unresolvable imports. */

@@ -11,7 +11,7 @@ import { figureOf, type Figure, type TableFigure, tableText, table } from "../..
 import { FileError } from "../../protocol-file/import.ts";
 import { CliError } from "../errors.ts";
 import { experimentExitCode } from "../exit-codes.ts";
-import { requirePageName, requireWritable, writeNamed } from "../named-files.ts";
+import { requireHtmlExtension, requireWritable, writeOutputFile } from "../output-files.ts";
 import { figureCell, markdownCell, reportPage } from "../report-page.ts";
 import { CacheError } from "./cache.ts";
 import { comparisonTables, type ComparisonReport, formatEstimate, formatNumber } from "./comparison.ts";
@@ -46,11 +46,12 @@ export async function output(
   if (figure !== undefined) await write(figure, await page(sweep, comparison));
 }
 
-const write = (file: string, text: string): Promise<void> => writeNamed(file, text, experimentExitCode.file);
+const write = (file: string, text: string): Promise<void> =>
+  writeOutputFile(file, text, experimentExitCode.file);
 
 /** Checks that the output files are writable before a long sweep begins. */
 export async function requireOutput({ out, figure }: OutputFlags): Promise<void> {
-  requirePageName("--figure", figure);
+  requireHtmlExtension("--figure", figure);
   await requireWritable([out, figure], experimentExitCode.file);
 }
 
@@ -58,10 +59,10 @@ export async function requireOutput({ out, figure }: OutputFlags): Promise<void>
 const maxFailuresShown = 5;
 
 /** Reports failed runs on standard error, each with the command that reproduces it. */
-export function printFailures({ runs }: Sweep, what: string): void {
+export function printFailures({ runs }: Sweep, nameOrPath: string): void {
   const failures = runs.flatMap((run) => ("error" in run ? [run] : []));
   for (const failure of failures.slice(0, maxFailuresShown)) {
-    process.stderr.write(`Failed: ${failure.error}\n    to reproduce: ${commandFor(failure, what)}\n`);
+    process.stderr.write(`Failed: ${failure.error}\n    to reproduce: ${commandFor(failure, nameOrPath)}\n`);
   }
   if (failures.length <= maxFailuresShown) return;
   process.stderr.write(
@@ -69,9 +70,9 @@ export function printFailures({ runs }: Sweep, what: string): void {
   );
 }
 
-function commandFor({ parameters, seed }: RunResult, what: string): string {
+function commandFor({ parameters, seed }: RunResult, nameOrPath: string): string {
   const settings = Object.entries(parameters).map(([name, value]) => `--set ${name}=${value} `);
-  return `paxoslab experiment ${what} ${settings.join("")}--seeds 1 --first-seed ${seed}`;
+  return `paxoslab experiment ${nameOrPath} ${settings.join("")}--seeds 1 --first-seed ${seed}`;
 }
 
 /** Converts errors that the user can fix into a CliError with the right exit code. */
@@ -84,8 +85,8 @@ export async function asCliError<T>(work: () => Promise<T>): Promise<T> {
     if (error instanceof FileError)
       throw new CliError(error.message, experimentExitCode.file, { cause: error });
     if (error instanceof CacheError) {
-      const sentence = `${error.message} Choose another folder with --cache, or use --no-cache.`;
-      throw new CliError(sentence, experimentExitCode.file, { cause: error });
+      const message = `${error.message} Choose another folder with --cache, or use --no-cache.`;
+      throw new CliError(message, experimentExitCode.file, { cause: error });
     }
     throw error;
   }
@@ -157,8 +158,8 @@ function rowsFor({ summary, measures }: Sweep, measure: string): readonly object
   const summaries = summary.map(({ measures }) => measures[measure] as MeasureSummary);
   const someAbsent = summaries.some(({ absent }) => absent > 0);
   const someFailed = summary.some(({ failed }) => failed > 0);
-  return summary.map(({ parameters, failed }, nth) => {
-    const { count, absent, mean, median, p95, most } = summaries[nth] as MeasureSummary;
+  return summary.map(({ parameters, failed }, index) => {
+    const { count, absent, mean, median, p95, most } = summaries[index] as MeasureSummary;
     return {
       ...parameters,
       runs: count,

@@ -11,16 +11,16 @@ import {
 import type { SweepTask, SweepResult } from "./sweep.ts";
 
 /** The value of `--precision`: `5%`, `0.5` or `time=5%`. */
-export interface TypedPrecision {
+export interface PrecisionOption {
   readonly measure?: string;
   readonly margin: number;
   readonly isRelative: boolean;
 }
 
 /** Resolves the measure that the precision applies to. The default is the first one that the experiment plots. */
-export function precisionOf({ name, measures, plot }: Experiment, typed: TypedPrecision): Precision {
-  const measure = typed.measure ?? mainMeasure({ measures, plot: plot ?? null });
-  if (Object.hasOwn(measures, measure)) return { ...typed, measure };
+export function resolvePrecision({ name, measures, plot }: Experiment, option: PrecisionOption): Precision {
+  const measure = option.measure ?? mainMeasure({ measures, plot: plot ?? null });
+  if (Object.hasOwn(measures, measure)) return { ...option, measure };
   throw new SweepError(
     `${name} does not measure ${measure}; it measures ${Object.keys(measures).join(", ")}.`,
   );
@@ -38,7 +38,7 @@ const maxSeeds = 10_000;
 /**
  * Adds seeds until the precision is reached. The result equals that of a plain sweep with the final number of seeds.
  */
-export async function untilPrecise(
+export async function runUntilPrecise(
   task: SweepTask,
   precision: Precision,
   run: (task: SweepTask) => Promise<SweepResult>,

@@ -25,7 +25,7 @@ import {
 } from "./comparison.ts";
 import { load } from "./load.ts";
 import { asCliError, output, requireOutput, printFailures, type OutputFlags } from "./output.ts";
-import { precisionOf, mainMeasure, untilPrecise, type TypedPrecision } from "./precise.ts";
+import { resolvePrecision, mainMeasure, runUntilPrecise, type PrecisionOption } from "./precise.ts";
 import { runSweep, type Progress, type SweepTask, type SweepResult } from "./sweep.ts";
 
 export interface ExperimentFlags extends OutputFlags {
@@ -39,30 +39,30 @@ export interface ExperimentFlags extends OutputFlags {
   readonly compare?: Readonly<Record<string, readonly string[]>>;
   /** The path of an earlier result. */
   readonly baseline?: string;
-  readonly precision?: TypedPrecision;
+  readonly precision?: PrecisionOption;
   /** The cache folder, or false to disable the cache. */
   readonly cache?: string | false;
 }
 
 /** Resolves with the exit code. */
-export async function runExperiment(what: string | undefined, flags: ExperimentFlags): Promise<number> {
-  if (what === undefined) return list(flags);
-  const { compareTarget, precision, ...task } = await asCliError(async () => taskOf(what, flags));
+export async function runExperiment(nameOrPath: string | undefined, flags: ExperimentFlags): Promise<number> {
+  if (nameOrPath === undefined) return list(flags);
+  const { compareTarget, precision, ...task } = await asCliError(async () => planTask(nameOrPath, flags));
   await requireOutput(flags);
   const comparisonOf = (sweep: Sweep): ComparisonReport | null =>
     compareTarget === null ? null : compareWith(sweep, compareTarget);
-  const isOfDesigns = compareTarget?.kind === "designs";
+  const comparesDesigns = compareTarget?.kind === "designs";
   const result =
     precision === null
-      ? await interruptible(task)
-      : await untilPrecise(task, precision, interruptible, (sweep) =>
-          isOfDesigns ? comparisonOf(sweep)?.comparisons : undefined,
+      ? await runInterruptibly(task)
+      : await runUntilPrecise(task, precision, runInterruptibly, (sweep) =>
+          comparesDesigns ? comparisonOf(sweep)?.comparisons : undefined,
         );
   const { sweep, wasInterrupted, note } = result;
   const comparison = await asCliError(async () => comparisonOf(sweep));
   await output(sweep, flags, comparison);
-  printFailures(sweep, what);
-  if (comparison !== null && isOfDesigns && precision === null)
+  printFailures(sweep, nameOrPath);
+  if (comparison !== null && comparesDesigns && precision === null)
     process.stderr.write(seedsNeededText(sweep, comparison, mainMeasure(sweep)));
   process.stderr.write(`${countsText(result)}\n${note === undefined ? "" : `${note}\n`}`);
   if (wasInterrupted) {
@@ -97,23 +97,23 @@ interface Task extends SweepTask {
   readonly precision: Precision | null;
 }
 
-async function taskOf(what: string, flags: ExperimentFlags): Promise<Task> {
-  const file = fileOf(what);
+async function planTask(nameOrPath: string, flags: ExperimentFlags): Promise<Task> {
+  const file = resolveExperiment(nameOrPath);
   const experiment = await load(file);
   const { seeds, firstSeed, shard, precision } = flags;
   if (shard !== undefined && (precision ?? flags.compare ?? flags.baseline) !== undefined)
     throw new SweepError("A shard contains only some of the runs. Merge all shards before you compare them.");
   const compareTarget = await compareTargetOf(experiment, flags);
   const set = { ...flags.compare, ...flags.set };
-  const asked = Object.entries({ seeds, firstSeed, shard }).filter(([, value]) => value !== undefined);
-  const plan = planSweep(experiment, { set: settingsFor(experiment, set), ...Object.fromEntries(asked) });
+  const overrides = Object.entries({ seeds, firstSeed, shard }).filter(([, value]) => value !== undefined);
+  const plan = planSweep(experiment, { set: settingsFor(experiment, set), ...Object.fromEntries(overrides) });
   return {
     plan,
     file,
     jobs: flags.jobs ?? availableParallelism(),
     cacheFolder: cacheFolderOf(flags),
     compareTarget,
-    precision: precision === undefined ? null : precisionOf(experiment, precision),
+    precision: precision === undefined ? null : resolvePrecision(experiment, precision),
   };
 }
 
@@ -140,7 +140,7 @@ function cacheFolderOf({ cache }: ExperimentFlags): string | null {
 }
 
 /** The first Ctrl-C waits for the runs in progress, and the second abandons them. */
-async function interruptible(task: SweepTask): Promise<SweepResult> {
+async function runInterruptibly(task: SweepTask): Promise<SweepResult> {
   const [stop, kill] = [new AbortController(), new AbortController()];
   const line = new ProgressLine();
   const start = Date.now();
@@ -197,45 +197,48 @@ export async function mergeFiles(files: readonly string[], flags: OutputFlags): 
  */
 export function settingsFor(
   { name, parameters }: Experiment,
-  typed: Readonly<Record<string, readonly string[]>>,
+  options: Readonly<Record<string, readonly string[]>>,
 ): Readonly<Record<string, readonly Value[]>> {
-  const settings = Object.entries(typed).map(([parameter, texts]) => {
-    const usual = Object.hasOwn(parameters, parameter) ? parameters[parameter] : undefined;
-    if (usual === undefined) {
+  const settings = Object.entries(options).map(([parameter, texts]) => {
+    const defaults = Object.hasOwn(parameters, parameter) ? parameters[parameter] : undefined;
+    if (defaults === undefined) {
       const known = Object.keys(parameters).join(", ") || "none";
       throw new SweepError(`${name} has no parameter ${parameter}; its parameters are: ${known}.`);
     }
-    return [parameter, rejoined(texts, usual).map((text) => parseValue(text, parameter, usual))] as const;
+    return [
+      parameter,
+      rejoinCommas(texts, defaults).map((text) => parseValue(text, parameter, defaults)),
+    ] as const;
   });
   return Object.fromEntries(settings);
 }
 
 /** `--set` splits at every comma, so this rejoins the pieces of a known value that itself contains commas. */
-function rejoined(texts: readonly string[], usual: readonly Value[]): readonly string[] {
+function rejoinCommas(texts: readonly string[], defaults: readonly Value[]): readonly string[] {
   const [first, ...rest] = texts;
   if (first === undefined) return [];
   for (let count = texts.length; count > 1; count--) {
     const together = texts.slice(0, count).join(",");
-    if (usual.includes(together)) return [together, ...rejoined(texts.slice(count), usual)];
+    if (defaults.includes(together)) return [together, ...rejoinCommas(texts.slice(count), defaults)];
   }
-  return [first, ...rejoined(rest, usual)];
+  return [first, ...rejoinCommas(rest, defaults)];
 }
 
-function parseValue(text: string, parameter: string, usual: readonly Value[]): Value {
-  switch (typeof usual[0]) {
+function parseValue(text: string, parameter: string, defaults: readonly Value[]): Value {
+  switch (typeof defaults[0]) {
     case "number":
       if (text.trim() !== "" && Number.isFinite(Number(text))) return Number(text);
       throw new SweepError(
-        `The parameter ${parameter} takes numbers, such as ${usual[0]}; got ${JSON.stringify(text)}.`,
+        `The parameter ${parameter} takes numbers, such as ${defaults[0]}; got ${JSON.stringify(text)}.`,
       );
     case "boolean":
       if (text === "true" || text === "false") return text === "true";
       throw new SweepError(`The parameter ${parameter} takes true or false; got ${JSON.stringify(text)}.`);
     default:
       // A string parameter is an enumeration: the experiment's code would not understand any other value.
-      if (usual.includes(text)) return text;
+      if (defaults.includes(text)) return text;
       throw new SweepError(
-        `The parameter ${parameter} can be ${usual.join(", ")}; got ${JSON.stringify(text)}.`,
+        `The parameter ${parameter} can be ${defaults.join(", ")}; got ${JSON.stringify(text)}.`,
       );
   }
 }
@@ -255,7 +258,7 @@ function durationText(seconds: number): string {
 }
 
 /** Resolves a built-in experiment's name, or a path, to the module that exports the experiment. */
-export function fileOf(nameOrPath: string): string {
+export function resolveExperiment(nameOrPath: string): string {
   if (/\.[mc]?[jt]s$/.test(nameOrPath)) return resolve(nameOrPath);
   if (!catalogue.some(({ name }) => name === nameOrPath)) {
     const known = catalogue.map(({ name }) => name).join(", ");

@@ -10,7 +10,7 @@ import {
   type PlannedRun,
   sweepOf,
 } from "../../../course/experiments/index.ts";
-import { Cache, codeOf } from "./cache.ts";
+import { Cache, fingerprintCode } from "./cache.ts";
 
 export interface SweepTask {
   readonly plan: Plan;
@@ -47,7 +47,7 @@ export interface SweepResult extends Progress {
 /** Executes the runs of a sweep on several threads. The result does not depend on the number of threads. */
 export async function runSweep(task: SweepTask): Promise<SweepResult> {
   const { plan, file, cacheFolder } = task;
-  const code = codeOf(file);
+  const code = fingerprintCode(file);
   const cache = cacheFolder === null ? null : new Cache(cacheFolder, plan.experiment.name, code);
   const earlier = new Map(task.earlier?.map((run) => [keyOf(run), run]));
   const find = (run: PlannedRun): RunResult | null => earlier.get(keyOf(run)) ?? cache?.find(run) ?? null;

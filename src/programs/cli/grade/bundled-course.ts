@@ -5,9 +5,9 @@ import { build } from "esbuild";
 import { stringify } from "yaml";
 import { catalogue, type PackedExercise } from "../../../course/judge/index.ts";
 import { fileLimits, readBytes } from "../../../notebook/files/index.ts";
-import { isFields, parsed, type Fields } from "../../grader/course/fields.ts";
+import { isFields, parseCourseYaml, type Fields } from "../../grader/course/fields.ts";
 import { hiddenSolutionsIn, type Course } from "../../grader/index.ts";
-import { courseIn, readUserFile } from "./course.ts";
+import { loadCourse, readUserFile } from "./course.ts";
 import type { GeneratedFile } from "./deliver.ts";
 import { coursePath } from "./templates.ts";
 
@@ -28,9 +28,9 @@ const localKeys = ["exercises", "hideSolutions", "keepUntil"];
 
 /** @param graded the exercises that the bundle grades; empty for all. */
 export async function bundleCourse(file: string, graded: readonly string[]): Promise<BundledCourse> {
-  const course = await courseIn(file);
+  const course = await loadCourse(file);
   const text = await readUserFile(file, (text) => text, fileLimits.course);
-  const fields = parsed(text) as Fields;
+  const fields = parseCourseYaml(text) as Fields;
   const hiddenSolutions = hiddenSolutionsIn(text, file);
   const { included = [], omitted = [] } = Object.groupBy(
     catalogue.flatMap(({ packed }) => packed ?? []),
@@ -41,7 +41,7 @@ export async function bundleCourse(file: string, graded: readonly string[]): Pro
     ...(included.length > 0 && { exercises: slugsOf(included) }),
   };
   const exercises = await Promise.all(
-    included.map((one) => exerciseFiles(one, hiddenSolutions.includes(one.slug))),
+    included.map((exercise) => exerciseFiles(exercise, hiddenSolutions.includes(exercise.slug))),
   );
   return {
     course,

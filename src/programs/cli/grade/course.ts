@@ -30,13 +30,13 @@ import { cannotBeRead, CliError } from "../errors.ts";
 import { gradeExitCode } from "../exit-codes.ts";
 
 /** Prints a warning to standard error, because the report may be on standard output. */
-export const warn = (sentence: string): void => void process.stderr.write(`paxoslab: ${sentence}\n`);
+export const warn = (message: string): void => void process.stderr.write(`paxoslab: ${message}\n`);
 
-export const fileError = (sentence: string, cause?: unknown): CliError =>
-  new CliError(sentence, gradeExitCode.file, { cause });
+export const fileError = (message: string, cause?: unknown): CliError =>
+  new CliError(message, gradeExitCode.file, { cause });
 
 /** Reads the `--course` file and registers its custom exercises alongside the built-in ones. */
-export async function courseIn(file: string): Promise<Course> {
+export async function loadCourse(file: string): Promise<Course> {
   const text = await readUserFile(file, (text) => text, fileLimits.course);
   const folders = orFileError(() => exercisesIn(text, file));
   await addExercises(folders, file).catch(asFileError);
@@ -58,7 +58,7 @@ async function warnOfCopiedExample(folder: string): Promise<void> {
 }
 
 /** Called before anything is graded, so that a misspelt name or a wrong time is reported at once. */
-export function refuseUnknownStudents(
+export function rejectUnknownStudents(
   course: Course,
   students: readonly (readonly string[])[],
   members: readonly Member[],
@@ -66,9 +66,9 @@ export function refuseUnknownStudents(
   // Use exercises with a deadline first, so that times are validated too. Each path may belong to a different homework.
   const slugs = [...new Set([...course.deadlines.keys(), ...catalogue.map(({ slug }) => slug)])];
   const result = { kind: "not readable", sentence: "" } as const;
-  const reports = students.map((its, nth): ClassReport => {
-    const exercise = slugs[nth % slugs.length]!;
-    const grades = its.map((student) => ({ student, exercise, of: 0, result }));
+  const reports = students.map((names, index): ClassReport => {
+    const exercise = slugs[index % slugs.length]!;
+    const grades = names.map((student) => ({ student, exercise, of: 0, result }));
     return { version: 1, seed: 0, exercises: [exercise], grades };
   });
   orFileError(() => {
@@ -85,8 +85,8 @@ export function withCourseRules(report: ClassReport, course: Course, rostered: R
     warn(`"owners" in ${course.file} has no effect without --roster.`);
   const elsewhere = course.adjust.filter(({ exercise }) => !report.exercises.includes(exercise));
   if (elsewhere.length > 0) {
-    const said = elsewhere.map(({ student, exercise }) => oneLine(`${student}, ${exercise}`));
-    warn(`these adjustments are for exercises that are not in this report: ${said.join("; ")}.`);
+    const labels = elsewhere.map(({ student, exercise }) => oneLine(`${student}, ${exercise}`));
+    warn(`these adjustments are for exercises that are not in this report: ${labels.join("; ")}.`);
   }
   return orFileError(() => withCourse(report, course, rostered?.roster.members, rostered?.rows));
 }
@@ -122,7 +122,7 @@ function asFileError(error: unknown): never {
 }
 
 /** Reads `--roster`, before anything is graded. */
-export const rosterIn = (file: string, mayBeEmpty = false): Promise<readonly Member[]> =>
+export const loadRoster = (file: string, mayBeEmpty = false): Promise<readonly Member[]> =>
   readUserFile(file, (text) => readLimitedRoster(text, file, mayBeEmpty), fileLimits.roster);
 
 function readLimitedRoster(text: string, file: string, mayBeEmpty: boolean): readonly Member[] {

@@ -42,7 +42,7 @@ export interface GradeFlags {
 }
 
 /** Formats of platforms that run the grader once for each submission. */
-export const formatsOfOne: readonly Format[] = ["gradescope", "classroom50", "exercism"];
+export const singleSubmissionFormats: readonly Format[] = ["gradescope", "classroom50", "exercism"];
 
 /** Rejects invalid combinations of options before anything is graded. */
 export function validateFlags(
@@ -53,14 +53,15 @@ export function validateFlags(
     throw badUsage("--format html writes a folder of pages. Specify the folder with --out.");
   if (format === "feedback" && out === undefined)
     throw badUsage("--format feedback writes a zip file. Specify the file with --out.");
-  if (out !== undefined) refuseBadOut(out, format);
+  if (out !== undefined) validateOut(out, format);
   if (from === true) return;
-  const [aboutAll] = Object.entries({ roster, course, compare }).find(([, file]) => file !== undefined) ?? [];
-  if (aboutAll !== undefined && shard !== undefined)
+  const [classWideFlag] =
+    Object.entries({ roster, course, compare }).find(([, file]) => file !== undefined) ?? [];
+  if (classWideFlag !== undefined && shard !== undefined)
     throw badUsage(
-      `A shard covers only part of the class. Use --${aboutAll} when you merge the shards with --from.`,
+      `A shard covers only part of the class. Use --${classWideFlag} when you merge the shards with --from.`,
     );
-  if (formatsOfOne.includes(format) && paths.length > 1)
+  if (singleSubmissionFormats.includes(format) && paths.length > 1)
     throw badUsage(`--format ${format} reports on one submission, but ${paths.length} were given.`);
   if (format === "exercism" && exercise?.length !== 1)
     throw badUsage("--format exercism reports on one exercise. Specify it with --exercise.");
@@ -71,18 +72,18 @@ export function validateFlags(
     );
 }
 
-function refuseBadOut(out: string, format: GradeFlags["format"]): void {
-  const there = statSync(out, { throwIfNoEntry: false });
-  if (there === undefined) refuseUnwritable(out, format === "html" ? out : dirname(out));
-  if (there === undefined || there.isDirectory() === (format === "html")) return;
-  const sentence = there.isDirectory()
+function validateOut(out: string, format: GradeFlags["format"]): void {
+  const existing = statSync(out, { throwIfNoEntry: false });
+  if (existing === undefined) requireWritableFolder(out, format === "html" ? out : dirname(out));
+  if (existing === undefined || existing.isDirectory() === (format === "html")) return;
+  const message = existing.isDirectory()
     ? `${out} is a folder, but --out needs a file for this format.`
     : `${out} is a file, but --out needs a folder for this format.`;
-  throw fileError(sentence);
+  throw fileError(message);
 }
 
 /** Called before grading, which may take an hour. */
-function refuseUnwritable(out: string, folder: string): void {
+function requireWritableFolder(out: string, folder: string): void {
   try {
     makeFolder(folder);
     accessSync(folder, constants.W_OK);
@@ -121,11 +122,11 @@ export async function write(rendered: Rendered, out: string, isQuiet = false): P
     else if (rendered.kind === "archive")
       await writeFile(
         out,
-        await zipped(rendered.pages.map(({ name, text }) => ({ path: name, content: text }))),
+        await createZip(rendered.pages.map(({ name, text }) => ({ path: name, content: text }))),
       );
     else await writePages(out, rendered.pages);
-    const place = rendered.kind === "pages" ? join(out, "index.html") : out;
-    if (!isQuiet) process.stderr.write(`Wrote ${place}\n`);
+    const written = rendered.kind === "pages" ? join(out, "index.html") : out;
+    if (!isQuiet) process.stderr.write(`Wrote ${written}\n`);
   } catch (error) {
     throw cannotBeWritten(out, error, gradeExitCode.file);
   }
@@ -171,7 +172,7 @@ export interface GeneratedFile {
   readonly inZip?: { readonly mode: number; readonly compress?: false };
 }
 
-export async function zipped(files: readonly GeneratedFile[]): Promise<Buffer> {
+export async function createZip(files: readonly GeneratedFile[]): Promise<Buffer> {
   const zip = new ZipFile();
   for (const { path, content, inZip } of files) zip.addBuffer(Buffer.from(content), path, inZip);
   zip.end();
@@ -213,8 +214,8 @@ function folderOf(path: string): string {
 const isFolder = (path: string): boolean => statSync(path, { throwIfNoEntry: false })?.isDirectory() === true;
 
 function isWithin(file: string, folder: string): boolean {
-  const way = relative(folder, file);
-  return way.split(/[\\/]/)[0] !== ".." && !isAbsolute(way);
+  const relativePath = relative(folder, file);
+  return relativePath.split(/[\\/]/)[0] !== ".." && !isAbsolute(relativePath);
 }
 
 /** Resolves symbolic links in a path, even if the file does not exist yet. */

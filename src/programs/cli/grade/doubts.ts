@@ -37,7 +37,7 @@ export function doubtsOfRun(
     const name = names.get(grade.student);
     return name === undefined ? grade : { ...grade, name };
   });
-  const places = {
+  const paths = {
     roster: flags.roster ?? "a roster (--roster)",
     course: flags.course ?? "a course file (--course)",
   };
@@ -45,7 +45,7 @@ export function doubtsOfRun(
   const shared = earlier?.grades.filter(({ exercise }) => marked.exercises.includes(exercise)) ?? [];
   const doubts: readonly Doubt[] = [
     ...problemsToReview(withDisplayNames({ ...report, grades })).map((text) => ({ text })),
-    ...doubtsAboutClass(marked, rostered, course, places),
+    ...doubtsAboutClass(marked, rostered, course, paths),
     ...(isUpload ? doubtsAboutWithdrawn(marked.grades, shared) : []),
   ];
   for (const doubt of doubts) if (doubt.isMild) warnOfDoubt(doubt);

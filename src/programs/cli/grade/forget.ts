@@ -10,25 +10,25 @@ import {
   writeAtomically,
 } from "../../../notebook/files/index.ts";
 import { oneLine } from "../../grader/index.ts";
-import { cannotBeRead, CliError, fileTrouble } from "../errors.ts";
+import { cannotBeRead, CliError, describeFileError } from "../errors.ts";
 import { gradeExitCode } from "../exit-codes.ts";
-import { fileError, readUserFile, rosterIn, warn } from "./course.ts";
+import { fileError, readUserFile, loadRoster, warn } from "./course.ts";
 import { searchNames, type Occurrence, type SearchResult } from "./name-search.ts";
-import { ownedIn, type Owned } from "./own-files.ts";
+import { findPersonalData, type PersonalData } from "./personal-data.ts";
 
-export async function forget(folder: string, isSure: boolean): Promise<void> {
-  const owned = await ownedIn(folder).catch((error: unknown) => {
+export async function forget(folder: string, isConfirmed: boolean): Promise<void> {
+  const items = await findPersonalData(folder).catch((error: unknown) => {
     if (error instanceof CliError || error instanceof LimitError) throw error;
     throw cannotBeRead((error as NodeJS.ErrnoException).path ?? folder, error, gradeExitCode.file);
   });
-  const names = await namesIn(owned);
-  const remaining = names.length === 0 ? null : await searchNames(folder, names, changesOf(owned));
-  for (const one of owned) {
-    if (isSure) await remove(one, folder);
-    console.log(`${one.place}: ${one.what}`);
+  const names = await namesIn(items);
+  const remaining = names.length === 0 ? null : await searchNames(folder, names, changesOf(items));
+  for (const item of items) {
+    if (isConfirmed) await remove(item, folder);
+    console.log(`${item.location}: ${item.description}`);
   }
-  if (owned.length === 0) console.log(`${folder} contains no semester, report or workshop room.`);
-  else if (isSure)
+  if (items.length === 0) console.log(`${folder} contains no semester, report or workshop room.`);
+  else if (isConfirmed)
     console.log(
       "\nDeleted. Copies elsewhere, such as downloads, backups and uploaded files, are not affected.",
     );
@@ -37,20 +37,20 @@ export async function forget(folder: string, isSure: boolean): Promise<void> {
       "\nNothing has been deleted yet. Close any open rooms and save the grades that you need to keep, then add --yes.",
     );
   if (remaining !== null) console.log(searchText(remaining, names));
-  if (!owned.some(({ roster }) => roster !== undefined))
+  if (!items.some(({ roster }) => roster !== undefined))
     console.log(
       "\nWithout a semester's roster, only the students named in reports and course file entries are known. " +
         "Search for other names yourself, including in the comments of course.yaml and in files for Moodle and Canvas.",
     );
 }
 
-async function remove({ place, paths, replacement }: Owned, root: string): Promise<void> {
+async function remove({ location, paths, replacement }: PersonalData, root: string): Promise<void> {
   try {
-    if (replacement !== undefined) await writeAtomically(place, replacement);
+    if (replacement !== undefined) await writeAtomically(location, replacement);
     for (const path of paths) await retryWhileLocked(() => rm(path, { recursive: true, force: true }));
-    if (place !== root) await removeEmptyFolders(paths, place);
+    if (location !== root) await removeEmptyFolders(paths, location);
   } catch (error) {
-    throw fileError(`${place} cannot be deleted: ${fileTrouble(error)}.`, error);
+    throw fileError(`${location} cannot be deleted: ${describeFileError(error)}.`, error);
   }
 }
 
@@ -63,31 +63,31 @@ async function removeEmptyFolders(deleted: readonly string[], top: string): Prom
     if ((await readdir(folder)).length === 0) await retryWhileLocked(() => rmdir(folder));
 }
 
-const changesOf = (owned: readonly Owned[]): ReadonlyMap<string, string | null> =>
+const changesOf = (items: readonly PersonalData[]): ReadonlyMap<string, string | null> =>
   new Map<string, string | null>([
-    ...owned.flatMap(({ paths }) => paths.map((path) => [path, null] as const)),
-    ...owned.flatMap(({ place, replacement }) =>
-      replacement === undefined ? [] : [[place, replacement] as const],
+    ...items.flatMap(({ paths }) => paths.map((path) => [path, null] as const)),
+    ...items.flatMap(({ location, replacement }) =>
+      replacement === undefined ? [] : [[location, replacement] as const],
     ),
   ]);
 
 /**
  * Collects names and email addresses, without platform IDs. Reports add the students who have since left the roster.
  */
-async function namesIn(owned: readonly Owned[]): Promise<readonly string[]> {
+async function namesIn(items: readonly PersonalData[]): Promise<readonly string[]> {
   const found: (readonly (string | undefined)[])[] = [];
-  for (const { roster, reports = [], students = [] } of owned) {
-    const members = roster === undefined ? [] : await rosterIn(roster).catch(withoutItsNames);
+  for (const { roster, reports = [], students = [] } of items) {
+    const members = roster === undefined ? [] : await loadRoster(roster).catch(skipDamagedFile);
     found.push(students, ...members.map(({ student, email }) => [student, email]));
     for (const report of reports)
-      found.push(await readUserFile(report, namesInReport).catch(withoutItsNames));
+      found.push(await readUserFile(report, namesInReport).catch(skipDamagedFile));
   }
   const names = found.flat().map((name) => name?.replace(/_\d+$/, "") ?? "");
   return [...new Set(names)].filter((name) => /\p{L}/u.test(name));
 }
 
 /** A damaged file must not prevent the deletion. */
-function withoutItsNames(error: unknown): readonly never[] {
+function skipDamagedFile(error: unknown): readonly never[] {
   if (!(error instanceof CliError)) throw error;
   warn(`${error.message} Its names are not searched for.`);
   return [];
@@ -121,12 +121,12 @@ function searchText({ occurrences, notSearched }: SearchResult, names: readonly 
   return notSearched.length === 0 ? found : `${found}\n\nNot searched:${indented(firstOf(notSearched, 20))}`;
 }
 
-function occurrenceText({ place, lines, names }: Occurrence): string {
+function occurrenceText({ location, lines, names }: Occurrence): string {
   const where =
     lines.length === 0
       ? "its name"
       : `${lines.length === 1 ? "line" : "lines"} ${firstOf(lines, 5).join(", ")}`;
-  return `${place} (${where}): ${firstOf(names, 3).join("; ")}`;
+  return `${location} (${where}): ${firstOf(names, 3).join("; ")}`;
 }
 
 const firstOf = (items: readonly (string | number)[], count: number): readonly string[] => [

@@ -25,15 +25,15 @@ export async function init(
   const [folder] = paths;
   if (folder === undefined || paths.length > 1) throw badUsage("--init needs exactly one output folder.");
   const bundled = course === undefined ? null : await bundleCourse(course, exercise);
-  const unknown = exercise.find((slug) => !catalogue.some((one) => one.slug === slug));
+  const unknown = exercise.find((slug) => !catalogue.some((entry) => entry.slug === slug));
   if (unknown !== undefined) throw badUsage(`Unknown exercise "${unknown}".`);
   const chosen = kinds[kind];
-  const there = chosen.places.map((path) => join(folder, path)).find((path) => existsSync(path));
-  if (there !== undefined) {
-    throw fileError(`${there} already exists. Move it away, or choose another folder.`);
+  const existing = chosen.paths.map((path) => join(folder, path)).find((path) => existsSync(path));
+  if (existing !== undefined) {
+    throw fileError(`${existing} already exists. Move it away, or choose another folder.`);
   }
   // Fail before packing the package, which takes a while.
-  await writing(folder, () => makeFolder(folder));
+  await withWriteErrors(folder, () => makeFolder(folder));
   const notApplied = bundled === null ? [] : rulesNotApplied(kind, bundled, exercise);
   const hiddenSolutions = bundled?.hiddenSolutions ?? [];
   const made = await chosen.make({
@@ -43,7 +43,7 @@ export async function init(
     timeZone: new Intl.DateTimeFormat().resolvedOptions().timeZone,
     notApplied,
   });
-  await writing(folder, async () => {
+  await withWriteErrors(folder, async () => {
     for (const file of made) await write(folder, file);
   });
   warn(hiddenSolutions.length === 0 ? solutionsNotice : referenceNotice);
@@ -54,7 +54,7 @@ export async function init(
 const solutionsNotice =
   'The bundle contains the commented solutions. To leave them out, pass a --course file that sets "hideSolutions: all".';
 
-async function writing(folder: string, work: () => void | Promise<void>): Promise<void> {
+async function withWriteErrors(folder: string, work: () => void | Promise<void>): Promise<void> {
   try {
     await work();
   } catch (error) {
@@ -63,11 +63,11 @@ async function writing(folder: string, work: () => void | Promise<void>): Promis
 }
 
 async function write(folder: string, { path, content }: GeneratedFile): Promise<void> {
-  const place = join(folder, path);
-  makeFolder(dirname(place));
+  const target = join(folder, path);
+  makeFolder(dirname(target));
   // `wx` fails if the file has appeared meanwhile.
-  await writeFile(place, content, { flag: "wx" });
-  console.log(place);
+  await writeFile(target, content, { flag: "wx" });
+  console.log(target);
 }
 
 const root = fileURLToPath(new URL("../../../..", import.meta.url));

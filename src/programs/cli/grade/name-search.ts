@@ -4,11 +4,11 @@ import { join } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { fromBufferPromise } from "yauzl";
 import { decodeText, fileLimits, readBytes } from "../../../notebook/files/index.ts";
-import { fileTrouble } from "../errors.ts";
+import { describeFileError } from "../errors.ts";
 
 export interface Occurrence {
   /** A file, or an entry of a zip file. */
-  readonly place: string;
+  readonly location: string;
   /** Counted from 1; empty if only the file's name matches. */
   readonly lines: readonly number[];
   readonly names: readonly string[];
@@ -93,7 +93,7 @@ class NameSearch implements SearchResult {
         else if (entry.isFile()) await this.#file(path, entry.name);
         else this.notSearched.push(`${path} (${entry.isSymbolicLink() ? "a link" : "not a regular file"})`);
       } catch (error) {
-        this.notSearched.push(`${path} (${fileTrouble(error)})`);
+        this.notSearched.push(`${path} (${describeFileError(error)})`);
       }
     }
   }
@@ -113,33 +113,33 @@ class NameSearch implements SearchResult {
     this.#text(path, name, "");
     const zip = await fromBufferPromise(bytes);
     for await (const entry of zip.eachEntry()) {
-      const place = `${path} → ${entry.fileName}`;
-      if (entry.uncompressedSize > maxBytes) this.#skip(place, entry.fileName, "too large");
-      else this.#bytes(place, entry.fileName, await buffer(await zip.openReadStreamPromise(entry)));
+      const location = `${path} → ${entry.fileName}`;
+      if (entry.uncompressedSize > maxBytes) this.#skip(location, entry.fileName, "too large");
+      else this.#bytes(location, entry.fileName, await buffer(await zip.openReadStreamPromise(entry)));
     }
   }
 
-  #bytes(place: string, name: string, bytes: Uint8Array): void {
+  #bytes(location: string, name: string, bytes: Uint8Array): void {
     const { text } = decodeText(bytes);
-    if (text.includes("\0") || text.startsWith("%PDF")) this.#skip(place, name, "not a text file");
-    else this.#text(place, name, text);
+    if (text.includes("\0") || text.startsWith("%PDF")) this.#skip(location, name, "not a text file");
+    else this.#text(location, name, text);
   }
 
-  #skip(place: string, name: string, reason: string): void {
-    this.#text(place, name, "");
-    this.notSearched.push(`${place} (${reason})`);
+  #skip(location: string, name: string, reason: string): void {
+    this.#text(location, name, "");
+    this.notSearched.push(`${location} (${reason})`);
   }
 
-  #text(place: string, name: string, text: string): void {
+  #text(location: string, name: string, text: string): void {
     const names = new Set(this.#whole.namesIn(name));
     const isYaml = /\.ya?ml$/.test(name);
     const lines = text.split("\n").flatMap((line, index) => {
       const whole = this.#whole.namesIn(line);
       const found = whole.length > 0 || !isYaml ? whole : this.#parts.namesIn(/#.*/.exec(line)?.[0] ?? "");
-      for (const one of found) names.add(one);
+      for (const match of found) names.add(match);
       return found.length === 0 ? [] : [index + 1];
     });
-    if (names.size > 0) this.occurrences.push({ place, lines, names: [...names] });
+    if (names.size > 0) this.occurrences.push({ location, lines, names: [...names] });
   }
 }
 

@@ -2,7 +2,7 @@
 import { existsSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import * as v from "valibot";
-import { isTime, momentOf, zoneOf } from "../../grader/course/times.ts";
+import { isTime, parseTimestamp, zoneOf } from "../../grader/course/times.ts";
 import { oneLine, type ClassReport, type Course, type Format } from "../../grader/index.ts";
 import type { BundledCourse } from "./bundled-course.ts";
 import { readUserFile, warn } from "./course.ts";
@@ -53,7 +53,7 @@ export function rulesNotApplied(
               "For final grades, collect the submissions and their times, and use paxoslab semester.",
           ],
         ];
-  return rules.flatMap(([applies, sentence]) => (applies ? [sentence] : []));
+  return rules.flatMap(([applies, message]) => (applies ? [message] : []));
 }
 
 const gradeExport = "For final grades, export the submissions and grade them with paxoslab semester.";
@@ -76,8 +76,8 @@ type Metadata = v.InferOutput<typeof metadataSchema>;
 function parseMetadata(text: string, file: string): Metadata {
   const { success, output, issues } = v.safeParse(metadataSchema, text);
   if (success) return output;
-  const place = v.getDotPath(issues[0]) ?? "its content";
-  throw new RangeError(`${file} is not Gradescope's submission metadata (${place}: ${issues[0].message}).`);
+  const field = v.getDotPath(issues[0]) ?? "its content";
+  throw new RangeError(`${file} is not Gradescope's submission metadata (${field}: ${issues[0].message}).`);
 }
 
 /** The report of one submission, and the course whose rules are about to be applied to it. */
@@ -121,7 +121,7 @@ function warnOfOtherDueDate({ assignment }: Metadata, course: Course, exercises:
   const due = assignment?.due_date ?? null;
   if (due === null) return;
   for (const deadline of new Set(exercises.map((slug) => course.deadlines.get(slug)!))) {
-    const end = momentOf(deadline, { zone: zoneOf(deadline), ofDay: "23:59:59", order: course.dates })!;
+    const end = parseTimestamp(deadline, { zone: zoneOf(deadline), ofDay: "23:59:59", order: course.dates })!;
     // Gradescope's due dates are whole minutes.
     if (Math.abs(end - Date.parse(due)) >= 60_000)
       warn(

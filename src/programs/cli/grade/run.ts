@@ -25,22 +25,28 @@ import {
   type Limits,
 } from "../../grader/index.ts";
 import { givenTexts } from "../../study/stubs.ts";
-import { badUsage, CliError, fileTrouble, cannotBeWritten } from "../errors.ts";
+import { badUsage, CliError, describeFileError, cannotBeWritten } from "../errors.ts";
 import { gradeExitCode } from "../exit-codes.ts";
 import { ProgressLine } from "../terminal.ts";
 import {
   withCourseRules,
-  courseIn,
-  refuseUnknownStudents,
+  loadCourse,
+  rejectUnknownStudents,
   orFileError,
   readUserFile,
   withWholeRoster,
-  rosterIn,
+  loadRoster,
   warn,
   fileError,
 } from "./course.ts";
 import { doubtsOfRun, exitCodeOf } from "./doubts.ts";
-import { writeReport, formatsOfOne, validateFlags, verdictFileFor, type GradeFlags } from "./deliver.ts";
+import {
+  writeReport,
+  singleSubmissionFormats,
+  validateFlags,
+  verdictFileFor,
+  type GradeFlags,
+} from "./deliver.ts";
 import { onPlatform } from "./platform-rules.ts";
 import { dirname } from "node:path";
 import { makeFolder, retryWhileLocked } from "../../../notebook/files/index.ts";
@@ -52,36 +58,37 @@ export async function grade(paths: readonly string[], flags: GradeFlags): Promis
   if (flags.shard !== undefined && flags.seed === undefined) {
     throw badUsage("All shards need the same seed. Pass the same secret string to each with --seed.");
   }
-  const course = flags.course === undefined ? null : await courseIn(flags.course);
+  const course = flags.course === undefined ? null : await loadCourse(flags.course);
   const exercises = chosenExercises(flags);
-  const members = flags.roster === undefined ? null : await rosterIn(flags.roster);
+  const members = flags.roster === undefined ? null : await loadRoster(flags.roster);
   const earlier = flags.compare === undefined ? null : await readReports([flags.compare]);
   const wanted = { slugs: exercises, isSingle: isSingle(flags) };
   const students = flags.from === true ? [] : await studentsIn(paths, wanted).catch(asMissingPath);
-  if (course !== null && flags.from !== true) refuseUnknownStudents(course, students, members ?? []);
+  if (course !== null && flags.from !== true) rejectUnknownStudents(course, students, members ?? []);
   // A single submission is quick to judge again, so it needs no verdict file.
   const verdicts = students.flat().length > 1 ? verdictPathFor(paths, flags) : null;
   const report =
     flags.from === true
       ? await readReports(paths, members ?? [])
-      : await gradeSubmissions(paths, exercises, flags, { place: verdicts, members: members ?? [] });
+      : await gradeSubmissions(paths, exercises, flags, { verdictPath: verdicts, members: members ?? [] });
   if (report === null) return gradeExitCode.interrupted;
   for (const note of report.notes ?? []) warn(note);
   // An exercise that has no submission in this shard may have one in another.
-  const isWhole = flags.shard === undefined && flags.exercise === undefined;
-  const touched = isWhole ? withoutUnsubmitted(report) : report;
-  const rostered = members === null ? null : withWholeRoster(touched, members, course);
-  const everybody = rostered?.report ?? touched;
-  const ruled =
-    course !== null && formatsOfOne.includes(flags.format) && flags.from !== true
+  const isComplete = flags.shard === undefined && flags.exercise === undefined;
+  const submitted = isComplete ? withoutUnsubmitted(report) : report;
+  const rostered = members === null ? null : withWholeRoster(submitted, members, course);
+  const everybody = rostered?.report ?? submitted;
+  const prepared =
+    course !== null && singleSubmissionFormats.includes(flags.format) && flags.from !== true
       ? await onPlatform({ report: everybody, course }, flags.format, paths[0]!)
       : { report: everybody, course };
-  const all = ruled.course === null ? everybody : withCourseRules(ruled.report, ruled.course, rostered);
+  const all =
+    prepared.course === null ? everybody : withCourseRules(prepared.report, prepared.course, rostered);
   // Free late days may have been used for exercises that this report leaves out.
   const marked = flags.from === true ? onlyExercises(all, flags) : all;
   await writeReport(earlier === null ? marked : withEarlier(marked, earlier, flags), flags, members ?? []);
   // Per-submission platforms treat a non-zero exit code as a broken grader and show no report.
-  const doubts = formatsOfOne.includes(flags.format)
+  const doubts = singleSubmissionFormats.includes(flags.format)
     ? []
     : doubtsOfRun({ report, marked, rostered, course, earlier }, flags);
   const code = exitCodeOf(report, doubts);
@@ -125,26 +132,26 @@ function onlyExercises(report: ClassReport, { exercise }: GradeFlags): ClassRepo
 const exercismLimits: Partial<Limits> = { wall: 10_000 };
 
 const isSingle = ({ single, format }: GradeFlags): boolean =>
-  single === true || formatsOfOne.includes(format);
+  single === true || singleSubmissionFormats.includes(format);
 
 /** The path of the verdict file, or null if none is kept. */
 function verdictPathFor(paths: readonly string[], { out }: GradeFlags): string | null {
   if (out === undefined) return null;
-  const place = verdictFileFor(out, paths);
-  if (place === null) {
+  const verdictPath = verdictFileFor(out, paths);
+  if (verdictPath === null) {
     warn(
       `${out} is inside the submissions folder, so an interrupted run cannot resume. To allow that, choose an --out elsewhere.`,
     );
-  } else if (existsSync(place)) warn(`resuming from ${place}.`);
-  return place;
+  } else if (existsSync(verdictPath)) warn(`resuming from ${verdictPath}.`);
+  return verdictPath;
 }
 
 function asMissingPath(error: unknown): never {
   throw error instanceof NoSuchPath ? fileError(error.message, error) : error;
 }
 
-const verdictsNotWrittenText = ({ cause }: VerdictsNotWritten, place: string): string =>
-  `${place} cannot be written: ${fileTrouble(cause)}. The verdicts so far are kept. Free some space and run the command again to resume.`;
+const verdictsNotWrittenText = ({ cause }: VerdictsNotWritten, verdictPath: string): string =>
+  `${verdictPath} cannot be written: ${describeFileError(cause)}. The verdicts so far are kept. Free some space and run the command again to resume.`;
 
 const unprotectedSeedText =
   "students can work out this --seed from their feedback. For new homework, omit it or use a long secret string.";
@@ -155,20 +162,24 @@ export async function gradeSubmissions(
   exercises: readonly string[],
   flags: GradeFlags,
   {
-    place,
+    verdictPath,
     members,
     earlierSeed,
-  }: { readonly place: string | null; readonly members: readonly Member[]; readonly earlierSeed?: number },
+  }: {
+    readonly verdictPath: string | null;
+    readonly members: readonly Member[];
+    readonly earlierSeed?: number;
+  },
 ): Promise<ClassReport | null> {
   const isolation = await isolationFor(flags);
   if (flags.seed !== undefined && !isProtectedSeed(flags.seed) && !isSingle(flags)) warn(unprotectedSeedText);
   const jobs = flags.jobs ?? availableParallelism();
   const graders = new Graders({ isolation, jobs, limits: flags.format === "exercism" ? exercismLimits : {} });
-  const verdicts = await openVerdictFile(place);
+  const verdicts = await openVerdictFile(verdictPath);
   const stop = new AbortController();
   const interrupt = (): void => {
     stop.abort();
-    warn(place === null ? "stopping." : "stopping. Run the same command to resume.");
+    warn(verdictPath === null ? "stopping." : "stopping. Run the same command to resume.");
   };
   process.once("SIGINT", interrupt);
   const line = new ProgressLine();
@@ -190,7 +201,8 @@ export async function gradeSubmissions(
     }).catch(asMissingPath);
   } catch (error) {
     if (stop.signal.aborted) return null;
-    if (error instanceof VerdictsNotWritten) throw fileError(verdictsNotWrittenText(error, place!), error);
+    if (error instanceof VerdictsNotWritten)
+      throw fileError(verdictsNotWrittenText(error, verdictPath!), error);
     throw error;
   } finally {
     process.off("SIGINT", interrupt);
@@ -200,13 +212,13 @@ export async function gradeSubmissions(
   }
 }
 
-async function openVerdictFile(place: string | null): Promise<VerdictFile> {
-  if (place === null) return VerdictFile.open(null);
+async function openVerdictFile(verdictPath: string | null): Promise<VerdictFile> {
+  if (verdictPath === null) return VerdictFile.open(null);
   try {
-    makeFolder(dirname(place));
-    return await retryWhileLocked(() => VerdictFile.open(place));
+    makeFolder(dirname(verdictPath));
+    return await retryWhileLocked(() => VerdictFile.open(verdictPath));
   } catch (error) {
-    throw cannotBeWritten(place, error, gradeExitCode.file);
+    throw cannotBeWritten(verdictPath, error, gradeExitCode.file);
   }
 }
 

@@ -3,7 +3,7 @@ import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { loadExercise } from "../../../course/judge/index.ts";
 import { notFoundMessage } from "../../../text/index.ts";
-import { momentOf } from "../../grader/course/times.ts";
+import { parseTimestamp } from "../../grader/course/times.ts";
 import {
   changedSince,
   ownTimes,
@@ -18,44 +18,44 @@ import {
   type Semester,
 } from "../../grader/index.ts";
 import { CliError } from "../errors.ts";
-import { courseIn, fileError, readUserFile, rosterIn, warn } from "./course.ts";
+import { loadCourse, fileError, readUserFile, loadRoster, warn } from "./course.ts";
 
 /** The paths within a semester folder. */
-export const placesIn = (folder: string) => ({
+export const semesterPaths = (folder: string) => ({
   course: join(folder, "course.yaml"),
   roster: join(folder, "class.csv"),
   submissions: join(folder, "submissions"),
   grades: join(folder, "grades"),
 });
 
-export interface Setting {
-  readonly places: ReturnType<typeof placesIn>;
+export interface SemesterFolder {
+  readonly paths: ReturnType<typeof semesterPaths>;
   readonly course: Course;
   readonly roster: readonly Member[];
 }
 
-export async function settingIn(folder: string): Promise<Setting> {
-  const places = placesIn(folder);
-  const course = existsSync(places.course) ? await courseIn(places.course) : null;
+export async function loadSemesterFolder(folder: string): Promise<SemesterFolder> {
+  const paths = semesterPaths(folder);
+  const course = existsSync(paths.course) ? await loadCourse(paths.course) : null;
   if (course === null || course.homework.length === 0)
     throw fileError(
-      `${course === null ? `${notFoundMessage("File", places.course)}\n` : `${places.course} has no "homework". `}Run paxoslab semester init to create a course file.`,
+      `${course === null ? `${notFoundMessage("File", paths.course)}\n` : `${paths.course} has no "homework". `}Run paxoslab semester init to create a course file.`,
     );
   if (
     course.keepUntil !== null &&
-    momentOf(course.keepUntil, { zone: "", ofDay: "23:59:59", order: course.dates })! < Date.now()
+    parseTimestamp(course.keepUntil, { zone: "", ofDay: "23:59:59", order: course.dates })! < Date.now()
   )
     warn(
       `personal data was to be kept only until ${course.keepUntil}. To delete it, run: paxoslab forget ${folder}`,
     );
-  return { places, course, roster: await rosterIn(places.roster) };
+  return { paths, course, roster: await loadRoster(paths.roster) };
 }
 
 /** The paths for one homework. Everything under `grades` can be recomputed from the submissions. */
-export function filesOf({ name }: Homework, { places }: Setting) {
-  const folder = join(places.grades, name);
+export function filesOf({ name }: Homework, { paths }: SemesterFolder) {
+  const folder = join(paths.grades, name);
   return {
-    submissions: join(places.submissions, name),
+    submissions: join(paths.submissions, name),
     folder,
     verdicts: join(folder, "verdicts.jsonl"),
     judged: join(folder, "judged.json"),
@@ -89,35 +89,42 @@ export async function withTables(
   homework: Homework,
   report: ClassReport,
   earlier: ClassReport | null,
-  setting: Setting,
+  semesterFolder: SemesterFolder,
 ): Promise<GradedHomework> {
   const { name, exercises } = homework;
   const added = exercises.find((slug) => !report.exercises.includes(slug));
   if (added !== undefined)
     throw fileError(`${name} was graded without ${added}. Run paxoslab semester grade ${name} again.`);
-  const folder = filesOf(homework, setting).submissions;
+  const folder = filesOf(homework, semesterFolder).submissions;
   if (!existsSync(folder))
     throw fileError(
       `${notFoundMessage("Folder", folder)}\nRestore it, because its spreadsheets contain the submission times.`,
     );
   const tables = readdirSync(folder).filter((file) => isTable(file) && !file.startsWith("."));
-  const sheets = await Promise.all(tables.sort().map((file) => rosterIn(join(folder, file), true)));
+  const sheets = await Promise.all(tables.sort().map((file) => loadRoster(join(folder, file), true)));
   return { ...homework, report, sheets: sheets.flat(), timed: earlier?.timed ?? [] };
 }
 
 /** Reads all submissions again, to find those that have changed since they were judged. */
-export async function withChanges(homework: GradedHomework, setting: Setting): Promise<GradedHomework> {
+export async function withChanges(
+  homework: GradedHomework,
+  semesterFolder: SemesterFolder,
+): Promise<GradedHomework> {
   const { report, exercises } = homework;
   return {
     ...homework,
-    changed: await changedSince(report, [filesOf(homework, setting).submissions], exercises),
+    changed: await changedSince(report, [filesOf(homework, semesterFolder).submissions], exercises),
   };
 }
 
 /** Everything that could make the points of a graded homework wrong. */
-export function doubtsIn(semester: Semester, homework: GradedHomework, setting: Setting): readonly Doubt[] {
-  const { course, roster } = setting.places;
-  const times = join(filesOf(homework, setting).submissions, ownTimes);
+export function doubtsIn(
+  semester: Semester,
+  homework: GradedHomework,
+  semesterFolder: SemesterFolder,
+): readonly Doubt[] {
+  const { course, roster } = semesterFolder.paths;
+  const times = join(filesOf(homework, semesterFolder).submissions, ownTimes);
   const doubts = semester.doubtsAbout(homework, { course, roster, homework: { name: homework.name, times } });
   const { changed: lines = [], report } = homework;
   const text = `These submissions were added, changed or removed after the homework was judged. ${gradeAdvice(homework)}:`;
@@ -131,8 +138,8 @@ export function doubtsIn(semester: Semester, homework: GradedHomework, setting: 
 const gradeAdvice = ({ name }: Homework): string => `Run "paxoslab semester grade ${name}"`;
 
 /** Flags the submissions of a homework that has never been graded. */
-export function doubtsInUngraded(homework: Homework, setting: Setting): readonly Doubt[] {
-  const folder = filesOf(homework, setting).submissions;
+export function doubtsInUngraded(homework: Homework, semesterFolder: SemesterFolder): readonly Doubt[] {
+  const folder = filesOf(homework, semesterFolder).submissions;
   const hasFiles = existsSync(folder) && readdirSync(folder).some((file) => !file.startsWith("."));
   return hasFiles
     ? [{ text: `${folder} has files that have not been judged. ${gradeAdvice(homework)}.` }]

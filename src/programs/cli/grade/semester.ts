@@ -30,12 +30,12 @@ import {
   doubtsInUngraded,
   filesOf,
   isTable,
-  placesIn,
-  settingIn,
+  semesterPaths,
+  loadSemesterFolder,
   storedReport,
   withChanges,
   withTables,
-  type Setting,
+  type SemesterFolder,
 } from "./semester-folder.ts";
 
 export interface SemesterFlags extends Pick<GradeFlags, "seed" | "allowWeakIsolation"> {
@@ -49,7 +49,7 @@ const firstDayOfExample = "2026-10-05";
 export async function initSemester(day: string, { folder }: SemesterFlags): Promise<void> {
   if (!/^\d{4}-\d\d-\d\d$/.test(day) || !isTime(day))
     throw badUsage(`"${day}" is not a valid date. Write it like ${firstDayOfExample}.`);
-  const { course, roster, submissions } = placesIn(folder);
+  const { course, roster, submissions } = semesterPaths(folder);
   if (existsSync(course)) throw fileError(`${course} already exists. Choose another folder with --folder.`);
   const shift = Date.parse(day) - Date.parse(firstDayOfExample);
   const text = (await readFile(example, "utf8")).replaceAll(/\d{4}-\d\d-\d\d/g, (date) =>
@@ -65,33 +65,33 @@ When ${first} is due, put the downloaded submissions into ${join(submissions, fi
 
 /** Judges what has not been judged yet. @returns the exit code. */
 export async function gradeHomework(name: string, flags: SemesterFlags): Promise<number> {
-  const setting = await settingIn(flags.folder);
-  const { file, homework } = setting.course;
-  if (!homework.some((one) => one.name === name))
+  const semesterFolder = await loadSemesterFolder(flags.folder);
+  const { file, homework } = semesterFolder.course;
+  if (!homework.some((entry) => entry.name === name))
     throw badUsage(
-      `${file} has no homework "${name}"; it has ${homework.map((one) => one.name).join(", ")}.`,
+      `${file} has no homework "${name}"; it has ${homework.map((entry) => entry.name).join(", ")}.`,
     );
-  return update(setting, flags, name);
+  return update(semesterFolder, flags, name);
 }
 
 /** Judges only homework whose stored verdicts are damaged or lost. @returns the exit code. */
 export const writeTotal = async (flags: SemesterFlags): Promise<number> =>
-  update(await settingIn(flags.folder), flags, null);
+  update(await loadSemesterFolder(flags.folder), flags, null);
 
 /** Returns null if interrupted. @param stored the report of an earlier run, whose seed is reused. */
 async function judge(
   homework: Homework,
-  setting: Setting,
+  semesterFolder: SemesterFolder,
   flags: SemesterFlags,
   stored: ClassReport | null,
 ): Promise<ClassReport | null> {
-  const files = filesOf(homework, setting);
+  const files = filesOf(homework, semesterFolder);
   // The verdict file is kept, so that a second run uses the same seed and judges only new or changed files.
   const judged = await gradeSubmissions(
     [files.submissions],
     homework.exercises,
     { ...flags, format: "json" },
-    { place: files.verdicts, members: [], ...(stored !== null && { earlierSeed: stored.seed }) },
+    { verdictPath: files.verdicts, members: [], ...(stored !== null && { earlierSeed: stored.seed }) },
   );
   if (judged === null) return null;
   const report = { ...judged, leftOut: (judged.leftOut ?? []).filter(({ path }) => !isTable(path)) };
@@ -104,13 +104,13 @@ type Stored = GradedHomework & { readonly earlier: ClassReport | null };
 
 /** Null if judging was interrupted. @param fresh the homework to judge. */
 async function gradedIn(
-  setting: Setting,
+  semesterFolder: SemesterFolder,
   flags: SemesterFlags,
   fresh: string | null,
 ): Promise<readonly Stored[] | null> {
   const graded: Stored[] = [];
-  for (const homework of setting.course.homework) {
-    const files = filesOf(homework, setting);
+  for (const homework of semesterFolder.course.homework) {
+    const files = filesOf(homework, semesterFolder);
     const isFresh = homework.name === fresh;
     if (!isFresh && !existsSync(files.judged) && !existsSync(files.grades)) continue;
     if (!isFresh && !existsSync(files.judged))
@@ -120,55 +120,59 @@ async function gradedIn(
     const { seed: _, ...unseeded } = flags;
     const isJudgedNow = isFresh || judged === null;
     const report = isJudgedNow
-      ? await judge(homework, setting, isFresh ? flags : unseeded, judged ?? earlier)
+      ? await judge(homework, semesterFolder, isFresh ? flags : unseeded, judged ?? earlier)
       : judged;
     if (report === null) return null;
-    const read = await withTables(homework, report, earlier, setting);
+    const read = await withTables(homework, report, earlier, semesterFolder);
     if (isJudgedNow) graded.push({ ...read, changed: [], earlier });
     // Only `total` takes the time to read the submissions of earlier homework.
-    else graded.push({ ...(fresh === null ? await withChanges(read, setting) : read), earlier });
+    else graded.push({ ...(fresh === null ? await withChanges(read, semesterFolder) : read), earlier });
   }
   if (graded.length > 0) return graded;
   throw badUsage(
-    `Nothing has been graded yet. Start with paxoslab semester grade ${setting.course.homework[0]!.name}.`,
+    `Nothing has been graded yet. Start with paxoslab semester grade ${semesterFolder.course.homework[0]!.name}.`,
   );
 }
 
 /** Writes the totals, and the files of each homework that has changed. @param fresh the homework to judge. */
-async function update(setting: Setting, flags: SemesterFlags, fresh: string | null): Promise<number> {
-  const { places, course, roster } = setting;
-  const graded = await gradedIn(setting, flags, fresh);
+async function update(
+  semesterFolder: SemesterFolder,
+  flags: SemesterFlags,
+  fresh: string | null,
+): Promise<number> {
+  const { paths, course, roster } = semesterFolder;
+  const graded = await gradedIn(semesterFolder, flags, fresh);
   if (graded === null) return gradeExitCode.interrupted;
   const semester = orFileError(() => new Semester(graded, course, roster));
   const doubts: Doubt[] = [];
-  const list = ({ name }: Homework, its: readonly Doubt[]): void =>
-    void doubts.push(...its.map((doubt) => ({ ...doubt, text: `${name}: ${doubt.text}` })));
+  const list = ({ name }: Homework, items: readonly Doubt[]): void =>
+    void doubts.push(...items.map((doubt) => ({ ...doubt, text: `${name}: ${doubt.text}` })));
   for (const homework of graded) {
     const isAsked = fresh === null || fresh === homework.name;
-    const its = doubtsIn(semester, homework, setting);
-    if (isAsked) list(homework, its);
-    else if (its.length > 0)
+    const found = doubtsIn(semester, homework, semesterFolder);
+    if (isAsked) list(homework, found);
+    else if (found.length > 0)
       warn(`${homework.name} still has items to review, which paxoslab semester total lists.`);
-    const { folder } = filesOf(homework, setting);
+    const { folder } = filesOf(homework, semesterFolder);
     list(
       homework,
       await writeHomework(semester, homework, folder, { isAsked, isQuiet: fresh !== homework.name }),
     );
   }
-  await write({ kind: "text", text: semester.totals() }, join(places.grades, "total.csv"));
+  await write({ kind: "text", text: semester.totals() }, join(paths.grades, "total.csv"));
   if (fresh === null) {
     const members = new Set(semester.members.values());
     // Each homework's page already reports similar programs, so the totals omit them.
     const grades = semester.report.grades
       .filter(({ student }) => members.has(student))
       .map(({ program: _program, likeness: _likeness, ...grade }) => grade);
-    await writeReport({ ...semester.report, grades }, { format: "html", out: join(places.grades, "total") });
-    const open = course.homework.filter(({ name }) => !graded.some((one) => one.name === name));
+    await writeReport({ ...semester.report, grades }, { format: "html", out: join(paths.grades, "total") });
+    const open = course.homework.filter(({ name }) => !graded.some((entry) => entry.name === name));
     if (open.length > 0)
       warn(
         `not graded yet, and therefore missing from the totals: ${open.map(({ name }) => name).join(", ")}.`,
       );
-    for (const homework of open) list(homework, doubtsInUngraded(homework, setting));
+    for (const homework of open) list(homework, doubtsInUngraded(homework, semesterFolder));
   }
   return exitCodeOf(semester.report, doubts);
 }

@@ -1,7 +1,7 @@
 /** The files that run the grader on Gradescope and on GitHub Actions. */
 import { join } from "node:path/posix";
 import { fallbackVersion } from "../../../notebook/runtime/index.ts";
-import { zipped, type GeneratedFile } from "./deliver.ts";
+import { createZip, type GeneratedFile } from "./deliver.ts";
 
 /** The path of the course file within a bundle. The folders of its exercises are beside it. */
 export const coursePath = "course/course.yaml";
@@ -25,11 +25,11 @@ export interface Bundle {
  * gradescope-autograders.readthedocs.io ("Autograder Specifications").
  */
 export const gradescope = {
-  places: ["autograder.zip", "README.md"],
+  paths: ["autograder.zip", "README.md"],
 
   async make(bundle: Bundle): Promise<readonly GeneratedFile[]> {
     const { tarball, course } = bundle;
-    const zip = await zipped([
+    const zip = await createZip([
       { path: "setup.sh", content: setup, inZip: { mode: 0o100755 } },
       { path: "run_autograder", content: runAutograder(bundle), inZip: { mode: 0o100755 } },
       { path: "paxoslab.tgz", content: tarball, inZip: { mode: 0o100644, compress: false } },
@@ -138,7 +138,7 @@ const readmePath = `${ourFolder}/README.md`;
 
 /** A workflow of GitHub Actions that grades what is checked out. */
 export const actions = {
-  places: [workflowPath, tarballPath, readmePath, actionsCoursePath],
+  paths: [workflowPath, tarballPath, readmePath, actionsCoursePath],
 
   make(bundle: Bundle): readonly GeneratedFile[] {
     const { tarball, exercises, course, timeZone } = bundle;

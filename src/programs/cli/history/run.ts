@@ -48,7 +48,7 @@ export async function judgeHistory(file: string, flags: HistoryFlags): Promise<n
   const { spec, initial, maxSeconds, html } = flags;
   const own = spec === undefined ? undefined : await loadSpecification(spec);
   const recorded = await load(file, own);
-  const history = initial === undefined ? recorded : beginningWith(initial, recorded);
+  const history = initial === undefined ? recorded : withInitialValue(initial, recorded);
   const { object, calls, specification, failed, faults } = history;
   const verdict = checkLinearizability(calls, specification, limits(maxSeconds));
   const figure = historyTimeline(calls, { verdict, specification, faults });
@@ -82,7 +82,7 @@ export async function judgeHistory(file: string, flags: HistoryFlags): Promise<n
   return verdict.kind === "unknown" || nothing !== null ? historyExitCode.undecided : historyExitCode.ok;
 }
 
-function beginningWith(initial: string, history: RecordedHistory): RecordedHistory {
+function withInitialValue(initial: string, history: RecordedHistory): RecordedHistory {
   let value: unknown;
   try {
     value = readValue(initial);
@@ -125,7 +125,7 @@ function limits(maxSeconds: number | undefined): LinearizabilityOptions {
 
 async function load(file: string, own: AnySpecification | undefined): Promise<RecordedHistory> {
   try {
-    const text = await readWhole(file);
+    const text = await readDecompressed(file);
     requireHeap(text);
     return readHistory(withUnixLineEnds(text), own);
   } catch (error) {
@@ -137,12 +137,12 @@ async function load(file: string, own: AnySpecification | undefined): Promise<Re
 }
 
 /** The text of a file, which may be compressed. @throws LimitError */
-async function readWhole(file: string): Promise<string> {
+async function readDecompressed(file: string): Promise<string> {
   const { bytes: max, kind, advice } = fileLimits.history;
   const bytes = await readBytes(file, fileLimits.history);
-  const isPacked = bytes[0] === 0x1f && bytes[1] === 0x8b;
+  const isCompressed = bytes[0] === 0x1f && bytes[1] === 0x8b;
   try {
-    return decodeText(isPacked ? gunzipSync(bytes, { maxOutputLength: max }) : bytes).text;
+    return decodeText(isCompressed ? gunzipSync(bytes, { maxOutputLength: max }) : bytes).text;
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== "ERR_BUFFER_TOO_LARGE") throw error;
     throw new LimitError(
@@ -169,13 +169,13 @@ function requireHeap(text: string): void {
   const tokens = mayHaveTooMany ? countTokens(text) : 0;
   const needed = heapFor.character * text.length + Math.max(heapFor.call * calls, heapFor.token * tokens);
   if (needed <= heap) return;
-  const what =
+  const amount =
     heapFor.call * calls >= heapFor.token * tokens
       ? formatCount(calls, "call")
       : formatCount(tokens, "value");
   const megabytes = (bytes: number): number => Math.ceil(bytes / 2 ** 20);
   throw new HistoryError(
-    `Its ${what} need about ${megabytes(needed)} MB of memory, but Node may use only ${megabytes(heap)} MB. ` +
+    `Its ${amount} need about ${megabytes(needed)} MB of memory, but Node may use only ${megabytes(heap)} MB. ` +
       `Check part of it, such as one key, or set NODE_OPTIONS=--max-old-space-size=${megabytes(1.5 * needed)}.`,
   );
 }
@@ -216,8 +216,8 @@ async function specificationIn(file: string): Promise<unknown> {
  * @throws CliError if a function is missing. Errors in `outcomes` are reported when it is called.
  */
 export async function loadSpecification(file: string): Promise<AnySpecification> {
-  const specError = (what: string, cause?: unknown): CliError =>
-    new CliError(`${file}: ${what}`, historyExitCode.file, { cause });
+  const specError = (problem: string, cause?: unknown): CliError =>
+    new CliError(`${file}: ${problem}`, historyExitCode.file, { cause });
   const exported = await specificationIn(file).catch((error: unknown) => {
     throw error instanceof FileError
       ? new CliError(error.message, historyExitCode.file, { cause: error })
@@ -236,13 +236,13 @@ export async function loadSpecification(file: string): Promise<AnySpecification>
       const possible = attempt(() => outcomes(state, operation));
       if (
         Array.isArray(possible) &&
-        possible.every((one) => typeof one === "object" && one !== null && "state" in one)
+        possible.every((outcome) => typeof outcome === "object" && outcome !== null && "state" in outcome)
       )
         // EDN and JSON have no `undefined`.
-        return possible.map((one) => ({ ...one, result: one.result ?? null }));
-      const asked = `\`outcomes\` for ${JSON.stringify(operation)}`;
+        return possible.map((outcome) => ({ ...outcome, result: outcome.result ?? null }));
+      const call = `\`outcomes\` for ${JSON.stringify(operation)}`;
       throw specError(
-        `${asked} must return a list such as [{ state, result }], but returned ${JSON.stringify(possible)}.`,
+        `${call} must return a list such as [{ state, result }], but returned ${JSON.stringify(possible)}.`,
       );
 
       function attempt<T>(ask: () => T): T {

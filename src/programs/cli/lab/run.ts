@@ -10,7 +10,7 @@ import {
   type LabOptions,
 } from "../../lab/server/index.ts";
 import { CliError } from "../errors.ts";
-import { courseIn } from "../grade/course.ts";
+import { loadCourse } from "../grade/course.ts";
 import { stopOnSignal } from "../terminal.ts";
 
 /** The options that `lab` and `singleuser` share. */
@@ -71,7 +71,7 @@ async function startLabCommand(
   flags: LessonFlags,
   where: () => Pick<LabOptions, "host" | "port" | "starts" | "newToken" | "hub">,
 ): Promise<Lab> {
-  if (flags.course !== undefined) await courseIn(flags.course);
+  if (flags.course !== undefined) await loadCourse(flags.course);
   try {
     return await startLab({
       ...where(),

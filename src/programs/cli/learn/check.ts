@@ -19,7 +19,7 @@ import {
 import { stricterTaskNotice, untouched } from "../../study/progress-record.ts";
 import { badUsage, CliError } from "../errors.ts";
 import { checkExitCode } from "../exit-codes.ts";
-import { courseIn, warn } from "../grade/course.ts";
+import { loadCourse, warn } from "../grade/course.ts";
 import { knownTypeErrors, typeErrorsText } from "../type-errors.ts";
 import { shownPath } from "../../study/folders.ts";
 import { notFoundMessage } from "../../../text/index.ts";
@@ -34,7 +34,7 @@ export async function checkOnce(what: string, { seed = "1", course }: CheckFlags
   if (!/^-?\d{1,15}$/.test(seed)) {
     throw badUsage(`--seed must be an integer, but got "${seed}".`);
   }
-  if (course !== undefined) await courseIn(course);
+  if (course !== undefined) await loadCourse(course);
   const submitted = await solutionsIn(what);
   const codes: number[] = [];
   for (const solution of submitted.length > 0 ? submitted : [await exerciseAndFile(what)])

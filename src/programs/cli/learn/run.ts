@@ -29,10 +29,10 @@ import {
 } from "../../study/index.ts";
 import { courseExercises, shownPath } from "../../study/folders.ts";
 import { withHint } from "../../study/progress-record.ts";
-import { badUsage, CliError, fileTrouble } from "../errors.ts";
+import { badUsage, CliError, describeFileError } from "../errors.ts";
 import { checkExitCode, exitCode } from "../exit-codes.ts";
 import { isSolutionHidden } from "../../study/stubs.ts";
-import { courseIn } from "../grade/course.ts";
+import { loadCourse } from "../grade/course.ts";
 import { typeErrorsFirst } from "./check.ts";
 
 export interface LearnFlags {
@@ -83,7 +83,7 @@ function openScreen(onKey: (key: Key) => void, onResize: () => void): () => void
 
 /** Runs until the learner quits. */
 export async function learn(slug: string | undefined, { dir, course }: LearnFlags): Promise<number> {
-  if (course !== undefined) await courseIn(course);
+  if (course !== undefined) await loadCourse(course);
   if (slug !== undefined && !catalogue.some((entry) => entry.slug === slug)) {
     const names = catalogue.map((entry) => entry.slug).join(", ");
     throw badUsage(`There is no exercise "${slug}". The exercises are ${names}.`);
@@ -101,7 +101,7 @@ export async function learn(slug: string | undefined, { dir, course }: LearnFlag
   } catch (error) {
     const { syscall, path } = error as NodeJS.ErrnoException;
     if (syscall === undefined) throw error;
-    const sentence = `${path ?? exercises} cannot be used: ${fileTrouble(error)}.`;
+    const sentence = `${path ?? exercises} cannot be used: ${describeFileError(error)}.`;
     throw new CliError(sentence, checkExitCode.noFile, { cause: error });
   }
 }

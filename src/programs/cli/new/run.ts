@@ -35,9 +35,9 @@ export async function newProtocol(name: string, { javascript, typescript }: NewF
   const folder = process.cwd();
   const style = styleOf(folder, javascript ? "JavaScript" : typescript ? "TypeScript" : undefined);
   const files = await filesFor(name, style);
-  const there = Object.keys(files).find((file) => existsSync(join(folder, file)));
-  if (there !== undefined) {
-    throw new CliError(`${there} already exists. Move it away, or choose another name.`, newExitCode.file);
+  const existing = Object.keys(files).find((file) => existsSync(join(folder, file)));
+  if (existing !== undefined) {
+    throw new CliError(`${existing} already exists. Move it away, or choose another name.`, newExitCode.file);
   }
   for (const [file, text] of Object.entries(files)) await write(join(folder, file), text);
   process.stdout.write(nextSteps(Object.keys(files), folder));
@@ -113,9 +113,9 @@ interface ProjectStyle {
   readonly lacksConfig: boolean;
 }
 
-export function styleOf(folder: string, asked?: Language): ProjectStyle {
+export function styleOf(folder: string, requested?: Language): ProjectStyle {
   const config = new ProjectConfigs().for(folder);
-  const language = asked ?? languageOf(folder, config?.path);
+  const language = requested ?? languageOf(folder, config?.path);
   const isModule = isModulePackage(folder);
   if (language === "JavaScript") {
     const extension = isModule ? ".js" : ".mjs";

@@ -38,8 +38,8 @@ export async function runFiles(files: readonly string[], flags: RunFlags): Promi
   const jobs = await planTargets(await sourcesIn(files, flags), flags);
   const kernel = await kernelNamed(flags.kernel);
   if (flags.parameter && !/^(type|java)script$/i.test(kernel.language)) {
-    const sentence = `--parameter sets variables in TypeScript and JavaScript; the kernel ${kernel.name} runs ${kernel.language}.`;
-    throw badUsage(sentence);
+    const message = `--parameter sets variables in TypeScript and JavaScript; the kernel ${kernel.name} runs ${kernel.language}.`;
+    throw badUsage(message);
   }
   const interrupt = interruptOnSignal();
   const results: NotebookResult[] = [];

@@ -6,7 +6,7 @@ import { makeFolder } from "../../../notebook/files/index.ts";
 import type { Parameter, OtherLanguage } from "../../../notebook/ipynb/index.ts";
 import { formerNames } from "../../lab/shared/former-names.ts";
 import { expandPatterns } from "../arguments.ts";
-import { badUsage, CliError, fileTrouble } from "../errors.ts";
+import { badUsage, CliError, describeFileError } from "../errors.ts";
 import { runExitCode } from "../exit-codes.ts";
 
 export interface RunFlags {
@@ -50,8 +50,8 @@ async function requireFolder(folder: string): Promise<void> {
     makeFolder(folder);
     await access(folder, constants.W_OK);
   } catch (error) {
-    const sentence = `${folder} cannot be written: ${fileTrouble(error)}. Choose another folder with --out.`;
-    throw new CliError(sentence, runExitCode.file, { cause: error });
+    const message = `${folder} cannot be written: ${describeFileError(error)}. Choose another folder with --out.`;
+    throw new CliError(message, runExitCode.file, { cause: error });
   }
 }
 
@@ -103,7 +103,7 @@ export async function sourcesIn(
 ): Promise<readonly string[]> {
   return (await expandPatterns(paths)).flatMap((path) => {
     // With --in-place, a name never resolves to a packaged lesson, which must not be overwritten.
-    if (!existsSync(path)) return [(!inPlace && lessonCalled(basename(path, ".ipynb"))) || path];
+    if (!existsSync(path)) return [(!inPlace && findLesson(basename(path, ".ipynb"))) || path];
     const notebooks = notebooksIn(path);
     // A folder without notebooks is kept, to report it later.
     return notebooks.length === 0 ? [path] : notebooks;
@@ -111,11 +111,11 @@ export async function sourcesIn(
 }
 
 /** Finds a packaged lesson by its name or a unique prefix, such as `01-bmc-meeting` or `01`. */
-function lessonCalled(name: string): string | undefined {
-  const today = notebooksIn(lessons).map((path) => ({ slug: basename(path, ".ipynb"), path }));
+function findLesson(name: string): string | undefined {
+  const current = notebooksIn(lessons).map((path) => ({ slug: basename(path, ".ipynb"), path }));
   const named = [
-    ...today.map(({ slug, path }) => [slug, path] as const),
-    ...[...formerNames(today)].map(([slug, { path }]) => [slug, path] as const),
+    ...current.map(({ slug, path }) => [slug, path] as const),
+    ...[...formerNames(current)].map(([slug, { path }]) => [slug, path] as const),
   ];
   const starting = named.filter(([slug]) => slug.startsWith(name));
   // 06 is lesson 06, and not 06b.

@@ -15,7 +15,7 @@ export interface SiteFlags {
 
 /** @throws CliError */
 export async function runSite({ out, base, source, notebooks, course }: SiteFlags): Promise<void> {
-  if (course !== undefined) await (await import("../grade/course.ts")).courseIn(course);
+  if (course !== undefined) await (await import("../grade/course.ts")).loadCourse(course);
   try {
     const written = await writeSite({
       out: resolve(out),

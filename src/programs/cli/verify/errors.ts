@@ -6,7 +6,7 @@ import { ChangedModelError, ModelFault, StepFault, SymmetryError } from "../../.
 import { faultInFile, FileError } from "../../protocol-file/import.ts";
 import { badUsage, CliError } from "../errors.ts";
 import { verifyExitCode } from "../exit-codes.ts";
-import type { Task } from "./ask.ts";
+import type { Task } from "./worker-client.ts";
 
 /** Turns an error that the user can fix into a message and an exit code. Any other error is our bug, and is rethrown. */
 export function explain(error: unknown, { subject }: Task): CliError {
@@ -30,7 +30,7 @@ export function explain(error: unknown, { subject }: Task): CliError {
 }
 
 /** The folder of this package's code. */
-const home = fileURLToPath(new URL("../../../", import.meta.url));
+const packageFolder = fileURLToPath(new URL("../../../", import.meta.url));
 
 /** Where the user's code threw, as "lock.ts:12:5: ". Empty if the error has no stack, or none of the user's code in it. */
 function locationOf(thrown: unknown): string {
@@ -40,7 +40,8 @@ function locationOf(thrown: unknown): string {
   )) {
     const script = (inParentheses ?? bare)!;
     const file = script.startsWith("file:") ? fileURLToPath(script) : script;
-    const isUsers = isAbsolute(file) && !file.startsWith(home) && !/[/\\]node_modules[/\\]/.test(file);
+    const isUsers =
+      isAbsolute(file) && !file.startsWith(packageFolder) && !/[/\\]node_modules[/\\]/.test(file);
     if (isUsers) return `${relative(".", file)}${position}: `;
   }
   return "";

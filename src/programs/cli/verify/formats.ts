@@ -14,9 +14,9 @@ import {
 import type { MessageSetReport, Report, SavedSearch } from "../../../engine/check/index.ts";
 import { fileLimits, readBytes, writeAtomically, inMegabytes } from "../../../notebook/files/index.ts";
 import { inWords, type Vocabulary } from "../../../protocols/core/index.ts";
-import { cannotBeRead, CliError, fileTrouble } from "../errors.ts";
+import { cannotBeRead, CliError, describeFileError } from "../errors.ts";
 import { verifyExitCode } from "../exit-codes.ts";
-import type { Task, Verdict } from "./ask.ts";
+import type { Task, Verdict } from "./worker-client.ts";
 import { version } from "../../../notebook/runtime/index.ts";
 
 export function searchJson(found: VerificationResult<Vocabulary>): object {
@@ -167,6 +167,6 @@ export async function writeSearch(path: string, saved: SavedSearch | null): Prom
     await writeAtomically(path, bytes);
     process.stderr.write(`Wrote ${path}. Continue with --resume ${path}\n`);
   } catch (error) {
-    process.stderr.write(`${path} cannot be written: ${fileTrouble(error)}.\n`);
+    process.stderr.write(`${path} cannot be written: ${describeFileError(error)}.\n`);
   }
 }

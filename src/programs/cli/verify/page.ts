@@ -6,9 +6,9 @@ import open from "open";
 import { explorerHtml, explorerText, type ExplorerData } from "../../../course/figures/index.ts";
 import { policyOfPage, renderHtml } from "../../../notebook/ipynb/index.ts";
 import { verifyExitCode } from "../exit-codes.ts";
-import { writeNamed } from "../named-files.ts";
+import { writeOutputFile } from "../output-files.ts";
 import { escapeXml } from "../../../text/index.ts";
-import type { Task, Verdict } from "./ask.ts";
+import type { Task, Verdict } from "./worker-client.ts";
 
 /**
  * Renders the verdict as a self-contained page. The markup is our own, so it needs no sandboxed frame, unlike notebook
@@ -53,7 +53,7 @@ export async function writeExplorer(data: ExplorerData, path: string | true): Pr
   const cell = { cell_type: "code" as const, metadata: {}, source: "", execution_count: null, outputs };
   const notebook = { cells: [cell], metadata: {}, nbformat: 4 as const, nbformat_minor: 4 };
   const page = await renderHtml(notebook, { fallbackTitle: data.title });
-  await writeNamed(file, page, verifyExitCode.file, writeFile);
+  await writeOutputFile(file, page, verifyExitCode.file, writeFile);
   // If no browser can be launched, the user can still open the file.
   if (path === true) await open(file).catch(() => undefined);
 }

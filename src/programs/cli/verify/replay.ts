@@ -15,7 +15,7 @@ import {
 } from "../../../course/verify/index.ts";
 import { guardedModel, namesOf } from "../../../engine/check/index.ts";
 import { FileError } from "../../protocol-file/import.ts";
-import type { Verdict } from "./ask.ts";
+import type { Verdict } from "./worker-client.ts";
 
 /** Replays a recorded counterexample in the simulator. @throws FileError if the recording does not fit the model. */
 export function replay(author: AnyModel, { script, loop, property }: Recording): Verdict {
@@ -24,26 +24,26 @@ export function replay(author: AnyModel, { script, loop, property }: Recording):
   const run = playIn(model, script, loop);
   const { violation, impossible } = run;
   const problem = problemIn(run);
-  const told = tellWithDuplicates(run.trace, phrasesOf(author));
-  const lap = loop && impossible === null ? lapOf(loop, script.length, told) : undefined;
-  const story = told.map(({ text }) => text);
-  const unasked = unaskedIn(model, property);
+  const narration = tellWithDuplicates(run.trace, phrasesOf(author));
+  const cycle = loop && impossible === null ? lapOf(loop, script.length, narration) : undefined;
+  const story = narration.map(({ text }) => text);
+  const vacuity = whyVacuous(model, property);
   const isTimed =
     violation !== null &&
     loop === undefined &&
     model.time === undefined &&
     timingOf(model, script) === "unknown";
   const outcome =
-    violation !== null ? (isTimed ? "not decided" : "violated") : unasked === null ? "held" : "vacuous";
+    violation !== null ? (isTimed ? "not decided" : "violated") : vacuity === null ? "held" : "vacuous";
   return {
     outcome,
     text: [
-      ...storyLines(model.time === undefined ? story : datedLines(told), lap),
-      ...stateLines(run.trace, told, phrasesOf(author)),
+      ...storyLines(model.time === undefined ? story : datedLines(narration), cycle),
+      ...stateLines(run.trace, narration, phrasesOf(author)),
       "",
       endingOf(run),
       ...(isTimed ? [perhapsImpossible] : []),
-      ...(violation === null && unasked !== null ? [`VACUOUS: ${unasked}`] : []),
+      ...(violation === null && vacuity !== null ? [`VACUOUS: ${vacuity}`] : []),
     ].join("\n"),
     json: {
       outcome,
@@ -58,7 +58,7 @@ const perhapsImpossible =
   "This run may be impossible in real time, because `step` reads the clock, which does not advance here.";
 
 /** Explains why a replay without a violation proves nothing, or returns null if it is meaningful. */
-function unaskedIn(model: AnyModel, broken: string): string | null {
+function whyVacuous(model: AnyModel, broken: string): string | null {
   const names = propertiesOf(model);
   if (names.length === 0) return "Nothing was checked: the model has no `properties`.";
   return names.includes(broken)

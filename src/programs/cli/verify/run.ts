@@ -5,13 +5,13 @@ import { knobNames } from "../../../protocols/core/index.ts";
 import { families } from "../../../protocols/models.ts";
 import { badUsage, cannotBeRead, CliError } from "../errors.ts";
 import { verifyExitCode } from "../exit-codes.ts";
-import { requireWritable, writeNamed } from "../named-files.ts";
+import { requireWritable, writeOutputFile } from "../output-files.ts";
 import { ProgressLine } from "../terminal.ts";
 import type { TypeDiagnostic } from "../type-errors.ts";
-import { ask, type Method, type Task, type Verdict } from "./ask.ts";
+import { runInWorker, type Method, type Task, type Verdict } from "./worker-client.ts";
 
 /** The methods that end in a verdict. */
-type Judging = Exclude<Method["kind"], "explore" | "share of walks">;
+type VerdictMethod = Exclude<Method["kind"], "explore" | "share of walks">;
 
 export interface VerifyFlags extends Partial<Settings> {
   readonly model?: string;
@@ -41,15 +41,15 @@ export interface VerifyFlags extends Partial<Settings> {
 }
 
 /** One thread of a search expands states, and one stores them. */
-const mostThreads = 2;
+const maxSearchThreads = 2;
 
 /** Resolves with the exit code. */
-export async function verify(what: string | undefined, flags: VerifyFlags): Promise<number> {
-  if (what !== undefined && flags.model !== undefined && what !== flags.model) {
-    throw badUsage(`Specify either ${what} or --model ${flags.model}, not both.`);
+export async function verify(nameOrPath: string | undefined, flags: VerifyFlags): Promise<number> {
+  if (nameOrPath !== undefined && flags.model !== undefined && nameOrPath !== flags.model) {
+    throw badUsage(`Specify either ${nameOrPath} or --model ${flags.model}, not both.`);
   }
   const recording = flags.replay === undefined ? null : await readRecording(flags.replay);
-  const subject = subjectOf(what ?? flags.model, flags) ?? recording?.subject ?? null;
+  const subject = subjectOf(nameOrPath ?? flags.model, flags) ?? recording?.subject ?? null;
   if (subject === null) {
     process.stdout.write(listing());
     return verifyExitCode.ok;
@@ -66,9 +66,9 @@ export async function verify(what: string | undefined, flags: VerifyFlags): Prom
     html,
     json: flags.json === true,
   };
-  const asked = askUntilInterrupted(task);
+  const pending = runUntilInterrupted(task);
   const checked = subject.kind === "file" && flags.types ? typeErrorsIn(subject.path) : [];
-  const { verdict, wasInterrupted } = await asked.catch(async (error: unknown) => {
+  const { verdict, wasInterrupted } = await pending.catch(async (error: unknown) => {
     const errors = await checked;
     if (errors.length > 0) process.stderr.write(`${await formatTypeErrors(errors)}\n`);
     throw error;
@@ -83,13 +83,13 @@ export async function verify(what: string | undefined, flags: VerifyFlags): Prom
   await writeCounterexample(verdict, flags);
   if (flags.html !== undefined) {
     const { verdictPage } = await import("./page.ts");
-    await writeNamed(flags.html, verdictPage(verdict, subject), verifyExitCode.file);
+    await writeOutputFile(flags.html, verdictPage(verdict, subject), verifyExitCode.file);
   }
   if (flags.explore !== undefined) {
     const script = (verdict.recording ?? recording)?.script ?? [];
     const { writeExplorer } = await import("./page.ts");
     await writeExplorer(
-      await ask<"explore">({ ...task, method: { kind: "explore", script } }),
+      await runInWorker<"explore">({ ...task, method: { kind: "explore", script } }),
       flags.explore,
     );
   }
@@ -107,8 +107,8 @@ const exitCodes: Readonly<Record<Verdict["outcome"], number>> = {
 /**
  * Runs the task and shows its progress. The first Ctrl-C asks for the results so far, and the second gives up on them.
  */
-async function askUntilInterrupted(
-  task: Task<Judging>,
+async function runUntilInterrupted(
+  task: Task<VerdictMethod>,
 ): Promise<{ readonly verdict: Verdict; readonly wasInterrupted: boolean }> {
   const [stop, kill] = [new AbortController(), new AbortController()];
   const line = new ProgressLine();
@@ -123,7 +123,7 @@ async function askUntilInterrupted(
   };
   process.on("SIGINT", interrupt);
   try {
-    const verdict = await ask(task, {
+    const verdict = await runInWorker(task, {
       onProgress: (progress) => typeof progress === "string" && line.show(() => progress),
       onNotice(text) {
         line.clear();
@@ -150,23 +150,23 @@ async function formatTypeErrors(errors: readonly TypeDiagnostic[]): Promise<stri
   return typeErrorsText(errors);
 }
 
-function subjectOf(what: string | undefined, flags: VerifyFlags): Task["subject"] | null {
-  if (what === undefined) return null;
-  const asked = settingsIn(flags);
+function subjectOf(nameOrPath: string | undefined, flags: VerifyFlags): Task["subject"] | null {
+  if (nameOrPath === undefined) return null;
+  const settings = settingsIn(flags);
   // The name of a model has no dot and no slash.
-  if (!/[./\\]/.test(what)) return { kind: "model", name: what, settings: asked };
-  const [setting] = Object.keys(asked);
+  if (!/[./\\]/.test(nameOrPath)) return { kind: "model", name: nameOrPath, settings };
+  const [setting] = Object.keys(settings);
   if (setting !== undefined) {
     throw badUsage(`--${setting} applies only to built-in models, because a model file sets its own bounds.`);
   }
-  return { kind: "file", path: what };
+  return { kind: "file", path: nameOrPath };
 }
 
 /** The model settings among the options that were given. */
 const settingsIn = (flags: VerifyFlags): Partial<Settings> =>
   Object.fromEntries(knobNames.flatMap((name) => (flags[name] === undefined ? [] : [[name, flags[name]]])));
 
-function methodOf(flags: VerifyFlags, recording: Recording | null): Task<Judging>["method"] {
+function methodOf(flags: VerifyFlags, recording: Recording | null): Task<VerdictMethod>["method"] {
   requireSearch(flags);
   if (recording !== null) return { kind: "replay", recording };
   const { random: runs, walk, seed = 1, maxDepth, maxStates, maxSeconds, maxMemory } = flags;
@@ -184,7 +184,7 @@ function methodOf(flags: VerifyFlags, recording: Recording | null): Task<Judging
   const limits = { depth: maxDepth, states: maxStates, seconds: maxSeconds, megabytes: maxMemory };
   const given = Object.entries(limits).filter(([, limit]) => limit !== undefined);
   const { resume, saveSearch, threads: wanted = availableParallelism() } = flags;
-  const threads = Math.min(wanted, mostThreads);
+  const threads = Math.min(wanted, maxSearchThreads);
   if (flags.threads !== undefined && wanted > threads) {
     process.stderr.write(
       `A search uses at most ${threads} threads, not ${wanted}: one expands states, and one stores them.\n`,
@@ -230,9 +230,10 @@ async function writeCounterexample(
     return;
   }
   if (save !== undefined)
-    await writeNamed(save, `${JSON.stringify(recording, null, 2)}\n`, verifyExitCode.file);
+    await writeOutputFile(save, `${JSON.stringify(recording, null, 2)}\n`, verifyExitCode.file);
   if (testPath === undefined) return;
-  if (outcome === "violated" && test !== undefined) return writeNamed(testPath, test, verifyExitCode.file);
+  if (outcome === "violated" && test !== undefined)
+    return writeOutputFile(testPath, test, verifyExitCode.file);
   const why =
     test === undefined
       ? "the file exports no model that a test could import; save the run with --save"

@@ -1,4 +1,4 @@
-// The entry point of the worker thread that loads a model and runs one task on it. ./ask.ts starts it.
+// The entry point of the worker thread that loads a model and runs one task on it. ./worker-client.ts starts it.
 import crypto from "node:crypto";
 import { syncBuiltinESMExports } from "node:module";
 import { availableParallelism } from "node:os";
@@ -40,15 +40,15 @@ import { formatCount } from "../../../text/index.ts";
 import { loadModel } from "../../protocol-file/exported-model.ts";
 import { badUsage, CliError } from "../errors.ts";
 import {
-  ask,
+  runInWorker,
   CurrentCall,
   isOutOfMemory,
-  type Answer,
-  type FromThread,
+  type TaskResult,
+  type WorkerMessage,
   type Method,
   type Task,
   type Verdict,
-} from "./ask.ts";
+} from "./worker-client.ts";
 import { explain } from "./errors.ts";
 import {
   readSearch,
@@ -59,9 +59,9 @@ import {
   walksJson,
   writeSearch,
 } from "./formats.ts";
-import { minimised, type Remaining } from "./minimised.ts";
+import { minimiseResult, type Remaining } from "./minimise.ts";
 import { replay } from "./replay.ts";
-import { runStorms } from "./storms.ts";
+import { simulateFaultRuns } from "./fault-runs.ts";
 
 /** A built-in model, or one loaded from a file. */
 type Loaded = Subject & Partial<Omit<Awaited<ReturnType<typeof loadModel>>, "model">>;
@@ -70,19 +70,27 @@ const { task, call: buffer } = workerData as { readonly task: Task; readonly cal
 const call = new CurrentCall(buffer);
 const stop = new AbortController();
 const { signal } = stop;
-const send = (message: FromThread): void => parentPort!.postMessage(message);
+const send = (message: WorkerMessage): void => parentPort!.postMessage(message);
 const sendLine = (progress: string): void => send({ kind: "progress", progress });
 const notify = (text: string): void => send({ kind: "notice", text });
 const shouldStop = (): boolean => call.isStopRequested;
 parentPort!.on("message", () => stop.abort());
 
 /** The sources of randomness in node:crypto. Clocks are watched through the global objects. */
-const draws = ["randomBytes", "randomInt", "randomUUID", "randomFillSync", "getRandomValues"] as const;
+const randomFunctions = [
+  "randomBytes",
+  "randomInt",
+  "randomUUID",
+  "randomFillSync",
+  "getRandomValues",
+] as const;
 
-async function answer(method: Method): Promise<Answer<Method["kind"]>> {
+async function runTask(method: Method): Promise<TaskResult<Method["kind"]>> {
   // Install the watchers before the file loads and never remove them, because it may keep a function and call it later.
   const impurity = "draws a random number";
-  watchSurroundings(draws.map((key) => ({ owner: crypto, key, name: `node:crypto ${key}`, impurity })));
+  watchSurroundings(
+    randomFunctions.map((key) => ({ owner: crypto, key, name: `node:crypto ${key}`, impurity })),
+  );
   syncBuiltinESMExports();
   const subject = await load();
   if (method.kind === "explore")
@@ -115,7 +123,10 @@ async function load(): Promise<Loaded> {
   if (loaded.kind === "specification") return loaded;
   // Fault runs take so many steps that these are only counted.
   const isCounted = task.method.kind === "storms" && task.method.isWatched !== true;
-  return { ...loaded, model: { ...loaded.model, protocol: call.noting(loaded.model.protocol, isCounted) } };
+  return {
+    ...loaded,
+    model: { ...loaded.model, protocol: call.instrument(loaded.model.protocol, isCounted) },
+  };
 }
 
 function modelOf(subject: Loaded, flag: string): AnyModel {
@@ -129,27 +140,27 @@ async function judge(
 ): Promise<Verdict> {
   switch (method.kind) {
     case "search":
-      return searchIn(subject, method);
+      return runSearch(subject, method);
     case "walk":
-      return walkIn(subject, method);
+      return runWalks(subject, method);
     case "runs": {
       const examples = exampleRuns(modelOf(subject, "--runs"), { runs: method.runs, seed: method.seed });
       return { outcome: "held", text: exampleText(examples), ...htmlOf(examples), json: examples };
     }
     case "storms":
-      return runStorms(modelOf(subject, "--random"), subject.storms?.(), {
+      return simulateFaultRuns(modelOf(subject, "--random"), subject.storms?.(), {
         ...method,
         signal,
         shouldStop,
-        onProgress: (storms) => sendLine(`${formatCount(storms, "fault run")}`),
-        onStorm: (seed) => call.beginStorm(seed),
+        onProgress: (storms) => sendLine(formatCount(storms, "fault run")),
+        onStorm: (seed) => call.beginFaultRun(seed),
       });
     case "replay":
       return replay(modelOf(subject, "--replay"), method.recording);
   }
 }
 
-async function searchIn(
+async function runSearch(
   subject: Loaded,
   { threads, resume, saveSearch, ...method }: Extract<Method, { kind: "search" }>,
 ): Promise<Verdict> {
@@ -190,7 +201,7 @@ function progressLine(progress: Progress): string {
   return `${warning}${progressInWords(progress)} (Ctrl-C stops and reports)`;
 }
 
-async function walkIn(
+async function runWalks(
   subject: Loaded,
   { threads, plan }: Extract<Method, { kind: "walk" }>,
 ): Promise<Verdict> {
@@ -207,19 +218,19 @@ async function walkIn(
   const { ended, readsClock } = found.report;
   if (ended === "violation") return verdict;
   // Completing all walks counts as success, even though unexplored states remain.
-  const whenOver = readsClock
+  const finalOutcome = readsClock
     ? "not decided"
     : found.vacuous.length + found.gaps.length > 0
       ? "vacuous"
       : "held";
-  const outcome = ended === "stopped" ? "bound reached" : whenOver;
+  const outcome = ended === "stopped" ? "bound reached" : finalOutcome;
   return { ...verdict, outcome, json: walksJson(found, outcome, plan) };
 }
 
 const threadWalker: Walker<Vocabulary> = async ({ onProgress, signal: stop, ...rest }) => {
   // A function cannot be sent to another thread, which `signal` stops instead.
   const { shouldStop: _, ...plan } = rest;
-  return ask(
+  return runInWorker(
     { ...task, method: { kind: "share of walks", plan } },
     { stop, onProgress: (progress) => typeof progress === "object" && onProgress?.(progress) },
   );
@@ -239,7 +250,7 @@ function verdictOf(
   remaining: Remaining,
 ): Verdict {
   const follow = <T>(work: () => T): T => interruptWhen(remaining.shouldStop, () => muted(work));
-  const found = task.minimise ? follow(() => minimised(model, result, remaining, notify)) : result;
+  const found = task.minimise ? follow(() => minimiseResult(model, result, remaining, notify)) : result;
   const { outcome, counterexample: run } = found;
   return {
     outcome: isVacuous(found) ? "vacuous" : outcome.kind,
@@ -267,9 +278,9 @@ function startHelpers(count: number): readonly Post[] {
   });
 }
 
-async function lastMessage(): Promise<FromThread> {
+async function lastMessage(): Promise<WorkerMessage> {
   try {
-    return { kind: "answer", answer: await answer(task.method) };
+    return { kind: "answer", answer: await runTask(task.method) };
   } catch (error) {
     const { message, exitCode } = explain(error, task);
     return { kind: "failed", sentence: message, exitCode };

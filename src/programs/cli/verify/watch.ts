@@ -10,7 +10,7 @@ import { verifyExitCode } from "../exit-codes.ts";
 import { notFoundMessage } from "../../../text/index.ts";
 
 /** The polling interval, in milliseconds. */
-const pause = 150;
+const pollIntervalMs = 150;
 
 /**
  * Verifies a file again whenever it or a file that it imports is saved, until Ctrl-C. The last verdict stays on the
@@ -22,7 +22,7 @@ export async function watchFile(path: string | undefined): Promise<number> {
   }
   if (!existsSync(path)) throw new CliError(notFoundMessage("File", path), verifyExitCode.file);
   const args = process.argv.slice(2).filter((argument) => argument !== "--watch");
-  const saved = savesOf(path);
+  const saved = createChangeDetector(path);
   const end = new AbortController();
   // The running search receives the signal too, and reports its results so far.
   process.on("SIGINT", () => end.abort());
@@ -31,7 +31,7 @@ export async function watchFile(path: string | undefined): Promise<number> {
     const isDone = run.verdict.then(() => true);
     let isSaved = false;
     // A save cancels the running search, whose verdict would be about old code.
-    while (!isSaved && !end.signal.aborted && !(await Promise.race([isDone, sleep(pause, false)])))
+    while (!isSaved && !end.signal.aborted && !(await Promise.race([isDone, sleep(pollIntervalMs, false)])))
       isSaved = saved();
     if (isSaved) run.stop();
     const verdict = await run.verdict;
@@ -39,7 +39,7 @@ export async function watchFile(path: string | undefined): Promise<number> {
     if (verdict !== "") process.stdout.write(`${freshScreen()}${verdict}\n`);
     if (!end.signal.aborted)
       process.stderr.write(`${clockTime()} Waiting for ${basename(path)} to be saved (Ctrl-C to quit)\n`);
-    while (!end.signal.aborted && !saved()) await sleep(pause);
+    while (!end.signal.aborted && !saved()) await sleep(pollIntervalMs);
   }
   return verifyExitCode.interrupted;
 }
@@ -71,7 +71,7 @@ class Run {
 }
 
 /** Returns a function that reports whether the file, or one that it imports, has changed since the previous call. */
-function savesOf(path: string): () => boolean {
+function createChangeDetector(path: string): () => boolean {
   const file = resolve(path);
   const folder = dirname(file);
   const files = new LocalFiles({ folder, settings: new ProjectConfigs().for(folder) });

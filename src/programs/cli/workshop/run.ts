@@ -4,7 +4,7 @@ import { LabStartError } from "../../lab/server/http.ts";
 import { SiteError } from "../../site/index.ts";
 import { startWorkshop, type Workshop } from "../../workshop/index.ts";
 import { coursePlans } from "../../workshop/plan-file.ts";
-import { badUsage, CliError, fileTrouble } from "../errors.ts";
+import { badUsage, CliError, describeFileError } from "../errors.ts";
 import { workshopExitCode } from "../exit-codes.ts";
 import { stopOnSignal } from "../terminal.ts";
 
@@ -41,9 +41,13 @@ function asCliError(error: unknown): unknown {
   }
   if (error instanceof Error && "syscall" in error) {
     const { path = "A file" } = error as NodeJS.ErrnoException;
-    return new CliError(`${path} cannot be used: ${fileTrouble(error)}.`, workshopExitCode.cannotStart, {
-      cause: error,
-    });
+    return new CliError(
+      `${path} cannot be used: ${describeFileError(error)}.`,
+      workshopExitCode.cannotStart,
+      {
+        cause: error,
+      },
+    );
   }
   return error;
 }

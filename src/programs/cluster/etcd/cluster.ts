@@ -35,7 +35,7 @@ export async function startEtcd(options: SystemOptions): Promise<EtcdTarget> {
 }
 
 class EtcdCluster extends Processes implements EtcdTarget {
-  readonly words: string;
+  readonly description: string;
   readonly nodes: number;
   readonly #options: SystemOptions;
   readonly #gateway = new EtcdGateway();
@@ -52,7 +52,7 @@ class EtcdCluster extends Processes implements EtcdTarget {
     const { nodes, reads, nemesis } = options;
     this.#options = options;
     this.nodes = nodes;
-    this.words = `etcd ${version}${reads === "serializable" ? " with serializable reads" : ""}`;
+    this.description = `etcd ${version}${reads === "serializable" ? " with serializable reads" : ""}`;
     this.clientPorts = ports.slice(0, nodes);
     this.#memberPorts = ports.slice(nodes, 2 * nodes);
     const breaksLinks = nemesis.includes("cut") || nemesis.includes("delay");
@@ -77,7 +77,7 @@ class EtcdCluster extends Processes implements EtcdTarget {
     for (const node of nodes) if (this.processOf(node) === undefined) this.#start(node);
   }
 
-  busiest(): NodeId {
+  presumedLeader(): NodeId {
     return this.#leader;
   }
 
@@ -187,10 +187,10 @@ async function etcdVersion(): Promise<string> {
     return /\d+\.\d+\.\S+/.exec(stdout)?.[0] ?? "of an unknown version";
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== "ENOENT") throw error;
-    const way = installHints[process.platform];
+    const hint = installHints[process.platform];
     const page = "https://etcd.io/docs/latest/install";
     throw new SystemMissing(
-      `etcd was not found on the PATH: ${way === undefined ? `see ${page}` : `${way}; for other ways, see ${page}`}.`,
+      `etcd was not found on the PATH: ${hint === undefined ? `see ${page}` : `${hint}; for other ways, see ${page}`}.`,
       { cause: error },
     );
   }
@@ -212,7 +212,7 @@ class EtcdGateway {
 
   post(port: number, path: string, body: object, timeout: number): Promise<Answer | "refused" | "no answer"> {
     return new Promise((resolve) => {
-      const asked = request(
+      const outgoing = request(
         { host: "127.0.0.1", port, path, method: "POST", agent: this.#agent },
         (answer) => {
           let text = "";
@@ -225,12 +225,12 @@ class EtcdGateway {
           answer.on("error", () => resolve("no answer"));
         },
       );
-      asked.setTimeout(timeout, () => asked.destroy());
-      asked.on("error", ({ code }: NodeJS.ErrnoException) =>
+      outgoing.setTimeout(timeout, () => outgoing.destroy());
+      outgoing.on("error", ({ code }: NodeJS.ErrnoException) =>
         resolve(code === "ECONNREFUSED" ? "refused" : "no answer"),
       );
-      asked.on("close", () => resolve("no answer"));
-      asked.end(JSON.stringify(body));
+      outgoing.on("close", () => resolve("no answer"));
+      outgoing.end(JSON.stringify(body));
     });
   }
 

@@ -29,7 +29,7 @@ import type { ProtocolSource, ServiceName } from "./messages.ts";
 export interface LoadedProtocol {
   readonly protocol: Protocol<Vocabulary>;
   /** Describes the code under test, for the report. */
-  readonly words: string;
+  readonly description: string;
   /** The servers and clients that the file defines. Absent if the protocol can replicate any state machine. */
   readonly servers?: Servers;
   /** The names of the properties in the file that a cluster cannot check. */
@@ -53,16 +53,19 @@ export async function loadProtocol(
     case "course": {
       const quorums = majority(nodes(count));
       const protocol = multiPaxos({ quorums, service, timing, sendsFirst: true });
-      return { protocol: protocol as unknown as Protocol<Vocabulary>, words: "the course's Multi-Paxos" };
+      return {
+        protocol: protocol as unknown as Protocol<Vocabulary>,
+        description: "the course's Multi-Paxos",
+      };
     }
     case "file":
       return fromFile(source.path, { nodes: count, service, timing });
     case "solutions": {
-      const { parts, joints, found, stubs } = await ownParts(source.folder);
+      const { parts, joints, found, stubs } = await loadSolutions(source.folder);
       const protocol = joinedLog({ quorums: majority(nodes(count)), service, timing, parts, joints });
       return {
         protocol: protocol as unknown as Protocol<Vocabulary>,
-        words: `the solutions in ${source.folder} (${found.join(", ")}${stubs.length === 0 ? "" : `; the course's own code stands in for the unchanged ${stubs.join(", ")}`})`,
+        description: `the solutions in ${source.folder} (${found.join(", ")}${stubs.length === 0 ? "" : `; the course's own code stands in for the unchanged ${stubs.join(", ")}`})`,
       };
     }
   }
@@ -71,13 +74,13 @@ export async function loadProtocol(
 async function fromFile(path: string, setup: ClusterSetup): Promise<LoadedProtocol> {
   const module = await importFile(path);
   const builder = builderIn(module);
-  if (builder !== null) return named(built(builder, setup, path), path);
+  if (builder !== null) return withDescription(built(builder, setup, path), path);
   const exported = module["protocol"] ?? module["default"];
   const model = isProtocol(exported) && !hasModel(module) ? null : modelOf(module, path);
   if (isProtocol(exported) && (model === null || takesAnyCommand(model)))
-    return { ...named(exported, path), unchecked: model === null ? [] : uncheckedIn(model) };
+    return { ...withDescription(exported, path), unchecked: model === null ? [] : uncheckedIn(model) };
   const servers = serversOf(model!, path);
-  return { ...named(servers.protocol, path), servers, unchecked: uncheckedIn(model!) };
+  return { ...withDescription(servers.protocol, path), servers, unchecked: uncheckedIn(model!) };
 }
 
 /**
@@ -93,9 +96,9 @@ function uncheckedIn(model: Model<Vocabulary>): readonly string[] {
   );
 }
 
-const named = (protocol: Protocol<Vocabulary>, path: string): LoadedProtocol => ({
+const withDescription = (protocol: Protocol<Vocabulary>, path: string): LoadedProtocol => ({
   protocol,
-  words: `${protocol.name}, from ${path}`,
+  description: `${protocol.name}, from ${path}`,
 });
 
 const hasModel = (module: Exported): boolean =>
@@ -118,7 +121,7 @@ type AnyValue = Value;
 type AnyFunction = (...args: never[]) => unknown;
 
 /** The exercise solutions found in a learner's folder. */
-interface OwnParts {
+interface Solutions {
   readonly parts: Partial<Parts>;
   readonly joints: Partial<Joints>;
   /** The exercises that were found. */
@@ -130,7 +133,7 @@ interface OwnParts {
 /** The exercises whose solutions a cluster can run. The acceptor of lesson 03 supersedes that of lesson 02. */
 const exercises = ["acceptor", "durable-acceptor", "proposer", "leader", "replica", "capstone"] as const;
 
-async function ownParts(folder: string): Promise<OwnParts> {
+async function loadSolutions(folder: string): Promise<Solutions> {
   const modules = new Map<string, Exported>();
   for (const slug of exercises) {
     const file = join(folder, slug, `${slug}.ts`);

@@ -23,10 +23,10 @@ function sendToParent(message: FromNode, then = (): void => {}): void {
 function fail(error: unknown): void {
   const fault = faultInFile(error);
   const stack = error instanceof Error ? (error.stack ?? error.message) : String(error);
-  const sentence = fault === null ? stack : `The protocol throws ${fault}.`;
+  const message = fault === null ? stack : `The protocol throws ${fault}.`;
   if (error instanceof FileError)
     sendToParent({ kind: "bad file", sentence: error.message }, () => process.exit(1));
-  else sendToParent({ kind: "failed", sentence }, () => process.exit(1));
+  else sendToParent({ kind: "failed", sentence: message }, () => process.exit(1));
 }
 
 function journalFailed(error: unknown, { self, journal }: NodeSetup): void {
@@ -37,7 +37,7 @@ function journalFailed(error: unknown, { self, journal }: NodeSetup): void {
 
 async function start(setup: NodeSetup): Promise<void> {
   const { self, nodes, seed, secret, source, service } = setup;
-  const { protocol, words } = await loadProtocol(source, nodes, services[service]);
+  const { protocol, description } = await loadProtocol(source, nodes, services[service]);
   const links = new Links({ secret, from: self } satisfies Hello);
   /** The connection that all clients share. A client may get its response from a node that it did not contact. */
   let clients: Socket | null = null;
@@ -88,7 +88,7 @@ async function start(setup: NodeSetup): Promise<void> {
   };
   const server = createServer({ noDelay: true }, serve);
   server.listen(0, "127.0.0.1", () => {
-    sendToParent({ kind: "listening", port: (server.address() as AddressInfo).port, words });
+    sendToParent({ kind: "listening", port: (server.address() as AddressInfo).port, description });
   });
   process.on("message", (message: ToNode) => {
     if (message.kind === "faults") links.faults = message.faults;

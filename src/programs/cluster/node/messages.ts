@@ -37,7 +37,7 @@ export type ToNode =
 export type DiskFault = "stalls" | "is full";
 
 export type FromNode =
-  | { readonly kind: "listening"; readonly port: number; readonly words: string }
+  | { readonly kind: "listening"; readonly port: number; readonly description: string }
   | { readonly kind: "full" }
   /** The node has writes that its stalled disk has not synced. */
   | { readonly kind: "stalled" }

@@ -14,10 +14,11 @@ export function comparedWith(report: ClassReport, earlier: ClassReport): ClassRe
   const differences = [...new Set([...after.keys(), ...before.keys()])].flatMap((key) => {
     const [then, now] = [before.get(key), after.get(key)];
     const { student, exercise } = (now ?? then)!;
-    const one = { student, exercise, before: pointsIn(then), after: pointsIn(now) };
-    if (!shared.includes(exercise) || countedPoints(one.before) === countedPoints(one.after)) return [];
+    const difference = { student, exercise, before: pointsIn(then), after: pointsIn(now) };
+    if (!shared.includes(exercise) || countedPoints(difference.before) === countedPoints(difference.after))
+      return [];
     const causes = then && now ? causesOf(then, now, isOtherVersion) : [];
-    return [{ ...one, ...(causes.length > 0 && { because: causes.join("; ") }) }];
+    return [{ ...difference, ...(causes.length > 0 && { because: causes.join("; ") }) }];
   });
   const hasOtherJudge = differences.some(({ because }) => because?.includes(otherJudge));
   return {

@@ -39,7 +39,7 @@ function branch(label: string, parts: readonly Shape[], isSorted = false): Shape
     `${label}(${(isSorted ? inside.sort() : inside).join()})`.slice(0, maxShapeLength);
   return [
     label.slice(0, maxShapeLength),
-    around(parts.map(([one]) => one)),
+    around(parts.map(([shallow]) => shallow)),
     around(parts.map(([, two]) => two)),
   ];
 }
@@ -50,7 +50,7 @@ const withText = /^(?:Property(?:Name|Definition)|Number|BooleanLiteral|Spread|.
 const opaque = /^(?:Block|ClassBody|SwitchBody|FunctionExpression)$/;
 const hasScope =
   /^(?:Block|ForStatement|ArrowFunction|Function(?:Declaration|Expression)|MethodDeclaration|Property)$/;
-const counted = /Expression$|^(?:ForOfSpec|ForSpec)$/;
+const countedNodes = /Expression$|^(?:ForOfSpec|ForSpec)$/;
 /** Operators that are equivalent after swapping the operands or the branches. */
 const sameOperator: Readonly<Record<string, string>> = {
   "===": "==",
@@ -115,12 +115,12 @@ class Reader implements Program {
     if (isScope) this.#scopes.pop();
     const shape = this.#shapeOf(node, parts);
     // Skip parentheses around a subexpression and empty lists, which add no information.
-    return counted.test(name) && !parts.includes(shape) && shape[0] !== shape[2]
-      ? this.#note(shape, node)
+    return countedNodes.test(name) && !parts.includes(shape) && shape[0] !== shape[2]
+      ? this.#record(shape, node)
       : shape;
   }
 
-  #note(shape: Shape, { from }: Node): Shape {
+  #record(shape: Shape, { from }: Node): Shape {
     if (!this.expressions.has(shape[2])) this.expressions.set(shape[2], []);
     this.expressions.get(shape[2])!.push(from);
     return shape;
@@ -128,9 +128,9 @@ class Reader implements Program {
 
   #declare(node: Node, depth: number): Shape {
     const children = childrenOf(node);
-    for (const [nth, child] of children.entries()) {
-      if (child.name === "Equals" || children[nth - 1]?.name === "Equals") continue;
-      const initialiser = children[nth + 1]?.name === "Equals" ? children[nth + 2] : undefined;
+    for (const [index, child] of children.entries()) {
+      if (child.name === "Equals" || children[index - 1]?.name === "Equals") continue;
+      const initialiser = children[index + 1]?.name === "Equals" ? children[index + 2] : undefined;
       const value = initialiser && this.#read(initialiser, depth + 1);
       // Functions are not inlined, because they could equally be declared with `function`.
       this.#bind(
@@ -151,11 +151,11 @@ class Reader implements Program {
       this.#scopes.at(-1)!.set(name, this.#variables.has(name) ? ownName : value);
     } else if (target.name === "PatternProperty" && children[0] !== undefined) {
       const [key, alias = key] = children;
-      const member = this.#note(branch(`.${this.#textOf(key)}`, [value]), target);
+      const member = this.#record(branch(`.${this.#textOf(key)}`, [value]), target);
       this.#bind(key.name === "VariableDefinition" ? key : alias, member, depth + 1);
     } else {
-      for (const [nth, child] of children.entries())
-        this.#bind(child, target.name === "ArrayPattern" ? branch(`.${nth}`, [value]) : value, depth + 1);
+      for (const [index, child] of children.entries())
+        this.#bind(child, target.name === "ArrayPattern" ? branch(`.${index}`, [value]) : value, depth + 1);
     }
   }
 

@@ -2,7 +2,7 @@ import { basename, dirname, join } from "node:path";
 import { loadExercise } from "../../../course/judge/index.ts";
 import { version } from "../../../notebook/runtime/index.ts";
 import type { Graders, Submission } from "../graders.ts";
-import { classIn, type IntakeOptions } from "../intake/class.ts";
+import { findSubmissions, type IntakeOptions } from "../intake/class.ts";
 import { claimedPoints, otherExerciseText } from "../intake/hand-in.ts";
 import type { StudentSubmission } from "../intake/items.ts";
 import { isNamedByPlatform } from "../intake/naming.ts";
@@ -11,8 +11,8 @@ import type { Isolation } from "../isolation.ts";
 import type { Member } from "./roster.ts";
 import { SandboxError } from "../judging/answers.ts";
 import { doubtAbout, inOwnFile } from "./own-file.ts";
-import { withSameNames, type Joined } from "./people.ts";
-import { allPoints, ofSubmittedExercises, withMissing } from "./grades.ts";
+import { unifyNames, type Joined } from "./people.ts";
+import { maxPoints, ofSubmittedExercises, withMissing } from "./grades.ts";
 import { likenessFields, type ExerciseTexts } from "./likeness.ts";
 import type { Attempt, ClassReport, Grade, Result } from "./schema.ts";
 import { studentSeed } from "./seeds.ts";
@@ -49,20 +49,20 @@ export interface ClassOptions {
 export async function gradeClass(options: ClassOptions): Promise<ClassReport> {
   const { exercises, seed, shard = { index: 0, count: 1 }, onProgress } = options;
   await Promise.all(exercises.map(loadExercise));
-  const { submissions: all, leftOut } = await classIn(options.paths, {
+  const { submissions: all, leftOut } = await findSubmissions(options.paths, {
     slugs: exercises,
     isSingle: options.isSingle ?? false,
   });
   await options.verdicts.begin(seed);
-  const mine = all.filter((_, place) => place % shard.count === shard.index);
+  const inShard = all.filter((_, index) => index % shard.count === shard.index);
   // A group has one submission. It is attributed to the first member, so that all members get the same test inputs and
   // are not reported as copying each other.
-  const firsts = new Map(all.toReversed().map((found) => [placeOf(found), found]));
+  const firsts = new Map(all.toReversed().map((found) => [locationKey(found), found]));
   let done = 0;
-  const grades = await inParallel(options.jobs, mine, async (found) => {
-    const its = await gradesOf(found, firsts.get(placeOf(found))!, options);
-    onProgress?.(++done, mine.length);
-    return { source: sourceOf(found), student: found.student, grades: its };
+  const grades = await inParallel(options.jobs, inShard, async (found) => {
+    const studentGrades = await gradesOf(found, firsts.get(locationKey(found))!, options);
+    onProgress?.(++done, inShard.length);
+    return { source: sourceOf(found), student: found.student, grades: studentGrades };
   });
   const { grades: joined, notes } = joinSources(grades, options.members ?? [], shard.count > 1);
   return {
@@ -92,20 +92,20 @@ function joinSources(
   if (isPart) return { grades: all.flatMap(({ grades }) => grades), notes: [] };
   // Sort, because the order of completion depends on the machine and the report must not.
   const sorted = all.toSorted((a, b) => (`${a.source}\n${a.student}` < `${b.source}\n${b.student}` ? -1 : 1));
-  const sources = [...Map.groupBy(sorted, ({ source }) => source).values()].map((its) =>
-    ofSubmittedExercises(its.flatMap(({ grades }) => grades)),
+  const sources = [...Map.groupBy(sorted, ({ source }) => source).values()].map((entries) =>
+    ofSubmittedExercises(entries.flatMap(({ grades }) => grades)),
   );
   // An unreadable submission could be for any exercise.
   const isUnread = (grades: readonly Grade[]): boolean =>
     grades.every(({ result }) => result.kind === "not readable" || result.kind === "not handed in");
-  const { grades, notes } = withSameNames(
-    sources.filter((its) => !isUnread(its)),
+  const { grades, notes } = unifyNames(
+    sources.filter((source) => !isUnread(source)),
     members,
   );
   return { grades: [...grades, ...sources.filter(isUnread).flat()], notes };
 }
 
-const placeOf = ({ parts }: StudentSubmission): string =>
+const locationKey = ({ parts }: StudentSubmission): string =>
   JSON.stringify(parts.map(({ path, within }) => [path, within]));
 
 /** The students with a submission, by their names in reports: a list for each folder or archive. @throws NoSuchPath */
@@ -113,8 +113,8 @@ export async function studentsIn(
   paths: readonly string[],
   wanted: IntakeOptions,
 ): Promise<readonly (readonly string[])[]> {
-  const sources = Map.groupBy((await classIn(paths, wanted)).submissions, sourceOf);
-  return [...sources.values()].map((its) => its.map(({ student }) => student));
+  const sources = Map.groupBy((await findSubmissions(paths, wanted)).submissions, sourceOf);
+  return [...sources.values()].map((source) => source.map(({ student }) => student));
 }
 
 /**
@@ -123,17 +123,17 @@ export async function studentsIn(
 async function inParallel<T, R>(
   jobs: number,
   all: readonly T[],
-  work: (one: T) => Promise<R>,
+  work: (item: T) => Promise<R>,
 ): Promise<readonly R[]> {
   const results: R[] = [];
   const failures: unknown[] = [];
   // All workers share one iterator, so each takes the next item.
   const queue = all.values();
   const worker = async (): Promise<void> => {
-    for (const one of queue) {
+    for (const item of queue) {
       if (failures.length > 0) return;
       try {
-        results.push(await work(one));
+        results.push(await work(item));
       } catch (error) {
         failures.push(error);
       }
@@ -158,13 +158,13 @@ async function gradesOf(
   for (const last of await lastAttempts(parts, options.exercises)) {
     const { exercise } = last.handedIn;
     const attempts: Attempt[] = [];
-    for (const one of [last, ...(last.earlier ?? [])])
-      attempts.push(await attemptOf(one, first.student, isCompared, options));
+    for (const submitted of [last, ...(last.earlier ?? [])])
+      attempts.push(await attemptOf(submitted, first.student, isCompared, options));
     const [attempt, ...others] = attempts;
     grades.push({
       student,
       exercise,
-      of: allPoints(exercise, grades),
+      of: maxPoints(exercise, grades),
       ...attempt!,
       ...(isNamedByPlatform(download) && { download }),
       ...(email !== undefined && { email: email.toLowerCase() }),

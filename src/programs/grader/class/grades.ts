@@ -3,7 +3,7 @@ import { formatCount } from "../../../text/index.ts";
 import type { Change, ClassReport, Grade, Marks, Points } from "./schema.ts";
 
 /** The maximum points for an exercise, taken from another row of the report or else from its judge. */
-export function allPoints(slug: string, grades: readonly Grade[]): number {
+export function maxPoints(slug: string, grades: readonly Grade[]): number {
   const row = grades.find(({ exercise }) => exercise === slug);
   return row?.of ?? loadedExercise(slug).cases.reduce((sum, { points }) => sum + points, 0);
 }
@@ -72,7 +72,7 @@ export const classSeedOf = ({ seed, seeds }: ClassReport, exercise: string): num
 export function classSeedsText(report: ClassReport): string {
   const seeds = report.exercises.map((exercise) => classSeedOf(report, exercise));
   if (new Set(seeds).size < 2) return `Seed ${seeds[0] ?? report.seed}`;
-  return `Seeds: ${report.exercises.map((exercise, nth) => `${exercise} ${seeds[nth]}`).join(", ")}`;
+  return `Seeds: ${report.exercises.map((exercise, index) => `${exercise} ${seeds[index]}`).join(", ")}`;
 }
 
 /** The footer of a human-readable report, with the seeds and the isolation that were used. */
@@ -105,14 +105,14 @@ export function withMissing(
   students: readonly string[] = [...new Set(grades.map(({ student }) => student))],
   known: readonly Grade[] = grades,
 ): readonly Grade[] {
-  const there = new Set(grades.map(({ student, exercise }) => JSON.stringify([student, exercise])));
+  const present = new Set(grades.map(({ student, exercise }) => JSON.stringify([student, exercise])));
   const missing = students.flatMap((student) =>
     exercises
-      .filter((exercise) => !there.has(JSON.stringify([student, exercise])))
+      .filter((exercise) => !present.has(JSON.stringify([student, exercise])))
       .map((exercise): Grade => ({
         student,
         exercise,
-        of: allPoints(exercise, known),
+        of: maxPoints(exercise, known),
         result: { kind: "not handed in" },
       })),
   );
@@ -123,8 +123,8 @@ export function withMissing(
 export function withoutUnsubmitted(report: ClassReport): ClassReport {
   if (report.grades.length === 0) return report;
   const grades = ofSubmittedExercises(report.grades);
-  const touched = new Set(grades.map(({ exercise }) => exercise));
-  return { ...report, exercises: report.exercises.filter((slug) => touched.has(slug)), grades };
+  const submitted = new Set(grades.map(({ exercise }) => exercise));
+  return { ...report, exercises: report.exercises.filter((slug) => submitted.has(slug)), grades };
 }
 
 /**
@@ -132,13 +132,13 @@ export function withoutUnsubmitted(report: ClassReport): ClassReport {
  * so it does not count.
  */
 export function ofSubmittedExercises(grades: readonly Grade[]): readonly Grade[] {
-  const touched = new Set(
+  const submitted = new Set(
     byStudent(grades)
-      .filter(([, its]) => !isUnreadable(its))
-      .flatMap(([, its]) => its.filter(({ result }) => result.kind !== "not handed in"))
+      .filter(([, own]) => !isUnreadable(own))
+      .flatMap(([, own]) => own.filter(({ result }) => result.kind !== "not handed in"))
       .map(({ exercise }) => exercise),
   );
-  return touched.size === 0 ? grades : grades.filter(({ exercise }) => touched.has(exercise));
+  return submitted.size === 0 ? grades : grades.filter(({ exercise }) => submitted.has(exercise));
 }
 
 /** Whether the submission as a whole is unreadable. */
@@ -163,8 +163,8 @@ export const isMarked = (grade: Grade): boolean =>
   grade.result.kind !== "not handed in" || marksOf(grade).changes.length > 0;
 
 export const totalOf = (grades: readonly Grade[]): { readonly points: number; readonly of: number } => ({
-  points: rounded(grades.reduce((sum, grade) => sum + marksOf(grade).points, 0)),
-  of: rounded(grades.reduce((sum, grade) => sum + marksOf(grade).of, 0)),
+  points: roundPoints(grades.reduce((sum, grade) => sum + marksOf(grade).points, 0)),
+  of: roundPoints(grades.reduce((sum, grade) => sum + marksOf(grade).of, 0)),
 });
 
 /** A student's total, or null if no grade has a mark. Otherwise, missing submissions count as 0. */
@@ -172,7 +172,7 @@ export const totalIn = (grades: readonly Grade[]): Points | null =>
   grades.some(isMarked) ? totalOf(grades) : null;
 
 /** Rounds to two decimal places. */
-export const rounded = (points: number): number => Math.round(points * 100) / 100;
+export const roundPoints = (points: number): number => Math.round(points * 100) / 100;
 
 /**
  * Formats changes as `−4 (handed in 2 days late), +2 (explained it well)`. It avoids semicolons, at which some

@@ -54,12 +54,12 @@ const isName = (text: string): boolean => /^[\p{ID_Start}$_]/u.test(text);
 function statementsOf(text: string): readonly (readonly string[])[] {
   const statements: string[][] = [[]];
   let depth = 0;
-  for (const one of tokensOf(text)) {
-    if (isComment(one)) continue;
-    statements.at(-1)!.push(one);
-    if ("([{".includes(one)) depth++;
-    if (")]}".includes(one)) depth--;
-    if (depth <= 0 && (one === ";" || one === "}")) statements.push([]);
+  for (const lexeme of tokensOf(text)) {
+    if (isComment(lexeme)) continue;
+    statements.at(-1)!.push(lexeme);
+    if ("([{".includes(lexeme)) depth++;
+    if (")]}".includes(lexeme)) depth--;
+    if (depth <= 0 && (lexeme === ";" || lexeme === "}")) statements.push([]);
   }
   return statements.filter((tokens) => tokens.length > 1);
 }
@@ -68,10 +68,10 @@ function statementsOf(text: string): readonly (readonly string[])[] {
 function withNumberedNames(tokens: readonly string[]): string {
   const numbers = new Map<string, number>();
   return tokens
-    .map((one) => {
-      if (!isName(one)) return one;
-      if (!numbers.has(one)) numbers.set(one, numbers.size);
-      return `n${numbers.get(one)}`;
+    .map((lexeme) => {
+      if (!isName(lexeme)) return lexeme;
+      if (!numbers.has(lexeme)) numbers.set(lexeme, numbers.size);
+      return `n${numbers.get(lexeme)}`;
     })
     .join(" ");
 }
@@ -82,19 +82,19 @@ const digest = (lines: readonly string[]): string =>
 /** The words of the comments that are not in the stub. */
 function commentWords(program: string, stub: string): readonly string[] {
   const given = new Set(tokensOf(stub));
-  const own = tokensOf(program).filter((one) => isComment(one) && !given.has(one));
+  const own = tokensOf(program).filter((lexeme) => isComment(lexeme) && !given.has(lexeme));
   return own.flatMap((comment) => comment.match(/[\p{L}\p{M}]+/gu) ?? []);
 }
 
 /** The size of the multiset difference. */
 function countAdded(tokens: readonly string[], given: readonly string[]): number {
   const unmatched = new Map<string, number>();
-  for (const one of given) unmatched.set(one, (unmatched.get(one) ?? 0) + 1);
+  for (const lexeme of given) unmatched.set(lexeme, (unmatched.get(lexeme) ?? 0) + 1);
   let count = 0;
-  for (const one of tokens) {
-    const rest = unmatched.get(one) ?? 0;
+  for (const lexeme of tokens) {
+    const rest = unmatched.get(lexeme) ?? 0;
     if (rest === 0) count++;
-    else unmatched.set(one, rest - 1);
+    else unmatched.set(lexeme, rest - 1);
   }
   return count;
 }

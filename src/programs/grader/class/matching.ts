@@ -135,7 +135,7 @@ export class Directory {
     const name = nameOf(member);
     const isShared = this.#by
       .fullName(normalizedName(name))
-      .some((one) => one !== member && nameOf(one) === name);
+      .some((other) => other !== member && nameOf(other) === name);
     return (isShared && longLabel(member)) || name;
   };
 
@@ -156,10 +156,10 @@ export class Directory {
     const numbered = this.#by
       .number(number)
       .filter(
-        (one) =>
-          hasSameNumbering(identity, one) ||
-          named.includes(one) ||
-          one.student === one.number ||
+        (member) =>
+          hasSameNumbering(identity, member) ||
+          named.includes(member) ||
+          member.student === member.number ||
           identity.name === "",
       );
     const login = platform === null ? this.#by.login(written.toLowerCase()) : [];
@@ -169,11 +169,11 @@ export class Directory {
 
   /** Checks the name against the member whom an identifier points to. */
   #confirmed(identity: Identity, member: Member, named: readonly Member[]): Match {
-    const sure = matched([member], "identifier");
+    const confirmed = matched([member], "identifier");
     const isSimilar = sharesWord(identity.name, member);
-    if (named.includes(member) || (named.length === 0 && isSimilar)) return sure;
+    if (named.includes(member) || (named.length === 0 && isSimilar)) return confirmed;
     const isByEmail = this.#by.email(identity.email).includes(member);
-    if (named.length === 0 && isByEmail) return sure;
+    if (named.length === 0 && isByEmail) return confirmed;
     const identifier = isByEmail ? identity.email : (identity.number ?? identity.written);
     const owner = `In ${this.#title}, ${identifier} is ${this.label(member)}`;
     const candidates = [member, ...named];
@@ -185,7 +185,7 @@ export class Directory {
     const isForeign = member.isOfMoodle === true && !isByEmail;
     return isForeign || (named.length > 0 && !isSimilar)
       ? unmatched("contradiction", candidates, doubt)
-      : { ...sure, candidates, doubt };
+      : { ...confirmed, candidates, doubt };
   }
 
   #byName(identity: Identity, named: readonly Member[]): Match {
@@ -199,12 +199,12 @@ export class Directory {
   /** A repository is named after the assignment and the account or the group: `homework-1-asha`. */
   #byEnding({ written }: Identity): Match {
     for (const { index } of written.matchAll(/-(?=.*\p{L})/gu)) {
-      const [prefix, ending] = [written.slice(0, index + 1), written.slice(index + 1).toLowerCase()];
-      const members = this.#by.login(ending);
+      const [prefix, suffix] = [written.slice(0, index + 1), written.slice(index + 1).toLowerCase()];
+      const members = this.#by.login(suffix);
       if (members.length > 1) return this.#ambiguous(members);
       if (members.length === 1) return { ...matched(members, "identifier"), prefix };
       // Tutorial groups have names such as "A".
-      const group = ending.length > 2 ? this.#by.group(normalizedName(ending)) : [];
+      const group = suffix.length > 2 ? this.#by.group(normalizedName(suffix)) : [];
       if (group.length > 0) return { ...matched(group, "group"), prefix };
     }
     return unmatched("unknown", [], `Nobody in ${this.#title} has this name.`);

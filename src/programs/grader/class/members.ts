@@ -3,12 +3,12 @@ import { oneLine } from "../../../course/judge/sentences.ts";
 import { withoutNumber } from "./roster.ts";
 import type { ClassReport, Grade } from "./schema.ts";
 
-const mostListed = 10;
+const maxListed = 10;
 
 /** Lists names for a message, truncating a long list. */
 export function namesText(students: readonly string[]): string {
-  const more = students.length > mostListed ? `; and ${students.length - mostListed} more` : "";
-  const shown = students.slice(0, mostListed).map((name) => oneLine(name));
+  const more = students.length > maxListed ? `; and ${students.length - maxListed} more` : "";
+  const shown = students.slice(0, maxListed).map((name) => oneLine(name));
   return shown.join("; ") + more;
 }
 
@@ -54,7 +54,10 @@ export function withDisplayNames(report: ClassReport): ClassReport {
     ...(compared !== undefined && {
       compared: {
         ...compared,
-        differences: compared.differences.map((one) => ({ ...one, student: shown(one.student) })),
+        differences: compared.differences.map((difference) => ({
+          ...difference,
+          student: shown(difference.student),
+        })),
       },
     }),
   };

@@ -6,29 +6,29 @@ import type { Text } from "../intake/entry.ts";
 export function inOwnFile(verdict: Verdict, { file, notebook }: Text): Verdict {
   const judgedAs = `${verdict.exercise}.ts`;
   if (file === undefined || file.path.endsWith(judgedAs)) return verdict;
-  const inCell = (place: string, line: string): string => {
+  const inCell = (match: string, line: string): string => {
     const origin = notebook?.lines[Math.min(Number(line), notebook.lines.length) - 1];
-    return origin === undefined ? place : `cell ${origin.cell}, line ${origin.line}`;
+    return origin === undefined ? match : `cell ${origin.cell}, line ${origin.line}`;
   };
-  const reworded = <T extends { readonly sentence: string }>(said: T): T =>
-    said.sentence.includes(judgedAs)
+  const reworded = <T extends { readonly sentence: string }>(finding: T): T =>
+    finding.sentence.includes(judgedAs)
       ? {
-          ...said,
-          sentence: said.sentence
+          ...finding,
+          sentence: finding.sentence
             .replaceAll(/\bline (\d+)(?=\))/g, inCell)
             .replaceAll(judgedAs, () => file.path),
         }
-      : said;
+      : finding;
   return {
     ...verdict,
     disqualified: verdict.disqualified && reworded(verdict.disqualified),
-    cases: verdict.cases.map((one) => {
-      const { outcome } = one;
+    cases: verdict.cases.map((check) => {
+      const { outcome } = check;
       if (outcome.kind === "failed")
-        return { ...one, outcome: { ...outcome, finding: reworded(outcome.finding) } };
+        return { ...check, outcome: { ...outcome, finding: reworded(outcome.finding) } };
       if (outcome.kind === "misbehaved")
-        return { ...one, outcome: { ...outcome, fault: reworded(outcome.fault) } };
-      return one;
+        return { ...check, outcome: { ...outcome, fault: reworded(outcome.fault) } };
+      return check;
     }),
   };
 }

@@ -60,7 +60,7 @@ export interface Sources {
 }
 
 /**
- * Matches the submissions of one homework. Pass the result through {@link withoutRivals}.
+ * Matches the submissions of one homework. Pass the result through {@link withoutConflicts}.
  *
  * @throws RangeError if a decision names a student who is not on the roster.
  */
@@ -85,7 +85,7 @@ export function accountsIn(
     const identity = identityIn(student, grades);
     const found = tables === undefined ? onRoster(identity, sources) : throughTables(identity, roster, lists);
     const rows = found.rows.flatMap((row) => (row.isOfMoodle && participants.get(row.number)) || row);
-    const match = decided(student, grades, sources) ?? withAuthorChecked(found.match, grades, roster);
+    const match = applyDecision(student, grades, sources) ?? withAuthorChecked(found.match, grades, roster);
     // A Moodle folder that only the instructor's decision identifies may carry a group's number.
     const isUnconfirmed =
       identity.platform === "moodle" && found.match.basis === "unknown" && rows.length === 0;
@@ -94,7 +94,7 @@ export function accountsIn(
   });
   // Members of a group, and students who have sent their work by email, get their grade in Moodle too.
   const used = new Set(accounts.flatMap(({ rows, isGroup }) => (isGroup ? [] : rows)));
-  const idle = lists.worksheet.members
+  const withoutSubmission = lists.worksheet.members
     .filter((row) => !used.has(row))
     .map((row): Account => {
       const { student, number } = row;
@@ -110,7 +110,11 @@ export function accountsIn(
         isGroup: false,
       };
     });
-  return withTablesAsked(withPrefixesChecked([...accounts, ...idle], roster), lists.others, roster);
+  return resolveNamesakes(
+    withPrefixesChecked([...accounts, ...withoutSubmission], roster),
+    lists.others,
+    roster,
+  );
 }
 
 /**
@@ -164,14 +168,14 @@ function throughTables(
 /** Members who have left the course do not prevent the others from getting their points. */
 function groupOf(matches: readonly Match[], rows: readonly Member[]): Partial<Match> {
   const members = [...new Set(matches.flatMap((match) => match.members))];
-  const doubts = matches.flatMap(({ doubt }, nth) =>
-    doubt === undefined ? [] : `Its member ${rows[nth]!.student}: ${doubt}`,
+  const doubts = matches.flatMap(({ doubt }, index) =>
+    doubt === undefined ? [] : `Its member ${rows[index]!.student}: ${doubt}`,
   );
   const candidates = matches.flatMap((match) => match.candidates);
   return { members, candidates, ...(doubts.length > 0 && { doubt: doubts.join(" ") }) };
 }
 
-function decided(student: string, grades: readonly Grade[], sources: Sources): Match | undefined {
+function applyDecision(student: string, grades: readonly Grade[], sources: Sources): Match | undefined {
   const { roster, decisions = [] } = sources;
   const decision = decisions.findLast(
     ({ submission, exercises }) =>
@@ -192,7 +196,7 @@ function withAuthorChecked(match: Match, grades: readonly Grade[], roster: Direc
   for (const author of grades.flatMap(({ program = "" }) => claimedAuthor(program) ?? [])) {
     const { members, candidates } = roster.match(identityOf(author));
     const authors = [...members, ...candidates];
-    if (authors.length === 0 || authors.some((one) => match.members.includes(one))) continue;
+    if (authors.length === 0 || authors.some((member) => match.members.includes(member))) continue;
     const doubt = `The file's last line says that it is by ${roster.labels(authors)}.`;
     return { ...match, candidates: authors, doubt };
   }
@@ -215,7 +219,7 @@ function withPrefixesChecked(accounts: readonly Account[], roster: Directory): r
  * A spreadsheet that lists only one of two namesakes identifies a file's owner, unless that student has another
  * submission.
  */
-function withTablesAsked(
+function resolveNamesakes(
   accounts: readonly Account[],
   table: Directory,
   roster: Directory,
@@ -229,7 +233,7 @@ function withTablesAsked(
     const [member] = row === undefined ? [] : roster.match(identityOfRow(row)).members;
     if (member === undefined || served.has(member) || !account.match.candidates.includes(member))
       return account;
-    const rivals = accounts.filter((one) => isOpen(one) && one.match.candidates.includes(member));
+    const rivals = accounts.filter((other) => isOpen(other) && other.match.candidates.includes(member));
     return rivals.length > 1
       ? account
       : { ...account, match: { members: [member], basis: "name", candidates: [] } };
@@ -240,25 +244,27 @@ function withTablesAsked(
  * Withdraws matches by name that conflict. A student cannot have two platform numbers or two email addresses, so if two
  * of them match the same member by name, one belongs to a namesake who is not on the roster.
  */
-export function withoutRivals(accounts: readonly Account[], roster: Directory): readonly Account[] {
+export function withoutConflicts(accounts: readonly Account[], roster: Directory): readonly Account[] {
   const claims = accounts.flatMap((account) => account.match.members.map((member) => ({ member, account })));
   const byMember = Map.groupBy(claims, ({ member }) => member);
   return accounts.map((account) => {
     const { members, basis } = account.match;
     if (basis === "decision" || basis === "identifier") return account;
-    const rival = members.flatMap((one) => byMember.get(one)!).find((one) => areRivals(account, one.account));
+    const rival = members
+      .flatMap((member) => byMember.get(member)!)
+      .find((claim) => areConflicting(account, claim.account));
     if (rival === undefined) return account;
     const doubt = `${oneLine(rival.account.student)} also matches ${roster.labels(members)}, with a different number or address.`;
     return { ...account, match: unmatched(account.isGroup ? "contradiction" : "ambiguous", members, doubt) };
   });
 }
 
-function areRivals(one: Account, other: Account): boolean {
-  const [a, b] = [one.identity, other.identity];
+function areConflicting(account: Account, other: Account): boolean {
+  const [a, b] = [account.identity, other.identity];
   const differ = (key: "email" | "number"): boolean => !!a[key] && !!b[key] && a[key] !== b[key];
-  const { isGroup } = one;
+  const { isGroup } = account;
   if (isGroup !== other.isGroup) return false;
   if (!isGroup && differ("email")) return true;
-  const isSameNumbering = one.homework === other.homework || (a.platform === "canvas" && !isGroup);
+  const isSameNumbering = account.homework === other.homework || (a.platform === "canvas" && !isGroup);
   return a.platform === b.platform && isSameNumbering && differ("number");
 }

@@ -19,18 +19,18 @@ export function mergeReports(reports: readonly ClassReport[], members: readonly 
     .map(({ slug }) => slug)
     .filter((slug) => reports.some((report) => report.exercises.includes(slug)));
   const seeds = Object.fromEntries(exercises.map((slug) => [slug, seedIn(reports, slug)]));
-  const joined = withSameNames(
+  const joined = unifyNames(
     reports.map((report) => report.grades),
     members,
   );
   const grades = joined.grades.toSorted(inOrder(exercises));
-  const twice = grades.find((grade, nth) => nth > 0 && sameGrade(grade, grades[nth - 1]!));
+  const twice = grades.find((grade, index) => index > 0 && sameGrade(grade, grades[index - 1]!));
   if (twice !== undefined) {
     throw new RangeError(
       `${twice.student} is in two of the reports (${twice.exercise}). Was the same report given twice?`,
     );
   }
-  const leftOut = new Map(reports.flatMap((report) => report.leftOut ?? []).map((one) => [one.path, one]));
+  const leftOut = new Map(reports.flatMap((report) => report.leftOut ?? []).map((item) => [item.path, item]));
   const notes = reports.length === 1 ? (first.notes ?? []) : joined.notes;
   return {
     version: 1,
@@ -92,34 +92,38 @@ export interface Joined {
  *
  * @param parts separately produced grades. Parts that share an exercise belong to the same assignment.
  */
-export function withSameNames(parts: readonly (readonly Grade[])[], roster: readonly Member[]): Joined {
+export function unifyNames(parts: readonly (readonly Grade[])[], roster: readonly Member[]): Joined {
   // Numbers without names belong to one assignment.
   const members = roster.filter(({ student, number }) => student !== number);
   const directory = new Directory(members);
   const homework = homeworkIn(parts);
   const areApart = homework.length > 1;
-  const all = (areApart ? homework : parts).flatMap((its, nth) => submittersIn(its, nth, directory));
+  const all = (areApart ? homework : parts).flatMap((assignment, index) =>
+    submittersIn(assignment, index, directory),
+  );
   const byName = Map.groupBy(all, ({ name }) => normalizedName(name));
   if (!areApart)
     return { grades: parts.flat(), notes: parts.length < 2 ? [] : notJoinedWarning(all, byName) };
-  const people = Map.groupBy(all, (one) => keyOf(one, byName.get(normalizedName(one.name))!, members));
+  const people = Map.groupBy(all, (submitter) =>
+    keyOf(submitter, byName.get(normalizedName(submitter.name))!, members),
+  );
   const names = namesOf(people);
-  const grades = homework.flatMap((its, nth) =>
-    its.map((grade): Grade => {
+  const grades = homework.flatMap((assignment, index) =>
+    assignment.map((grade): Grade => {
       const { student, handedInAs = student } = grade;
-      const name = names.get(`${nth} ${student}`)!;
+      const name = names.get(`${index} ${student}`)!;
       return name === student ? grade : { ...grade, student: name, handedInAs };
     }),
   );
-  return { grades, notes: guessesIn(people) };
+  return { grades, notes: describeGuesses(people) };
 }
 
 function homeworkIn(parts: readonly (readonly Grade[])[]): readonly (readonly Grade[])[] {
   let found: readonly (readonly Grade[])[] = [];
   for (const grades of parts) {
     const exercises = new Set(grades.map(({ exercise }) => exercise));
-    const { same = [], other = [] } = Object.groupBy(found, (its) =>
-      its.some(({ exercise }) => exercises.has(exercise)) ? "same" : "other",
+    const { same = [], other = [] } = Object.groupBy(found, (assignment) =>
+      assignment.some(({ exercise }) => exercises.has(exercise)) ? "same" : "other",
     );
     found = [...other, [...same.flat(), ...grades]];
   }
@@ -128,9 +132,9 @@ function homeworkIn(parts: readonly (readonly Grade[])[]): readonly (readonly Gr
 
 function submittersIn(grades: readonly Grade[], homework: number, roster: Directory): readonly Submitter[] {
   const short = shortNames(grades);
-  return [...Map.groupBy(grades, ({ student }) => student)].map(([student, its]) => {
-    const email = its.find((grade) => grade.email !== undefined)?.email;
-    const { members, basis, candidates } = matchJoined(identityIn(student, its), roster);
+  return [...Map.groupBy(grades, ({ student }) => student)].map(([student, own]) => {
+    const email = own.find((grade) => grade.email !== undefined)?.email;
+    const { members, basis, candidates } = matchJoined(identityIn(student, own), roster);
     const member = basis === "group" ? undefined : members[0];
     return { homework, student, name: short(student), email, member, isInDoubt: candidates.length > 0 };
   });
@@ -163,7 +167,7 @@ function keyOf(
   members: readonly Member[],
 ): string {
   if (member !== undefined) return `member ${members.indexOf(member)}`;
-  const emails = new Set(namesakes.flatMap((one) => one.email ?? []));
+  const emails = new Set(namesakes.flatMap((namesake) => namesake.email ?? []));
   const areSeveral =
     emails.size > 1 ||
     namesakes.length > new Set(namesakes.map(({ homework }) => homework)).size ||
@@ -175,29 +179,34 @@ function keyOf(
 
 /** Maps each (assignment, name) pair to a name that is unique to the person. */
 function namesOf(people: ReadonlyMap<string, readonly Submitter[]>): ReadonlyMap<string, string> {
-  const named = [...people.values()].map((its) => {
-    const [{ student, name, member, email = member?.email }] = its as readonly [Submitter];
-    return { its, student, email, name: member?.student ?? (hasSeveralNames(its) ? name : student) };
+  const named = [...people.values()].map((submitters) => {
+    const [{ student, name, member, email = member?.email }] = submitters as readonly [Submitter];
+    return {
+      its: submitters,
+      student,
+      email,
+      name: member?.student ?? (hasSeveralNames(submitters) ? name : student),
+    };
   });
   const count = Map.groupBy(named, ({ name }) => name);
   return new Map(
     named.flatMap(({ its, student, email, name }) => {
       const full = email === undefined ? student : `${name} ${email}`;
-      const called = count.get(name)!.length === 1 ? name : full;
-      return its.map((one) => [`${one.homework} ${one.student}`, called]);
+      const uniqueName = count.get(name)!.length === 1 ? name : full;
+      return its.map((submitter) => [`${submitter.homework} ${submitter.student}`, uniqueName]);
     }),
   );
 }
 
-const hasSeveralNames = (its: readonly Submitter[]): boolean =>
-  new Set(its.map(({ student }) => student)).size > 1;
+const hasSeveralNames = (submitters: readonly Submitter[]): boolean =>
+  new Set(submitters.map(({ student }) => student)).size > 1;
 
 /** Reports which students were joined by name alone, and which could not be joined. */
-function guessesIn(people: ReadonlyMap<string, readonly Submitter[]>): readonly string[] {
-  const joined = [...people].flatMap(([key, its]) =>
-    key.startsWith("name ") && hasSeveralNames(its) ? its[0]!.name : [],
+function describeGuesses(people: ReadonlyMap<string, readonly Submitter[]>): readonly string[] {
+  const joined = [...people].flatMap(([key, submitters]) =>
+    key.startsWith("name ") && hasSeveralNames(submitters) ? submitters[0]!.name : [],
   );
-  const unclear = [...people].flatMap(([key, its]) => (key.startsWith("student ") ? its : []));
+  const unclear = [...people].flatMap(([key, submitters]) => (key.startsWith("student ") ? submitters : []));
   const apart = [...Map.groupBy(unclear, ({ name }) => normalizedName(name)).values()]
     .filter(hasSeveralNames)
     .flat();
@@ -222,7 +231,7 @@ function notJoinedWarning(
   const twice = [...byName.values()].filter(hasSeveralNames);
   if (3 * twice.length < all.length) return [];
   return [
-    `The same exercise is in several assignments, so these students were not joined: ${namesText(twice.map(([one]) => one!.name))}. ` +
+    `The same exercise is in several assignments, so these students were not joined: ${namesText(twice.map(([first]) => first!.name))}. ` +
       "Make a separate report for each assignment, selecting its exercises with --exercise (which also works with --from).",
   ];
 }

@@ -36,7 +36,7 @@ export interface Member {
 }
 
 /** The maximum number of rows above the header, such as a title or a date. */
-const deepestHeader = 20;
+const maxHeaderRow = 20;
 
 /**
  * Reads the members of a class from a table of a platform or a spreadsheet. Columns may be separated by
@@ -51,7 +51,7 @@ export function readRoster(text: string, file: string, mayBeEmpty = false): read
     throw new RangeError(`${file} is an Excel workbook, not a text file; save it as CSV.`);
   const rows = rowsOf(text);
   if (rows.length === 0) throw new RangeError(`${file} is empty, but should have a row for each student.`);
-  const header = rows.slice(0, deepestHeader).findIndex((row) => hasStudents(rolesOf(row)));
+  const header = rows.slice(0, maxHeaderRow).findIndex((row) => hasStudents(rolesOf(row)));
   if (header === -1 && rows.every((row) => row.filter((cell) => cell !== "").length === 1))
     return rows.map((row) => memberOf({ name: row.find((cell) => cell !== "")! }));
   if (header === -1) {
@@ -86,9 +86,9 @@ function studentRows(header: readonly string[], rows: Rows): Rows {
 function rowsOf(text: string): readonly (readonly string[])[] {
   // Excel may state the delimiter in the first line, and text copied from a chat may be in a code fence.
   const lines = withUnixLineEnds(text).replaceAll(/^```.*\n?/gm, "");
-  const [, said] = /^sep=(.)\n/i.exec(lines) ?? [];
-  const table = said === undefined ? lines : lines.slice(lines.indexOf("\n") + 1);
-  return [said, "\t", ";", ",", "|"]
+  const [, declared] = /^sep=(.)\n/i.exec(lines) ?? [];
+  const table = declared === undefined ? lines : lines.slice(lines.indexOf("\n") + 1);
+  return [declared, "\t", ";", ",", "|"]
     .filter((delimiter) => delimiter !== undefined)
     .map(
       (delimiter) => Papa.parse<string[]>(table, { delimiter, newline: "\n", skipEmptyLines: "greedy" }).data,
@@ -107,11 +107,11 @@ const plainCell = (cell: string): string =>
 /** The right delimiter gives the most columns with known names; without a header, the most columns. */
 function score(rows: readonly (readonly string[])[]): number {
   const known = rows
-    .slice(0, deepestHeader)
+    .slice(0, maxHeaderRow)
     .map(rolesOf)
     .filter(hasStudents)
     .map((roles) => roles.filter((role) => role !== null).length);
-  const width = Math.max(0, ...rows.slice(0, deepestHeader).map((row) => row.length));
+  const width = Math.max(0, ...rows.slice(0, maxHeaderRow).map((row) => row.length));
   return Math.max(0, ...known) + width / (width + 1);
 }
 
@@ -122,13 +122,15 @@ type Cells = Partial<Record<Exclude<Role, "other" | "either" | "anyTime">, strin
 
 function cellsOf(row: readonly string[], roles: readonly (Role | null)[], titles: readonly string[]): Cells {
   const cell = (role: Role): string => row[roles.indexOf(role)] ?? "";
-  const others = row.filter((text, nth) => roles[nth] === "other" && text !== "");
-  const one = { number: cell("number"), name: cell("name"), first: cell("first"), last: cell("last") };
-  const times = row.flatMap((text, nth) => (roles[nth] === "time" ? [inZoneOf(titles[nth]!, text)] : []));
+  const others = row.filter((text, index) => roles[index] === "other" && text !== "");
+  const identity = { number: cell("number"), name: cell("name"), first: cell("first"), last: cell("last") };
+  const times = row.flatMap((text, index) =>
+    roles[index] === "time" ? [inZoneOf(titles[index]!, text)] : [],
+  );
   const time = times.find(isWrittenTime) ?? times.find((text) => /\d/.test(text)) ?? "";
-  const unreadTimes = titles.filter((_, nth) => roles[nth] === null && isWrittenTime(row[nth] ?? ""));
+  const unreadTimes = titles.filter((_, index) => roles[index] === null && isWrittenTime(row[index] ?? ""));
   return {
-    ...one,
+    ...identity,
     time,
     account: cell("account"),
     group: cell("group"),
@@ -168,21 +170,21 @@ export function memberOf({
   // GitHub Classroom has names in the column "identifier"; for anonymous grading, Moodle has no names.
   const email = others.find((text) => text.includes("@")) ?? "";
   const instead = (digits === null ? number : participant.trim()) || account || email;
-  const called = name || `${first} ${last}`.trim() || instead || (digits ?? "");
+  const fullName = name || `${first} ${last}`.trim() || instead || (digits ?? "");
   const isNameless = `${name}${first}${last}` === "" && digits !== null;
   // "Rao, Asha" also means "Asha Rao", and the first part of an email address is often an account name.
-  const turned = called.split(",").toReversed().join(" ");
-  const names = [called, turned, `${last} ${first}`, account, ...others].flatMap((text) => [
+  const turned = fullName.split(",").toReversed().join(" ");
+  const names = [fullName, turned, `${last} ${first}`, account, ...others].flatMap((text) => [
     text,
     text.split("@")[0]!,
     transliterated(text),
   ]);
   return {
-    student: digits === null || called === digits ? called : `${called}_${digits}`,
+    student: digits === null || fullName === digits ? fullName : `${fullName}_${digits}`,
     names: [...new Set(names.map(normalizedName))].filter((text) => text !== ""),
-    turned: lastWordsFirst(called).map(normalizedName),
+    turned: lastWordsFirst(fullName).map(normalizedName),
     // Moodle's word for a participant replaces the name in an anonymous download.
-    words: isNameless ? [] : [called, transliterated(called), participant].flatMap(wordsIn),
+    words: isNameless ? [] : [fullName, transliterated(fullName), participant].flatMap(wordsIn),
     logins: [account, ...others].filter((text) => text !== "").map((text) => text.toLowerCase()),
     number: digits,
     ...(group !== "" && { group }),
@@ -209,9 +211,9 @@ const nameSuffix = /^(?:[JS]r\.?|II|III|IV)$/;
 
 /** `Rao, Asha_4711` is Asha Rao. */
 export function nameOf(member: Member): string {
-  const called = member.number === null ? member.student : withoutNumber(member.student);
-  const [last = "", first = "", ...more] = called.split(/\s*,\s*/);
-  if (nameSuffix.test(first) && more.length === 0) return called;
+  const fullName = member.number === null ? member.student : withoutNumber(member.student);
+  const [last = "", first = "", ...more] = fullName.split(/\s*,\s*/);
+  if (nameSuffix.test(first) && more.length === 0) return fullName;
   return first === "" ? last : [`${first} ${last}`, ...more].join(", ");
 }
 
@@ -220,7 +222,9 @@ export function nameOf(member: Member): string {
  */
 const lastWordsFirst = (name: string): readonly string[] => {
   const words = name.split(" ");
-  return words.slice(1).map((_, nth) => [...words.slice(nth + 1), ...words.slice(0, nth + 1)].join(" "));
+  return words
+    .slice(1)
+    .map((_, index) => [...words.slice(index + 1), ...words.slice(0, index + 1)].join(" "));
 };
 
 const letters: Readonly<Record<string, string>> = {

@@ -70,10 +70,10 @@ export function compareClass(programs: readonly Authored[], given: ReturnType<Ex
     if (pair !== null) best.set(side, pair);
   }
   const likePublished = new Set(best.keys());
-  for (const [one, other] of candidatesAmong(sides, amongClassmates)) {
-    const pair = pairOf(one, other, amongClassmates);
+  for (const [first, other] of candidatesAmong(sides, amongClassmates)) {
+    const pair = pairOf(first, other, amongClassmates);
     if (pair === null) continue;
-    for (const side of pair.sides.filter((its) => !likePublished.has(its)))
+    for (const side of pair.sides.filter((member) => !likePublished.has(member)))
       if (!best.has(side) || strongestFirst(pair, best.get(side)!) < 0) best.set(side, pair);
   }
   return {
@@ -91,8 +91,12 @@ function sideReader({ stub, task = "" }: ReturnType<ExerciseTexts>): (program: A
   const givenWords = wordsIn(`${stub} ${task}`).toLowerCase();
   return ({ author, text }) => {
     const program = readProgram(text);
-    const expressions = new Map([...program.expressions].filter(([one]) => !givenExpressions.has(one)));
-    const phrases = new Set([...program.phrases].filter((one) => !givenWords.includes(one.toLowerCase())));
+    const expressions = new Map(
+      [...program.expressions].filter(([expression]) => !givenExpressions.has(expression)),
+    );
+    const phrases = new Set(
+      [...program.phrases].filter((phrase) => !givenWords.includes(phrase.toLowerCase())),
+    );
     return {
       author,
       text,
@@ -112,7 +116,7 @@ interface Rule {
   readonly isRarePhrase: (phrase: string) => boolean;
   readonly minRare: number;
   /** The programs of a pair that could be the original. A copy contains most of the original, and perhaps more. */
-  readonly originals: (one: Side, other: Side) => readonly Side[];
+  readonly originals: (first: Side, other: Side) => readonly Side[];
   /** Equal for programs that count as the same text. */
   readonly identityOf: (side: Side) => string;
 }
@@ -132,15 +136,16 @@ function rulesFor(
   const isDistinctive = (side: Side): boolean =>
     isSmallClass ? sides.length < 2 * minDifferentPrograms : rareIn(side, amongClassmates).length > 0;
   const amongClassmates: Rule = {
-    isRare: (one) => isSmallClass || expressions.get(one)! <= limit,
-    isRarePhrase: (one) => phrases.get(one)! <= limit,
+    isRare: (expression) => isSmallClass || expressions.get(expression)! <= limit,
+    isRarePhrase: (phrase) => phrases.get(phrase)! <= limit,
     minRare: isSmallClass ? minRareInSmallClass : minRare,
-    originals: (one, other) => [one, other],
+    originals: (first, other) => [first, other],
     identityOf: (side) => (isDistinctive(side) ? textWithoutNames(side) : exactText(side)),
   };
   // Many students may copy the published solution, each with changes of their own.
   const withPublished: Rule = {
-    isRare: (one) => isSmallClass || expressions.get(one)! <= Math.max(limit, families.length / 4),
+    isRare: (expression) =>
+      isSmallClass || expressions.get(expression)! <= Math.max(limit, families.length / 4),
     isRarePhrase: () => true,
     minRare: isSmallClass ? minRareInSmallClass : minRareOfPublished,
     originals: () => [published],
@@ -163,41 +168,43 @@ const rareIn = ({ expressions }: Side, { isRare }: Rule): readonly string[] =>
   [...expressions.keys()].filter(isRare);
 
 /** Null if the programs are not similar. */
-function pairOf(one: Side, other: Side, rule: Rule): Pair | null {
-  const shared = [...one.expressions.keys()].filter((expression) => other.expressions.has(expression));
+function pairOf(first: Side, other: Side, rule: Rule): Pair | null {
+  const shared = [...first.expressions.keys()].filter((expression) => other.expressions.has(expression));
   const rare = shared.filter(rule.isRare);
-  const phrases = [...one.phrases].filter((phrase) => other.phrases.has(phrase) && rule.isRarePhrase(phrase));
+  const phrases = [...first.phrases].filter(
+    (phrase) => other.phrases.has(phrase) && rule.isRarePhrase(phrase),
+  );
   const words = phrases.reduce((sum, phrase) => sum + phrase.split(" ").length, 0);
   const isSameText =
-    shared.length >= minExpressionsOfSameText && rule.identityOf(one) === rule.identityOf(other);
+    shared.length >= minExpressionsOfSameText && rule.identityOf(first) === rule.identityOf(other);
   const isMost = (part: number, sizeOf: (side: Side) => number): boolean =>
     rule
-      .originals(one, other)
+      .originals(first, other)
       .map(sizeOf)
       .some((size) => size === 0 || part / size >= minShare);
   const isSimilar =
     isMost(shared.length, ({ expressions }) => expressions.size) &&
     (words >= minWords ||
       (rare.length >= rule.minRare && isMost(rare.length, (side) => rareIn(side, rule).length)));
-  return isSameText || isSimilar ? { sides: [one, other], isSameText, rare, words } : null;
+  return isSameText || isSimilar ? { sides: [first, other], isSameText, rare, words } : null;
 }
 
 /** Enough pairs to find every program that is similar to another one, without trying all pairs. */
 function* candidatesAmong(sides: readonly Side[], rule: Rule): Generator<readonly [Side, Side]> {
-  yield* linked(groupsOf(sides, rule.identityOf), () => [], 1);
-  yield* linked(
+  yield* linkGroups(groupsOf(sides, rule.identityOf), () => [], 1);
+  yield* linkGroups(
     groupsOf(sides, ({ family }) => family),
     (side) => rareIn(side, rule),
     rule.minRare,
   );
-  yield* linked(groupsOf(sides, variantOf), ({ phrases }) => [...phrases].filter(rule.isRarePhrase), 1);
+  yield* linkGroups(groupsOf(sides, variantOf), ({ phrases }) => [...phrases].filter(rule.isRarePhrase), 1);
 }
 
 /**
  * Pairs the members of each group with its first one, so that thirty copies make 29 pairs rather than 435, and the first members of
  * two groups with each other if they share at least `min` features.
  */
-function* linked(
+function* linkGroups(
   groups: readonly (readonly Side[])[],
   featuresOf: (side: Side) => readonly string[],
   min: number,

@@ -1,5 +1,5 @@
 /** Compares a report with the submissions as they are now, without judging anything. */
-import { classIn, NoSuchPath } from "../intake/class.ts";
+import { findSubmissions, NoSuchPath } from "../intake/class.ts";
 import { lastAttempts } from "../intake/read-submission.ts";
 import { attemptsOf } from "./attempts.ts";
 import type { ClassReport, SubmissionTime, SubmittedFile } from "./schema.ts";
@@ -23,7 +23,7 @@ export async function changedSince(
     (judged.get(student) ?? []).flatMap((grade) =>
       attemptsOf(grade).flatMap(({ file, handedIn }) => keyOf(grade.exercise, file, handedIn)),
     );
-  const { submissions } = await classIn(paths, { slugs }).catch((error: unknown) => {
+  const { submissions } = await findSubmissions(paths, { slugs }).catch((error: unknown) => {
     // An empty folder: all of them were removed.
     if (error instanceof NoSuchPath) return { submissions: [] };
     throw error;

@@ -6,7 +6,7 @@ import {
   accountsIn,
   hasForeignNumber,
   isHeldBack,
-  withoutRivals,
+  withoutConflicts,
   type Account,
   type Decision,
 } from "./owners.ts";
@@ -35,7 +35,7 @@ export function withRoster(
 ): Rostered {
   const roster = new Directory(members);
   const isJoined = spansAssignments(report);
-  const accounts = withoutRivals(
+  const accounts = withoutConflicts(
     accountsIn(byStudent(report.grades), { roster, decisions, isJoined }),
     roster,
   );
@@ -51,14 +51,14 @@ export function withRoster(
   const whole = withMissing(report.exercises, grades, [...rows.values()], report.grades);
   const memberOf = new Map([...rows].map(([member, student]) => [student, member]));
   const downloads = new Map(
-    accounts.map(({ student, grades: its }) => [student, its.find((one) => one.download)]),
+    accounts.map(({ student, grades: own }) => [student, own.find((grade) => grade.download)]),
   );
   const named = whole.map((grade) => {
     const member = memberOf.get(grade.student);
     const download = downloads.get(grade.student)?.download;
     return member === undefined ? grade : { ...withName(grade, member), ...(download && { download }) };
   });
-  const unknown = unassigned.filter((one) => one.match.basis === "unknown" && !isHeldBack(one));
+  const unknown = unassigned.filter((account) => account.match.basis === "unknown" && !isHeldBack(account));
   const notOnRoster = unknown.map(({ student }) => student);
   return { ...collected, report: { ...report, grades: named }, roster, rows, notOnRoster };
 }
@@ -104,7 +104,7 @@ function rowNames(work: readonly Work[], accounts: readonly Account[]): Readonly
     2 * Number(identity.platform !== null) + Number(grades.some(isHandedIn));
   const names = work.flatMap(({ member, entries }): [Member, string][] => {
     const [account] = (own.get(member) ?? [])
-      .filter((one) => !hasForeignNumber(one, member))
+      .filter((candidate) => !hasForeignNumber(candidate, member))
       .sort((a, b) => rank(b) - rank(a));
     if (account !== undefined) return [[member, account.student]];
     // If both namesakes have submitted, neither is missing, even though it is unknown who wrote what.
@@ -119,7 +119,7 @@ function rowNames(work: readonly Work[], accounts: readonly Account[]): Readonly
 }
 
 function unusedName(student: string, taken: ReadonlySet<string>): string {
-  let called = student;
-  for (let nth = 2; taken.has(called); nth++) called = `${student} (${nth})`;
-  return called;
+  let candidate = student;
+  for (let index = 2; taken.has(candidate); index++) candidate = `${student} (${index})`;
+  return candidate;
 }

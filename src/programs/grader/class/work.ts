@@ -40,7 +40,7 @@ export interface Collected {
   /** For each member of the roster, in its order. */
   readonly work: readonly Work[];
   /** The submissions that count for no member. */
-  readonly strangers: readonly Entry[];
+  readonly unmatched: readonly Entry[];
   /** Rows with a time that belong to no member and no submission. */
   readonly strayRows: readonly Member[];
 }
@@ -87,17 +87,17 @@ export function collectWork(
   return {
     accounts,
     work,
-    strangers: accounts
+    unmatched: accounts
       .filter((account) => isSubmitted(account) && account.match.members.length === 0)
       .map((account) => timed(entryOf(account), account.rows.findLast(hasTime))),
     strayRows: tables.filter((row) => hasTime(row) && ownersOf(row).length === 0 && isStray(row)),
   };
 }
 
-function byMember<T>(all: readonly T[], membersOf: (one: T) => readonly Member[]): ReadonlyMap<Member, T[]> {
+function byMember<T>(all: readonly T[], membersOf: (item: T) => readonly Member[]): ReadonlyMap<Member, T[]> {
   const found = new Map<Member, T[]>();
-  for (const one of all)
-    for (const member of membersOf(one)) found.set(member, [...(found.get(member) ?? []), one]);
+  for (const item of all)
+    for (const member of membersOf(item)) found.set(member, [...(found.get(member) ?? []), item]);
   return found;
 }
 
@@ -156,8 +156,8 @@ function timed(entry: Entry, row: Member | undefined): Entry {
   const isLacking = needsTime(entry);
   const handedIn = { at: row.handedInAt! };
   const grades = entry.grades.map((grade) => {
-    const attempts = attemptsOf(grade).map((attempt, nth) =>
-      (isLacking ? lacksTime(attempt, grade) : nth === 0) ? { ...attempt, handedIn } : attempt,
+    const attempts = attemptsOf(grade).map((attempt, index) =>
+      (isLacking ? lacksTime(attempt, grade) : index === 0) ? { ...attempt, handedIn } : attempt,
     );
     return { ...withAttempts(grade, attempts), ...(grade.marks && { marks: grade.marks }) };
   });
@@ -171,8 +171,8 @@ function timed(entry: Entry, row: Member | undefined): Entry {
  * @param student the name of the student's rows.
  */
 export function gradesOf({ member, entries }: Work, student: string): readonly Grade[] {
-  const grades = entries.flatMap(({ account, grades: its }) =>
-    its.map(({ download, ...rest }): Grade => {
+  const grades = entries.flatMap(({ account, grades: own }) =>
+    own.map(({ download, ...rest }): Grade => {
       // Canvas gives feedback to the student whose number is in the file's name.
       const isOwn = download !== undefined && (isOfMoodle(account) || !hasForeignNumber(account, member));
       const grade = { ...rest, ...(isOwn && { download }) };
@@ -180,9 +180,9 @@ export function gradesOf({ member, entries }: Work, student: string): readonly G
       return { ...withAttempts(grade, attempts), ...(grade.marks && { marks: grade.marks }), student };
     }),
   );
-  return [...Map.groupBy(grades, ({ exercise }) => exercise).values()].map((its) => {
-    const sorted = its.toSorted((a, b) => pointsOf(b) - pointsOf(a));
-    return its.length === 1 ? its[0]! : withAttempts(sorted[0]!, sorted.flatMap(attemptsOf));
+  return [...Map.groupBy(grades, ({ exercise }) => exercise).values()].map((same) => {
+    const sorted = same.toSorted((a, b) => pointsOf(b) - pointsOf(a));
+    return same.length === 1 ? same[0]! : withAttempts(sorted[0]!, sorted.flatMap(attemptsOf));
   });
 }
 

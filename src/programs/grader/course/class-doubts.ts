@@ -13,7 +13,7 @@ import {
   doubtsAboutTables,
   doubtsAboutTimes,
   type Doubt,
-  type Places,
+  type InputPaths,
 } from "./doubts.ts";
 import { daysLateIn } from "./late.ts";
 
@@ -22,17 +22,17 @@ export function doubtsAboutClass(
   report: ClassReport,
   rostered: Rostered | null,
   course: Course | null,
-  places: Places,
+  paths: InputPaths,
 ): readonly Doubt[] {
   const counted = report.grades.filter((grade) => marksOf(grade).of > 0);
   const ofCourse = course === null ? [] : doubtsAboutPoints(withDisplayNames(report).grades, course);
   // The roster's times do not apply to a joined report.
   const forTimes = spansAssignments(report)
-    ? { ...places, roster: "the roster with which you grade each homework" }
-    : places;
+    ? { ...paths, roster: "the roster with which you grade each homework" }
+    : paths;
   if (rostered === null)
     return course === null ? [] : [...doubtsAboutTimes(counted, course, forTimes, []), ...ofCourse];
-  const { roster, rows, accounts, strangers } = rostered;
+  const { roster, rows, accounts, unmatched } = rostered;
   const keys = new Set(counted.map(({ student, exercise }) => `${student}\n${exercise}`));
   const counts = (student: string | undefined, exercise: string): boolean =>
     keys.has(`${student}\n${exercise}`);
@@ -44,13 +44,13 @@ export function doubtsAboutClass(
       .flatMap(({ grades }) => grades.filter(({ exercise }) => counts(rows.get(member), exercise)))
       .map((grade) => ({ ...grade, student: roster.label(member) })),
   );
-  const uploaded = strangers.flatMap(({ account, grades }) => (isHeldBack(account) ? [] : grades));
+  const uploaded = unmatched.flatMap(({ account, grades }) => (isHeldBack(account) ? [] : grades));
   // A student who is merely missing from the roster is still graded, with a warning.
-  const open = accounts.filter((one) => one.match.basis !== "unknown" || isHeldBack(one));
+  const open = accounts.filter((account) => account.match.basis !== "unknown" || isHeldBack(account));
   const daysLate = daysLateIn(course, report.exercises, roster.members);
   return [
-    ...doubtsAboutOwners(open, { ...rostered, work }, roster, places),
-    ...doubtsAboutTables({ ...rostered, work }, roster, places, daysLate),
+    ...doubtsAboutOwners(open, { ...rostered, work }, roster, paths),
+    ...doubtsAboutTables({ ...rostered, work }, roster, paths, daysLate),
     ...(course === null
       ? []
       : doubtsAboutTimes([...submitted, ...uploaded], course, forTimes, roster.members)),

@@ -1,18 +1,18 @@
-import { rounded } from "../class/grades.ts";
+import { roundPoints } from "../class/grades.ts";
 import type { Decision } from "../class/owners.ts";
 import {
   fieldsOf,
   inFile,
   isFields,
   listOf,
-  numberIn,
-  parsed,
+  parseNumber,
+  parseCourseYaml,
   requireKnown,
   slugs,
-  orderOf,
-  timeOf,
-  daysIn,
-  graceOf,
+  parseDayOrder,
+  parseTime,
+  parseDays,
+  parseGrace,
   numberAndUnit,
   type Fields,
 } from "./fields.ts";
@@ -88,7 +88,7 @@ export interface LateRule {
  */
 export const hiddenSolutionsIn = (text: string, file: string): readonly string[] =>
   inFile(file, () => {
-    const hidden = (parsed(text) as Fields)["hideSolutions"] ?? [];
+    const hidden = (parseCourseYaml(text) as Fields)["hideSolutions"] ?? [];
     if (hidden === "all") return slugs();
     if (!Array.isArray(hidden))
       throw new RangeError('hideSolutions must be "all", or a list such as [acceptor, learner].');
@@ -100,7 +100,7 @@ export const hiddenSolutionsIn = (text: string, file: string): readonly string[]
  * The folders of a course's custom exercises, which must be registered before the rest is parsed. @throws RangeError
  */
 export const exercisesIn = (text: string, file: string): readonly string[] =>
-  inFile(file, () => foldersIn((parsed(text) as Fields)["exercises"]));
+  inFile(file, () => foldersIn((parseCourseYaml(text) as Fields)["exercises"]));
 
 function foldersIn(value: unknown): readonly string[] {
   return listOf(value, "exercises").map((folder) => {
@@ -120,24 +120,24 @@ const keys =
 /** Parses a course in YAML or JSON. @throws RangeError with the problem and its position. */
 export const readCourse = (text: string, file: string): Course =>
   inFile(file, () => {
-    const fields = fieldsOf(parsed(text), "the file", keys.split(" "));
+    const fields = fieldsOf(parseCourseYaml(text), "the file", keys.split(" "));
     const { title, exercises, points, deadline, dates, grace, late, weights, unsafe, keepUntil } = fields;
-    const order = dates === undefined ? null : orderOf(dates);
+    const order = dates === undefined ? null : parseDayOrder(dates);
     const homework = homeworkOf(fields["homework"], order);
     const deadlines = new Map([
       ...forExercises(deadline, "deadline").map(
-        ([slug, time]) => [slug, timeOf(time, "deadline", order)] as const,
+        ([slug, time]) => [slug, parseTime(time, "deadline", order)] as const,
       ),
-      ...homework.flatMap((one) =>
-        one.exercises.flatMap((slug) => (one.deadline === null ? [] : [[slug, one.deadline] as const])),
+      ...homework.flatMap((entry) =>
+        entry.exercises.flatMap((slug) => (entry.deadline === null ? [] : [[slug, entry.deadline] as const])),
       ),
     ]);
     const entries = <T>(
       key: string,
-      read: (value: unknown, place: string, known: Dates) => T,
+      read: (value: unknown, where: string, known: Dates) => T,
     ): readonly T[] =>
-      listOf(fields[key], key).map((value, nth) =>
-        read(value, `entry ${nth + 1} of ${key}`, { homework, deadlines, dates: order }),
+      listOf(fields[key], key).map((value, index) =>
+        read(value, `entry ${index + 1} of ${key}`, { homework, deadlines, dates: order }),
       );
     return {
       file,
@@ -149,7 +149,7 @@ export const readCourse = (text: string, file: string): Course =>
       homework,
       deadlines,
       dates: order,
-      grace: grace === undefined ? 0 : graceOf(grace),
+      grace: grace === undefined ? 0 : parseGrace(grace),
       late: late === undefined ? null : lateRule(late, "late", ["perDay", "most", "free"]),
       extensions: entries("extensions", extension),
       excused: entries("excused", excuse),
@@ -157,64 +157,66 @@ export const readCourse = (text: string, file: string): Course =>
       unsafe: unsafeOf(unsafe),
       adjust: entries("adjust", adjustment),
       owners: entries("owners", decision),
-      keepUntil: keepUntil === undefined ? null : timeOf(keepUntil, "keepUntil", order),
+      keepUntil: keepUntil === undefined ? null : parseTime(keepUntil, "keepUntil", order),
     };
   });
 
 function homeworkOf(value: unknown = {}, order: DayOrder | null): readonly Homework[] {
   if (!isFields(value))
     throw new RangeError('homework must be a mapping, for example "hw1: { exercises: [ballots] }".');
-  const all = Object.entries(value).map(([name, its]): Homework => {
+  const all = Object.entries(value).map(([name, fields]): Homework => {
     if (!/^[\p{L}\p{N}][\p{L}\p{N}_-]*$/u.test(name) || name.toLowerCase() === "total")
       throw new RangeError(
         `"${name}" is not a valid name for a homework and its folder. Use a name like hw1.`,
       );
-    const { exercises, deadline, late } = fieldsOf(its, name, ["exercises", "deadline", "late"]);
+    const { exercises, deadline, late } = fieldsOf(fields, name, ["exercises", "deadline", "late"]);
     const listed = typeof exercises === "string" ? [exercises] : listOf(exercises, `exercises of ${name}`);
     if (listed.length === 0) throw new RangeError(`${name} needs "exercises".`);
     return {
       name,
       exercises: listed.map((slug) => requireKnown(String(slug), slugs(), "exercise", name)),
-      deadline: deadline === undefined ? null : timeOf(deadline, `deadline of ${name}`, order),
+      deadline: deadline === undefined ? null : parseTime(deadline, `deadline of ${name}`, order),
       late: late === undefined ? null : lateRule(late, `late of ${name}`, ["perDay", "most"]),
     };
   });
-  const twice = all.flatMap(({ exercises }) => exercises).find((slug, nth, its) => its.indexOf(slug) < nth);
+  const twice = all
+    .flatMap(({ exercises }) => exercises)
+    .find((slug, index, listed) => listed.indexOf(slug) < index);
   if (twice !== undefined) throw new RangeError(`${twice} appears twice under homework. List it only once.`);
   return all;
 }
 
-const byExercise = (value: unknown, place: string): Fields =>
-  value === undefined ? {} : fieldsOf(value, place, slugs(), "exercise");
+const byExercise = (value: unknown, where: string): Fields =>
+  value === undefined ? {} : fieldsOf(value, where, slugs(), "exercise");
 
 /** Expands a value that is given either once for all exercises or per exercise. */
-const forExercises = (value: unknown, place: string): readonly (readonly [string, unknown])[] =>
-  typeof value === "string" ? slugs().map((slug) => [slug, value]) : Object.entries(byExercise(value, place));
+const forExercises = (value: unknown, where: string): readonly (readonly [string, unknown])[] =>
+  typeof value === "string" ? slugs().map((slug) => [slug, value]) : Object.entries(byExercise(value, where));
 
 /** Reports have one entry for each whole number of points. */
-const mostPoints = 1_000;
+const maxPoints = 1_000;
 
 function parsePoints(value: unknown, slug: string): number {
-  const points = numberIn(value);
-  if (points >= 1 && points <= mostPoints && rounded(points) === points) return points;
-  throw new RangeError(`points of ${slug} must be a number from 1 to ${mostPoints}, such as 20 or 12.5.`);
+  const points = parseNumber(value);
+  if (points >= 1 && points <= maxPoints && roundPoints(points) === points) return points;
+  throw new RangeError(`points of ${slug} must be a number from 1 to ${maxPoints}, such as 20 or 12.5.`);
 }
 
-function lateRule(value: unknown, place: string, known: readonly string[]): LateRule {
-  const { perDay, most, free } = fieldsOf(value, place, known);
+function lateRule(value: unknown, where: string, known: readonly string[]): LateRule {
+  const { perDay, most, free } = fieldsOf(value, where, known);
   const [number, unit] = numberAndUnit(perDay);
-  const amount = numberIn(number);
+  const amount = parseNumber(number);
   const isShare = unit === "%";
   if (!(amount >= 0) || (isShare && amount > 100))
-    throw new RangeError(`perDay of ${place} must be a percentage such as 10%, or a number of points.`);
+    throw new RangeError(`perDay of ${where} must be a percentage such as 10%, or a number of points.`);
   if (amount > 0 && amount < 1 && unit === "")
     throw new RangeError(
-      `perDay of ${place}: ${number} could mean a percentage or points. Write "${rounded(100 * amount)}%" or "${number} points".`,
+      `perDay of ${where}: ${number} could mean a percentage or points. Write "${roundPoints(100 * amount)}%" or "${number} points".`,
     );
   return {
     perDay: { amount: isShare ? amount / 100 : amount, isShare },
-    most: most === undefined ? Infinity : daysIn(most, `most of ${place}`),
-    free: free === undefined ? 0 : daysIn(free, `free of ${place}`),
+    most: most === undefined ? Infinity : parseDays(most, `most of ${where}`),
+    free: free === undefined ? 0 : parseDays(free, `free of ${where}`),
   };
 }
 
@@ -222,7 +224,7 @@ function weightsIn([slug, value]: readonly [string, unknown]): [string, Readonly
   if (!isFields(value))
     throw new RangeError(`weights of ${slug} must map checks to numbers, such as "crashes and restarts: 5".`);
   const weights = Object.entries(value).map(([name, weight]): [string, number] => {
-    const number = numberIn(weight);
+    const number = parseNumber(weight);
     if (number >= 0) return [name, number];
     throw new RangeError(
       `weights of ${slug}: "${name}" needs a number such as 3, or 0 if it does not count.`,
@@ -235,7 +237,7 @@ function unsafeOf(value: unknown): Course["unsafe"] {
   return new Map(
     forExercises(value, "unsafe").map(([slug, share]) => {
       const [number, unit] = numberAndUnit(share);
-      const percent = numberIn(number);
+      const percent = parseNumber(number);
       if (unit === "%" && percent >= 0 && percent <= 100) return [slug, percent / 100];
       throw new RangeError("unsafe must be a percentage such as 50%, or one for each exercise.");
     }),

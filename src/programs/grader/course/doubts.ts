@@ -5,7 +5,7 @@
 import { oneLine } from "../../../course/judge/sentences.ts";
 import { csvTable } from "../../../notebook/files/index.ts";
 import { attemptsOf, isHandedIn } from "../class/attempts.ts";
-import { isMarked, marksOf, rounded } from "../class/grades.ts";
+import { isMarked, marksOf, roundPoints } from "../class/grades.ts";
 import type { Directory } from "../class/matching.ts";
 import { namesText } from "../class/members.ts";
 import type { Account } from "../class/owners.ts";
@@ -25,7 +25,7 @@ export interface Doubt {
 }
 
 /** The files that advice refers to. */
-export interface Places {
+export interface InputPaths {
   readonly roster: string;
   readonly course: string;
   /**
@@ -39,7 +39,11 @@ export interface Places {
  *
  * @param lead the text up to and including the verb of the request.
  */
-export function askForTimes(lead: string, students: readonly string[], { homework, roster }: Places): Doubt {
+export function askForTimes(
+  lead: string,
+  students: readonly string[],
+  { homework, roster }: InputPaths,
+): Doubt {
   const unique = [...new Set(students)];
   if (homework === undefined)
     return { text: `${lead} their times in a column "Handed in" of ${roster}:`, lines: unique };
@@ -52,7 +56,7 @@ export function doubtsAboutOwners(
   accounts: readonly Account[],
   { work }: Collected,
   roster: Directory,
-  places: Places,
+  paths: InputPaths,
 ): readonly Doubt[] {
   const open = accounts.filter(({ match, grades }) => match.doubt !== undefined && grades.some(isHandedIn));
   if (open.length === 0) return [];
@@ -70,12 +74,12 @@ export function doubtsAboutOwners(
     const counts = match.members.length === 0 ? "nobody" : roster.labels(match.members);
     return `- { submission: ${JSON.stringify(student)},${scope} student: WHO } # ${match.doubt} For now it counts for ${counts}.${hint}`;
   });
-  const idle = work.flatMap(({ member, entries: its }) => (its.length === 0 ? roster.label(member) : []));
+  const idle = work.flatMap(({ member, entries: own }) => (own.length === 0 ? roster.label(member) : []));
   return [
     {
       text:
-        `The owners of these submissions are uncertain. Correct ${places.roster}, or add these lines under "owners:" in ` +
-        `${places.course} and replace WHO with a name, an email address, a list of them, or "nobody":`,
+        `The owners of these submissions are uncertain. Correct ${paths.roster}, or add these lines under "owners:" in ` +
+        `${paths.course} and replace WHO with a name, an email address, a list of them, or "nobody":`,
       lines: [...entries, ...(idle.length === 0 ? [] : [`# Without a submission: ${namesText(idle)}.`])],
     },
   ];
@@ -97,7 +101,7 @@ export function doubtsAboutGroups(accounts: readonly Account[], tables: readonly
 export function doubtsAboutTables(
   { work, strayRows }: Collected,
   roster: Directory,
-  places: Places,
+  paths: InputPaths,
   daysLate: (time: string) => number | null,
 ): readonly Doubt[] {
   const rowText = (student: string, { handedInAt, table }: Member): string =>
@@ -118,12 +122,12 @@ export function doubtsAboutTables(
       .map((times): Doubt => {
         const student = roster.label(member);
         const text = `${student} has different times for one submission, of which the last counts: ${times.join("; ")}.`;
-        return places.homework === undefined
-          ? { text: `${text} If that is wrong, correct ${places.roster}.`, isMild: true }
+        return paths.homework === undefined
+          ? { text: `${text} If that is wrong, correct ${paths.roster}.`, isMild: true }
           : askForTimes(
               `${text} If ${ownTimes} has several rows for them, delete the wrong ones. Otherwise, give`,
               [student],
-              places,
+              paths,
             );
       }),
   );
@@ -133,7 +137,7 @@ export function doubtsAboutTables(
       lines: withoutFile,
     },
     {
-      text: `These rows match no student in ${places.roster}, or several. Correct their name or email address, or delete them:`,
+      text: `These rows match no student in ${paths.roster}, or several. Correct their name or email address, or delete them:`,
       lines: strayRows.map((row) => rowText([row.student, row.email].filter(Boolean).join(" "), row)),
     },
     {
@@ -155,7 +159,7 @@ export function doubtsAboutTables(
 export function doubtsAboutTimes(
   grades: readonly Grade[],
   course: Course,
-  places: Places,
+  paths: InputPaths,
   tables: readonly Member[],
 ): readonly Doubt[] {
   const attempts = grades.filter(isHandedIn).flatMap((grade) =>
@@ -166,10 +170,12 @@ export function doubtsAboutTimes(
       time: attempt.handedIn,
     })),
   );
-  const studentsOf = (its: typeof attempts): readonly string[] => its.map(({ student }) => student);
+  const studentsOf = (selected: typeof attempts): readonly string[] => selected.map(({ student }) => student);
   const due = attempts.filter(({ exercise }) => course.deadlines.has(exercise));
-  const guessed = attempts.filter((one) => one.lacksTime && one.time && lateRuleFor(one.exercise, course));
-  const timeless = due.filter((one) => one.lacksTime && one.time === undefined);
+  const guessed = attempts.filter(
+    (attempt) => attempt.lacksTime && attempt.time && lateRuleFor(attempt.exercise, course),
+  );
+  const timeless = due.filter((attempt) => attempt.lacksTime && attempt.time === undefined);
   const unread = due.filter(({ time }) => time?.at !== undefined && !isReadable(time.at, course));
   const doubts: Doubt[] = [];
   if (guessed.length > 0) {
@@ -177,21 +183,21 @@ export function doubtsAboutTimes(
     const text =
       "Canvas marks these students as late without saying how late, so one day is assumed, or none with an extension." +
       (needsDeadline ? ` Set a deadline in ${course.file}.` : "");
-    doubts.push(askForTimes(`${text} Give`, studentsOf(guessed), places));
+    doubts.push(askForTimes(`${text} Give`, studentsOf(guessed), paths));
   }
   if (timeless.length > 0) {
     const text = `These students' submissions have no time, so they count as on time.${unreadColumnsText(tables)}`;
     // The times in Moodle's worksheet are only about submissions in Moodle.
-    const isWorksheet = places.homework === undefined && tables.some(({ isOfMoodle }) => isOfMoodle);
+    const isWorksheet = paths.homework === undefined && tables.some(({ isOfMoodle }) => isOfMoodle);
     const verb = isWorksheet
       ? 'If a file came by email, put the date into its name, as in "Asha Rao 2026-10-13 ballots.ts". Otherwise, give'
       : "Give";
-    doubts.push({ ...askForTimes(`${text} ${verb}`, studentsOf(timeless), places), isMild: true });
+    doubts.push({ ...askForTimes(`${text} ${verb}`, studentsOf(timeless), paths), isMild: true });
   }
   if (unread.length > 0) {
     const example = JSON.stringify(unread[0]!.time!.at);
     const text = `These students' times cannot be read, so they count as on time. Instead of ${example}, write 2026-12-01 23:59.`;
-    doubts.push({ ...askForTimes(`${text} Give`, studentsOf(unread), places), isMild: true });
+    doubts.push({ ...askForTimes(`${text} Give`, studentsOf(unread), paths), isMild: true });
   }
   return doubts;
 }
@@ -220,7 +226,7 @@ export function doubtsAboutPoints(grades: readonly Grade[], { adjust, file }: Co
     );
   const tooHigh = grades.flatMap((grade) => {
     const { points, of, bonus = 0 } = marksOf(grade);
-    return points > rounded(of + bonus) ? `${grade.student}, ${grade.exercise}: ${points} of ${of}` : [];
+    return points > roundPoints(of + bonus) ? `${grade.student}, ${grade.exercise}: ${points} of ${of}` : [];
   });
   return [
     {

@@ -2,7 +2,7 @@
 import { catalogue } from "../../../course/judge/index.ts";
 import { parseYaml } from "../../../notebook/files/yaml/index.ts";
 import { nearest } from "../../../protocols/core/index.ts";
-import { isTime, twoMeanings, type DayOrder } from "./times.ts";
+import { isTime, ambiguousReadings, type DayOrder } from "./times.ts";
 
 /** A YAML mapping in a course file. All scalars are strings. */
 export type Fields = Readonly<Record<string, unknown>>;
@@ -19,62 +19,62 @@ export function inFile<T>(file: string, work: () => T): T {
   }
 }
 
-export const parsed = (text: string): unknown =>
+export const parseCourseYaml = (text: string): unknown =>
   // Parse scalars as strings, so that student numbers keep leading zeros and the name "No" does not become false.
   parseYaml(text, { schema: "failsafe" }) ?? {};
 
 export const isFields = (value: unknown): value is Fields =>
   typeof value === "object" && value !== null && !Array.isArray(value);
 
-export function fieldsOf(value: unknown, place: string, known: readonly string[], noun = "key"): Fields {
-  if (!isFields(value)) throw new RangeError(`${place} must be a mapping, for example "${known[0]}: …".`);
-  for (const key of Object.keys(value)) requireKnown(key, known, noun, place);
+export function fieldsOf(value: unknown, where: string, known: readonly string[], noun = "key"): Fields {
+  if (!isFields(value)) throw new RangeError(`${where} must be a mapping, for example "${known[0]}: …".`);
+  for (const key of Object.keys(value)) requireKnown(key, known, noun, where);
   return value;
 }
 
-export function requireKnown(word: string, known: readonly string[], noun: string, place: string): string {
+export function requireKnown(word: string, known: readonly string[], noun: string, where: string): string {
   if (known.includes(word)) return word;
   const meant = nearest(word, known);
   const advice = meant === null ? `expected one of ${known.join(", ")}.` : `did you mean "${meant}"?`;
-  throw new RangeError(`Unknown ${noun} "${word}" (${place}); ${advice}`);
+  throw new RangeError(`Unknown ${noun} "${word}" (${where}); ${advice}`);
 }
 
-export function listOf(value: unknown, place: string): readonly unknown[] {
+export function listOf(value: unknown, where: string): readonly unknown[] {
   if (value === undefined || value === "") return [];
   if (Array.isArray(value)) return value;
-  throw new RangeError(`${place} must be a list: begin each entry with "- ".`);
+  throw new RangeError(`${where} must be a list: begin each entry with "- ".`);
 }
 
 /** Parses a decimal number, or returns NaN. */
-export const numberIn = (value: unknown): number =>
+export const parseNumber = (value: unknown): number =>
   typeof value === "string" && /^[+-]?\d+(\.\d+)?$/.test(value.trim()) ? Number(value) : Number.NaN;
 
-export function textIn(fields: Fields, key: string, place: string): string {
+export function requireString(fields: Fields, key: string, where: string): string {
   const value = fields[key];
   if (typeof value === "string" && value.trim() !== "") return value.trim();
-  throw new RangeError(`${place} needs "${key}".`);
+  throw new RangeError(`${where} needs "${key}".`);
 }
 
-export function orderOf(value: unknown): DayOrder {
+export function parseDayOrder(value: unknown): DayOrder {
   if (value === "day first" || value === "month first") return value;
   throw new RangeError(`dates must be "day first" or "month first", which determines what 1/12/2026 means.`);
 }
 
-export function timeOf(value: unknown, place: string, order: DayOrder | null): string {
+export function parseTime(value: unknown, where: string, order: DayOrder | null): string {
   const written = typeof value === "string" ? value.trim() : "";
   if (isTime(written, order)) return written;
-  const days = twoMeanings(written);
+  const days = ambiguousReadings(written);
   throw new RangeError(
     days === null
-      ? `${place} must be a date or a time such as 2026-12-01 23:59.`
-      : `${place}: ${written} could mean ${days.join(" or ")}. Write "dates: day first" or "dates: month first".`,
+      ? `${where} must be a date or a time such as 2026-12-01 23:59.`
+      : `${where}: ${written} could mean ${days.join(" or ")}. Write "dates: day first" or "dates: month first".`,
   );
 }
 
-export function daysIn(value: unknown, place: string): number {
-  const days = numberIn(value);
+export function parseDays(value: unknown, where: string): number {
+  const days = parseNumber(value);
   if (Number.isInteger(days) && days >= 0) return days;
-  throw new RangeError(`${place} must be a whole number of days.`);
+  throw new RangeError(`${where} must be a whole number of days.`);
 }
 
 export const dayInMs = 24 * 60 * 60 * 1_000;
@@ -82,7 +82,7 @@ export const dayInMs = 24 * 60 * 60 * 1_000;
 const units: Readonly<Record<string, number>> = { m: 60_000, h: 60 * 60_000, d: dayInMs };
 
 /** Converts `15 minutes`, `2 h` or `1 day` to milliseconds. */
-export function graceOf(value: unknown): number {
+export function parseGrace(value: unknown): number {
   const form = /^(\d+(?:\.\d+)?) *(m|min(?:ute)?s?|h|hours?|d|days?)$/i;
   const [, count, unit] = form.exec(typeof value === "string" ? value.trim() : "") ?? [];
   if (unit !== undefined) return Number(count) * units[unit[0]!.toLowerCase()]!;

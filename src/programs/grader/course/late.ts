@@ -8,13 +8,13 @@
 // Invariant: the allocation maximises the student's final points, and never uses more days than the budget.
 
 import { attemptsOf, isHandedIn } from "../class/attempts.ts";
-import { rounded } from "../class/grades.ts";
+import { roundPoints } from "../class/grades.ts";
 import type { Change, Grade, Marks, ClassReport } from "../class/schema.ts";
 import type { Member } from "../class/roster.ts";
 import { dayInMs } from "./fields.ts";
 import type { Course, LateRule } from "./course.ts";
 import type { Extension } from "./records.ts";
-import { momentOf, zoneOf, orderAmong, twoMeanings, type DayOrder } from "./times.ts";
+import { parseTimestamp, zoneOf, inferDayOrder, ambiguousReadings, type DayOrder } from "./times.ts";
 
 /** One attempt at an exercise, with its points before any late penalty. */
 export interface Judged extends Pick<Marks, "judged" | "of"> {
@@ -35,7 +35,7 @@ interface Arrival extends Judged {
   readonly days: number;
   /** The student's own deadline in milliseconds, or null. Exercises with the same deadline form one homework. */
   readonly until: number | null;
-  readonly told: readonly Change[];
+  readonly notices: readonly Change[];
   /** The rule of its homework, or else of the course. */
   readonly late: LateRule | null;
 }
@@ -63,20 +63,20 @@ export function chooseAttempts(
   const arrivals = all
     .filter(([first]) => isHandedIn(first!.grade))
     .map((attempts): Attempts =>
-      attempts.map((one) => ({
-        ...arrival(one, rules),
-        late: lateRuleFor(one.grade.exercise, rules.course),
+      attempts.map((attempt) => ({
+        ...arrival(attempt, rules),
+        late: lateRuleFor(attempt.grade.exercise, rules.course),
       })),
     )
     .sort(([a], [b]) => (a!.until ?? Infinity) - (b!.until ?? Infinity));
   const homework = [...Map.groupBy(arrivals, ([first]) => first!.until ?? first!.grade.exercise).values()];
   const budget = rules.course.late?.free ?? 0;
   const allocated = allocateFreeDays(homework, budget);
-  const chosen = homework.flatMap((together, nth) =>
+  const chosen = homework.flatMap((together, index) =>
     together.map((attempts) => ({
       attempts,
-      free: allocated[nth]!,
-      best: bestOf(attempts, allocated[nth]!),
+      free: allocated[index]!,
+      best: bestOf(attempts, allocated[index]!),
     })),
   );
   const use: FreeDays = {
@@ -87,7 +87,7 @@ export function chooseAttempts(
   return new Map(
     chosen.map(({ attempts, best, free }) => [
       best.grade.exercise,
-      { attempt: attempts.indexOf(best), changes: [...best.told, ...penalties(best, free, use)] },
+      { attempt: attempts.indexOf(best), changes: [...best.notices, ...penalties(best, free, use)] },
     ]),
   );
 }
@@ -95,7 +95,8 @@ export function chooseAttempts(
 export const lateRuleFor = (exercise: string, { homework, late }: Course): LateRule | null =>
   homework.find(({ exercises }) => exercises.includes(exercise))?.late ?? late;
 
-const pointsLeft = (one: Arrival, free: number): number => rounded(one.judged - costOf(one, free));
+const pointsLeft = (attempt: Arrival, free: number): number =>
+  roundPoints(attempt.judged - costOf(attempt, free));
 
 /** Of attempts with equal points, the one that is least late counts. */
 const bestOf = (attempts: Attempts, free: number): Arrival =>
@@ -115,14 +116,14 @@ function allocateFreeDays(homework: readonly (readonly Attempts[])[], budget: nu
       for (let free = 0; free <= Math.min(longest, budget - used); free++) {
         const points = together
           .map((attempts) => bestOf(attempts, free))
-          .map((one) => one.adjusted(pointsLeft(one, free)));
-        const cents = points.reduce((sum, its) => sum + Math.round(its * 100), before.cents);
+          .map((attempt) => attempt.adjusted(pointsLeft(attempt, free)));
+        const cents = points.reduce((sum, value) => sum + Math.round(value * 100), before.cents);
         if (cents >= (next[used + free]?.cents ?? 0))
           next[used + free] = { cents, free: [...before.free, free] };
       }
     best = next;
   }
-  return best.reduce((most, use) => (use.cents > most.cents ? use : most)).free;
+  return best.reduce((leading, use) => (use.cents > leading.cents ? use : leading)).free;
 }
 
 interface Allocation {
@@ -137,16 +138,21 @@ function costOf({ days, judged, of, late }: Arrival, free: number): number {
   if (late === null) return 0;
   const paid = Math.max(0, days - free);
   const { amount, isShare } = late.perDay;
-  return paid > late.most ? judged : Math.min(judged, rounded(paid * amount * (isShare ? of : 1)));
+  return paid > late.most ? judged : Math.min(judged, roundPoints(paid * amount * (isShare ? of : 1)));
 }
 
-function arrival(one: Judged, { course, extensions, order }: LateRules): Omit<Arrival, "late"> {
-  const { exercise, handedIn } = one.grade;
+function arrival(attempt: Judged, { course, extensions, order }: LateRules): Omit<Arrival, "late"> {
+  const { exercise, handedIn } = attempt.grade;
   const deadline = course.deadlines.get(exercise);
   if (deadline === undefined)
-    return { ...one, days: course.late !== null && handedIn?.isLate === true ? 1 : 0, until: null, told: [] };
+    return {
+      ...attempt,
+      days: course.late !== null && handedIn?.isLate === true ? 1 : 0,
+      until: null,
+      notices: [],
+    };
   const zone = zoneOf(deadline);
-  const endOf = (text: string): number => momentOf(text, { zone, ofDay: "23:59:59", order })!;
+  const endOf = (text: string): number => parseTimestamp(text, { zone, ofDay: "23:59:59", order })!;
   const longest = extensions
     .filter((extension) => extension.exercises.includes(exercise))
     .sort((a, b) => endOf(b.until) - endOf(a.until))
@@ -156,15 +162,20 @@ function arrival(one: Judged, { course, extensions, order }: LateRules): Omit<Ar
   // Canvas reports only that a submission missed the class's deadline, not when it arrived.
   if (handedIn?.at === undefined) {
     const isLate = handedIn?.isLate === true;
-    return { ...one, days: isLate && longest === undefined ? 1 : 0, until, told: isLate ? extended : [] };
+    return {
+      ...attempt,
+      days: isLate && longest === undefined ? 1 : 0,
+      until,
+      notices: isLate ? extended : [],
+    };
   }
-  const at = momentOf(handedIn.at, { zone, ofDay: "00:00:00", order });
+  const at = parseTimestamp(handedIn.at, { zone, ofDay: "00:00:00", order });
   if (at === null) {
     const because = `not known if late: the time "${handedIn.at}" cannot be read`;
-    return { ...one, days: 0, until, told: [{ points: 0, because }] };
+    return { ...attempt, days: 0, until, notices: [{ points: 0, because }] };
   }
   const after = (end: number): number => daysAfter(end, at, course);
-  return { ...one, days: after(until), until, told: after(endOf(deadline)) > 0 ? extended : [] };
+  return { ...attempt, days: after(until), until, notices: after(endOf(deadline)) > 0 ? extended : [] };
 }
 
 const daysAfter = (end: number, at: number, { grace }: Course): number =>
@@ -178,13 +189,13 @@ export function daysLateIn(
 ): (time: string) => number | null {
   const [deadline] = exercises.flatMap((slug) => course?.deadlines.get(slug) ?? []);
   if (course === null || deadline === undefined) return () => null;
-  const order = course.dates ?? orderAmong(rows.flatMap(({ handedInAt }) => handedInAt ?? []));
+  const order = course.dates ?? inferDayOrder(rows.flatMap(({ handedInAt }) => handedInAt ?? []));
   const zone = zoneOf(deadline);
   return (time) => {
-    const at = momentOf(time, { zone, ofDay: "00:00:00", order });
+    const at = parseTimestamp(time, { zone, ofDay: "00:00:00", order });
     return at === null
       ? null
-      : daysAfter(momentOf(deadline, { zone, ofDay: "23:59:59", order })!, at, course);
+      : daysAfter(parseTimestamp(deadline, { zone, ofDay: "23:59:59", order })!, at, course);
   };
 }
 
@@ -199,19 +210,19 @@ interface FreeDays {
   readonly exercises: readonly string[];
 }
 
-function penalties(one: Arrival, free: number, { budget, sum, exercises }: FreeDays): readonly Change[] {
-  const { grade, days, late } = one;
+function penalties(attempt: Arrival, free: number, { budget, sum, exercises }: FreeDays): readonly Change[] {
+  const { grade, days, late } = attempt;
   if (days === 0) return [];
   const isCounted = grade.handedIn?.at !== undefined;
-  const told = isCounted
+  const lateness = isCounted
     ? `handed in ${days} ${days === 1 ? "day" : "days"} late`
     : "handed in late, the platform does not say how much: one day";
-  if (late === null) return [{ points: 0, because: told }];
+  if (late === null) return [{ points: 0, because: lateness }];
   const isOver = days - free > late.most ? `; at most ${late.most} are allowed` : "";
   const where = free > 0 ? "" : ` for ${exercises.join(", ")}`;
   const used = sum === 0 ? "" : `; ${sum} of ${budget} free late days used${where}`;
-  const because = `${told}${sum === 0 ? "" : freeDaysText(Math.min(free, days), days)}${isOver}${used}`;
-  return [{ points: 0 - costOf(one, free), because }];
+  const because = `${lateness}${sum === 0 ? "" : freeDaysText(Math.min(free, days), days)}${isOver}${used}`;
+  return [{ points: 0 - costOf(attempt, free), because }];
 }
 
 function freeDaysText(free: number, days: number): string {
@@ -233,15 +244,15 @@ export function dayOrderOf(report: ClassReport, course: Course, members: readonl
       handedIn?.at === undefined ? [] : { student: grade.student, at: handedIn.at },
     ),
   );
-  const order = orderAmong([
+  const order = inferDayOrder([
     ...timed.map(({ at }) => at),
     ...members.flatMap(({ handedInAt }) => handedInAt ?? []),
   ]);
-  const unclear = timed.find(({ at }) => twoMeanings(at) !== null);
+  const unclear = timed.find(({ at }) => ambiguousReadings(at) !== null);
   if (order !== null || unclear === undefined) return order;
   const { student, at } = unclear;
   throw new RangeError(
-    `${student}'s submission time "${at}" could mean ${twoMeanings(at)!.join(" or ")}, and no other row settles it. ` +
+    `${student}'s submission time "${at}" could mean ${ambiguousReadings(at)!.join(" or ")}, and no other row settles it. ` +
       `Write "dates: day first" or "dates: month first" in ${course.file}.`,
   );
 }

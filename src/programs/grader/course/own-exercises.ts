@@ -38,7 +38,7 @@ async function pack(folder: string): Promise<PackedExercise> {
     throw new RangeError(`${notFoundMessage("File", file)} (it defines how "${slug}" is judged)`);
   requireSize(file, statSync(file).size, fileLimits.source);
   try {
-    return { slug, folder, script: await bundled(file, { logLevel: "silent", tsconfigRaw: "{}" }) };
+    return { slug, folder, script: await bundleModule(file, { logLevel: "silent", tsconfigRaw: "{}" }) };
   } catch (error) {
     const [line = ""] = (error as Error).message.split("\n").slice(1);
     throw new RangeError(`${file} cannot be read: ${line || (error as Error).message}`, { cause: error });
@@ -46,7 +46,7 @@ async function pack(folder: string): Promise<PackedExercise> {
 }
 
 /** Bundles a file with its imports into one JavaScript module for Node. */
-export async function bundled(
+export async function bundleModule(
   file: string,
   options: Pick<BuildOptions, "logLevel" | "tsconfigRaw"> = {},
 ): Promise<string> {

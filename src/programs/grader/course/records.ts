@@ -1,6 +1,14 @@
 /** The entries of a course file that concern individual students. */
 import type { Decision } from "../class/owners.ts";
-import { fieldsOf, numberIn, requireKnown, slugs, textIn, timeOf, type Fields } from "./fields.ts";
+import {
+  fieldsOf,
+  parseNumber,
+  requireKnown,
+  slugs,
+  requireString,
+  parseTime,
+  type Fields,
+} from "./fields.ts";
 import type { DayOrder } from "./times.ts";
 
 export interface Exemption {
@@ -33,60 +41,63 @@ export interface Dates {
 const exemptionKeys = ["student", "exercise", "homework", "because"];
 
 /** An entry without an exercise or a homework applies to all exercises. */
-function exemption(fields: Fields, place: string, { homework }: Dates): Exemption {
+function exemption(fields: Fields, where: string, { homework }: Dates): Exemption {
   const text = (key: string): string | null =>
-    (fields[key] ?? "") === "" ? null : textIn(fields, key, place);
+    (fields[key] ?? "") === "" ? null : requireString(fields, key, where);
   const [exercise, name] = [text("exercise"), text("homework")];
-  if (exercise !== null) requireKnown(exercise, slugs(), "exercise", place);
-  const names = homework.map((one) => one.name);
-  if (name !== null) requireKnown(name, names, "homework", place);
+  if (exercise !== null) requireKnown(exercise, slugs(), "exercise", where);
+  const names = homework.map((entry) => entry.name);
+  if (name !== null) requireKnown(name, names, "homework", where);
   const exercises =
-    exercise === null ? (homework.find((one) => one.name === name)?.exercises ?? slugs()) : [exercise];
-  return { student: textIn(fields, "student", place), exercises, because: text("because") };
+    exercise === null ? (homework.find((entry) => entry.name === name)?.exercises ?? slugs()) : [exercise];
+  return { student: requireString(fields, "student", where), exercises, because: text("because") };
 }
 
-export function excuse(value: unknown, place: string, known: Dates): Exemption {
-  const fields = fieldsOf(value, place, exemptionKeys);
+export function excuse(value: unknown, where: string, known: Dates): Exemption {
+  const fields = fieldsOf(value, where, exemptionKeys);
   if (!fields["exercise"] && !fields["homework"])
-    throw new RangeError(`${place} needs "homework" or "exercise".`);
-  return exemption(fields, place, known);
+    throw new RangeError(`${where} needs "homework" or "exercise".`);
+  return exemption(fields, where, known);
 }
 
-export function extension(value: unknown, place: string, known: Dates): Extension {
-  const fields = fieldsOf(value, place, [...exemptionKeys, "until"]);
-  const its = exemption(fields, place, known);
-  if (!its.exercises.some((slug) => known.deadlines.has(slug))) {
-    const which = its.exercises.length === slugs().length ? "" : ` of ${its.exercises.join(", ")}`;
-    throw new RangeError(`${place}: there is no deadline${which} to extend.`);
+export function extension(value: unknown, where: string, known: Dates): Extension {
+  const fields = fieldsOf(value, where, [...exemptionKeys, "until"]);
+  const base = exemption(fields, where, known);
+  if (!base.exercises.some((slug) => known.deadlines.has(slug))) {
+    const which = base.exercises.length === slugs().length ? "" : ` of ${base.exercises.join(", ")}`;
+    throw new RangeError(`${where}: there is no deadline${which} to extend.`);
   }
-  return { ...its, until: timeOf(textIn(fields, "until", place), `until in ${place}`, known.dates) };
+  return {
+    ...base,
+    until: parseTime(requireString(fields, "until", where), `until in ${where}`, known.dates),
+  };
 }
 
-export function adjustment(value: unknown, place: string): Adjustment {
+export function adjustment(value: unknown, where: string): Adjustment {
   const amounts = ["points", "set", "bonus"] as const;
-  const fields = fieldsOf(value, place, ["student", "exercise", ...amounts, "because"]);
-  const text = (key: string): string => textIn(fields, key, place);
+  const fields = fieldsOf(value, where, ["student", "exercise", ...amounts, "because"]);
+  const text = (key: string): string => requireString(fields, key, where);
   const [student, exercise, because] = [text("student"), text("exercise"), text("because")];
-  requireKnown(exercise, slugs(), "exercise", place);
-  const [key, other] = amounts.filter((one) => one in fields);
+  requireKnown(exercise, slugs(), "exercise", where);
+  const [key, other] = amounts.filter((amount) => amount in fields);
   if (key === undefined || other !== undefined)
-    throw new RangeError(`${place} needs exactly one of "points", "set" and "bonus".`);
-  const points = numberIn(text(key));
+    throw new RangeError(`${where} needs exactly one of "points", "set" and "bonus".`);
+  const points = parseNumber(text(key));
   if (key !== "points") {
     if (points >= 0) return { student, exercise, kind: key, points, because };
-    throw new RangeError(`${key} in ${place} must be a number that is not negative, for example 10.`);
+    throw new RangeError(`${key} in ${where} must be a number that is not negative, for example 10.`);
   }
   if (Number.isNaN(points))
-    throw new RangeError(`points in ${place} must be a number, for example +2 or -1.5.`);
+    throw new RangeError(`points in ${where} must be a number, for example +2 or -1.5.`);
   const isSigned = points <= 0 || text(key).startsWith("+");
   return { student, exercise, kind: isSigned ? "signed" : "unsigned", points, because };
 }
 
-export function decision(value: unknown, place: string, known: Dates): Decision {
-  const fields = fieldsOf(value, place, ["submission", "student", "exercise", "homework"]);
+export function decision(value: unknown, where: string, known: Dates): Decision {
+  const fields = fieldsOf(value, where, ["submission", "student", "exercise", "homework"]);
   const written: readonly unknown[] = [fields["student"]].flat();
-  const students = written.map((student) => textIn({ student }, "student", place));
-  const submission = textIn(fields, "submission", place);
-  const { exercises } = exemption({ ...fields, student: submission }, place, known);
+  const students = written.map((student) => requireString({ student }, "student", where));
+  const submission = requireString(fields, "submission", where);
+  const { exercises } = exemption({ ...fields, student: submission }, where, known);
   return { submission, exercises, students: students.filter((student) => student !== "nobody") };
 }

@@ -1,9 +1,9 @@
 /** Joins a semester's homework by its roster, and splits the grades again for each platform. */
 import { csvTable } from "../../../notebook/files/index.ts";
 import { isHandedIn } from "../class/attempts.ts";
-import { rounded, totalOf, byStudent, marksOf, withMissing } from "../class/grades.ts";
+import { roundPoints, totalOf, byStudent, marksOf, withMissing } from "../class/grades.ts";
 import { Directory } from "../class/matching.ts";
-import { accountsIn, hasForeignNumber, isHeldBack, withoutRivals, type Account } from "../class/owners.ts";
+import { accountsIn, hasForeignNumber, isHeldBack, withoutConflicts, type Account } from "../class/owners.ts";
 import { nameOf, normalizedName, type Member } from "../class/roster.ts";
 import type { ClassReport, Grade, TimedFiles } from "../class/schema.ts";
 import { collectWork, gradesOf, type Collected } from "../class/work.ts";
@@ -16,7 +16,7 @@ import {
   doubtsAboutTables,
   doubtsAboutTimes,
   type Doubt,
-  type Places,
+  type InputPaths,
 } from "./doubts.ts";
 import { inFile } from "./fields.ts";
 import { daysLateIn } from "./late.ts";
@@ -45,43 +45,43 @@ export class Semester {
   /** By the name of the homework. */
   readonly #collected: ReadonlyMap<string, Collected>;
   /** The name in the reports of each submission that counts for no member. */
-  readonly #strangers: ReadonlyMap<Account, string>;
+  readonly #unmatched: ReadonlyMap<Account, string>;
 
   /** @throws RangeError as {@link withCourse} does. */
   constructor(graded: readonly GradedHomework[], course: Course, members: readonly Member[]) {
     const roster = new Directory(members);
     [this.#graded, this.#course, this.#roster] = [graded, course, roster];
     this.members = namesOf(roster);
-    const matched = graded.flatMap((one) => {
-      const sources = { roster, tables: one.sheets, decisions: course.owners, homework: one.name };
-      return inFile(course.file, () => accountsIn(submissionsIn(one), sources));
+    const matched = graded.flatMap((homework) => {
+      const sources = { roster, tables: homework.sheets, decisions: course.owners, homework: homework.name };
+      return inFile(course.file, () => accountsIn(submissionsIn(homework), sources));
     });
-    const accounts = Map.groupBy(withoutRivals(matched, roster), ({ homework }) => homework);
+    const accounts = Map.groupBy(withoutConflicts(matched, roster), ({ homework }) => homework);
     this.#collected = new Map(
       graded.map(({ name, sheets }) => [name, collectWork(accounts.get(name) ?? [], sheets, roster)]),
     );
     const collected = [...this.#collected.values()];
-    this.#strangers = new Map(collected.flatMap((one) => strangersIn(one, this.members)));
-    const handedIn = collected.flatMap(({ work, strangers }) => [
-      ...work.flatMap((one) => gradesOf(one, this.members.get(one.member)!)),
-      ...strangers.flatMap(({ account, grades }) =>
+    this.#unmatched = new Map(collected.flatMap((homework) => nameUnmatched(homework, this.members)));
+    const handedIn = collected.flatMap(({ work, unmatched }) => [
+      ...work.flatMap((studentWork) => gradesOf(studentWork, this.members.get(studentWork.member)!)),
+      ...unmatched.flatMap(({ account, grades }) =>
         grades.map((grade) => ({
           ...grade,
-          student: this.#strangers.get(account)!,
+          student: this.#unmatched.get(account)!,
           handedInAs: account.student,
           ...(account.identity.email !== undefined && { email: account.identity.email }),
         })),
       ),
     ]);
-    const exercises = graded.flatMap((one) => one.exercises);
-    const people = new Set([...this.members.values(), ...this.#strangers.values()]);
+    const exercises = graded.flatMap((homework) => homework.exercises);
+    const people = new Set([...this.members.values(), ...this.#unmatched.values()]);
     const emails = new Map([...this.members].map(([{ email }, name]) => [name, email]));
     const grades = withMissing(exercises, handedIn, [...people]).map((grade) => {
       const email = emails.get(grade.student);
       return email === undefined ? grade : { ...grade, email };
     });
     const seeds = Object.fromEntries(
-      graded.flatMap((one) => one.exercises.map((slug) => [slug, one.report.seed])),
+      graded.flatMap((homework) => homework.exercises.map((slug) => [slug, homework.report.seed])),
     );
     const report: ClassReport = { version: 1, seed: graded[0]!.report.seed, seeds, exercises, grades };
     this.report = withCourse(report, course, members, this.members);
@@ -90,10 +90,10 @@ export class Semester {
   /** The report of one homework, for everybody who is on the roster or has handed it in. */
   reportOf(homework: GradedHomework): ClassReport {
     const { name, exercises, report } = homework;
-    const strangers = this.#collected.get(name)!.strangers.map(({ account }) => this.#strangers.get(account));
-    const people = new Set([...this.members.values(), ...strangers]);
+    const unmatched = this.#collected.get(name)!.unmatched.map(({ account }) => this.#unmatched.get(account));
+    const people = new Set([...this.members.values(), ...unmatched]);
     const grades = this.report.grades.filter(
-      (one) => exercises.includes(one.exercise) && people.has(one.student),
+      (grade) => exercises.includes(grade.exercise) && people.has(grade.student),
     );
     const title = [this.report.title, name].filter(Boolean).join(", ");
     const { timed } = this.#staleTimes(homework);
@@ -111,7 +111,7 @@ export class Semester {
   reportFor(platform: Platform, homework: GradedHomework): ClassReport | null {
     const accounts = this.#collected
       .get(homework.name)!
-      .accounts.filter((one) => one.identity.platform === platform);
+      .accounts.filter((account) => account.identity.platform === platform);
     if (accounts.length === 0) return null;
     const report = this.reportOf(homework);
     const gradesOfOwner = new Map(byStudent(report.grades));
@@ -132,7 +132,7 @@ export class Semester {
     const download = account.grades.find((grade) => grade.download !== undefined)?.download ?? "";
     const [member] = match.members;
     if (member === undefined) {
-      const owner = this.#strangers.get(account);
+      const owner = this.#unmatched.get(account);
       return owner === undefined || isHeldBack(account) ? [] : [{ student, owner, download }];
     }
     if (identity.platform === "moodle") {
@@ -140,35 +140,37 @@ export class Semester {
       const hasOtherRow = rows.length === 0 && inWorksheet.has(member);
       return isGroup || hasOtherRow ? [] : [{ student, owner: this.members.get(member)!, download }];
     }
-    return match.members.map((one) => {
-      const isOwn = isGroup ? one.number === identity.number : !hasForeignNumber(account, one);
-      const called = isOwn ? student : [normalizedName(nameOf(one)), one.number].filter(Boolean).join("_");
-      return { student: called, owner: this.members.get(one)!, download: isOwn ? download : "" };
+    return match.members.map((recipient) => {
+      const isOwn = isGroup ? recipient.number === identity.number : !hasForeignNumber(account, recipient);
+      const platformName = isOwn
+        ? student
+        : [normalizedName(nameOf(recipient)), recipient.number].filter(Boolean).join("_");
+      return { student: platformName, owner: this.members.get(recipient)!, download: isOwn ? download : "" };
     });
   }
 
   /** What the instructor must decide or correct before the points of this homework are certain. */
-  doubtsAbout(homework: GradedHomework, places: Places): readonly Doubt[] {
+  doubtsAbout(homework: GradedHomework, paths: InputPaths): readonly Doubt[] {
     const collected = this.#collected.get(homework.name)!;
     const { grades } = this.reportOf(homework);
     const counted = byStudent(grades.filter((grade) => marksOf(grade).of > 0));
     const exercisesOf = new Map(
-      counted.map(([student, its]) => [student, its.map(({ exercise }) => exercise)]),
+      counted.map(([student, own]) => [student, own.map(({ exercise }) => exercise)]),
     );
     // Files and times do not matter for a student who is excused.
     const work = collected.work.filter(({ member }) => exercisesOf.has(this.members.get(member)!));
     const submitted = work.flatMap(({ member, entries }) => {
       const student = this.members.get(member)!;
-      const its = entries.flatMap((entry) => entry.grades.map((grade) => ({ ...grade, student })));
-      return its.filter(({ exercise }) => exercisesOf.get(student)!.includes(exercise));
+      const own = entries.flatMap((entry) => entry.grades.map((grade) => ({ ...grade, student })));
+      return own.filter(({ exercise }) => exercisesOf.get(student)!.includes(exercise));
     });
     const daysLate = daysLateIn(this.#course, homework.exercises, homework.sheets);
     return [
-      ...doubtsAboutOwners(collected.accounts, { ...collected, work }, this.#roster, places),
+      ...doubtsAboutOwners(collected.accounts, { ...collected, work }, this.#roster, paths),
       ...doubtsAboutGroups(collected.accounts, homework.sheets),
-      ...doubtsAboutTables({ ...collected, work }, this.#roster, places, daysLate),
-      ...doubtsAboutTimes(submitted, this.#course, places, homework.sheets),
-      ...this.#staleTimes(homework).doubts(places),
+      ...doubtsAboutTables({ ...collected, work }, this.#roster, paths, daysLate),
+      ...doubtsAboutTimes(submitted, this.#course, paths, homework.sheets),
+      ...this.#staleTimes(homework).doubts(paths),
       ...doubtsAboutPoints(grades, this.#course),
     ];
   }
@@ -177,13 +179,13 @@ export class Semester {
   totals(): string {
     const grades = new Map(byStudent(this.report.grades));
     const rows = [...this.members].map(([{ email, number }, name]) => {
-      const its = grades.get(name)!;
-      const { points, of } = totalOf(its);
+      const own = grades.get(name)!;
+      const { points, of } = totalOf(own);
       const each = this.#graded.map(({ exercises }) =>
-        totalOf(its.filter((one) => exercises.includes(one.exercise))),
+        totalOf(own.filter((grade) => exercises.includes(grade.exercise))),
       );
-      const cells = each.map((one) => (one.of === 0 ? "excused" : one.points));
-      return [name, email, number, ...cells, points, of, of === 0 ? "" : rounded((100 * points) / of)];
+      const cells = each.map((total) => (total.of === 0 ? "excused" : total.points));
+      return [name, email, number, ...cells, points, of, of === 0 ? "" : roundPoints((100 * points) / of)];
     });
     const head = ["name", "email", "id", ...this.#graded.map(({ name }) => name), "points", "of", "percent"];
     // Excel needs the byte order mark for accented names.
@@ -204,7 +206,7 @@ interface Recipient {
  */
 function namesOf(roster: Directory): ReadonlyMap<Member, string> {
   const names = roster.members.map((member): [Member, string] => [member, roster.label(member)]);
-  const twice = [...Map.groupBy(names, ([, name]) => name)].find(([, its]) => its.length > 1);
+  const twice = [...Map.groupBy(names, ([, name]) => name)].find(([, entries]) => entries.length > 1);
   if (twice === undefined) return new Map(names);
   throw new RangeError(
     `The roster has ${twice[0]} twice: remove a row, or give the two different email addresses.`,
@@ -222,12 +224,12 @@ function submissionsIn({ exercises, report }: GradedHomework): ReadonlyMap<strin
 }
 
 /** Names for submissions without a roster member. They are unique, and stable from one homework to the next. */
-function strangersIn({ strangers }: Collected, members: ReadonlyMap<Member, string>): [Account, string][] {
+function nameUnmatched({ unmatched }: Collected, members: ReadonlyMap<Member, string>): [Account, string][] {
   const taken = new Set(members.values());
   const stableName = ({ identity, student }: Account): string =>
     identity.platform === "moodle" ? identity.name : student;
-  const namesakes = Map.groupBy(strangers, ({ account }) => stableName(account));
-  return strangers.map(({ account }) => {
+  const namesakes = Map.groupBy(unmatched, ({ account }) => stableName(account));
+  return unmatched.map(({ account }) => {
     const name = stableName(account);
     const isShared =
       taken.has(name) || namesakes.get(name)!.length > 1 || account.match.candidates.length > 0;

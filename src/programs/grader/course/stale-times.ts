@@ -7,7 +7,7 @@ import type { Directory } from "../class/matching.ts";
 import { nameOf } from "../class/roster.ts";
 import type { TimedFiles } from "../class/schema.ts";
 import type { Work } from "../class/work.ts";
-import { askForTimes, type Doubt, type Places } from "./doubts.ts";
+import { askForTimes, type Doubt, type InputPaths } from "./doubts.ts";
 
 /**
  * @param earlier the `timed` result of the previous run.
@@ -19,13 +19,13 @@ export function staleTimes(
   exercises: readonly string[],
   earlier: readonly TimedFiles[],
   roster: Directory,
-): { readonly timed: readonly TimedFiles[]; readonly doubts: (places: Places) => readonly Doubt[] } {
-  const known = new Map(earlier.map((one) => [one.submission, one]));
+): { readonly timed: readonly TimedFiles[]; readonly doubts: (paths: InputPaths) => readonly Doubt[] } {
+  const known = new Map(earlier.map((record) => [record.submission, record]));
   const found = work.flatMap(({ member, entries, corrections }) =>
     entries.flatMap(({ account, grades, row }) => {
       if (row === undefined) return [];
       const digestOf = (slug: string): string =>
-        grades.find((one) => one.exercise === slug)?.file?.sha256 ?? "";
+        grades.find((grade) => grade.exercise === slug)?.file?.sha256 ?? "";
       const now: TimedFiles = {
         submission: account.isGroup
           ? `${account.student}: ${member.email ?? nameOf(member)}`
@@ -40,10 +40,10 @@ export function staleTimes(
       return { student: roster.label(member), stale, timed: stale === null ? now : then };
     }),
   );
-  const doubts = (places: Places): readonly Doubt[] =>
+  const doubts = (paths: InputPaths): readonly Doubt[] =>
     (["time", "file"] as const).flatMap((part) => {
       const students = found.flatMap(({ student, stale }) => (stale === part ? student : []));
-      return students.length === 0 ? [] : askForTimes(texts[part], students, places);
+      return students.length === 0 ? [] : askForTimes(texts[part], students, paths);
     });
   return { timed: found.map(({ timed }) => timed), doubts };
 }

@@ -27,10 +27,10 @@ export function resolveStudents(
   );
   for (const { student, key } of written) {
     const onRoster = isUniqueIn(grades, student) ? null : rowOnRoster(student, key, roster, rows);
-    const its = onRoster === null ? findStudents(student, students) : [onRoster];
-    if (its.length > 1)
-      throw new RangeError(`"${student}" could be any of these: ${its.join("; ")}. Write the full name.`);
-    if (its.length === 1) found.set(student, its[0]!);
+    const matches = onRoster === null ? findStudents(student, students) : [onRoster];
+    if (matches.length > 1)
+      throw new RangeError(`"${student}" could be any of these: ${matches.join("; ")}. Write the full name.`);
+    if (matches.length === 1) found.set(student, matches[0]!);
     // When a single submission is regraded, the other students are absent, so unknown names are not an error.
     else if (students.length > 1)
       throw new RangeError(

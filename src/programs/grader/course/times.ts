@@ -18,18 +18,18 @@ export interface Reading {
  *
  * @returns milliseconds; null for anything else, and for `1/12/2026` without an order.
  */
-export function momentOf(text: string, { zone, ofDay, order = null }: Reading): number | null {
+export function parseTimestamp(text: string, { zone, ofDay, order = null }: Reading): number | null {
   const { plain, offset } = withoutZone(text);
   const clock = timeOfDay(plain);
   const rest = clock === null ? plain : plain.replace(clock.written, " ");
-  const day = serial(plain) ?? dayIn(rest, order);
+  const day = parseExcelSerial(plain) ?? dayIn(rest, order);
   if (day === null) return null;
   const moment = Date.parse(`${day.date}T${day.time ?? clock?.time ?? ofDay}${offset || zone}`);
   return Number.isNaN(moment) ? null : moment;
 }
 
 /** Infers the day/month order from dates such as 13/12/2026. Returns null if there is no evidence, or it conflicts. */
-export function orderAmong(texts: readonly string[]): DayOrder | null {
+export function inferDayOrder(texts: readonly string[]): DayOrder | null {
   const isOnly = (order: DayOrder, other: DayOrder): boolean =>
     texts.some((text) => isTime(text, order) && !isTime(text, other));
   const [day, month] = [isOnly("day first", "month first"), isOnly("month first", "day first")];
@@ -40,12 +40,12 @@ export function orderAmong(texts: readonly string[]): DayOrder | null {
 const utc = { zone: "Z", ofDay: "00:00:00" } as const;
 
 export const isTime = (text: string, order: DayOrder | null = null): boolean =>
-  momentOf(text, { ...utc, order }) !== null;
+  parseTimestamp(text, { ...utc, order }) !== null;
 
 /** The two readings of an ambiguous date such as 1/12/2026, in words, or null if it is unambiguous. */
-export function twoMeanings(text: string): readonly [string, string] | null {
-  const day = momentOf(text, { ...utc, order: "day first" });
-  const month = momentOf(text, { ...utc, order: "month first" });
+export function ambiguousReadings(text: string): readonly [string, string] | null {
+  const day = parseTimestamp(text, { ...utc, order: "day first" });
+  const month = parseTimestamp(text, { ...utc, order: "month first" });
   return day === null || month === null || day === month ? null : [dayText(day), dayText(month)];
 }
 
@@ -100,7 +100,7 @@ function dayOf(year: number, month: number, day: number): Day | null {
 }
 
 /** Parses an Excel serial date: days since the end of 1899, with the time as the fraction. */
-function serial(text: string): Day | null {
+function parseExcelSerial(text: string): Day | null {
   if (!/^[4-6]\d{4}([.,]\d+)?$/.test(text)) return null;
   const days = Number(text.replace(",", ".")) - 25_569;
   const [date, time] = new Date(Math.round(days * 86_400) * 1_000).toISOString().split(/[T.]/);
@@ -113,7 +113,7 @@ function dayIn(text: string, order: DayOrder | null): Day | null {
     (text.toLowerCase().match(/[\p{L}\p{M}]+/gu) ?? []).flatMap((word) => monthsByWord(word)),
   );
   const [first, second, third] = numbers.map(Number) as [number, number, number];
-  const isYear = (nth: number): boolean => numbers[nth]?.length === 4;
+  const isYear = (index: number): boolean => numbers[index]?.length === 4;
   const [month] = months;
   if (month !== undefined) {
     if (months.size > 1 || numbers.length !== 2 || isYear(0) === isYear(1)) return null;
@@ -144,12 +144,12 @@ function monthNames(): ReadonlyMap<string, readonly number[]> {
   for (const language of languages)
     for (const month of ["long", "short"] as const) {
       const form = new Intl.DateTimeFormat(language, { day: "numeric", month, timeZone: "UTC" });
-      for (let nth = 1; nth <= 12; nth++) {
-        const parts = form.formatToParts(Date.UTC(2026, nth - 1, 1));
+      for (let index = 1; index <= 12; index++) {
+        const parts = form.formatToParts(Date.UTC(2026, index - 1, 1));
         const written = parts.find(({ type }) => type === "month")!.value.toLowerCase();
         // Catalan has "de gener", and many languages put a full stop after an abbreviation.
         const name = written.match(/[\p{L}\p{M}]+/gu)?.at(-1);
-        if (name !== undefined) names.set(name, [...(names.get(name) ?? []), nth]);
+        if (name !== undefined) names.set(name, [...(names.get(name) ?? []), index]);
       }
     }
   return names;

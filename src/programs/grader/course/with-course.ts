@@ -1,6 +1,6 @@
 import { earnedPoints, harmText, unsafeShare } from "../../../course/judge/index.ts";
 import { attemptsOf, withAttempts } from "../class/attempts.ts";
-import { rounded, pointsOf } from "../class/grades.ts";
+import { roundPoints, pointsOf } from "../class/grades.ts";
 import type { Change, ClassReport, Grade, Marks } from "../class/schema.ts";
 import type { Member } from "../class/roster.ts";
 import { withRoster } from "../class/with-roster.ts";
@@ -27,21 +27,22 @@ export function withCourse(
   const { adjust, extensions, excused } = course;
   const rules = inFile(course.file, () => {
     const meant = resolveStudents({ adjust, extensions, excused }, report.grades, members, rows);
-    refuseAmbiguousSet(adjust, meant);
+    rejectAmbiguousSet(adjust, meant);
     const weights = new Map([...course.weights].map(([slug, written]) => [slug, weigherFor(slug, written)]));
     return { meant, weights, order: dayOrderOf(report, course, members) };
   });
-  const grades = [...students].flatMap(([student, its]) => {
-    const isTheirs = (one: { readonly student: string }): boolean => rules.meant.get(one.student) === student;
+  const grades = [...students].flatMap(([student, studentGrades]) => {
+    const isTheirs = (entry: { readonly student: string }): boolean =>
+      rules.meant.get(entry.student) === student;
     const own = { course, order: rules.order, extensions: extensions.filter(isTheirs) };
     const excuseOf = ({ exercise }: Grade) =>
-      excused.find((one) => isTheirs(one) && one.exercises.includes(exercise));
+      excused.find((entry) => isTheirs(entry) && entry.exercises.includes(exercise));
     const counted = withMarks(
-      its.filter((grade) => !excuseOf(grade)),
+      studentGrades.filter((grade) => !excuseOf(grade)),
       own,
       { adjust: adjust.filter(isTheirs), weights: rules.weights },
     );
-    return its.map(
+    return studentGrades.map(
       (grade) =>
         counted.find(({ exercise }) => exercise === grade.exercise) ??
         asExcused(grade, excuseOf(grade)!.because),
@@ -73,7 +74,7 @@ function withMarks(
   { adjust, weights }: OtherRules,
 ): readonly Grade[] {
   const { course } = rules;
-  const adjustmentsOf = ({ exercise }: Grade) => adjust.filter((one) => one.exercise === exercise);
+  const adjustmentsOf = ({ exercise }: Grade) => adjust.filter((entry) => entry.exercise === exercise);
   const worth = grades.map((whole) =>
     attemptsOf(whole).map((attempt) => {
       const grade = withJudgesCap(withAttempts(whole, [attempt]), !course.unsafe.has(whole.exercise));
@@ -88,7 +89,7 @@ function withMarks(
         grade,
         of,
         judged: sum(judged, cap),
-        adjusted: (points: number) => Math.max(0, sum(points, byHand(adjustmentsOf(grade), points))),
+        adjusted: (points: number) => Math.max(0, sum(points, manualChanges(adjustmentsOf(grade), points))),
       })),
     ),
     rules,
@@ -96,11 +97,13 @@ function withMarks(
   return worth.map((attempts) => {
     const { attempt = 0, changes: late = [] } = choices.get(attempts[0]!.grade.exercise) ?? {};
     const { grade, cap, ...points } = attempts[attempt]!;
-    const others = attempts.filter((_, nth) => nth !== attempt).flatMap((one) => attemptsOf(one.grade));
+    const others = attempts
+      .filter((_, index) => index !== attempt)
+      .flatMap((other) => attemptsOf(other.grade));
     const choice =
       others.length === 0 ? [] : [{ points: 0, because: `the best of ${attempts.length} submissions` }];
     const ruled = [...choice, ...cap, ...late];
-    const changes = [...ruled, ...byHand(adjustmentsOf(grade), sum(points.judged, ruled))];
+    const changes = [...ruled, ...manualChanges(adjustmentsOf(grade), sum(points.judged, ruled))];
     const bonus = sum(
       0,
       adjustmentsOf(grade).filter(({ kind }) => kind === "bonus"),
@@ -119,10 +122,10 @@ function withMarks(
  * Converts manual adjustments to changes. A `set` becomes the difference from the previous points, so that the changes
  * still add up.
  */
-const byHand = (adjustments: readonly Adjustment[], before: number): readonly Change[] =>
+const manualChanges = (adjustments: readonly Adjustment[], before: number): readonly Change[] =>
   adjustments.map(({ kind, points, because }) =>
     kind === "set"
-      ? { points: rounded(points - before), because: `set to ${points}: ${because}` }
+      ? { points: roundPoints(points - before), because: `set to ${points}: ${because}` }
       : { points, because },
   );
 
@@ -130,21 +133,21 @@ const byHand = (adjustments: readonly Adjustment[], before: number): readonly Ch
  * Rejects a `set` combined with other adjustments, because their order would be undefined. Only a bonus clearly comes
  * on top.
  */
-function refuseAmbiguousSet(adjust: readonly Adjustment[], meant: ReadonlyMap<string, string>): void {
+function rejectAmbiguousSet(adjust: readonly Adjustment[], meant: ReadonlyMap<string, string>): void {
   const regular = adjust.filter(({ kind }) => kind !== "bonus");
   const groups = Map.groupBy(
     regular,
     ({ student, exercise }) => `${meant.get(student) ?? student}, ${exercise}`,
   );
-  for (const [whose, its] of groups)
-    if (its.length > 1 && its.some(({ kind }) => kind === "set"))
+  for (const [key, entries] of groups)
+    if (entries.length > 1 && entries.some(({ kind }) => kind === "set"))
       throw new RangeError(
-        `adjust sets the points of ${whose} and also changes them in another entry. Keep only one of them.`,
+        `adjust sets the points of ${key} and also changes them in another entry. Keep only one of them.`,
       );
 }
 
 const sum = (judged: number, changes: readonly Change[]): number =>
-  rounded(changes.reduce((total, { points }) => total + points, judged));
+  roundPoints(changes.reduce((total, { points }) => total + points, judged));
 
 /** A course with its own rule for unsafe solutions replaces the judge's cap, so the verdict must not show it. */
 function withJudgesCap(grade: Grade, applies: boolean): Grade {
@@ -159,14 +162,14 @@ function withJudgesCap(grade: Grade, applies: boolean): Grade {
 function scaled(grade: Grade, of: number, weigher: Weigher | null): Pick<Marks, "judged" | "cases"> {
   const { result } = grade;
   if (result.kind !== "judged") return { judged: 0 };
-  if (weigher === null) return { judged: rounded((pointsOf(grade) / grade.of) * of) };
+  if (weigher === null) return { judged: roundPoints((pointsOf(grade) / grade.of) * of) };
   const { cases, disqualified } = result.verdict;
   const weigh = weigher(cases);
   const all = weigh.reduce((sum, weight) => sum + weight, 0);
-  const passed = weigh.filter((_, nth) => cases[nth]!.outcome.kind === "passed");
+  const passed = weigh.filter((_, index) => cases[index]!.outcome.kind === "passed");
   const earned = disqualified === null ? passed.reduce((sum, weight) => sum + weight, 0) : 0;
-  const judged = rounded((earned / all) * of);
-  return { judged, cases: weigh.map((weight) => rounded((weight / all) * of)) };
+  const judged = roundPoints((earned / all) * of);
+  return { judged, cases: weigh.map((weight) => roundPoints((weight / all) * of)) };
 }
 
 /** The deduction that brings an unsafe solution down to the cap. */
@@ -180,13 +183,13 @@ function capIfUnsafe(
   // Verdicts before release 0.2.0 do not say whether the solution is safe.
   const failedRun = harm === undefined && unsafe.has(exercise) ? failedRunOf(exercise, cases) : null;
   const share = unsafe.get(exercise) ?? unsafeShare;
-  const most = rounded(share * of);
+  const cap = roundPoints(share * of);
   const reason =
     typeof harm === "string"
       ? harmText(harm, cases)
       : failedRun && `the solution fails the check “${failedRun}”`;
-  if (reason === null || judged <= most) return [];
+  if (reason === null || judged <= cap) return [];
   // `isCap` recognises a cap in stored reports by the words up to "since".
-  const because = `at most ${rounded(100 * share)}% of the points, since ${reason}`;
-  return [{ points: rounded(most - judged), because }];
+  const because = `at most ${roundPoints(100 * share)}% of the points, since ${reason}`;
+  return [{ points: roundPoints(cap - judged), because }];
 }

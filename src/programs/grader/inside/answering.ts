@@ -51,7 +51,7 @@ interface CountedModule {
   /** The submission calls this to register each of its classes. */
   readonly named: (made: { readonly prototype: object }, name: string) => void;
   /** Sets the step budget for the next call, and returns what was left of the previous one. The module defines this. */
-  giveSteps(most: number): number;
+  giveSteps(budget: number): number;
 }
 
 /**
@@ -96,20 +96,20 @@ export function answering(port: AnyPort, provided: Provided, load: Loader): Answ
    * Runs a call within its step budget. The submission may catch the out-of-steps error, so only the counter is
    * trusted.
    */
-  const counted = (what: string, work: () => Json): Json => {
-    const most = Math.min(stepsForAnswer, stepsForAll - used);
-    module.giveSteps(most);
+  const withStepBudget = (call: string, work: () => Json): Json => {
+    const budget = Math.min(stepsForAnswer, stepsForAll - used);
+    module.giveSteps(budget);
     let rest = 0;
     try {
       return work();
     } finally {
       rest = module.giveSteps(stepsForAnswer);
-      used += most - Math.max(0, rest);
+      used += budget - Math.max(0, rest);
       // oxlint-disable-next-line no-unsafe-finally -- once the budget is exceeded, any result or error is a consequence of that.
-      if (rest < 0) throw new Misbehaviour("takes too long", tooManySteps(what, most));
+      if (rest < 0) throw new Misbehaviour("takes too long", tooManySteps(call, budget));
     }
   };
-  const replying = (work: () => Json): string => {
+  const serialiseReply = (work: () => Json): string => {
     try {
       return stringify({ answer: work() } satisfies Reply);
     } catch (error) {
@@ -122,31 +122,31 @@ export function answering(port: AnyPort, provided: Provided, load: Loader): Answ
   };
   return {
     open: () =>
-      replying(() => {
+      serialiseReply(() => {
         try {
           load(module, (name) => requireFrom(provided, name));
         } catch (error) {
-          const sentence =
+          const message =
             module.giveSteps(0) < 0
               ? tooManySteps(port.file, stepsForAnswer)
               : `${port.file} throws while it is loaded: ${thrown(error)}${placeOf(error, port.file)}`;
-          throw new Misbehaviour("does not load", sentence);
+          throw new Misbehaviour("does not load", message);
         }
         subject = inProcess(port, module.exports, classes);
         return null;
       }),
     ask: (question) =>
-      replying(() => {
-        const asked = parse(question) as Question;
-        return counted(asked.call, () => subject!.ask(asked));
+      serialiseReply(() => {
+        const parsed = parse(question) as Question;
+        return withStepBudget(parsed.call, () => subject!.ask(parsed));
       }),
   };
 }
 
-const tooManySteps = (what: string, most: number): string =>
-  most < stepsForAnswer
+const tooManySteps = (call: string, budget: number): string =>
+  budget < stepsForAnswer
     ? `The solution takes more than ${stepsForAll / 1e6} million steps in total. A correct solution needs a thousandth of that.`
-    : `${what} never ends, or takes far too long: no answer within ${stepsForAnswer / 1e6} million steps. Is there an endless loop?`;
+    : `${call} never ends, or takes far too long: no answer within ${stepsForAnswer / 1e6} million steps. Is there an endless loop?`;
 
 function requireFrom(provided: Provided, name: string): object {
   const found = Object.hasOwn(provided, name) ? provided[name] : undefined;
@@ -156,12 +156,12 @@ function requireFrom(provided: Provided, name: string): object {
 
 function asReply(error: unknown): Reply {
   if (error instanceof Misbehaviour) return { threw: { kind: error.kind, sentence: error.message } };
-  const sentence =
+  const message =
     error instanceof Error ? `${error.name}: ${error.message}` : `a value of type ${typeof error}`;
   return {
     threw: {
       kind: "throws",
-      sentence: `The solution throws an error while its data is being read: ${sentence}`,
+      sentence: `The solution throws an error while its data is being read: ${message}`,
     },
   };
 }

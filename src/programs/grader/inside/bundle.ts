@@ -4,15 +4,18 @@ import { build, type Plugin } from "esbuild";
 import { allowedImports, type AnyExercise } from "../../../course/judge/index.ts";
 
 /** The extension differs between sources and built files. */
-const ending = extname(import.meta.url);
+const extension = extname(import.meta.url);
 
 /**
  * The build merges most modules, but also emits these separately (rolldown.config.ts), so that only what is needed is
  * bundled.
  */
-const folder = new URL(ending === ".ts" ? "." : "../../../beside/programs/grader/inside/", import.meta.url);
+const folder = new URL(
+  extension === ".ts" ? "." : "../../../beside/programs/grader/inside/",
+  import.meta.url,
+);
 
-const pathOf = (relative: string): string => fileURLToPath(new URL(`${relative}${ending}`, folder));
+const pathOf = (relative: string): string => fileURLToPath(new URL(`${relative}${extension}`, folder));
 
 const bundled = new Map<string, Promise<string>>();
 
@@ -33,8 +36,8 @@ async function bundle({ slug, port, hasPlainPort }: AnyExercise): Promise<string
   const { file, exports } = port;
   const provides = allowedImports(port);
   const modules = Object.keys(provides);
-  const imports = modules.map((name, nth) => `import * as provided${nth} from ${JSON.stringify(name)};`);
-  const entries = modules.map((name, nth) => `${JSON.stringify(name)}: provided${nth}`);
+  const imports = modules.map((name, index) => `import * as provided${index} from ${JSON.stringify(name)};`);
+  const entries = modules.map((name, index) => `${JSON.stringify(name)}: provided${index}`);
   const contents = `
     import ${JSON.stringify(pathOf("./text-encoder"))};
     import { answering } from ${JSON.stringify(pathOf("./answering"))};

@@ -1,5 +1,5 @@
 // Runs in the submission's realm.
-const because = "results may depend only on the arguments";
+const reason = "results may depend only on the arguments";
 
 const absentFunctions = [
   "Date",
@@ -81,6 +81,6 @@ function plainClone(value: unknown): unknown {
 
 function forbiddenFunction(name: string): () => never {
   return function refused(): never {
-    throw new Error(`${name} is not available in an exercise: ${because}.`);
+    throw new Error(`${name} is not available in an exercise: ${reason}.`);
   };
 }

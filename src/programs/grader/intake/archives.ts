@@ -8,14 +8,14 @@ import {
   firstBytes,
   IntakeProblem,
   isSkipped,
-  mostEntries,
+  maxEntries,
   tooMany,
   type Entry,
   type Contents,
 } from "./entry.ts";
 
 /** The maximum unpacked size, which guards against decompression bombs. */
-const mostUnpacked = 64 * 2 ** 20;
+const maxUnpackedBytes = 64 * 2 ** 20;
 
 export interface TarOptions {
   readonly isZipped: boolean;
@@ -37,23 +37,23 @@ export async function entriesOfTar(
   const archive = extract();
   const read = async (): Promise<void> => {
     for await (const entry of archive) {
-      if (found.length >= mostEntries) throw tooMany();
+      if (found.length >= maxEntries) throw tooMany();
       const { name: path, type } = entry.header;
       const isListed = !isSkipped(path) && type !== "directory";
       const kind = kindOf(type);
       const isKept = isListed && kind === "file";
       const bytes = isKept ? await firstBytes(entry as AsyncIterable<Uint8Array>, keep) : new Uint8Array();
       entry.resume();
-      if (isListed) found.push({ path, kind, read: async (most) => bytes.subarray(0, most + 1) });
+      if (isListed) found.push({ path, kind, read: async (maxBytes) => bytes.subarray(0, maxBytes + 1) });
     }
   };
   let unpacked = 0;
-  async function* counted(chunks: AsyncIterable<Buffer>): AsyncIterable<Buffer> {
+  async function* limitSize(chunks: AsyncIterable<Buffer>): AsyncIterable<Buffer> {
     for await (const chunk of chunks) {
       unpacked += chunk.length;
-      if (unpacked > mostUnpacked)
+      if (unpacked > maxUnpackedBytes)
         throw new IntakeProblem(
-          `It unpacks to more than ${mostUnpacked / 2 ** 20} MB. Submit only the exercises.`,
+          `It unpacks to more than ${maxUnpackedBytes / 2 ** 20} MB. Submit only the exercises.`,
         );
       yield chunk;
     }
@@ -61,7 +61,7 @@ export async function entriesOfTar(
   const unzip = isZipped ? [createGunzip()] : [];
   const source = typeof tar === "string" ? createReadStream(tar) : Readable.from([tar]);
   await orIntakeProblem("tar", () =>
-    Promise.all([read(), pipeline([source, ...unzip, counted, archive] as never)]),
+    Promise.all([read(), pipeline([source, ...unzip, limitSize, archive] as never)]),
   );
   return found;
 }
@@ -92,16 +92,16 @@ export async function openZip(archive: string | Buffer): Promise<Contents> {
 }
 
 /** The limit on entries including skipped ones, of which a zip of a whole checkout has tens of thousands. */
-const mostListed = 200_000;
+const maxListedEntries = 200_000;
 
 async function contents(zip: ZipFile): Promise<readonly Entry[]> {
   const found: Entry[] = [];
   let count = 0;
   for await (const entry of zip.eachEntry()) {
-    if (++count > mostListed) throw tooMany();
+    if (++count > maxListedEntries) throw tooMany();
     const path = nameOf(entry);
     if (isSkipped(path)) continue;
-    if (found.length >= mostEntries) throw tooMany();
+    if (found.length >= maxEntries) throw tooMany();
     if (!path.endsWith("/")) found.push(asEntry(zip, entry, path));
   }
   return found;
@@ -121,9 +121,9 @@ function asEntry(zip: ZipFile, entry: ZipEntry, path: string): Entry {
   return {
     path,
     kind: zipKindOf(entry),
-    read: (most) => {
+    read: (maxBytes) => {
       if (entry.isEncrypted()) throw new IntakeProblem(`${path} is encrypted.`);
-      return orIntakeProblem("zip", async () => firstBytes(await zip.openReadStreamPromise(entry), most));
+      return orIntakeProblem("zip", async () => firstBytes(await zip.openReadStreamPromise(entry), maxBytes));
     },
   };
 }
@@ -142,7 +142,7 @@ async function orIntakeProblem<T>(format: "tar" | "zip", work: () => Promise<T>)
     return await work();
   } catch (error) {
     if (error instanceof IntakeProblem || !(error instanceof Error)) throw error;
-    const sentence = `The ${format} file is damaged, or not a ${format} file: ${error.message}.`;
-    throw new IntakeProblem(sentence, { cause: error });
+    const message = `The ${format} file is damaged, or not a ${format} file: ${error.message}.`;
+    throw new IntakeProblem(message, { cause: error });
   }
 }

@@ -8,8 +8,8 @@ import {
   groupByStudent,
   itemsOfArchive,
   itemsOfFolder,
-  areOfSeveral,
-  canHoldOthers,
+  belongToSeveralStudents,
+  isContainer,
   doubtfulAmong,
   solutionsAmong,
   type StudentSubmission,
@@ -23,7 +23,7 @@ import {
   solutionNameOf,
   isNamedByPlatform,
   ownerOf,
-  withoutEnding,
+  withoutExtension,
 } from "./naming.ts";
 import type { LeftOut } from "../class/schema.ts";
 import { gradescopeFile, submittersAmong, partsOf } from "./gradescope-metadata.ts";
@@ -55,7 +55,7 @@ export interface IntakeOptions {
  *
  * @throws NoSuchPath
  */
-export async function classIn(
+export async function findSubmissions(
   paths: readonly string[],
   { slugs, isSingle }: IntakeOptions,
 ): Promise<ClassFolder> {
@@ -63,8 +63,8 @@ export async function classIn(
   const leftOut: LeftOut[] = [];
   for (const path of paths) {
     const isFolder = (await orNoSuchPath(path, () => stat(path))).isDirectory();
-    const place = { name: basename(path), part: { path }, isFolder };
-    const found = isSingle ? { parts: [{ path }], leftOut: [] } : await split(place, slugs);
+    const container = { name: basename(path), part: { path }, isFolder };
+    const found = isSingle ? { parts: [{ path }], leftOut: [] } : await split(container, slugs);
     parts.push(...found.parts);
     leftOut.push(...found.leftOut);
   }
@@ -76,41 +76,41 @@ interface Split {
   readonly leftOut: readonly LeftOut[];
 }
 
-type Place = Pick<Item, "name" | "part" | "isFolder">;
+type Container = Pick<Item, "name" | "part" | "isFolder">;
 
 /** Splits a folder or an archive into submissions. It may be one student's submission or those of a class. */
-async function split(place: Place, slugs: readonly string[]): Promise<Split> {
-  const { part } = place;
-  if (!canHoldOthers(place)) return { parts: [part], leftOut: [] };
-  const items = await itemsOf(place);
+async function split(container: Container, slugs: readonly string[]): Promise<Split> {
+  const { part } = container;
+  if (!isContainer(container)) return { parts: [part], leftOut: [] };
+  const items = await itemsOf(container);
   const submitters = await submittersAmong(items);
   const students = items.filter(isSubmission);
-  const strangers = items
+  const unrecognised = items
     .filter((item) => !students.includes(item) && !isSkipped(item.name) && item.name !== gradescopeFile)
     .map(({ name }) => ({ path: name, because: "It is not a program, notebook or archive." }));
-  const withStrangers = ({ parts, leftOut }: Split): Split => ({
+  const withUnrecognised = ({ parts, leftOut }: Split): Split => ({
     parts,
-    leftOut: [...strangers, ...leftOut],
+    leftOut: [...unrecognised, ...leftOut],
   });
   if (submitters !== null && students.length > 0) {
     const parts = students.flatMap((item) => partsOf(item, submitters));
-    return withStrangers({ parts, leftOut: [] });
+    return withUnrecognised({ parts, leftOut: [] });
   }
-  const isOnDisk = place.isFolder && part.within === undefined;
+  const isOnDisk = container.isFolder && part.within === undefined;
   const isSeveral = isOnDisk && !items.some((item) => isPartOfOneSubmission(item, slugs));
   const [only, ...others] = students;
   if (only !== undefined && others.length === 0 && (isSeveral || (await kindOf(only, slugs)) !== "one")) {
     const inside = await split(only, slugs);
-    if (inside.parts.length > 1) return withStrangers(inside);
+    if (inside.parts.length > 1) return withUnrecognised(inside);
   }
   const solutions = isSeveral ? [] : await solutionsAmong(students, slugs);
   const isClass =
     isSeveral ||
     students.some(({ name }) => ownerOf(name).isFromPlatform) ||
-    areOfSeveral(solutions) ||
+    belongToSeveralStudents(solutions) ||
     (isOnDisk && isTemplateBesideOne(solutions));
-  if (!isClass) return { parts: [part], leftOut: readAsOneWarning(place, doubtfulAmong(solutions)) };
-  if (only !== undefined) return withStrangers(await classAmong(students, solutions, slugs));
+  if (!isClass) return { parts: [part], leftOut: readAsOneWarning(container, doubtfulAmong(solutions)) };
+  if (only !== undefined) return withUnrecognised(await classAmong(students, solutions, slugs));
   throw new NoSuchPath(
     `No submissions found in ${part.path}. Expected a folder, zip file, tar file or notebook for each student.`,
   );
@@ -122,19 +122,22 @@ async function classAmong(
   solutions: readonly Solution[],
   slugs: readonly string[],
 ): Promise<Split> {
-  const nameless = solutions.filter(({ isNamed, whose }) => isNamed && whose === null);
-  const named = students.filter((item) => !nameless.some((one) => one.item === item));
-  const theirs = await splitItems(named, slugs);
+  const nameless = solutions.filter(({ isNamed, author }) => isNamed && author === null);
+  const named = students.filter((item) => !nameless.some((solution) => solution.item === item));
+  const submitted = await splitItems(named, slugs);
   // If students put their names on their files, a nameless file may come from one who forgot to.
-  const areFiles = solutions.some(({ item, whose }) => whose !== null && !canHoldOthers(item));
+  const areFiles = solutions.some(({ item, author }) => author !== null && !isContainer(item));
   const forgotten = nameless.filter(({ isTemplate }) => areFiles && !isTemplate);
   return {
-    parts: [...theirs.parts, ...forgotten.map(({ item: { name, part } }) => ({ ...part, student: name }))],
-    leftOut: [...nameless.map((one) => withoutName(one, forgotten.includes(one))), ...theirs.leftOut],
+    parts: [...submitted.parts, ...forgotten.map(({ item: { name, part } }) => ({ ...part, student: name }))],
+    leftOut: [
+      ...nameless.map((solution) => withoutName(solution, forgotten.includes(solution))),
+      ...submitted.leftOut,
+    ],
   };
 }
 
-const itemsOf = ({ part, isFolder }: Place): Promise<readonly Item[]> =>
+const itemsOf = ({ part, isFolder }: Container): Promise<readonly Item[]> =>
   isFolder && part.within === undefined
     ? orNoSuchPath(part.path, () => itemsOfFolder(part.path))
     : itemsOfArchive(part);
@@ -142,16 +145,18 @@ const itemsOf = ({ part, isFolder }: Place): Promise<readonly Item[]> =>
 /** Whether an item belongs to some student, even if it is not a program. */
 function isSubmission({ name, isFolder }: Item): boolean {
   if (isSkipped(name)) return false;
-  const whose = documentNameOf(name)?.before ?? "";
-  return isFolder || isSubmissionFile(name) || isNamedByPlatform(name) || (whose !== "" && !isVersion(whose));
+  const author = documentNameOf(name)?.before ?? "";
+  return (
+    isFolder || isSubmissionFile(name) || isNamedByPlatform(name) || (author !== "" && !isVersion(author))
+  );
 }
 
 /** Detects an untouched template beside a single student's submission, which must not be graded as another student. */
 const isTemplateBesideOne = (solutions: readonly Solution[]): boolean =>
-  solutions.some(({ item, isNamed, whose }) => whose !== null && (isNamed || canHoldOthers(item))) &&
-  solutions.every(({ isTemplate, whose }) => whose !== null || isTemplate);
+  solutions.some(({ item, isNamed, author }) => author !== null && (isNamed || isContainer(item))) &&
+  solutions.every(({ isTemplate, author }) => author !== null || isTemplate);
 
-function readAsOneWarning({ name }: Place, solutions: readonly string[]): readonly LeftOut[] {
+function readAsOneWarning({ name }: Container, solutions: readonly string[]): readonly LeftOut[] {
   if (solutions.length === 0) return [];
   const because =
     `It was read as one submission: ${solutions.join(", ")}. If these belong to several students, ` +
@@ -196,7 +201,7 @@ async function splitItems(items: readonly Item[], slugs: readonly string[]): Pro
 type Kind = "download" | "class" | "one";
 
 async function kindOf(item: Item, slugs: readonly string[]): Promise<Kind> {
-  if (!canHoldOthers(item) || isNamedByPlatform(item.name)) return "one";
+  if (!isContainer(item) || isNamedByPlatform(item.name)) return "one";
   const inside = await itemsOf(item).catch((error: unknown) => {
     // The error is reported in the student's row.
     if (error instanceof NoSuchPath) return [];
@@ -205,16 +210,16 @@ async function kindOf(item: Item, slugs: readonly string[]): Promise<Kind> {
   const students = inside.filter(isSubmission);
   const isDownload = students.length > 0 && students.every(({ name }) => isNamedByPlatform(name));
   if (isDownload || inside.some(({ name }) => name === gradescopeFile)) return "download";
-  const named = students.filter((item) => canHoldOthers(item) || solutionNameOf(item.name) !== null);
+  const named = students.filter((item) => isContainer(item) || solutionNameOf(item.name) !== null);
   const solutions = await solutionsAmong(named, slugs);
-  if (!areOfSeveral(solutions)) return "one";
+  if (!belongToSeveralStudents(solutions)) return "one";
   // `gh classroom clone` calls its folder `homework-1-submissions`.
-  const isSure = solutions.length > mostVersions || /submissions$/i.test(withoutEnding(item.name));
+  const isSure = solutions.length > maxVersions || /submissions$/i.test(withoutExtension(item.name));
   return isSure ? "download" : "class";
 }
 
 /** An archive with more solutions than this is taken for a class rather than one student's versions. */
-const mostVersions = 7;
+const maxVersions = 7;
 
 /**
  * Whether this item shows that its parent folder is a single submission: a checkout, or a set of solutions. A folder

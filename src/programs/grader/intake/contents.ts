@@ -5,7 +5,7 @@ import { entriesOfTar, openZip } from "./archives.ts";
 import {
   IntakeProblem,
   isSkipped,
-  mostEntries,
+  maxEntries,
   tooMany,
   archiveFormat,
   type Entry,
@@ -26,11 +26,11 @@ export interface Part {
 }
 
 /** Larger than for programs, since a notebook contains text and may contain images. */
-export const mostNotebookBytes = 8 * 2 ** 20;
+export const maxNotebookBytes = 8 * 2 ** 20;
 
 /** A nested archive has to be read into memory, so its size is limited. */
-const mostArchiveBytes = 32 * 2 ** 20;
-const deepestArchive = 2;
+const maxArchiveBytes = 32 * 2 ** 20;
+const maxArchiveDepth = 2;
 
 const nothingToClose = (): void => undefined;
 
@@ -46,8 +46,8 @@ export async function contentsOf(
 ): Promise<Contents> {
   const { entries, close } = await openPath(path);
   try {
-    const its = within === undefined ? entries : inside(within, await unpackedAround(within, entries));
-    return { entries: isFlat ? its : await unpackNested(its, 1), close };
+    const selected = within === undefined ? entries : inside(within, await unpackedAround(within, entries));
+    return { entries: isFlat ? selected : await unpackNested(selected, 1), close };
   } catch (error) {
     close();
     throw error;
@@ -59,7 +59,7 @@ async function openPath(path: string): Promise<Contents> {
   if (info.isDirectory()) return { entries: await entriesOfFolder(path), close: nothingToClose };
   if (!info.isFile()) throw new IntakeProblem(`${basename(path)} is not a regular file.`);
   if (isArchive(path)) return openArchive(path, basename(path), await readFirst(path, 512));
-  const entry: Entry = { path: basename(path), kind: "file", read: (most) => readFirst(path, most) };
+  const entry: Entry = { path: basename(path), kind: "file", read: (maxBytes) => readFirst(path, maxBytes) };
   return { entries: [entry], close: nothingToClose };
 }
 
@@ -72,7 +72,7 @@ async function openArchive(archive: string | Buffer, name: string, first: Uint8A
     const kind = found === null ? "" : `is ${found.name}, which `;
     throw new IntakeProblem(`${name} ${kind}cannot be opened. Submit a zip file.`);
   }
-  const options = { isZipped: found?.format === "gzip", keep: mostArchiveBytes };
+  const options = { isZipped: found?.format === "gzip", keep: maxArchiveBytes };
   try {
     return { entries: await entriesOfTar(archive, options), close: nothingToClose };
   } catch (error) {
@@ -112,14 +112,14 @@ async function unpackNested(entries: readonly Entry[], depth: number): Promise<r
     found.push(
       ...(entry.kind === "file" && isArchive(entry.path) ? await unpackArchive(entry, depth) : [entry]),
     );
-    if (found.length > mostEntries) throw tooMany();
+    if (found.length > maxEntries) throw tooMany();
   }
   return found;
 }
 
 async function unpackArchive(archive: Entry, depth: number): Promise<readonly Entry[]> {
   const { path } = archive;
-  if (depth > deepestArchive)
+  if (depth > maxArchiveDepth)
     return [brokenEntry(archive, `${path} is nested in too many archives. Submit a single archive.`)];
   try {
     return await unpackNested(await entriesIn(archive), depth + 1);
@@ -134,9 +134,9 @@ async function unpackArchive(archive: Entry, depth: number): Promise<readonly En
 /** The files in a nested archive, with the name of the archive as their folder. @throws IntakeProblem */
 async function entriesIn(archive: Entry): Promise<readonly Entry[]> {
   const { path } = archive;
-  const content = Buffer.from(await archive.read(mostArchiveBytes));
-  if (content.length > mostArchiveBytes)
-    throw new IntakeProblem(`${path} is larger than ${mostArchiveBytes / 2 ** 20} MB.`);
+  const content = Buffer.from(await archive.read(maxArchiveBytes));
+  if (content.length > maxArchiveBytes)
+    throw new IntakeProblem(`${path} is larger than ${maxArchiveBytes / 2 ** 20} MB.`);
   const { entries } = await openArchive(content, path, content);
   return entries
     .filter((entry) => !isSkipped(entry.path))
@@ -144,10 +144,10 @@ async function entriesIn(archive: Entry): Promise<readonly Entry[]> {
 }
 
 /** An entry for an unreadable archive, which is reported only if there is no solution beside it. */
-const brokenEntry = (archive: Entry, sentence: string): Entry => ({
+const brokenEntry = (archive: Entry, message: string): Entry => ({
   ...archive,
   kind: "other",
-  read: () => Promise.reject(new IntakeProblem(sentence)),
+  read: () => Promise.reject(new IntakeProblem(message)),
 });
 
 /** Why a submitted archive cannot be read; null if there is no such archive. */
@@ -168,16 +168,16 @@ async function entriesOfFolder(root: string): Promise<readonly Entry[]> {
   const found: Entry[] = [];
   let folders = 0;
   const visit = async (folder: string, inside: string): Promise<void> => {
-    if (++folders > mostEntries) throw tooMany();
+    if (++folders > maxEntries) throw tooMany();
     const entries = await readdir(folder, { withFileTypes: true });
     // The order of readdir depends on the file system; the report must not.
     for (const entry of entries.sort((a, b) => (a.name < b.name ? -1 : 1))) {
-      if (found.length >= mostEntries) throw tooMany();
+      if (found.length >= maxEntries) throw tooMany();
       const path = inside === "" ? entry.name : `${inside}/${entry.name}`;
-      const place = join(folder, entry.name);
+      const fullPath = join(folder, entry.name);
       if (!entry.isDirectory())
-        found.push({ path, kind: kindOf(entry), read: (most) => readFirst(place, most) });
-      else if (!isSkipped(entry.name)) await visit(place, path);
+        found.push({ path, kind: kindOf(entry), read: (maxBytes) => readFirst(fullPath, maxBytes) });
+      else if (!isSkipped(entry.name)) await visit(fullPath, path);
     }
   };
   await visit(root, "");
@@ -190,12 +190,12 @@ function kindOf(entry: Dirent): Entry["kind"] {
 }
 
 /** Reads only regular files: a pipe could block forever, and a link could lead out of the submission. */
-async function readFirst(place: string, most: number): Promise<Uint8Array> {
+async function readFirst(path: string, maxBytes: number): Promise<Uint8Array> {
   const { O_RDONLY, O_NOFOLLOW, O_NONBLOCK } = constants;
-  await using file = await open(place, O_RDONLY | (O_NOFOLLOW ?? 0) | (O_NONBLOCK ?? 0));
+  await using file = await open(path, O_RDONLY | (O_NOFOLLOW ?? 0) | (O_NONBLOCK ?? 0));
   const info = await file.stat();
-  if (!info.isFile()) throw new IntakeProblem(`${basename(place)} is not a regular file.`);
-  const length = Math.min(info.size, most) + 1;
+  if (!info.isFile()) throw new IntakeProblem(`${basename(path)} is not a regular file.`);
+  const length = Math.min(info.size, maxBytes) + 1;
   const { buffer, bytesRead } = await file.read(Buffer.alloc(length), 0, length, 0);
   return buffer.subarray(0, bytesRead);
 }

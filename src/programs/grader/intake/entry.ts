@@ -10,8 +10,8 @@ export interface Entry {
   /** Relative to the root of the folder or archive, with `/` as separator. */
   readonly path: string;
   readonly kind: "file" | "link" | "other";
-  /** Returns up to `most` + 1 bytes; the additional byte shows that the file is too large. */
-  read(most: number): Promise<Uint8Array>;
+  /** Returns up to `maxBytes` + 1 bytes; the additional byte shows that the file is too large. */
+  read(maxBytes: number): Promise<Uint8Array>;
 }
 
 export interface Contents {
@@ -54,21 +54,21 @@ const isToolFile = (name: string): boolean => skipped.has(name.toLowerCase()) ||
 export const isSkipped = (path: string): boolean => path.split("/").some(isToolFile);
 
 /** The maximum number of entries, not counting skipped ones. No real submission comes close. */
-export const mostEntries = 5_000;
+export const maxEntries = 5_000;
 
 export const tooMany = (): IntakeProblem =>
-  new IntakeProblem(`It contains more than ${mostEntries} files and folders. Submit only the exercises.`);
+  new IntakeProblem(`It contains more than ${maxEntries} files and folders. Submit only the exercises.`);
 
-/** Returns up to `most` + 1 bytes of a stream, and does not unpack the rest. */
-export async function firstBytes(stream: AsyncIterable<Uint8Array>, most: number): Promise<Uint8Array> {
+/** Returns up to `maxBytes` + 1 bytes of a stream, and does not unpack the rest. */
+export async function firstBytes(stream: AsyncIterable<Uint8Array>, maxBytes: number): Promise<Uint8Array> {
   const chunks: Uint8Array[] = [];
   let length = 0;
   for await (const chunk of stream) {
     chunks.push(chunk);
     length += chunk.length;
-    if (length > most) break;
+    if (length > maxBytes) break;
   }
-  return Buffer.concat(chunks).subarray(0, most + 1);
+  return Buffer.concat(chunks).subarray(0, maxBytes + 1);
 }
 
 type ArchiveFormat = "zip" | "tar" | "gzip" | "other";
@@ -91,7 +91,7 @@ export function archiveFormat(
   bytes: Uint8Array,
 ): { readonly name: string; readonly format: ArchiveFormat } | null {
   const start = latin(bytes);
-  const [, name, format] = signatures.find(([its]) => start.startsWith(its)) ?? [];
+  const [, name, format] = signatures.find(([signature]) => start.startsWith(signature)) ?? [];
   if (name !== undefined && format !== undefined) return { name, format };
   return start.slice(257, 262) === "ustar" ? { name: "a tar file", format: "tar" } : null;
 }
@@ -120,13 +120,13 @@ const kinds: readonly (readonly [endings: string, name: string])[] = [
 ];
 
 /** Describes a file's type from its extension, or returns null if the extension is unknown. */
-export function kindByEnding(path: string): string | null {
-  const ending = extname(path).slice(1).toLowerCase();
-  return kinds.find(([endings]) => endings.split(" ").includes(ending))?.[1] ?? null;
+export function describeByExtension(path: string): string | null {
+  const extension = extname(path).slice(1).toLowerCase();
+  return kinds.find(([endings]) => endings.split(" ").includes(extension))?.[1] ?? null;
 }
 
 /** The largest accepted file, in bytes; several times the largest solution. */
-export const mostBytes = 64 * 1024;
+export const maxSourceBytes = 64 * 1024;
 
 export interface Text {
   readonly text: string;
@@ -141,17 +141,17 @@ export interface Text {
  * Reads a text file in the encodings of common editors. @throws IntakeProblem if it is not a small text
  * file.
  */
-export async function textOf(entry: Entry, most = mostBytes): Promise<Text> {
+export async function textOf(entry: Entry, maxBytes = maxSourceBytes): Promise<Text> {
   const { path, kind } = entry;
   if (kind === "link") throw new IntakeProblem(`${path} is a link. Submit the file itself.`);
   if (kind === "other") throw new IntakeProblem(`${path} is not a regular file.`);
-  const bytes = await entry.read(2 * most);
+  const bytes = await entry.read(2 * maxBytes);
   const format = formatOtherThanText(bytes);
   if (format !== null)
     throw new IntakeProblem(`${path} is ${format}, not a text file. Save the program as plain text.`);
   const decoded = decodeText(bytes);
-  if (bytes.length > most && (bytes.length > 2 * most || decoded.text.length > most))
-    throw new IntakeProblem(`${path} is larger than ${most / 1024} KB.`);
+  if (bytes.length > maxBytes && (bytes.length > 2 * maxBytes || decoded.text.length > maxBytes))
+    throw new IntakeProblem(`${path} is larger than ${maxBytes / 1024} KB.`);
   const text = decoded.text.replace(endMarks, "");
   if (text.trim() === "") throw new IntakeProblem(`${path} is empty.`);
   if (controls.test(text)) throw new IntakeProblem(`${path} is not a text file.`);

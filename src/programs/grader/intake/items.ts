@@ -12,7 +12,7 @@ import {
   isVersion,
   nameAfterExercise,
   solutionNameOf,
-  withoutEnding,
+  withoutExtension,
   ownerOf,
   type Owner,
 } from "./naming.ts";
@@ -42,21 +42,21 @@ export async function itemsOfFolder(folder: string): Promise<readonly Item[]> {
 
 /** The items of an archive, or of a folder or an archive in it. */
 export async function itemsOfArchive({ path, within }: Part): Promise<readonly Item[]> {
-  const place = within === undefined ? undefined : unpackedName(within);
-  const names = await namesIn({ path, ...(place !== undefined && { within: place }) });
-  const root = folderAround(names);
+  const folder = within === undefined ? undefined : unpackedName(within);
+  const names = await namesIn({ path, ...(folder !== undefined && { within: folder }) });
+  const root = commonFolder(names);
   const byFirstPart = Map.groupBy(names, (name) => name.slice(root.length).split("/", 1)[0]!);
-  return [...byFirstPart].map(([name, its]) => {
+  return [...byFirstPart].map(([name, paths]) => {
     const inside = `${root}${name}`;
-    const part = { path, within: place === undefined ? inside : `${place}/${inside}` };
-    const isFolder = its.some((file) => file !== inside);
-    const files = its.map((file) => (isFolder ? file.slice(inside.length + 1) : name));
+    const part = { path, within: folder === undefined ? inside : `${folder}/${inside}` };
+    const isFolder = paths.some((file) => file !== inside);
+    const files = paths.map((file) => (isFolder ? file.slice(inside.length + 1) : name));
     return { name, part, isFolder, files: async () => (isArchive(name) ? namesIn(part, {}) : files) };
   });
 }
 
 /** The common prefix of wrapper folders, which archives often have around the students' folders. */
-function folderAround(names: readonly string[]): string {
+function commonFolder(names: readonly string[]): string {
   let around = "";
   for (;;) {
     const [first = ""] = names;
@@ -101,13 +101,13 @@ const unprintable = /[\p{Cc}\p{Cs}\u200B\u200E\u200F\u2028-\u202E\u2060-\u2069\u
 export function groupByStudent(parts: readonly Part[]): readonly StudentSubmission[] {
   const owners = parts.map(ownerOfPart);
   const assignment = assignmentBefore(owners);
-  const owned = parts.map((part, nth) => {
-    const { student, handedIn, isAfterAssignment, ...owner } = owners[nth]!;
-    const its = handedIn === undefined ? part : { ...part, handedIn };
-    const called = isAfterAssignment === true ? student.slice(assignment.length) : student;
+  const owned = parts.map((part, index) => {
+    const { student, handedIn, isAfterAssignment, ...owner } = owners[index]!;
+    const timedPart = handedIn === undefined ? part : { ...part, handedIn };
+    const ownName = isAfterAssignment === true ? student.slice(assignment.length) : student;
     // Normalizes accents, since equal names may be encoded differently.
-    const name = called.normalize("NFC").replace(unprintable, "\uFFFD").trim();
-    return { ...owner, part: its, student: name === "" ? student : name };
+    const name = ownName.normalize("NFC").replace(unprintable, "\uFFFD").trim();
+    return { ...owner, part: timedPart, student: name === "" ? student : name };
   });
   const order = (a: string, b: string): number => (a < b ? -1 : Number(a > b));
   owned.sort((a, b) => order(a.student, b.student) || order(a.attempt, b.attempt));
@@ -115,11 +115,13 @@ export function groupByStudent(parts: readonly Part[]): readonly StudentSubmissi
   const isShared = ({ student }: Owner): boolean =>
     new Set(persons.get(student)!.map(({ person }) => person)).size > 1;
   const found: StudentSubmission[] = [];
-  for (const [student, its] of Map.groupBy(owned, (one) => (isShared(one) ? withPerson(one) : one.student))) {
-    const attempts = its.filter(({ isFromPlatform }) => isFromPlatform).map(({ part }) => part);
-    const others = splitSubmissions(its.filter(({ isFromPlatform }) => !isFromPlatform));
-    for (const [place, parts] of [...(attempts.length === 0 ? [] : [attempts]), ...others].entries()) {
-      const name = place === 0 ? student : `${student} (${place + 1})`;
+  for (const [student, group] of Map.groupBy(owned, (entry) =>
+    isShared(entry) ? withPerson(entry) : entry.student,
+  )) {
+    const attempts = group.filter(({ isFromPlatform }) => isFromPlatform).map(({ part }) => part);
+    const others = splitSubmissions(group.filter(({ isFromPlatform }) => !isFromPlatform));
+    for (const [index, parts] of [...(attempts.length === 0 ? [] : [attempts]), ...others].entries()) {
+      const name = index === 0 ? student : `${student} (${index + 1})`;
       found.push({ student: name, parts });
     }
   }
@@ -134,14 +136,14 @@ type OwnedPart = Pick<Owner, "exercise"> & { readonly part: Part };
 /** `Asha acceptor.ts` and `Asha learner.ts` are one submission; a second `Asha acceptor.ts` may be that of another Asha. */
 function splitSubmissions(owned: readonly OwnedPart[]): readonly (readonly Part[])[] {
   const found: OwnedPart[][] = [];
-  for (const one of owned) {
+  for (const candidate of owned) {
     const isOther = ({ exercise }: OwnedPart): boolean =>
-      exercise !== undefined && one.exercise !== undefined && exercise !== one.exercise;
-    const its = found.find((theirs) => theirs.every(isOther));
-    if (its === undefined) found.push([one]);
-    else its.push(one);
+      exercise !== undefined && candidate.exercise !== undefined && exercise !== candidate.exercise;
+    const compatible = found.find((group) => group.every(isOther));
+    if (compatible === undefined) found.push([candidate]);
+    else compatible.push(candidate);
   }
-  return found.map((theirs) => theirs.map(({ part }) => part));
+  return found.map((group) => group.map(({ part }) => part));
 }
 
 function ownerOfPart(part: Part): Owner {
@@ -172,14 +174,14 @@ export interface Solution {
   readonly item: Item;
   readonly exercises: readonly string[];
   /** The name of a student; null for names such as `acceptor.ts` and `old acceptor.ts`. */
-  readonly whose: string | null;
+  readonly author: string | null;
   /** Whether it is a single file whose name says what it solves. */
   readonly isNamed: boolean;
   /** Whether it still contains the stub's TODO comments. */
   readonly isTemplate: boolean;
 }
 
-export const canHoldOthers = ({ name, isFolder }: Pick<Item, "name" | "isFolder">): boolean =>
+export const isContainer = ({ name, isFolder }: Pick<Item, "name" | "isFolder">): boolean =>
   isFolder || isArchive(name);
 
 /** Finds the solutions in a folder, and whose they are. */
@@ -189,7 +191,7 @@ export async function solutionsAmong(
 ): Promise<readonly Solution[]> {
   const found: Solution[] = [];
   for (const item of items) {
-    const solution = canHoldOthers(item) ? await inFolder(item, slugs) : await inFile(item, slugs);
+    const solution = isContainer(item) ? await inFolder(item, slugs) : await inFile(item, slugs);
     if (solution !== null) found.push(solution);
   }
   return found;
@@ -200,19 +202,19 @@ async function inFolder(item: Item, slugs: readonly string[]): Promise<Solution 
   if (name === "exercises" || courseFolders.has(name)) return null;
   const names = await item.files();
   const exercises = slugs.filter((slug) => candidatesAmong(slug, names).length > 0);
-  const called = withoutEnding(name);
-  const whose = isVersion(called) || attemptIn([called]) !== "" ? null : called;
-  return exercises.length === 0 ? null : { item, exercises, whose, isNamed: false, isTemplate: false };
+  const stem = withoutExtension(name);
+  const author = isVersion(stem) || attemptIn([stem]) !== "" ? null : stem;
+  return exercises.length === 0 ? null : { item, exercises, author, isNamed: false, isTemplate: false };
 }
 
 async function inFile(item: Item, slugs: readonly string[]): Promise<Solution | null> {
   const { name, part } = item;
   const named = solutionNameOf(name);
-  const called = named?.before ?? nameAfterExercise(name) ?? withoutEnding(name);
-  const whose = called === "" || isVersion(called) ? null : called;
+  const stem = named?.before ?? nameAfterExercise(name) ?? withoutExtension(name);
+  const author = stem === "" || isVersion(stem) ? null : stem;
   // If the name identifies the student, there is no need to read the contents, which may be damaged.
-  if (named !== null && whose !== null)
-    return { item, exercises: [named.exercise], whose, isNamed: true, isTemplate: false };
+  if (named !== null && author !== null)
+    return { item, exercises: [named.exercise], author, isNamed: true, isTemplate: false };
   if (!isSource(name) && !isNotebook(name)) return null;
   const exercises: string[] = [];
   let isTemplate = false;
@@ -220,18 +222,19 @@ async function inFile(item: Item, slugs: readonly string[]): Promise<Solution | 
     if (handedIn.kind === "nothing") continue;
     const { exercise } = handedIn;
     const { port } = await loadExercise(exercise);
-    const isSolved = handedIn.kind === "text" && port.exports.every((one) => declares(one)(handedIn.text));
+    const isSolved =
+      handedIn.kind === "text" && port.exports.every((exported) => declares(exported)(handedIn.text));
     if (named !== null || isSolved) exercises.push(exercise);
     isTemplate ||= handedIn.kind === "text" && isUnfinished(handedIn.text);
   }
   const isNamed = named !== null || nameAfterExercise(name) !== null;
-  return exercises.length === 0 && !isNamed ? null : { item, exercises, whose, isNamed, isTemplate };
+  return exercises.length === 0 && !isNamed ? null : { item, exercises, author, isNamed, isTemplate };
 }
 
 /** Whether the solutions belong to several students. */
-export function areOfSeveral(solutions: readonly Solution[]): boolean {
-  const areSeveral = (its: readonly Solution[]): boolean =>
-    new Set(its.flatMap(({ whose }) => whose ?? [])).size > 1;
+export function belongToSeveralStudents(solutions: readonly Solution[]): boolean {
+  const areSeveral = (group: readonly Solution[]): boolean =>
+    new Set(group.flatMap(({ author }) => author ?? [])).size > 1;
   return (
     areSeveral(solutions.filter(({ isNamed }) => isNamed)) ||
     [...byExercise(solutions).values()].some(areSeveral)
@@ -240,7 +243,7 @@ export function areOfSeveral(solutions: readonly Solution[]): boolean {
 
 const byExercise = (solutions: readonly Solution[]): ReadonlyMap<string, readonly Solution[]> =>
   Map.groupBy(
-    solutions.flatMap((one) => one.exercises.map((exercise) => ({ ...one, exercise }))),
+    solutions.flatMap((solution) => solution.exercises.map((exercise) => ({ ...solution, exercise }))),
     ({ exercise }) => exercise,
   );
 
@@ -248,7 +251,7 @@ const byExercise = (solutions: readonly Solution[]): ReadonlyMap<string, readonl
 export function doubtfulAmong(solutions: readonly Solution[]): readonly string[] {
   const begun = solutions.filter(({ isTemplate }) => !isTemplate);
   const isDoubtful =
-    [...byExercise(begun).values()].some((its) => its.length > 1) ||
-    (begun.length > 1 && begun.some(({ isNamed, whose }) => isNamed && whose !== null));
+    [...byExercise(begun).values()].some((group) => group.length > 1) ||
+    (begun.length > 1 && begun.some(({ isNamed, author }) => isNamed && author !== null));
   return isDoubtful ? begun.map(({ item }) => item.name) : [];
 }

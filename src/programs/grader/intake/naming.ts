@@ -8,33 +8,33 @@ export const isZip = (path: string): boolean => /\.zip$/i.test(path);
 export const isTar = (path: string): boolean => /\.(tar|tar\.gz|tgz)$/i.test(path);
 const archives = "zip|tar|tgz|rar|7z|zipx|gz|bz2|tbz2?|xz|txz|zst";
 const anyArchive = new RegExp(`\\.(?:${archives})$`, "i");
-const archiveEnding = new RegExp(`\\.(?:tar\\.\\w+|${archives})$`, "i");
+const archiveExtension = new RegExp(`\\.(?:tar\\.\\w+|${archives})$`, "i");
 /**
  * Includes formats that cannot be opened, because some of those files are really zip files, and the rest get an error
  * message.
  */
 export const isArchive = (path: string): boolean => anyArchive.test(path);
-const notebookEnding = /\.ipynb(\.(json|txt))?$/i;
-export const isNotebook = (path: string): boolean => notebookEnding.test(path);
+const notebookExtension = /\.ipynb(\.(json|txt))?$/i;
+export const isNotebook = (path: string): boolean => notebookExtension.test(path);
 /** Text that was typed or pasted into a form of a platform. */
 export const isWebPage = (path: string): boolean => /\.html?$/i.test(path);
 
 /** Suffixes that browsers, editors and mail programs add: `acceptor.ts.txt`, `acceptor.ts.download`, `acceptor.ts~`. */
-const addedEnding = /(?:\.(?:txt|download|bak|backup|orig|old)|[~.\s])+$/i;
+const addedSuffix = /(?:\.(?:txt|download|bak|backup|orig|old)|[~.\s])+$/i;
 const program = /\.[mc]?[jt]sx?$/i;
 
-const withoutAddedEnding = (name: string): string => name.replace(addedEnding, "");
+const withoutAddedSuffix = (name: string): string => name.replace(addedSuffix, "");
 
 /** Whether it is a program, and not a test or a declaration file of the exercise. */
 export function isSource(path: string): boolean {
-  const name = withoutAddedEnding(basename(path));
+  const name = withoutAddedSuffix(basename(path));
   return program.test(name) && !/\.(d|test|spec|config)\.[mc]?[jt]sx?$/i.test(name);
 }
 
 /** A file name without its extension, if that is one of a program, an archive or a notebook. */
-export function withoutEnding(name: string): string {
-  if (isSource(name)) return withoutAddedEnding(name).replace(program, "");
-  return name.replace(archiveEnding, "").replace(notebookEnding, "");
+export function withoutExtension(name: string): string {
+  if (isSource(name)) return withoutAddedSuffix(name).replace(program, "");
+  return name.replace(archiveExtension, "").replace(notebookExtension, "");
 }
 
 /** Whether a single file can be a submission. */
@@ -60,7 +60,7 @@ const copyOf = /(?<![^ _-])(?:copy of|kopie von|kopie van|copie de|copia de|cóp
 /** The words that file managers and people add to a copy. */
 const word = "copy|kopie|kopia|copie|copia|cópia|kopi|final|fixed|new|latest|version|ver|v|attempt|try|[a-e]";
 const separator = "[ _.\\u2013\\u2014-]";
-const ending = `(?:${separator}*\\(?\\d+(?!\\d)\\)?|${separator}+\\(?(?:${word})\\)?(?![\\p{L}\\p{M}]))*`;
+const copySuffix = `(?:${separator}*\\(?\\d+(?!\\d)\\)?|${separator}+\\(?(?:${word})\\)?(?![\\p{L}\\p{M}]))*`;
 
 /**
  * A regex alternation of all exercise names, longest first, so that `asha_durable-acceptor.ts` does not match
@@ -78,7 +78,7 @@ let known = { slugs: "", pattern: /$^/u };
 function namePattern(): RegExp {
   const slugs = anyExercise();
   if (slugs !== known.slugs)
-    known = { slugs, pattern: new RegExp(`^(.*?${separator})??(${slugs})(${ending})$`, "iu") };
+    known = { slugs, pattern: new RegExp(`^(.*?${separator})??(${slugs})(${copySuffix})$`, "iu") };
   return known.pattern;
 }
 
@@ -87,15 +87,15 @@ export function solutionNameOf(path: string): SolutionName | null {
   const name = basename(path);
   // NFKC turns full-width letters into ordinary ones.
   const plain = name.normalize("NFKC");
-  const bare = withoutAddedEnding(plain);
+  const bare = withoutAddedSuffix(plain);
   const isProgram = program.test(bare);
   const isNamed = namePattern().exec(bare.replace(program, "").replace(copyOf, ""));
   if (isNamed === null) return null;
   const [, before = "", written = "", after = ""] = isNamed;
   const exercise = written.toLowerCase();
   if (name === `${exercise}.ts`) return { exercise, before: "", copy: 0, series: "", distance: 0 };
-  const hasNoEnding = !isProgram && bare === plain;
-  if (hasNoEnding && before !== "") return null;
+  const hasNoExtension = !isProgram && bare === plain;
+  if (hasNoExtension && before !== "") return null;
   const isOtherLanguage = isProgram && !/\.[mc]?tsx?$/i.test(bare);
   return {
     exercise,
@@ -105,11 +105,11 @@ export function solutionNameOf(path: string): SolutionName | null {
   };
 }
 
-const documentEnding = /\.(?:docx?|rtf|odt|pages|pdf|png|jpe?g|heic|txt|eml|msg)$/i;
+const documentExtension = /\.(?:docx?|rtf|odt|pages|pdf|png|jpe?g|heic|txt|eml|msg)$/i;
 
 /** Parses the name of a document that a student sent instead of a program, such as `Asha Rao acceptor.docx`. */
 export const documentNameOf = (path: string): SolutionName | null =>
-  documentEnding.test(path) ? solutionNameOf(path.replace(documentEnding, ".ts")) : null;
+  documentExtension.test(path) ? solutionNameOf(path.replace(documentExtension, ".ts")) : null;
 
 /** The number or letter in the text after the name of the exercise, and the rest of that text. */
 function copyIn(after: string): Pick<SolutionName, "copy" | "series"> {
@@ -124,7 +124,7 @@ function copyIn(after: string): Pick<SolutionName, "copy" | "series"> {
 /** The text after the name of an exercise, where Google Forms puts the student's: `acceptor - Asha Rao.ts`. */
 export function nameAfterExercise(file: string): string | null {
   const pattern = new RegExp(`^(?:${anyExercise()})(?: ?\\(\\d+\\))?(?: - |[_ ])(.+)$`, "iu");
-  return pattern.exec(withoutEnding(file))?.[1] ?? null;
+  return pattern.exec(withoutExtension(file))?.[1] ?? null;
 }
 
 /**
@@ -229,7 +229,7 @@ function fromPlatform(name: string): Owner | null {
     return { student, person, attempt: at, isFromPlatform: true, ...(at !== "" && { handedIn: { at } }) };
   }
   const inBlackboard = blackboard.exec(name)?.groups;
-  const withTime = inBlackboard ?? timedName.exec(withoutEnding(name))?.groups;
+  const withTime = inBlackboard ?? timedName.exec(withoutExtension(name))?.groups;
   if (!withTime) return null;
   return {
     student: withTime["student"]!,
@@ -249,7 +249,7 @@ function fromPerson(name: string, path: string): Owner {
     const isFromPlatform = /_\d+$/.test(solution.before);
     return { student, attempt: numbered(name), isFromPlatform, exercise: solution.exercise };
   }
-  const bare = (isSubmissionFile(name) ? nameAfterExercise(name) : null) ?? withoutEnding(name);
+  const bare = (isSubmissionFile(name) ? nameAfterExercise(name) : null) ?? withoutExtension(name);
   const { student, attempt } = numberedName.exec(bare)?.groups ?? {};
   return student === undefined
     ? { student: bare, attempt: "", isFromPlatform: false }

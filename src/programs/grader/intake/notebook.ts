@@ -7,8 +7,8 @@ import type { NotebookProgram } from "../prepare/notebook-program.ts";
 import { Preparer } from "../prepare/preparer.ts";
 import { tooDeep } from "../prepare/read.ts";
 import { declares } from "../prepare/source-text.ts";
-import { mostNotebookBytes } from "./contents.ts";
-import { IntakeProblem, mostBytes, textOf, type Entry, type Text } from "./entry.ts";
+import { maxNotebookBytes } from "./contents.ts";
+import { IntakeProblem, maxSourceBytes, textOf, type Entry, type Text } from "./entry.ts";
 import { isNotebook } from "./naming.ts";
 import { attemptIn, foldersOf, studentFileFilter } from "./pick.ts";
 
@@ -32,14 +32,16 @@ export async function solutionInNotebooks(
   const notebooks = entries
     .filter(({ path, kind }) => kind === "file" && isNotebook(path) && isTheirs(path))
     .sort((a, b) => (attemptOf(a) > attemptOf(b) ? -1 : Number(attemptOf(a) < attemptOf(b))));
-  for (const [nth, entry] of notebooks.entries()) {
+  for (const [index, entry] of notebooks.entries()) {
     const found = await solutionIn(slug, entry, wanted);
     if (found === null) continue;
     const { text, lines, file } = found;
     const choices = [...found.choices];
-    for (const other of notebooks.slice(nth + 1).filter((one) => attemptOf(one) === attemptOf(entry))) {
-      const its = await solutionIn(slug, other, wanted).catch(asUnreadable);
-      if (its !== null && its.text !== text)
+    for (const other of notebooks
+      .slice(index + 1)
+      .filter((notebook) => attemptOf(notebook) === attemptOf(entry))) {
+      const alternative = await solutionIn(slug, other, wanted).catch(asUnreadable);
+      if (alternative !== null && alternative.text !== text)
         choices.push(`${other.path} was also submitted but was not graded.`);
     }
     const untagged = `${entry.path} has no tag ${tagOf(slug)}; cells that declare the solution were read.`;
@@ -56,14 +58,14 @@ function asUnreadable(error: unknown): { readonly text: null } {
 }
 
 /** Its process starts with the first notebook and exits together with this process. */
-const preparer = new Preparer(mostBytes);
+const preparer = new Preparer(maxSourceBytes);
 
 async function solutionIn(
   slug: string,
   entry: Entry,
   wanted: "tagged" | "untagged",
 ): Promise<(NotebookProgram & Text) | null> {
-  const { text, file } = await textOf(entry, mostNotebookBytes);
+  const { text, file } = await textOf(entry, maxNotebookBytes);
   const { code, isLesson } = parseNotebook(text, entry.path);
   const isTagged = code.some(({ slugs }) => slugs.includes(slug));
   const { port } = await loadExercise(slug);
@@ -140,13 +142,13 @@ function parseNotebook(
     cells,
     metadata: { paxoslab },
   } = parsed.output;
-  const code = cells.flatMap(({ cell_type, source, execution_count: count, metadata }, nth) => {
+  const code = cells.flatMap(({ cell_type, source, execution_count: count, metadata }, index) => {
     if (cell_type !== "code") return [];
     const tags = metadata?.tags?.map((tag) => tag.trim().toLowerCase()) ?? [];
     const slugs = catalogue
       .map(({ slug }) => slug)
       .filter((slug) => slug === metadata?.nbgrader?.grade_id || tags.includes(tagOf(slug)));
-    return { number: nth + 1, source: [source].flat().join(""), count, slugs };
+    return { number: index + 1, source: [source].flat().join(""), count, slugs };
   });
   return { code, isLesson: paxoslab !== undefined && cells.some(({ metadata }) => metadata?.nbgrader) };
 }

@@ -93,9 +93,9 @@ function newestFirst(ranked: readonly Ranked[]): readonly Ranked[] {
   const [best] = ranked;
   if (best === undefined || best.rank.distance > 0) return ranked;
   const newest = ranked
-    .filter((one) => isVersionOf(one, best))
-    .reduce((last, one) => (one.rank.copy > last.rank.copy ? one : last), best);
-  return [newest, ...ranked.filter((one) => one !== newest)];
+    .filter((candidate) => isVersionOf(candidate, best))
+    .reduce((last, candidate) => (candidate.rank.copy > last.rank.copy ? candidate : last), best);
+  return [newest, ...ranked.filter((candidate) => candidate !== newest)];
 }
 
 const isVersionOf = ({ entry, rank }: Ranked, best: Ranked): boolean =>
@@ -110,8 +110,8 @@ async function otherVersion(text: string, best: Ranked, others: readonly Ranked[
     // The folder may also contain a partner's file, such as `Bela acceptor.ts`.
     const isNamed = solutionNameOf(entry.path)?.before !== "";
     if (dirname(entry.path) !== dirname(best.entry.path) || (rank.distance > 1 && !isNamed)) continue;
-    const its = await textOf(entry).catch(() => null);
-    if (its === null || its.text === text) continue;
+    const otherText = await textOf(entry).catch(() => null);
+    if (otherText === null || otherText.text === text) continue;
     const isOlder = isVersionOf(other, best) && rank.copy < best.rank.copy;
     return isOlder
       ? `${entry.path} was not read: it is an older version.`
@@ -158,7 +158,8 @@ const numberedFolder = /^(?:version|attempt|submission|try|v)[ _-]*(\d+)$|^(\d{4
  * students.
  */
 export function attemptIn(folders: readonly string[]): string {
-  const [, number, date] = folders.map((name) => numberedFolder.exec(name)).find((one) => one !== null) ?? [];
+  const [, number, date] =
+    folders.map((name) => numberedFolder.exec(name)).find((match) => match !== null) ?? [];
   return date ?? number?.padStart(12, "0") ?? "";
 }
 
@@ -174,7 +175,7 @@ const isEqual = (a: Rank, b: Rank): boolean =>
   compare({ ...a, copy: 0 }, { ...b, copy: 0 }) === 0 && (a.copy === b.copy || a.series !== b.series);
 
 /** The maximum number of programs whose contents are examined. */
-const mostRead = 20;
+const maxProgramsRead = 20;
 
 /**
  * Finds a solution with an unrelated name: the only program if only one exercise is graded, or else the only
@@ -195,7 +196,7 @@ export async function pickByContent(
       solutionNameOf(path) === null,
   );
   const [only] = programs;
-  if (only === undefined || programs.length > mostRead) return null;
+  if (only === undefined || programs.length > maxProgramsRead) return null;
   if (programs.length === 1 && slugs.length === 1) return withGuessNote(slug, only, await textOf(only));
   const { port } = await loadExercise(slug);
   const fitting: Text[] = [];

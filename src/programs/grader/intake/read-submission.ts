@@ -1,7 +1,14 @@
 import { basename } from "node:path";
 import { loadExercise } from "../../../course/judge/index.ts";
 import { contentsOf, archiveProblemIn, type Part } from "./contents.ts";
-import { IntakeProblem, mostBytes, textOf, kindByEnding, type Entry, type Text } from "./entry.ts";
+import {
+  IntakeProblem,
+  maxSourceBytes,
+  textOf,
+  describeByExtension,
+  type Entry,
+  type Text,
+} from "./entry.ts";
 import type { SubmissionTime } from "../class/schema.ts";
 import { isNotebook, isWebPage, solutionNameOf } from "./naming.ts";
 import { declares } from "../prepare/source-text.ts";
@@ -44,20 +51,23 @@ export async function lastAttempts(
   for (const part of parts.toReversed()) {
     const when = part.handedIn;
     const { handedIn, instead } = await readPart(part, slugs);
-    const attempts = handedIn.map((its) => ({ handedIn: its, ...(when !== undefined && { when }) }));
+    const attempts = handedIn.map((solution) => ({
+      handedIn: solution,
+      ...(when !== undefined && { when }),
+    }));
     read.push({ attempts, instead });
   }
-  const last = slugs.map((exercise, place): Attempt => {
-    const attempts = read.map((its) => its.attempts[place]!);
-    const its = attempts.find(({ handedIn }) => handedIn.kind !== "nothing");
-    if (its === undefined) return { handedIn: { kind: "nothing", exercise } };
-    const solutions = attempts.filter((one) => one === its || one.handedIn.kind === "text");
+  const last = slugs.map((exercise, index): Attempt => {
+    const attempts = read.map((part) => part.attempts[index]!);
+    const latest = attempts.find(({ handedIn }) => handedIn.kind !== "nothing");
+    if (latest === undefined) return { handedIn: { kind: "nothing", exercise } };
+    const solutions = attempts.filter((attempt) => attempt === latest || attempt.handedIn.kind === "text");
     const [, ...others] = Map.groupBy(solutions, ({ when }) => JSON.stringify(when)).values();
-    return others.length === 0 ? its : { ...its, earlier: others.map(([one]) => one!) };
+    return others.length === 0 ? latest : { ...latest, earlier: others.map(([first]) => first!) };
   });
-  const sentence = read.map(({ instead }) => instead).find((one) => one !== null);
-  if (sentence === undefined || last.some(({ handedIn }) => handedIn.kind !== "nothing")) return last;
-  return slugs.map((exercise) => ({ handedIn: { kind: "problem", exercise, sentence } }));
+  const message = read.map(({ instead }) => instead).find((note) => note !== null);
+  if (message === undefined || last.some(({ handedIn }) => handedIn.kind !== "nothing")) return last;
+  return slugs.map((exercise) => ({ handedIn: { kind: "problem", exercise, sentence: message } }));
 }
 
 interface ReadPart {
@@ -68,8 +78,8 @@ interface ReadPart {
 
 async function readPart(part: Part, slugs: readonly string[]): Promise<ReadPart> {
   const name = basename(part.within ?? part.path);
-  const everywhere = (sentence: string): ReadPart => ({
-    handedIn: slugs.map((exercise) => ({ kind: "problem", exercise, sentence })),
+  const everywhere = (message: string): ReadPart => ({
+    handedIn: slugs.map((exercise) => ({ kind: "problem", exercise, sentence: message })),
     instead: null,
   });
   try {
@@ -113,8 +123,12 @@ async function handedInFor(
 }
 
 function handedInAs(exercise: string, { text, ...found }: Text): HandedIn {
-  if (text.length > mostBytes) {
-    return { kind: "problem", exercise, sentence: `The solution is larger than ${mostBytes / 1024} KB.` };
+  if (text.length > maxSourceBytes) {
+    return {
+      kind: "problem",
+      exercise,
+      sentence: `The solution is larger than ${maxSourceBytes / 1024} KB.`,
+    };
   }
   return { kind: "text", exercise, text, ...found };
 }
@@ -155,7 +169,7 @@ const isBoilerplate = (path: string): boolean =>
     path,
   );
 
-const mostNamed = 3;
+const maxFilesListed = 3;
 
 /**
  * What a submission without a solution contains, as a sentence for the instructor; null if it is as good as
@@ -173,9 +187,9 @@ function otherFilesNote(slugs: readonly string[], entries: readonly Entry[]): st
   }
   const wanted = slugs.length === 1 ? `no ${slugs[0]!}.ts` : "no solution";
   if (paths.length > 1) {
-    const more = paths.length > mostNamed ? `, and ${paths.length - mostNamed} more` : "";
-    return `There is ${wanted}, but there are other files: ${paths.slice(0, mostNamed).join(", ")}${more}.`;
+    const more = paths.length > maxFilesListed ? `, and ${paths.length - maxFilesListed} more` : "";
+    return `There is ${wanted}, but there are other files: ${paths.slice(0, maxFilesListed).join(", ")}${more}.`;
   }
-  const kind = kindByEnding(first);
+  const kind = describeByExtension(first);
   return `There is ${wanted}, only ${first}${kind === null ? "" : `, which is ${kind}`}. Submit the program itself.`;
 }

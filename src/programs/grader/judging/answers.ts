@@ -36,12 +36,12 @@ const encoder = new TextEncoder();
  * Parses a reply without trusting it, since the submission may have written it.
  *
  * @param text expected to be JSON.
- * @param most its largest size in bytes.
+ * @param maxBytes its largest size in bytes.
  * @throws Misbehaviour if it is not an answer.
  */
-export function parseAnswer(text: string, call: string, most: number): Json {
-  if (encoder.encode(text).length > most)
-    throw new Misbehaviour("breaks the protocol", `${call} answers with more than ${most} bytes.`);
+export function parseAnswer(text: string, call: string, maxBytes: number): Json {
+  if (encoder.encode(text).length > maxBytes)
+    throw new Misbehaviour("breaks the protocol", `${call} answers with more than ${maxBytes} bytes.`);
   const parsed = v.safeParse(replySchema, text);
   if (!parsed.success)
     throw new Misbehaviour("breaks the protocol", `The reply to ${call} is not an answer.`);
@@ -62,10 +62,10 @@ export function parseAnswer(text: string, call: string, most: number): Json {
  * limit, it gives the same result on every machine.
  */
 export function withQuestionLimit(subject: Subject, { questions }: Limits): Subject {
-  let asked = 0;
+  let count = 0;
   return {
     ask(question) {
-      if (++asked > questions) {
+      if (++count > questions) {
         throw new Misbehaviour(
           "takes too long",
           `The solution is still reaching new states after ${questions} distinct calls, so it may have infinitely many.`,
@@ -75,23 +75,23 @@ export function withQuestionLimit(subject: Subject, { questions }: Limits): Subj
     },
     restart() {
       // After a restart the judge repeats earlier questions, which must not count twice.
-      asked = 0;
+      count = 0;
       subject.restart?.();
     },
   };
 }
 
 /** @param time in milliseconds. */
-export function tooSlow(what: string, time: number): Misbehaviour {
+export function tooSlow(call: string, time: number): Misbehaviour {
   return new Misbehaviour(
     "takes too long",
-    `${what} never ends, or takes far too long: no answer within ${time / 1_000} seconds of processor time. Is there an endless loop?`,
+    `${call} never ends, or takes far too long: no answer within ${time / 1_000} seconds of processor time. Is there an endless loop?`,
   );
 }
 
-export function tooMuchMemory(what: string, { heap }: Limits): Misbehaviour {
-  const sentence = `${what} needs more memory than the allowed ${heap} MB; a correct solution needs very little.`;
-  return new Misbehaviour("is gone", sentence);
+export function tooMuchMemory(call: string, { heap }: Limits): Misbehaviour {
+  const message = `${call} needs more memory than the allowed ${heap} MB; a correct solution needs very little.`;
+  return new Misbehaviour("is gone", message);
 }
 
 /** There is no verdict, through no fault of the submission. */

@@ -1,4 +1,4 @@
-import { endingKinds, type Ending } from "../linux/child.ts";
+import { exitKinds, type ExitReason } from "../linux/child.ts";
 
 /** Shared memory through which the main thread and a judging thread communicate while the latter is blocked. */
 export class Mailbox {
@@ -30,14 +30,14 @@ export class Mailbox {
     Atomics.add(this.#cells, cell.count, 1);
   }
 
-  rest(): void {
+  endWait(): void {
     Atomics.store(this.#cells, cell.waitingFor, waiting.nothing);
   }
 
   /** Blocks until the main thread reports why the child has ended. */
-  awaitEnding(): Ending {
+  awaitExit(): ExitReason {
     Atomics.wait(this.#cells, cell.ending, 0);
-    const kind = endingKinds[Atomics.load(this.#cells, cell.ending) - 1]!;
+    const kind = exitKinds[Atomics.load(this.#cells, cell.ending) - 1]!;
     return { kind, detail: Atomics.load(this.#cells, cell.detail) };
   }
 
@@ -62,9 +62,9 @@ export class Mailbox {
     Atomics.notify(this.#cells, cell.supply);
   }
 
-  tell(ending: Ending): void {
+  reportExit(ending: ExitReason): void {
     Atomics.store(this.#cells, cell.detail, ending.detail ?? 0);
-    Atomics.store(this.#cells, cell.ending, endingKinds.indexOf(ending.kind) + 1);
+    Atomics.store(this.#cells, cell.ending, exitKinds.indexOf(ending.kind) + 1);
     Atomics.notify(this.#cells, cell.ending);
   }
 }

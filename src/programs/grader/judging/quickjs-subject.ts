@@ -44,7 +44,7 @@ export function quickJsSubject(
     old?.dispose();
   };
 
-  const answered = (what: string, say: (realm: Realm, time: number) => string): Json => {
+  const answered = (call: string, say: (realm: Realm, time: number) => string): Json => {
     const time = timesForAnswer(limits, unanswered).call;
     realm ??= newRealm(interpreter, limits);
     let text: string;
@@ -54,11 +54,11 @@ export function quickJsSubject(
       forget();
       if (isInterrupted(error)) {
         unanswered++;
-        throw tooSlow(what, time);
+        throw tooSlow(call, time);
       }
-      throw interpreterError(error, what, limits);
+      throw interpreterError(error, call, limits);
     }
-    return parseAnswer(text, what, limits.answer);
+    return parseAnswer(text, call, limits.answer);
   };
 
   return {
@@ -117,9 +117,9 @@ function newRealm(interpreter: QuickJSWASMModule, { heap }: Limits): Realm {
 
 function method(context: QuickJSContext, object: QuickJSHandle, name: string, text?: string): string {
   const given = text === undefined ? [] : [context.newString(text)];
-  const called = context.callMethod(object, name, given);
+  const result = context.callMethod(object, name, given);
   for (const handle of given) handle.dispose();
-  const answer = context.unwrapResult(called);
+  const answer = context.unwrapResult(result);
   const answered = context.getString(answer);
   answer.dispose();
   return answered;
@@ -129,7 +129,7 @@ const messageOf = (error: unknown): string => (error instanceof Error ? error.me
 const isInterrupted = (error: unknown): boolean => messageOf(error).includes("interrupted");
 
 /** Explains errors of the interpreter; those of the submission are caught inside it. */
-function interpreterError(error: unknown, what: string, limits: Limits): Error {
-  if (messageOf(error).includes("memory")) return tooMuchMemory(what, limits);
-  return new Misbehaviour("is gone", `${what} crashes its interpreter.`, { cause: error });
+function interpreterError(error: unknown, call: string, limits: Limits): Error {
+  if (messageOf(error).includes("memory")) return tooMuchMemory(call, limits);
+  return new Misbehaviour("is gone", `${call} crashes its interpreter.`, { cause: error });
 }

@@ -56,9 +56,9 @@ export class JudgingThread {
   #judging = Promise.withResolvers<JudgingResult>();
   #isAlive = true;
   /** The number of calls of the current submission that have timed out. */
-  #unanswered = 0;
+  #timeouts = 0;
   /** The thread's folder in /proc; null if this is not Linux. */
-  #place: string | null = null;
+  #procPath: string | null = null;
 
   constructor(settings: ThreadSettings) {
     this.#settings = settings;
@@ -88,10 +88,10 @@ export class JudgingThread {
   }
 
   /** Judges one submission at a time. Its process has ended when the promise resolves. */
-  async judge(order: JudgeRequest): Promise<JudgingResult> {
+  async judge(request: JudgeRequest): Promise<JudgingResult> {
     const { limits, pool } = this.#settings;
     this.#judging = Promise.withResolvers();
-    this.#unanswered = 0;
+    this.#timeouts = 0;
     // The start of the thread does not count towards the time limit.
     await this.#ready.promise;
     const overrun = (limit: TimeLimit) => (): void => this.#judging.resolve({ kind: "overrun", limit });
@@ -99,7 +99,7 @@ export class JudgingThread {
     const watchJudge = setInterval(this.#newJudgeWatch(overrun("whole")), judgeCheckIntervalMs);
     const watch =
       pool === null ? undefined : setInterval(this.#newWatch(pool, overrun("answering")), checkIntervalMs);
-    this.#worker.postMessage(order);
+    this.#worker.postMessage(request);
     const judging = await this.#judging.promise;
     clearTimeout(whole);
     clearInterval(watchJudge);
@@ -123,14 +123,14 @@ export class JudgingThread {
   #onMessage(report: ThreadMessage): void {
     switch (report.kind) {
       case "ready":
-        this.#place = report.place;
+        this.#procPath = report.procPath;
         this.#ready.resolve();
         return;
       case "child wanted":
         void this.#giveChild();
         return;
       case "verdict":
-        this.#judging.resolve({ ...report, wasStopped: report.wasStopped || this.#unanswered > 0 });
+        this.#judging.resolve({ ...report, wasStopped: report.wasStopped || this.#timeouts > 0 });
         return;
       case "no verdict":
         this.#judging.resolve(report);
@@ -142,7 +142,7 @@ export class JudgingThread {
     const { pool } = this.#settings;
     try {
       const child = await pool!.next();
-      void this.#tellEndOf(child);
+      void this.#reportExit(child);
       this.#mailbox.give(child);
     } catch (error) {
       this.#judging.resolve({ kind: "no verdict", error: `The sandbox does not start: ${String(error)}` });
@@ -150,11 +150,11 @@ export class JudgingThread {
     }
   }
 
-  async #tellEndOf(child: Child): Promise<void> {
-    const ending = await child.ended;
+  async #reportExit(child: Child): Promise<void> {
+    const exit = await child.ended;
     if (this.#settings.pool?.current !== child) return;
-    if (ending.kind === "too slow") this.#unanswered++;
-    this.#mailbox.tell(ending);
+    if (exit.kind === "too slow") this.#timeouts++;
+    this.#mailbox.reportExit(exit);
   }
 
   /**
@@ -164,7 +164,7 @@ export class JudgingThread {
   #newJudgeWatch(overrun: () => void): () => void {
     const { limits } = this.#settings;
     const used = (): number =>
-      (this.#place === null ? null : processorTime(this.#place)) ?? performance.now();
+      (this.#procPath === null ? null : processorTime(this.#procPath)) ?? performance.now();
     const before = used();
     return () => {
       if (used() - before > limits.whole) overrun();
@@ -200,7 +200,7 @@ export class JudgingThread {
         usedLast = used;
         awake = now;
       }
-      const times = timesForAnswer(limits, this.#unanswered);
+      const times = timesForAnswer(limits, this.#timeouts);
       const isOver =
         waiting.what === "start"
           ? now - began > startTimeoutMs
@@ -235,7 +235,7 @@ export interface JudgeRequest {
 /** A message from the thread. */
 export type ThreadMessage =
   /** With its folder in /proc; null if this is not Linux. */
-  | { readonly kind: "ready"; readonly place: string | null }
+  | { readonly kind: "ready"; readonly procPath: string | null }
   /** The thread waits for a new child process. */
   | { readonly kind: "child wanted" }
   | Exclude<JudgingResult, { readonly kind: "overrun" }>;

@@ -20,15 +20,15 @@ import { withQuestionLimit, parseAnswer, tooMuchMemory, SandboxError } from "./a
 import { Mailbox, type Descriptors } from "./mailbox.ts";
 import { quickJs, quickJsSubject } from "./quickjs-subject.ts";
 import type { ThreadSetup, JudgeRequest, ThreadMessage } from "./thread.ts";
-import { reasonOf } from "./endings.ts";
+import { explainExit } from "./exit-reasons.ts";
 
 const { isolation, limits, mailbox: sharedMemory } = workerData as ThreadSetup;
 const mailbox = new Mailbox(sharedMemory);
-const report = (said: ThreadMessage): void => parentPort?.postMessage(said);
+const report = (message: ThreadMessage): void => parentPort?.postMessage(message);
 const wantChild = (): void => report({ kind: "child wanted" });
 
 /** This thread's folder in /proc, from which the main thread reads its CPU time. */
-function placeInProc(): string | null {
+function threadProcPath(): string | null {
   try {
     return readlinkSync("/proc/thread-self");
   } catch {
@@ -57,13 +57,13 @@ async function verdictOn({ slug, packed, seed, sandboxCode, outside }: JudgeRequ
   }
 }
 
-parentPort?.on("message", (order: JudgeRequest) => {
-  void verdictOn(order).then(report, (error: unknown) => {
+parentPort?.on("message", (request: JudgeRequest) => {
+  void verdictOn(request).then(report, (error: unknown) => {
     const text = error instanceof Error ? (error.stack ?? error.message) : String(error);
     report({ kind: "no verdict", error: text });
   });
 });
-report({ kind: "ready", place: placeInProc() });
+report({ kind: "ready", procPath: threadProcPath() });
 
 /**
  * A submission in its own process, connected by two pipes. Asks one question at a time. A process that ends, hangs or
@@ -77,35 +77,35 @@ function pipedSubject(sandboxCode: SandboxCode): Subject {
   let unanswered = 0;
   const chunk = Buffer.alloc(limits.answer + 64);
 
-  const breach = (sentence: string): never => {
+  const breach = (message: string): never => {
     child = null;
-    throw new Misbehaviour("breaks the protocol", sentence);
+    throw new Misbehaviour("breaks the protocol", message);
   };
 
-  const endOf = (what: string): never => {
+  const endOf = (call: string): never => {
     child = null;
-    const ending = mailbox.awaitEnding();
-    throw reasonOf(ending, what, limits, ending.kind === "too slow" ? unanswered++ : 0);
+    const exit = mailbox.awaitExit();
+    throw explainExit(exit, call, limits, exit.kind === "too slow" ? unanswered++ : 0);
   };
 
-  const lineFrom = (from: Descriptors, what: string): string | null =>
-    readLine(from, chunk, () => breach(`${what} answers with more than ${limits.answer} bytes.`));
+  const lineFrom = (from: Descriptors, call: string): string | null =>
+    readLine(from, chunk, () => breach(`${call} answers with more than ${limits.answer} bytes.`));
 
   /** @throws Misbehaviour if the reply does not have the token of this question. */
-  const exchange = (whom: Descriptors, text: string, what: string): Json => {
+  const exchange = (pipes: Descriptors, text: string, call: string): Json => {
     const token = randomBytes(12).toString("hex");
     mailbox.wait("answer");
     try {
-      if (!send(whom, `${token} ${text}\n`)) return endOf(what);
-      const line = lineFrom(whom, what) ?? endOf(what);
-      if (!line.startsWith(`${token} `)) breach(`${what} got a reply that belongs to a different call.`);
-      return parseAnswer(line.slice(token.length + 1), what, limits.answer);
+      if (!send(pipes, `${token} ${text}\n`)) return endOf(call);
+      const line = lineFrom(pipes, call) ?? endOf(call);
+      if (!line.startsWith(`${token} `)) breach(`${call} got a reply that belongs to a different call.`);
+      return parseAnswer(line.slice(token.length + 1), call, limits.answer);
     } catch (error) {
       if (!isRefusedBuffer(error)) throw error;
       child = null;
-      throw tooMuchMemory(what, limits);
+      throw tooMuchMemory(call, limits);
     } finally {
-      mailbox.rest();
+      mailbox.endWait();
     }
   };
 
@@ -115,7 +115,7 @@ function pipedSubject(sandboxCode: SandboxCode): Subject {
     if (fresh === null) throw new SandboxError("The sandbox does not start.");
     mailbox.wait("start");
     const greeting = lineFrom(fresh, file);
-    mailbox.rest();
+    mailbox.endWait();
     if (greeting !== "ready") throw new SandboxError("The sandbox exits immediately after starting.");
     child = fresh;
     exchange(fresh, JSON.stringify(sandboxCode), file);

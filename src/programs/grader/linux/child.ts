@@ -5,7 +5,7 @@ import { constants } from "node:os";
 export interface ChildControl {
   /** The id of the outermost process; undefined if it did not start. */
   readonly process: number | undefined;
-  readonly ended: Promise<{ readonly ending: Ending; readonly stderr: string }>;
+  readonly ended: Promise<{ readonly ending: ExitReason; readonly stderr: string }>;
   readonly end: (how: "stop" | "dismiss") => void;
 }
 
@@ -24,7 +24,7 @@ export class Child {
     this.#control = control;
   }
 
-  get ended(): Promise<Ending> {
+  get ended(): Promise<ExitReason> {
     return this.#control.ended.then(({ ending }) => ending);
   }
 
@@ -57,7 +57,7 @@ export class Child {
   }
 }
 
-export const endingKinds = [
+export const exitKinds = [
   "too slow",
   "too much memory",
   "no processor time",
@@ -70,8 +70,8 @@ export const endingKinds = [
 ] as const;
 
 /** Why the child process has ended. */
-export interface Ending {
-  readonly kind: (typeof endingKinds)[number];
+export interface ExitReason {
+  readonly kind: (typeof exitKinds)[number];
   /** The exit code, the number of the signal, or the seconds of processor time that it has used up. */
   readonly detail?: number;
 }
@@ -86,7 +86,7 @@ const { SIGABRT, SIGTRAP, SIGILL, SIGSEGV, SIGKILL } = constants.signals;
 const fullMemory: readonly number[] = [SIGABRT, SIGTRAP, SIGILL, SIGSEGV, SIGKILL];
 const interrupts: readonly NodeJS.Signals[] = ["SIGINT", "SIGTERM", "SIGHUP", "SIGQUIT"];
 
-export function endingOf(code: number | null, signal: NodeJS.Signals | null): Ending {
+export function exitReasonOf(code: number | null, signal: NodeJS.Signals | null): ExitReason {
   // The submission cannot send signals to the outer process, so these come from outside.
   if (signal !== null && interrupts.includes(signal)) return { kind: "interrupted" };
   const number = signal === null ? Math.max(0, (code ?? 0) - signalled) : constants.signals[signal];
@@ -101,11 +101,11 @@ const ticks = 100;
 /**
  * The processor time of a process or thread in milliseconds; null if it has ended, or if this is not Linux.
  *
- * @param place its folder in /proc, such as `1234` or `1234/task/1240`.
+ * @param procPath its folder in /proc, such as `1234` or `1234/task/1240`.
  */
-export function processorTime(place: string | number): number | null {
+export function processorTime(procPath: string | number): number | null {
   try {
-    const stat = readFileSync(`/proc/${place}/stat`, "utf8");
+    const stat = readFileSync(`/proc/${procPath}/stat`, "utf8");
     // The fields after the name, which may contain spaces; proc_pid_stat(5) gives the positions of utime and stime.
     const fields = stat.slice(stat.lastIndexOf(")") + 2).split(" ");
     return ((Number(fields[11]) + Number(fields[12])) * 1_000) / ticks;

@@ -191,7 +191,7 @@ function assemble(program: readonly Instruction[]): Buffer {
   const bytes = Buffer.alloc(program.length * 8);
   program.forEach(({ code, value, yes, no }, at) => {
     const jump = (label: string | undefined): number =>
-      label === undefined ? 0 : program.findIndex((one) => one.label === label) - at - 1;
+      label === undefined ? 0 : program.findIndex((instruction) => instruction.label === label) - at - 1;
     bytes.writeUInt16LE(code, at * 8);
     bytes.writeUInt8(jump(yes), at * 8 + 2);
     bytes.writeUInt8(jump(no), at * 8 + 3);

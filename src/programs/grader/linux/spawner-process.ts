@@ -1,6 +1,6 @@
 import { spawn, type ChildProcess } from "node:child_process";
 import { closeSync, constants, openSync, readFileSync, rmSync } from "node:fs";
-import { endingOf, type Ending, childrenOf, processorTime } from "./child.ts";
+import { exitReasonOf, type ExitReason, childrenOf, processorTime } from "./child.ts";
 import type { Command } from "./command.ts";
 
 /**
@@ -8,18 +8,18 @@ import type { Command } from "./command.ts";
  * hundreds of megabytes but only 2 ms for this small process.
  */
 
-export type SpawnerOrder = { readonly id: number } & (
+export type SpawnerRequest = { readonly id: number } & (
   | { readonly kind: "start"; readonly start: SandboxStart }
   | { readonly kind: "stop" | "dismiss" }
 );
 
 export type SpawnerReport = { readonly id: number } & (
   | { readonly kind: "started"; readonly process?: number }
-  | { readonly kind: "ended"; readonly ending: Ending; readonly stderr: string }
+  | { readonly kind: "ended"; readonly ending: ExitReason; readonly stderr: string }
 );
 
 const running = new Map<number, SandboxProcess>();
-const report = (said: SpawnerReport): void => void process.send?.(said);
+const report = (message: SpawnerReport): void => void process.send?.(message);
 
 async function run(id: number, start: SandboxStart): Promise<void> {
   const sandbox = new SandboxProcess(start);
@@ -30,16 +30,16 @@ async function run(id: number, start: SandboxStart): Promise<void> {
   report({ id, kind: "ended", ending, stderr: sandbox.stderr });
 }
 
-process.on("message", (order: SpawnerOrder) => {
-  switch (order.kind) {
+process.on("message", (request: SpawnerRequest) => {
+  switch (request.kind) {
     case "start":
-      void run(order.id, order.start);
+      void run(request.id, request.start);
       return;
     case "stop":
-      running.get(order.id)?.stop();
+      running.get(request.id)?.stop();
       return;
     case "dismiss":
-      running.get(order.id)?.dismiss();
+      running.get(request.id)?.dismiss();
       return;
   }
 });
@@ -55,12 +55,12 @@ process.on("disconnect", () => {
 /**
  * Node's baseline memory in megabytes, and the share of the heap above which a timeout is attributed to lack of memory.
  */
-const atRest = 12;
+const baselineMegabytes = 12;
 const nearlyFull = 0.5;
 /** The interval between two checks of the processor time, in milliseconds. */
 const checkIntervalMs = 500;
 /** The number of characters of standard error that are kept. */
-const longestStderr = 2_000;
+const maxStderrLength = 2_000;
 
 interface SandboxStart {
   readonly command: Command;
@@ -77,10 +77,10 @@ interface SandboxStart {
 
 /** A process that runs a submission. */
 class SandboxProcess {
-  readonly ended: Promise<Ending>;
+  readonly ended: Promise<ExitReason>;
   readonly #process: ChildProcess;
   readonly #heap: number;
-  #cause: Ending | null = null;
+  #cause: ExitReason | null = null;
   #stderr = "";
   /** The processor time at the last check, in seconds. */
   #used = 0;
@@ -100,11 +100,11 @@ class SandboxProcess {
     // The kernel uses the same signal for exceeded processor time and for lack of memory.
     const watch = setInterval(() => (this.#used = this.#seconds() ?? this.#used), checkIntervalMs).unref();
     const isSpent = (): boolean => this.#used > limit - (1.5 * checkIntervalMs) / 1_000;
-    const ended = Promise.withResolvers<Ending>();
+    const ended = Promise.withResolvers<ExitReason>();
     this.ended = ended.promise;
     this.#process.on("exit", (code, signal) => {
       clearInterval(watch);
-      const ending = this.#cause ?? endingOf(code, signal);
+      const ending = this.#cause ?? exitReasonOf(code, signal);
       const isKilled = ending.kind === "too much memory" && this.#cause === null;
       ended.resolve(isKilled && isSpent() ? { kind: "no processor time", detail: limit } : ending);
       this.#process.stderr?.destroy();
@@ -115,7 +115,7 @@ class SandboxProcess {
       ended.resolve(this.#cause ?? { kind: "exit", detail: 127 });
     });
     this.#process.stderr?.setEncoding("utf8").on("data", (text: string) => {
-      if (this.#stderr.length < longestStderr) this.#stderr += text.slice(0, longestStderr);
+      if (this.#stderr.length < maxStderrLength) this.#stderr += text.slice(0, maxStderrLength);
     });
   }
 
@@ -131,7 +131,7 @@ class SandboxProcess {
 
   /** Kills it after a timeout. The cause is reported as lack of memory if its heap is nearly full. */
   stop(): void {
-    const isFull = this.#megabytes() > atRest + nearlyFull * this.#heap;
+    const isFull = this.#megabytes() > baselineMegabytes + nearlyFull * this.#heap;
     this.#end({ kind: isFull ? "too much memory" : "too slow" });
   }
 
@@ -140,14 +140,14 @@ class SandboxProcess {
     this.#end({ kind: "dismissed" });
   }
 
-  #end(cause: Ending): void {
+  #end(cause: ExitReason): void {
     this.#cause ??= cause;
     if (this.#process.exitCode !== null || this.#process.signalCode !== null) return;
     // During startup, bubblewrap's inner process does not die with the outer one and would keep the pipe open. So the
     // outer process is stopped first, and then its children are killed. After startup, killing the namespace's first
     // process kills all the others.
     this.#process.kill("SIGSTOP");
-    for (const inner of this.#children()) killed(inner);
+    for (const inner of this.#children()) killIfRunning(inner);
     this.#process.kill("SIGKILL");
   }
 
@@ -172,7 +172,7 @@ class SandboxProcess {
   }
 }
 
-function killed(pid: number): void {
+function killIfRunning(pid: number): void {
   try {
     process.kill(pid, "SIGKILL");
   } catch (error) {

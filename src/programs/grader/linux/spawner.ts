@@ -11,7 +11,7 @@ import {
   seccompFilter,
   type NodeCommand,
 } from "./command.ts";
-import type { SpawnerOrder, SpawnerReport } from "./spawner-process.ts";
+import type { SpawnerRequest, SpawnerReport } from "./spawner-process.ts";
 
 const run = promisify(execFile);
 
@@ -106,7 +106,7 @@ export class Spawner {
     const pending: PendingChild = { started: Promise.withResolvers(), ended: Promise.withResolvers() };
     this.#pending.set(id, pending);
     const files = { questions: questions.name, answers: answers.name, filter };
-    this.#tell({ id, kind: "start", start: { command, ...files, heap, processorTime } });
+    this.#send({ id, kind: "start", start: { command, ...files, heap, processorTime } });
     const process = await pending.started.promise;
     // The other ends are the child's.
     closeSync(questions.reading);
@@ -115,7 +115,7 @@ export class Spawner {
     return new Child(questions.writing, answers.reading, {
       process,
       ended: pending.ended.promise,
-      end: (kind) => this.#pending.has(id) && this.#tell({ id, kind }),
+      end: (kind) => this.#pending.has(id) && this.#send({ id, kind }),
     });
   }
 
@@ -127,28 +127,28 @@ export class Spawner {
     this.#files.close();
   }
 
-  #tell(order: SpawnerOrder): void {
-    this.#process ??= this.#begin();
-    this.#process.send(order);
+  #send(request: SpawnerRequest): void {
+    this.#process ??= this.#forkHelper();
+    this.#process.send(request);
   }
 
-  #begin(): ChildProcess {
+  #forkHelper(): ChildProcess {
     const file = new URL(`./spawner-process${extname(import.meta.url)}`, import.meta.url);
-    const begun = fork(file, [this.#files.folder], {
+    const helper = fork(file, [this.#files.folder], {
       execArgv: ["--max-old-space-size=64", "--no-warnings"],
     });
-    begun.on("message", (report: SpawnerReport) => this.#hear(report));
+    helper.on("message", (report: SpawnerReport) => this.#onReport(report));
     // Its sandboxes die with it.
-    begun.on("exit", () => {
-      if (this.#process === begun) this.#process = null;
+    helper.on("exit", () => {
+      if (this.#process === helper) this.#process = null;
       for (const id of this.#pending.keys()) {
-        this.#hear({ id, kind: "ended", ending: { kind: "interrupted" }, stderr: "" });
+        this.#onReport({ id, kind: "ended", ending: { kind: "interrupted" }, stderr: "" });
       }
     });
-    return begun;
+    return helper;
   }
 
-  #hear(report: SpawnerReport): void {
+  #onReport(report: SpawnerReport): void {
     const pending = this.#pending.get(report.id);
     pending?.started.resolve(report.kind === "started" ? report.process : undefined);
     if (report.kind !== "ended") return;

@@ -55,8 +55,8 @@ export function statementsIn(cell: Cell): readonly Statement[] {
     return [{ ...empty, cell, line: 1, kind: "unparsed", code: cell.source, asVar: cell.source, declares }];
   }
   const { code, body } = parsed;
-  return body.flatMap((node, nth) => {
-    const comments = code.slice(body[nth - 1]?.end ?? 0, node.start).trimStart();
+  return body.flatMap((node, index) => {
+    const comments = code.slice(body[index - 1]?.end ?? 0, node.start).trimStart();
     const line = code.slice(0, node.start - comments.length).split("\n").length;
     return partsOf(node, code).map((part) => ({ ...empty, cell, line, comments, ...part }));
   });
@@ -154,8 +154,10 @@ function referencesIn(typed: string): Pick<Statement, "uses" | "changes"> {
     sourceType: "module",
   });
   const free = globalScope!.through;
-  const { places } = changesIn(program);
-  const changed = free.filter((one) => one.isWrite() || places.has(one.identifier.range![0]));
+  const { offsets } = changesIn(program);
+  const changed = free.filter(
+    (reference) => reference.isWrite() || offsets.has(reference.identifier.range![0]),
+  );
   const namesOf = (some: typeof free): readonly string[] => [
     ...new Set(some.map(({ identifier }) => identifier.name)),
   ];

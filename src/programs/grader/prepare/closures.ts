@@ -35,7 +35,8 @@ export function escapeAnalysis(program: Program): (reference: Reference, variabl
 /** The function directly inside `owner` that contains a scope. Null if the scope belongs to `owner` itself. */
 function outermostFunction(scope: Scope, owner: Scope): Scope | null {
   let outermost: Scope | null = null;
-  for (let one = scope.variableScope; one !== owner; one = one.upper!.variableScope) outermost = one;
+  for (let current = scope.variableScope; current !== owner; current = current.upper!.variableScope)
+    outermost = current;
   return outermost;
 }
 

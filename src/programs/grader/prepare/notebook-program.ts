@@ -32,7 +32,7 @@ export function notebookProgram({ cells, exports, modules }: NotebookRequest): N
     ({ kind, cell }) => !isComplete && kind === "unparsed" && cell.exercise === "this",
   );
   const effects = addEffects(needed, all, definitions, { exports, modules });
-  const statements = all.filter((one) => needed.has(one) || unparsed.includes(one));
+  const statements = all.filter((statement) => needed.has(statement) || unparsed.includes(statement));
   const choices = [...definitions.choicesIn(statements), ...effects];
   return { ...moduleOf(statements), isComplete, choices: [...new Set(choices)] };
 }
@@ -48,11 +48,11 @@ class Definitions {
 
   constructor(all: readonly Statement[], exports: readonly string[]) {
     this.#all = all;
-    this.#times = new Map(all.map((one, time) => [one, time]));
+    this.#times = new Map(all.map((statement, time) => [statement, time]));
     const declared = all.flatMap((statement) => statement.declares.map((name) => ({ name, statement })));
-    for (const [name, its] of Map.groupBy(declared, (one) => one.name)) {
+    for (const [name, entries] of Map.groupBy(declared, (entry) => entry.name)) {
       // The cells of another exercise may import what this one asks for, or have helpers of the same names.
-      const written = its
+      const written = entries
         .map(({ statement }) => statement)
         .filter(({ kind }) => kind !== "import" || !exports.includes(name));
       const candidates = preferring(written, ({ cell }) => cell.exercise !== "other");
@@ -71,8 +71,8 @@ class Definitions {
   at(name: string, time = Infinity): Statement | undefined {
     const history = this.#histories.get(name) ?? [];
     const cell = this.#all[time]?.cell;
-    const isDefined = (one: Statement): boolean =>
-      this.timeOf(one) < time || (one.isHoisted && one.cell === cell);
+    const isDefined = (statement: Statement): boolean =>
+      this.timeOf(statement) < time || (statement.isHoisted && statement.cell === cell);
     return history.findLast(isDefined) ?? history.at(-1);
   }
 
@@ -99,7 +99,7 @@ class Definitions {
     return statements.flatMap((chosen) =>
       chosen.declares.flatMap((name) => {
         if (this.at(name) !== chosen) return [];
-        const rivals = this.#candidates.get(name)!.filter((one) => !isSame(one, chosen));
+        const rivals = this.#candidates.get(name)!.filter((other) => !isSame(other, chosen));
         return rivals.map(
           ({ cell, kind }) =>
             `The definition of ${name} in cell ${chosen.cell.number} was graded, not the one in cell ${cell.number}` +
@@ -146,10 +146,10 @@ function addEffects(
   for (let size = 0; size < needed.size;) {
     size = needed.size;
     for (const { statement, time, used, changed } of effects) {
-      const name = changed.find((one) => needed.has(definitions.at(one, time)!));
+      const name = changed.find((variable) => needed.has(definitions.at(variable, time)!));
       if (name === undefined || needed.has(statement)) continue;
-      for (const one of [statement, ...used, ...definitions.neededBy(statement.uses, all.length)])
-        needed.add(one);
+      for (const dependency of [statement, ...used, ...definitions.neededBy(statement.uses, all.length)])
+        needed.add(dependency);
       if (statement.cell !== definitions.at(name, time)!.cell)
         sentences.push(`Cell ${statement.cell.number} was included, because it changes ${name}.`);
     }
@@ -165,19 +165,20 @@ const silentDisplays: Readonly<Record<string, string>> = {
 
 function moduleOf(needed: readonly Statement[]): Pick<NotebookProgram, "text" | "lines"> {
   const statements = needed.filter(
-    (one, nth) => one.kind !== "import" || needed.findIndex(({ code }) => code === one.code) === nth,
+    (statement, index) =>
+      statement.kind !== "import" || needed.findIndex(({ code }) => code === statement.code) === index,
   );
   const declared = statements.flatMap(({ declares }) => declares);
   const isRepeated = ({ declares }: Statement): boolean =>
     declares.some((name) => declared.indexOf(name) !== declared.lastIndexOf(name));
   // A `var` does not hoist its value.
-  const rank = (one: Statement): number => Number(!(one.isHoisted && isRepeated(one)));
+  const rank = (statement: Statement): number => Number(!(statement.isHoisted && isRepeated(statement)));
   const lines = statements
     .toSorted((a, b) => a.cell.number - b.cell.number || rank(a) - rank(b))
-    .flatMap((one) =>
-      (one.comments + (isRepeated(one) ? one.asVar : one.code))
+    .flatMap((statement) =>
+      (statement.comments + (isRepeated(statement) ? statement.asVar : statement.code))
         .split("\n")
-        .map((text, nth) => ({ text, cell: one.cell.number, line: one.line + nth })),
+        .map((text, index) => ({ text, cell: statement.cell.number, line: statement.line + index })),
     );
   const used = new Set(statements.flatMap(({ uses }) => uses));
   const standIns = Object.entries(silentDisplays)

@@ -7,7 +7,7 @@ import type { PrepareRequest } from "./process.ts";
 import { tooDeep, type SourceRules, type Prepared } from "./read.ts";
 
 /** The CPU time limit for one submission in milliseconds. One of the maximum size takes only a few. */
-const mostProcessorMs = 10_000;
+const maxProcessorMs = 10_000;
 /** The wall-clock limit, which is generous because the machine may be busy. */
 const timeoutMs = 300_000;
 const checkIntervalMs = 1_000;
@@ -16,23 +16,23 @@ const checkIntervalMs = 1_000;
  * Compiles submissions in a separate process, because input such as thirty thousand nested brackets crashes a parser.
  */
 export class Preparer {
-  readonly #most: number;
+  readonly #maxLength: number;
   #process: ChildProcess | null = null;
   readonly #queue = new SerialQueue();
 
-  /** @param most the maximum length of a submission in characters. */
-  constructor(most: number) {
-    this.#most = most;
+  /** @param maxLength the maximum length of a submission in characters. */
+  constructor(maxLength: number) {
+    this.#maxLength = maxLength;
   }
 
   async prepare(text: string, rules: SourceRules): Promise<Prepared> {
     const { file } = rules;
-    const fault = (sentence: string): Prepared => ({
+    const fault = (message: string): Prepared => ({
       kind: "fault",
-      fault: { kind: "does not load", sentence },
+      fault: { kind: "does not load", sentence: message },
     });
-    if (text.length > this.#most)
-      return fault(`${file} has ${text.length} characters, but the limit is ${this.#most}.`);
+    if (text.length > this.#maxLength)
+      return fault(`${file} has ${text.length} characters, but the limit is ${this.#maxLength}.`);
     return (await this.#queue.run(() => this.#ask<Prepared>({ text, rules }))) ?? fault(tooDeep(file));
   }
 
@@ -57,7 +57,7 @@ export class Preparer {
     const used = (): number => processorTime(child.pid!) ?? 0;
     const before = used();
     const watch = setInterval(() => {
-      if (used() - before > mostProcessorMs) onExit();
+      if (used() - before > maxProcessorMs) onExit();
     }, checkIntervalMs);
     child.send(order);
     const answer = await promise;

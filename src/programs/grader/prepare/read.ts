@@ -7,7 +7,7 @@ import type { AnyPort, Fault } from "../../../course/judge/index.ts";
 import { oneLine } from "../../../course/judge/sentences.ts";
 import { defaultLimits } from "../limits.ts";
 import { escapeAnalysis } from "./closures.ts";
-import { unwrapped, wordProcessorIn } from "./source-text.ts";
+import { unwrapPasted, findTypographicMark } from "./source-text.ts";
 import { scriptOf } from "./script.ts";
 import type * as Ast from "oxc-parser";
 
@@ -55,42 +55,42 @@ function prepared(
   change: (script: string) => string,
 ): Prepared {
   // Some editors write a byte order mark.
-  const text = unwrapped(source.replace(/^\uFEFF/, "").replace(/^#!.*/, ""), port.exports);
+  const text = unwrapPasted(source.replace(/^\uFEFF/, "").replace(/^#!.*/, ""), port.exports);
   if (text.length > defaultLimits.text) {
     return fault(`${file} has ${text.length} characters, but the limit is ${defaultLimits.text}.`);
   }
   const unreadable = (problem: string, line: number): Prepared => {
-    const cause = wordProcessorIn(text) ?? { problem: sentence(problem), line };
+    const cause = findTypographicMark(text) ?? { problem: sentence(problem), line };
     return fault(`${file} cannot be read: ${cause.problem} (line ${cause.line}).`);
   };
 
-  let typeless: string;
+  let stripped: string;
   try {
-    typeless = transform(text, { transforms: ["typescript"], disableESTransforms: true }).code;
+    stripped = transform(text, { transforms: ["typescript"], disableESTransforms: true }).code;
   } catch (error) {
     if (error instanceof RangeError) throw error;
     const { message, loc } = error as Error & { readonly loc?: { readonly line: number } };
     return unreadable(message.replace(/ \(\d+:\d+\)$/, ""), loc?.line ?? 1);
   }
-  const error = syntaxError(typeless);
-  if (error !== null) return unreadable(error.message, lineOf(typeless, error.pos));
-  const namespace = namespaceIn(text, typeless);
+  const error = syntaxError(stripped);
+  if (error !== null) return unreadable(error.message, lineOf(stripped, error.pos));
+  const namespace = namespaceIn(text, stripped);
   if (namespace !== null)
     return unreadable("namespaces are not supported; use plain functions instead", namespace);
 
-  const { program } = parseSync("solution.js", typeless, {
+  const { program } = parseSync("solution.js", stripped, {
     lang: "js",
     sourceType: "module",
     range: true,
   });
   const outerAwait = outerAwaitIn(program);
   if (outerAwait !== null)
-    return unreadable("await is used outside a function", lineOf(typeless, outerAwait));
-  const problem = importProblem(program, typeless, port);
+    return unreadable("await is used outside a function", lineOf(stripped, outerAwait));
+  const problem = importProblem(program, stripped, port);
   return problem === null
     ? {
         kind: "prepared",
-        script: scriptOf(change(typeless), port.exports),
+        script: scriptOf(change(stripped), port.exports),
         outside: statefulVariables(program),
       }
     : fault(`${file} ${problem}`);
@@ -116,15 +116,21 @@ function syntaxError(script: string): { readonly message: string; readonly pos: 
 }
 
 /** The line of a namespace, which the compiler drops with the types; null if there is none. */
-function namespaceIn(text: string, typeless: string): number | null {
-  const left = typeless.split("\n");
+function namespaceIn(text: string, stripped: string): number | null {
+  const left = stripped.split("\n");
   const line = text
     .split("\n")
-    .findIndex((one, nth) => /^\s*(?:export\s+)?namespace\s+[\w$]/.test(one) && left[nth]?.trim() === "");
+    .findIndex(
+      (sourceLine, index) =>
+        /^\s*(?:export\s+)?namespace\s+[\w$]/.test(sourceLine) && left[index]?.trim() === "",
+    );
   return line === -1 ? null : line + 1;
 }
 
-const fault = (sentence: string): Prepared => ({ kind: "fault", fault: { kind: "does not load", sentence } });
+const fault = (message: string): Prepared => ({
+  kind: "fault",
+  fault: { kind: "does not load", sentence: message },
+});
 
 const sentence = (message: string): string => oneLine(message, 200).replace(/\.$/, "");
 
@@ -153,20 +159,20 @@ function importProblem(program: Program, text: string, port: Omit<SourceRules, "
   const allowed = allowedImports(port);
   const rule = importRule(port).replaceAll("`", "");
   // The first problem of each kind, in order of priority.
-  let [dynamic, meta, refused, passedOn]: (string | undefined)[] = [];
+  let [dynamic, meta, refused, reexported]: (string | undefined)[] = [];
   const at = ({ start }: Ast.Span): string => `(line ${lineOf(text, start)})`;
   const checkImport = (node: Ast.Span, module: string, names: readonly string[]): void => {
     if (!Object.hasOwn(allowed, module)) {
       refused ??= `imports ${oneLine(module, 80)} ${at(node)}, which is not part of the exercise. ${rule}`;
       return;
     }
-    const name = names.find((one) => !allowed[module]!.includes(one));
+    const name = names.find((imported) => !allowed[module]!.includes(imported));
     if (name !== undefined)
       refused ??= `imports ${oneLine(name, 80)} from ${module} ${at(node)}, which is not provided for this exercise. ${rule}`;
   };
   const checkExport = (node: Ast.ExportAllDeclaration | Ast.ExportNamedDeclaration): void => {
     if (node.source)
-      passedOn ??= `re-exports from ${oneLine(node.source.value, 80)} ${at(node)}. Write the code yourself.`;
+      reexported ??= `re-exports from ${oneLine(node.source.value, 80)} ${at(node)}. Write the code yourself.`;
   };
   new Visitor({
     ImportExpression(node) {
@@ -186,7 +192,7 @@ function importProblem(program: Program, text: string, port: Omit<SourceRules, "
     ExportNamedDeclaration: checkExport,
     ExportAllDeclaration: checkExport,
   }).visit(program);
-  return dynamic ?? meta ?? refused ?? passedOn ?? null;
+  return dynamic ?? meta ?? refused ?? reexported ?? null;
 }
 
 /** None for an import of the whole module. */
@@ -212,7 +218,7 @@ const mutatingMethods = /^(add|clear|copyWithin|delete|fill|pop|push|reverse|set
  * @param program parsed with ranges.
  */
 function statefulVariables(program: Program): readonly string[] {
-  const { places, fields } = changesIn(program);
+  const { offsets, fields } = changesIn(program);
   const { scopes } = analyze(program as unknown as Parameters<typeof analyze>[0], {
     ecmaVersion: 2025,
     sourceType: "module",
@@ -220,10 +226,10 @@ function statefulVariables(program: Program): readonly string[] {
   const escapes = escapeAnalysis(program);
   const isKept = (variable: Variable): boolean =>
     variable.references.some(
-      (one) =>
-        one.from.variableScope !== variable.scope.variableScope &&
-        (one.isWrite() || places.has(one.identifier.range?.[0] ?? -1)) &&
-        (variable.scope.variableScope.type === "module" || escapes(one, variable)),
+      (reference) =>
+        reference.from.variableScope !== variable.scope.variableScope &&
+        (reference.isWrite() || offsets.has(reference.identifier.range?.[0] ?? -1)) &&
+        (variable.scope.variableScope.type === "module" || escapes(reference, variable)),
     );
   const namesIn = (some: readonly Scope[]): readonly string[] =>
     some.flatMap(({ variables }) => variables.filter(isKept).map(({ name }) => name));
@@ -233,17 +239,17 @@ function statefulVariables(program: Program): readonly string[] {
 
 /** The offsets of identifiers that are assigned to or mutated, and the fields of `this` that methods mutate. */
 export function changesIn(program: Program): {
-  readonly places: ReadonlySet<number>;
+  readonly offsets: ReadonlySet<number>;
   readonly fields: ReadonlySet<string>;
 } {
-  const places = new Set<number>();
+  const offsets = new Set<number>();
   const fields = new Set<string>();
   let isInConstructor = false;
   const change = (target: Ast.Node): void => {
     let root = target;
     let field: string | undefined;
     while (root.type === "MemberExpression") [field, root] = [nameOf(root.property), root.object];
-    places.add(root.start);
+    offsets.add(root.start);
     if (root.type === "ThisExpression" && !isInConstructor) fields.add(`this.${field}`);
   };
   new Visitor({
@@ -257,7 +263,7 @@ export function changesIn(program: Program): {
     MethodDefinition: ({ kind }) => void (isInConstructor = kind === "constructor"),
     "MethodDefinition:exit": () => void (isInConstructor = false),
   }).visit(program);
-  return { places, fields };
+  return { offsets, fields };
 }
 
 const nameOf = (node: Ast.Node): string | undefined =>

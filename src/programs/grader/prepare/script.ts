@@ -65,7 +65,7 @@ export function scriptOf(source: string, wanted: readonly string[] = []): string
     }
   }
   const isExported = (name: string): boolean =>
-    exports.some((one) => one === name || one.startsWith(`${JSON.stringify(name)}:`));
+    exports.some((entry) => entry === name || entry.startsWith(`${JSON.stringify(name)}:`));
   exports.push(...wanted.filter((name) => declared.has(name) && !isExported(name)));
   countSteps(text, program);
   openClasses(text, program, `${module}.named`);
@@ -96,7 +96,7 @@ const importsOf = ({ source, specifiers = [] }: Node): readonly string[] =>
 /** The names that a statement declares without exporting them by name. */
 function declaredBy({ type, declaration, declarations, id }: Node): readonly string[] {
   if (type === "ExportDefaultDeclaration") return namesIn(declaration?.id);
-  return [...(declarations ?? []).map((one) => one.id), id].flatMap(namesIn);
+  return [...(declarations ?? []).map((declarator) => declarator.id), id].flatMap(namesIn);
 }
 
 function exportsOf({ declaration, specifiers = [] }: Node): readonly string[] {
@@ -115,7 +115,9 @@ function namesIn(pattern: Node | null | undefined): readonly string[] {
     case "Identifier":
       return [pattern.name!];
     case "ObjectPattern":
-      return pattern.properties!.flatMap((one) => namesIn((one.value as Node | undefined) ?? one.argument));
+      return pattern.properties!.flatMap((property) =>
+        namesIn((property.value as Node | undefined) ?? property.argument),
+      );
     case "ArrayPattern":
       return pattern.elements!.flatMap(namesIn);
     case "AssignmentPattern":
@@ -183,7 +185,9 @@ function openClasses(text: MagicString, program: Program, named: string): void {
     const name = unique(id?.name ?? "nameless", names, "'");
     text.appendRight(start + 1, `static { ${named}(this, ${JSON.stringify(name)}); }`);
     const own = members.flatMap(({ key }) => (key?.type === "PrivateIdentifier" ? [key.name!] : []));
-    around.push(new Map([...new Set(own)].map((one) => [one, unique(`$${one}`, taken, "$")])));
+    around.push(
+      new Map([...new Set(own)].map((privateName) => [privateName, unique(`$${privateName}`, taken, "$")])),
+    );
   };
   const leaveClass = (): void => void around.pop();
   new Visitor({
@@ -193,7 +197,7 @@ function openClasses(text: MagicString, program: Program, named: string): void {
     "ClassExpression:exit": leaveClass,
     BinaryExpression: ({ left }: Node): void => void quoted.add(left!.start),
     PrivateIdentifier({ name, start, end }: Node): void {
-      const open = around.findLast((one) => one.has(name!))?.get(name!) ?? `$${name}`;
+      const open = around.findLast((renames) => renames.has(name!))?.get(name!) ?? `$${name}`;
       text.overwrite(start, end, quoted.has(start) ? JSON.stringify(open) : open, { contentOnly: true });
     },
     PropertyDefinition({ static: isStatic, computed, start, key, value }: ClassField): void {

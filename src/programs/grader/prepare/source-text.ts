@@ -14,12 +14,13 @@ const quoted =
   /"(?:\\.|[^"\\\n])*"?|'(?:\\.|[^'\\\n])*'?|`(?:\\[\s\S]|[^`\\])*`?|\/\/.*|\/\*[\s\S]*?(?:\*\/|$)/g;
 
 /** Blanks out strings and comments, preserving line numbers. */
-const bare = (text: string): string => text.replace(quoted, (part) => part.replaceAll(/[^\n]/g, " "));
+const withoutStringsAndComments = (text: string): string =>
+  text.replace(quoted, (part) => part.replaceAll(/[^\n]/g, " "));
 
 /** Extracts a pasted program from a code fence and HTML escaping, preserving line numbers. */
-export function unwrapped(text: string, exports: readonly string[]): string {
+export function unwrapPasted(text: string, exports: readonly string[]): string {
   const program = inFence(text, exports);
-  return /&(?:lt|gt|amp);/.test(bare(program)) ? decoded(program) : program;
+  return /&(?:lt|gt|amp);/.test(withoutStringsAndComments(program)) ? decoded(program) : program;
 }
 
 const entities: Readonly<Record<string, string>> = { lt: "<", gt: ">", amp: "&", quot: '"', "#39": "'" };
@@ -30,14 +31,14 @@ const decoded = (text: string): string =>
 /** Text copied from a chat may have the program in a code fence, with a greeting around it. */
 function inFence(text: string, exports: readonly string[]): string {
   const lines = text.split("\n");
-  const [from = -1, to = lines.length, ...more] = lines.flatMap((line, nth) =>
-    /^\s*(?:```|~~~)\s*\w*\s*$/.test(line) ? [nth] : [],
+  const [from = -1, to = lines.length, ...more] = lines.flatMap((line, index) =>
+    /^\s*(?:```|~~~)\s*\w*\s*$/.test(line) ? [index] : [],
   );
   if (from === -1 || more.length > 0) return text;
-  const isInside = (nth: number): boolean => nth > from && nth < to;
-  const kept = (isKept: (nth: number) => boolean): string =>
-    lines.map((line, nth) => (isKept(nth) ? line : "")).join("\n");
-  const [inside, outside] = [kept(isInside), kept((nth) => !isInside(nth))];
+  const isInside = (index: number): boolean => index > from && index < to;
+  const kept = (isKept: (index: number) => boolean): string =>
+    lines.map((line, index) => (isKept(index) ? line : "")).join("\n");
+  const [inside, outside] = [kept(isInside), kept((index) => !isInside(index))];
   const isThere = (code: string): boolean => exports.some((name) => declares(name)(code));
   // A fence may also surround an example in a comment.
   return isThere(inside) && !isThere(outside) ? inside : text;
@@ -60,13 +61,13 @@ interface Typed {
 }
 
 /** The first character that a word processor has put in place of one that a program needs; null if there is none. */
-export function wordProcessorIn(text: string): Typed | null {
-  const code = bare(text);
+export function findTypographicMark(text: string): Typed | null {
+  const code = withoutStringsAndComments(text);
   const at = code.search(/[“”„‟«»‘’‚‛−–—…×≤≥≠]/);
   if (at === -1) return null;
-  const [, what, instead] = typographicMarks.find(([characters]) => characters.includes(code[at]!))!;
+  const [, description, instead] = typographicMarks.find(([characters]) => characters.includes(code[at]!))!;
   return {
-    problem: `${code[at]} is ${what}; type ${instead} instead`,
+    problem: `${code[at]} is ${description}; type ${instead} instead`,
     line: code.slice(0, at).split("\n").length,
   };
 }

@@ -77,11 +77,11 @@ function changesIn({ grades, compared }: ClassReport): Sections {
   const { seed = 0, differences = [], note } = compared ?? {};
   const nobody = compared !== undefined && differences.length === 0 ? "No points differ." : undefined;
   const adjusted = grades.filter((grade) => marksOf(grade).changes.length > 0).map(changeLines);
-  const regraded = differences.map((one) => [
-    one.student,
-    one.exercise,
-    ...[one.before, one.after].map(pointsText),
-    one.because ?? "",
+  const regraded = differences.map((difference) => [
+    difference.student,
+    difference.exercise,
+    ...[difference.before, difference.after].map(pointsText),
+    difference.because ?? "",
   ]);
   return [
     section("Adjustments and penalties", ["student", "exercise", "judged", "changed", "points"], adjusted),
@@ -102,18 +102,18 @@ function changeLines(grade: Grade): readonly string[] {
 }
 
 function exerciseSections(summary: ExerciseSummary): Sections {
-  const { exercise, of, passed, notHandedIn, meanPoints, distribution, cases, ideas } = summary;
+  const { exercise, of, passed, notHandedIn, meanPoints, distribution, cases, mistakes } = summary;
   const bands = bandsOf(distribution, of);
-  const most = Math.max(1, ...bands.map(({ students }) => students));
+  const largest = Math.max(1, ...bands.map(({ students }) => students));
   const spread = bands.map(({ points, students }) => [
     points,
-    { text: `${students}`, share: students / most },
+    { text: `${students}`, share: students / largest },
   ]);
-  const hard = cases.map((one) => [
-    one.name,
-    { text: `${one.passed} of ${one.judged}`, share: one.passed / one.judged },
+  const hard = cases.map((check) => [
+    check.name,
+    { text: `${check.passed} of ${check.judged}`, share: check.passed / check.judged },
   ]);
-  const wrong = ideas.map(({ name, students }) => [name, `${students.length}`, students.join(", ")]);
+  const wrong = mistakes.map(({ name, students }) => [name, `${students.length}`, students.join(", ")]);
   return [
     heading(catalogued(exercise).title),
     paragraph(
@@ -132,12 +132,12 @@ interface Band {
 }
 
 /** The largest number of bands, without the one for full marks. */
-const mostBands = 10;
+const maxBands = 10;
 
 /** Groups students by points into bands of equal width, with a separate band for full marks. */
 export function bandsOf(distribution: readonly number[], all = distribution.length - 1): readonly Band[] {
   const of = distribution.length - 1;
-  const width = Math.ceil(of / mostBands);
+  const width = Math.ceil(of / maxBands);
   const bands: Band[] = [];
   for (let from = 0; from < of; from += width) {
     const last = Math.min(from + width, of) - 1;
@@ -157,8 +157,10 @@ function detailsIn(report: ClassReport): Sections {
       : [],
   );
   const seeds = byStudent(grades).flatMap(([student, own]) => {
-    const its = seedsOf(own);
-    return Object.keys(its).length > 0 ? [[student, ...exercises.map((slug) => `${its[slug] ?? "–"}`)]] : [];
+    const studentSeeds = seedsOf(own);
+    return Object.keys(studentSeeds).length > 0
+      ? [[student, ...exercises.map((slug) => `${studentSeeds[slug] ?? "–"}`)]]
+      : [];
   });
   const unread = [
     ...leftOut.map(({ path, because }) => [path, because]),
@@ -182,10 +184,10 @@ function problemsIn(grades: readonly Grade[]): readonly (readonly string[])[] {
     return problem === null ? [] : [{ ...grade, problem }];
   });
   const rows = Map.groupBy(found, ({ student, problem }) => JSON.stringify([student, problem]));
-  return [...rows.values()].map((its) => [
-    its[0]!.student,
-    its.map(({ exercise }) => exercise).join(", "),
-    its[0]!.problem,
+  return [...rows.values()].map((group) => [
+    group[0]!.student,
+    group.map(({ exercise }) => exercise).join(", "),
+    group[0]!.problem,
   ]);
 }
 
@@ -204,7 +206,7 @@ interface ExerciseSummary {
   /** Hardest first. */
   readonly cases: readonly { readonly name: string; readonly passed: number; readonly judged: number }[];
   /** Known mistakes that submissions behave like, most frequent first. */
-  readonly ideas: readonly { readonly name: string; readonly students: readonly string[] }[];
+  readonly mistakes: readonly { readonly name: string; readonly students: readonly string[] }[];
 }
 
 export function summaryOf(exercise: string, report: ClassReport): ExerciseSummary {
@@ -218,33 +220,35 @@ export function summaryOf(exercise: string, report: ClassReport): ExerciseSummar
     exercise,
     students: grades.length,
     of,
-    passed: points.filter((one) => of > 0 && one >= of).length,
+    passed: points.filter((score) => of > 0 && score >= of).length,
     notHandedIn: grades.length - handedIn.length,
-    meanPoints: points.length === 0 ? 0 : points.reduce((sum, one) => sum + one, 0) / points.length,
+    meanPoints: points.length === 0 ? 0 : points.reduce((sum, score) => sum + score, 0) / points.length,
     distribution: Array.from(
       { length: last + 1 },
-      (_, nth) => points.filter((one) => (one >= of ? last : Math.floor(one)) === nth).length,
+      (_, index) => points.filter((score) => (score >= of ? last : Math.floor(score)) === index).length,
     ),
     cases: casesOf(handedIn),
-    ideas: ideasOf(handedIn),
+    mistakes: mistakesOf(handedIn),
   };
 }
 
 function casesOf(grades: readonly Grade[]): ExerciseSummary["cases"] {
   const all = grades.flatMap(({ result }) => (result.kind === "judged" ? result.verdict.cases : []));
   return [...Map.groupBy(all, ({ name }) => name)]
-    .map(([name, its]) => ({
+    .map(([name, results]) => ({
       name,
-      passed: its.filter(({ outcome }) => outcome.kind === "passed").length,
-      judged: its.length,
+      passed: results.filter(({ outcome }) => outcome.kind === "passed").length,
+      judged: results.length,
     }))
     .sort((a, b) => a.passed / a.judged - b.passed / b.judged);
 }
 
-function ideasOf(grades: readonly Grade[]): ExerciseSummary["ideas"] {
+function mistakesOf(grades: readonly Grade[]): ExerciseSummary["mistakes"] {
   return [
     ...Map.groupBy(grades, ({ result }) => (result.kind === "judged" ? result.verdict.behavesLike : null)),
   ]
-    .flatMap(([name, its]) => (name === null ? [] : { name, students: its.map(({ student }) => student) }))
+    .flatMap(([name, group]) =>
+      name === null ? [] : { name, students: group.map(({ student }) => student) },
+    )
     .sort((a, b) => b.students.length - a.students.length || (a.name < b.name ? -1 : 1));
 }

@@ -72,7 +72,7 @@ function blockInHtml(block: Block): string {
       return `<ul>${block.items.map((item) => element("li", item)).join("")}</ul>`;
     case "table": {
       const head = block.head.map((text) => element("th", text, ' scope="col"')).join("");
-      const cells = block.rows.map((row) => row.map((cell, nth) => cellInHtml(cell, nth, block.look)));
+      const cells = block.rows.map((row) => row.map((cell, index) => cellInHtml(cell, index, block.look)));
       const rows = cells.map((row) => `<tr>${row.join("")}</tr>`);
       return `<div class="wide"><table${attribute("class", block.look)}><thead><tr>${head}</tr></thead><tbody>${rows.join("")}</tbody></table></div>`;
     }

@@ -51,7 +51,7 @@ export function render(
   upload: Upload = { madeAt: new Date() },
   given: ExerciseTexts = () => ({ stub: "", solution: "" }),
 ): Rendered {
-  const text = (said: string): Rendered => ({ kind: "text", text: said });
+  const text = (content: string): Rendered => ({ kind: "text", text: content });
   switch (format) {
     case "json":
       return text(`${JSON.stringify(report, null, 1)}\n`);
@@ -131,19 +131,19 @@ function suite(student: string, grades: readonly Grade[], seed: string): string 
   const attributes =
     `name="${escaped(student)}" tests="${lines.length}" failures="${count("failed")}" ` +
     `errors="${count("error")}" skipped="${count("skipped")}"`;
-  const each = (what: string, inWords: (grade: Grade) => string | null) =>
+  const each = (label: string, inWords: (grade: Grade) => string | null) =>
     grades.flatMap((grade) => {
-      const said = inWords(grade);
-      return said === null ? [] : [[`${what} of ${grade.exercise}`, said] as const];
+      const text = inWords(grade);
+      return text === null ? [] : [[`${label} of ${grade.exercise}`, text] as const];
     });
-  const seeds = Object.entries(seedsOf(grades)).map(([slug, its]) => [slug, String(its)] as const);
-  const told = [
+  const seeds = Object.entries(seedsOf(grades)).map(([slug, value]) => [slug, String(value)] as const);
+  const entries = [
     ["seed of the class", seed] as const,
     ...seeds,
     ...each("points", marksText),
     ...each("file", fileText),
   ];
-  const properties = told.map(
+  const properties = entries.map(
     ([name, value]) => `<property name="${escaped(name)}" value="${escaped(value)}"/>`,
   );
   return ` <testsuite ${attributes}>\n  <properties>${properties.join("")}</properties>\n${lines.map((line) => testcase(student, line)).join("")} </testsuite>\n`;

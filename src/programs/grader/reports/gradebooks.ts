@@ -7,7 +7,7 @@ import {
   marksOf,
   pointsText,
   pointsIn,
-  rounded,
+  roundPoints,
   totalIn,
   totalOf,
   byStudent,
@@ -42,8 +42,8 @@ export interface Upload {
  * @returns null if the name contains none.
  */
 export function numberOf(student: string, platform: Platform): string | null {
-  const place = platform === "canvas" ? /^[^_]+(?:_late)?_(\d+)(?=[_ ]|$)/i : /_(\d+)(?: \(\d+\))?$/;
-  return place.exec(student)?.[1] ?? null;
+  const pattern = platform === "canvas" ? /^[^_]+(?:_late)?_(\d+)(?=[_ ]|$)/i : /_(\d+)(?: \(\d+\))?$/;
+  return pattern.exec(student)?.[1] ?? null;
 }
 
 /**
@@ -84,8 +84,8 @@ export function canvas(report: ClassReport, { assignment }: Upload): Gradebook {
       cells: columns.map(({ cellOf }) => cellOf(grades)),
     }))
     .filter(({ cells }) => cells.some((points) => points !== null));
-  const empty = columns.flatMap(({ title }, nth) => {
-    const count = rows.filter(({ cells }) => cells[nth] === null).length;
+  const empty = columns.flatMap(({ title }, index) => {
+    const count = rows.filter(({ cells }) => cells[index] === null).length;
     return count === 0 ? [] : [`${count} for ${title}`];
   });
   const text = csvTable([
@@ -122,7 +122,8 @@ interface CanvasColumn {
 const excusedInCanvas = "EX";
 
 function exerciseColumn(report: ClassReport, slug: string): CanvasColumn {
-  const only = (grades: readonly Grade[]): readonly Grade[] => grades.filter((one) => one.exercise === slug);
+  const only = (grades: readonly Grade[]): readonly Grade[] =>
+    grades.filter((grade) => grade.exercise === slug);
   return { title: slug, maximum: maximumOf(only(report.grades)), cellOf: (grades) => sumOf(only(grades)) };
 }
 
@@ -142,7 +143,7 @@ const maximumOf = (grades: readonly Grade[]): number =>
 /** An assignment has one maximum for everybody, so a student who is excused from a part of it is scaled up to that. */
 function scaledSumOf(grades: readonly Grade[], maximum: number): number | null {
   const points = sumOf(grades);
-  return points === null ? null : rounded((points / totalOf(grades).of) * maximum);
+  return points === null ? null : roundPoints((points / totalOf(grades).of) * maximum);
 }
 
 /** The smallest grade that Moodle can store. It shows this as 0.00. */
@@ -159,20 +160,20 @@ export function moodle(report: ClassReport, { maximum, madeAt }: Upload): Gradeb
   const names = displayNames(report);
   const students = byStudent(report.grades);
   const judgedOf = maximumOf(report.grades);
-  const most = maximum ?? judgedOf;
+  const maxGrade = maximum ?? judgedOf;
   const capped: string[] = [];
   const rows = students.flatMap(([student, grades]) => {
-    const scaled = scaledSumOf(grades, most);
+    const scaled = scaledSumOf(grades, maxGrade);
     if (scaled === null) return [];
-    if (scaled > most) capped.push(`${oneLine(names.get(student)!)} (${scaled})`);
+    if (scaled > maxGrade) capped.push(`${oneLine(names.get(student)!)} (${scaled})`);
     const number = numberIn(grades, "moodle");
-    const grade = scaled === 0 ? almostZero : Math.min(most, scaled);
+    const grade = scaled === 0 ? almostZero : Math.min(maxGrade, scaled);
     return [
       [
         number === null ? "" : `Participant ${number}`,
         names.get(student)!,
         grade.toString(),
-        most,
+        maxGrade,
         madeAt.toISOString(),
         commentOn(grades),
       ],
@@ -188,14 +189,16 @@ export function moodle(report: ClassReport, { maximum, madeAt }: Upload): Gradeb
   ];
   const scale =
     maximum === undefined
-      ? `Moodle imports the points without scaling, so give the assignment the maximum grade ${most}. ` +
+      ? `Moodle imports the points without scaling, so give the assignment the maximum grade ${maxGrade}. ` +
         `They are scaled only if Moodle's grading worksheet is given and has a column "Maximum grade".`
-      : `The grades are on the scale of Moodle's worksheet: ${judgedOf} points correspond to ${most}.`;
+      : `The grades are on the scale of Moodle's worksheet: ${judgedOf} points correspond to ${maxGrade}.`;
   const notes = [
     ...(maximum === judgedOf ? [] : [scale]),
     ...(capped.length === 0
       ? []
-      : [`Moodle rejects grades above the maximum, so these are capped at ${most}: ${capped.join("; ")}.`]),
+      : [
+          `Moodle rejects grades above the maximum, so these are capped at ${maxGrade}: ${capped.join("; ")}.`,
+        ]),
     "When you upload the file, tick “Allow updating records that have been modified more recently in Moodle " +
       "than in the spreadsheet”. Otherwise, Moodle keeps a grade that has changed there since the file was made.",
   ];
@@ -207,8 +210,8 @@ function commentOn(grades: readonly Grade[]): string {
   const each = grades.map((grade) => {
     const changes = changesText(grade);
     const points = isMarked(grade) ? pointsText(pointsIn(grade)) : "nothing was handed in";
-    const said = `${catalogued(grade.exercise).title}: ${points}`;
-    return changes === "" ? said : `${said}, changed: ${changes}`;
+    const summary = `${catalogued(grade.exercise).title}: ${points}`;
+    return changes === "" ? summary : `${summary}, changed: ${changes}`;
   });
   const marked = grades.filter(isMarked);
   const problems = new Set(marked.map(problemOf).filter((problem) => problem !== null));

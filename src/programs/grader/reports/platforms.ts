@@ -12,7 +12,7 @@ import {
 } from "../../../course/judge/index.ts";
 import {
   marksOf,
-  rounded,
+  roundPoints,
   fileText,
   marksText,
   totalOf,
@@ -38,22 +38,22 @@ export function testsOf(grade: Grade): readonly TestResult[] {
   const lines = judgedTests(grade);
   // If there is an extra line, it says that the whole solution gets no points, and the weights do not apply.
   if (cases !== undefined && cases.length === lines.length)
-    return lines.map((line, nth) => ({
+    return lines.map((line, index) => ({
       ...line,
-      points: line.outcome === "passed" ? cases[nth]! : 0,
-      of: cases[nth]!,
+      points: line.outcome === "passed" ? cases[index]! : 0,
+      of: cases[index]!,
     }));
   const scale = grade.of === 0 ? 1 : of / grade.of;
   return lines.map((line) => ({
     ...line,
-    points: rounded(line.points * scale),
-    of: rounded(line.of * scale),
+    points: roundPoints(line.points * scale),
+    of: roundPoints(line.of * scale),
   }));
 }
 
 function judgedTests(grade: Grade): readonly TestResult[] {
   const { exercise, of, result } = grade;
-  const cases = result.kind === "judged" ? result.verdict.cases.map((one) => testOf(exercise, one)) : [];
+  const cases = result.kind === "judged" ? result.verdict.cases.map((check) => testOf(exercise, check)) : [];
   const message = problemOf(grade);
   if (message === null) return cases;
   // The extra test for the whole exercise carries all the lost points.
@@ -65,7 +65,7 @@ function judgedTests(grade: Grade): readonly TestResult[] {
     outcome: "error",
     message,
   } as const;
-  return [whole, ...cases.map((one) => ({ ...one, points: 0, of: 0 }))];
+  return [whole, ...cases.map((test) => ({ ...test, points: 0, of: 0 }))];
 }
 
 function testOf(exercise: string, result: CaseResult): TestResult {
@@ -77,16 +77,16 @@ function testOf(exercise: string, result: CaseResult): TestResult {
 const outcomes = { passed: "passed", failed: "failed", misbehaved: "error", "not run": "skipped" } as const;
 
 function explanationOf({ outcome, why, followsFrom }: CaseResult): string {
-  const sentence = complaint(outcome);
-  if (sentence === null) return "";
-  if (outcome.kind === "not run") return sentence;
+  const message = complaint(outcome);
+  if (message === null) return "";
+  if (outcome.kind === "not run") return message;
   const run = runOf(outcome);
   const story = run?.story.map((text, index) => `${index + 1}. ${text}`) ?? [];
-  const told = story.length === 0 ? [] : ["", runTitle(run), "", ...story];
+  const narration = story.length === 0 ? [] : ["", runTitle(run), "", ...story];
   const same = followsFrom === undefined ? [] : [sameMistakeText(followsFrom), ""];
   const reason = why === "" ? [] : ["", `Why it matters: ${why}`];
   const calls = callsOf(outcome).length === 0 ? [] : ["", callsTitle, "", ...callsOf(outcome)];
-  return [...same, sentence, ...reason, ...calls, ...told].join("\n");
+  return [...same, message, ...reason, ...calls, ...narration].join("\n");
 }
 
 /** The tests of one submission. With several exercises, each name begins with its exercise. */
@@ -126,7 +126,7 @@ const types = ["individual", "group", "team"];
 export function classroom50(report: ClassReport, context: Classroom50Context): string {
   const grades = onlySubmission(report, "classroom50");
   const perhaps = (name: Variable): string | undefined => context[name]?.trim() || undefined;
-  const said = (name: Variable): string => {
+  const required = (name: Variable): string => {
     const value = perhaps(name);
     if (value !== undefined) return value;
     throw new RangeError(
@@ -134,7 +134,7 @@ export function classroom50(report: ClassReport, context: Classroom50Context): s
     );
   };
   const type = perhaps("ASSIGNMENT_TYPE") ?? perhaps("MODE") ?? "individual";
-  const commit = said("COMMIT_URL");
+  const commit = required("COMMIT_URL");
   const tests = inWholePoints(namedTests(grades)).map(({ name, points, of, outcome, message }) => ({
     "test-name": name,
     passed: outcome === "passed",
@@ -143,21 +143,21 @@ export function classroom50(report: ClassReport, context: Classroom50Context): s
     message,
   }));
   const total = totalOf(grades);
-  const most = Math.round(total.of);
+  const maxScore = Math.round(total.of);
   const result = {
     schema: "classroom50/result/v1",
-    classroom: said("CLASSROOM"),
-    assignment: said("ASSIGNMENT"),
+    classroom: required("CLASSROOM"),
+    assignment: required("ASSIGNMENT"),
     assignment_type: types.includes(type) ? type : "individual",
-    owner: said("USERNAME"),
-    submission: said("SUBMISSION_TAG"),
+    owner: required("USERNAME"),
+    submission: required("SUBMISSION_TAG"),
     commit,
-    release: said("RELEASE_URL"),
+    release: required("RELEASE_URL"),
     review: perhaps("REVIEW_URL") ?? commit,
     // The time of the submission, not of the grading.
-    datetime: said("SUBMITTED_AT"),
-    score: Math.min(most, Math.round(total.points)),
-    "max-score": most,
+    datetime: required("SUBMITTED_AT"),
+    score: Math.min(maxScore, Math.round(total.points)),
+    "max-score": maxScore,
     tests,
   };
   return jsonText(result);
@@ -177,7 +177,7 @@ function inWholePoints(lines: readonly TestResult[]): readonly TestResult[] {
 /** The results.json of Gradescope's autograders (gradescope-autograders.readthedocs.io, "Autograder Specifications"). */
 export function gradescope(report: ClassReport): string {
   const grades = onlySubmission(report, "gradescope");
-  const said = grades.flatMap((grade) => {
+  const summary = grades.flatMap((grade) => {
     const file = fileText(grade);
     const cap =
       grade.result.kind === "judged" && grade.marks === undefined ? capText(grade.result.verdict) : null;
@@ -187,9 +187,9 @@ export function gradescope(report: ClassReport): string {
       file === null ? [] : `File: ${file}`,
     ].flat();
   });
-  const tests = namedTests(grades).map(({ name, points, of, outcome, message }, nth) => ({
+  const tests = namedTests(grades).map(({ name, points, of, outcome, message }, index) => ({
     name,
-    number: String(nth + 1),
+    number: String(index + 1),
     score: points,
     max_score: of,
     status: outcome === "passed" ? "passed" : "failed",
@@ -199,7 +199,7 @@ export function gradescope(report: ClassReport): string {
   }));
   const results = {
     score: totalOf(grades).points,
-    output: said.join("\n"),
+    output: summary.join("\n"),
     output_format: "text",
     visibility: "visible",
     stdout_visibility: "hidden",

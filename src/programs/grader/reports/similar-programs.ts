@@ -94,7 +94,7 @@ function sideBySide(pair: Pair & { readonly exercise: string }): string {
   const columns = pair.sides.map(({ author, text, expressions }) => {
     const offsets = new Set(pair.rare.flatMap((expression) => expressions.get(expression)!));
     const lines = text.replaceAll(/.+/g, (line, from: number) =>
-      line.split("").some((_, nth) => offsets.has(from + nth))
+      line.split("").some((_, index) => offsets.has(from + index))
         ? `<mark>${escapeXml(line)}</mark>`
         : escapeXml(line),
     );

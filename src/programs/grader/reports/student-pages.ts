@@ -109,7 +109,7 @@ function fileNames(students: readonly string[]): ReadonlyMap<string, string> {
           .replace(/^[.-]+|[.-]+$/g, "") || "student";
       const first = isDevice(plain) ? `student-${plain}` : plain;
       let name = first;
-      for (let nth = 2; taken.has(name.toLowerCase()); nth++) name = `${first}-${nth}`;
+      for (let index = 2; taken.has(name.toLowerCase()); index++) name = `${first}-${index}`;
       taken.add(name.toLowerCase());
       return [student, `${name}.html`];
     }),
@@ -152,13 +152,13 @@ export function feedback(report: ClassReport, madeAt: Date): Feedback {
     );
   }
   const isFromCanvas = report.grades.some(({ download = "" }) => canvasName.test(download));
-  const place = isFromCanvas ? placeInCanvas : placeInMoodle;
+  const fileNameFor = isFromCanvas ? canvasFileName : moodleFileName;
   // Canvas shows the file to the student under the name of the one that was handed in, such as acceptor.ts. So it
   // must be readable in an editor.
   const write = isFromCanvas ? toText : toHtml;
   const found = students.map(([student, grades]) => ({
     called: names.get(student)!,
-    name: place(grades, names.get(student)!),
+    name: fileNameFor(grades, names.get(student)!),
     grades,
   }));
   const pages = found.flatMap(({ called, name, grades }) =>
@@ -187,13 +187,13 @@ export function feedback(report: ClassReport, madeAt: Date): Feedback {
 }
 
 /** Moodle splits the file name at underscores into the student's name, their number, and the submission type. */
-function placeInMoodle(grades: readonly Grade[], called: string): string | null {
+function moodleFileName(grades: readonly Grade[], displayName: string): string | null {
   const number = numberIn(grades, "moodle");
-  const name = called.replace(/[^\p{L}\p{M}\p{N} .'-]+/gu, " ").trim() || "Student";
+  const name = displayName.replace(/[^\p{L}\p{M}\p{N} .'-]+/gu, " ").trim() || "Student";
   return number === null ? null : `${name}_${number}_assignsubmission_file_feedback.html`;
 }
 
-function placeInCanvas(grades: readonly Grade[]): string | null {
+function canvasFileName(grades: readonly Grade[]): string | null {
   const [name] = grades.flatMap(({ download = "" }) => canvasName.exec(download)?.[0] ?? []);
   return name === undefined ? null : `${name}_feedback.txt`;
 }

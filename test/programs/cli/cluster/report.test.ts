@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { specificationOf } from "../../../../src/engine/history/index.ts";
-import { headline, untestedIn, verdictText } from "../../../../src/programs/cli/cluster/report.ts";
+import { headline, whyUntested, verdictText } from "../../../../src/programs/cli/cluster/report.ts";
 import type { ClusterRun } from "../../../../src/programs/cluster/run.ts";
 import { checkLinearizability, register } from "../../../../src/protocols/properties/index.ts";
 
@@ -15,18 +15,18 @@ const balance = { ...write, operation: { kind: "balance", account: "fund" }, res
 const kill = {
   kind: "kill",
   nodes: [0],
-  words: "node 0 killed",
+  description: "node 0 killed",
   from: 10,
   to: 20,
-  underWay: 3,
+  inFlight: 3,
   hitsLeader: true,
   hitsUnsynced: true,
 } as const;
-const powerFailure = { ...kill, nodes: [0, 1, 2], words: "power failure: all nodes killed" };
+const powerFailure = { ...kill, nodes: [0, 1, 2], description: "power failure: all nodes killed" };
 const enough = [kill, kill, powerFailure, powerFailure];
 
 const trial = (calls: ClusterRun["calls"], faults: ClusterRun["faults"]): ClusterRun => ({
-  words: "Multi-Paxos",
+  description: "Multi-Paxos",
   nodes: 3,
   seed: 1,
   duration: 100,
@@ -80,7 +80,7 @@ describe("the verdict on a cluster", () => {
     ],
   ] as const)("says that nothing was tested: %s", (why, calls, faults) => {
     const untested = trial(calls, faults);
-    expect(untestedIn(untested)).toBe(why);
+    expect(whyUntested(untested)).toBe(why);
     expect(headline(untested)).toBe(`${why}, so durability was not tested`);
   });
 });

@@ -1,8 +1,8 @@
 import { cp, mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { beforeEach, describe, expect, it } from "vitest";
-import { codeOf } from "../../../../src/programs/cli/experiment/cache.ts";
-import { fileOf } from "../../../../src/programs/cli/experiment/run.ts";
+import { fingerprintCode } from "../../../../src/programs/cli/experiment/cache.ts";
+import { resolveExperiment } from "../../../../src/programs/cli/experiment/run.ts";
 import { load } from "../../../../src/programs/cli/experiment/load.ts";
 import { folderOfTest } from "../../../folders.ts";
 
@@ -10,7 +10,7 @@ let folder = "";
 beforeEach(() => void (folder = folderOfTest()));
 
 const write = async (name: string, code: string): Promise<void> => writeFile(join(folder, name), code);
-const hash = (name = "main.ts"): string => codeOf(join(folder, name)).sha256;
+const hash = (name = "main.ts"): string => fingerprintCode(join(folder, name)).sha256;
 
 describe("what an experiment computes is decided by", () => {
   it("its own code and all that it imports, directly or not, statically or not", async () => {
@@ -39,7 +39,7 @@ describe("what an experiment computes is decided by", () => {
     expect(hash()).toBe(before);
     const copy = folderOfTest();
     await cp(folder, copy, { recursive: true });
-    expect(codeOf(join(copy, "main.ts")).sha256).toBe(before);
+    expect(fingerprintCode(join(copy, "main.ts")).sha256).toBe(before);
   });
 
   it("no ends of lines: a clone on Windows has others", async () => {
@@ -78,9 +78,9 @@ async function install(name: string, version: string, code: string): Promise<voi
 
 describe("an experiment is found", () => {
   it("by its name", async () => {
-    const experiment = await load(fileOf("quorum-latency"));
+    const experiment = await load(resolveExperiment("quorum-latency"));
     expect(experiment.name).toBe("quorum-latency");
-    expect(() => fileOf("quorum")).toThrowErrorMatchingInlineSnapshot(
+    expect(() => resolveExperiment("quorum")).toThrowErrorMatchingInlineSnapshot(
       `[SweepError: Unknown experiment "quorum". Choose one of batch-size, pipeline-window, duel, availability, leader-crash, wire-bytes, disk-bytes, stickiness, thrifty, quorum-latency, flexible-quorums, fast-or-classic, collisions, reads, reconfiguration, alarms, alarm-signals, relatives, byzantine-cost, view-change-cost, or pass your own *.ts file.]`,
     );
   });

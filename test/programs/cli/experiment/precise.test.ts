@@ -6,7 +6,7 @@ import {
   type Experiment,
   type Sweep,
 } from "../../../../src/course/experiments/index.ts";
-import { precisionOf, untilPrecise } from "../../../../src/programs/cli/experiment/precise.ts";
+import { resolvePrecision, runUntilPrecise } from "../../../../src/programs/cli/experiment/precise.ts";
 import type { SweepTask } from "../../../../src/programs/cli/experiment/sweep.ts";
 import { coin } from "../../../course/experiments/coin.ts";
 
@@ -21,9 +21,9 @@ async function run({ plan: { experiment, parameters, seeds }, earlier = [] }: Sw
 }
 
 const precise = async (margin: number) =>
-  untilPrecise(
+  runUntilPrecise(
     { plan: planSweep(tosses, { set }), file: "", jobs: 1, cacheFolder: null },
-    precisionOf(tosses, { margin, isRelative: true }),
+    resolvePrecision(tosses, { margin, isRelative: true }),
     run,
     () => undefined,
   );
@@ -48,6 +48,6 @@ it("runs end at a limit, and say how many it takes", async () => {
 
 it("a measure that there is not is named", () => {
   expect(() =>
-    precisionOf(tosses, { measure: "time", margin: 1, isRelative: true }),
+    resolvePrecision(tosses, { measure: "time", margin: 1, isRelative: true }),
   ).toThrowErrorMatchingInlineSnapshot(`[SweepError: coin does not measure time; it measures throws, luck.]`);
 });

@@ -1,7 +1,7 @@
 import { readdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from "vitest";
-import { courseIn } from "../../../../src/programs/cli/grade/course.ts";
+import { loadCourse } from "../../../../src/programs/cli/grade/course.ts";
 import { newExercise } from "../../../../src/programs/cli/new/run.ts";
 import { addExercises } from "../../../../src/programs/grader/index.ts";
 import { catalogued } from "../../../../src/course/judge/index.ts";
@@ -42,7 +42,7 @@ it("a task that is still that of the example is named", async () => {
   onTestFinished(() => said.mockRestore());
   await writeFile(join(folder, "clocks/clocks.ts"), "export const merge = () => [];");
   await writeFile(join(folder, "both.yaml"), "exercises: [vector-clocks, clocks]");
-  await courseIn(join(folder, "both.yaml"));
+  await loadCourse(join(folder, "both.yaml"));
   expect(said.mock.calls.join("")).toMatch(
     /^paxoslab: .*[\\/]clocks.README.md still describes the example task.*\n$/,
   );

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { momentOf, zoneOf } from "../../../../src/programs/grader/course/times.ts";
+import { parseTimestamp, zoneOf } from "../../../../src/programs/grader/course/times.ts";
 
 const utc = { zone: "Z", ofDay: "00:00:00" } as const;
-const moment = (text: string): number | null => momentOf(text, utc);
+const moment = (text: string): number | null => parseTimestamp(text, utc);
 
 describe("a time", () => {
   it.each([
@@ -41,6 +41,6 @@ describe("a time", () => {
   it("has the offset that it names, or else that of the course", () => {
     expect(zoneOf("2026-12-01 10:00:00 -0800")).toBe("-08:00");
     expect(zoneOf("01-12-2026")).toBe("");
-    expect(momentOf("2026-12-01 10:00", { ...utc, zone: "+05:30" })).toBe(Date.UTC(2026, 11, 1, 4, 30));
+    expect(parseTimestamp("2026-12-01 10:00", { ...utc, zone: "+05:30" })).toBe(Date.UTC(2026, 11, 1, 4, 30));
   });
 });

@@ -2,7 +2,7 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { readdirSync } from "node:fs";
 import { expect, it } from "vitest";
-import { reasonOf } from "../../../../src/programs/grader/judging/endings.ts";
+import { explainExit } from "../../../../src/programs/grader/judging/exit-reasons.ts";
 import { Mailbox } from "../../../../src/programs/grader/judging/mailbox.ts";
 import { defaultLimits } from "../../../../src/programs/grader/limits.ts";
 import { Spawner } from "../../../../src/programs/grader/linux/spawner.ts";
@@ -26,8 +26,8 @@ it(
       await child.dismiss();
       expect(ending).toEqual({ kind: "no processor time", detail: 1 });
       const mailbox = new Mailbox();
-      mailbox.tell(ending);
-      expect(reasonOf(mailbox.awaitEnding(), "onPrepare", defaultLimits).message).toMatchInlineSnapshot(
+      mailbox.reportExit(ending);
+      expect(explainExit(mailbox.awaitExit(), "onPrepare", defaultLimits).message).toMatchInlineSnapshot(
         `"onPrepare uses more than 1 seconds of processor time. Is there an endless loop?"`,
       );
     } finally {

@@ -3,7 +3,7 @@ import { appendFileSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileS
 import { dirname, join } from "node:path";
 import {
   doubtsIn,
-  placesIn,
+  semesterPaths,
   withChanges,
   withTables,
 } from "../../../../src/programs/cli/grade/semester-folder.ts";
@@ -72,12 +72,12 @@ export class Instructor {
 
   /** `paxoslab semester total`, without writing its pages. */
   async total(): Promise<Outcome> {
-    const places = placesIn(this.#folder);
+    const paths = semesterPaths(this.#folder);
     const [course, roster] = [
-      readCourse(this.#read("course.yaml"), places.course),
-      readRoster(this.#read("class.csv"), places.roster),
+      readCourse(this.#read("course.yaml"), paths.course),
+      readRoster(this.#read("class.csv"), paths.roster),
     ];
-    const setting = { places, course, roster };
+    const setting = { paths, course, roster };
     const homework = [...this.#judged.keys()];
     const graded: GradedHomework[] = [];
     for (const one of homework) {

@@ -3,25 +3,25 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, it } from "vitest";
-import { settingFor, type Setting } from "../../../../src/programs/cli/cluster/setting.ts";
+import { resolveConfig, type ClusterConfig } from "../../../../src/programs/cli/cluster/config.ts";
 
 const flags = { nodes: 3, for: 1_000, seed: 1, clients: 1, rate: 1, reads: "linearizable" } as const;
 
 it("a run torments either a protocol or a system that others wrote", async () => {
-  expect((await settingFor(undefined, flags)).nemesis).toEqual(["kill", "cut", "pause"]);
-  expect((await settingFor(undefined, { ...flags, target: "etcd" })).nemesis).toContain("cut");
-  await expect(settingFor("hasty.ts", { ...flags, target: "etcd" })).rejects.toThrow(
+  expect((await resolveConfig(undefined, flags)).nemesis).toEqual(["kill", "cut", "pause"]);
+  expect((await resolveConfig(undefined, { ...flags, target: "etcd" })).nemesis).toContain("cut");
+  await expect(resolveConfig("hasty.ts", { ...flags, target: "etcd" })).rejects.toThrow(
     "Specify either hasty.ts or",
   );
 });
 
 it("says which options a system does not have", async () => {
   await expect(
-    settingFor(undefined, { ...flags, target: "etcd", nemesis: ["fill"] }),
+    resolveConfig(undefined, { ...flags, target: "etcd", nemesis: ["fill"] }),
   ).rejects.toThrowErrorMatchingInlineSnapshot(
     `[CliError: The fault fill is not supported for etcd on this platform. Use none, or any of kill,cut,pause,delay.]`,
   );
-  await expect(settingFor(undefined, { ...flags, reads: "serializable" })).rejects.toThrow(
+  await expect(resolveConfig(undefined, { ...flags, reads: "serializable" })).rejects.toThrow(
     "requires --target",
   );
 });
@@ -29,15 +29,15 @@ it("says which options a system does not have", async () => {
 it("a file says itself how many servers there are, and a single one has no links", async () => {
   const store = fileURLToPath(new URL("../../../../docs/example-protocol/store.ts", import.meta.url));
   const { nodes: _, ...others } = flags;
-  expect(await settingFor(store, others)).toMatchObject({
+  expect(await resolveConfig(store, others)).toMatchObject({
     nodes: 1,
     nemesis: ["kill", "pause"],
     mayFailOverOnce: false,
   });
-  await expect(settingFor(store, flags)).rejects.toThrowErrorMatchingInlineSnapshot(
+  await expect(resolveConfig(store, flags)).rejects.toThrowErrorMatchingInlineSnapshot(
     `[CliError: The protocol file sets the number of servers to 1. Remove --nodes.]`,
   );
-  await expect(settingFor(store, { ...others, nemesis: ["cut"] })).rejects.toThrow(
+  await expect(resolveConfig(store, { ...others, nemesis: ["cut"] })).rejects.toThrow(
     "remove cut from --nemesis",
   );
 });
@@ -60,7 +60,7 @@ it("lists the properties of a file that a cluster cannot check", async ({ onTest
       sometimes: [{ name: "sometimes", event: () => true }],
     };`,
   );
-  const { unchecked } = await settingFor(file, { ...flags, nodes: 2 });
+  const { unchecked } = await resolveConfig(file, { ...flags, nodes: 2 });
   expect(unchecked).toEqual(["property", "invariant", "step invariant", "eventually", "sometimes"]);
 });
 
@@ -68,13 +68,13 @@ it("a file says how long its clients wait, and which nodes may crash", async ({ 
   const pair = await readFile(new URL("../../../../docs/examples/pair.js", import.meta.url), "utf8");
   const folder = await mkdtemp(join(tmpdir(), "setting-"));
   onTestFinished(() => rm(folder, { recursive: true }));
-  const settingWith = async (crashing: number, nemesis?: readonly ["kill"]): Promise<Setting> => {
+  const settingWith = async (crashing: number, nemesis?: readonly ["kill"]): Promise<ClusterConfig> => {
     const file = join(folder, `pair-${crashing}.js`);
     const text = pair
       .replace("most: 1", `most: 1, nodes: [${crashing}]`)
       .replace("attempts: 2", "attempts: 2, timeout: 250_000");
     await writeFile(file, text);
-    return settingFor(file, { ...flags, nodes: 2, ...(nemesis && { nemesis }) });
+    return resolveConfig(file, { ...flags, nodes: 2, ...(nemesis && { nemesis }) });
   };
   expect(await settingWith(1)).toMatchObject({
     spared: [0],

@@ -32,15 +32,15 @@ interface Options {
  * Calls `play`, which executes the first of these fault runs. If a step breaks its contract, the shrunk run that leads
  * to it is added to the error.
  */
-export function explainingStorm<T>(storms: Swarm<Vocabulary>, options: Options, play: () => T): T {
+export function withStepFaultTrace<T>(storms: Swarm<Vocabulary>, options: Options, play: () => T): T {
   try {
     return play();
   } catch (error) {
-    throw error instanceof StepFault ? withItsRun(error, storms, options) : error;
+    throw error instanceof StepFault ? addShrunkRun(error, storms, options) : error;
   }
 }
 
-function withItsRun(
+function addShrunkRun(
   fault: StepFault,
   storms: Swarm<Vocabulary>,
   { phrases, shouldStop }: Options,

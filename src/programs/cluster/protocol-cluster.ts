@@ -9,7 +9,7 @@ import type { FromNode, Hello, ProtocolSource, ServiceName, ToNode } from "./nod
 import { entry, Processes } from "./processes.ts";
 import { NodeFailed, type LinkFault, type NumberedCommand, type Reply, type Target } from "./target.ts";
 
-interface Waiting {
+interface PendingRequest {
   readonly sequence: number;
   readonly answered: (reply: Reply) => void;
 }
@@ -18,15 +18,15 @@ interface Waiting {
 class Gateway {
   readonly #secret: string;
   readonly #sockets = new Map<NodeId, Socket>();
-  readonly #waiting = new Map<number, Waiting>();
+  readonly #waiting = new Map<number, PendingRequest>();
 
   constructor(secret: string) {
     this.#secret = secret;
   }
 
   /** @param port null if the node is down. */
-  ask(node: NodeId, port: number | null, asked: NumberedCommand, timeout: number): Promise<Reply> {
-    const { client, sequence } = asked;
+  ask(node: NodeId, port: number | null, request: NumberedCommand, timeout: number): Promise<Reply> {
+    const { client, sequence } = request;
     const socket = this.#sockets.get(node) ?? (port === null ? null : this.#connect(node, port));
     return new Promise((resolve) => {
       const timer = setTimeout(() => finish("no answer"), socket === null ? Math.min(timeout, 20) : timeout);
@@ -40,7 +40,7 @@ class Gateway {
       socket?.on("close", onClose);
       // Wait even without a connection, because the node that an earlier attempt reached may still respond.
       this.#waiting.set(client, { sequence, answered: finish });
-      socket?.write(frame({ kind: "execute", ...asked }));
+      socket?.write(frame({ kind: "execute", ...request }));
     });
   }
 
@@ -68,7 +68,7 @@ class Gateway {
   }
 }
 
-export interface OwnClusterOptions {
+export interface ProtocolClusterOptions {
   readonly nodes: number;
   readonly seed: number;
   readonly source: ProtocolSource;
@@ -78,17 +78,17 @@ export interface OwnClusterOptions {
 }
 
 /** Starts the nodes of a protocol, each as a process with its own journal and connections. */
-export async function startOwnCluster(options: OwnClusterOptions): Promise<Target> {
-  const cluster = new OwnCluster(options);
+export async function startProtocolCluster(options: ProtocolClusterOptions): Promise<Target> {
+  const cluster = new ProtocolCluster(options);
   return cluster.whenStarted(cluster.restart(allNodes(options.nodes)));
 }
 
 /** Windows has no SIGSTOP, so there a paused node blocks itself instead. */
 const canStop = process.platform !== "win32";
 
-class OwnCluster extends Processes implements Target {
+class ProtocolCluster extends Processes implements Target {
   readonly nodes: number;
-  readonly #options: OwnClusterOptions;
+  readonly #options: ProtocolClusterOptions;
   readonly #secret = randomUUID();
   readonly #gateway = new Gateway(this.#secret);
   readonly #ports: (number | null)[];
@@ -97,9 +97,9 @@ class OwnCluster extends Processes implements Target {
   readonly #sent: number[];
   readonly #stalled = new Set<NodeId>();
   #starts = 0;
-  #words = "";
+  #description = "";
 
-  constructor(options: OwnClusterOptions) {
+  constructor(options: ProtocolClusterOptions) {
     super();
     this.#options = options;
     this.nodes = options.nodes;
@@ -107,8 +107,8 @@ class OwnCluster extends Processes implements Target {
     this.#ports = Array.from({ length: options.nodes }, () => null);
   }
 
-  get words(): string {
-    return this.#words;
+  get description(): string {
+    return this.#description;
   }
 
   /** Nodes deduplicate commands, so retries are safe, unless the file's own clients never retry. */
@@ -129,7 +129,7 @@ class OwnCluster extends Processes implements Target {
     this.#gateway.connectAll(this.#ports);
   }
 
-  busiest(): NodeId {
+  presumedLeader(): NodeId {
     return this.#sent.indexOf(Math.max(...this.#sent));
   }
 
@@ -189,7 +189,7 @@ class OwnCluster extends Processes implements Target {
         if (message.kind === "sent") this.#sent[self] = message.messages;
         if (message.kind !== "listening") return;
         this.#ports[self] = message.port;
-        this.#words = message.words;
+        this.#description = message.description;
         resolve();
       });
     });

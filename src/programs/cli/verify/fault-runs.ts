@@ -29,10 +29,10 @@ import {
 import { swarmStepwise, type StormFailure, type Swarm } from "../../../engine/sim/index.ts";
 import { type Vocabulary, constraintOf, invariantsOf } from "../../../protocols/core/index.ts";
 import { formatCount } from "../../../text/index.ts";
-import type { Verdict } from "./ask.ts";
-import { explainingStorm } from "./faulty-storm.ts";
+import type { Verdict } from "./worker-client.ts";
+import { withStepFaultTrace } from "./step-fault.ts";
 
-interface StormOptions {
+interface FaultRunOptions {
   readonly runs: number;
   readonly seed: number;
   readonly onProgress: (storms: number) => void;
@@ -45,25 +45,25 @@ interface StormOptions {
 }
 
 /** The step limit for protocols that never become quiescent while clients are still waiting. */
-const mostSteps = 10_000;
+const maxSteps = 10_000;
 /** Once all clients have their responses, a run ends after this many further steps per node. */
 const idleSteps = 100;
 
 /**
  * Simulates randomised fault runs, for models that are too large to search, and shrinks the first run that fails.
  *
- * @param whole the file's own fault schedule, if it has one that goes beyond the model's bounds.
+ * @param customTest the file's own fault schedule, if it has one that goes beyond the model's bounds.
  */
-export async function runStorms(
+export async function simulateFaultRuns(
   model: AnyModel,
-  whole: AnyStormTest | undefined,
-  options: StormOptions,
+  customTest: AnyStormTest | undefined,
+  options: FaultRunOptions,
 ): Promise<Verdict> {
-  const test = whole ?? testOf(guardedModel(model));
+  const test = customTest ?? testOf(guardedModel(model));
   const { runs, seed, onProgress, onStorm } = options;
   const { nodes } = test.storms;
   const sightings = new StormSightings(test.sometimes);
-  const activity = whole === undefined ? new StormActivity(model) : null;
+  const activity = customTest === undefined ? new StormActivity(model) : null;
   const timers = { set: new Set<string>(), rung: new Set<string>() };
   let steps = 0;
   const shouldStop = stopCondition(options);
@@ -84,7 +84,7 @@ export async function runStorms(
   };
   const plan: Swarm<Vocabulary> = {
     ...test,
-    untilSteps: mostSteps,
+    untilSteps: maxSteps,
     untilIdle: idleSteps * (typeof nodes === "number" ? nodes : nodes.length),
     trace: "off",
     from: seed,
@@ -106,12 +106,16 @@ export async function runStorms(
     onStorm(current);
     const next = (): ReturnType<typeof search.next> | undefined =>
       unlessInterrupted(() => search.next(), shouldStop);
-    const step = explainingStorm({ ...plan, from: current }, { phrases: phrasesOf(model), shouldStop }, next);
+    const step = withStepFaultTrace(
+      { ...plan, from: current },
+      { phrases: phrasesOf(model), shouldStop },
+      next,
+    );
     const { runs: count = done, failure = null } = step?.value ?? {};
-    if (failure !== null) return failed(failure, count, phrasesOf(model));
+    if (failure !== null) return failingVerdict(failure, count, phrasesOf(model));
     if (step?.done !== false || shouldStop()) {
       const silent = model.timers === "off" ? [] : [...timers.set].filter((timer) => !timers.rung.has(timer));
-      return survived(test, { ...sightings.counts, steps, silent, activity }, options, model);
+      return passingVerdict(test, { ...sightings.counts, steps, silent, activity }, options, model);
     }
     if (count === done || performance.now() - since < 50) continue;
     done = count;
@@ -144,10 +148,10 @@ interface Observed extends SightingCounts {
   readonly activity: StormActivity<Vocabulary> | null;
 }
 
-function survived(
+function passingVerdict(
   test: GuardedTest,
   seen: Observed,
-  { runs: asked, seed }: StormOptions,
+  { runs: requested, seed }: FaultRunOptions,
   model: AnyModel,
 ): Verdict {
   const { storms: count, decided, sometimes, steps, silent, activity } = seen;
@@ -161,10 +165,10 @@ function survived(
     steps,
     silent,
   });
-  const ofStates = [...invariantsOf(model), ...test.sometimes.filter((one) => "state" in one)];
+  const ofStates = [...invariantsOf(model), ...test.sometimes.filter((property) => "state" in property)];
   const unchecked = [...ofStates, ...(model.eventually ?? [])].map(({ name }) => name);
   const constraint = constraintOf(model);
-  const outcome = count < asked ? "bound reached" : gaps.length > 0 ? "vacuous" : "held";
+  const outcome = count < requested ? "bound reached" : gaps.length > 0 ? "vacuous" : "held";
   return {
     outcome,
     text: [
@@ -197,13 +201,13 @@ function survived(
   };
 }
 
-function failed(
+function failingVerdict(
   { storm, shrunk, run, violation }: StormFailure<Vocabulary>,
   count: number,
   phrases: AnyModel["phrases"],
 ): Verdict {
-  const told = tellWithDuplicates(run.trace, phrases);
-  const story = told.map(({ text }, index) => `${index + 1}. ${text}`);
+  const narration = tellWithDuplicates(run.trace, phrases);
+  const story = narration.map(({ text }, index) => `${index + 1}. ${text}`);
   const seed = storm.seed;
   const problem = problemIn(run) ?? violation.problem;
   return {
@@ -212,8 +216,8 @@ function failed(
       `Violated: ${violation.property}, in run ${count} (seed ${seed}): ${problem}.`,
       `Shrinking kept ${shrunk.happenings.length} of the run's ${storm.happenings.length} requests and faults:`,
       "",
-      ...storyLines(datedLines(told)),
-      ...stateLines(run.trace, told, phrases),
+      ...storyLines(datedLines(narration)),
+      ...stateLines(run.trace, narration, phrases),
       "",
       `To reproduce it, run the same command with --random 1 --seed ${seed}.`,
     ].join("\n"),

@@ -10,7 +10,7 @@ import { badUsage, CliError, cannotBeWritten } from "./errors.ts";
  * Writes a file and reports that on standard error. @param write overrides the atomic write, which `/dev/stdout` does
  * not support.
  */
-export async function writeNamed(
+export async function writeOutputFile(
   file: string,
   text: string,
   code: number,
@@ -27,25 +27,25 @@ export async function writeNamed(
 /** Called before the work, so that its result is not lost because a folder is missing. */
 export async function requireWritable(files: readonly (string | undefined)[], code: number): Promise<void> {
   for (const file of files) {
-    const trouble = file === undefined ? null : await troubleWriting(file);
-    if (trouble !== null) throw new CliError(`${file} cannot be written: ${trouble}.`, code);
+    const reason = file === undefined ? null : await whyUnwritable(file);
+    if (reason !== null) throw new CliError(`${file} cannot be written: ${reason}.`, code);
   }
 }
 
 /** Requires the extension of an HTML page. @param flag the option that named the file. */
-export function requirePageName(flag: string, file: string | undefined): void {
+export function requireHtmlExtension(flag: string, file: string | undefined): void {
   if (file !== undefined && !/\.html?$/i.test(file))
     throw badUsage(`${flag} writes an HTML page, so the file name must end in .html; got ${file}.`);
 }
 
 /** Why a file cannot be written, or null. */
-async function troubleWriting(file: string): Promise<string | null> {
+async function whyUnwritable(file: string): Promise<string | null> {
   const folder = dirname(file);
   try {
     await access(folder, constants.W_OK);
   } catch {
     return `the folder ${folder} does not exist or is not writable`;
   }
-  const there = await stat(file).catch(() => null);
-  return there?.isDirectory() === true ? "it is a folder" : null;
+  const existing = await stat(file).catch(() => null);
+  return existing?.isDirectory() === true ? "it is a folder" : null;
 }

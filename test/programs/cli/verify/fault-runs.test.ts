@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import type { AnyModel } from "../../../../src/course/verify/index.ts";
 import { withClients, type ClientCall, type ClientReply } from "../../../../src/engine/check/index.ts";
-import { runStorms } from "../../../../src/programs/cli/verify/storms.ts";
+import { simulateFaultRuns } from "../../../../src/programs/cli/verify/fault-runs.ts";
 import { unchanged, type Protocol, type Vocabulary } from "../../../../src/protocols/core/index.ts";
 import {
   linearizability,
@@ -42,7 +42,7 @@ function sevenCalls({ forgets = 0, ignores = 0 } = {}): AnyModel {
 }
 
 const storms = (model: AnyModel, more: { shouldStop?: () => boolean } = {}) =>
-  runStorms(model, undefined, {
+  simulateFaultRuns(model, undefined, {
     ...more,
     runs: 20,
     seed: 1,

@@ -15,7 +15,7 @@ export interface Remaining {
 }
 
 /** The result with the shortest counterexample that has the fewest faults and requests. `notify` gets the verdict first. */
-export function minimised(
+export function minimiseResult(
   model: AnyModel,
   found: VerificationResult<Vocabulary>,
   { shouldStop, megabytes }: Remaining,
@@ -24,17 +24,17 @@ export function minimised(
   const { report, seconds } = found;
   if (report.violation === null) return found;
   notify(`${headline(found)}\nMinimising the counterexample (Ctrl-C prints the smallest one so far).`);
-  const less = minimise(model, report.violation, {
+  const smaller = minimise(model, report.violation, {
     states: Math.max(100_000, 4 * report.states),
     shouldStop,
     ...(megabytes !== undefined && { memory: megabytes * 2 ** 20 }),
   });
   if (shouldStop()) notify("Minimising was stopped, so there may be a smaller counterexample.");
-  if (less.model === model) return found;
+  if (smaller.model === model) return found;
   return verificationResult({
-    model: less.model,
-    report: { ...report, violation: less.violation },
+    model: smaller.model,
+    report: { ...report, violation: smaller.violation },
     seconds,
-    counterexample: counterexample(less.model, less.violation),
+    counterexample: counterexample(smaller.model, smaller.violation),
   });
 }

@@ -71,7 +71,7 @@ export interface Verdict {
   readonly test?: string;
 }
 
-export type Answer<Kind extends Method["kind"]> = Kind extends "explore"
+export type TaskResult<Kind extends Method["kind"]> = Kind extends "explore"
   ? ExplorerData
   : Kind extends "share of walks"
     ? readonly WalkReport<Vocabulary>[]
@@ -80,13 +80,13 @@ export type Answer<Kind extends Method["kind"]> = Kind extends "explore"
 /** A line to display or, from a share of walks, counts for the parent thread. */
 export type Progress = string | { readonly walks: number; readonly seed: number };
 
-export type FromThread =
+export type WorkerMessage =
   | { readonly kind: "progress"; readonly progress: Progress }
   | { readonly kind: "notice"; readonly text: string }
-  | { readonly kind: "answer"; readonly answer: Answer<Method["kind"]> }
+  | { readonly kind: "answer"; readonly answer: TaskResult<Method["kind"]> }
   | { readonly kind: "failed"; readonly sentence: string; readonly exitCode: number };
 
-interface AskOptions {
+interface WorkerOptions {
   readonly onProgress?: (progress: Progress) => void;
   /** Receives notices that the user should see before the result is ready. */
   readonly onNotice?: (text: string) => void;
@@ -97,11 +97,11 @@ interface AskOptions {
 }
 
 /** Runs the task in a new worker thread, which is terminated afterwards. @throws CliError */
-export async function ask<Kind extends Method["kind"]>(
+export async function runInWorker<Kind extends Method["kind"]>(
   task: Task<Kind>,
-  { onProgress, onNotice, stop, kill }: AskOptions = {},
-): Promise<Answer<Kind>> {
-  const { promise, resolve, reject } = Promise.withResolvers<Answer<Kind>>();
+  { onProgress, onNotice, stop, kill }: WorkerOptions = {},
+): Promise<TaskResult<Kind>> {
+  const { promise, resolve, reject } = Promise.withResolvers<TaskResult<Kind>>();
   const call = new CurrentCall();
   const method: Method = task.method;
   const worker = new Worker(new URL(`./thread${extname(import.meta.url)}`, import.meta.url), {
@@ -109,40 +109,40 @@ export async function ask<Kind extends Method["kind"]>(
     stdout: task.json,
     // A search creates many short-lived objects, and a larger young generation makes it up to 10 % faster.
     ...(method.kind === "search" && {
-      resourceLimits: { maxYoungGenerationSizeMb: roomForGarbage(method.options) },
+      resourceLimits: { maxYoungGenerationSizeMb: youngGenerationSize(method.options) },
     }),
   });
   if (task.json) worker.stdout.pipe(process.stderr, { end: false });
-  worker.on("message", (message: FromThread) => {
+  worker.on("message", (message: WorkerMessage) => {
     if (message.kind === "progress") onProgress?.(message.progress);
     else if (message.kind === "notice") onNotice?.(message.text);
-    else if (message.kind === "answer") resolve(message.answer as Answer<Kind>);
+    else if (message.kind === "answer") resolve(message.answer as TaskResult<Kind>);
     else reject(new CliError(message.sentence, message.exitCode));
   });
   worker.on("error", (error) => reject(isOutOfMemory(error) ? outOfMemory(error) : error));
   // If the worker sent a result, it has arrived before this event.
-  worker.on("exit", () => reject(new CliError(leftEarly, verifyExitCode.file)));
+  worker.on("exit", () => reject(new CliError(exitedEarlyMessage, verifyExitCode.file)));
   stop?.addEventListener("abort", () => {
     call.requestStop();
     worker.postMessage("stop");
   });
   kill?.addEventListener("abort", () => reject(kill.reason));
-  const pulse = setInterval(() => {
+  const watchdog = setInterval(() => {
     const hanging = call.hangingFor(task.stepSeconds);
     if (hanging === null) return;
-    clearInterval(pulse);
-    resolve(blame(task, hanging));
+    clearInterval(watchdog);
+    resolve(reportHangingStep(task, hanging));
   }, 500);
   try {
     return await promise;
   } finally {
-    clearInterval(pulse);
+    clearInterval(watchdog);
     await worker.terminate();
   }
 }
 
 /** The size of the young generation in megabytes. It adds to the memory limit, so it scales with that limit. */
-const roomForGarbage = ({ megabytes = Infinity }: { readonly megabytes?: number }): number =>
+const youngGenerationSize = ({ megabytes = Infinity }: { readonly megabytes?: number }): number =>
   Math.min(192, Math.max(12, megabytes / 16));
 
 export const isOutOfMemory = (error: unknown): boolean =>
@@ -155,14 +155,14 @@ const outOfMemory = (cause: unknown): CliError =>
     { cause },
   );
 
-const leftEarly =
+const exitedEarlyMessage =
   "The search ended without a result: the file exits the process, or awaits a promise that never settles.";
 
 /**
  * Throws an error that describes the hanging step. A fault run only counts its steps, so it is replayed with recording
  * on.
  */
-async function blame(task: Task, { text, seed }: HangingCall): Promise<never> {
+async function reportHangingStep(task: Task, { text, seed }: HangingCall): Promise<never> {
   const { stepSeconds } = task;
   if (text !== null) {
     const time = formatCount(stepSeconds, "second");
@@ -172,7 +172,7 @@ async function blame(task: Task, { text, seed }: HangingCall): Promise<never> {
     );
   }
   const method = { kind: "storms", runs: 1, seed, isWatched: true } as const;
-  await ask({ ...task, method, stepSeconds: Math.min(1, stepSeconds) });
+  await runInWorker({ ...task, method, stepSeconds: Math.min(1, stepSeconds) });
   throw new CliError(
     "A step of the protocol hung, but returned when the run was replayed, so the protocol is not deterministic.",
     verifyExitCode.brokenStep,
@@ -190,7 +190,7 @@ interface HangingCall {
  * The header's fields: the description's length (0 if no step is running), the step counter, the fault run's seed, and
  * the stop flag.
  */
-const cell = { length: 0, nth: 1, seed: 2, stop: 3 } as const;
+const headerField = { length: 0, nth: 1, seed: 2, stop: 3 } as const;
 /** A special length: a step is running, but it has no description. */
 const onlyCounted = -1;
 
@@ -211,7 +211,7 @@ export class CurrentCall {
   /**
    * Wraps a protocol so that its steps are recorded here. @param isCounted only counts the steps, which is much faster.
    */
-  noting(protocol: Protocol<Vocabulary>, isCounted: boolean): Protocol<Vocabulary> {
+  instrument(protocol: Protocol<Vocabulary>, isCounted: boolean): Protocol<Vocabulary> {
     return {
       name: protocol.name,
       ...(protocol.phrases && { phrases: protocol.phrases }),
@@ -221,10 +221,10 @@ export class CurrentCall {
           ? null
           : `at node ${context.self}, in state ${shown(state)}, on input ${shown(input)}`;
         const length = text === null ? onlyCounted : new TextEncoder().encodeInto(text, this.#text).written;
-        Atomics.add(this.#head, cell.nth, 1);
-        Atomics.store(this.#head, cell.length, length);
+        Atomics.add(this.#head, headerField.nth, 1);
+        Atomics.store(this.#head, headerField.length, length);
         const transition = protocol.step(state, input, context);
-        Atomics.store(this.#head, cell.length, 0);
+        Atomics.store(this.#head, headerField.length, 0);
         return transition;
       },
     };
@@ -232,24 +232,24 @@ export class CurrentCall {
 
   /** Unlike a message, this reaches a thread that is busy. */
   requestStop(): void {
-    Atomics.store(this.#head, cell.stop, 1);
+    Atomics.store(this.#head, headerField.stop, 1);
   }
 
   get isStopRequested(): boolean {
-    return Atomics.load(this.#head, cell.stop) === 1;
+    return Atomics.load(this.#head, headerField.stop) === 1;
   }
 
-  beginStorm(seed: number): void {
-    Atomics.store(this.#head, cell.seed, seed);
+  beginFaultRun(seed: number): void {
+    Atomics.store(this.#head, headerField.seed, seed);
   }
 
   /** Returns the step that has been running at every poll for this many seconds, if there is one. */
   hangingFor(seconds: number): HangingCall | null {
-    const length = Atomics.load(this.#head, cell.length);
-    const nth = Atomics.load(this.#head, cell.nth);
-    if (length === 0 || nth !== this.#seen.nth) this.#seen = { nth, since: Date.now() };
+    const length = Atomics.load(this.#head, headerField.length);
+    const index = Atomics.load(this.#head, headerField.nth);
+    if (length === 0 || index !== this.#seen.nth) this.#seen = { nth: index, since: Date.now() };
     if (length === 0 || Date.now() - this.#seen.since < seconds * 1000) return null;
     const text = length === onlyCounted ? null : new TextDecoder().decode(this.#text.slice(0, length));
-    return { text, seed: Atomics.load(this.#head, cell.seed) };
+    return { text, seed: Atomics.load(this.#head, headerField.seed) };
   }
 }

@@ -8,13 +8,13 @@ import { parseYamlDocument } from "../../../notebook/files/yaml/index.ts";
 import { inFile, isFields, type Fields } from "../../grader/course/fields.ts";
 import { pagesLinkedIn } from "../../grader/index.ts";
 import { orFileError } from "./course.ts";
-import { placesIn } from "./semester-folder.ts";
+import { semesterPaths } from "./semester-folder.ts";
 import { actionsCoursePath } from "./templates.ts";
 
 /** One item in the list that `forget` prints. */
-export interface Owned {
-  readonly place: string;
-  readonly what: string;
+export interface PersonalData {
+  readonly location: string;
+  readonly description: string;
   /** The files and folders to delete: the item itself, or some of its contents. */
   readonly paths: readonly string[];
   /** If the file is edited instead of deleted, its new contents. */
@@ -31,38 +31,43 @@ export interface Owned {
  * even if it is a copy of a report. Elsewhere, `grade --out` may have written anywhere, so reports are recognised by
  * their contents.
  */
-export const ownedIn = (folder: string): Promise<readonly Owned[]> => walk(folder, false, new Set());
+export const findPersonalData = (folder: string): Promise<readonly PersonalData[]> =>
+  walk(folder, false, new Set());
 
 /**
  * @param taken the paths marked for deletion so far. The walk does not enter them, because students wrote some of them.
  */
-async function walk(folder: string, isInSemester: boolean, taken: Set<string>): Promise<readonly Owned[]> {
-  const course = await courseFileAt(placesIn(folder).course);
+async function walk(
+  folder: string,
+  isInSemester: boolean,
+  taken: Set<string>,
+): Promise<readonly PersonalData[]> {
+  const course = await courseFileAt(semesterPaths(folder).course);
   const homework = course === null ? [] : homeworkIn(course.fields);
   const hasReports = !isInSemester && homework.length === 0;
-  const owned = [
-    ...(await ofSemester(folder, homework)),
+  const items = [
+    ...(await semesterFiles(folder, homework)),
     ...(course === null ? [] : personalEntries(course)),
     ...(await copyInBundle(folder)),
     ...(await roomIn(folder)),
     ...(hasReports ? entryFor(folder, "HTML grade reports", await pagesIn(folder)) : []),
   ];
-  for (const path of owned.flatMap(({ paths }) => paths)) taken.add(path);
+  for (const path of items.flatMap(({ paths }) => paths)) taken.add(path);
   for (const entry of await readdir(folder, { withFileTypes: true })) {
     const path = join(folder, entry.name);
     if (/^\.|^node_modules$/.test(entry.name) || taken.has(path)) continue;
-    if (entry.isDirectory()) owned.push(...(await walk(path, !hasReports, taken)));
-    else if (entry.isFile() && hasReports) owned.push(...(await reportAt(path)));
+    if (entry.isDirectory()) items.push(...(await walk(path, !hasReports, taken)));
+    else if (entry.isFile() && hasReports) items.push(...(await reportAt(path)));
   }
-  return owned;
+  return items;
 }
 
 const entryFor = (
-  place: string,
-  what: string,
+  location: string,
+  description: string,
   paths: readonly string[],
-  more: Partial<Owned> = {},
-): readonly Owned[] => (paths.length === 0 ? [] : [{ place, what, paths, ...more }]);
+  more: Partial<PersonalData> = {},
+): readonly PersonalData[] => (paths.length === 0 ? [] : [{ location, description, paths, ...more }]);
 
 // Unlike `stat`, these do not follow a link.
 const exists = (path: string): boolean => lstatSync(path, { throwIfNoEntry: false }) !== undefined;
@@ -81,9 +86,9 @@ const filesOfHomework = [
   "canvas-feedback.zip",
 ];
 
-async function ofSemester(folder: string, homework: readonly string[]): Promise<readonly Owned[]> {
+async function semesterFiles(folder: string, homework: readonly string[]): Promise<readonly PersonalData[]> {
   if (homework.length === 0) return [];
-  const { roster, submissions, grades } = placesIn(folder);
+  const { roster, submissions, grades } = semesterPaths(folder);
   const present = isFolder(grades)
     ? (await readdir(grades)).filter((name) => isFolder(join(grades, name)))
     : [];
@@ -139,7 +144,9 @@ async function courseFileAt(path: string): Promise<CourseFile | null> {
 /** Empty for a `course.yaml` of another program, even if that has a key `homework`. */
 function homeworkIn({ homework }: Fields): readonly string[] {
   const entries = isFields(homework) ? Object.entries(homework) : [];
-  return entries.every(([, one]) => isFields(one) && "exercises" in one) ? entries.map(([name]) => name) : [];
+  return entries.every(([, value]) => isFields(value) && "exercises" in value)
+    ? entries.map(([name]) => name)
+    : [];
 }
 
 /** The students that the entries of a list name. An entry of `owners` may name several, or "nobody". */
@@ -155,17 +162,17 @@ const personalKeys = (fields: Fields): readonly string[] =>
 /**
  * The course file is kept for the next semester, with the instructor's comments. Only its personal entries are removed.
  */
-function personalEntries({ path, document, fields }: CourseFile): readonly Owned[] {
+function personalEntries({ path, document, fields }: CourseFile): readonly PersonalData[] {
   const keys = personalKeys(fields);
   if (keys.length === 0) return [];
   for (const key of keys) document.delete(key);
   const replacement = document.toString({ lineWidth: 0 });
   const students = keys.flatMap((key) => studentsIn(fields[key]));
-  return [{ place: path, what: `only its ${keys.join(", ")}`, paths: [], replacement, students }];
+  return [{ location: path, description: `only its ${keys.join(", ")}`, paths: [], replacement, students }];
 }
 
 /** Release 0.2.0 copied the whole course file into the bundle for GitHub Actions. */
-async function copyInBundle(repository: string): Promise<readonly Owned[]> {
+async function copyInBundle(repository: string): Promise<readonly PersonalData[]> {
   const path = join(repository, actionsCoursePath);
   const copy = isFolder(join(repository, ".github")) ? await courseFileAt(path) : null;
   if (copy === null) return [];
@@ -174,11 +181,13 @@ async function copyInBundle(repository: string): Promise<readonly Owned[]> {
   const replacement = stringify(shared, { schema: "failsafe", lineWidth: 0 });
   if (replacement === copy.text) return [];
   const students = keys.flatMap((key) => studentsIn(copy.fields[key]));
-  return [{ place: path, what: "only its comments and students", paths: [], replacement, students }];
+  return [
+    { location: path, description: "only its comments and students", paths: [], replacement, students },
+  ];
 }
 
 /** Until the first checkpoint, SQLite has the definitions of the tables only in its write-ahead log. */
-async function roomIn(folder: string): Promise<readonly Owned[]> {
+async function roomIn(folder: string): Promise<readonly PersonalData[]> {
   const room = join(folder, "room.sqlite");
   const files = [room, `${room}-wal`, `${room}-shm`].filter(isFile);
   const heads = await Promise.all(files.map(headOf));
@@ -209,12 +218,14 @@ const signatures: Readonly<Record<string, readonly RegExp[]>> = {
   ],
 };
 
-async function reportAt(path: string): Promise<readonly Owned[]> {
+async function reportAt(path: string): Promise<readonly PersonalData[]> {
   const head = await headOf(path);
-  const what = Object.keys(signatures).find((kind) => signatures[kind]!.some((form) => form.test(head)));
-  return what === undefined
+  const description = Object.keys(signatures).find((kind) =>
+    signatures[kind]!.some((form) => form.test(head)),
+  );
+  return description === undefined
     ? []
-    : entryFor(path, what, [path], jsonReport.test(head) ? { reports: [path] } : {});
+    : entryFor(path, description, [path], jsonReport.test(head) ? { reports: [path] } : {});
 }
 
 async function headOf(path: string): Promise<string> {

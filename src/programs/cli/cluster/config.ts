@@ -1,12 +1,12 @@
 import { existsSync, statSync } from "node:fs";
 import { startEtcd } from "../../cluster/etcd/cluster.ts";
-import { usualFaults, type FaultKind, type ReadKind, type SystemName } from "../../cluster/names.ts";
+import { defaultFaults, type FaultKind, type ReadKind, type SystemName } from "../../cluster/names.ts";
 import { loadProtocol, services } from "../../cluster/node/load-protocol.ts";
 import type { ProtocolSource } from "../../cluster/node/messages.ts";
 import { isCrash } from "../../cluster/nemesis.ts";
 import type { ClusterRunOptions } from "../../cluster/run.ts";
-import { startOwnCluster } from "../../cluster/own-cluster.ts";
-import { ownWorkload, keyValueWorkload, ledgerWorkload, type Workload } from "../../cluster/workload.ts";
+import { startProtocolCluster } from "../../cluster/protocol-cluster.ts";
+import { customWorkload, keyValueWorkload, ledgerWorkload, type Workload } from "../../cluster/workload.ts";
 import type { Target, System } from "../../cluster/target.ts";
 import type { Servers } from "../../protocol-file/servers.ts";
 import { learnersPath } from "../../study/migrate-solutions.ts";
@@ -21,7 +21,7 @@ export interface ClusterFlags {
   readonly nodes?: number;
   /** In milliseconds. */
   readonly for: number;
-  /** Defaults to `usualFaults`. */
+  /** Defaults to `defaultFaults`. */
   readonly nemesis?: readonly FaultKind[];
   readonly seed: number;
   readonly clients: number;
@@ -31,7 +31,7 @@ export interface ClusterFlags {
 }
 
 /** The configuration of a run: the system under test, the workload and the faults. */
-export interface Setting {
+export interface ClusterConfig {
   readonly nodes: number;
   readonly start: (signal: AbortSignal) => Promise<Target>;
   readonly workload: () => Workload;
@@ -46,28 +46,32 @@ export interface Setting {
   readonly unchecked?: readonly string[];
 }
 
-const usualNodes = 5;
+const defaultNodes = 5;
 
-/** @throws FileError if `what` is a file that does not export a protocol. */
-export async function settingFor(what: string | undefined, flags: ClusterFlags): Promise<Setting> {
-  const { target, nodes = usualNodes, seed, reads, nemesis = usualFaults } = flags;
+/** @throws FileError if `protocolPath` is a file that does not export a protocol. */
+export async function resolveConfig(
+  protocolPath: string | undefined,
+  flags: ClusterFlags,
+): Promise<ClusterConfig> {
+  const { target, nodes = defaultNodes, seed, reads, nemesis = defaultFaults } = flags;
   if (target !== undefined) {
-    if (what !== undefined) throw badUsage(`Specify either ${what} or --target ${target}, not both.`);
-    return systemSetting(target, flags);
+    if (protocolPath !== undefined)
+      throw badUsage(`Specify either ${protocolPath} or --target ${target}, not both.`);
+    return systemConfig(target, flags);
   }
   if (reads !== "linearizable") {
     throw badUsage(
       "--reads serializable requires --target, because the course's protocols serve every read from their log.",
     );
   }
-  const source = await sourceOf(what);
+  const source = await resolveSource(protocolPath);
   // Load the file here first, so that an error in it is reported once instead of by every node.
   const { servers, unchecked = [] } =
     source.kind === "file" ? await loadProtocol(source, nodes, services.ledger) : {};
-  if (servers !== undefined) return { ...ownServersSetting(servers, source, flags), unchecked };
+  if (servers !== undefined) return { ...customServersConfig(servers, source, flags), unchecked };
   return {
     nodes,
-    start: () => startOwnCluster({ nodes, seed, source, service: "ledger" }),
+    start: () => startProtocolCluster({ nodes, seed, source, service: "ledger" }),
     workload: ledgerWorkload,
     nemesis,
     unchecked,
@@ -75,11 +79,11 @@ export async function settingFor(what: string | undefined, flags: ClusterFlags):
 }
 
 /** The configuration for a protocol file that defines its own servers and clients. */
-function ownServersSetting(
+function customServersConfig(
   servers: Servers,
   source: ProtocolSource,
   { nodes, seed, nemesis }: ClusterFlags,
-): Setting {
+): ClusterConfig {
   const { count, spared, timeout } = servers;
   if (nodes !== undefined && nodes !== count) {
     throw badUsage(`The protocol file sets the number of servers to ${count}. Remove --nodes.`);
@@ -93,16 +97,19 @@ function ownServersSetting(
     throw badUsage(`${whyNot(unsupported)}, so remove ${unsupported} from --nemesis.`);
   return {
     nodes: count,
-    start: () => startOwnCluster({ nodes: count, seed, source, service: "ledger", servers }),
-    workload: () => ownWorkload(servers),
-    nemesis: nemesis ?? usualFaults.filter((kind) => whyNot(kind) === null),
+    start: () => startProtocolCluster({ nodes: count, seed, source, service: "ledger", servers }),
+    workload: () => customWorkload(servers),
+    nemesis: nemesis ?? defaultFaults.filter((kind) => whyNot(kind) === null),
     spared,
     timeout: timeout && timeout / 1_000,
     mayFailOverOnce: count > 1,
   };
 }
 
-function systemSetting(name: SystemName, { nodes = usualNodes, reads, nemesis }: ClusterFlags): Setting {
+function systemConfig(
+  name: SystemName,
+  { nodes = defaultNodes, reads, nemesis }: ClusterFlags,
+): ClusterConfig {
   const system = systems[name];
   const unsupported = nemesis?.find((kind) => !system.faults.includes(kind));
   if (unsupported !== undefined) {
@@ -111,7 +118,7 @@ function systemSetting(name: SystemName, { nodes = usualNodes, reads, nemesis }:
       `The fault ${unsupported} is not supported for ${name} on this platform. Use none, or any of ${known}.`,
     );
   }
-  const faults = nemesis ?? usualFaults.filter((kind) => system.faults.includes(kind));
+  const faults = nemesis ?? defaultFaults.filter((kind) => system.faults.includes(kind));
   return {
     nodes,
     start: (signal) => system.start({ nodes, reads, nemesis: faults, signal }),
@@ -121,10 +128,11 @@ function systemSetting(name: SystemName, { nodes = usualNodes, reads, nemesis }:
 }
 
 /** Resolves the command's argument to the course's protocol, a folder of solutions or a protocol file. */
-export async function sourceOf(what: string | undefined): Promise<ProtocolSource> {
-  if (what === undefined) return { kind: "course" };
-  const path = await learnersPath(what);
-  if (!existsSync(path)) throw new CliError(notFoundMessage("File or folder", what), clusterExitCode.file);
+export async function resolveSource(protocolPath: string | undefined): Promise<ProtocolSource> {
+  if (protocolPath === undefined) return { kind: "course" };
+  const path = await learnersPath(protocolPath);
+  if (!existsSync(path))
+    throw new CliError(notFoundMessage("File or folder", protocolPath), clusterExitCode.file);
   return statSync(path).isDirectory() ? { kind: "solutions", folder: path } : { kind: "file", path };
 }
 

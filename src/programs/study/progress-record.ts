@@ -1,5 +1,5 @@
 import * as v from "valibot";
-import { version } from "../../notebook/runtime/index.ts";
+import { version } from "../../notebook/runtime/browser.ts";
 
 /** JSON reads `1e999` as Infinity, and would write that back as null. */
 const number = v.pipe(v.number(), v.finite());

@@ -1,34 +1,34 @@
 import type { Place } from "../host/room.ts";
 
-/** The path of a static site, which its pages name; undefined in the lab. */
+/** The base path of a static site, from the root element's `data-base`. Undefined in the local lab. */
 const sitePath = globalThis.document?.documentElement.dataset["base"];
 
-/** Below which path the lab is: JupyterHub has a lab for each user. */
+/** The lab's URL prefix, which under JupyterHub differs for each user. */
 export const labPath = globalThis.document?.documentElement.dataset["prefix"] ?? "/";
 
-/** Whether the page is part of a static site, and not of the lab. */
+/** Whether the page belongs to a static site rather than the local lab. */
 export const isSite = sitePath !== undefined;
 
-/** Where the code of the course is, if the site says it. */
+/** The URL of the course's source code, if the site provides one. */
 export const sourceAddress = globalThis.document?.documentElement.dataset["source"] ?? null;
 
-/** Static servers have a folder for each page. */
+/** On a static site each page is a folder, so its URL ends with a slash. */
 const end = sitePath === undefined ? "" : "/";
 
-/** Where the first page is. */
+/** The URL of the start page. */
 export const homeAddress = sitePath ?? labPath;
 
-/** Where the page of a lesson is. Names may hold anything that a disk allows: spaces, `#`, `%`, any script. */
+/** The URL of a lesson. A slug can be any file name, including spaces, `#`, `%` and non-Latin scripts. */
 export const lessonAddress = (slug: string): string =>
   `${homeAddress}lessons/${encodeURIComponent(slug)}${end}`;
 
-/** Where pictures are that lie beside the notebooks. */
+/** The base URL for images that notebooks reference by relative path. */
 export const picturesAddress = sitePath === undefined ? `${labPath}lab/files/` : `${sitePath}notebooks/`;
 
-/** The page that shows HTML with scripts. */
+/** The URL of the sandboxed frame for HTML outputs with scripts. */
 export const frameAddress = sitePath === undefined ? `${labPath}lab/frame` : `${sitePath}frame.html`;
 
-/** Which lesson a path of the page names; null for any other path. */
+/** The slug in a lesson's URL path, or null for any other path. */
 export function lessonAt(path: string): string | null {
   const name = /^lessons\/([^/]+)\/?$/.exec(inPage(path))?.[1];
   return name === undefined ? null : decoded(name);
@@ -37,36 +37,36 @@ export function lessonAt(path: string): string | null {
 export const exerciseAddress = (slug: string): string =>
   `${homeAddress}exercises/${encodeURIComponent(slug)}${end}`;
 
-/** Which exercise a path of the page names; null for any other path. */
+/** The slug in an exercise's URL path, or null for any other path. */
 export function exerciseAt(path: string): string | null {
   const name = /^exercises\/([^/]+)\/?$/.exec(inPage(path))?.[1];
   return name === undefined ? null : decoded(name);
 }
 
-/** Where one person plays the evenings of a workshop. */
+/** The URL of the single-player version of the workshop games. */
 export const eveningAddress = `${homeAddress}evening${end}`;
 
 export const isEveningAt = (path: string): boolean => /^evening\/?$/.test(inPage(path));
 
 const inPage = (path: string): string => (path.startsWith(homeAddress) ? path.slice(homeAddress.length) : "");
 
-/** The address of the exercise that a link beside a notebook leads to; null for any other link. */
+/** Maps a notebook's relative link to an exercise folder to that exercise's URL. Returns null for other links. */
 export function addressOfExercise(href: string): string | null {
   const slug = /^\.\.\/exercises\/([\w-]+)\/?$/.exec(href)?.[1];
   return slug === undefined ? null : exerciseAddress(slug);
 }
 
-/** The address of the lesson that a link to a notebook beside this one leads to; null for any other link. */
+/** Maps a relative link to a sibling notebook to that lesson's URL. Returns null for other links. */
 export function addressOfNotebook(href: string): string | null {
   const [, name, section = ""] = /^(?:\.\/)?([^/?#:]+)\.ipynb(#.*)?$/i.exec(href) ?? [];
   const slug = name === undefined ? null : decoded(name);
   return slug === null ? null : lessonAddress(slug) + section;
 }
 
-/** What the end of an address, `#further-reading`, names; null if nothing. */
+/** The decoded anchor in a URL fragment such as `#further-reading`, or null if there is none. */
 export const sectionAt = (hash: string): string | null => decoded(hash.slice(1)) || null;
 
-/** Null when the escapes are broken. */
+/** Returns null if the percent-encoding is invalid. */
 function decoded(text: string): string | null {
   try {
     return decodeURIComponent(text);
@@ -75,7 +75,7 @@ function decoded(text: string): string | null {
   }
 }
 
-/** @param how `present` opens a lesson in large type, section by section. */
+/** The URL of a location. @param mode `present` opens a lesson in large type, one section at a time. */
 export function addressOf({ kind, slug, section }: Place, how?: "present"): string {
   const query = how === undefined ? "" : `?${how}`;
   if (kind === "exercise") return exerciseAddress(slug);

@@ -1,4 +1,4 @@
-/** The path by which the page reaches the real KaTeX. */
+/** The path that imports the real KaTeX, bypassing the alias to `light/katex.ts`. */
 declare module "katex/dist/katex.mjs" {
   export { renderToString } from "katex";
 }

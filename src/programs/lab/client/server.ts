@@ -1,6 +1,6 @@
 import { signal } from "@preact/signals";
 
-/** The server answered, and the answer was no. `message` is its sentence. */
+/** The server responded with an error status. `message` is its explanation. */
 export class RefusedError extends Error {
   readonly status: number;
 
@@ -11,7 +11,7 @@ export class RefusedError extends Error {
   }
 }
 
-/** Nobody answered: the server was stopped, or the machine slept. */
+/** The request got no response, for example because the server has stopped or the machine was asleep. */
 class UnreachableError extends Error {
   constructor(server: string, cause: unknown) {
     super(`${server} does not answer.`, { cause });
@@ -21,23 +21,23 @@ class UnreachableError extends Error {
 
 export interface RequestOptions {
   readonly body?: object | undefined;
-  /** Proves who asks, where the browser has no cookie for it. */
+  /** A bearer token, for servers that do not use a cookie. */
   readonly key?: string | undefined;
   readonly signal?: AbortSignal | undefined;
 }
 
-/** A server that this page asks for something. It answers in JSON, and says in a sentence why it refuses. */
+/** A client for a JSON API whose error responses carry a `message` for the user. */
 export class Server {
-  /** Whether its last answer was that it does not know who asks. */
+  /** Whether the server has responded with 401 since the last successful request. */
   readonly isSignedOut = signal(false);
   readonly #name: string;
   readonly #root: string;
   readonly #unauthorizedText: string | undefined;
 
   /**
-   * @param name how a sentence about it begins.
-   * @param root below which path of this origin it is.
-   * @param unauthorizedText what to tell somebody whom it does not know; without, its own sentence.
+   * @param name the server's name as the subject of a message, such as "The lab".
+   * @param root its URL prefix on this origin.
+   * @param unauthorizedText the message for a 401 response. Defaults to the server's own message.
    */
   constructor(name: string, root = "/", unauthorizedText?: string) {
     this.#name = name;
@@ -50,7 +50,7 @@ export class Server {
     return this.read(await this.send(method, path, options));
   }
 
-  /** For answers whose status says more than yes or no. @throws UnreachableError */
+  /** Returns the raw response, for callers that need its status. @throws UnreachableError */
   async send(
     method: string,
     path: string,
@@ -65,7 +65,7 @@ export class Server {
     try {
       const request = { method, headers, body: text, cache: "no-store", signal: abort ?? null } as const;
       const response = await fetch(address, request);
-      // Other refusals do not say whether the host knows this page.
+      // Other error statuses say nothing about authentication.
       if (response.ok || response.status === 401) this.isSignedOut.value = !response.ok;
       return response;
     } catch (error) {
@@ -84,6 +84,6 @@ export class Server {
   }
 }
 
-/** Whether the error says that the server does not know who asks, or does not know them any more. */
+/** Whether the error is a 401 response. */
 export const isUnauthorized = (error: unknown): boolean =>
   error instanceof RefusedError && error.status === 401;

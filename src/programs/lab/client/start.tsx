@@ -27,18 +27,18 @@ import "./style/exercise.css";
 import "./style/keyboard.css";
 import { useListeners } from "./ui/hooks.ts";
 
-/** Decides whether an exercise can be opened, and draws what stands in its place until then. */
+/** A wrapper that decides whether an exercise may be opened, and renders a placeholder until then. */
 export type Gate = ComponentType<{ readonly exercise: string; readonly children: ComponentChildren }>;
 
 const openGate: Gate = ({ children }) => <>{children}</>;
 
-/** Draws the page for the host that it runs in. */
+/** Renders the app on the given host. */
 export function start(host: PageHost, gate = openGate): void {
   const root = document.getElementById("lab:page");
   if (!root) throw new Error("The page has lost its element lab:page");
   reportMissingChunks();
   keepClicks();
-  // It said that the page has not begun.
+  // Remove the fallback message from index.html.
   root.replaceChildren();
   render(
     <HostProvider value={host}>
@@ -48,13 +48,13 @@ export function start(host: PageHost, gate = openGate): void {
     </HostProvider>,
     root,
   );
-  // A page brought back by the back button has lost its connections.
+  // A page restored from the back/forward cache has lost its connections.
   addEventListener("pageshow", (event) => {
     if (event.persisted) location.reload();
   });
 }
 
-/** The page's places: the course, one lesson at /lessons/<slug>, one exercise at /exercises/<slug>, and /evening. */
+/** The router: the start page, /lessons/<slug>, /exercises/<slug> and /evening. */
 function App({ gate: Gate }: { readonly gate: Gate }) {
   const [path, setPath] = useState(location.pathname);
   useListeners((signal) => addEventListener("popstate", () => setPath(location.pathname), { signal }), []);
@@ -78,7 +78,7 @@ const lessonPage = async (): Promise<PageOf> => (await import("./lesson/lesson-p
 const eveningPage = async (): Promise<PageOf> => (await import("./evening/alone.tsx")).EveningPage;
 const exercisePage = async (): Promise<PageOf> => (await import("./exercise/exercise-page.tsx")).ExercisePage;
 
-/** Editors, TeX and the Jupyter client are most of the page's weight, so the course does not wait for them. */
+/** Loads a route lazily, so that the start page does not wait for the editors, KaTeX and the Jupyter client. */
 function LoadedPlace({ load, slug }: { readonly load: () => Promise<PageOf>; readonly slug: string }) {
   const { state, retry } = useLoaded(load, "page");
   if (state.kind === "loading") return <BarePage />;
@@ -92,8 +92,8 @@ function LoadedPlace({ load, slug }: { readonly load: () => Promise<PageOf>; rea
 }
 
 /**
- * When what has the focus goes away, such as a notice with its button or the whole page behind a link, the cell that had
- * it last gets the focus, or else the page's main part: the keyboard goes on from there.
+ * When the focused element is removed, such as a dismissed notice or the previous route, moves the focus to the last
+ * focused cell or else to the main element, so that keyboard users do not lose their position.
  */
 function useKeptFocus(): void {
   useListeners((signal) => {
@@ -105,7 +105,7 @@ function useKeptFocus(): void {
       cell = target.closest("[data-cell]") ?? cell;
     };
     const leave = ({ target }: FocusEvent): void => {
-      // Who clicks beside everything wants no focus; what is being removed is gone a moment later.
+      // Distinguish a click on the background, which clears the focus on purpose, from a removal, which completes later.
       setTimeout(() => {
         const isHere = target instanceof Element && target.isConnected;
         if (isHere && target === focused && isNowhere()) focused = null;
@@ -127,7 +127,7 @@ function useKeptFocus(): void {
 
 const isNowhere = (): boolean => document.activeElement === document.body;
 
-/** A place of the page. If it cannot be drawn, the page says so: it must never stay empty. */
+/** Shows an error message instead of a blank page if rendering throws. */
 function ErrorBoundary({ children }: { readonly children: ComponentChildren }) {
   const [error] = useErrorBoundary((thrown) => reportError(thrown));
   if (error === undefined) return <>{children}</>;

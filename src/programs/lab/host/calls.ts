@@ -6,7 +6,7 @@ type OfSolution<Ask extends (...question: never[]) => unknown> = (
   ...question: Parameters<Ask>
 ) => ReturnType<Ask>;
 
-/** What the page asks of the lab's server and gets as one JSON answer. Checks and kernels stream, and are not here. */
+/** The host methods that are a single JSON request to the server. Checks and kernels stream, so they are excluded. */
 export interface Calls extends Omit<
   PageHost,
   | "check"
@@ -33,19 +33,19 @@ export type BodyField = "text" | "revision" | "cells" | "nth" | "cursor" | "path
 
 export interface Route {
   readonly method: "GET" | "POST" | "PUT";
-  /** Below `/lab/api/`. Each `:name` is one of the first arguments. */
+  /** Relative to `/lab/api/`. The `:name` parameters are the method's leading arguments. */
   readonly path: string;
-  /** The fields of the body that hold the other arguments, or the name of the one argument that is the body. */
+  /** The body fields that hold the remaining arguments, or the name of the one argument that is the whole body. */
   readonly body?: readonly BodyField[] | "save" | "note";
-  /** The field of the answer that holds the result, unless the result is the answer. */
+  /** The response field that holds the result. By default the result is the whole response. */
   readonly result?: string;
 }
 
 const [lesson, exercise] = ["lessons/:slug", "exercises/:slug"];
 
 /**
- * How each call travels. The page makes its methods from this list, and the server its routes. A page that is open during
- * an update still saves its work, so a route does not change.
+ * The HTTP route of each call, from which the client derives its methods and the server its handlers. Routes must not
+ * change, because a page that stays open during an update still has to save its work.
  */
 export const routes: Readonly<Record<keyof Calls, Route>> = {
   course: { method: "GET", path: "course" },

@@ -1,4 +1,4 @@
-/** What the page and its host say to each other of exercises. Types only: both sides import them. */
+/** The types for exercises that the client and its host share. */
 
 import type { Playback } from "../../../course/figures/index.ts";
 
@@ -6,26 +6,26 @@ export interface Exercise extends Task {
   readonly slug: string;
   readonly title: string;
   readonly minutes: number;
-  /** The lesson that leads up to it. */
+  /** The slug of the lesson that prepares for it. */
   readonly lesson: string;
   /** The task in Hinglish, if there is one. */
   readonly hinglish?: Task;
-  /** What the learner begins with. */
+  /** The starter code. */
   readonly stub: string;
-  /** The course is published without the reference solution. */
+  /** Whether the course is published without this reference solution. */
   readonly isReferenceHidden?: boolean;
   readonly solution: Solution;
-  /** Texts kept before they were replaced, the latest first. */
+  /** Earlier versions of the solution, newest first. */
   readonly attempts: readonly Attempt[];
   readonly progress: ExerciseProgress;
 }
 
 export interface Task {
-  /** What it is about, as markdown. */
+  /** In Markdown. */
   readonly introduction: string;
-  /** What must hold, as markdown. */
+  /** The requirements, in Markdown. */
   readonly contract: string;
-  /** The gentlest first. */
+  /** Ordered from the least to the most revealing. */
   readonly hints: readonly Hint[];
 }
 
@@ -35,12 +35,12 @@ export interface Hint {
   readonly text: string;
 }
 
-/** The learner's solution, which other programs may change as well. */
+/** The learner's solution, which external editors may also change. */
 export interface Solution {
   readonly text: string;
-  /** Changes with the text; null while the text is only the stub, kept nowhere. */
+  /** A hash of the text, or null if nothing is stored yet and the text is the stub. */
   readonly revision: string | null;
-  /** Where it is kept, in words. */
+  /** Where it is stored, for display. */
   readonly place: string;
 }
 
@@ -51,37 +51,37 @@ export interface Attempt {
 }
 
 export interface ExerciseProgress {
-  /** How often it was judged. */
+  /** How many times the solution has been judged. */
   readonly attempts: number;
-  /** The most points so far, of how many. */
+  /** The best score so far, out of `of` points. */
   readonly best: number;
   readonly of: number;
   /** ISO 8601; null until it passes for the first time. */
   readonly passedAt: string | null;
-  /** What to say if it does not pass, and did so before an update. */
+  /** The notice to show if the solution now fails although it passed before the exercise became stricter. */
   readonly stricter: string | null;
-  /** The hints that were opened, counted from 0, in the order in which they were opened. */
+  /** The zero-based indexes of the opened hints, in the order of opening. */
   readonly hints: readonly number[];
 }
 
-/** What the judge says of a solution. */
+/** The judge's report on a solution. */
 export type CheckResult =
   | {
       readonly kind: "judged";
       readonly points: number;
       readonly of: number;
       readonly cases: readonly JudgedCase[];
-      /** Sentences about the whole: why there are no points, what it behaves like, what is good to know. */
+      /** General remarks, such as why the score is capped or which known bug the solution resembles. */
       readonly remarks: readonly string[];
-      /** The planted mistake that it behaves like, such as "accepts without raising its promise". */
+      /** The known bug that the solution resembles, such as "accepts without raising its promise". */
       readonly behavesLike: string | null;
-      /** What the module printed. */
+      /** The solution's console output. */
       readonly printed: string;
     }
-  /** There is no verdict, for the reason given in a sentence. */
+  /** The solution could not be judged; `sentence` says why. */
   | { readonly kind: "not judged"; readonly sentence: string; readonly printed: string };
 
-/** A line of the answer to a check: each case as soon as it is judged, and then all. */
+/** One line of the streamed response: each check as soon as it has been judged, then the full report. */
 export type CheckLine =
   | { readonly kind: "case"; readonly one: JudgedCase }
   | ({ readonly kind: "end" } & CheckReply);
@@ -92,21 +92,21 @@ export interface CheckReply {
 }
 
 export interface JudgedCase {
-  /** What a correct solution does: "refuses a prepare below its promise". */
+  /** The expected behaviour, such as "refuses a prepare below its promise". */
   readonly name: string;
   readonly outcome: "passed" | "failed" | "not run";
-  /** What is wrong; null if nothing is. */
+  /** The failure message, or null if there is none. */
   readonly sentence: string | null;
   /** Why it matters; may be empty. */
   readonly why: string;
   /** The lines of a program that reproduces the failure. */
   readonly calls?: readonly string[];
-  /** Its calls or its run show the safety violation that caps the score. */
+  /** Whether its calls or its run demonstrate the safety violation that caps the score. */
   readonly showsHarm?: boolean;
-  /** A run that goes wrong, to step through; null until all cases are judged. */
+  /** A failing run to step through. Null until all checks have been judged. */
   readonly run: Playback | null;
-  /** The name of the case that shows the cause, if this one probably fails for the same reason. */
+  /** The name of another check that probably fails for the same reason and shows the cause better. */
   readonly followsFrom: string | null;
-  /** Which hint helps with it, counted from 0; null if none is known to. */
+  /** The zero-based index of a relevant hint, or null if none is known. */
   readonly hint: number | null;
 }

@@ -14,65 +14,66 @@ import type {
 } from "./lessons.ts";
 
 /**
- * All that the page asks of the place where it runs. The local lab is one host: cells run in a real kernel, and work lives
- * in files. Each method rejects with a sentence for the learner if it cannot do its work.
+ * The interface between the web UI and the environment that it runs in. There are two implementations: the local lab (a
+ * real kernel, work in files) and the static site (web workers, work in IndexedDB). On failure, methods reject with an
+ * error whose message can be shown to the learner.
  */
 export interface PageHost {
-  /** The lessons and exercises, and how far the learner is. */
+  /** The lessons and exercises, with the learner's progress. */
   course(): Promise<Course>;
-  /** What there is to find in the course, as the JSON of MiniSearch. */
+  /** The course's search index, as serialised by MiniSearch. */
   searchIndex(): Promise<string>;
-  /** The learner's copy of a lesson, or the lesson itself while there is none. */
+  /** The learner's working copy of a lesson, or the lesson itself if there is none. */
   lesson(slug: string): Promise<Lesson>;
   saveLesson(slug: string, save: SaveRequest): Promise<SaveOutcome>;
-  /** Keeps cells that are about to be replaced among the backups. @returns where. */
+  /** Backs up cells that are about to be replaced. @returns the backup's path. */
   keepCells(slug: string, cells: readonly LessonCell[]): Promise<string>;
-  /** Finds the cell that declares a name which the learner's copy lacks; null if there is none. */
+  /** Finds a cell that declares a name missing from the working copy. Returns null if there is none. */
   definition(slug: string, name: string): Promise<Definition | null>;
-  /** Puts the copy aside, and begins again with the lesson itself. */
+  /** Backs up the working copy and restores the original lesson. */
   resetLesson(slug: string): Promise<ResetReply>;
-  /** The questions of lessons that come back on this day of the learner. */
+  /** The review questions that are due on this day. */
   recall(today: Day): Promise<Recall>;
-  /** Remembers what became of them. */
+  /** Records an answer to a review question, or that today's review was dismissed. */
   noteRecall(note: RecallNote): Promise<void>;
-  /** The kernel of a lesson, yet to be opened. */
+  /** Creates the lesson's kernel. The caller has to `open` it. */
   kernel(lesson: string, listener: KernelListener): Kernel;
 
   exercise(slug: string): Promise<Exercise>;
-  /** The text as it is: other programs may have changed it. */
+  /** Rereads the solution, which an external editor may have changed. */
   solution(slug: string): Promise<Solution>;
-  /** @param revision the one that the text grew from; the save is refused if somebody else has saved since. */
+  /** @param revision the revision that the text is based on. If it is stale, the result is a conflict. */
   saveSolution(slug: string, text: string, revision: string | null): Promise<SolutionSaved>;
-  /** Keeps a text that is about to be replaced, unless it is kept already. @returns all that are kept. */
+  /** Saves a text as an earlier attempt, unless it already is one. @returns all attempts. */
   keepAttempt(slug: string, text: string): Promise<readonly Attempt[]>;
   attempt(slug: string, name: string): Promise<string>;
-  /** Judges the text that was saved last. */
+  /** Judges the most recently saved solution. */
   check(slug: string, options: CheckOptions): Promise<CheckReply>;
-  /** The reference solution, with its comment why it is right. */
+  /** The reference solution, including the comment that explains why it is correct. */
   reference(slug: string): Promise<string>;
-  /** In a workshop, the instructor says when people may see it. */
+  /** In a workshop, whether the instructor has yet to release the reference solution. */
   isReferenceClosed?(slug: string): boolean;
-  /** Notes that a hint has been opened. @param nth counted from 0. */
+  /** Records that a hint was opened. @param nth its zero-based index. */
   noteHint(slug: string, nth: number): Promise<void>;
-  /** What is known of the types in a solution. */
+  /** Completions, documentation and type errors for a solution. */
   solutionLanguage(slug: string): Language;
 
-  /** Only where a token lets people in. */
+  /** Present only if the host authenticates with a token. */
   readonly entry?: Entry;
 
-  /** Whether other programs can open the learner's work, or only this page. */
+  /** Where work is stored. External editors can only open it if it is in files. */
   readonly keepsWorkIn: "files" | "browser";
   readonly work: WorkFiles;
-  /** Only where there is a disk. */
+  /** Present only if the host has a file system. */
   readonly notebooks?: NotebookFiles;
 }
 
 /**
- * The user's own notebooks, in any folder. They open like lessons, by a slug, and are saved in their own files. A path is
- * absolute, begins with `~`, or starts from the folder in which the lab was started.
+ * The user's own notebooks, in any folder. They are opened by slug like lessons, but saved in place. A path may be
+ * absolute, start with `~`, or be relative to the folder in which the lab was started.
  */
 export interface NotebookFiles {
-  /** Those that were opened here and still exist, the latest first. */
+  /** The previously opened notebooks that still exist, most recent first. */
   recent(): Promise<readonly { readonly slug: string; readonly path: string }[]>;
   /** The folders and notebooks whose paths begin with `path`. */
   complete(path: string): Promise<readonly string[]>;
@@ -82,50 +83,50 @@ export interface NotebookFiles {
   create(path: string): Promise<string>;
 }
 
-/** The way in for a browser that the host does not know, or does not know any more. */
+/** Token login for a browser that is not, or is no longer, authenticated. */
 export interface Entry {
   readonly isNeeded: { readonly value: boolean };
-  /** @param given the token, or the address with it. */
+  /** @param given the token, or a URL that contains it. */
   enter(given: string): Promise<void>;
 }
 
-/** All that the learner has written, as one file to take along. */
+/** Export and import of all the learner's work as a single file. */
 export interface WorkFiles {
   save(): Promise<SavedWork>;
-  /** Takes in the work of such a file, and keeps what it replaces. */
+  /** Imports a work file, backing up whatever it replaces. */
   open(text: string): Promise<OpenedWork>;
-  /** The browser stores nothing. */
+  /** Whether browser storage is unavailable, so that the work is lost when the page closes. */
   readonly isLostWithPage?: boolean;
-  /** Only where somebody else may delete the work: a sentence that says when, or null if that cannot happen. */
+  /** For hosts whose storage can be evicted: a warning that says when, or null if the storage is persistent. */
   risk?(): Promise<string | null>;
 }
 
 export interface SavedWork {
-  /** The text of the file. */
+  /** The contents of the work file. */
   readonly text: string;
-  /** A sentence about each part of the work that is damaged, and saved as it is, or that could not be read. */
+  /** One message for each file that could not be read, or that is damaged and was exported as it is. */
   readonly problems: readonly string[];
 }
 
 export interface OpenedWork {
-  /** The paths of the texts that have changed here, such as `lessons/02-single-decree.ipynb`. */
+  /** The paths of the files that the import changed, such as `lessons/02-single-decree.ipynb`. */
   readonly changed: readonly string[];
-  /** A sentence about each part of the file that cannot be used. */
+  /** One message for each file that could not be imported. */
   readonly problems: readonly string[];
 }
 
 export interface CheckOptions {
-  /** Told of each case as soon as it is judged. */
+  /** Called with each check as soon as it has been judged. */
   readonly judged: (one: JudgedCase) => void;
   readonly signal: AbortSignal;
 }
 
 export type SolutionSaved =
   | { readonly kind: "saved"; readonly solution: Solution }
-  /** Somebody else has saved since; `current` is what they saved. */
+  /** The base revision was stale; `current` is the stored version. */
   | { readonly kind: "conflict"; readonly current: Solution };
 
 export type SaveOutcome =
   | ({ readonly kind: "saved" } & SaveReply)
-  /** Somebody else has saved since; `current` is what they saved. */
+  /** The base revision was stale; `current` is the stored version. */
   | { readonly kind: "conflict"; readonly current: Lesson };

@@ -9,54 +9,54 @@ export type KernelStatus =
   | "busy"
   | "restarting"
   | "dead"
-  /** Nobody answers. */
+  /** The host is unreachable. */
   | "lost"
-  /** The host answers, and does not know this page any more. */
+  /** The host is reachable, but the page is no longer authenticated. */
   | "refused";
 
-/** Something a kernel published. Its type and content are those of Jupyter messages. */
+/** A message from a kernel. Its type and content follow the Jupyter messaging protocol. */
 export interface KernelEvent extends RecordedMessage {
-  /** The execution that it belongs to. */
+  /** The id of the execution that it belongs to. */
   readonly parentId: string;
 }
 
-/** What a kernel tells the page. */
+/** What a kernel reports to its listener. */
 export type KernelNews =
   | { readonly kind: "status"; readonly status: KernelStatus }
-  /** Something the kernel published, or asks the learner on behalf of a cell. */
+  /** An output, a status message or an input request. */
   | { readonly kind: "published"; readonly event: KernelEvent }
-  /** The connection is there, perhaps again; what was published meanwhile must be fetched. */
+  /** The connection was established or restored. Messages published while it was down have to be fetched. */
   | { readonly kind: "connected" }
-  /** The kernel has ended, and its variables are gone. */
+  /** The kernel has exited and lost its variables. */
   | { readonly kind: "died" }
-  /** The host was started again, and the lesson has a new kernel: the variables are gone. */
+  /** The server was restarted, so the lesson has a new kernel without the old variables. */
   | { readonly kind: "replaced" };
 
 export type KernelListener = (news: KernelNews) => void;
 
-/** What runs the cells of one lesson. Methods that cannot do their work reject with a sentence for the learner. */
+/** Runs the cells of one lesson. On failure, methods reject with an error whose message can be shown to the learner. */
 export interface Kernel extends Language {
   readonly isConnected: boolean;
   /** Attaches to the lesson's kernel, and starts it if there is none. */
   open(): Promise<void>;
-  /** Runs a cell. @returns the id of the execution: the `parentId` of the events that come of it. */
+  /** Runs a cell. @returns the execution's id, which is the `parentId` of the resulting events. */
   execute(code: string, cellId: string): string;
-  /** Answers a cell's question; null declines to. */
+  /** Replies to an input request. Null cancels it. */
   answer(questionId: string, value: string | null): void;
   interrupt(): Promise<void>;
-  /** Connects again at once, where a lost connection would be tried again soon. */
+  /** Reconnects immediately instead of waiting for the next automatic attempt. */
   reconnect(): Promise<void>;
-  /** A fresh kernel, whether the old one lives or not. */
+  /** Starts a fresh kernel, whether or not the old one is alive. */
   restart(): Promise<void>;
-  /** The newest execution of each cell, also from before this page was opened; null if the kernel is gone. */
+  /** The latest execution of each cell, including those from before this page was opened. Null if the kernel is gone. */
   executions(): Promise<readonly ExecutionSummary[] | null>;
-  /** All that an execution published; null if the cell has been run again since. */
+  /** All messages of an execution, or null if the cell has been run again since. */
   execution(requestId: string): Promise<ExecutionRecord | null>;
-  /** Lets go of the kernel, which goes on. */
+  /** Disconnects from the kernel. A kernel on a server keeps running. */
   close(): void;
 }
 
-/** What an editor asks about its text. Positions are in code units; null is "nothing to say". */
+/** The language service behind an editor. Positions are in UTF-16 code units, and null means that there is no result. */
 export interface Language {
   complete(code: string, cursor: number): Promise<Completions | null>;
   inspect(code: string, cursor: number): Promise<Explanation | null>;
@@ -64,48 +64,48 @@ export interface Language {
   problems(code: string): Promise<readonly TypeProblem[] | null>;
 }
 
-/** An error in the text, as the compiler sees it. Positions are in code units. */
+/** A compiler diagnostic. Positions are in UTF-16 code units. */
 export interface TypeProblem {
   readonly from: number;
   readonly to: number;
   readonly message: string;
 }
 
-/** One thing that could stand at the cursor. */
+/** One completion candidate. */
 export interface Proposal {
   readonly text: string;
-  /** What it is: function, class, property, …; undefined if nobody knows. */
+  /** Its kind, such as "function", "class" or "property", if known. */
   readonly type: string | undefined;
-  /** How it is declared. */
+  /** Its declaration, if known. */
   readonly signature: string | undefined;
 }
 
 export interface Completions {
   readonly proposals: readonly Proposal[];
-  /** What they replace, in code units. */
+  /** The range that a candidate replaces, in UTF-16 code units. */
   readonly start: number;
   readonly end: number;
 }
 
-/** What is known about a place in the code, as markdown. */
+/** The documentation for a position in the code, as Markdown. */
 export interface Explanation {
-  /** All of it. */
+  /** The complete text. */
   readonly whole: string;
-  /** The call around the place; only kernels that keep it apart have it. */
+  /** Signature help for the enclosing call, if the kernel reports it separately. */
   readonly call: string | undefined;
-  /** The name that stands there. */
+  /** The documentation of the symbol at the position. */
   readonly symbol: string | undefined;
 }
 
-// Between the page and the worker that runs a cell again while a knob is turned.
+// Messages between the page and the worker that reruns a cell when one of its knobs (input widgets) changes.
 
-/** A cell to run, with what it needs. */
+/** A cell to rerun, with its inputs. */
 export interface CellRun {
   readonly code: string;
-  /** The earlier cells that it needs, in their order. They run once, and show nothing. */
+  /** The sources of its dependencies, in order. They run once, and their output is discarded. */
   readonly earlier: readonly string[];
   readonly knobs: KnobValues;
-  /** What is to go differently in the runs that the cell draws: for each diagram that can be changed, in their order. */
+  /** The faults to inject into the simulated runs that the cell draws: one list per editable diagram, in order. */
   readonly changes: readonly (readonly Change[])[];
 }
 
@@ -113,12 +113,12 @@ export interface RunRequest extends CellRun {
   readonly id: number;
 }
 
-/** Something a cell shows, as a kernel would publish it. */
+/** A cell's output, in the form of a kernel message. */
 export type CellMessage = Pick<RecordedMessage, "type" | "content">;
 
 export type CellOutcome =
   | { readonly kind: "done"; readonly messages: readonly CellMessage[] }
-  /** Why it could not run to its end, in a sentence. */
+  /** `why` is the error message. */
   | { readonly kind: "failed"; readonly why: string };
 
 export interface RunReply {

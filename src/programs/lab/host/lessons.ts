@@ -1,17 +1,17 @@
 import type { MimeBundle, Output as StoredOutput } from "../../../notebook/ipynb/index.ts";
 import type { Question } from "../../../notebook/ipynb/browser.ts";
 
-/** What the page and its host say to each other of lessons. Types only: both sides import them. */
+/** The types for lessons that the client and its host share. */
 
-/** A cell of a lesson as the page holds it: text in one string, outputs as nbformat has them. */
+/** The client's representation of a cell: the source as a single string, and outputs in nbformat. */
 export type LessonCell = ProseCell | CodeCell;
 
 interface AnyCell {
   readonly id: string;
   readonly source: string;
-  /** The lesson's own text, if the course and the learner have both changed it and the learner has yet to choose. */
+  /** The lesson's new text, if the cell has an unresolved merge conflict. */
   readonly newText?: string;
-  /** The lesson's own text, if `source` is another one; null if the lesson has no such cell. */
+  /** The lesson's text, if it differs from `source`. Null if the lesson has no such cell. */
   readonly lessonText?: string | null;
 }
 
@@ -19,20 +19,20 @@ export interface ProseCell extends AnyCell {
   readonly kind: "markdown" | "raw";
   /** The text in Hinglish, if there is one. */
   readonly hinglish?: string;
-  /** If the text is a question: the index of the right choice. */
+  /** The index of the correct choice, if the cell is a question. */
   readonly rightChoice?: number;
   readonly answer?: Answer;
-  /** The learner has read the section that begins here, in which there is nothing to do. */
+  /** Set on the first cell of a section without tasks once the learner has read that section. */
   readonly isRead?: true;
 }
 
-/** What a learner has answered to a question. */
+/** A learner's answer to a question. */
 export interface Answer {
-  /** The text of the choice: the course may change their order. */
+  /** The text of the choice rather than its index, because the course may reorder the choices. */
   readonly choice: string;
-  /** The cells that settle the question have run, and the learner has seen the explanation. */
+  /** Whether the cells that reveal the answer have run, so that the explanation is shown. */
   readonly isSettled: boolean;
-  /** The day on which they saw it. Earlier versions of the page kept none. */
+  /** The day on which that happened. Earlier releases did not record it. */
   readonly settledOn?: Day;
 }
 
@@ -40,11 +40,11 @@ export interface CodeCell extends AnyCell {
   readonly kind: "code";
   readonly executionCount: number | null;
   readonly outputs: readonly Output[];
-  /** The last execution whose outputs these are, so that a reload knows what it missed. */
+  /** The execution that produced these outputs, which lets a reloaded page fetch what it missed. */
   readonly run: SavedRun | null;
-  /** The learner writes it, as an exercise. */
+  /** The learner is meant to write this cell's code. */
   readonly isExercise?: true;
-  /** The code teaches nothing, and is folded. */
+  /** The code is incidental to the lesson, and is collapsed. */
   readonly isFolded?: true;
 }
 
@@ -53,13 +53,13 @@ export interface SavedRun {
   readonly finished: boolean;
   /** Wall-clock duration of the cell; absent while it runs. */
   readonly elapsedMs?: number;
-  /** The cell ran with “Run all”, or because another cell needed it, and never by hand. */
+  /** The cell has only run through “Run all” or as a dependency, never individually. */
   readonly isAutomatic?: true;
-  /** The course has changed the cell's text since. */
+  /** A lesson update has changed the cell's source since this run. */
   readonly isOutdated?: true;
-  /** Changes with the cell's text, and with all that it needed. */
+  /** A hash of the cell's source and its dependencies at the time of the run. */
   readonly fingerprint?: string;
-  /** If it has not finished: the run before it, whose outputs the cell has until then. */
+  /** For an unfinished run: the previous run, whose outputs stay stored until this one finishes. */
   readonly before?: SavedRun;
 }
 
@@ -68,34 +68,34 @@ type OutputOf<Type> = Extract<StoredOutput, { readonly output_type: Type }>;
 export type StreamOutput = OutputOf<"stream">;
 export type ErrorOutput = OutputOf<"error">;
 
-/** One output of a cell, in the words of nbformat 4. */
+/** One output of a cell, in nbformat 4. */
 export type Output = StreamOutput | ErrorOutput | ShownOutput | OutputOf<"unknown">;
 
-/** Something displayed. Its display id, known while the kernel lives, names it for update_display_data. */
+/** A rich output. The display id identifies it in `update_display_data` messages for as long as the kernel lives. */
 export type ShownOutput = OutputOf<"display_data" | "execute_result"> & { readonly displayId?: string };
 
-/** How far the learner is in a lesson. */
+/** The learner's progress in a lesson. */
 export interface Progress {
-  /** Sections in which there is something to do. To have seen a text is no achievement. */
+  /** The number of sections with tasks. Text-only sections count only if the lesson has no tasks at all. */
   readonly sections: number;
   readonly sectionsDone: number;
-  /** The one of these sections to go on with, counted from 1. */
+  /** The one-based number of the section to continue with. */
   readonly section: number;
-  /** The id of its first cell; none if all is done. */
+  /** The id of that section's first cell. Absent if all sections are done. */
   readonly cell?: string;
   readonly minutesLeft: number;
-  /** How many questions the learner has answered, cells run by hand, and texts written. */
+  /** The number of questions answered, cells run individually, and cells edited or added. */
   readonly actions: number;
-  /** When the last of them was, as ISO 8601; null if the copy is older than this note. */
+  /** The time of the latest action (ISO 8601), or null if the copy does not record it. */
   readonly workedAt: string | null;
 }
 
 export interface LessonSummary {
-  /** The notebook's file name without its ending. */
+  /** The notebook's file name without its extension. */
   readonly slug: string;
 
   readonly title: string;
-  /** What one learns there by experiment, or the beginning of its text. */
+  /** The summary from the lesson's metadata, or else the beginning of its text. */
   readonly summary: string | null;
   readonly minutes: number | null;
   /** Null until the learner changes or runs something. */
@@ -103,23 +103,23 @@ export interface LessonSummary {
   readonly exercises: readonly ExerciseSummary[];
   /** Why it cannot be opened; absent when it can. */
   readonly problem?: string;
-  /** Only the learner's copy cannot be opened: with the lesson as it came, they can go on. */
+  /** The problem is in the working copy, so resetting the lesson fixes it. */
   readonly isCopyBroken?: true;
 }
 
-/** An exercise that the lesson leads up to, as far as the judge has seen it solved. */
+/** An exercise and the learner's progress in it. */
 export interface ExerciseSummary {
   readonly slug: string;
   readonly title: string;
   readonly minutes: number;
   readonly state: "untouched" | "tried" | "passed";
-  /** When the learner last wrote in the solution, as ISO 8601; null if there is none yet. */
+  /** When the solution was last edited (ISO 8601), or null if it has not been. */
   readonly workedAt: string | null;
 }
 
 export interface Course {
   readonly lessons: readonly LessonSummary[];
-  /** Those that an instructor has added, which belong to no lesson. */
+  /** The custom exercises that an instructor has added, which belong to no lesson. */
   readonly exercises: readonly ExerciseSummary[];
 
   readonly workFolder: string;
@@ -133,52 +133,52 @@ export interface Lesson {
   readonly cells: readonly LessonCell[];
   /** Revision of the working copy; null while there is none. */
   readonly revision: string | null;
-  /** The course has a new version of the lesson, whose text is in these cells. The stored copy gets it with the next save. */
+  /** These cells include a lesson update that the stored copy will only receive with the next save. */
   readonly lessonChanged: boolean;
-  /** What it changes for the learner, in sentences. */
+  /** A message for the learner that summarises that update. */
   readonly news?: string;
-  /** The path of a notebook that is the user's own, and no lesson. */
+  /** The file's path, if this is one of the user's own notebooks rather than a lesson. */
   readonly file?: string;
 }
 
 export interface SaveRequest {
-  /** The revision these cells grew from; a save is refused when another tab saved since. */
+  /** The revision that these cells are based on. If it is stale, the result is a conflict. */
   readonly revision: string | null;
   readonly cells: readonly LessonCell[];
 }
 
 export interface SaveReply {
   readonly revision: string;
-  /** Where the copy is kept as it was, if text of it has been replaced. */
+  /** The path of the backup, if the save made one. */
   readonly backup: string | null;
 }
 
 export interface ResetReply {
   readonly lesson: Lesson;
-  /** Where the previous attempt was kept; null when there was none. */
+  /** The path of the old copy's backup, or null if there was no copy. */
   readonly backup: string | null;
 }
 
-/** Where a name is declared that a lesson lacks. */
+/** Where a name that is missing from the working copy is declared. */
 export interface Definition {
   readonly place:
     | { readonly kind: "lesson"; readonly slug: string }
-    /** An earlier copy of the learner's. */
+    /** A backup of the working copy. */
     | { readonly kind: "backup"; readonly file: string };
-  /** The text of the cell, after the texts of all that it needs. */
+  /** The sources of the declaring cell's dependencies, followed by its own. */
   readonly cells: readonly string[];
 }
 
-/** One execution the server saw, newest per cell. */
+/** The latest execution of one cell. */
 export interface ExecutionSummary {
   readonly cellId: string;
   readonly requestId: string;
   readonly finished: boolean;
-  /** The kernel has been restarted since, and knows nothing of it. */
+  /** The kernel has died or restarted since, so this execution's variables are gone. */
   readonly isOld?: true;
 }
 
-/** What a kernel published for one execution, from its start, with what it asked and was answered. */
+/** All messages of one execution, including input requests and their replies. */
 export interface ExecutionRecord extends ExecutionSummary {
   readonly messages: readonly RecordedMessage[];
 }
@@ -190,30 +190,30 @@ export interface RecordedMessage {
   readonly date: string;
 }
 
-/** A day of the learner, such as `2026-07-26`. It begins at four in the morning. */
+/** A study day in local time, such as `2026-07-26`. It starts at 4 a.m. */
 export type Day = string;
 
-/** A question of a lesson, as it is asked again. */
+/** A question from a lesson, as asked in a review. */
 export interface OldQuestion {
-  /** Under which its answers are remembered: lesson and cell, as they were called at the first of them. */
+  /** Its key in the review history: the lesson slug and cell id at the time of its first review. */
   readonly name: string;
-  /** The lesson's name in addresses. */
+  /** The lesson's slug. */
   readonly lesson: string;
   readonly cell: string;
   /** The title of the lesson. */
   readonly title: string;
-  /** The title of the section that asked it first. */
+  /** The title of the section that contains it. */
   readonly section: string;
   readonly question: Question;
   /** The question in Hinglish, if there is a translation. */
   readonly hinglish?: Question;
 }
 
-/** What comes back on one day. */
+/** One day's review. */
 export interface Recall {
   /** In the order in which they are asked. */
   readonly questions: readonly OldQuestion[];
-  /** The next day after this one with old questions; null if no question waits. */
+  /** The next day on which questions are due, or null if there are none. */
   readonly next: NextRecall | null;
 }
 
@@ -223,14 +223,14 @@ export interface NextRecall {
   readonly titles: readonly string[];
 }
 
-/** What a learner has done with old questions. */
+/** An event to record in the review history. */
 export type RecallNote = { readonly day: Day } & (
   | {
       readonly kind: "answered";
-      /** The question's. */
+      /** The question's key in the review history. */
       readonly name: string;
       readonly isRight: boolean;
     }
-  /** No more questions on this day. */
+  /** The learner dismissed the review for this day. */
   | { readonly kind: "put away" }
 );

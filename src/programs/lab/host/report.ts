@@ -11,7 +11,7 @@ import {
 import type { Judged } from "../../study/solution-runner.ts";
 import type { CheckResult, JudgedCase } from "./exercises.ts";
 
-/** What judging a solution came to, as the page shows it. */
+/** Converts the judge's result to the report that the client displays. */
 export function reportOf(judged: Judged): CheckResult {
   const { printed } = judged;
   if (judged.kind === "not judged") return { kind: "not judged", sentence: judged.sentence, printed };
@@ -32,7 +32,7 @@ export function reportOf(judged: Judged): CheckResult {
   };
 }
 
-/** One judged case, as the page shows it. */
+/** Converts the result of one check to the form that the client displays. */
 export function judgedCase(result: CaseResult): JudgedCase {
   const { name, outcome, why, followsFrom, hint } = result;
   const calls = callsOf(outcome);

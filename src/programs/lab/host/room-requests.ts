@@ -1,4 +1,4 @@
-/** What pages may send to the room of a workshop. The room refuses whatever is longer or has another shape. Pages import only the types. */
+/** Schemas for requests to a workshop server, which rejects anything that does not match. Clients import only the types. */
 import * as v from "valibot";
 
 const textUpTo = (length: number) => v.pipe(v.string(), v.maxLength(length));
@@ -14,7 +14,7 @@ const solution = textUpTo(65_536);
 
 const name = v.pipe(
   v.string(),
-  // Characters that no keyboard writes, and those that turn a line round. Some scripts, and emoji, need the two joiners.
+  // Strip control and format characters, such as bidi overrides, except the two joiners that some scripts and emoji need.
   v.transform((text) => text.replaceAll(/(?![\u200C\u200D])[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu, "").trim()),
   v.check(
     (text) => /[\p{L}\p{N}\p{P}\p{S}]/u.test(text),
@@ -28,11 +28,11 @@ const place = v.strictObject({
   slug,
   /** The anchor of the section; empty for an exercise and for the top of a lesson. */
   section: slug,
-  /** What the page calls it. */
+  /** The title to display. */
   title: textUpTo(300),
 });
 
-/** Where somebody is: a section of a lesson, or an exercise. */
+/** A location in the course: a section of a lesson, or an exercise. */
 export type Place = v.InferOutput<typeof place>;
 
 /** `question` is the id of its cell. */
@@ -40,25 +40,25 @@ const answer = { lesson: slug, question: slug, choice: textUpTo(2_000) };
 
 const deed = v.variant("kind", [
   ofKind("moved", { place }),
-  // A participant commits once; a second answer does not count.
+  // A participant commits to an answer once; later answers are ignored.
   ofKind("answered", answer),
-  // A click on an answer of the question that the room is asked. It can be changed until the question is closed.
+  // A vote in the current poll, which can be changed until the poll is closed.
   ofKind("chose", answer),
   ofKind("checked", {
     exercise: slug,
     points: count,
     of: count,
-    /** The first case that does not hold; null if all hold. */
+    /** The name of the first failing check, or null if all pass. */
     failing: v.nullable(textUpTo(1_000)),
-    /** The planted mistake that the solution behaves like, as the judge says it. */
+    /** The known bug that the solution resembles, in the judge's words. */
     idea: v.nullable(textUpTo(1_000)),
     text: solution,
   }),
-  // Null takes the hand down.
+  // Raises the participant's hand with a question. Null lowers it.
   ofKind("hand", { question: v.nullable(textUpTo(300)) }),
 ]);
 
-/** Something that a participant did. */
+/** A participant's action, as reported to the server. */
 export type Deed = v.InferOutput<typeof deed>;
 
 const sentDeed = v.strictObject({
@@ -67,7 +67,7 @@ const sentDeed = v.strictObject({
   deed,
 });
 
-/** The number makes a report that is sent again count once. Each page counts from 1 and has a name of its own. */
+/** An action with a page id and a per-page sequence number, starting at 1, by which the server deduplicates retries. */
 export type SentDeed = v.InferOutput<typeof sentDeed>;
 
 export const reportsRequest = v.strictObject({ reports: listOf(sentDeed, 200) });
@@ -75,7 +75,7 @@ export const reportsRequest = v.strictObject({ reports: listOf(sentDeed, 200) })
 export const joinRequest = v.strictObject({
   code: textUpTo(100),
   name,
-  /** Asks first whether somebody has this name. Without, the room makes it another one. */
+  /** Whether to stop and report a name that is taken. By default the server makes the name unique. */
   onlyIfFree: v.optional(v.boolean(), false),
 });
 
@@ -88,26 +88,26 @@ export const linkRequest = v.strictObject({ participant: count });
 
 const ownQuestion = v.strictObject({
   text: v.pipe(v.string(), v.minLength(1), v.maxLength(300)),
-  /** Null lets people answer in their own words. */
+  /** Null for a free-text question. */
   choices: v.nullable(listOf(textUpTo(300), 20)),
-  /** Of a scale: the words beside its first and its last number. */
+  /** For a rating scale: the labels of its two ends. */
   ends: v.optional(v.pipe(v.strictTuple([textUpTo(60), textUpTo(60)]), v.readonly())),
-  /** The results have no name beside an answer. */
+  /** Whether the results omit who gave each answer. */
   isAnonymous: v.optional(v.boolean()),
 });
 
-/** What only this instructor asks. It is plain text. */
+/** A custom poll question written by the instructor, in plain text. */
 export type OwnQuestion = v.InferOutput<typeof ownQuestion>;
 
 const shownSolution = v.strictObject({
   exercise: slug,
-  /** The projector gets it only when it is explained: first the room looks for the mistake. */
+  /** The description of the bug. The projector only receives it once `isExplained` is set, so the class can look first. */
   idea: textUpTo(1_100),
   text: solution,
   isExplained: v.optional(v.boolean()),
 });
 
-/** A wrong solution for all to see. */
+/** A faulty solution to show on the projector. */
 export type ShownSolution = v.InferOutput<typeof shownSolution>;
 
 export const moveRequest = v.variant("kind", [
@@ -117,14 +117,14 @@ export const moveRequest = v.variant("kind", [
   ofKind("open question again", {}),
   ofKind("show right answer", {}),
   ofKind("end question", {}),
-  // The room sees these free answers and no others, so one that arrives meanwhile stays hidden.
+  // Reveals exactly these free-text answers, so that one which arrives in the meantime stays hidden.
   ofKind("show answers", { answers: listOf(textUpTo(300)) }),
-  // On the projector; null takes it away.
+  // Shows a solution on the projector. Null hides it.
   ofKind("show solution", { shown: v.nullable(shownSolution) }),
-  // The large code on the projector.
+  // Shows or hides the room code on the projector.
   ofKind("show code", { isShown: v.boolean() }),
   ofKind("door", { isOpen: v.boolean() }),
-  // The old code lets nobody in. Who has joined stays.
+  // Invalidates the old room code. Participants who have already joined stay.
   ofKind("new code", {}),
   ofKind("end workshop", {}),
   // Null stops the timer.
@@ -134,14 +134,14 @@ export const moveRequest = v.variant("kind", [
   ofKind("release", { what: v.picklist(["exercise", "solution"]), slug }),
   ofKind("take hand", { participant: count }),
   ofKind("rename", { participant: count, name }),
-  // Their work stays in the room's folder, and they can join again.
+  // The participant's work stays in the room's folder, and they can join again.
   ofKind("remove", { participant: count }),
   ofKind("remove all", { participants: listOf(count) }),
-  // Two entries are one person. The first one goes on, with the work of both.
+  // Merges two entries for the same person. The first one remains, with the work of both.
   ofKind("unite", { participant: count, other: count }),
-  // The step of the plan that begins, counted from 0.
+  // Starts the step of the workshop plan with this zero-based index.
   ofKind("step", { step: count }),
 ]);
 
-/** What the instructor does with the room. */
+/** A command from the instructor. */
 export type Move = v.InferOutput<typeof moveRequest>;

@@ -1,4 +1,4 @@
-/** What the room of a workshop tells the pages of participants, the instructor and the projector. Types only. */
+/** The types of what a workshop server sends to the participants, the instructor and the projector. */
 import type { EveningKind } from "../../../course/evening/index.ts";
 import type { OwnQuestion, Place, ShownSolution } from "./room-requests.ts";
 
@@ -12,73 +12,73 @@ export type {
   ShownSolution,
 } from "./room-requests.ts";
 
-/** Somebody has this name already: it may be the same person, with another browser. */
+/** The name is already in use, possibly by the same person in another browser. */
 export interface NameTaken {
   readonly isTaken: true;
 }
 
 export interface Joined {
-  /** Proves who sends something. It is in the participant's personal link. */
+  /** The participant's bearer token, which is also part of their personal link. */
   readonly key: string;
   readonly name: string;
-  /** Where the room is now. */
+  /** The location that the class is currently working on. */
   readonly present: Place | null;
 }
 
-/** The key in the link that the instructor gives to somebody whose browser has lost its own. */
+/** A replacement key, which the instructor sends as a link to a participant who has lost theirs. */
 export interface NewKey {
   readonly key: string;
 }
 
-/** What everybody may know of the room who has its address. */
+/** The public information about a room, available without joining. */
 export interface RoomFront {
   readonly room: string;
-  /** What may be opened already; null if everything may. */
+  /** The exercises and solutions released so far, or null if everything is available. */
   readonly released: Released | null;
-  /** Nobody has joined: whoever opens the page tries whether it can be reached. */
+  /** Nobody has joined yet, so a visitor is probably just testing that the room is reachable. */
   readonly isEmpty: boolean;
 }
 
-/** What a participant's page knows of the room. */
+/** The state of the room as one participant sees it. */
 export interface RoomView extends Omit<RoomFront, "isEmpty"> {
-  /** Grows with each change that concerns participants. */
+  /** Increases with every change that is visible to participants. */
   readonly version: number;
   readonly name: string;
-  /** Names the participant in the room. It changes when the instructor joins two entries of one person. */
+  /** The participant's id. It can change when the instructor merges two entries for the same person. */
   readonly id: number;
-  /** Milliseconds until the time is up; null without a timer. */
+  /** The milliseconds left on the timer, or null if no timer is running. */
   readonly left: number | null;
-  /** The question that everybody answers now, or that has just been closed. */
+  /** The poll that is open or has just been closed. */
   readonly question: AskedQuestion | null;
   /** This participant's own answer to it. */
   readonly answer: string | null;
-  /** How many chose what; null until the question is closed. Of free answers, those that the instructor shows. */
+  /** The votes per choice, or null while the poll is open. Of free-text answers, only those that the instructor reveals. */
   readonly answers: readonly Omit<ChoiceCount, "isRight">[] | null;
-  /** The instructor asks everybody to come here. Its number tells a second call from the first. */
+  /** The instructor's request that everybody go to a location. `number` distinguishes repeated requests. */
   readonly call: { readonly number: number; readonly place: Place } | null;
-  /** The place of the plan's present step; without a plan, where the instructor has called everybody last. */
+  /** The location of the plan's current step or, without a plan, of the instructor's latest request. */
   readonly present: Place | null;
-  /** The title of the present step, if it has no place: a break, or a talk. */
+  /** The title of the current step if it has no location, such as a break or a talk. */
   readonly pause: string | null;
-  /** The present step, if the room is the cluster in it. */
+  /** The index of the current step, if it is a game in which the participants play the nodes. */
   readonly clusterStep?: number;
   /** The instructor has ended the workshop. */
   readonly isOver: boolean;
-  /** Exercises that are open to this participant alone, who is faster than the others. */
+  /** Extra exercises released only to this participant, who is ahead of the class. */
   readonly further: readonly string[];
   readonly hasHandUp: boolean;
 }
 
 export interface AskedQuestion {
-  /** Empty for a question of the instructor's own. */
+  /** Empty for a custom question. */
   readonly lesson: string;
   readonly question: string;
   readonly isOpen: boolean;
-  /** Null for a question of the course. */
+  /** The custom question, or null for a question from a lesson. */
   readonly own: OwnQuestion | null;
-  /** The projector marks the right answer. */
+  /** Whether the projector marks the correct answer. */
   readonly isRightShown?: boolean;
-  /** The free answers that the room sees, in lower case; absent until the instructor has read them. */
+  /** The revealed free-text answers, in lower case. Absent until the instructor has reviewed them. */
   readonly shownAnswers?: readonly string[];
 }
 
@@ -87,7 +87,7 @@ export interface Released {
   readonly solutions: readonly string[];
 }
 
-/** Why somebody may need the instructor. */
+/** Why a participant may need the instructor's help. */
 export type Need =
   | { readonly kind: "hand"; readonly question: string; readonly minutes: number }
   | { readonly kind: "same check"; readonly check: string; readonly minutes: number }
@@ -99,10 +99,10 @@ export interface ParticipantSummary {
   readonly name: string;
   readonly place: string | null;
   readonly need: Need | null;
-  /** In the exercise that the room is at; null if it is at none. */
+  /** Progress in the class's current exercise, or null if there is none. */
   readonly progress: "solved" | "trying" | "not begun" | null;
   readonly joinedMinutesAgo: number;
-  /** Has neither opened a page of the course, nor answered, nor checked anything. */
+  /** Whether the participant has yet to open a page, answer a question or check a solution. */
   readonly isIdle: boolean;
 }
 
@@ -112,16 +112,19 @@ export interface ChoiceCount {
   readonly isRight: boolean;
 }
 
-/** How people get into the room. */
+/** How participants join the room. */
 export interface Entrance {
   readonly address: string;
-  /** To type. While wrong codes shut out a network, it is the long one, which is never refused. */
+  /**
+   * The code to type. While a network is locked out after wrong guesses, this is the long code, which is always
+   * accepted.
+   */
   readonly code: string;
-  /** To scan: the address with the long code. */
+  /** The URL with the long code, for the QR code. */
   readonly link: string;
 }
 
-/** What the pages of the instructor and of the projector both know. */
+/** The state that the instructor's page and the projector share. */
 export interface OverallView extends Entrance {
   readonly version: number;
   readonly room: string;
@@ -133,41 +136,41 @@ export interface OverallView extends Entrance {
   readonly isOver: boolean;
 }
 
-/** What the page for the projector shows. It says nothing that participants may not know. */
+/** The state shown on the projector. It must contain nothing that is secret from participants. */
 export interface ProjectorView extends OverallView {
-  /** What the room is doing now. */
+  /** The title of the current activity. */
   readonly title: string | null;
   readonly place: Place | null;
-  /** The present step, if the room is the cluster in it. */
+  /** The index of the current step, if it is a game in which the participants play the nodes. */
   readonly clusterStep?: number;
-  /** How many have solved the present exercise. */
+  /** How many participants have solved the current exercise. */
   readonly solved: number;
 }
 
 export interface WrongIdea {
   readonly exercise: string;
-  /** In the judge's words. */
+  /** The bug that these solutions share, in the judge's words. */
   readonly idea: string;
   readonly count: number;
-  /** The solution of one of them, without a name. */
+  /** One such solution, without its author's name. */
   readonly example: string;
 }
 
-/** An evening on which the participants are the wards. */
+/** A game in which each participant plays a node of the cluster. */
 export interface PlannedCluster {
   readonly evening: EveningKind;
-  /** By default, as many as there are people. */
+  /** The number of nodes. Defaults to the number of participants. */
   readonly wards?: number | undefined;
 }
 
-/** What a page knows of such an evening. */
+/** The response to a long poll for a game's state. */
 export interface EveningNews<View> {
   readonly kind: EveningKind;
-  /** How often its step has begun. */
+  /** How many times the game has been started. */
   readonly round: number;
-  /** Null until it has. */
+  /** Null until the game has been started. */
   readonly view: View | null;
-  /** The page sends it back, to wait for something else. */
+  /** An opaque version of this state. The client sends it back to wait for the next change. */
   readonly mark: string;
 }
 
@@ -175,29 +178,29 @@ export interface PlannedStep {
   readonly cluster?: PlannedCluster;
   readonly title: string;
   readonly minutes: number;
-  /** Null for a break, a talk, or anything else without a page. */
+  /** Null for a step without a page, such as a break or a talk. */
   readonly place: Place | null;
   /** The id of a question's cell. */
   readonly question: string | null;
   readonly own: OwnQuestion | null;
   readonly notes: string | null;
-  /** A room that is late can leave it out. */
+  /** Whether the step can be skipped when the workshop is running late. */
   readonly isOptional: boolean;
 }
 
 export interface InstructorView extends OverallView {
-  /** Opens the page for the projector, and nothing else. */
+  /** A key that opens only the projector page. */
   readonly projectorKey: string;
   readonly isDoorOpen: boolean;
   readonly participants: readonly ParticipantSummary[];
-  /** How many are where, in the order of the course. */
+  /** The participants at each location, in course order. */
   readonly places: readonly { readonly title: string; readonly names: readonly string[] }[];
   readonly ideas: readonly WrongIdea[];
   readonly plan: {
     readonly title: string;
     readonly steps: readonly PlannedStep[];
     readonly at: number;
-    /** How many minutes behind the plan the room is; 0 also if nobody can tell. */
+    /** How many minutes the workshop is behind schedule, or 0 if unknown. */
     readonly late: number;
   } | null;
   readonly released: Released | null;
@@ -205,10 +208,13 @@ export interface InstructorView extends OverallView {
 
 export interface QuestionSummary extends AskedQuestion {
   readonly text: string;
-  /** What people can choose from; empty if they answer in their own words. */
+  /** The choices, or none for a free-text question. */
   readonly offered: readonly string[];
   readonly answered: number;
-  /** Null while the question is open: nobody shall follow the others. Only the instructor reads free answers at once. */
+  /**
+   * Null while the poll is open, so that nobody is swayed by others. Only the instructor sees free-text answers right
+   * away.
+   */
   readonly choices: readonly ChoiceCount[] | null;
   /** The average on a scale, once the question is closed. */
   readonly average: number | null;

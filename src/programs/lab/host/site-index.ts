@@ -3,26 +3,26 @@ import type { LessonSummary } from "./lessons.ts";
 /** What `paxoslab site` writes into `course.json`. */
 export interface SiteIndex {
   readonly lessons: readonly (Pick<LessonSummary, "slug" | "title" | "summary" | "minutes"> & {
-    /** The lessons that sections of this one come from. */
+    /** The slugs of the lessons that this one took sections from. */
     readonly origins: readonly string[];
   })[];
   readonly exercises: readonly {
     readonly slug: string;
     readonly title: string;
     readonly minutes: number;
-    /** Empty for one that a course has added. */
+    /** Empty for a custom exercise. */
     readonly lesson: string;
   }[];
 }
 
-/** The file with the judge of an exercise that a course has added. */
+/** The file with the bundled judge of a custom exercise. */
 export const ownJudgeFile = (slug: string): string => `exercises/${slug}/judge.js`;
 
-/** The file with the declarations that the page's compiler reads: their texts by path. */
+/** The file with the type declarations for the in-browser compiler: their contents by path. */
 export const declarationsFile = "declarations.json";
 
-/** The file with the questions that come back on later evenings. */
+/** The file with the review questions. */
 export const oldQuestionsFile = "old-questions.json";
 
-/** The file with the index of the search. */
+/** The file with the search index. */
 export const searchFile = "search.json";

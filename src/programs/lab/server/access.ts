@@ -7,9 +7,9 @@ import { HttpError } from "./http.ts";
 
 declare module "fastify" {
   interface FastifyContextConfig {
-    /** Served without the token: the page's own files, the same for everybody. */
+    /** The route needs no token, as for static assets. */
     public?: boolean;
-    /** A page rather than an API: a token in its address becomes a cookie. */
+    /** The route serves an HTML page, so a token in its URL is exchanged for a cookie. */
     page?: boolean;
   }
 }
@@ -17,9 +17,8 @@ declare module "fastify" {
 export const newToken = (): string => randomBytes(32).toString("hex");
 
 /**
- * Lets in requests that have the token and name a host of ours. Scripts of other web sites are kept out.
- * The Host check defeats DNS rebinding; the Origin check, pages on other ports of this machine, which share
- * its cookies.
+ * Requires the token on all but public routes, and rejects requests made by other websites. The Host check prevents DNS
+ * rebinding. The Origin check stops pages served from other ports of this machine, which share the lab's cookies.
  */
 export function requireToken(app: FastifyInstance, token: string, extraHosts: readonly string[]): void {
   const names = new Set(["localhost", ...extraHosts.map(bareName)]);
@@ -43,10 +42,10 @@ export function requireToken(app: FastifyInstance, token: string, extraHosts: re
       return;
     }
     if (sameSecret(tokenInHeader(request), token)) return;
-    // The page itself is the same for everybody; what it then asks for, it asks for as a page of the lab.
+    // The HTML page holds no secrets, so the cookie suffices. API requests must also come from the lab's own origin.
     const { page = false } = request.routeOptions.config;
     if (cookie.isIn(request) && (page || isFromOwnPage(request))) return;
-    // The page is the same for everybody, and asks strangers for the token.
+    // Serve the page anyway, with status 401: it asks for the token.
     if (page) return void reply.code(401);
     throw new HttpError(401, "This needs the lab's token: send `Authorization: token …` or ?token=….");
   });
@@ -57,7 +56,7 @@ export const tokenInHeader = ({ headers }: FastifyRequest): string | undefined =
 
 function checkHost(request: FastifyRequest, names: ReadonlySet<string>): void {
   const name = bareName(request.headers.host ?? "");
-  // A rebinding attack needs a name it controls, so a bare address is never one.
+  // DNS rebinding needs a host name under the attacker's control, so IP addresses are safe.
   if (names.has(name) || isIP(name) !== 0 || namesOfMachine(hostname()).includes(name)) return;
   throw new HttpError(403, `This lab does not answer for the host name "${name}".`);
 }
@@ -65,29 +64,29 @@ function checkHost(request: FastifyRequest, names: ReadonlySet<string>): void {
 function checkOrigin(request: FastifyRequest): void {
   const { origin, host, upgrade } = request.headers;
   const changesNothing = (request.method === "GET" || request.method === "HEAD") && upgrade === undefined;
-  // Browsers always send an Origin here; programs such as VS Code send none and must know the token.
+  // Browsers always send Origin with these requests. Programs such as VS Code do not, and still need the token.
   if (changesNothing || origin === undefined) return;
   if (origin.toLowerCase() !== `${request.protocol}://${host}`.toLowerCase()) {
     throw new HttpError(403, `Requests from ${origin} are refused: only the lab's own page may send them.`);
   }
 }
 
-/** Without a port, the brackets of an IPv6 address and the dot of a complete name; browsers write it in lower case. */
+/** Normalises a host name: lower case, and without the port, IPv6 brackets or a trailing dot. */
 export function bareName(host: string): string {
   if (isIP(host) !== 0) return host.toLowerCase();
   const name = /^\[(.+)\](?::\d+)?$/.exec(host)?.[1] ?? host.replace(/:\d+$/, "");
   return name.replace(/\.$/, "").toLowerCase();
 }
 
-/** macOS and Windows answer in their own network to `.local` as well, whatever domain a router has added. */
+/** The names of this machine. macOS and Windows also answer to `NAME.local`, whatever domain the router assigns. */
 export function namesOfMachine(hostname: string): readonly string[] {
-  // A name with an umlaut comes from browsers as `xn--…`.
+  // Browsers send non-ASCII host names in Punycode (`xn--…`).
   const name = bareName(domainToASCII(hostname) || hostname);
   const [first = ""] = name.split(".");
   return first === "" ? [] : [name, first, `${first}.local`];
 }
 
-/** Moves the token from the address, where it would stay in the history, into a cookie scripts cannot read. */
+/** Moves the token from the URL, where it would end up in the browser's history, into an HttpOnly cookie. */
 async function redirectWithCookie(
   request: FastifyRequest,
   reply: FastifyReply,
@@ -99,21 +98,21 @@ async function redirectWithCookie(
 }
 
 /**
- * What the browser keeps of the token. Cookies know no ports: the browser shows this one to every server on this
- * machine that it visits. So it is not the token, and it counts only in a request that a page of the lab makes.
+ * The session cookie. Cookies are not scoped by port, so the browser sends this one to every server on this machine. It
+ * therefore holds a hash instead of the token, and the API accepts it only in same-origin requests.
  */
 class PageCookie {
   readonly #name: string;
   readonly #value: string;
 
-  /** The same token gives the same cookie: an open page outlives a restart of the lab. */
+  /** The cookie is derived from the token alone, so an open page survives a restart of the lab. */
   constructor(token: string) {
     const digest = createHash("sha256").update(`cookie of ${token}`).digest("hex");
     this.#name = `paxoslab-${digest.slice(0, 12)}`;
     this.#value = digest.slice(12);
   }
 
-  /** For a Set-Cookie header. Scripts cannot read it, and other sites cannot have it sent. */
+  /** The value of the Set-Cookie header. */
   get header(): string {
     return `${this.#name}=${this.#value}; Path=/; HttpOnly; SameSite=Strict`;
   }
@@ -124,18 +123,18 @@ class PageCookie {
   }
 }
 
-/** Does the browser say that a page of the lab makes this request? */
+/** Whether the browser marks the request as same-origin. */
 function isFromOwnPage({ headers, protocol, hostname }: FastifyRequest): boolean {
   if (headers.origin !== undefined) return headers.origin === `${protocol}://${headers.host}`;
   const site = headers["sec-fetch-site"];
-  // To an address that is neither https nor this machine's own, browsers do not say where a request comes from.
+  // Browsers omit Sec-Fetch-Site unless the URL is https or loopback.
   return site === "same-origin" || (site === undefined && !isLoopback(hostname));
 }
 
 export const isLoopback = (host: string): boolean =>
   /^(localhost|.+\.localhost|127\.[\d.]+|\[?::1\]?)$/i.test(host);
 
-/** Compares digests, so that neither the time taken nor the length says how much of a guess was right. */
+/** A constant-time comparison. Hashing both sides first also hides the secret's length. */
 export function sameSecret(given: unknown, secret: string): boolean {
   if (typeof given !== "string") return false;
   const digest = (text: string) => createHash("sha256").update(text).digest();

@@ -2,7 +2,7 @@ import type { FastifyInstance } from "fastify";
 import { fileLimits } from "../../../notebook/files/index.ts";
 import { routes, type BodyField, type Calls } from "../host/calls.ts";
 
-/** Makes a route for each call of the page. */
+/** Registers a handler for each route in {@link routes}. */
 export function answerCalls(app: FastifyInstance, calls: Calls): void {
   for (const name of Object.keys(routes) as readonly (keyof Calls)[]) {
     const { method, path, body: fields, result } = routes[name];
@@ -29,7 +29,7 @@ export function answerCalls(app: FastifyInstance, calls: Calls): void {
   }
 }
 
-/** In bytes, where the default of one megabyte is too little: the page must be able to save what it can open. */
+/** In bytes, for calls that need more than the default of 1 MB: the client must be able to save whatever it can open. */
 const bodyLimits: Partial<Record<keyof Calls, number>> = {
   saveLesson: fileLimits.notebook.bytes,
   keepCells: fileLimits.notebook.bytes,
@@ -39,7 +39,7 @@ const bodyLimits: Partial<Record<keyof Calls, number>> = {
   openWork: fileLimits.workFile.bytes,
 };
 
-/** What each field must look like (JSON Schema); Fastify answers 400 with a sentence when it does not. */
+/** The JSON Schema of each body field. Fastify rejects a mismatch with status 400. */
 const fieldSchemas: Readonly<Record<BodyField, object>> = {
   text: { type: "string" },
   revision: { type: ["string", "null"] },

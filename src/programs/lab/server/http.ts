@@ -1,10 +1,10 @@
-/** What the servers of the lab and of a workshop share: errors as answers, security headers, and finding a port. */
+/** HTTP plumbing shared by the lab and workshop servers: error responses, security headers and port selection. */
 import type { Socket, AddressInfo } from "node:net";
 import { errorCodes, type FastifyInstance, type FastifyReply, type FastifyRequest } from "fastify";
 import type { Duplex } from "node:stream";
 import { inMegabytes, LimitError } from "../../../notebook/files/index.ts";
 
-/** The caller's mistake, as the HTTP status and the sentence to answer with. */
+/** An expected failure, with the status code and the message for the response. */
 export class HttpError extends Error {
   override readonly name = "HttpError";
   readonly statusCode: number;
@@ -17,7 +17,7 @@ export class HttpError extends Error {
 
 export const notFound = (what: string): HttpError => new HttpError(404, `${what} does not exist.`);
 
-/** What the HTTP server or the router refuse before a request is one: broken escapes, names too long. */
+/** Responds to requests rejected before routing, such as those with invalid percent-encoding or overlong parameters. */
 export function answerUnrouted(
   error: Error & { statusCode?: number },
   request: FastifyRequest,
@@ -27,7 +27,7 @@ export function answerUnrouted(
   void answer(reply.headers(securityHeaders), error.statusCode ?? 400, error.message);
 }
 
-/** What is not even HTTP. The connection may have gone meanwhile. */
+/** Responds to input that is not valid HTTP, if the connection is still open. */
 export function answerMalformedHttp(error: NodeJS.ErrnoException, socket: Socket): void {
   if (error.code === "ECONNRESET" || !socket.writable) {
     socket.destroy();
@@ -44,7 +44,7 @@ export function answerMalformedHttp(error: NodeJS.ErrnoException, socket: Socket
   socket.end(`HTTP/1.1 400 Bad Request\r\n${lines.join("")}\r\n${body}`);
 }
 
-/** Errors in the form Jupyter clients read: a status and `{message}`. */
+/** Sends errors in the format that Jupyter clients expect: a status code and `{message}`. */
 export function answerErrors(app: FastifyInstance): void {
   app.setErrorHandler(async (error: Error & { statusCode?: number }, request, reply) => {
     if (error instanceof errorCodes.FST_ERR_CTP_BODY_TOO_LARGE)
@@ -55,7 +55,7 @@ export function answerErrors(app: FastifyInstance): void {
       );
     if (error instanceof LimitError) return answer(reply, 500, error.message);
     const status = error.statusCode ?? 500;
-    // What we answer in a sentence is no surprise to us; anything else is, and its stack is wanted.
+    // An HttpError is expected. Log any other server error with its stack.
     if (!(error instanceof HttpError) && status >= 500) request.log.error(error);
     return answer(reply, status, error.message);
   });
@@ -66,12 +66,12 @@ async function answer(reply: FastifyReply, status: number, message: string): Pro
   return reply.code(status).send({ message, reason: null });
 }
 
-/** How long upgraded connections may take to say goodbye, in milliseconds. */
+/** The grace period for WebSocket connections to close. */
 const goodbyeMs = 500;
 
 /**
- * Closing ends the kernels first, and then whatever is still connected. Node takes its hands off a connection that
- * asks for an upgrade, and its server then waits for it for ever.
+ * On shutdown, stops the kernels first and then destroys the remaining upgraded connections. Node stops tracking a
+ * connection once it requests an upgrade, and the server would otherwise wait for it forever.
  */
 export function closeInOrder(app: FastifyInstance, endKernels: () => Promise<void>): void {
   const upgraded = new Set<Duplex>();
@@ -86,7 +86,7 @@ export function closeInOrder(app: FastifyInstance, endKernels: () => Promise<voi
   });
 }
 
-/** Whoever asked for a WebSocket and got an answer instead can do nothing more with the connection. */
+/** Closes a connection whose WebSocket upgrade was refused, since it cannot be reused. */
 function endRefusedUpgrade(request: FastifyRequest, reply: FastifyReply): void {
   if (request.headers.upgrade === undefined) return;
   const { socket } = request.raw;
@@ -95,8 +95,8 @@ function endRefusedUpgrade(request: FastifyRequest, reply: FastifyReply): void {
 }
 
 /**
- * The page runs its own scripts only. Styles may be inline, since CodeMirror, KaTeX and Plotly set them;
- * scripts that come out of a notebook run in the sandboxed frame, under its own policy.
+ * The page's Content Security Policy, which allows only its own scripts. Inline styles are allowed because CodeMirror,
+ * KaTeX and Plotly set them. Scripts in cell outputs run in the sandboxed frame, under a separate policy.
  */
 export const pagePolicy = [
   "default-src 'self'",
@@ -126,18 +126,18 @@ export function addSecurityHeaders(app: FastifyInstance): void {
 
 export const defaultPort = 8227;
 
-/** How many ports after the default are tried before any free one is taken. */
+/** How many ports after the default are tried before falling back to any free port. */
 const extraPorts = 10;
 
 export interface ListenOptions {
   readonly host: string;
-  /** Undefined: the default port, or the next free one after it, or any. */
+  /** If undefined: the default port, one of the next few, or any free port. */
   readonly port: number | undefined;
-  /** Where it listened before: tried first if no port is asked for. */
+  /** The port of the previous start, which is tried first if `port` is undefined. */
   readonly last?: number | undefined;
 }
 
-/** Ports from here on are for everybody; those below need special rights on most systems. */
+/** On most systems, lower ports require special privileges. */
 const firstUnprivilegedPort = 1024;
 
 /** Starts listening and returns the port. @throws LabStartError */
@@ -160,7 +160,7 @@ export async function listen(
   throw new Error("There was no port to try.");
 }
 
-/** 0 is any free one: Hyper-V and WSL reserve a hundred ports in a row. */
+/** The ports to try, in order. The last, 0, means any free port: Hyper-V and WSL reserve blocks of a hundred. */
 function portsFrom(usual: number, last = usual): readonly number[] {
   return [last, ...Array.from({ length: extraPorts + 1 }, (_, nth) => usual + nth), 0];
 }
@@ -186,7 +186,7 @@ function explain(code: string, host: string, port: number): string {
   }
 }
 
-/** The lab cannot start as asked; the message says why and what to do. */
+/** The lab cannot start with the given options. The message says why and how to fix it. */
 export class LabStartError extends Error {
   override readonly name = "LabStartError";
 }

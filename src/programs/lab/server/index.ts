@@ -1,4 +1,4 @@
-/** The lab's server: the course, its page, and the Jupyter Server API for kernels. */
+/** The lab's server, which serves the course, the web UI and the Jupyter Server API. */
 import { existsSync } from "node:fs";
 import { access, constants, realpath, stat } from "node:fs/promises";
 import { join } from "node:path";
@@ -23,32 +23,32 @@ export { LabStartError } from "./http.ts";
 
 export interface LabOptions {
   readonly host?: string | undefined;
-  /** Undefined: the default, or the next free one after it. 0: any. */
+  /** 0 means any free port. If undefined, the previous or the default port is tried first. */
   readonly port?: number | undefined;
   readonly token?: string | undefined;
-  /** A folder that remembers tokens and ports, so that open pages and bookmarks outlive a restart. Without it, none do. */
+  /** A folder in which to persist the token and port, so that open pages and bookmarks survive a restart. */
   readonly starts?: string | undefined;
-  /** Forgets the token of earlier starts. */
+  /** Whether to generate a new token, which invalidates the links printed by earlier starts. */
   readonly newToken?: boolean | undefined;
   readonly notebooks?: string | undefined;
   readonly work?: string | undefined;
   readonly kernelName?: string | undefined;
-  /** The Hub that started this process. It also says where to listen. */
+  /** Set if JupyterHub started this process. Overrides `host` and `port`. */
   readonly hub?: HubSettings | undefined;
 }
 
 export interface Lab {
-  /** The address to open, with the token. */
+  /** The URL to open, including the token. */
   readonly url: string;
   readonly port: number;
-  /** The port of the last start, or else the default one, was taken, so another was chosen. */
+  /** Whether the previous or default port was in use, so that another one was chosen. */
   readonly portChanged: boolean;
   readonly workFolder: string;
   /** Shuts every kernel down, then the server. */
   close(): Promise<void>;
 }
 
-/** @throws LabStartError when the address, the lessons, the folder for work or the kernel are not to be had. */
+/** @throws LabStartError if the host and port, the lessons, the work folder or the kernel are unavailable. */
 export async function startLab(options: LabOptions = {}): Promise<Lab> {
   const { kernelName = "paxoslab", hub } = options;
   const { host = "127.0.0.1", port: wantedPort } = hub ?? options;
@@ -63,7 +63,7 @@ export async function startLab(options: LabOptions = {}): Promise<Lab> {
   await migrateSolutions(work);
   const exercises = exercisesHere(work);
   await requireKernel(kernelName);
-  // An address that leaves this machine travels unencrypted: its token is good for one start.
+  // Beyond loopback the token travels unencrypted, so it is not reused across starts.
   const starts = hub === undefined && isLoopback(host) ? options.starts : undefined;
   const last = starts === undefined ? null : await lastStart(starts, work);
   const token = options.token ?? (options.newToken ? undefined : last?.token) ?? newToken();
@@ -80,7 +80,7 @@ export async function startLab(options: LabOptions = {}): Promise<Lab> {
   };
 }
 
-/** Before the first lesson is opened: what cannot be kept would be lost. */
+/** Fails at startup if the work folder is not writable, before the learner has any work to lose. */
 async function requireWorkFolder(work: string): Promise<void> {
   try {
     makeFolder(work);
@@ -109,7 +109,7 @@ async function requireKernel(name: string): Promise<void> {
   }
 }
 
-/** A name a browser on this machine can open. */
+/** The host for the printed URL, in a form that a browser on this machine can open. */
 function shownHost(host: string): string {
   if (host === "0.0.0.0" || host === "::") return "127.0.0.1";
   return host.includes(":") ? `[${host}]` : host;
@@ -118,22 +118,22 @@ function shownHost(host: string): string {
 const schema = object({
   version: literal(1),
   token: pipe(string(), regex(/^[0-9a-f]{64}$/)),
-  /** Where it listened, if nobody had named a port. */
+  /** The port that the lab last chose automatically. */
   port: optional(number()),
 });
 
-/** What a lab needs in order to be found again by open pages and bookmarks. */
+/** What is persisted between starts, so that open pages and bookmarks keep working. */
 export type LastStart = Omit<InferOutput<typeof schema>, "version">;
 
-/** In the user's own folder, and not in the folder for work: that one may be shared, copied or backed up. */
+/** Tokens are stored in the user's data folder, because the work folder may be shared, copied or backed up. */
 export const usualStartsFolder = (): string => join(envPaths("paxoslab", { suffix: "" }).data, "labs");
 
-/** On Windows, files have no such mode: there, the user's own folder keeps others out. */
+/** Windows has no POSIX file modes, and protects the user's data folder instead. */
 const hasModes = process.platform !== "win32";
 
 /**
- * The last start of the lab with this folder for work; null if there was none, or if others could have read its token. Then
- * the lab gets a new one.
+ * The saved token and port for this work folder. Returns null if there are none, or if other users could have read the
+ * file, in which case the lab generates a new token.
  */
 export async function lastStart(starts: string, work: string): Promise<LastStart | null> {
   const file = await fileFor(starts, work).catch(() => null);
@@ -150,7 +150,7 @@ export async function lastStart(starts: string, work: string): Promise<LastStart
   }
 }
 
-/** Where nothing can be written, the next start has a new token: no reason to keep the lab from starting. */
+/** Saves the token and port. A failure only causes a warning, since the next start can generate a new token. */
 export async function noteStart(starts: string, work: string, start: LastStart): Promise<void> {
   try {
     makeFolder(starts, { mode: 0o700 });
@@ -162,7 +162,7 @@ export async function noteStart(starts: string, work: string, start: LastStart):
   }
 }
 
-/** One for each folder for work, whichever way leads there. */
+/** There is one file per work folder, identified by its real path. */
 async function fileFor(starts: string, work: string): Promise<string> {
   const digest = createHash("sha256")
     .update(await realpath(work))

@@ -19,14 +19,14 @@ const mimeTypes: Readonly<Record<string, string>> = {
   ".ttf": "font/ttf",
 };
 
-/** The worker evaluates the cells of a lesson. They can compute, and reach neither the lab nor the network. */
+/** The policy for the worker that evaluates cells: it may compute, but cannot reach the lab's API or the network. */
 const workerPolicy = "default-src 'none'; script-src 'self' 'unsafe-eval'";
 
 /**
- * The built page: its files for anybody, its addresses for those with the token. All of it is read at the
- * start, so that a build meanwhile does not take away the parts an open page has yet to load.
+ * Serves the built web UI. Assets are public, whereas pages require the token. All files are read at startup, so that a
+ * rebuild does not remove chunks that an open page has yet to load.
  *
- * @param prefix the path below which browsers see the lab.
+ * @param prefix the URL prefix under which browsers see the lab.
  */
 export async function servePages(app: FastifyInstance, prefix = "/"): Promise<void> {
   const files = await readPage();
@@ -60,21 +60,21 @@ export async function servePages(app: FastifyInstance, prefix = "/"): Promise<vo
   serveFrame(app, fontIn(files));
 }
 
-/** The page's sans serif for the Latin script. */
+/** The UI's sans-serif font, in its Latin subset. */
 function fontIn(files: ReadonlyMap<string, Buffer>): Buffer {
   const font = [...files].find(([path]) => path.startsWith("assets/source-sans-3-latin-wght-normal"));
   if (!font) throw new Error(`${pageFolder} has no font for frames: run \`npm run build\`.`);
   return font[1];
 }
 
-/** Every file of the page by its path below the page's folder; empty when there is no page. */
+/** All files of the built UI, by relative path. Empty if it has not been built. */
 export async function readPage(): Promise<ReadonlyMap<string, Buffer>> {
   const entries = await readdir(pageFolder, { recursive: true, withFileTypes: true }).catch(() => []);
   const paths = entries.filter((entry) => entry.isFile()).map((entry) => join(entry.parentPath, entry.name));
   const files = paths.map(async (path) => {
     const [name, bytes] = [relative(pageFolder, path).replaceAll(sep, "/"), await readFile(path)];
     if (!name.endsWith(".link")) return [name, bytes] as const;
-    // It names a file that is installed with the package anyway: see vite.config.ts.
+    // A .link file names a file in an installed dependency, to avoid shipping it twice: see vite.config.ts.
     return [name.slice(0, -".link".length), await readFile(require.resolve(bytes.toString()))] as const;
   });
   return new Map(await Promise.all(files));
@@ -82,13 +82,13 @@ export async function readPage(): Promise<ReadonlyMap<string, Buffer>> {
 
 const require = createRequire(import.meta.url);
 
-/** Scripts in the frame have an origin of their own, and no way back to the lab. */
+/** Scripts in the frame run in an opaque origin, without access to the lab. */
 const policy = `sandbox allow-scripts; ${framePolicy}; frame-ancestors 'self'`;
 
 /**
- * The page that shows HTML with scripts which a cell printed. It gets the HTML by message, because a srcdoc
- * frame would inherit the lab's own policy, and reports its height the same way. Opening the document again takes
- * its listener away, so HTML that is sent twice is shown once.
+ * The frame that displays HTML outputs with scripts. It receives the HTML through `postMessage`, because a srcdoc frame
+ * would inherit the lab's Content Security Policy, and it reports its height the same way. `document.open` removes the
+ * listener, so HTML that is sent twice is rendered only once.
  */
 export const framePage = (font: Buffer, head = ""): string => `<!doctype html>
 <meta charset="utf-8">${head}
@@ -110,7 +110,7 @@ parent.postMessage({ ready: true }, "*");
 </script>
 `;
 
-/** What frames show has the page's font, which they cannot fetch. Figures that name another one get it, too. */
+/** Embeds the UI's font, which a sandboxed frame cannot fetch, and applies it to the course's figures too. */
 const frameStyle = (font: Buffer): string =>
   [
     `@font-face{font-family:lab;font-weight:200 900;src:url(data:font/woff2;base64,${font.toString("base64")})}`,
@@ -119,7 +119,7 @@ const frameStyle = (font: Buffer): string =>
     "body :is(.paxoslab-st,.paxoslab-explorer){font-family:inherit}",
   ].join("");
 
-/** @param font in the format woff2. */
+/** @param font in WOFF2 format. */
 function serveFrame(app: FastifyInstance, font: Buffer): void {
   const page = framePage(font);
   app.get("/lab/frame", { config: { public: true } }, async (_, reply) =>

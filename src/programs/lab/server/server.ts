@@ -29,14 +29,14 @@ import { WorkingCopies } from "../shared/working-copies.ts";
 
 export interface ServerOptions extends WorkFolders {
   readonly token: string;
-  /** Where the lessons are. */
+  /** The lessons folder. */
   readonly notebooks: string;
 
-  /** The kernel lessons run on. */
+  /** The name of the kernel spec that runs lessons. */
   readonly kernelName: string;
-  /** Host names the lab answers for, besides this machine's own. */
+  /** Host names to accept in addition to this machine's own. */
   readonly extraHosts?: readonly string[];
-  /** The Hub that started this server, and that knows who may use it; the token then counts for nothing. */
+  /** Set if JupyterHub started this server. The Hub then handles authentication, and `token` is ignored. */
   readonly hub?: HubSettings | undefined;
 }
 
@@ -44,7 +44,7 @@ export interface ServerOptions extends WorkFolders {
 export async function buildServer(options: ServerOptions): Promise<FastifyInstance> {
   const { hub } = options;
   const app = Fastify({
-    // A browser's idle connections would keep Ctrl-C waiting.
+    // Otherwise a browser's idle connections would delay shutdown.
     forceCloseConnections: true,
     frameworkErrors: answerUnrouted,
     clientErrorHandler: answerMalformedHttp,
@@ -56,7 +56,7 @@ export async function buildServer(options: ServerOptions): Promise<FastifyInstan
   const registry = new KernelRegistry({
     folder: options.notebooks,
     defaultName: options.kernelName,
-    // Kernels run where the lessons are; what the learner has done is elsewhere, maybe.
+    // Kernels run in the lessons folder, so they have to be told where the learner's work is.
     env: { PAXOSLAB_WORK: options.work, PAXOSLAB_EXERCISES: options.exercises },
   });
   const disk = new CopiesOnDisk(options.work);
@@ -87,7 +87,7 @@ export async function buildServer(options: ServerOptions): Promise<FastifyInstan
     ...exerciseCalls(app, options),
     ...notebooks.calls,
     saveWork: async () => saveWork(options).then(({ text, problems }) => ({ text, problems })),
-    // No page may save a lesson between the reading and the writing.
+    // Hold the write queue, so that no lesson is saved between the import's reads and its writes.
     openWork: async (text) =>
       disk.writing
         .run(async () => openWork(options, text))
@@ -100,8 +100,8 @@ export async function buildServer(options: ServerOptions): Promise<FastifyInstan
 }
 
 /**
- * Reads request bodies as Jupyter Server does: JSON whatever its type is called (its own client says
- * text/plain), and nothing at all where JSON was announced.
+ * Parses request bodies as Jupyter Server does: text/plain, which its own client sends, is treated as JSON, and an
+ * empty body is accepted.
  */
 function parseBodiesAsJson(app: FastifyInstance): void {
   app.addContentTypeParser(
@@ -118,12 +118,12 @@ function parseBodiesAsJson(app: FastifyInstance): void {
   );
 }
 
-/** An SVG that is opened by itself is a page: it may run nothing and fetch nothing. */
+/** An SVG opened directly is a document, so forbid it to run scripts or fetch anything. */
 const policy = "sandbox; default-src 'none'; style-src 'unsafe-inline'";
 
 /**
- * The pictures that notebooks show by a path beside them, and no other file: from the lessons' folder, or with
- * `?beside=SLUG` from that of an own notebook.
+ * Serves the images that notebooks reference by relative path, and no other files. Paths are resolved against the
+ * lessons folder or, with `?beside=SLUG`, against the folder of one of the user's own notebooks.
  */
 function servePictures(app: FastifyInstance, lessons: string, notebooks: OwnNotebooks): void {
   type Picture = { Params: { readonly "*": string }; Querystring: { readonly beside?: string } };
@@ -141,7 +141,7 @@ function servePictures(app: FastifyInstance, lessons: string, notebooks: OwnNote
   });
 }
 
-/** The file's real path; null if there is none, or it lies elsewhere, perhaps behind a link. */
+/** The file's real path, or null if it does not exist or is outside the folder, for example through a symlink. */
 async function fileInside(folder: string, path: string): Promise<string | null> {
   if (path.includes("\0")) return null;
   const root = await realpath(folder);

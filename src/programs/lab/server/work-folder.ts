@@ -1,4 +1,4 @@
-/** What a learner keeps on a disk: copies of lessons, solutions, and all of it as one file. */
+/** Stores a learner's working copies and solutions on disk, and exports and imports them as a work file. */
 import { existsSync } from "node:fs";
 import { readdir, stat, copyFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
@@ -32,25 +32,25 @@ import { writeNotebook, type Notebook } from "../../../notebook/ipynb/index.ts";
 import { readForPage } from "./lessons/catalogue.ts";
 import type { CopyStore } from "../shared/working-copies.ts";
 
-/** Where a learner's work is on a disk. */
+/** The folders that hold a learner's work. */
 export interface WorkFolders {
-  /** Copies of lessons, and progress. */
+  /** Working copies, backups and progress. */
   readonly work: string;
   /** Solutions. */
   readonly exercises: string;
 }
 
-/** All work as one file. What is damaged or cannot be read is named, and does not keep the rest from being saved. */
+/** Exports all work as one file. Damaged or unreadable files are reported, and do not stop the export. */
 export async function saveWork(folders: WorkFolders): Promise<SavedWork & { readonly count: number }> {
   const { work, problems } = await workIn(folders);
   return { text: workFile(work), count: work.size, problems: [...problems.values(), ...damagedIn(work)] };
 }
 
-/** Takes in the work of such a file, and keeps what it replaces. @throws Error in a sentence. */
+/** Imports a work file, backing up whatever it replaces. @throws Error with a message for the user. */
 export async function openWork(folders: WorkFolders, text: string, name?: string): Promise<OpenedWork> {
   const { work, problems: unreadable } = await workIn(folders);
   const { kept, written, problems } = openWorkFile(work, text, new Date(), name);
-  // Nothing is replaced before it is kept.
+  // Write the backups before replacing anything.
   for (const [path, own] of kept) await write(path, own, folders);
   const changed: string[] = [];
   const failures: string[] = [];
@@ -73,7 +73,7 @@ async function write(path: string, text: string, folders: WorkFolders): Promise<
   const target = placeOf(path, folders);
   try {
     const slug = /^exercises\/([^/]+)\//.exec(path)?.[1];
-    // A later version of the course may have other exercises.
+    // The work may come from a version of the course with exercises that this one lacks.
     if (catalogue.some((one) => one.slug === slug)) await layOut(slug!, folders.exercises);
     makeFolder(dirname(target));
     await writeAtomically(target, text);
@@ -89,7 +89,7 @@ function placeOf(path: string, { work, exercises }: WorkFolders): string {
 
 interface WorkOnDisk {
   readonly work: Work;
-  /** Why a file cannot be read, by its path in the work. */
+  /** An error message for each unreadable file, by its path in the work. */
   readonly problems: ReadonlyMap<string, string>;
 }
 
@@ -99,7 +99,7 @@ async function workIn(folders: WorkFolders): Promise<WorkOnDisk> {
   for (const path of await pathsIn(folders)) {
     const file = placeOf(path, folders);
     try {
-      // A pipe would keep its reader waiting for ever.
+      // Reading a named pipe would block forever.
       if (!(await stat(file)).isFile()) throw new Error("it is not a file");
       if (!(await isStub(path, file))) work.set(path, await readText(file, limitOf(path)));
     } catch (error) {
@@ -118,34 +118,34 @@ async function pathsIn({ work, exercises }: WorkFolders): Promise<readonly strin
   return paths.filter(isWork);
 }
 
-/** To have looked at an exercise is not to have begun it. */
+/** Whether the file is an unmodified stub, which does not count as work. */
 async function isStub(path: string, file: string): Promise<boolean> {
   const [, slug] = /^exercises\/([^/]+)\/\1(?:\.test)?\.ts$/.exec(path) ?? [];
   return slug !== undefined && (await isUntouched(slug, file));
 }
 
-/** None where there is no folder. */
+/** The sorted entries of a folder, or none if it does not exist. */
 async function namesIn(folder: string): Promise<readonly string[]> {
   if (!existsSync(folder) || !(await stat(folder)).isDirectory()) return [];
   return (await readdir(folder)).sort();
 }
 
-/** The learner's copies of the lessons as files in their work folder. */
+/** Stores working copies as files in the work folder. */
 export class CopiesOnDisk implements CopyStore {
   readonly folder: string;
-  /** One write at a time: reading the revision and writing must not interleave. */
+  /** Serialises writes, so that checking the revision and writing are atomic. */
   readonly writing = new SerialQueue();
 
   constructor(folder: string) {
     this.folder = folder;
   }
 
-  /** Where the copy of a lesson is, or would be. */
+  /** The path of a lesson's working copy, whether or not it exists. */
   fileOf(slug: string): string {
     return join(this.folder, `${slug}.ipynb`);
   }
 
-  /** Empty for a file that cannot be read: `read` says why. */
+  /** Returns an empty string for an unreadable file; `read` reports the error. */
   async text(slug: string): Promise<string | null> {
     const file = this.fileOf(slug);
     return existsSync(file) ? readBytes(file, fileLimits.notebook).then(String, () => "") : null;
@@ -164,7 +164,7 @@ export class CopiesOnDisk implements CopyStore {
         return stored;
       });
       const backup = backUp && stored !== null ? this.#newBackup(slug) : null;
-      // A copy that is whole stays in its place until the next one is written.
+      // An intact copy is copied rather than moved, so that it stays in place until its replacement is written.
       if (backup !== null)
         await (write === null || stored instanceof Error ? moveFile : copyFile)(file, backup);
       if (write) {
@@ -196,7 +196,7 @@ export class CopiesOnDisk implements CopyStore {
   }
 }
 
-/** The files of exercises that `paxoslab learn` and editors know, too. */
+/** Stores solutions in the exercises folder, which `paxoslab learn` and external editors also use. */
 export function filesIn(exercises: string): SolutionFiles {
   const writing = new SerialQueue();
   const folderOf = (slug: string): string => dirname(solutionFile(slug, exercises));
@@ -213,7 +213,7 @@ export function filesIn(exercises: string): SolutionFiles {
       const folder = folderOf(slug);
       const names = existsSync(folder) ? await readdir(folder) : [];
       const files = names.map(async (name) => {
-        // A link may lead nowhere.
+        // Skip dangling symlinks.
         const found = await stat(join(folder, name)).catch(() => null);
         return found?.isFile() ? [{ name, keptAt: found.mtime.toISOString() }] : [];
       });
@@ -230,7 +230,7 @@ export function filesIn(exercises: string): SolutionFiles {
   };
 }
 
-/** The solutions in which the learner has written, whether or not the judge has seen them. */
+/** The modification times of the solutions that the learner has edited, whether or not they have been judged. */
 export async function writtenIn(exercises: string): Promise<Written> {
   const found = catalogue.map(async ({ slug }): Promise<readonly [string, string][]> => {
     const file = solutionFile(slug, exercises);
@@ -238,7 +238,7 @@ export async function writtenIn(exercises: string): Promise<Written> {
     try {
       return (await isUntouched(slug, file)) ? [] : [[slug, (await stat(file)).mtime.toISOString()]];
     } catch {
-      // The page of the exercise says what is wrong with it.
+      // The exercise's own page reports the error.
       return [];
     }
   });

@@ -11,9 +11,9 @@ import { withUnixLineEnds } from "../../../notebook/files/browser.ts";
 import type { Answer, CodeCell, LessonCell, Output, ProseCell, SavedRun } from "../host/lessons.ts";
 
 /**
- * A notebook's cells in the form the page holds them. Before format 4.5 they need no ids, here they do.
+ * Converts a notebook's cells to the client's representation, assigning ids where nbformat < 4.5 has none.
  *
- * @param undecided the lesson's new texts of cells that the learner has changed, too.
+ * @param conflicts the lesson's new source, by cell id, for each cell with an unresolved merge conflict.
  */
 export function lessonCells(
   notebook: Notebook,
@@ -22,7 +22,7 @@ export function lessonCells(
   return withIds(notebook.cells).map((cell) => {
     const { id } = cell;
     const newText = undecided.get(id);
-    // The page's editor knows no other ends of lines.
+    // The editor only supports LF line endings.
     const source = withUnixLineEnds(cell.source);
     const text = { id, source, ...(newText !== undefined && { newText: withUnixLineEnds(newText) }) };
     if (cell.cell_type !== "code")
@@ -37,7 +37,7 @@ export function lessonCells(
   });
 }
 
-/** Puts the page's cells into a notebook, keeping the metadata of the cells it already had. */
+/** Replaces a notebook's cells with the client's, preserving the metadata of cells that already existed. */
 export function withCells(notebook: Notebook, cells: readonly LessonCell[]): Notebook {
   const before = new Map(withIds(notebook.cells).map((cell) => [cell.id, cell]));
   return {
@@ -47,13 +47,13 @@ export function withCells(notebook: Notebook, cells: readonly LessonCell[]): Not
   };
 }
 
-/** Whether the learner has run it by hand: “Run all” is not to have learned a lesson. */
+/** Whether the learner ran this cell individually. Only that counts as progress; “Run all” does not. */
 export function isLearned({ run }: CodeCell): boolean {
   const ended = run?.finished === false ? run.before : run;
   return ended?.finished === true && ended.isAutomatic !== true;
 }
 
-/** What the lab itself keeps in a notebook's or a cell's metadata. */
+/** The `paxoslab` entry of a notebook's or a cell's metadata, or an empty object if there is none. */
 export function ourMetadata(metadata: Notebook["metadata"]): Readonly<Record<string, unknown>> {
   const ours = metadata["paxoslab"];
   return typeof ours === "object" && ours !== null ? (ours as Readonly<Record<string, unknown>>) : {};
@@ -61,7 +61,7 @@ export function ourMetadata(metadata: Notebook["metadata"]): Readonly<Record<str
 
 type Studied = Pick<ProseCell, "rightChoice" | "answer" | "isRead">;
 
-/** What the metadata of a text say of its question, and of the learner. */
+/** Reads a text cell's correct choice (if it is a question), the learner's answer and the read mark from its metadata. */
 function studied({ question, answer, isRead }: Readonly<Record<string, unknown>>): Studied {
   const right = (question as { readonly right?: unknown } | null | undefined)?.right;
   return {
@@ -71,7 +71,7 @@ function studied({ question, answer, isRead }: Readonly<Record<string, unknown>>
   };
 }
 
-/** nbgrader's mark for code that the learner writes. */
+/** Whether nbgrader's metadata marks the cell as code that the learner writes. */
 const isExercise = ({ metadata }: Cell): boolean =>
   (metadata["nbgrader"] as { readonly solution?: unknown } | null | undefined)?.solution === true;
 
@@ -96,19 +96,19 @@ function storedCell(cell: LessonCell, before: Cell | undefined): Cell {
   };
 }
 
-/** What a cell's metadata say of the learner, and not of the lesson. */
+/** The part of a cell's metadata that records the learner's activity: the last run, the answer and the read mark. */
 export function learnersNotes({ metadata }: Cell): { readonly run?: SavedRun } & Partial<Studied> {
   const notes = Object.entries(ourMetadata(metadata));
   return Object.fromEntries(notes.filter(([name]) => ["run", "answer", "isRead"].includes(name)));
 }
 
-/** Puts what the lab itself keeps into metadata. */
+/** Sets the `paxoslab` entry of the metadata, unless the new entry is empty. */
 export const withOurs = (metadata: Cell["metadata"], ours: object): Cell["metadata"] =>
   Object.keys(ours).length === 0 ? metadata : { ...metadata, paxoslab: ours };
 
 /**
- * A display id means something to the running kernel only, so nbformat has no place for it. A page that is
- * reloaded still needs it, to show what the kernel updates. So it is in our part of the output's metadata.
+ * Moves the display id into the output's `paxoslab` metadata. nbformat has no field for it, because it is only
+ * meaningful to a running kernel, but a reloaded page needs it to apply that kernel's display updates.
  */
 function storedOutput(output: Output): StoredOutput {
   if (output.output_type !== "display_data" && output.output_type !== "execute_result") return output;
@@ -126,18 +126,17 @@ function shownOutput(output: StoredOutput): Output {
   return { ...output, metadata, displayId };
 }
 
-/** In characters. To highlight, parse or render more than this keeps a page from answering. */
+/** In characters. Highlighting, parsing or rendering a longer cell would freeze the page. */
 export const hugeCell = 250_000;
 
-/** Whether a cell is only shown as plain text. Pictures in a text cost little, so they do not count. */
+/** Whether a cell is so long that it is shown as plain text. Embedded images are cheap and mostly do not count. */
 export const isHuge = (source: string): boolean =>
   source.length > hugeCell &&
   (source.length > 40 * hugeCell || source.replaceAll(/\(data:image\/[^)]*/g, "").length > hugeCell);
 
-/** A cell that has its id. */
 export type NamedCell = Cell & { readonly id: string };
 
-/** The question that a text is; null if it is none. */
+/** Parses a text cell as a multiple-choice question. Returns null if the cell is not one. */
 export function questionIn({ source, metadata }: Cell): Question | null {
   const { rightChoice } = studied(ourMetadata(metadata));
   return rightChoice === undefined ? null : readQuestion(source, rightChoice);

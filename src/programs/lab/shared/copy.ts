@@ -1,3 +1,23 @@
+/**
+ * Merges a new version of a lesson into the learner's working copy, and decides what a save does.
+ *
+ * The merge is a three-way merge with whole cells as its unit, matched by id. The copy records a digest of each cell's
+ * base text (see course-texts.ts), which is enough to tell which side has changed a cell:
+ *
+ *   learner   course    result
+ *   -         -         unchanged
+ *   -         edited    the new text; if the learner ran the cell, its outputs are marked as outdated
+ *   edited    -         the learner's text
+ *   edited    edited    conflict: the cell keeps the learner's text, and the new text is offered below it
+ *   deleted   edited    the cell comes back (otherwise it stays deleted)
+ *   -         removed   the cell is dropped
+ *   edited    removed   the cell is kept, unless it has moved to another lesson (see moved.ts)
+ *
+ * Invariant: a merge never discards text that the learner wrote.
+ * Invariant: opening a copy writes nothing. The next save stores the merged copy, after backing up the one from the
+ * earlier version.
+ */
+
 import { textDigest } from "../../../notebook/files/browser.ts";
 import {
   serializeNotebook,
@@ -38,23 +58,23 @@ import {
 } from "./moved.ts";
 import { newsIn } from "./update-notice.ts";
 
-/** A learner's copy of a lesson, as it is stored. */
+/** A learner's copy of a lesson, as stored. */
 export interface WorkingCopy {
   readonly notebook: Notebook;
   readonly revision: string;
-  /** The lesson differs from the one this copy was begun from. */
+  /** Whether the lesson has changed since the copy was last saved. */
   readonly lessonChanged: boolean;
 }
 
-/** A copy with the text of the lesson as it is today. */
+/** A working copy into which the current version of the lesson has been merged. */
 export interface OpenedCopy extends WorkingCopy {
-  /** The lesson's texts of cells that the learner and the course have both changed, by id. */
+  /** The unresolved merge conflicts: the lesson's new source for each cell that both sides changed, by cell id. */
   readonly undecided: ReadonlyMap<string, string>;
-  /** What the new version of the lesson changes for the learner, in sentences. */
+  /** A message for the learner that summarises the update. */
   readonly news?: string;
 }
 
-/** Names the contents of a notebook: equal notebooks, and only they, have equal digests. */
+/** A hash of the notebook's contents, used as the revision of a copy and as the version of a lesson. */
 export function digestOf(notebook: Notebook): string {
   return textDigest(serializeNotebook(notebook)).slice(0, 16);
 }
@@ -66,8 +86,8 @@ export function workingCopy(notebook: Notebook, lesson: Pick<LessonVersion, "dig
 }
 
 /**
- * The copy with the text of the lesson as it is today, whichever version it grew from, and with what the learner did in
- * sections that have moved here. Null if there is neither.
+ * Merges the current lesson into the copy, together with the learner's work on sections that have moved here from other
+ * lessons. Returns null if there is neither a copy nor any such work.
  */
 export function openCopy(
   copy: WorkingCopy | null,
@@ -89,7 +109,7 @@ export function openCopy(
   const { undecided } = merged;
   if (copy !== null && !copy.lessonChanged && came === null) return { ...copy, undecided };
   const all = withNeeded(merged.cells, [...origins.map((one) => one.copy), own].flatMap(cellsBefore), lesson);
-  // What the cells that go need goes with them.
+  // When sections move out, the unedited cells are archived too, since the cells that move may depend on them.
   const goes = (cell: NamedCell): boolean =>
     gone.has(cell.id) || (before.had(cell.id, cell.source) && (gone.size > 0 || isStudied(cell)));
   const notes = {
@@ -103,8 +123,8 @@ export function openCopy(
 }
 
 /**
- * The copy with which a learner begins a lesson again. Null if the lesson itself will do: a copy must say which sections
- * have come here, or else their old state would come again.
+ * The working copy that results from resetting a lesson, or null if none is needed. A lesson that has exchanged
+ * sections with others needs one to record the migration, or else the discarded work would be imported again.
  */
 export function copyAfresh(
   before: OpenedCopy | null,
@@ -119,7 +139,7 @@ export function copyAfresh(
   return { ...workingCopy(notebook, lesson), undecided: new Map() };
 }
 
-/** A copy in which the learner has done nothing yet. */
+/** A working copy without any work in it. */
 const begun = (lesson: LessonVersion): Notebook => noting(lesson, lesson.notebook, new Map());
 
 const withNotes = (notebook: Notebook, notes: object): Notebook => ({
@@ -127,7 +147,7 @@ const withNotes = (notebook: Notebook, notes: object): Notebook => ({
   metadata: { ...notebook.metadata, paxoslab: { ...ourMetadata(notebook.metadata), ...notes } },
 });
 
-/** The notebook to store when the page saves these cells. @param now is noted if the learner has worked on them. */
+/** The notebook to store when the client saves these cells. @param now becomes `workedAt` if there is new work. */
 export function savedCopy(
   current: OpenedCopy | null,
   lesson: LessonVersion,
@@ -143,7 +163,10 @@ export function savedCopy(
   return isSameWork ? saved : withNotes(saved, { workedAt: now.toISOString() });
 }
 
-/** What the learner has written, answered and run by hand, to be compared. To read, or to run all cells, is no work. */
+/**
+ * A comparable summary of what the learner has written, answered and run individually. Reading and “Run all” do not
+ * count.
+ */
 const workIn = (cells: readonly LessonCell[]): string =>
   JSON.stringify(
     cells.map((cell) => {
@@ -152,15 +175,18 @@ const workIn = (cells: readonly LessonCell[]): string =>
     }),
   );
 
-/** What a host does when the page saves. */
+/** What a host has to do with a save request. */
 interface SavePlan {
-  /** `stored`: these cells are there already, whoever wrote them. `replaces text`: the stored copy is to be kept first. */
+  /**
+   * `stored`: identical cells are already stored, so there is nothing to write. `conflict`: the request is based on a
+   * stale revision. `replaces text`: back up the stored copy, then write. `changed`: just write.
+   */
   readonly kind: "stored" | "conflict" | "replaces text" | "changed";
   readonly notebook: Notebook;
   readonly revision: string;
 }
 
-/** Cells may be written only if the copy still has the revision that they grew from. */
+/** Optimistic concurrency control: a save succeeds only if it is based on the copy's current revision. */
 export function planSave(current: OpenedCopy | null, lesson: LessonVersion, save: SaveRequest): SavePlan {
   const notebook = savedCopy(current, lesson, save.cells, new Date());
   const saved = { notebook, revision: digestOf(notebook) };
@@ -172,7 +198,7 @@ export function planSave(current: OpenedCopy | null, lesson: LessonVersion, save
   };
 }
 
-/** Whether the stored copy is of another version of the lesson, or the learner gives up a text for the lesson's. */
+/** Whether the save replaces a copy of an earlier lesson version, or drops the learner's side of a merge conflict. */
 function replacesText(
   { lessonChanged, notebook, undecided }: OpenedCopy,
   cells: readonly LessonCell[],
@@ -183,7 +209,7 @@ function replacesText(
   );
 }
 
-/** The notebook with a note of the lesson's text that it grew from. */
+/** Records this version of the lesson in the notebook's metadata as the base for the next merge. */
 function noting(lesson: LessonVersion, notebook: Notebook, undecided: ReadonlyMap<string, string>): Notebook {
   const ours = {
     ...ourMetadata(notebook.metadata),
@@ -193,17 +219,13 @@ function noting(lesson: LessonVersion, notebook: Notebook, undecided: ReadonlyMa
   return { ...notebook, metadata: { ...notebook.metadata, paxoslab: ours } };
 }
 
-/** A working copy with the text of another version of its lesson. */
 interface Merged {
   readonly cells: readonly NamedCell[];
-  /** The lesson's text of each cell that both the learner and the course have changed. The cell has the learner's. */
+  /** The lesson's new source for each conflicting cell, by id. The cell itself keeps the learner's source. */
   readonly undecided: ReadonlyMap<string, string>;
 }
 
-/**
- * Brings a lesson's new text into a working copy. Three texts of each cell decide: the learner's, the lesson's, and the
- * one that both grew from. Nothing that the learner wrote is left out.
- */
+/** The three-way merge described at the top of this file. */
 function mergeLesson(copy: Notebook, lesson: Notebook, before: CourseTexts): Merged {
   const copied = withIds(copy.cells);
   const mine = new Map(copied.map((cell) => [cell.id, cell]));
@@ -212,7 +234,7 @@ function mergeLesson(copy: Notebook, lesson: Notebook, before: CourseTexts): Mer
   for (const theirs of withIds(lesson.cells)) {
     const { id, source } = theirs;
     const own = mine.get(id);
-    // The learner has deleted it: it comes back only with another text.
+    // A cell that the learner deleted stays deleted unless the course has changed it.
     if (own === undefined && before.had(id, source)) continue;
     const isTheirs = own === undefined || own.cell_type !== theirs.cell_type;
     merged.push(isTheirs ? theirs : mergeCell(own, theirs, before));
@@ -230,14 +252,14 @@ function mergeCell(own: NamedCell, theirs: NamedCell, before: CourseTexts): Name
     { ...own.metadata, ...theirs.metadata },
     { ...ourMetadata(theirs.metadata), ...notes },
   );
-  // Who has not run the cell sees the outputs that the lesson has.
+  // A cell that the learner has never run shows the lesson's stored outputs.
   if (isTheirs && notes.run === undefined) return { ...theirs, metadata };
   if (own.source === source || !isTheirs) return { ...own, metadata };
   const run = { ...notes.run, isOutdated: true };
   return { ...own, source, metadata: withOurs(metadata, { ...ourMetadata(metadata), run }) };
 }
 
-/** The cells that only the copy has follow the same cells as before. */
+/** Reinserts the learner's cells that the lesson lacks, each after the same lesson cell as before. */
 function withOwnCells(
   merged: readonly NamedCell[],
   copied: readonly NamedCell[],
@@ -250,7 +272,7 @@ function withOwnCells(
     const { id, source, cell_type: type, ...rest } = cell;
     if (types.get(id) === type) place = id;
     else if (!before.had(id, source)) {
-      // A cell of the lesson that is code in one version and text in the other stays beside its successor.
+      // If the course changed the cell's type, the learner's version is kept as a separate cell with a new id.
       const own = types.has(id) ? ({ ...rest, source, cell_type: type } as Cell) : cell;
       followers.set(place, [...(followers.get(place) ?? []), own]);
     }

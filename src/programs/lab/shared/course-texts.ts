@@ -1,3 +1,8 @@
+/**
+ * Records and recognises the merge base of a working copy: the text that the course had in each cell when the copy was
+ * last saved. Digests suffice, because the merge in copy.ts only asks whether a text equals the base.
+ */
+
 import { textDigest } from "../../../notebook/files/browser.ts";
 import {
   isKeptId,
@@ -10,29 +15,29 @@ import {
 } from "../../../notebook/ipynb/browser.ts";
 import { hugeCell, lessonCells, ourMetadata } from "./cells.ts";
 
-/** One version of a lesson, as the course has it. */
+/** One version of a lesson, as shipped with the course. */
 export interface LessonVersion {
   readonly notebook: Notebook;
-  /** Names this version of the lesson. */
+  /** A hash of the notebook, which identifies this version. */
   readonly digest: string;
 }
 
-/** The text of the course that a working copy grew from. */
+/** The cell texts of the lesson version on which a working copy is based. */
 export interface CourseTexts {
-  /** Whether the course had this text in this cell. */
+  /** Whether `source` is the course's own text for this cell, as opposed to an edit by the learner. */
   had(id: string, source: string): boolean;
 }
 
-/** The digests of the course's texts, by the cell's id. */
+/** Digests of cell texts, by cell id. */
 export type TextDigests = Readonly<Record<string, string>>;
 
 /**
- * What a working copy notes of the lesson: its version, and the text of each cell as a digest.
+ * The metadata that records a merge base: the lesson's version and a digest of each cell's text.
  *
- * @param before what it has noted. Cells that the lab has kept keep their notes.
+ * @param previous the digests recorded so far. Those of retained dependency cells (see kept-cells.ts) carry over.
  */
 export function noteOf(lesson: LessonVersion, undecided: ReadonlySet<string>, before: TextDigests): object {
-  // A cell that is not noted asks again whose text it is to have.
+  // A conflicting cell gets no base, so that it is still a conflict the next time the copy is opened.
   const known = withIds(lesson.notebook.cells).filter(({ id }) => !undecided.has(id));
   const earlier = Object.entries(before).filter(([id]) => isKeptId(id));
   return { lesson: lesson.digest, courseTexts: { ...digestsOf(known), ...Object.fromEntries(earlier) } };
@@ -41,7 +46,7 @@ export function noteOf(lesson: LessonVersion, undecided: ReadonlySet<string>, be
 export const digestsOf = (cells: readonly Cell[]): TextDigests =>
   Object.fromEntries(cells.map(({ id = "", source }) => [id, digestOf(source)]));
 
-/** The texts that a working copy has noted: none in copies of the first release. */
+/** The base digests recorded in a working copy. Copies from the first release have none. */
 export function notedTexts({ metadata }: Notebook): TextDigests {
   const { courseTexts } = ourMetadata(metadata);
   return isObject(courseTexts) ? (courseTexts as TextDigests) : {};
@@ -51,7 +56,7 @@ export const textsIn = (texts: TextDigests): CourseTexts => ({
   had: (id, source) => texts[id] === digestOf(source),
 });
 
-/** Null if the copy does not say that it grew from a lesson. */
+/** The merge base of a copy, or null if its metadata does not link it to any lesson version. */
 export function courseTextsOf(copy: Notebook, lesson: LessonVersion): CourseTexts | null {
   const { lesson: version, courseTexts } = ourMetadata(copy.metadata);
   if (isObject(courseTexts)) return textsIn(courseTexts as TextDigests);
@@ -61,14 +66,14 @@ export function courseTextsOf(copy: Notebook, lesson: LessonVersion): CourseText
   return { had: (id, source) => own.get(id) === digestOf(source) };
 }
 
-/** Copies of the first release note the version only. */
+/** The base of copies from the first release, which record only a version: any text that this release shipped. */
 export const ofFirstRelease: CourseTexts = {
   had: (_, source) => releasedTexts.has(digestOf(source).slice(0, 8)),
 };
 
 const digestOf = (source: string): string => textDigest(source).slice(0, 16);
 
-/** The first 8 digits of the SHA-256 of each cell's text in the lessons of the first release. */
+/** The first 8 hex digits of the SHA-256 of every cell text in the first release's lessons. */
 const releasedTexts: ReadonlySet<string> = new Set(
   `
 0062e1b5 0063a074 00b7e48e 012b635c 017e31bf 01bf2dbd 032188fc 04aa30f0 04ac4815 0506e33d 0588f607
@@ -146,16 +151,16 @@ fd72c2a5 fe147b8c fecae7a2 fedb51a5 ff104a50 ff2d128b ff4c63f3 ff6ec186 ff79d56c
     .split(/\s/),
 );
 
-/** What the list of lessons says of one. */
+/** A lesson's entry in the lesson list. */
 export interface Description {
   readonly title: string;
-  /** A sentence or two on what the lesson is about: `paxoslab.summary` of its metadata, or its opening. */
+  /** A sentence or two about the lesson: `paxoslab.summary` from its metadata, or else its opening. */
   readonly summary: string | null;
-  /** How long a learner needs for it. */
+  /** The estimated study time. */
   readonly minutes: number;
 }
 
-/** @param name the notebook's file without its ending: the title of a notebook that has no heading. */
+/** @param name the file name without its extension, used as the title if the notebook has no heading. */
 export function describeLesson(notebook: Notebook, name: string): Description {
   const cells = lessonCells(notebook);
   const prose = cells
@@ -173,7 +178,7 @@ export function describeLesson(notebook: Notebook, name: string): Description {
   };
 }
 
-/** A heading without its number, and without the marks of Markdown. */
+/** Strips the lesson number and the Markdown markup from a heading. */
 export const plainTitle = (heading: string): string =>
   heading
     .slice(0, 10 * longest)
@@ -182,13 +187,13 @@ export const plainTitle = (heading: string): string =>
     .replaceAll(/(?<![\p{L}\p{N}])(\*{1,3}|_{1,3}|`)(\S(?:.*?\S)??)\1(?![\p{L}\p{N}])/gu, "$2")
     .trim();
 
-/** Somebody's notebook may begin with data: nobody chooses a lesson by more signs than this. */
+/** In characters. Titles and summaries are truncated, because a user's notebook may begin with raw data. */
 const longest = 300;
 
 const shortened = (text: string): string =>
   text.length <= longest ? text : `${Array.from(text).slice(0, longest).join("")}…`;
 
-/** What the first plain paragraph says, in a sentence or two: enough to choose a lesson by. */
+/** The first sentence or two of the first plain paragraph, without markup. */
 function opening(prose: string): string | null {
   const isPlain = (block: string): boolean => /^[\p{L}*_“"'(₹\d]/u.test(block) && !/^\d+\./.test(block);
   const paragraph = prose.split(/\n\s*\n/).find((block) => isPlain(block.trim()));

@@ -6,20 +6,20 @@ interface Recording {
   finished: boolean;
   size: number;
   readonly messages: RecordedMessage[];
-  /** What the cell asks the learner, as long as nobody has answered. */
+  /** The id of the pending `input_request`, if the cell is waiting for input. */
   question: string | null;
   isOld: boolean;
 }
 
-/** Characters of output kept of one execution: enough for figures, not for a runaway loop. */
+/** Maximum characters of output recorded per execution: enough for figures, but a bound on runaway loops. */
 const maxSize = 8_000_000;
 
-/** Messages of these types are few, and a page that shows the execution again needs them. */
+/** Message types recorded even beyond `maxSize`: they are rare, and a replay needs them. */
 const alwaysKept = ["status", "error", "input_request"];
 
 /**
- * What each cell's last execution published, so that a page which was reloaded, or was away, while a cell ran can show all
- * of it.
+ * Records the messages of each cell's latest execution, so that a page that was reloaded or disconnected while the cell
+ * ran can replay them.
  */
 export class Executions {
   readonly #byCell = new Map<string, Recording>();
@@ -34,7 +34,7 @@ export class Executions {
     this.#byRequest.set(requestId, recording);
   }
 
-  /** Keeps what the kernel published, or asked, for an execution that is known. */
+  /** Records a message from the kernel. Messages of unknown executions are ignored. */
   add(requestId: string, message: RecordedMessage): void {
     const recording = this.#byRequest.get(requestId);
     if (!recording) return;
@@ -45,7 +45,10 @@ export class Executions {
     if (recording.size <= maxSize || alwaysKept.includes(type)) recording.messages.push(message);
   }
 
-  /** A cell waits for one answer at a time, and clients need not say to which question they give it. */
+  /**
+   * Records an `input_reply`. Only one input request is pending at a time, and clients need not say which one they
+   * answer.
+   */
   answer({ date, content }: Pick<RecordedMessage, "date" | "content">): void {
     for (const recording of this.#byRequest.values()) {
       const { question, messages } = recording;
@@ -57,7 +60,7 @@ export class Executions {
     }
   }
 
-  /** A kernel that died or was restarted finishes nothing it had begun, and has lost its variables. */
+  /** Marks all executions as finished and stale: a kernel that died or restarted has lost its variables. */
   kernelEnded(): void {
     for (const recording of this.#byRequest.values()) {
       finish(recording);

@@ -1,14 +1,10 @@
-/** Lessons of earlier versions that are no longer there, and where their text is today. */
+/** Maps each lesson that has been removed from the course to the lesson that replaces it. */
 export const successors: Readonly<Record<string, string>> = {
   "06b-bytes-disks-alarms": "06b-what-to-forget",
   "12b-notes-on-systems": "12-notes-on-trial",
 };
 
-/**
- * Finds a lesson by its name, or by one that it had in an earlier version.
- *
- * @returns undefined if there is none, today or before.
- */
+/** Finds a lesson by its current slug or by a former one. */
 export function lessonNamed<Lesson extends { readonly slug: string }>(
   name: string,
   lessons: readonly Lesson[],
@@ -18,7 +14,7 @@ export function lessonNamed<Lesson extends { readonly slug: string }>(
   return found ?? (successor === undefined ? undefined : lessonNamed(successor, lessons));
 }
 
-/** Names of earlier versions that open one of these lessons today, each with that lesson. */
+/** Maps each former slug to the lesson, among these, that it now opens. */
 export function formerNames<Lesson extends { readonly slug: string }>(
   lessons: readonly Lesson[],
 ): ReadonlyMap<string, Lesson> {
@@ -31,6 +27,6 @@ export function formerNames<Lesson extends { readonly slug: string }>(
   );
 }
 
-/** The names that a lesson had in earlier versions. */
+/** The slugs of the removed lessons that this lesson replaces. */
 export const namesBefore = (slug: string): readonly string[] =>
   Object.keys(successors).filter((name) => successors[name] === slug);

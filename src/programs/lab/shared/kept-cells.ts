@@ -1,14 +1,33 @@
+/**
+ * Repairs the dependencies between cells after a merge, by inserting collapsed cells that declare missing names.
+ *
+ * A cell-by-cell merge can break code in two directions:
+ * - A learner's cell uses a name that the new lesson no longer declares, or declares quite differently. The old
+ *   declaring cell is retained, with an id that starts with `keptPrefixes.earlier`. If the name was an import, only its
+ *   import statement is retained, in one shared cell at the top.
+ * - A lesson cell uses a name declared in a cell that the learner has rewritten or deleted. The lesson's version of
+ *   that cell is inserted, with an id that starts with `keptPrefixes.lesson`.
+ *
+ * Example. Version 1 has a cell `sum` with `const wards = […]`, and the learner adds a cell with `wards.length`.
+ * Version 2 removes `sum`. The learner never edited it, so the merge drops it, and their cell would throw a
+ * ReferenceError. This pass puts the old `sum` back above their cell, and then does the same for whatever `sum` uses.
+ *
+ * Invariant: the merged cells keep their text and their order; cells are only inserted.
+ * Invariant: an old cell never shadows a declaration that a lesson cell further down relies on. It is placed above that
+ * declaration instead, so the lesson's meaning of a name wins when the two sides disagree.
+ */
+
 import { isKeptId, keptPrefixes, withIds, type CodeCell } from "../../../notebook/ipynb/browser.ts";
 import type { LessonVersion } from "./course-texts.ts";
 import { isAlike } from "./moved.ts";
 import { namesIn, type Names } from "./needed-cells.ts";
 import type { NamedCell } from "./cells.ts";
 
-/** A cell among the others. Text declares no names. */
+/** A cell with the names that it declares and uses. A text cell has none. */
 interface Place {
   readonly cell: NamedCell;
   readonly names: Names;
-  /** Whether it has the text that the lesson has today. */
+  /** Whether the cell's source equals that in the current lesson. */
   readonly isLessons: boolean;
 }
 
@@ -21,11 +40,10 @@ const placeOf = (cell: NamedCell, isLessons: boolean): Place => ({
 });
 
 /**
- * Where the course and the learner have both changed a lesson, cells may lack others that declare what they use. Then these
- * stay, folded: cells of the earlier version for the learner's own, and those of today for the lesson's.
+ * Returns the merged cells with their missing dependencies inserted.
  *
- * @param cells today's lesson with the learner's text in it.
- * @param before the cells as the learner had them, in their order.
+ * @param cells the result of the merge.
+ * @param before the learner's cells before the merge, in order.
  */
 export function withNeeded(
   cells: readonly NamedCell[],
@@ -41,7 +59,7 @@ export function withNeeded(
   return keeper.cells();
 }
 
-/** Of two statements that declare a name, those with fewer words in common make different things of it. */
+/** Two declarations of a name count as the same definition if their word overlap is at least this (see `isSimilar`). */
 const leastShared = 0.6;
 
 class DependencyKeeper {
@@ -50,7 +68,7 @@ class DependencyKeeper {
   #places: readonly Place[];
   readonly #kept = new Map<Place, Place>();
   readonly #imports = new Map<string, string>();
-  /** Cells whose own needs are being looked for: two may need each other. */
+  /** The old cells on the current recursion path. Guards against cyclic dependencies. */
   readonly #begun = new Set<Place>();
 
   constructor(places: readonly Place[], before: readonly NamedCell[], lesson: readonly Place[]) {
@@ -67,7 +85,7 @@ class DependencyKeeper {
     return cells.toSpliced(first, 0, this.#folded(keptPrefixes.earlier, "imports", statements));
   }
 
-  /** The learner has another text in a cell whose names the lesson needs: the lesson's own stands above it. */
+  /** Inserts the lesson's version of each cell that this lesson cell depends on but the merged cells lack. */
   keepForLesson(place: Place, id = place.cell.id): void {
     const inLesson = this.#lesson.findIndex(({ cell }) => cell.id === id);
     for (const name of this.#missingIn(place)) {
@@ -85,7 +103,7 @@ class DependencyKeeper {
   keepForLearner(place: Place, old = this.#oldPlaceOf(place.cell)): void {
     for (const name of place.names.used) {
       if (place.names.declared.has(name) || this.#imports.has(name)) continue;
-      // Cells may have changed places since.
+      // Fall back to any old cell, since the cells may have been reordered.
       const source = lastOf(this.#before, name, old) ?? lastOf(this.#before, name);
       if (source === undefined || this.#begun.has(source) || this.#isThere(name, place, source)) continue;
       const statement = source.names.declared.get(name)!;
@@ -94,7 +112,10 @@ class DependencyKeeper {
     }
   }
 
-  /** Whether a name means above this place what it meant before, or has to mean something else for cells of the lesson. */
+  /**
+   * Whether retaining `source` is pointless: either the name still has its old meaning at this cell, or the lesson
+   * needs its new meaning, which would shadow the retained one anyway.
+   */
   #isThere(name: string, place: Place, source: Place): boolean {
     const at = this.#places.indexOf(place);
     const here = lastOf(this.#places, name, at);
@@ -106,7 +127,7 @@ class DependencyKeeper {
 
   #keepAbove(place: Place, source: Place): void {
     const at = this.#places.indexOf(place);
-    // What another cell needed further below is needed here already.
+    // The dependency was already inserted further down for another cell, so move it up.
     const known = this.#kept.get(source);
     if (known && this.#places.indexOf(known) > at) this.#places = this.#places.filter((one) => one !== known);
     const { cell, names } = source;
@@ -135,7 +156,7 @@ class DependencyKeeper {
     return same === -1 ? this.#before.findLastIndex(({ cell }) => cell.id === id) : same;
   }
 
-  /** The lowest place, from this one up, at which the names replace none that cells of the lesson use further below. */
+  /** The largest index, at most `maxIndex`, at which `names` shadow nothing that a later lesson cell uses. */
   #roomFor(names: Names, lowest: number): number {
     const replaced = [...names.declared].map(([name, statement]) => {
       const above = lastOf(this.#places, name, lowest);
@@ -163,6 +184,6 @@ class DependencyKeeper {
 
 const isImport = (statement: string): boolean => statement.startsWith("import ");
 
-/** The last place that declares the name. @param below how many of the places count; without, all. */
+/** The last cell that declares the name, among those before index `end`. */
 const lastOf = (places: readonly Place[], name: string, below = places.length): Place | undefined =>
   places.slice(0, below).findLast(({ names }) => names.declared.has(name));

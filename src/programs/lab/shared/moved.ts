@@ -1,3 +1,25 @@
+/**
+ * Migrates a learner's work when a new version of the course moves sections from one lesson to another.
+ *
+ * Each lesson lists in `paxoslab.from` the lessons that it took sections from. We call those its origins, and the
+ * lesson their migration target. There is no table of moved cells, and ids such as `title` occur in many lessons, so a
+ * cell counts as moved if the origin no longer has its id, the target has it, and the two cells match (see
+ * `isSameCell`). Cells that the learner added travel with the moved cell above them. When a whole lesson is removed,
+ * its successor (see former-names.ts) also receives the edited and added cells that no other target takes.
+ *
+ * Example. The section with the cell `lease` moves from lesson A to lesson B. The learner's copy of A has an edited
+ * `lease`, followed by their own cell `learner-1`.
+ * - Opening B runs `findIncomingCells`, which finds both cells in the copy of A. `lease` goes through the usual
+ *   three-way merge with A's base text, and `learner-1` is inserted after it. B's copy lists `learner-1` under
+ *   `settled`, so that it is not imported again if the learner deletes it.
+ * - Opening A runs `findOutgoingCells`, which finds the same two cells. They are removed from A's cells and archived
+ *   under `left` in its metadata, where B can still find them if it is opened later.
+ *
+ * Invariant: opening a lesson only reads the copies of other lessons, and they can be opened in any order.
+ * Invariant: migration is idempotent. A cell that the target's copy already contains, has a base for or lists under
+ * `settled` is never imported again.
+ */
+
 import {
   isLearnersId,
   isObject,
@@ -19,49 +41,46 @@ import {
 } from "./course-texts.ts";
 import { namesBefore } from "./former-names.ts";
 
-// Sections move between lessons from one version of the course to the next. What a learner has done in them follows.
-
-/** A learner's copy of a lesson that sections have left, and that lesson as it is today. */
+/** A lesson that sections have moved out of, with the learner's copy of it. */
 export interface Origin {
   readonly slug: string;
   readonly copy: Notebook;
-  /** Null if the course has no such lesson any more. */
+  /** The current version, or null if the lesson has been removed from the course. */
   readonly lesson: LessonVersion | null;
-  /** The lesson is gone, and another lesson is its successor: only the sections that have moved here bring cells along. */
+  /** Whether the lesson was removed and its successor is not this target, which then receives only its own sections. */
   readonly hasOtherSuccessor?: boolean;
-  /** For the successor of a lesson that is gone: the other lessons that took sections of it. */
+  /** Set if this target is the successor of a removed lesson: the other lessons that took sections from it. */
   readonly otherHeirs?: readonly Heir[];
 }
 
-/** The lessons that sections of this one come from: `paxoslab.from` in its metadata, and its own earlier names. */
+/** The slugs of a lesson's origins: those in its `paxoslab.from` metadata, and the removed lessons that it replaces. */
 export function originsOf(slug: string, { metadata }: Notebook): readonly string[] {
   const { from } = ourMetadata(metadata);
   const named = Array.isArray(from) ? from.filter((name) => typeof name === "string") : [];
-  // They name files, and must not lead out of the folder.
+  // Slugs become file names, so reject any that could escape the folder.
   const usable = named.filter((name) => !/^\.|[/\\:]/.test(name));
   return [...new Set([...usable, ...namesBefore(slug)])].filter((name) => name !== slug);
 }
 
-/** A cell that has come from another lesson. */
+/** A cell imported from the learner's copy of another lesson. */
 interface Arrived {
   readonly cell: NamedCell;
-  /** The cell of this lesson behind which a cell of the learner's own stands. */
+  /** For a learner's own cell: the id of the lesson cell after which it belongs, if there is one. */
   readonly behind: string | null;
 }
 
-/** What has come to a lesson from the learner's copies of others. */
+/** Everything that a lesson imports from its origins. */
 export interface Arrivals {
   readonly arrived: readonly Arrived[];
-  /** The course's texts that these cells grew from. */
+  /** The merge base for an imported lesson cell, which comes from its origin. Undefined for other cells. */
   readonly textsOf: (id: string) => CourseTexts | undefined;
 }
 
 /**
- * Finds the learner's cells that belong to this lesson today. Many lessons have a cell `title` or `exercise`: only those
- * come that the other lesson has no more, and whose text or answer fits. The learner's own cells come with the one behind
- * which they stand. From a lesson that is gone, the successor also gets whatever no other lesson takes.
+ * Finds the cells in the origins' copies that now belong to this lesson. Returns null if none of them carries any work
+ * by the learner.
  *
- * @param copy the learner's copy of this lesson. What it knows already does not come again.
+ * @param copy the learner's copy of this lesson. Cells that it already knows about are skipped.
  */
 export function arrivals(
   copy: Notebook | null,
@@ -112,11 +131,11 @@ export function arrivals(
 const takenByOthers = ({ otherHeirs = [], ...origin }: Origin): ReadonlySet<string> =>
   departures({ ...origin, hasOtherSuccessor: true }, otherHeirs);
 
-/** Sections move as a whole. */
+/** Sections move as a whole, so a heading that did not move ends the run of cells that did. */
 const beginsSection = ({ id, cell_type: type, source }: NamedCell): boolean =>
   type === "markdown" && !isLearnersId(id) && /^##? /m.test(source);
 
-/** Puts what has come into a copy: the learner's own cells where they belong, the others at the end. */
+/** Inserts imported cells: a learner's own cell after its anchor, and the others at the end, for the merge to reorder. */
 export function withArrived(cells: readonly NamedCell[], arrived: readonly Arrived[]): readonly NamedCell[] {
   const came = new Set(arrived.map(({ cell }) => cell.id));
   const joined = cells.filter(({ id }) => !came.has(id));
@@ -129,20 +148,20 @@ export function withArrived(cells: readonly NamedCell[], arrived: readonly Arriv
   return joined;
 }
 
-/** A lesson to which sections of this one have gone, and the learner's copy of it. */
+/** A lesson that took sections from an origin, with the learner's copy of it. */
 export interface Heir {
   readonly slug: string;
   readonly lesson: LessonVersion;
   readonly copy: Notebook | null;
 }
 
-/** Which cells of a copy that the learner wrote or changed are in other lessons today. */
+/** The ids of the cells in the origin's copy that a target has already imported, or will import when it is opened. */
 export function departures(origin: Origin, heirs: readonly Heir[]): ReadonlySet<string> {
   const stays = new Set(withIds(origin.lesson?.notebook.cells ?? []).map(({ id }) => id));
   const own = withIds(origin.copy.cells).filter(({ id }) => !stays.has(id));
   const gone = heirs.flatMap(({ lesson, copy }) => {
     const there = new Map(withIds(copy?.cells ?? []).map(({ id, source }) => [id, source]));
-    // A note that has arrived may have been edited or deleted since.
+    // The learner may have edited or deleted a cell since it was imported.
     const settled = copy === null ? [] : settledIn(copy);
     const isThere = ({ id, source }: NamedCell): boolean => there.get(id) === source || settled.includes(id);
     const goes = arrivals(copy, lesson, [origin])?.arrived ?? [];
@@ -151,10 +170,13 @@ export function departures(origin: Origin, heirs: readonly Heir[]): ReadonlySet<
   return new Set(gone);
 }
 
-/** Whether the learner has run, answered or read it. */
+/** Whether the learner has run, answered or read the cell. */
 export const isStudied = (cell: Cell): boolean => Object.keys(learnersNotes(cell)).length > 0;
 
-/** What a copy notes so that a lesson that is gone gives its cells once, and another one each of the learner's own. */
+/**
+ * The `settled` metadata, which makes migration idempotent by listing the removed lessons and own cells already
+ * imported.
+ */
 export function settling(
   copy: Notebook,
   origins: readonly Origin[],
@@ -166,22 +188,22 @@ export function settling(
   return settled.size === 0 ? {} : { settled: [...settled] };
 }
 
-/** Lessons and cells by name. */
+/** The lesson slugs and cell ids that the copy lists as already imported. */
 function settledIn({ metadata }: Notebook): readonly unknown[] {
   const { settled } = ourMetadata(metadata);
   return Array.isArray(settled) ? settled : [];
 }
 
-/** Cells of the course that a lesson has no more, with what the learner did in them. */
+/** The `left` metadata: cells that are no longer in the lesson, with the learner's work and their base digests. */
 interface Left {
   readonly cells: readonly Cell[];
   readonly texts: TextDigests;
 }
 
 /**
- * What a copy keeps of the cells that its lesson no longer has, until another lesson takes them over.
+ * Builds the archive of cells that the lesson no longer has, from which a target can import them later.
  *
- * @param goes whether the cell is about to leave the copy.
+ * @param isLeaving whether the cell is about to be removed from the copy.
  */
 export function leaving(
   copy: Notebook,
@@ -195,7 +217,7 @@ export function leaving(
   return cells.length + texts.length === 0 ? {} : { left: { cells, texts: Object.fromEntries(texts) } };
 }
 
-/** All cells that a copy knows of, also those that its lesson has no more. */
+/** All cells of a copy, the archived ones first. */
 export const cellsBefore = (copy: Notebook): readonly NamedCell[] => [
   ...leftCells(copy),
   ...withIds(copy.cells),
@@ -208,7 +230,7 @@ function leftCells({ metadata }: Notebook): readonly NamedCell[] {
     const text = JSON.stringify({ nbformat: 4, nbformat_minor: 5, metadata: {}, cells: left["cells"] });
     return withIds(parseNotebook(text, "").cells);
   } catch {
-    // Somebody has edited the file by hand.
+    // The archive was damaged by editing the file by hand. Treat it as empty, so that the lesson still opens.
     return [];
   }
 }
@@ -218,7 +240,7 @@ function leftTexts({ metadata }: Notebook): TextDigests {
   return isObject(left) && isObject(left["texts"]) ? (left["texts"] as TextDigests) : {};
 }
 
-/** Null if the copy does not say that it grew from a lesson. */
+/** The merge base of an origin's copy, including its archived cells. Null if the copy has no base. */
 function textsBehind({ copy, lesson }: Origin): CourseTexts | null {
   const noted = courseTextsOf(copy, lesson ?? { notebook: { ...copy, cells: [] }, digest: "" });
   if (noted === null) return null;
@@ -226,13 +248,16 @@ function textsBehind({ copy, lesson }: Origin): CourseTexts | null {
   return { had: (id, source) => texts.some((one) => one.had(id, source)) };
 }
 
-/** Whether a cell of another lesson is the one that has its name here. */
+/**
+ * Whether two cells with the same id in different lessons are one cell: their texts are similar, or the answer still
+ * applies.
+ */
 function fits(own: NamedCell, theirs: NamedCell, before: CourseTexts): boolean {
   if (own.cell_type !== theirs.cell_type) return false;
   return before.had(own.id, theirs.source) || isAlike(own.source, theirs.source) || answerFits(own, theirs);
 }
 
-/** Of texts with one name in two lessons, 19 of 20 share less. */
+/** The default threshold for word overlap (Sørensen–Dice). 19 of 20 pairs of cells that merely share an id score lower. */
 const leastShared = 0.4;
 
 export function isAlike(one: string, other: string, least = leastShared): boolean {
@@ -249,17 +274,17 @@ function answerFits(own: Cell, theirs: Cell): boolean {
   return answer !== undefined && questionIn(theirs)?.choices.includes(answer.choice) === true;
 }
 
-/** A question whose choices have changed is asked again. */
+/** Drops the learner's answer if it is no longer among the choices, so that the question is asked again. */
 function withFittingAnswer(own: NamedCell, theirs: NamedCell): NamedCell {
   const { answer, ...ours } = ourMetadata(own.metadata);
   if (answer === undefined || answerFits(own, theirs)) return own;
   return { ...own, metadata: withOurs({ ...own.metadata, paxoslab: {} }, ours) };
 }
 
-/** The learner's copies of lessons with which sections have been exchanged. */
+/** The lessons that have exchanged sections with this one. */
 export interface Neighbours {
-  /** Lessons from which sections have come. */
+  /** The lessons that sections came from. */
   readonly origins: readonly Origin[];
-  /** Lessons to which sections have gone. */
+  /** The lessons that sections moved to. */
   readonly heirs: readonly Heir[];
 }

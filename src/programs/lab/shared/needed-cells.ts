@@ -1,3 +1,13 @@
+/**
+ * Static dependency analysis between code cells.
+ *
+ * A cell depends on the nearest cell above it that declares a top-level name which it uses and does not declare itself.
+ * For example, with the cells `const n = 3`, `const n = 5` and `n + 1`, the third depends only on the second. The
+ * analysis is purely syntactic, so it does not see a cell that mutates another cell's object.
+ *
+ * Invariant: dependencies always point upwards, so the graph is acyclic and notebook order is a valid execution order.
+ */
+
 import { hugeCell } from "./cells.ts";
 import { parser } from "@lezer/javascript";
 import murmurhash from "murmurhash";
@@ -5,9 +15,9 @@ import murmurhash from "murmurhash";
 const typescript = parser.configure({ dialect: "ts" });
 type SyntaxNode = ReturnType<typeof typescript.parse>["topNode"];
 
-/** What of a cell matters to the others. */
+/** The top-level names that a cell declares and the names that it refers to. */
 export interface Names {
-  /** Each with the statement that declares it. For something of a module, that is an import of this name alone. */
+  /** Maps each name to the statement that declares it. For an import, that is a statement that imports only this name. */
   readonly declared: ReadonlyMap<string, string>;
   readonly used: ReadonlySet<string>;
 }
@@ -16,10 +26,7 @@ interface Text {
   readonly source: string;
 }
 
-/**
- * The cells that declare what the wanted ones use, and what these use in their turn, in their order. Of several cells that
- * declare a name the last before its use counts.
- */
+/** The transitive dependencies of the wanted cells, in notebook order. */
 export function neededCells<Cell extends Text>(
   cells: readonly Cell[],
   ...wanted: readonly Cell[]
@@ -39,11 +46,11 @@ export function neededCells<Cell extends Text>(
 }
 
 interface RunText extends Text {
-  /** Grows with each run; null if the kernel has not run the cell. */
+  /** The execution count, or null if the kernel has not run the cell. */
   readonly count: number | null;
 }
 
-/** Cells whose names these use, and mean something else by now: another cell that declares them ran later. */
+/** The dependencies of `dependents` whose declarations have been overwritten in the kernel by a cell that ran later. */
 export function replacedCells<Cell extends RunText>(
   cells: readonly Cell[],
   users: readonly Cell[],
@@ -67,7 +74,7 @@ export function replacedCells<Cell extends RunText>(
   return cells.filter((cell) => replaced.includes(cell));
 }
 
-/** A fingerprint of each cell's text and of all that it needs: it changes when its outputs may change. */
+/** A hash of each cell's source and that of its transitive dependencies. If it changes, the cell's outputs may be stale. */
 export function fingerprints(cells: readonly Text[]): readonly string[] {
   const prints: string[] = [];
   for (const [place, sources] of directNeeds(cells).entries()) {
@@ -77,10 +84,10 @@ export function fingerprints(cells: readonly Text[]): readonly string[] {
   return prints;
 }
 
-/** For each cell, the places of the cells whose names it uses itself. */
+/** For each cell, the indexes of its direct dependencies. */
 type Needs = readonly (readonly number[])[];
 
-/** After each key, several questions are asked about the same texts. */
+/** The most recent result, cached because each keystroke triggers several queries about the same sources. */
 let latest: { readonly sources: readonly string[]; readonly needs: Needs } = { sources: [], needs: [] };
 
 function directNeeds(cells: readonly Text[]): Needs {
@@ -108,7 +115,7 @@ function readNeeds(cells: readonly Text[]): Needs {
 const definitions = new Set(["VariableDefinition", "TypeDefinition"]);
 const uses = new Set(["VariableName", "TypeName"]);
 const imports = new Set(["ImportDeclaration", "ImportGroup"]);
-/** What is declared in these is known in them only. */
+/** Syntax nodes that open a scope. */
 const scopes = new Set([
   "ArrowFunction",
   "Block",
@@ -123,7 +130,7 @@ const scopes = new Set([
   "Property",
 ]);
 
-/** Texts are read again and again: while one of them is typed, and while a slider moves. */
+/** Parse results by source. The same cells are analysed repeatedly while the learner types or drags a slider. */
 const known = new Map<string, Names>();
 const mostKnown = 2_000;
 
@@ -140,18 +147,18 @@ const noNames = () => ({ declared: new Map<string, string>(), used: new Set<stri
 
 function readNames(source: string): Names {
   const open = [noNames()];
-  // Of a huge cell, which holds data, the names at its beginning have to do.
+  // A huge cell holds data, so only its beginning is parsed.
   typescript.parse(source.slice(0, hugeCell)).iterate({
     enter: ({ name: type, from, to, node }) => {
       if (scopes.has(type)) open.push(noNames());
       const name = source.slice(from, to);
       const parent = node.parent?.name ?? "";
       const isImport = imports.has(parent);
-      // In `{ wards }`, the name of the property is that of a variable.
+      // A shorthand property such as `{ nodes }` uses the variable of that name.
       const isShort = type === "PropertyDefinition" && node.parent?.firstChild?.nextSibling === null;
       if ((uses.has(type) && !isImport) || isShort) open.at(-1)!.used.add(name);
       if (!definitions.has(type) || parent === "TypeParamList") return;
-      // A function has its name outside of itself.
+      // A function's name belongs to the enclosing scope.
       const { declared } = open.at(parent === "FunctionDeclaration" ? -2 : -1)!;
       declared.set(name, isImport ? importOf(node, source) : statementOf(node, source));
     },
@@ -164,13 +171,13 @@ function readNames(source: string): Names {
   return open[0]!;
 }
 
-/** The statement of the cell's top level in which something stands. */
+/** The source of the top-level statement that contains the node. */
 function statementOf(node: SyntaxNode, source: string): string {
   const above = node.parent;
   return above?.parent ? statementOf(above, source) : source.slice(node.from, node.to);
 }
 
-/** The import of one name, whatever else its statement imports. */
+/** An import statement for just this name, even if the original imports several. */
 function importOf(name: SyntaxNode, source: string): string {
   const isInGroup = name.parent?.name === "ImportGroup";
   const statement = (isInGroup ? name.parent?.parent : name.parent)!;

@@ -1,16 +1,16 @@
 import type { LessonSummary } from "../host/lessons.ts";
 
-/** A way through the course for somebody who has so much time. */
+/** A selection of lessons and exercises for a given time budget. */
 export interface CoursePath {
   readonly name: "evening" | "week" | "all";
   readonly time: string;
-  /** What one knows afterwards. */
+  /** What the path teaches. */
   readonly goal: string;
-  /** Names of lessons and exercises; null for everything. */
+  /** The slugs of its lessons and exercises, or null for the whole course. */
   readonly steps: readonly string[] | null;
 }
 
-/** Each holds all of those before it. */
+/** Each path includes the previous one. */
 export const coursePaths: readonly CoursePath[] = [
   {
     name: "evening",
@@ -50,7 +50,7 @@ type Listed = Pick<LessonSummary, "slug" | "minutes"> & {
   readonly exercises: readonly { readonly slug: string; readonly minutes: number }[];
 };
 
-/** The lessons of a path, each with those of its exercises that belong to the path. */
+/** The lessons on a path, each with only those exercises that are on the path. */
 export function lessonsOn<Lesson extends Listed>(
   { steps }: CoursePath,
   lessons: readonly Lesson[],
@@ -61,27 +61,27 @@ export function lessonsOn<Lesson extends Listed>(
     .map((lesson) => ({ ...lesson, exercises: lesson.exercises.filter(({ slug }) => steps.includes(slug)) }));
 }
 
-/** The paths that these lessons offer: notebooks of other people have none. */
+/** The paths on offer. There are none unless all their lessons are present, as in a folder of unrelated notebooks. */
 export function pathsThrough(lessons: readonly Listed[]): readonly CoursePath[] {
   const here = new Set(lessons.flatMap(({ slug, exercises }) => [slug, ...exercises.map((one) => one.slug)]));
   const isHere = ({ steps }: CoursePath): boolean => steps?.every((slug) => here.has(slug)) ?? true;
   return coursePaths.every(isHere) ? coursePaths : [];
 }
 
-/** Lessons and their exercises together. */
+/** The total study time of the lessons and their exercises. */
 export const minutesOf = (lessons: readonly Listed[]): number =>
   lessons
     .flatMap(({ minutes, exercises }) => [minutes ?? 0, ...exercises.map((one) => one.minutes)])
     .reduce((sum, one) => sum + one, 0);
 
-/** As people say it: `2 hours`. */
+/** A rounded duration, such as `2 hours`. */
 export function timeText(minutes: number): string {
   if (minutes < 55) return `${Math.max(1, Math.round(minutes))} minutes`;
   const hours = Math.round(minutes / 60);
   return hours === 1 ? "an hour" : `${hours} hours`;
 }
 
-/** The number at the beginning of a lesson's name: `06`, `06b`, or `A1` for an appendix. A name without one has none. */
+/** The number that a slug starts with: `06`, `06b`, or `A1` for an appendix. Empty if it has none. */
 export function numberText(slug: string): string {
   const { digits, letter = "" } = /^(?<digits>\d+)(?<letter>[a-z](?![a-z]))?/.exec(slug)?.groups ?? {};
   if (digits === undefined) return /^a\d+(?=-)/.exec(slug)?.[0].toUpperCase() ?? "";

@@ -10,7 +10,7 @@ import { notedTexts, textsIn } from "./course-texts.ts";
 
 type Exercises = readonly Pick<ExerciseSummary, "slug" | "state">[];
 
-/** How far the learner is in a copy. */
+/** The learner's progress in a working copy. */
 export function progressOf(copy: Notebook, exercises: Exercises = []): Progress {
   const cells = lessonCells(copy);
   const { workedAt } = ourMetadata(copy.metadata);
@@ -21,7 +21,7 @@ export function progressOf(copy: Notebook, exercises: Exercises = []): Progress 
   };
 }
 
-/** How far the learner is in the sections of a lesson. */
+/** Counts the completed sections and picks the one to continue with. */
 export function sectionProgress(
   cells: readonly LessonCell[],
   exercises: Exercises = [],
@@ -43,17 +43,17 @@ export function sectionProgress(
   };
 }
 
-/** A task is a question to answer, or code to run. It is done by hand; any other cell is done when it is read. */
+/** A task is a question to answer or a code cell to run individually. Any other cell is done once it has been read. */
 export type SectionCell = StudiedCell & { readonly isTask: boolean; readonly isDone: boolean };
 
 export interface SectionState {
   readonly hasTasks: boolean;
-  /** Where there is nothing to do, nothing can be done: such a section is read. */
+  /** A section without tasks becomes "read" instead of "done". */
   readonly progress: "not begun" | "begun" | "done" | "read";
   readonly minutesLeft: number;
 }
 
-/** The one rule for the start page and the list of contents. A passed exercise counts for the section that prepares it. */
+/** The state of a section, for both the start page and the contents. Passing an exercise completes its section. */
 export function sectionState(cells: readonly SectionCell[], exercises: Exercises): SectionState {
   const tasks = cells.filter(({ isTask }) => isTask);
   const done = tasks.filter(({ isDone }) => isDone);
@@ -80,7 +80,7 @@ function sectionsIn(cells: readonly LessonCell[]): readonly (readonly LessonCell
   return sections.filter(({ length }) => length > 0);
 }
 
-/** Titles and headings of the second level. Lines of code may begin with the same sign. */
+/** The level 1 and 2 headings, ignoring lines in fenced code that start with `#`. */
 const headingsIn = (markdown: string): readonly string[] =>
   markdown.replaceAll(/^```[^]*?^```/gm, "").match(/^#{1,2}\s/gm) ?? [];
 
@@ -93,7 +93,7 @@ function asStudied(cell: LessonCell): SectionCell {
 const isActedOn = (cell: LessonCell): boolean =>
   cell.kind === "code" ? isLearned(cell) : cell.answer !== undefined;
 
-/** How many cells have a text of the learner. Copies of the first release do not say what the lesson's text was. */
+/** The number of cells that the learner has edited or added. Edits cannot be detected in copies from the first release. */
 function writtenCells(copy: Notebook, cells: readonly LessonCell[]): number {
   const noted = notedTexts(copy);
   const texts = textsIn(noted);

@@ -1,10 +1,12 @@
+/** Spaced repetition with the Leitner system: the stored review history, and when each question is next due. */
+
 import * as v from "valibot";
 import type { RecallNote, Day } from "../host/lessons.ts";
 
-/** Who learns until two in the morning is still in the evening before. */
+/** A study day starts at 4 a.m., so that a session that runs past midnight counts as one day. */
 const firstHour = 4;
 
-/** The learner's day at this time of their clock. */
+/** The study day that contains this moment, in local time. */
 export function dayOf(now: Date): Day {
   const date = now.getDate() - (now.getHours() < firstHour ? 1 : 0);
   return textOf(Date.UTC(now.getFullYear(), now.getMonth(), date));
@@ -14,7 +16,7 @@ export const dayAfter = (day: Day, days: number): Day => textOf(Date.parse(day) 
 
 export const daysBetween = (from: Day, to: Day): number => (Date.parse(to) - Date.parse(from)) / dayMs;
 
-/** Whether a text from elsewhere names a day. */
+/** Whether an untrusted string is a date in the form `2026-07-26`. */
 export const isDay = (text: string): boolean =>
   /^\d{4}-\d\d-\d\d$/.test(text) && !Number.isNaN(Date.parse(text));
 
@@ -26,20 +28,20 @@ const day = v.pipe(v.string(), v.check(isDay));
 
 const schema = v.object({
   version: v.literal(1),
-  /** The last day on which the learner wanted no more questions. */
+  /** The last day on which the learner dismissed the review. */
   putAwayOn: v.nullable(day),
-  /** By lesson and cell, such as `01-bmc-meeting/ask-agree`. */
+  /** Keyed by lesson and cell, such as `01-bmc-meeting/ask-agree`. */
   questions: v.record(v.string(), v.object({ box: v.pipe(v.number(), v.integer(), v.minValue(0)), on: day })),
 });
 
-/** What became of old questions: the file `recall.json` among a learner's work. */
+/** The review history, stored as `recall.json` with the learner's work. */
 export type Memory = v.InferOutput<typeof schema>;
 
 export const memoryFile = "recall.json";
 
 export const noMemory: Memory = { version: 1, putAwayOn: null, questions: {} };
 
-/** Null if the text is no memory, or one of a later version. */
+/** Returns null if the text is not a valid history, or is in a newer format. */
 export function parseMemory(text: string): Memory | null {
   try {
     return v.parse(schema, JSON.parse(text));
@@ -48,20 +50,23 @@ export function parseMemory(text: string): Memory | null {
   }
 }
 
-/** What a file knows: nothing if it is missing or damaged. Then only distances are lost, since answers are in the lessons. */
+/**
+ * Treats a missing or damaged file as empty. That only resets the intervals, since the answers are stored in the
+ * lessons.
+ */
 export const memoryIn = (text: string | null | undefined): Memory =>
   (text ? parseMemory(text) : null) ?? noMemory;
 
 export const memoryText = (memory: Memory): string => `${JSON.stringify(memory, null, 2)}\n`;
 
-/** The memory after something that the learner did. */
+/** Applies an answer or a dismissal to the history. */
 export function noted(memory: Memory, note: RecallNote): Memory {
   if (note.kind === "put away") return { ...memory, putAwayOn: note.day };
   const boxed = afterAnswer(memory.questions[note.name], note.isRight, note.day);
   return { ...memory, questions: { ...memory.questions, [note.name]: boxed } };
 }
 
-/** What two devices know together: the later answer to each question counts. */
+/** Merges the histories of two devices. For each question, the later answer wins. */
 export function joinedMemory(one: Memory, other: Memory): Memory {
   const questions = { ...one.questions };
   for (const [name, boxed] of Object.entries(other.questions)) {
@@ -75,25 +80,25 @@ export function joinedMemory(one: Memory, other: Memory): Memory {
   return { version: 1, putAwayOn, questions };
 }
 
-/** Joins two memories, given and returned as the texts of their files. */
+/** {@link joinedMemory} for the contents of two history files. */
 export const joinedTexts = (one: string | undefined, other: string): string =>
   memoryText(joinedMemory(memoryIn(one), memoryIn(other)));
 
-/** Of two answers on the same day, the one that brings the question back sooner. */
+/** The state with the later answer. On the same day, the lower box wins, so that the question returns sooner. */
 export function later(one: Boxed, other: Boxed): Boxed {
   if (one.on !== other.on) return one.on > other.on ? one : other;
   return one.box < other.box ? one : other;
 }
 
 /**
- * Leitner's boxes. A right answer moves a question into the next box, and a wrong one moves it into the first. Each box has
- * a distance: so many days after the last answer, its questions come back.
+ * The review interval of each Leitner box, in days since the last answer. A correct answer moves a question to the next
+ * box, and a wrong one moves it back to the first.
  */
 export const distances = [1, 3, 7, 16, 35, 80, 180] as const;
 
-/** Where a question is. */
+/** The review state of one question. */
 export interface Boxed {
-  /** Counted from 0. */
+  /** The zero-based Leitner box. */
   readonly box: number;
   /** The day of the last answer. */
   readonly on: Day;
@@ -101,10 +106,10 @@ export interface Boxed {
 
 const lastBox = distances.length - 1;
 
-/** The day on which a question comes back. */
+/** The day on which a question is next due. */
 export const dueOn = ({ box, on }: Boxed): Day => dayAfter(on, distances[Math.min(box, lastBox)]!);
 
-/** The box after an answer. Only the first answer of a day counts: a second page may have the same question open. */
+/** The state after an answer. Only the first answer of a day counts, since another tab may show the same question. */
 export function afterAnswer(before: Boxed | undefined, isRight: boolean, today: Day): Boxed {
   if (before?.on === today) return before;
   return { box: isRight ? Math.min((before?.box ?? 0) + 1, lastBox) : 0, on: today };

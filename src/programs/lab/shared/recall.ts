@@ -13,15 +13,15 @@ import {
 } from "../../../notebook/ipynb/browser.ts";
 import { learnersNotes, ourMetadata } from "./cells.ts";
 
-/** So many old questions take two or three minutes. */
+/** The daily limit, which keeps a review to two or three minutes. */
 export const mostADay = 4;
 
-/** A lesson that the learner has begun. */
+/** A lesson that the learner has started. */
 export interface StudiedLesson {
-  /** The names under which the learner may have answered its questions: that of today comes first. */
+  /** The slugs under which its questions may appear in the history: the current one, then those of its origins. */
   readonly names: readonly string[];
   readonly questions: readonly Omit<OldQuestion, "name">[];
-  /** What the learner has answered in the lesson itself, by cell. */
+  /** The answers given in the lesson itself, by cell id. */
   readonly answers: ReadonlyMap<string, Answer>;
 }
 
@@ -29,7 +29,7 @@ interface Card extends Boxed {
   readonly question: OldQuestion;
 }
 
-/** Which old questions come back today, and when the next ones do. */
+/** Selects today's review questions, and previews the next review. */
 export function recallOn(today: Day, lessons: readonly StudiedLesson[], memory: Memory): Recall {
   const cards = lessons.flatMap((lesson) => cardsOf(lesson, memory, today));
   const answeredToday = Object.values(memory.questions).filter(({ on }) => on === today).length;
@@ -44,7 +44,7 @@ export function recallOn(today: Day, lessons: readonly StudiedLesson[], memory: 
   };
 }
 
-/** The questions that are due, the most overdue of each lesson before the second of any. */
+/** Up to `limit` due questions, taken round-robin from the lessons, most overdue first. */
 function chosen(cards: readonly Card[], day: Day, most: number): readonly OldQuestion[] {
   const due = cards
     .filter((card) => dueOn(card) <= day)
@@ -61,12 +61,12 @@ function chosen(cards: readonly Card[], day: Day, most: number): readonly OldQue
     .map(({ question }) => question);
 }
 
-/** Answers of earlier versions of the page name no day. */
+/** The date assumed for answers saved by earlier releases, which recorded none. */
 const longAgo: Day = "2000-01-01";
 
-/** Questions whose choice is gone were changed since: the lesson itself asks them anew. */
+/** The review cards of a lesson. A question whose chosen answer no longer exists is skipped: the lesson asks it again. */
 function cardsOf({ names, questions, answers }: StudiedLesson, memory: Memory, today: Day): readonly Card[] {
-  // Who has answered in the future had a wrong clock. (A traveller may come back to yesterday.)
+  // A date in the future means that the clock was wrong. One day is tolerated for changes of time zone.
   const dated = (boxed: Boxed): Boxed => (boxed.on > dayAfter(today, 1) ? { ...boxed, on: longAgo } : boxed);
   return questions.flatMap((question) => {
     const { cell } = question;
@@ -81,20 +81,20 @@ function cardsOf({ names, questions, answers }: StudiedLesson, memory: Memory, t
   });
 }
 
-/** A question that makes sense without the cells around it: `recall` in its metadata says so. */
+/** A question that makes sense out of context, and is marked with `recall` in its metadata. */
 export interface LastingQuestion {
   readonly cell: string;
-  /** The text of the cell. */
+  /** The cell's Markdown. */
   readonly source: string;
-  /** The index of the right choice. */
+  /** The index of the correct choice. */
   readonly right: number;
   /** The title of its section. */
   readonly section: string;
-  /** What is said differently when the question stands alone. */
+  /** Alternative wording for when the question is asked outside its lesson. */
   readonly alone: Partial<Pick<Question, "text" | "explanation">>;
 }
 
-/** The questions of a lesson that may be asked again. */
+/** The questions of a lesson that are eligible for review. */
 export function lastingQuestions(notebook: Notebook): readonly LastingQuestion[] {
   let section = "";
   return withIds(notebook.cells).flatMap(({ id: cell, cell_type: type, source, metadata }) => {
@@ -119,7 +119,7 @@ interface Lesson {
   readonly lasting: readonly LastingQuestion[];
 }
 
-/** The lasting questions of a lesson, as they are asked again. */
+/** A lesson's review questions, parsed and worded for use outside the lesson. */
 export function oldQuestions(
   { slug: lesson, title, lasting }: Lesson,
   translation: Translation,
@@ -128,7 +128,7 @@ export function oldQuestions(
     const question = readQuestion(source, right);
     if (question === null) return [];
     const inHinglish = translated(translation, cell, source);
-    // What is said differently is there in English only.
+    // Alternative wordings exist only in English.
     const isSame = Object.keys(alone).length === 0;
     const hinglish = isSame && inHinglish !== undefined ? readQuestion(inHinglish, right) : null;
     return [
@@ -137,7 +137,7 @@ export function oldQuestions(
   });
 }
 
-/** A lesson with its old questions, and with what the learner has answered in their copy of it. */
+/** Combines a lesson's review questions with the answers in the learner's copy. */
 export function studied(
   { slug, origins }: { readonly slug: string; readonly origins: readonly string[] },
   questions: StudiedLesson["questions"],

@@ -1,22 +1,22 @@
-/** Links into a workshop. What they bring is in the end of the address, which browsers send to no server. */
+/** Links into a workshop carry their secret in the URL fragment, which browsers do not send to the server. */
 
 const marks = { join: "#join=", me: "#me=" } as const;
 
 const after = (mark: string, hash: string): string | null =>
   hash.startsWith(mark) ? decodeURIComponent(hash.slice(mark.length)) : null;
 
-/** Opens the room with its code filled in. */
+/** A link that opens the join form with the room code filled in. */
 export const joinLink = (address: string, code: string): string => `${address}${marks.join}${code}`;
 
-/** The code in the end of an address; null if it has none. */
+/** The room code in a URL fragment, or null if there is none. */
 export const codeIn = (hash: string): string | null => after(marks.join, hash);
 
-/** Opens the work of one participant, on any device. */
+/** A link that opens one participant's work on any device. */
 export const personalLink = (address: string, key: string): string => `${address}${marks.me}${key}`;
 
-/** The participant's key in the end of an address; null if it has none. */
+/** The participant's key in a URL fragment, or null if there is none. */
 export const keyIn = (hash: string): string | null => after(marks.me, hash);
 
-/** Phones change capitals and add blanks: names and free answers that differ only so are the same. */
+/** Normalises a name or a free-text answer for comparison, since phone keyboards change case and add spaces. */
 export const withoutCase = (text: string): string =>
   text.normalize("NFKC").trim().replaceAll(/\s+/g, " ").toLowerCase();

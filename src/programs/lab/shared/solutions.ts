@@ -4,17 +4,17 @@ import type { SolutionSaved } from "../host/host.ts";
 import { openedHints, stricterTaskNotice, untouched, type Progress } from "../../study/progress-record.ts";
 import type { ExerciseSummary } from "../host/lessons.ts";
 
-/** Where the files of exercises are: folders on a disk, or the storage of a browser. Each is found by exercise and name. */
+/** Storage for exercise files, on disk or in the browser. A file is identified by its exercise's slug and its name. */
 export interface SolutionFiles {
-  /** Where a solution is, in words. */
+  /** Describes where the solution is stored, for display. */
   readonly place: (slug: string) => string;
-  /** What the learner begins with. */
+  /** The starter code. */
   readonly stub: (slug: string) => Promise<string>;
-  /** Null if there is no such file. */
+  /** Returns null if the file does not exist. */
   readonly read: (slug: string, name: string) => Promise<string | null>;
-  /** All files of an exercise, with the time when they were written. */
+  /** All files of an exercise, with their modification times. */
   readonly list: (slug: string) => Promise<readonly Attempt[]>;
-  /** Writes what `decide` makes of the text that is there; null writes nothing. No other page can write in between. */
+  /** An atomic read-modify-write. `decide` maps the current text to the new one, or to null to write nothing. */
   readonly write: (
     slug: string,
     name: string,
@@ -22,7 +22,7 @@ export interface SolutionFiles {
   ) => Promise<void>;
 }
 
-/** The learner's solutions, and the texts that were kept before they were replaced. */
+/** The learner's solutions, and the earlier attempts that are saved before a solution is replaced. */
 export class Solutions {
   readonly #files: SolutionFiles;
 
@@ -30,13 +30,13 @@ export class Solutions {
     this.#files = files;
   }
 
-  /** The stub while there is no file: to look at an exercise is not to begin it. */
+  /** Returns the stub if there is no file yet, so that viewing an exercise does not start it. */
   async read(slug: string): Promise<Solution> {
     const text = await this.#files.read(slug, `${slug}.ts`);
     return this.#solution(slug, text, await this.#files.stub(slug));
   }
 
-  /** Writes the text if the file is still what it grew from. */
+  /** Writes the text if the file is still at revision `base`, and reports a conflict otherwise. */
   async save(slug: string, text: string, base: string | null): Promise<SolutionSaved> {
     const stub = await this.#files.stub(slug);
     let saved: SolutionSaved = { kind: "saved", solution: this.#solution(slug, text, stub) };
@@ -49,7 +49,7 @@ export class Solutions {
     return saved;
   }
 
-  /** Keeps a text beside the solution, unless it is the stub or is kept already. @returns all that are kept. */
+  /** Saves a text as an attempt, unless it equals the stub or an existing attempt. @returns all attempts. */
   async keep(slug: string, text: string): Promise<readonly Attempt[]> {
     const kept = await this.attempts(slug);
     const known = kept.map(async ({ name }) => this.#files.read(slug, name));
@@ -60,11 +60,11 @@ export class Solutions {
       isFree = before === null;
       return isFree ? text : null;
     });
-    // Another page may have taken the name meanwhile.
+    // Retry if another tab took the name in the meantime.
     return isFree ? this.attempts(slug) : this.keep(slug, text);
   }
 
-  /** The latest first. */
+  /** The saved attempts, newest first. */
   async attempts(slug: string): Promise<readonly Attempt[]> {
     const files = await this.#files.list(slug);
     return files
@@ -83,7 +83,7 @@ export class Solutions {
   }
 }
 
-/** Slugs are letters and hyphens. */
+/** Slugs consist of letters and hyphens, so they need no escaping. */
 const isAttempt = (slug: string, name: string): boolean =>
   new RegExp(`^${slug}\\.attempt-\\d+\\.ts$`).test(name);
 
@@ -93,10 +93,10 @@ interface ListedExercise extends Pick<ExerciseSummary, "slug" | "title" | "minut
   readonly lesson: string;
 }
 
-/** When the learner last wrote in each solution that is more than its stub, as ISO 8601. */
+/** The modification time (ISO 8601) of each solution that differs from its stub, by slug. */
 export type Written = ReadonlyMap<string, string>;
 
-/** The exercises of a lesson, with what `paxoslab learn`, `paxoslab check`, notebooks and pages have noted of them. */
+/** A lesson's exercises with their state, from the progress file that the CLI, notebooks and the lab share. */
 export function exercisesOf(
   lesson: string,
   all: readonly ListedExercise[],
@@ -113,7 +113,7 @@ export function exercisesOf(
     });
 }
 
-/** What a page shows of the progress in an exercise. */
+/** The part of an exercise's progress record that the client displays. */
 export function shownProgress(known: Progress["exercises"][string] = untouched): ExerciseProgress {
   const { attempts, best, of, passedAt } = known;
   return { attempts, best, of, passedAt, stricter: stricterTaskNotice(known), hints: openedHints(known) };

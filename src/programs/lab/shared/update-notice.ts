@@ -6,12 +6,12 @@ import type { Heir } from "./moved.ts";
 interface Versions {
   readonly before: readonly Cell[];
   readonly after: readonly Cell[];
-  /** The learner's cells that are in other lessons. */
+  /** The ids of the cells that have moved to other lessons. */
   readonly gone: ReadonlySet<string>;
   readonly heirs: readonly Heir[];
 }
 
-/** What a new version of a lesson changes for the learner, in sentences. */
+/** The message that tells the learner what a lesson update has changed. */
 export function newsIn({ before, after, gone, heirs }: Versions): string {
   const [had, has] = [choicesIn(before), choicesIn(after)];
   const ofHeirs = new Set(heirs.flatMap(({ lesson }) => lesson.notebook.cells.map(({ id }) => id)));
@@ -35,7 +35,7 @@ export function newsIn({ before, after, gone, heirs }: Versions): string {
     .join(" ");
 }
 
-/** The choices of each question in one text, by the cell's id. Their order does not matter. */
+/** Each question's choices, sorted and joined into one comparable string, by cell id. */
 function choicesIn(cells: readonly Cell[]): ReadonlyMap<string, string> {
   return new Map(
     cells.flatMap((cell) => {

@@ -19,15 +19,18 @@ import {
 } from "../../study/progress-record.ts";
 import { joinedTexts, memoryFile, parseMemory } from "./recall-memory.ts";
 
-/** Everything that a learner has written, as texts by path. The same paths are used in the browser and in the file. */
+/** All of a learner's files: contents by path. Browser storage and the work file use the same paths. */
 export type Work = ReadonlyMap<string, string>;
 
 const format = "paxoslab work";
 
-/** Stands for the file in messages if its name is unknown. */
+/** Used in messages when the file's name is unknown. */
 const unnamed = "The work file";
 
-/** All work as one file, which another browser or `paxoslab work open` reads. @throws RangeError if they could not. */
+/**
+ * Serialises all work into one file, for another browser or `paxoslab work open`.
+ * @throws RangeError if it would exceed the limits of those readers.
+ */
 export function workFile(work: Work): string {
   const files = Object.fromEntries([...work].sort(([a], [b]) => (a < b ? -1 : 1)));
   try {
@@ -43,7 +46,7 @@ export function workFile(work: Work): string {
   }
 }
 
-/** All texts of such a file, damaged ones too. @throws Error in a sentence if the text is no such file. */
+/** All files in a work file, including damaged ones. @throws Error if the text is not a work file. */
 export function readWorkFile(text: string): Work {
   const entries = Object.entries(filesIn(text, unnamed));
   return new Map(
@@ -51,17 +54,17 @@ export function readWorkFile(text: string): Work {
   );
 }
 
-/** What comes of opening a work file. */
+/** The writes needed to import a work file. */
 interface TakenIn {
-  /** What is replaced, under other names: to be written first. */
+  /** Backups of the files that the import replaces. They must be written first. */
   readonly kept: Work;
-  /** What the file brings. */
+  /** The imported files. */
   readonly written: Work;
-  /** A sentence about each text of the file that cannot be used. */
+  /** One message for each file that cannot be imported. */
   readonly problems: readonly string[];
 }
 
-/** Takes in the texts of a work file that can be used. @throws Error in a sentence if the text is no such file. */
+/** Plans the import of a work file's valid entries. @throws Error if the text is not a work file. */
 export function openWorkFile(here: Work, text: string, now: Date, name = unnamed): TakenIn {
   const brought = new Map<string, string>();
   const problems: string[] = [];
@@ -78,17 +81,17 @@ export function openWorkFile(here: Work, text: string, now: Date, name = unnamed
   };
 }
 
-/** A sentence about each text that the course cannot use. */
+/** One message for each file that fails validation. */
 export const damagedIn = (work: Work): readonly string[] =>
   [...work].map(([path, text]) => whyUnusable(path, text)).filter((problem) => problem !== null);
 
-/** Null if the text can be used. Nobody opens a backup or a solution without looking at it, so any text will do there. */
+/** Returns what is wrong with a file, or null. The contents of backups and solutions are not validated. */
 function whyUnusable(path: string, content: unknown): string | null {
-  // A name from elsewhere may hold anything, also what moves the cursor of a terminal.
+  // The path is untrusted and may contain terminal control characters.
   const name = path.replaceAll(/\p{Cc}/gu, "\uFFFD");
   if (!isWork(path)) return `${name} is no file of a learner's work.`;
   if (typeof content !== "string") return `${name} is no text.`;
-  // Once it is written, its own reader has to accept it.
+  // Do not import a file that would be too large to read back.
   const tooLarge = problemOf(() => requireSize(name, new Blob([content]).size, limitOf(path)));
   if (tooLarge !== null) return tooLarge;
   if (path === progressName)
@@ -111,7 +114,7 @@ function problemOf(check: () => void): string | null {
   }
 }
 
-/** The limit of one file of a learner's work. */
+/** The size limit for one of the learner's files. */
 export const limitOf = (path: string): FileLimit =>
   path.endsWith(".ipynb") ? fileLimits.notebook : fileLimits.text;
 
@@ -133,7 +136,7 @@ function parsed(text: string): Readonly<Record<string, unknown>> {
   try {
     return (JSON.parse(text) ?? {}) as Readonly<Record<string, unknown>>;
   } catch (cause) {
-    // Half a file, as after a full disk.
+    // The file was truncated, for example by a full disk.
     if (text.includes(`"${format}"`))
       throw new Error(
         "This file with work is damaged, and cannot be opened: save it again where it came from.",
@@ -145,22 +148,22 @@ function parsed(text: string): Readonly<Record<string, unknown>> {
   }
 }
 
-/** Slashes, colons and the like would lead out of the folder on some system. */
+/** Excludes slashes, colons and other characters that could escape the folder on some operating system. */
 const notebook = /^(?:lessons|backups)\/(?!\.)[^/\\:*?"<>|\p{Cc}]+\.ipynb$/u;
-/** Solutions, own tests, and earlier ones of both. */
+/** Matches solutions, the learner's tests, and earlier attempts at either. */
 const solution = /^exercises\/([\w-]+)\/(\1(?:\.test)?)(?:\.attempt-\d+)?\.ts$/;
 
 const progressName = "progress.json";
 
-/** Whether a file of this name belongs to a learner's work. */
+/** Whether a path is one that a learner's work may contain. */
 export const isWork = (path: string): boolean =>
   notebook.test(path) || solution.test(path) || [progressName, unreadableProgress, memoryFile].includes(path);
 
 /**
- * What to write so that the work that is here takes in what another device has. Where both have a text, the one that is
- * brought counts, and the other is kept beside it.
+ * The writes that merge imported work into the local work. Progress and review history are merged. For any other file
+ * that both sides have, the imported version wins and the local one is backed up.
  *
- * @param now names the copies that are put aside.
+ * @param now the timestamp for the backups' names.
  */
 export function takeIn(here: Work, brought: Work, now: Date): Work {
   const written = new Map<string, string>();
@@ -184,7 +187,7 @@ export function takeIn(here: Work, brought: Work, now: Date): Work {
   return written;
 }
 
-/** Where a text goes that another one replaces. */
+/** The backup path for a file that is about to be replaced. */
 function asideOf(path: string, now: Date, taken: (path: string) => boolean): string {
   const [, slug, name] = solution.exec(path) ?? [];
   if (slug === undefined) return backupFile(path.replace(/^.*\/|\.ipynb$/g, ""), now);
@@ -217,11 +220,11 @@ function joined(one: ExerciseProgress, other: ExerciseProgress): ExerciseProgres
   };
 }
 
-/** Where the copy of a lesson is kept as it is now, among the learner's files. */
+/** The path, within the learner's work, for a new backup of a lesson. */
 export const backupFile = (slug: string, now = new Date()): string =>
   `backups/${slug}-${now.toISOString().replaceAll(/[:.]/g, "-")}.ipynb`;
 
-/** Whether a file, with or without its folder, is an earlier copy of this lesson. */
+/** Whether a file name or path is that of a backup of this lesson. */
 export const isBackupOf =
   (slug: string) =>
   (file: string): boolean => {

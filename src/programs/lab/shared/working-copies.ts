@@ -1,3 +1,16 @@
+/**
+ * Opens, saves and resets working copies, for both the local lab and the static site.
+ *
+ * This file does the I/O, through a `CopyStore` and a `Lessons` source. The merge itself is in copy.ts, and the
+ * migration between lessons is in moved.ts.
+ *
+ * Saves use optimistic concurrency control. For example, two tabs open revision r1. The first saves and gets r2. The
+ * second still sends r1 as its base, so it gets a conflict with the stored copy, and nothing is written.
+ *
+ * Invariant: the lessons themselves are never written.
+ * Invariant: a stored copy is backed up before a reset, a lesson update or a save over a damaged file replaces it.
+ */
+
 import { translated, type Translation, type Notebook } from "../../../notebook/ipynb/browser.ts";
 import type { PageHost } from "../host/host.ts";
 import type { Definition, Lesson, LessonCell, LessonSummary, SaveReply } from "../host/lessons.ts";
@@ -11,44 +24,44 @@ import { progressOf } from "./progress.ts";
 
 export type CourseLesson = LessonVersion & Pick<Lesson, "slug" | "title">;
 
-/** The lessons of today: a folder of notebooks, or the files of a site. */
+/** The current lessons, from a folder of notebooks or from a static site. */
 export interface Lessons {
-  /** All lessons, each with those that its sections come from. */
+  /** All lessons, each with the slugs of the lessons that it took sections from. */
   list(): Promise<readonly { readonly slug: string; readonly origins?: readonly string[] }[]>;
-  /** @param name one of today, or of an earlier version. */
+  /** @param name a current or former slug. */
   read(name: string): Promise<CourseLesson>;
-  /** Null if there is none of this very name. */
+  /** Unlike `read`, ignores former slugs, and returns null if there is no such lesson. */
   find(slug: string): Promise<CourseLesson | null>;
   hinglishOf(slug: string): Promise<Translation>;
 }
 
-/** Where the learner's copies and their backups are: on a disk, or in a browser. */
+/** Storage for working copies and their backups, on disk or in the browser. */
 export interface CopyStore {
-  /** The stored text of a copy; null if there is none. */
+  /** The raw text of a copy, or null if there is none. */
   text(slug: string): Promise<string | null>;
   /** Null if there is no copy. @throws Error if it is damaged. */
   read(slug: string): Promise<Notebook | null>;
   /**
-   * Does what `decide` says, while no other page can write.
+   * An atomic read-modify-write of one copy.
    *
-   * @param decide calls `read` for the stored copy. It must not wait for anything.
-   * @returns also where the copy is kept as it was; null if it is not.
+   * @param decide calls `read` to get the stored copy, and returns the change. It must be synchronous.
+   * @returns the result of `decide`, and the path of the backup if one was made.
    */
   change<T>(
     slug: string,
     decide: (read: () => Notebook | null) => CopyChange<T>,
   ): Promise<{ readonly result: T; readonly backup: string | null }>;
-  /** Writes a backup. @returns where. */
+  /** Writes a backup and returns its path. */
   keep(slug: string, notebook: Notebook): Promise<string>;
-  /** Where the backups of a lesson are, the oldest first. */
+  /** The paths of a lesson's backups, oldest first. */
   backups(slug: string): Promise<readonly string[]>;
   readBackup(file: string): Promise<Notebook>;
 }
 
 export interface CopyChange<T> {
-  /** Null deletes the copy. Without, nothing is written. */
+  /** The new copy. Null deletes the copy, and undefined leaves it unchanged. */
   readonly write?: Notebook | null;
-  /** The stored copy becomes a backup first, byte for byte. */
+  /** Whether to back up the stored copy first, byte for byte. */
   readonly backUp?: boolean;
   readonly result: T;
 }
@@ -59,7 +72,6 @@ type Saved =
 
 type Listed = Omit<LessonSummary, "progress" | "exercises"> & { readonly origins: readonly string[] };
 
-/** The learner's own copies of the lessons, in the lab and on a site. The lessons themselves are never written. */
 export class WorkingCopies {
   readonly #store: CopyStore;
   readonly #lessons: Lessons;
@@ -102,8 +114,8 @@ export class WorkingCopies {
   };
 
   /**
-   * The copy with the text of the lesson as it is today, whichever version it grew from, and with what the learner did in
-   * sections that have moved here. Nothing is written until the next save. Null while the learner has changed nothing.
+   * Reads the copy and merges in the current lesson and any work on sections that have moved here. Nothing is written
+   * until the next save. Returns null if the learner has no work in this lesson.
    */
   async open(lesson: CourseLesson): Promise<OpenedCopy | null> {
     const stored = await this.#store.read(lesson.slug);
@@ -112,8 +124,8 @@ export class WorkingCopies {
   }
 
   /**
-   * Writes the cells if the copy still has the revision they grew from. Cells equal to what is there are no conflict,
-   * whoever wrote them. Nor is a copy that cannot be read: it is put aside.
+   * Writes the cells if the copy is still at revision `base`. Saving cells that are already stored is not a conflict,
+   * so a save is idempotent. Nor is an unreadable copy, which is backed up and replaced.
    */
   async save(
     lesson: CourseLesson,
@@ -130,7 +142,10 @@ export class WorkingCopies {
     return { ...result, backup };
   }
 
-  /** Puts the copy aside, so that the lesson starts afresh. @returns the next copy; null if the lesson itself will do. */
+  /**
+   * Backs up the copy and starts the lesson afresh.
+   * @returns the new copy (null if none is needed) and the backup's path.
+   */
   async reset(
     lesson: CourseLesson,
   ): Promise<{ readonly copy: OpenedCopy | null; readonly backup: string | null }> {
@@ -141,16 +156,16 @@ export class WorkingCopies {
     return { copy, backup };
   }
 
-  /** What the learner has done in a lesson, here or where its sections were before; null if nothing. */
+  /** The learner's work in a lesson, including sections that have moved here, or null if there is none. */
   async workIn({ slug, origins }: Pick<Listed, "slug" | "origins">): Promise<Notebook | null> {
     const earlier = await Promise.all(origins.map(async (origin) => this.#store.text(origin)));
-    // One lesson that does not load keeps nobody from the others.
+    // A lesson that fails to load must not hide the others, so fall back to the stored copy.
     const lesson =
       earlier.some((text) => text !== null) && (await this.#lessons.read(slug).catch(() => null));
     return lesson ? ((await this.open(lesson))?.notebook ?? null) : this.#store.read(slug);
   }
 
-  /** A lesson for the start page. One whose copy cannot be opened is listed with the reason. */
+  /** A lesson's entry on the start page. If the copy cannot be opened, the entry carries the error. */
   async summary(
     lesson: Listed & { readonly isLarge?: true },
     exercises: LessonSummary["exercises"],
@@ -169,7 +184,7 @@ export class WorkingCopies {
     lesson: CourseLesson,
     decide: (current: OpenedCopy | null, isDamaged: boolean, neighbours: Neighbours) => CopyChange<T>,
   ) {
-    // A copy notes the lesson's digest. To parse it twice takes long, and this happens at each save.
+    // An up-to-date copy contains the lesson's digest. Searching for it avoids parsing the copy twice on every save.
     const isChanged = (await this.#store.text(lesson.slug))?.includes(lesson.digest) === false;
     const neighbours = await this.#neighbours(lesson, isChanged);
     return this.#store.change(lesson.slug, (read) => {
@@ -184,7 +199,10 @@ export class WorkingCopies {
     });
   }
 
-  /** @param isChanged whether the learner has a copy of another version: only then, sections can go to other lessons. */
+  /**
+   * @param isChanged whether the copy is based on another version, which is the only case in which sections can move
+   * out.
+   */
   async #neighbours({ slug, notebook }: CourseLesson, isChanged: boolean): Promise<Neighbours> {
     const origins = await readable(originsOf(slug, notebook), async (name): Promise<Origin | null> => {
       const copy = await this.#store.read(name);
@@ -197,7 +215,7 @@ export class WorkingCopies {
     return { origins, heirs: isChanged ? await this.#heirsOf(slug, slug) : [] };
   }
 
-  /** The lessons that have sections of `origin`, apart from one. */
+  /** The lessons, other than `except`, that took sections from `origin`. */
   async #heirsOf(origin: string, except: string): Promise<readonly Heir[]> {
     const takers = (await this.#lessons.list()).filter(
       (one) => one.slug !== except && one.origins?.includes(origin),
@@ -208,7 +226,10 @@ export class WorkingCopies {
     });
   }
 
-  /** Where a missing name may be declared: in the lesson, in backups, or where its sections have gone or come from. */
+  /**
+   * The notebooks to search for a missing declaration: the lesson, its backups (newest first), then its targets and
+   * origins.
+   */
   async *#sourcesFor(lesson: CourseLesson): AsyncGenerator<readonly [Definition["place"], Notebook | null]> {
     yield [{ kind: "lesson", slug: lesson.slug }, lesson.notebook];
     for (const file of (await this.#store.backups(lesson.slug)).toReversed())
@@ -218,7 +239,10 @@ export class WorkingCopies {
       yield [{ kind: "lesson", slug }, other?.notebook ?? null];
   }
 
-  /** The learner's copy, or the lesson itself while there is none. Cells with the course's own text get their Hinglish. */
+  /**
+   * The copy, or the lesson itself if there is none, in the client's format. Unedited text cells get their Hinglish
+   * translation.
+   */
   async #forPage({ slug, title, notebook }: CourseLesson, copy: OpenedCopy | null): Promise<Lesson> {
     const translation = await this.#lessons.hinglishOf(slug);
     const cells = (copy === null ? lessonCells(notebook) : cellsOfCopy(copy, notebook)).map((cell) => {
@@ -230,7 +254,7 @@ export class WorkingCopies {
   }
 }
 
-/** The cells of a learner's copy. Those with another text than the lesson's know that one, too. */
+/** The cells of a copy. Each one that differs from the lesson also carries the lesson's text, as `lessonText`. */
 function cellsOfCopy({ notebook, undecided }: OpenedCopy, lesson: Notebook): readonly LessonCell[] {
   const ofLesson = new Map(lessonCells(lesson).map((cell) => [cell.id, cell]));
   return lessonCells(notebook, undecided).map((cell) => {
@@ -240,7 +264,10 @@ function cellsOfCopy({ notebook, undecided }: OpenedCopy, lesson: Notebook): rea
   });
 }
 
-/** What cannot be read keeps no other lesson from opening: its own page says what is wrong. */
+/**
+ * Reads all items and skips those that fail. A broken lesson reports its error on its own page, and must not block
+ * others.
+ */
 async function readable<Name, Found>(
   names: readonly Name[],
   read: (name: Name) => Promise<Found | null>,

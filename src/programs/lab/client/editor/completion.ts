@@ -12,17 +12,17 @@ import { documentation, kindAt } from "./explanation.ts";
 import type { Language } from "../../host/kernel.ts";
 import { optionsOf, type Option } from "./options.ts";
 
-/** Completion by the kernel, which knows the types and what earlier cells declared. */
+/** Autocompletion backed by the language service, which knows the types and the declarations of earlier cells. */
 export function completion(language: Language) {
   return autocompletion({
     override: [async (context) => fromKernel(context, language)],
     activateOnTypingDelay: 120,
-    // The list is built again at each key.
+    // The list is rebuilt on every keystroke.
     maxRenderedOptions: 30,
   });
 }
 
-/** Tab takes what is selected, or behind a word or a dot opens the list; elsewhere it is left to indent. */
+/** Tab accepts the selected completion, or opens the list after a word or a dot. Elsewhere it falls through to indent. */
 export function completeByTab(view: EditorView): boolean {
   if (acceptCompletion(view)) return true;
   const { main } = view.state.selection;
@@ -30,7 +30,7 @@ export function completeByTab(view: EditorView): boolean {
   return main.empty && /[\p{ID_Continue}$.]/u.test(before) && startCompletion(view);
 }
 
-/** The longest list that the kernel gives signatures to. */
+/** The kernel only includes signatures in lists up to this length. */
 const signaturesAtMost = 6;
 
 async function fromKernel(context: CompletionContext, language: Language): Promise<CompletionResult | null> {
@@ -48,20 +48,20 @@ async function fromKernel(context: CompletionContext, language: Language): Promi
       info: async (selected) =>
         (await isLookedAt(selected, context)) ? explain(option, language, code) : null,
     })),
-    // The kernel left out what does not begin with what was typed.
+    // The kernel has filtered by the typed prefix, so the list is only valid while that prefix remains.
     validFor: (text) =>
       text.startsWith(typed) && /^[\p{ID_Continue}$]*$/u.test(text) && !isWorthAskingAgain(options, text),
   };
 }
 
-/** The kernel adds signatures to short lists only: a long one that has become short is asked for again. */
+/** Whether filtering has made a long list short enough that a new request would include signatures. */
 function isWorthAskingAgain(options: readonly Option[], text: string): boolean {
   if (options.some(({ detail }) => detail !== undefined)) return false;
   const left = options.filter(({ label }) => label.toLowerCase().startsWith(text.toLowerCase()));
   return left.length > 0 && left.length <= signaturesAtMost;
 }
 
-/** Names are completed as they are typed; in prose, and while a number is, nobody wants a list. */
+/** Whether to open the list automatically: in identifiers and module names, but not in comments, strings or numbers. */
 function isWorthAsking({ state, pos }: CompletionContext): boolean {
   const before = state.sliceDoc(Math.max(0, pos - 1), pos);
   switch (kindAt(state, pos)) {
@@ -75,7 +75,7 @@ function isWorthAsking({ state, pos }: CompletionContext): boolean {
   }
 }
 
-/** So long an option is selected before it is explained, in milliseconds: who goes on typing does not need it. */
+/** How long an option must stay selected before its documentation is fetched, which skips it for fast typists. */
 const lookMs = 200;
 
 async function isLookedAt(option: Completion, { view }: CompletionContext): Promise<boolean> {
@@ -84,7 +84,7 @@ async function isLookedAt(option: Completion, { view }: CompletionContext): Prom
   return view !== undefined && view.state.doc === doc && selectedCompletion(view.state) === option;
 }
 
-/** Documentation of an option: what the kernel would say of the code with the option in it. */
+/** Fetches an option's documentation by inspecting the code as if the option had been accepted. */
 async function explain({ replacement }: Option, language: Language, code: string): Promise<Node | null> {
   const { from, to, text } = replacement;
   const before = code.slice(0, from) + text;

@@ -17,19 +17,19 @@ interface Props {
   readonly source: Signal<string>;
   readonly label: string;
   readonly edit: (text: string) => void;
-  /** What Ctrl-Enter and Shift-Enter do; without, they are left to the page. */
+  /** The handler for Ctrl-Enter and Shift-Enter. If absent, the page handles these keys. */
   readonly run?: () => void;
-  /** Who knows the language of the code; without, the text is prose. */
+  /** The language service. If absent, the text is treated as prose. */
   readonly language?: Language;
-  /** What else belongs to this editor. */
+  /** Additional CodeMirror extensions. */
   readonly more?: Extension;
-  /** Names the text among all of the course: what was typed can then be undone on another day, too. */
+  /** A course-wide id for this text. If set, the undo history is stored for later visits. */
   readonly place?: string;
-  /** Whether Tab leads into the editor. */
+  /** Whether the editor is in the page's tab order. */
   readonly isTabStop?: boolean;
 }
 
-/** A CodeMirror editor over a cell's source, which may also change from elsewhere. */
+/** A CodeMirror editor bound to a source signal, which other code may also change. */
 export function Editor(props: Props) {
   const host = useRef<HTMLDivElement>(null);
   const latest = useRef(props);
@@ -80,16 +80,16 @@ function extensions(latest: { readonly current: Props }) {
   ];
 }
 
-/** The editor that has this element; null for the picture of one that rests. */
+/** The editor that contains this element, or null for the static snapshot of a suspended editor. */
 export const viewAt = (element: HTMLElement): EditorView | null => EditorView.findFromDOM(element);
 
-/** Closes what an editor shows over the page, and what it is about to show. */
+/** Closes an editor's completion list and tooltips, and cancels pending ones. */
 export function closePopups(view: EditorView): void {
   closeCompletion(view);
   view.dispatch({ effects: [closeHoverTooltips, dismissExplanation] });
 }
 
-/** Writes text where the cursor is, as if its keys were pressed there. */
+/** Inserts text at the cursor as if it had been typed, so that input handlers such as bracket closing apply. */
 export function typeText(view: EditorView, text: string): void {
   const { from, to } = view.state.selection.main;
   const insert = () => view.state.update(view.state.replaceSelection(text), { userEvent: "input.type" });
@@ -99,13 +99,13 @@ export function typeText(view: EditorView, text: string): void {
   if (!isDone) view.dispatch(insert());
 }
 
-/** How far outside the window an editor is ready, in pixels. */
+/** Editors within this distance of the viewport are active. */
 const readyPx = 800;
 const nearViewport = new NearViewport(readyPx, readyPx);
 
 /**
- * An editor that rests while it is far from the window: each editor on a page costs time at each key in any of them. In its
- * place stands a picture of it, which looks the same and can be searched.
+ * An editor that is suspended while it is far from the viewport, because every live editor on the page slows down each
+ * keystroke. A static clone of its DOM takes its place, which looks the same and is searchable.
  */
 class LazyEditor {
   readonly #place: HTMLElement;
@@ -125,12 +125,12 @@ class LazyEditor {
       effect(() => this.#show(source.value)),
       nearViewport.follow(place, (isNear) => (isNear ? this.#wake() : this.#rest())),
     ];
-    // Scripts and screen readers are sometimes faster than the browser's look at the surroundings.
+    // Scripts and screen readers can reach the editor before the IntersectionObserver fires.
     place.addEventListener("pointerover", this.#wake);
     place.addEventListener("focusin", this.#wake);
   }
 
-  /** What can be undone, and where the cursor was, stays for the next editor of the same text. */
+  /** Destroys the editor, saving its undo history and selection for the next editor of the same text. */
   leave(): void {
     for (const stop of this.#stops) stop();
     this.#place.removeEventListener("pointerover", this.#wake);
@@ -177,17 +177,17 @@ function pictureOf({ dom }: EditorView): Node {
   return picture;
 }
 
-/** How long a compiler that is starting is left alone, and how often it is asked again. */
+/** The delay and the limit for retries while the compiler is starting. */
 const again = { afterMs: 1500, times: 20 } as const;
 
-/** The text is as it was, and what the compiler says of it may not be. */
+/** Forces the linter to run again although the text has not changed. */
 const askAgain = StateEffect.define();
 const ask = (view: EditorView): void => view.dispatch({ effects: askAgain.of(null) });
 
 /**
- * Underlines what the compiler has to say of the text, while it is typed. F8 goes from one error to the next.
+ * Underlines type errors as the learner types. F8 moves to the next error.
  *
- * @param onlyWhenWritten where there are many editors, the compiler looks only at those in which somebody writes.
+ * @param onlyWhenWritten whether to wait until the editor has had the focus, for pages with many editors.
  */
 export function typeErrors(language: Language, { onlyWhenWritten = false } = {}): Extension {
   let unanswered = 0;
@@ -210,7 +210,7 @@ export function typeErrors(language: Language, { onlyWhenWritten = false } = {})
       message,
     }));
   };
-  // What is wrong may have been put right elsewhere.
+  // An edit in another cell may have fixed the errors.
   const lookAgain = (_: Event, view: EditorView): void => {
     if (diagnosticCount(view.state) > 0) ask(view);
   };
@@ -225,5 +225,5 @@ export function typeErrors(language: Language, { onlyWhenWritten = false } = {})
   ];
 }
 
-// A page loads this module late, and gets all that editors need with it.
+// Re-exported so that all editor code is in this one lazily loaded chunk.
 export { ReadOnlyCode } from "./read-only-code.tsx";

@@ -15,8 +15,8 @@ import { createMarkdown } from "../../../../notebook/ipynb/browser.ts";
 import { safeHtml } from "../outputs/sanitize.ts";
 
 /**
- * What the editor explains at the cursor. The call being typed is explained until it is left; what the learner asked
- * about, until the cursor moves.
+ * The documentation tooltip at the cursor. Signature help (`call`) stays open until the cursor leaves the call, and a
+ * tooltip that the learner requested (`asked`) until the cursor moves.
  */
 interface Explained {
   readonly kind: "call" | "asked";
@@ -26,7 +26,7 @@ interface Explained {
 
 const setExplained = StateEffect.define<Explained | null>();
 
-/** Closes the explanation, and drops the one that is being asked for. */
+/** Closes the tooltip and cancels any pending request for one. */
 export const dismissExplanation = setExplained.of(null);
 
 const explained = StateField.define<Explained | null>({
@@ -68,7 +68,7 @@ export function explanation(language: Language) {
   ];
 }
 
-/** Follows the cursor through the arguments of a call. */
+/** Updates the signature help as the cursor moves through the arguments of a call. */
 class CallWatcher {
   readonly #view: EditorView;
   readonly #language: Language;
@@ -121,7 +121,7 @@ class CallWatcher {
   }
 }
 
-/** Was an opening parenthesis or a comma typed? On a busy machine, several keys arrive in one transaction. */
+/** Whether an opening parenthesis or a comma was typed. On a busy machine, one transaction can hold several keys. */
 function beginsArgument(transaction: Transaction): boolean {
   if (!transaction.isUserEvent("input.type")) return false;
   let isArgument = false;
@@ -138,7 +138,7 @@ function ask(language: Language): Command {
   };
 }
 
-/** As in Jupyter: behind something, Shift-Tab asks about it; in the indentation it is left to dedent. */
+/** As in Jupyter, Shift-Tab shows documentation after some code, and falls through to dedent within the indentation. */
 function askAtWord(language: Language): Command {
   return (view) => {
     const { head, empty } = view.state.selection.main;
@@ -166,7 +166,7 @@ function close(view: EditorView): boolean {
 
 const renderer = createMarkdown(safeHtml);
 
-/** What the kernel says about a piece of code, ready to be shown beside it. */
+/** Renders the kernel's Markdown documentation for a tooltip. */
 export function documentation(markdown: string): HTMLElement {
   const element = document.createElement("div");
   element.className = "documentation";
@@ -194,10 +194,10 @@ export function hover(language: Language) {
   );
 }
 
-/** What is being written at a place. */
+/** The syntactic context of a position. */
 type TextKind = "code" | "module name" | "number" | "prose";
 
-/** Prose is what no compiler reads: comments, and the insides of strings, templates and regular expressions. */
+/** Classifies a position. Comments, strings, templates and regular expressions count as prose. */
 export function kindAt(state: EditorState, position: number): TextKind {
   const node = syntaxTree(state).resolveInner(position, -1);
   switch (node.name) {

@@ -3,7 +3,7 @@ import { EditorState, type Extension } from "@codemirror/state";
 import type { Signal } from "@preact/signals";
 import { keepUndo, keptUndo } from "../model/browser-store.ts";
 
-/** The state of an editor as data: its text, what can be undone and done again, and where the cursor was. */
+/** A serialised editor state: the text, the selection and the undo history. */
 interface KeptState {
   readonly doc: string;
   readonly selection: unknown;
@@ -13,25 +13,28 @@ interface KeptState {
 const fields = { history: historyField };
 const left = new WeakMap<Signal<string>, KeptState>();
 
-/** So many changes of a text can be undone on another day. */
+/** The maximum number of undo steps that are stored for the next visit. */
 const mostKept = 60;
-/** Typing goes first, in milliseconds. The text itself is kept as often. */
+/** Delays writes so that they do not slow down typing. The lesson's journal uses the same delay. */
 const keepAfterMs = 150;
 
-/** Keeps the states of one editor: for the next editor of the same text, and for the next visit. */
+/**
+ * Preserves an editor's state: in memory for the next editor of the same text, and in `localStorage` for the next
+ * visit.
+ */
 export class KeptStates {
   readonly #source: Signal<string>;
   readonly #place: string | undefined;
   #timer: ReturnType<typeof setTimeout> | undefined;
   #latest: EditorState | null = null;
 
-  /** @param place names the text among all of the course; without, nothing is kept for the next visit. */
+  /** @param storageId a course-wide id for the text. If undefined, nothing is stored for the next visit. */
   constructor(source: Signal<string>, place: string | undefined) {
     this.#source = source;
     this.#place = place;
   }
 
-  /** The state with which an editor of the text begins. */
+  /** The initial state for a new editor. */
   begin(extensions: Extension): EditorState {
     const doc = this.#source.peek();
     const before = left.get(this.#source);
@@ -41,7 +44,7 @@ export class KeptStates {
     return state.update({ changes: { from: 0, to: state.doc.length, insert: doc } }).state;
   }
 
-  /** The text has changed in the editor. */
+  /** Call this when the text has changed in the editor. */
   changed(state: EditorState): void {
     this.#latest = state;
     if (this.#place === undefined) return;
@@ -49,20 +52,20 @@ export class KeptStates {
     addEventListener("pagehide", this.#write);
   }
 
-  /** The editor goes away. */
+  /** Call this before the editor is destroyed. */
   leave(state: EditorState): void {
     left.set(this.#source, state.toJSON(fields) as KeptState);
     if (this.#latest) this.#write();
   }
 
-  /** If the text has changed elsewhere since, what was done before means nothing any more. */
+  /** The state from the last visit, or null if the text has changed since, which invalidates the undo history. */
   #ofLastVisit(doc: string, extensions: Extension): EditorState | null {
     const kept = this.#place === undefined ? null : (keptUndo(this.#place) as KeptState | null);
     if (kept?.doc !== doc) return null;
     try {
       return EditorState.fromJSON(kept, { extensions }, fields);
     } catch {
-      // Another version of the page has written it.
+      // The state was stored in an incompatible format by another release.
       return null;
     }
   }

@@ -2,14 +2,14 @@ import { pickedCompletion, type Completion } from "@codemirror/autocomplete";
 import type { EditorView } from "@codemirror/view";
 import type { Completions, Proposal } from "../../host/kernel.ts";
 
-/** One way to go on, and where in the code its text goes. */
+/** A completion, with the edit that applies it. */
 export interface Option extends Completion {
   readonly replacement: { readonly from: number; readonly to: number; readonly text: string };
 }
 
 /**
- * The kernel's proposals may replace the dot before the name, since some turn it into `?.`. The list shows and
- * matches names only.
+ * Converts the kernel's candidates to CodeMirror options. A candidate may include the dot before the name, in order to
+ * replace it with `?.`, but the list displays and matches only the name.
  */
 export function optionsOf(
   { proposals, start, end }: Completions,
@@ -25,7 +25,7 @@ export function optionsOf(
       label,
       type: iconOf(proposal),
       ...(signature === undefined ? {} : { detail: shortened(signature, label) }),
-      // The kernel's order is by likelihood.
+      // Preserve the kernel's order, which is by relevance.
       sortText: String(index).padStart(5, "0"),
       replacement: { from: start, to: end, text },
       ...(isPlain ? {} : { apply: replaceAll }),
@@ -44,7 +44,7 @@ function replaceAll(view: EditorView, completion: Completion, _: number, to: num
   });
 }
 
-/** What follows the name in its declaration: parameters and type. */
+/** The part of a declaration after the name: its parameters and type. */
 function shortened(signature: string, name: string): string {
   for (const word of signature.matchAll(/[\p{ID_Continue}$#]+/gu)) {
     const rest = signature.slice(word.index + word[0].length);
@@ -54,9 +54,9 @@ function shortened(signature: string, name: string): string {
   return "";
 }
 
-/** The kernel's words are those of language servers; CodeMirror has icons for some. */
+/** Maps the kernel's LSP completion kinds to CodeMirror's icon types. */
 function iconOf({ type = "text", signature = "" }: Proposal): string {
-  // What an earlier cell declares is imported, for the language server, as a variable.
+  // The language server reports names from earlier cells as variables, so take the kind from the signature.
   const declared = /^(function|class|enum|interface|type|namespace)\b/.exec(signature)?.[1];
   return declared ?? icons[type] ?? type;
 }

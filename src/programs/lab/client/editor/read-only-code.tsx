@@ -9,16 +9,16 @@ import { useEffect, useRef } from "preact/hooks";
 interface Props {
   readonly text: string;
   readonly label: string;
-  /** A text to compare it with: what only this one has is marked. */
+  /** A text to diff against. The parts that only `text` has are highlighted. */
   readonly comparedWith?: string;
   /** The text is Markdown. */
   readonly isProse?: boolean;
-  /** What else belongs to it. */
+  /** Additional CodeMirror extensions. */
   readonly more?: Extension;
   readonly class?: string;
 }
 
-/** Code as the editors show it, to be read and copied. */
+/** A read-only editor, for code that can be selected and copied. */
 export function ReadOnlyCode({ text, label, comparedWith, isProse = false, more, class: look }: Props) {
   const host = useRef<HTMLDivElement>(null);
   useEffect(() => {
@@ -37,14 +37,14 @@ export function ReadOnlyCode({ text, label, comparedWith, isProse = false, more,
 }
 
 /**
- * Long lines go on below. Where a line is wrapped, CodeMirror remembers on which side of the break the cursor is, and puts it
- * there again when the editor loses the focus. This would give the focus back to the editor, and nobody could leave it.
+ * Line wrapping, with a workaround. At a wrap point, CodeMirror remembers which side the cursor is on and restores it
+ * on blur, which takes the focus back and traps the user in the editor. Clearing that association avoids it.
  */
 export const wrapping: Extension = [
   EditorView.lineWrapping,
   EditorView.domEventHandlers({
     blur: (_, view) =>
-      // The editor may be in the middle of a change.
+      // Deferred, because the editor may be in the middle of an update.
       queueMicrotask(() => {
         const { empty, assoc, head } = view.state.selection.main;
         if (empty && assoc !== 0) view.dispatch({ selection: { anchor: head } });
@@ -52,13 +52,13 @@ export const wrapping: Extension = [
   }),
 ];
 
-/** Long lines of code go on below, a little further in than they begin. */
+/** Wraps long lines of code with a hanging indent. */
 const wrappedLines: Extension = [
   wrapping,
   ViewPlugin.define((view) => new Indents(view), { decorations: ({ decorations }) => decorations }),
 ];
 
-/** How much further in, in characters, and the most: narrow screens need their room. */
+/** The hanging indent and the maximum total indent, in characters. The limit preserves room on narrow screens. */
 const further = 2;
 const most = 16;
 

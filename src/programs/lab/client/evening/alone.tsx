@@ -1,4 +1,4 @@
-/** The evenings of a workshop for one person, who is a ward and the instructor. Loaded late. */
+/** The single-player version of the workshop games, in which the player is both one node and the instructor. */
 import { useEffect, useState } from "preact/hooks";
 import { unknown } from "valibot";
 import {
@@ -32,13 +32,13 @@ const fresh = ({ kind, wards }: Pick<EveningSetup, "kind" | "wards">): Evening =
 
 interface Shown {
   readonly evening: Evening;
-  /** Why another evening could not be opened. */
+  /** The error message, if a saved game could not be opened. */
   readonly problem?: string;
 }
 
 function keptEvening(): Shown {
   const saved = kept(keptName, unknown());
-  // Among three wards, the answers of one decide.
+  // With three nodes, the player's replies are enough to decide the outcome.
   const first = fresh({ kind: "free", wards: 3 });
   try {
     return { evening: saved === null ? first : openEvening(saved) };
@@ -62,7 +62,7 @@ function problemWith(name: string, error: unknown): string {
 }
 
 export function EveningPage() {
-  // An evening changes in place: the object around it says that it has.
+  // A game is mutable, so a new wrapper object is what triggers a render.
   const [{ evening, problem }, setShown] = useState(keptEvening);
   useEffect(() => {
     document.title = "Be a ward · Paxos Lab";
@@ -73,7 +73,7 @@ export function EveningPage() {
   };
   const take = (move: EveningMove): void => {
     evening.take(move);
-    // Nobody else has to say what they believe.
+    // There is only one player, so reveal the result as soon as they have guessed it.
     if (evening.beliefs.size > 0) evening.take({ kind: "tell" });
     show(evening);
   };
@@ -117,7 +117,7 @@ interface ChoiceProps {
   readonly fail: (problem: string) => void;
 }
 
-/** Another evening: a fresh one, or one from a file. */
+/** The controls for starting a new game or opening a saved one. */
 function Choice({ setup, problem, show, fail }: ChoiceProps) {
   const open = async (input: HTMLInputElement): Promise<void> => {
     const [file] = input.files ?? [];

@@ -1,4 +1,4 @@
-/** An evening on the three pages of a workshop. */
+/** The game views for a workshop's three pages: participant, projector and instructor. */
 import { useEffect, useState } from "preact/hooks";
 import {
   scripts,
@@ -14,18 +14,18 @@ import { Button } from "../ui/controls.tsx";
 import { RunReview, Board, Controls, Phone, Rules } from "./parts.tsx";
 
 interface Props {
-  /** The step of the plan, counted from 0. */
+  /** The zero-based index of the step in the workshop plan. */
   readonly step: number;
   readonly roomKey: string | undefined;
 }
 
-/** In milliseconds. The room keeps a question for 20 seconds; a phone that has slept may never get its answer. */
+/** In milliseconds. The server holds a long poll for 20 seconds, but a phone that has slept may never get the response. */
 const pauses = { afterFailure: 1_000, betweenBoards: 250, longestWait: 30_000 } as const;
 
 const pause = async (milliseconds: number): Promise<void> =>
   new Promise((resolve) => setTimeout(resolve, milliseconds));
 
-/** Follows an evening for as long as it is shown. Each page says by itself that the room does not answer. */
+/** Long-polls a game's state while the component is mounted. Failures are retried silently, as the page reports them. */
 function useNews<View>(path: string, key: string | undefined, rest = 0): EveningNews<View> | null {
   const [news, setNews] = useState<EveningNews<View> | null>(null);
   useEffect(() => {
@@ -54,7 +54,7 @@ function useNews<View>(path: string, key: string | undefined, rest = 0): Evening
   return news;
 }
 
-/** Takes the place of a participant's page. */
+/** Replaces a participant's page during a game. */
 export function WardPage({ step, roomKey: key }: Props) {
   const path = `/room/evenings/${step}/ward`;
   const news = useNews<WardView>(path, key);
@@ -72,7 +72,7 @@ export function WardPage({ step, roomKey: key }: Props) {
     } catch (error) {
       const isFinal = error instanceof RefusedError && error.status < 500;
       setProblem(isFinal ? error.message : "Your answer waits for the room.");
-      // An answer that arrives twice counts once.
+      // Replies are idempotent, so it is safe to retry.
       if (!isFinal) return await pause(pauses.afterFailure).then(async () => send(reply));
     }
     setIsBusy(false);

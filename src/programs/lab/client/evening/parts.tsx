@@ -1,4 +1,4 @@
-/** The screens of an evening. The room and the page for one person use the same. */
+/** The game's components, shared by the workshop and the single-player page. */
 import { useRef } from "preact/hooks";
 import {
   beliefs,
@@ -21,11 +21,11 @@ import "../style/evening.css";
 interface PhoneProps {
   readonly view: WardView;
   readonly reply: (reply: Reply) => void;
-  /** An answer is on its way. */
+  /** Whether a reply is in flight. */
   readonly isBusy?: boolean;
 }
 
-/** What a ward knows, and what it is asked. */
+/** The player's view of one node: its state and the message that it has to answer. */
 export function Phone({ view, reply, isBusy = false }: PhoneProps) {
   return (
     <section class="phone" aria-label="Your ward">
@@ -54,7 +54,7 @@ export function Phone({ view, reply, isBusy = false }: PhoneProps) {
   );
 }
 
-/** The card that everybody has. */
+/** The rule card that every player sees. */
 export function Rules({ kind }: { readonly kind: EveningKind }) {
   const { task, rules } = scripts[kind];
   return (
@@ -79,7 +79,7 @@ function Turn({ view, reply, isBusy }: Required<PhoneProps>) {
       key={words}
       aria-disabled={isBusy}
       onClick={() => {
-        // The button goes away, and the keyboard goes on from here.
+        // The button is about to disappear, so move the focus to its container.
         place.current?.focus({ preventScroll: true });
         if (!isBusy) reply(what);
       }}
@@ -127,7 +127,7 @@ const Verdict = ({ ending }: { readonly ending: Ending }) => (
   </p>
 );
 
-/** All wards, without a name of a person. */
+/** An overview of all nodes, which does not reveal who plays which. */
 export function Board({ view }: { readonly view: BoardView }) {
   const { wards, majority, people, phase, result } = view;
   return (
@@ -207,7 +207,7 @@ interface ControlsProps {
   readonly press: (press: Press | "begin") => void;
 }
 
-/** The instructor's buttons. The dark one is the way on. */
+/** The instructor's controls. The primary button advances the game. */
 export function Controls({ view: { phase, isFlooded, isLossy, isFull, wards }, press }: ControlsProps) {
   const isIdle: Partial<Record<Press, boolean>> = {
     flood: isFlooded,
@@ -227,7 +227,7 @@ export function Controls({ view: { phase, isFlooded, isLossy, isFull, wards }, p
       )}
       {phase === "playing" && !isFull && <p>{faults.map((kind) => button(kind, "danger"))}</p>}
       {phase === "playing" && !isFull && <p>{remedies.map((kind) => button(kind))}</p>}
-      {/* A second click on “Tell” must not begin again. */}
+      {/* A separate button, so that a double click on the one that reveals the result does not restart the game. */}
       {phase === "told" && <p class="soft">The run is below. To play again replaces it: save it first.</p>}
       <p>
         {phase === "playing" && button("ask", "strong")}
@@ -238,7 +238,7 @@ export function Controls({ view: { phase, isFlooded, isLossy, isFull, wards }, p
   );
 }
 
-/** The run in the player. It needs the simulator, which a phone does not load before. */
+/** Replays the finished game. The player needs the simulator, so it is loaded only now. */
 export function RunReview({ run }: { readonly run: SavedEvening }) {
   const { state } = useLoaded(async () => import("./run.tsx"), "run");
   if (state.kind === "failed") return <p role="alert">The player did not come. Load the page again.</p>;

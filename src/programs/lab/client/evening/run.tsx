@@ -1,15 +1,15 @@
-/** An evening afterwards. Loaded late, with the simulator and the player. */
+/** The review of a finished game. It is loaded lazily, with the simulator and the player. */
 import { useEffect, useMemo, useRef } from "preact/hooks";
 import { type SavedEvening, review } from "../../../../course/evening/index.ts";
 import { version } from "../../../../notebook/runtime/browser.ts";
 import { mountPlayer, stepForward } from "../player/mount.tsx";
 import { Button, download } from "../ui/controls.tsx";
 
-/** So many mistakes are listed. */
+/** The maximum number of mistakes to list. */
 const most = 8;
 
 export function Run({ run }: { readonly run: SavedEvening }) {
-  // Somebody who joins after the end must not take the player back to its first step.
+  // Ignore moves after the end, so that a participant who joins late does not reset the player to its first step.
   const end = run.moves.findIndex(({ kind }) => kind === "tell");
   const played = JSON.stringify({ ...run, moves: run.moves.slice(0, end) });
   const { playback, mistakes, tooLate } = useMemo(() => review(run), [played]);

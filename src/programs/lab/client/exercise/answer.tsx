@@ -12,7 +12,7 @@ import { useHost } from "../ui/loading.tsx";
 
 type Props = ExerciseProps & NextLinks;
 
-/** What the judge says of the text, as far as it is known, and what helps. */
+/** The judge's report so far, with hints. */
 export function AnswerText(props: Props) {
   const { model } = props;
   const [check, answer] = [model.check.value, model.answer.value];
@@ -40,7 +40,7 @@ export function AnswerText(props: Props) {
   );
 }
 
-/** Before the first check of this visit. */
+/** Shown before the first check of this visit. */
 function Beginning(props: Props) {
   const { model } = props;
   if (model.progress.value.passedAt !== null)
@@ -133,7 +133,7 @@ function Printed({ text }: { readonly text: string }) {
   );
 }
 
-/** Scrolls to the beginning of each answer. */
+/** Returns a ref whose element scrolls to the top whenever a new report arrives. */
 export function useFromTheTop(model: ExerciseModel) {
   const place = useRef<HTMLElement>(null);
   const answer = model.answer.value;
@@ -141,7 +141,7 @@ export function useFromTheTop(model: ExerciseModel) {
   return place;
 }
 
-/** A type error explains more than what it leads to when the text runs. It goes away as soon as it is mended. */
+/** Shows the first type error above the report, since it usually explains the failures. It disappears once it is fixed. */
 function TypeErrorFirst({ model }: ExerciseProps) {
   const error = model.typeError.value;
   if (error === null) return null;
@@ -159,17 +159,17 @@ function TypeErrorFirst({ model }: ExerciseProps) {
   );
 }
 
-/** Where a learner can go from here. */
+/** The destinations offered after an exercise. */
 export interface NextLinks {
-  /** The lesson that leads up to the exercise; undefined if this course has none. */
+  /** The lesson that prepares for the exercise, if the course has one. */
   readonly lesson: LessonSummary | undefined;
-  /** The lesson that the learner was reading, and has not finished. It opens where they left it. */
+  /** The unfinished lesson that the learner came from. It reopens at their reading position. */
   readonly back: LessonSummary | undefined;
   /** The next exercise of the course that has not been passed. */
   readonly next: ExerciseSummary | undefined;
 }
 
-/** What there is to do once the solution has passed. */
+/** The next steps, shown once the solution has passed. */
 function NextLink({ model, lesson, back, next }: Props) {
   return (
     <p class="way-on">
@@ -196,6 +196,6 @@ function CompareButton({ model }: ExerciseProps) {
   return <Button onClick={() => model.compare("reference")}>Compare with the reference</Button>;
 }
 
-/** Lessons of other courses may have no number. */
+/** Refers to a lesson by its number, or by its title if it has none. */
 const nameOf = ({ slug, title }: LessonSummary): string =>
   numberText(slug) === "" ? `“${title}”` : `lesson ${numberText(slug)}`;

@@ -39,7 +39,7 @@ async function openExercise(host: PageHost, slug: string): Promise<Opened> {
   const [exercise, course] = await Promise.all([host.exercise(slug), host.course()]);
   const { lessons } = course;
   const read = currentPlace.peek();
-  // Who has come from another lesson goes back to that one.
+  // Lead back to the lesson that the learner came from, even if it is not this exercise's lesson.
   const from = read?.kind === "lesson" ? read.slug : exercise.lesson;
   return {
     exercise,
@@ -49,7 +49,7 @@ async function openExercise(host: PageHost, slug: string): Promise<Opened> {
   };
 }
 
-/** How often to look whether another program has changed the text, in milliseconds. */
+/** How often to poll for external edits to the solution. */
 const lookEveryMs = 1000;
 
 function OpenExercise({ exercise, ...others }: Opened) {
@@ -59,7 +59,7 @@ function OpenExercise({ exercise, ...others }: Opened) {
     const opened = new ExerciseModel(host, exercise);
     setModel(opened);
     document.title = `${exercise.title} · Paxos Lab`;
-    // That the host does not answer matters, and is shown, once there is something to save.
+    // Ignore polling errors. An unreachable host is reported once there is something to save.
     const look = () => void (document.hidden || opened.solution.look().catch(() => undefined));
     const leave = () => void opened.solution.save();
     const timer = setInterval(look, lookEveryMs);
@@ -78,7 +78,7 @@ function OpenExercise({ exercise, ...others }: Opened) {
 const isNarrow = (): boolean => matchMedia("(max-width: 62rem)").matches;
 const isMac = navigator.platform.startsWith("Mac");
 
-/** The task on the left; on the right the learner's text, and below it what the judge says. Narrow pages have one column. */
+/** The task on the left, and the editor above the judge's report on the right. Narrow screens have a single column. */
 function ExerciseView({ model, ...links }: ExerciseProps & NextLinks) {
   const { lesson } = links;
   const { exercise } = model;
@@ -111,7 +111,7 @@ function ExerciseView({ model, ...links }: ExerciseProps & NextLinks) {
             {attempts === 1 ? "1 check" : `${attempts} checks`} · best {best} of {of}
           </span>
         )}
-        {/* Disabled buttons would lose the focus. */}
+        {/* A `disabled` button would lose the focus. */}
         <Button class="strong" onClick={() => isChecking || void model.judge()} aria-disabled={isChecking}>
           Check <kbd>{isMac ? "⌘" : "Ctrl"} ↵</kbd>
         </Button>
@@ -141,13 +141,13 @@ function ExerciseView({ model, ...links }: ExerciseProps & NextLinks) {
   );
 }
 
-/** Whether the answer needs a part of the window for itself. */
+/** Whether the report has failures, and so needs its own pane. */
 function isLong({ answer }: ExerciseModel): boolean {
   const report = answer.value?.report;
   return report?.kind === "judged" && report.points < report.of;
 }
 
-/** Wherever the focus is; editors have the key as well, and say that they have used it. */
+/** Makes Ctrl-Enter run the checks wherever the focus is, unless an editor has already handled the key. */
 function useCheckKey(model: ExerciseModel): void {
   useListeners(
     (signal) => {
@@ -162,7 +162,7 @@ function useCheckKey(model: ExerciseModel): void {
   );
 }
 
-/** What the learner must know of the text now, and that nothing of it is lost. */
+/** Notices about failed saves and conflicts. */
 function ExerciseNotices({ model }: ExerciseProps) {
   const state = model.solution.state.value;
   const { entry, keepsWorkIn } = useHost();
@@ -204,17 +204,17 @@ function ExerciseNotices({ model }: ExerciseProps) {
 }
 
 interface SplitterProps {
-  /** What is before the border, for people. */
+  /** The accessible name, which describes the pane being resized. */
   readonly label: string;
-  /** The part before it is left of the border, or above it. */
+  /** The position of that pane relative to the splitter. */
   readonly part: "left" | "above";
-  /** How much of both the part before it gets as long as nobody has moved the border, in percent. */
+  /** The pane's default size, as a percentage. */
   readonly usual: number;
 }
 
 const [least, most, step] = [20, 80, 2];
 
-/** Divides the element around it in two. It can be moved by pointer and by arrow keys, and stays there at the next visit. */
+/** Splits its parent into two panes. It can be moved with the pointer or the arrow keys, and remembers its position. */
 function Splitter({ label, part, usual }: SplitterProps) {
   const key = `paxoslab:border:${part}`;
   const [share, setShare] = useState(() => kept(key, number()) ?? usual);

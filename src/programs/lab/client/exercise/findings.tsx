@@ -11,7 +11,7 @@ interface Props extends ExerciseProps {
   readonly findings: readonly Finding[];
 }
 
-/** The mistakes, one after the other. Only the first is open: others may go with it. */
+/** Lists the failures by cause. Only the first is expanded, since fixing it may fix the others. */
 export function Findings({ model, findings }: Props) {
   const [first, ...others] = findings;
   if (first === undefined) return null;
@@ -53,7 +53,7 @@ export function Findings({ model, findings }: Props) {
   );
 }
 
-/** A run that shows the mistake. What follows from it may show it better. */
+/** Picks a check with a run to show: the cause if it has one, or else a related check. */
 function runOf({ cause, alike }: Finding): Pick<RunProps, "one" | "isOther"> {
   const one = [cause, ...alike].find(({ run }) => run !== null) ?? cause;
   return { one, isOther: one !== cause };
@@ -78,7 +78,7 @@ interface FoldedProps {
   readonly children: ComponentChildren;
 }
 
-/** What it holds is drawn when somebody opens it. */
+/** A collapsed check, whose contents are only rendered when it is expanded. */
 function Folded({ one, children }: FoldedProps) {
   const [isOpen, setIsOpen] = useState(false);
   return (
@@ -129,11 +129,11 @@ function Complaint({ one: { sentence, why, calls } }: { readonly one: JudgedCase
 
 interface RunProps extends ExerciseProps {
   readonly one: JudgedCase;
-  /** What it shows has not been said above it. */
+  /** Whether the run belongs to a different check than the one described above it. */
   readonly isOther: boolean;
 }
 
-/** A run that goes wrong, to be stepped through. The editor marks the line that sent what is sent. */
+/** A failing run to step through. The editor highlights the line that sent each message. */
 function Run({ model, one: { run }, isOther }: RunProps) {
   const follow = useCallback(
     (move: Move | null, step: number) => {
@@ -151,7 +151,7 @@ function Run({ model, one: { run }, isOther }: RunProps) {
 
 const titles = { "not run": "Not run", passed: "Checks passed" } as const;
 
-/** The cases that hold, or those that the judge has not looked at, with the reason. */
+/** Lists the checks that passed, or those that were not run, with the reason. */
 export function OtherCases({
   cases,
   outcome,
@@ -185,7 +185,7 @@ export function OtherCases({
   );
 }
 
-/** The player as a part of the page. */
+/** Mounts the step-by-step player. */
 function PlayerView(props: PlayerProps) {
   const host = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => mountPlayer(host.current!, props), [props.playback, props.onStep]);

@@ -1,20 +1,19 @@
-// Apart from solution.tsx, so that it can be tested without a page.
 import { diff } from "@codemirror/merge";
 
-/** A word, a sign, a text or a comment of TypeScript, with the space in front of it. */
+/** A TypeScript token or comment, with the whitespace before it. */
 interface Token {
   readonly space: string;
   readonly text: string;
 }
 
 /**
- * A text of code, broken into lines like another one wherever both say the same: what then differs is more than its layout.
- * Imports are left out of both.
+ * Reformats `code` with the whitespace and quotes of `other` wherever their tokens match, so that a diff of the two
+ * shows only differences in content.
  */
 export function inLayoutOf(other: string, code: string): string {
   const [model, own] = [tokensOf(other), tokensOf(code)];
   const numbers = new Map<string, number>();
-  // One character for each token: the texts can then be compared like any others.
+  // Encode each token as one character, so that a string diff compares token sequences.
   const characters = (tokens: readonly Token[]): string =>
     tokens
       .map(({ text }) => {
@@ -45,6 +44,6 @@ const token =
 const tokensOf = (code: string): readonly Token[] =>
   [...code.matchAll(token)].map(({ groups }) => ({ space: groups!["space"]!, text: groups!["text"]! }));
 
-/** Both have to import something, and that says nothing. */
+/** Removes import statements, which would only add noise to a diff. */
 export const withoutImports = (code: string): string =>
   code.replaceAll(/^import\b[^"']*["'][^"'\n]*["'];?[ \t]*\n/gm, "").trim();

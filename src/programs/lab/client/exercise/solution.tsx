@@ -21,11 +21,11 @@ import { inLayoutOf, withoutImports } from "./same-layout.ts";
 import { ReadOnlyCode } from "../editor/read-only-code.tsx";
 
 interface Props extends ExerciseProps {
-  /** The editor may scroll to the line of a step without taking the run out of sight. */
+  /** Whether the editor is in its own pane, so that scrolling it does not move the run out of view. */
   readonly isBesideAnswer: () => boolean;
 }
 
-/** The learner's text, with the numbers of its lines. */
+/** The editor for the learner's solution. */
 export function Solution({ model, isBesideAnswer }: Props) {
   const { language, solution } = model;
   const more = useMemo(() => {
@@ -35,7 +35,7 @@ export function Solution({ model, isBesideAnswer }: Props) {
     });
     return [
       lineNumbers(),
-      // Whoever looks for what scrolls and has no focus does not count text that can be edited.
+      // Accessibility checkers require a scrollable region to be focusable, and do not count contenteditable.
       EditorView.contentAttributes.of({ tabindex: "0" }),
       typeErrors(language),
       markField,
@@ -63,11 +63,11 @@ export function Solution({ model, isBesideAnswer }: Props) {
   );
 }
 
-/** Lets an editor follow a signal. */
+/** An extension that calls `act` whenever a signal changes. */
 const following = <T,>(source: ReadonlySignal<T>, act: (view: EditorView, value: T) => void): Extension =>
   ViewPlugin.define((view) => {
     let isOpen = true;
-    // An editor takes no change while it is being made, or while it draws.
+    // Deferred, because an editor accepts no transactions while it is being created or updated.
     const stop = source.subscribe((value) => queueMicrotask(() => isOpen && act(view, value)));
     const destroy = (): void => {
       isOpen = false;
@@ -84,7 +84,7 @@ const saveWords = {
   conflict: "Not the same as in",
 } as const;
 
-/** Where the text is kept, earlier ones, and the way back to the beginning. */
+/** The bar with the save status, the earlier attempts and the reset button. */
 export function SolutionBar({ model }: ExerciseProps) {
   const { attempts, state } = model.solution;
   const { place } = model.exercise.solution;
@@ -134,9 +134,9 @@ export function SolutionBar({ model }: ExerciseProps) {
 }
 
 interface MarkedLine {
-  /** From 1. */
+  /** One-based. */
   readonly line: number;
-  /** What stands behind its text. */
+  /** The label shown at the end of the line. */
   readonly label: string;
 }
 
@@ -153,7 +153,7 @@ const markField = StateField.define<DecorationSet>({
   provide: (field) => EditorView.decorations.from(field),
 });
 
-/** @param mayScroll whether the line may be scrolled to: not where that would take away what is being read. */
+/** @param mayScroll whether to scroll to the line. It must be false if that would move the run out of view. */
 function showMark(view: EditorView, mark: MarkedLine | null, mayScroll: boolean): void {
   const { doc } = view.state;
   const effects: StateEffect<unknown>[] = [setMark.of(mark)];
@@ -189,10 +189,10 @@ class Label extends WidgetType {
 
 const nameKey = "paxoslab:hand-in-name";
 
-/** Saves the text as the file for a learning platform. It asks for the name once. */
+/** Downloads the solution as a file to submit to a learning platform. It asks for the student's name only once. */
 function HandIn({ model }: ExerciseProps) {
   const [student, setStudent] = useState(() => kept(nameKey, string()) ?? "");
-  /** Null while the form is closed. */
+  /** The form's status message, or null while the form is closed. */
   const [news, setNews] = useState<string | null>(null);
   const [saved, setSaved] = useState<string | null>(null);
   const isOld = saved !== null && saved !== model.solution.text.value;
@@ -205,7 +205,7 @@ function HandIn({ model }: ExerciseProps) {
     setSaved(null);
     setNews("Checking your text …");
     if (model.answer.peek()?.text !== model.solution.text.peek()) await model.judge();
-    // A check that fails must not keep anybody from a deadline.
+    // Download the file even if judging failed, so that nobody misses a deadline because of that.
     const [text, answer] = [model.solution.text.peek(), model.answer.peek()];
     const points = answer?.text === text && answer.report.kind === "judged" ? answer.report : null;
     const file = handInFile({ slug: model.exercise.slug, text, student }, points);
@@ -243,7 +243,7 @@ function HandIn({ model }: ExerciseProps) {
   );
 }
 
-/** Another text in place of the editor: the reference solution or an earlier attempt, with what differs from the learner's. */
+/** Replaces the editor with a diff between the solution and the reference solution or an earlier attempt. */
 export function Comparison({
   model,
   other: { title, text, isAttempt },

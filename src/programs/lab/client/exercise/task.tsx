@@ -8,7 +8,7 @@ import { createMarkdown } from "../../../../notebook/ipynb/browser.ts";
 import { safeHtml } from "../outputs/sanitize.ts";
 import type { ExerciseProps } from "../model/exercise.ts";
 
-/** What there is to do. */
+/** The exercise's description and contract. */
 export function TaskText({ exercise, isWide }: { readonly exercise: Exercise; readonly isWide: boolean }) {
   const task = taskToRead(exercise);
   const lang = task === exercise ? undefined : hinglish;
@@ -36,11 +36,11 @@ export function TaskText({ exercise, isWide }: { readonly exercise: Exercise; re
   );
 }
 
-/** The task in the language that the learner reads, if it is there. */
+/** The task in the reading language, falling back to English. */
 const taskToRead = (exercise: Exercise): Task =>
   (readingLanguage.value === "hinglish" ? exercise.hinglish : undefined) ?? exercise;
 
-/** The hints that have been opened, and the next one, which fits what the judge has found. */
+/** The hints opened so far, and a button for the next one, which is chosen to fit the failing checks. */
 export function Hints({ model }: ExerciseProps) {
   const { hints } = taskToRead(model.exercise);
   const opened = model.progress.value.hints.filter((nth) => nth < hints.length);
@@ -67,13 +67,12 @@ export function Hints({ model }: ExerciseProps) {
   );
 }
 
-/** A text of the course. */
 function Markdown({ text, lang }: { readonly text: string; readonly lang?: string | undefined }) {
   const html = useMemo(() => createMarkdown(safeHtml).render(text).html, [text]);
   return <div class="prose" lang={lang} dangerouslySetInnerHTML={{ __html: html }} />;
 }
 
-/** A sentence in which code stands between backticks. */
+/** Renders a message, formatting the parts between backticks as code. */
 export function Sentence({ text }: { readonly text: string }) {
   return <>{text.split("`").map((part, nth) => (nth % 2 === 1 ? <code key={nth}>{part}</code> : part))}</>;
 }

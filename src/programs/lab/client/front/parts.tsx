@@ -31,12 +31,12 @@ import {
 
 const parts = isSite ? siteParts : labParts;
 
-/** Links to the parts of the start page. */
+/** Links to the sections of the start page. */
 export const PartLinks = () => (
   <nav aria-label="Parts of this page" dangerouslySetInnerHTML={{ __html: parts.links }} />
 );
 
-/** For those who want the course on their own machine, and for those who teach. */
+/** The closing sections of the start page, on installing the course and on teaching with it. */
 export const Afterword = () => (
   <div
     class="afterword"
@@ -49,7 +49,7 @@ interface StoryProps {
   readonly start: Start | null;
 }
 
-/** The upper part of the start page: what the course is, and a meeting to interfere with. */
+/** The top of the start page: an introduction to the course and an interactive simulation. */
 export function FrontStory({ lessons, start }: StoryProps) {
   return (
     <section>
@@ -74,10 +74,10 @@ function MeetingView() {
 
 type Found = SearchResult & Findable;
 
-/** More would not be read. */
+/** The maximum number of search results to show. */
 const mostShown = 8;
 
-/** Finds lessons, their sections, exercises and words of the course. The index comes when somebody looks for something. */
+/** Searches lessons, sections, exercises and glossary terms. The index is loaded on first use. */
 export function Find() {
   const host = useHost();
   const loading = useRef<Promise<MiniSearch> | null>(null);
@@ -89,7 +89,7 @@ export function Find() {
       setIndex(await (loading.current ??= loadIndex(host)));
       setProblem(null);
     } catch (error) {
-      // The next letter tries again.
+      // Try again on the next keystroke.
       loading.current = null;
       setProblem(`The search has no index yet. ${(error as Error).message}`);
     }
@@ -128,7 +128,7 @@ function FoundRow({ found }: { readonly found: Found }) {
       <small>{kind}</small> <strong>{title}</strong> <span>{about}</span>
     </>
   );
-  // A whole new page: the browser goes to the section that the address names.
+  // A plain link causes a full page load, so that the browser scrolls to the section.
   return <li>{kind === "word" ? <div>{words}</div> : <a href={addressOfFound(found)}>{words}</a>}</li>;
 }
 
@@ -143,16 +143,16 @@ function tellCount(count: number): string {
   return count > mostShown ? `${mostShown} of ${count} places` : count === 1 ? "1 place" : `${count} places`;
 }
 
-/** The drawing goes on for so long after the last event, so that it can be seen. In microseconds, as all virtual time. */
+/** How long the animation continues after the last event, in microseconds of virtual time. */
 const restAfterEnd = 700_000;
-/** Who wants no motion sees what comes of an intervention at once: so much of the meeting, if it does not end before. */
+/** With reduced motion, each intervention skips ahead by up to this much virtual time instead of animating. */
 const stillSpan = 6_000_000;
-/** The meeting waits while the page is hidden or busy. */
+/** Caps the time step, so that the simulation pauses while the page is hidden or busy. */
 const longestFrameMs = 60;
 
 const isStill = matchMedia("(prefers-reduced-motion: reduce)");
 
-/** The meeting of the front page, which goes on while one looks, and in which one can interfere. */
+/** Animates the start page's simulated Paxos run, and applies the visitor's interventions to it. */
 class LiveMeeting {
   readonly #page: HTMLElement;
   readonly #ended = new AbortController();
@@ -189,7 +189,7 @@ class LiveMeeting {
   }
 
   #do(intervention: Intervention): void {
-    // Later than all that has been seen.
+    // Schedule it just after the current time, so that the part already shown does not change.
     const at = Math.floor(this.#now) + 1;
     this.#now = at;
     this.#meeting = simulateMeeting([...this.#meeting.interventions, { at, intervention }]);
@@ -255,7 +255,7 @@ function showWard(button: HTMLButtonElement, node: number, isUp: boolean): void 
 const press = (button: HTMLButtonElement, isPressed: boolean): void =>
   button.setAttribute("aria-pressed", String(isPressed));
 
-/** Who listens to the page hears what has changed only. */
+/** Skips unchanged text, so that screen readers do not announce it again. */
 function setText(element: Element, text: string): void {
   if (element.textContent !== text) element.textContent = text;
 }

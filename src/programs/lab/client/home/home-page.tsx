@@ -26,11 +26,11 @@ import type { PageHost, NotebookFiles } from "../../host/host.ts";
 import { licenceLinks } from "../../host/licence-files.ts";
 import { dayOf } from "../../shared/recall-memory.ts";
 
-/** The course: a meeting to interfere with, and its lessons, with how far the learner is. */
+/** The start page: an interactive simulation, and the lessons with the learner's progress. */
 export function HomePage() {
   const host = useHost();
   const { state, retry } = useLoaded(async () => {
-    // The pages of lessons do not wait for the simulator of this one.
+    // Imported lazily, so that lesson pages do not have to load the simulator.
     const [course, front, recall] = await Promise.all([
       host.course(),
       import("../front/parts.tsx"),
@@ -96,7 +96,7 @@ function CourseView({ course, front, recall }: CourseProps) {
 
 interface LessonsProps {
   readonly lessons: Course["lessons"];
-  /** How many the course has. */
+  /** The total number of lessons in the course. */
   readonly all: number;
 }
 
@@ -116,7 +116,7 @@ function Lessons({ lessons, all }: LessonsProps) {
   );
 }
 
-/** A lesson in the list of the start page, with how far the learner is. */
+/** A lesson's row on the start page, with the learner's progress. */
 function LessonRow({ lesson }: { readonly lesson: LessonSummary }) {
   const { slug, title, summary, minutes, problem } = lesson;
   if (problem !== undefined) return <BrokenRow lesson={lesson} />;
@@ -140,7 +140,7 @@ function LessonRow({ lesson }: { readonly lesson: LessonSummary }) {
   );
 }
 
-/** The notebook is there and cannot be opened: its name, the reason, and the way out if it is the learner's copy. */
+/** The row of a lesson that cannot be opened, with the error, and a reset button if the working copy is at fault. */
 function BrokenRow({ lesson }: { readonly lesson: LessonSummary }) {
   const { slug, title, problem, isCopyBroken = false } = lesson;
   return (
@@ -174,7 +174,7 @@ function ProgressMark({ lesson }: { readonly lesson: LessonSummary }) {
 
 const key = "paxoslab:path";
 
-/** The way through the course that this reader has chosen. */
+/** The learning path that this reader has chosen. */
 const chosenPath = signal<CoursePath>(coursePaths.find(({ name }) => name === keptText(key)) ?? wholeCourse);
 
 function choosePath(path: CoursePath): void {
@@ -187,7 +187,7 @@ interface Props {
   readonly lessons: readonly LessonSummary[];
 }
 
-/** How much time there is decides which lessons are listed. */
+/** Filters the lessons by how much time the learner has. */
 function PathChoice({ paths, lessons }: Props) {
   return (
     <fieldset class="paths">
@@ -210,30 +210,30 @@ function PathChoice({ paths, lessons }: Props) {
   );
 }
 
-/** The learner's day. Who comes back to a page that was open overnight finds the next one. */
+/** The current study day. It is refreshed when the tab becomes visible, in case the page was left open overnight. */
 const today = signal(dayOf(new Date()));
 
 globalThis.document?.addEventListener("visibilitychange", () => {
   if (document.visibilityState === "visible") today.value = dayOf(new Date());
 });
 
-/** The old questions that come back today; nothing if there are none. They keep nobody from the rest of the page. */
+/** Today's review panel, or null if nothing is due. A failure is shown inline and does not block the page. */
 async function recalled(host: PageHost): Promise<ComponentChildren> {
   const day = today.value;
   try {
     const { questions } = await host.recall(day);
     if (questions.length === 0) return null;
-    // What draws questions is large, and not every visitor has old ones.
+    // Imported lazily, because rendering questions needs a large chunk and many visitors have none due.
     const { RecallPanel } = await import("./recall-panel.tsx");
     const names = questions.map(({ name }) => name);
-    // When work has arrived from another device, others may be left.
+    // The key resets the panel when imported work changes which questions are due.
     return <RecallPanel key={`${day} ${names.join()}`} day={day} questions={questions} />;
   } catch (error) {
     return <p class="recall-end">Your old questions could not be loaded. {(error as Error).message}</p>;
   }
 }
 
-/** Opens a notebook of any folder or makes one, and lists the latest. */
+/** A form for opening or creating a notebook in any folder, with a list of recent ones. */
 function OwnNotebooks({ files }: { readonly files: NotebookFiles }) {
   const { state } = useLoaded(async () => files.recent(), "recent");
   const [path, setPath] = useState<string | null>(null);

@@ -4,10 +4,10 @@ import type { Start } from "../../front/text.ts";
 import { wholeMinutes } from "../../../../notebook/ipynb/browser.ts";
 import { exerciseAddress, isSite, lessonAddress } from "../address.ts";
 
-/** Something to do on the way through the course. */
+/** A lesson or an exercise on a learning path. */
 export type Step =
   | { readonly kind: "lesson"; readonly lesson: LessonSummary }
-  /** Those that an instructor has added belong to no lesson. */
+  /** `lesson` is null for a custom exercise. */
   | { readonly kind: "exercise"; readonly exercise: ExerciseSummary; readonly lesson: LessonSummary | null };
 
 /** The lessons of a path that can be opened, each followed by its exercises. */
@@ -21,7 +21,7 @@ function stepsOn(path: CoursePath, { lessons, exercises }: Pick<Course, "lessons
   return path.steps === null ? [...steps, ...own] : steps;
 }
 
-/** Who has done no more than this in a lesson has only looked at it. */
+/** A lesson with at most this many actions counts as only looked at, not as started. */
 const lookActions = 2;
 
 type State = "untouched" | "looked at" | "begun" | "done";
@@ -36,8 +36,8 @@ function stateOf(step: Step): State {
 }
 
 /**
- * What to go on with: the work that was left half done last, or else what follows the work that was finished last. A look
- * at another lesson changes nothing. Undefined if all is done.
+ * Picks the step to continue with: the most recently worked on if it is unfinished, or else the one after it. Merely
+ * looking at a lesson does not count as work. Returns undefined if everything is done.
  */
 function nextStep(steps: readonly Step[]): Step | undefined {
   const latest = latestWork(steps);
@@ -48,17 +48,17 @@ function nextStep(steps: readonly Step[]): Step | undefined {
   const place = steps.indexOf(latest);
   const open = [...steps.slice(place + 1), ...steps.slice(0, place)].filter(isOpen);
   const nextLesson = open.find(({ kind }) => kind === "lesson");
-  // Who has had a look at the next lesson wants no exercise before it.
+  // If the learner has already looked at the next lesson, skip the exercises before it.
   return nextLesson && stateOf(nextLesson) === "looked at" ? nextLesson : open[0];
 }
 
 export interface NextStep {
   readonly step: Step;
-  /** The chosen path is done: this is the first step beyond it. */
+  /** Whether the chosen path is complete, so that this step is outside it. */
   readonly isBeyond: boolean;
 }
 
-/** What to go on with on a path, and after it in the whole course. */
+/** The next step on a path or, once that is complete, in the whole course. */
 export function nextOn(path: CoursePath, course: Pick<Course, "lessons" | "exercises">): NextStep | null {
   const onPath = nextStep(stepsOn(path, course));
   if (onPath) return { step: onPath, isBeyond: false };
@@ -68,7 +68,7 @@ export function nextOn(path: CoursePath, course: Pick<Course, "lessons" | "exerc
 
 const isOpen = (step: Step): boolean => stateOf(step) !== "done";
 
-/** Work without a time is older than all other, and its order is that of the course. */
+/** The most recently worked-on step. Work without a timestamp counts as oldest, and ties go to the later step. */
 function latestWork(steps: readonly Step[]): Step | undefined {
   const worked = steps.filter((step) => ["begun", "done"].includes(stateOf(step)));
   return worked.reduce<Step | undefined>(
@@ -88,7 +88,7 @@ const mostLookedAt = (steps: readonly Step[]): Step | undefined =>
     .toSorted((a, b) => actionsIn(b) - actionsIn(a))
     .at(0);
 
-/** The exercise to go on with after another one: the next that has not been passed, or else the first. */
+/** The next exercise after this one that has not been passed, wrapping around at the end. */
 export function nextExercise(
   { lessons, exercises }: Pick<Course, "lessons" | "exercises">,
   after: string,
@@ -104,7 +104,7 @@ export function isDone({ progress }: Pick<LessonSummary, "progress">): boolean {
   return progress !== null && progress.sections > 0 && progress.sectionsDone === progress.sections;
 }
 
-/** What the first button of the start page says and leads to; null if all is done. */
+/** The label and target of the start page's main button, or null if everything is done. */
 export function startOn(path: CoursePath, course: Pick<Course, "lessons" | "exercises">): Start | null {
   const next = nextOn(path, course);
   if (next === null) return null;
@@ -114,7 +114,7 @@ export function startOn(path: CoursePath, course: Pick<Course, "lessons" | "exer
   const isFirst = step.kind === "lesson" && step.lesson === course.lessons[0];
   const begin = isFirst ? "Start the first lesson" : `Start with “${title}”`;
   const place = isBeyond ? `“${path.time}” is done: this comes next` : placeIn(step);
-  // The lesson opens at the section that the note names.
+  // Open the lesson at the section that the button's caption mentions.
   const cell = step.kind === "lesson" && stateOf(step) === "begun" ? step.lesson.progress?.cell : undefined;
   return {
     address:
@@ -128,7 +128,7 @@ export function startOn(path: CoursePath, course: Pick<Course, "lessons" | "exer
 const isAnyBegun = ({ lessons, exercises }: Pick<Course, "lessons" | "exercises">): boolean =>
   [...lessons.flatMap((lesson) => lesson.exercises), ...exercises].some(({ state }) => state !== "untouched");
 
-/** Where the learner is in it, and how long it takes. */
+/** Describes the learner's position in the step and the time that it takes. */
 function placeIn(step: Step): string {
   if (step.kind === "exercise") {
     const { minutes } = step.exercise;

@@ -13,7 +13,7 @@ interface Props {
   readonly questions: readonly OldQuestion[];
 }
 
-/** Asks old questions, one after the other. */
+/** Asks the review questions one at a time. */
 export function RecallPanel({ day, questions }: Props) {
   const host = useHost();
   const panel = useRef<HTMLElement>(null);
@@ -114,13 +114,13 @@ function AskedAgain({ old, isLast, onAnswer, goOn }: AskedProps) {
   );
 }
 
-/** The button that was pressed is gone: the keyboard goes on with the next question, or after the last one. */
+/** Moves the focus to the next question or the closing message, since the button that had it is gone. */
 function goOnFrom(panel: HTMLElement | null): void {
   panel?.querySelector<HTMLElement>("input, .recall-end")?.focus({ preventScroll: true });
   panel?.scrollIntoView({ block: "nearest" });
 }
 
-/** “In 3 days, 2 questions come back, from “Duels” and “Failures”.” */
+/** For example: “In 3 days, 2 questions are due, from “Duels” and “Failures”.” */
 function sentenceOn({ day, titles }: NextRecall, today: Day): string {
   const days = daysBetween(today, day);
   const when = days === 1 ? "Tomorrow" : `In ${days} days`;

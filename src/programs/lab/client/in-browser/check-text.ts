@@ -8,11 +8,11 @@ import {
 
 export interface CheckTextOptions extends JudgingOptions {
   readonly seed?: number;
-  /** If a course has added the exercise. */
+  /** The bundled judge, for a custom exercise. */
   readonly packed?: PackedExercise | undefined;
 }
 
-/** Judges a solution in a worker of its own. */
+/** Judges a solution in a fresh worker. */
 export async function checkText(
   slug: string,
   text: string,

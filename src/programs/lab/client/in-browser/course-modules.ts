@@ -1,6 +1,6 @@
 /// <reference types="vite/types/importMeta.d.ts" />
 
-/** The modules of the course that run anywhere, each loaded when a cell imports it. */
+/** The course's modules that work in a browser, each loaded on first import. */
 const modules: Readonly<Record<string, () => Promise<object>>> = {
   paxoslab: async () => import("../../../../api/index.ts"),
   "paxoslab/core": async () => import("../../../../api/core.ts"),
@@ -13,7 +13,7 @@ const modules: Readonly<Record<string, () => Promise<object>>> = {
   "paxoslab/player": async () => import("../../../../api/player.ts"),
 };
 
-/** What takes too long while a slider moves, and cells of the static site can import as well. */
+/** Modules that are too slow for reruns while a slider moves. Ordinary cells on the static site can import them. */
 const slowModules: typeof modules = {
   "paxoslab/verify": async () => import("../../../../api/verify.ts"),
   "paxoslab/trial": async () => import("../../../../api/trial.ts"),
@@ -28,14 +28,14 @@ const slowModules: typeof modules = {
 
 const protocolsAndSystems = import.meta.glob<object>("../../../../api/{protocols,systems}/**/*.ts");
 
-/** What cells can import while a slider moves. */
+/** Imports a module for a cell that is being rerun because a knob changed. */
 export const quickModule = async (specifier: string): Promise<object> => importModule(specifier, modules);
 
-/** Everything that the browser has for cells and solutions. */
+/** Imports any module that is available to cells and solutions in the browser. */
 export const courseModule = async (specifier: string): Promise<object> =>
   importModule(specifier, { ...modules, ...slowModules });
 
-/** @throws Error in a sentence if the module needs more than a browser has. */
+/** @throws Error if the module is not available in the browser. */
 async function importModule(specifier: string, known: typeof modules): Promise<object> {
   const load =
     known[specifier] ?? protocolsAndSystems[`${specifier.replace(/^paxoslab/, "../../../../api")}.ts`];

@@ -12,5 +12,5 @@ const print = (...values: readonly unknown[]): void =>
   tell({ kind: "printed", text: `${format(...(values as [unknown]))}\n` });
 Object.assign(console, { log: print, info: print, debug: print, warn: print, error: print });
 
-/** Judges one solution. The code that started the worker ends it. */
+/** Judges one solution. The code that started this worker terminates it. */
 export const receive = (task: Task): void => void judgeSolution(task, tell, courseModule).then(tell);

@@ -18,14 +18,14 @@ import {
 } from "../../../../course/figures/index.ts";
 import { type Trace, whatIf, type Change } from "../../../../engine/sim/index.ts";
 
-/** Runs a cell again and again, while its knobs turn. What it needs of earlier cells runs once. */
+/** Reruns a cell whenever its knobs change. Its dependencies run only once. */
 class CellRunner {
   readonly #cells: CellProcess;
   readonly #events = new CellOutputs((id, type, content) => {
-    // What a timer shows later belongs to a run that is over.
+    // Ignore output from timers that an earlier run started.
     if (id === this.#id) this.#shown.push({ type, content });
   });
-  /** The earlier cells that have run, in their order. */
+  /** The sources of the dependencies that have run, in order. */
   #ran: readonly string[] = [];
   #shown: CellMessage[] = [];
   #id = 0;
@@ -34,13 +34,13 @@ class CellRunner {
     this.#cells = new CellProcess(importModule, (message) => this.#events.onMessage(message));
   }
 
-  /** Runs the cell after those that have been prepared. */
+  /** Runs the cell. Call `prepare` first to run its dependencies. */
   async run(code: string, knobs: CellRun["knobs"]): Promise<CellOutcome> {
     Reflect.set(globalThis, Symbol.for("paxoslab.knobs"), knobs);
     return this.#run(code, "this cell");
   }
 
-  /** Runs the earlier cells that have not run yet, or not in this order. @returns why one failed, or null. */
+  /** Runs the remaining dependencies, or all of them if the list has changed. @returns an error message, or null. */
   async prepare(earlier: readonly string[]): Promise<string | null> {
     const isContinued = this.#ran.every((source, place) => source === earlier[place]);
     if (!isContinued) this.#ran = [];
@@ -77,23 +77,23 @@ export const receive = (request: RunRequest): void => {
 };
 
 async function run({ code, earlier, knobs, changes }: CellRun): Promise<CellOutcome> {
-  // Diagrams of earlier cells do not count.
+  // Run the dependencies before setting `pending`, so that their diagrams do not consume it.
   const why = await runner.prepare(earlier);
   if (why !== null) return { kind: "failed", why };
   pending = [...changes];
   const outcome = await runner.run(code, knobs);
   try {
-    // What cannot be sent, such as a function in a figure, shall fail here.
+    // Fail here, with a message, if the outcome cannot be posted, for example because a figure contains a function.
     return structuredClone(outcome);
   } catch (error) {
     return { kind: "failed", why: String(error) };
   }
 }
 
-/** What the reader has changed in each diagram that the cell has yet to show, in their order. */
+/** The faults to inject into each diagram that the cell has yet to display, in order. */
 let pending: (readonly Change[])[] = [];
 
-/** Takes the place of `spaceTime`: it draws a run as it goes with the reader's changes. */
+/** Replaces `spaceTime` with a version that replays the run with the reader's injected faults. */
 function changeableSpaceTime(trace: Trace, options: SpaceTimeOptions = {}): SpaceTimeFigure {
   const figure = spaceTime(trace, options);
   const draw = displayOf(figure);

@@ -10,7 +10,7 @@ import {
 import type { SolutionFiles } from "../../shared/solutions.ts";
 import { untilPageIsLeft } from "./transactions.ts";
 
-/** A text that the learner has written, under the path that it has in a file of all work. */
+/** One of the learner's files in IndexedDB. Its key is the path that it has in a work file. */
 interface StoredFile {
   readonly text: string;
   /** ISO 8601. */
@@ -23,22 +23,22 @@ interface Schema extends DBSchema {
 
 const here = import.meta.url;
 
-/** The site's own path: scripts lie in a folder below it. Several sites may share an origin, and each has its own work. */
+/** The site's base path, one level above its scripts. It names the database, since several sites may share an origin. */
 const sitePath = new URL("../", here).pathname;
 
 let opened: Promise<IDBPDatabase<Schema> | null> | undefined;
 
-/** The files of a browser that stores nothing. */
+/** The fallback for a browser without storage. */
 const inMemory = new Map<string, StoredFile>();
 
-/** Null where the browser stores nothing. */
+/** Opens the database on first use. Returns null if storage is blocked. */
 async function database(): Promise<IDBPDatabase<Schema> | null> {
   const forget = (): void => void (opened = undefined);
   const open = async () =>
     openDB<Schema>(`paxoslab ${sitePath}`, 1, {
       upgrade: (db) => void db.createObjectStore("files"),
       blocking: (_, __, event) => {
-        // Another tab has a newer version of the page.
+        // Another tab is upgrading the database, so close this connection.
         (event.target as IDBDatabase).close();
         forget();
       },
@@ -52,7 +52,7 @@ async function database(): Promise<IDBPDatabase<Schema> | null> {
   return opened;
 }
 
-/** Whether the browser stores nothing for this site, as when it blocks cookies: work is gone with the page then. */
+/** Whether the browser blocks storage for this site, as it does when cookies are blocked. Work is then lost on unload. */
 export function storesNothing(): boolean {
   try {
     return localStorage === null;
@@ -61,7 +61,7 @@ export function storesNothing(): boolean {
   }
 }
 
-/** While the database cannot be opened, the course can still be read and run. */
+/** For reads: if the database cannot be opened, the course should still be readable and runnable. */
 const databaseOrNull = async (): Promise<IDBPDatabase<Schema> | null> => database().catch(() => null);
 
 const begin = <Mode extends "readonly" | "readwrite">(db: IDBPDatabase<Schema> | null, mode: Mode) =>
@@ -76,14 +76,14 @@ export async function readFile(path: string): Promise<StoredFile | undefined> {
   return file;
 }
 
-/** Everything below a folder, such as `exercises/acceptor/`, by path. */
+/** All files under a folder such as `exercises/acceptor/`, by path. */
 export async function readFolder(folder = ""): Promise<ReadonlyMap<string, StoredFile>> {
   const transaction = begin(await databaseOrNull(), "readonly");
   if (!transaction) return new Map([...inMemory].filter(([path]) => path.startsWith(folder)));
   return filesOf(transaction, IDBKeyRange.bound(folder, `${folder}\uffff`));
 }
 
-/** @param wanted a path or a range of paths; without, all. */
+/** @param wanted a path or a range of paths. Defaults to all files. */
 async function filesOf(
   { store }: IDBPTransaction<Schema, ["files"], "readonly" | "readwrite">,
   wanted?: string | IDBKeyRange,
@@ -92,7 +92,7 @@ async function filesOf(
   return new Map(paths.map((path, index) => [path, files[index]!]));
 }
 
-/** What to write, by path; null deletes. */
+/** New contents by path. Null deletes the file. */
 type Changes = Readonly<Record<string, string | null>>;
 
 interface Decision<T> {
@@ -101,9 +101,9 @@ interface Decision<T> {
 }
 
 /**
- * Changes files in one transaction: no other tab can write between the reading and the writing.
+ * An atomic read-modify-write, in one transaction.
  *
- * @param decide gets the text of `path` as it is now, or null. It must not wait for anything.
+ * @param decide receives the current text of `path`, or null. It must be synchronous.
  */
 export async function changeFile<T>(
   path: string,
@@ -112,13 +112,13 @@ export async function changeFile<T>(
   return changeFolder((before) => decide(before.get(path) ?? null), path);
 }
 
-/** Reads files and changes some, in one transaction. @param only the one path to read; without, all. */
+/** Like {@link changeFile}, but `decide` receives all files. @param only restricts the read to this path. */
 export async function changeFolder<T>(
   decide: (before: ReadonlyMap<string, string>) => Decision<T>,
   only?: string,
 ): Promise<T> {
   const transaction = begin(await database(), "readwrite");
-  // In memory, nothing may wait between the reading and the writing.
+  // The in-memory fallback is only atomic if nothing is awaited between the read and the write.
   const before = transaction ? await filesOf(transaction, only) : inMemory;
   const { write, result } = decide(new Map([...before].map(([path, { text }]) => [path, text])));
   const changedAt = new Date().toISOString();
@@ -136,23 +136,24 @@ export async function changeFolder<T>(
 
 let hasAsked = false;
 
-/** A browser may delete what a site has stored, unless it has agreed to keep it. */
+/** Asks once for persistent storage, without which the browser may evict the site's data. */
 function requestPersistence(): void {
   if (hasAsked) return;
   hasAsked = true;
   void navigator.storage?.persist?.();
 }
 
-/** Whether there is something that the browser has not agreed to keep. */
+/** Whether there is stored work that the browser may evict. */
 export async function mayBeDeleted(): Promise<boolean> {
   const count = (await begin(await databaseOrNull(), "readonly")?.store.count()) ?? 0;
-  // Over plain http, nobody can ask.
+  // The Storage API is unavailable over plain HTTP.
   return count > 0 && !((await navigator.storage?.persisted?.()) ?? false);
 }
 
 /**
- * Safari, and each browser on iOS, deletes what scripts have stored after seven days of use without a visit:
- * https://webkit.org/blog/10218/full-third-party-cookie-blocking-and-more/. Others do so when the disk is full.
+ * The warning about eviction. Safari, and every browser on iOS, deletes script-written storage after seven days of use
+ * without a visit: https://webkit.org/blog/10218/full-third-party-cookie-blocking-and-more/. Other browsers evict it
+ * when the disk is full.
  */
 export function whenDeleted(userAgent: string): string {
   const isWebKit = /AppleWebKit/.test(userAgent) && !/Chrom(?:e|ium)\//.test(userAgent);
@@ -167,7 +168,7 @@ export async function solutionText(slug: string): Promise<string | null> {
   return stored?.text ?? (await siteFile(`exercises/${slug}/stub.ts`));
 }
 
-/** A server that starts again, such as that of a workshop, is back in seconds: until then, the page goes on loading. */
+/** Retry for long enough to ride out a server restart, such as that of a workshop. */
 const retries = { pauseMs: 1_000, attempts: 30 } as const;
 
 async function fetchWithRetries(address: URL): Promise<Response> {
@@ -181,7 +182,7 @@ async function fetchWithRetries(address: URL): Promise<Response> {
   }
 }
 
-/** The text of a file of the site; null if there is none. */
+/** Fetches one of the site's static files. Returns null if it does not exist. */
 export async function siteFile(path: string): Promise<string | null> {
   const response = await fetchWithRetries(new URL(`../${path}`, here));
   if (response.status === 404) return null;
@@ -189,7 +190,7 @@ export async function siteFile(path: string): Promise<string | null> {
   return response.text();
 }
 
-/** Where things are among the learner's files. */
+/** Paths within the learner's work. */
 export const lessonFile = (slug: string): string => `lessons/${slug}.ipynb`;
 export const solutionFile = (slug: string): string => `exercises/${slug}/${slug}.ts`;
 const progressFile = "progress.json";
@@ -199,7 +200,7 @@ export async function readProgress(): Promise<Progress> {
   return parsed(stored?.text ?? null);
 }
 
-/** Changes what is known of one exercise. @returns what is known then. */
+/** Updates one exercise's progress record and returns the new record. */
 export async function noteProgress(
   slug: string,
   change: (before: ExerciseProgress) => ExerciseProgress,
@@ -219,7 +220,7 @@ export async function noteProgress(
 
 const parsed = (text: string | null): Progress => (text === null ? null : parseProgress(text)) ?? noProgress;
 
-/** The files of exercises in the browser's storage. */
+/** Stores exercise files in IndexedDB. */
 export function filesInBrowser(stub: SolutionFiles["stub"]): SolutionFiles {
   return {
     place: () => (storesNothing() ? "this page only" : "this browser"),

@@ -16,10 +16,10 @@ import { checkText, type CheckTextOptions } from "./check-text.ts";
 import { loadText, type LoadModule } from "./kernel/modules.ts";
 import { readFile, solutionFile, siteFile } from "./storage.ts";
 
-/** A worker starts another one from its own script. */
+/** Starts a nested worker from this worker's own script. */
 const startJudge = (): Worker => new Worker(self.location.href, { type: "module", name: "judge" });
 
-/** The learner's text of an exercise; null as long as it is the stub's. */
+/** The learner's solution, or null if it is still the stub. */
 async function begun(slug: string): Promise<string | null> {
   const own = (await readFile(solutionFile(slug)))?.text;
   return own === undefined || own === (await siteFile(`exercises/${slug}/stub.ts`)) ? null : own;
@@ -31,7 +31,7 @@ const judged = async (slug: string, text: string, options?: CheckTextOptions): P
   ...(await checkText(slug, text, startJudge, options)),
 });
 
-/** What `paxoslab/study` offers to cells in the browser: the learner's solutions are in its storage. */
+/** The browser's implementation of `paxoslab/study`, which reads solutions from IndexedDB. */
 export function studyWith(load: LoadModule): object {
   const reference = async (slug: string): Promise<object> => {
     const text = await siteFile(`exercises/${slug}/reference.ts`);

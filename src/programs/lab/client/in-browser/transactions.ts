@@ -12,7 +12,7 @@ interface Transaction {
 const open = new Set<Transaction>();
 let isPageLeft = false;
 
-/** Has a new transaction aborted if the page is left before it commits, or has been left already. */
+/** Registers a transaction to be aborted if the page is left before it commits, or has already been left. */
 export function untilPageIsLeft<T extends Transaction>(transaction: T): T {
   open.add(transaction);
   // A failure reaches the caller through the transaction's requests.
@@ -26,7 +26,7 @@ function abort(transaction: Transaction): void {
   try {
     transaction.abort();
   } catch (error) {
-    // It is committing already, and needs the page no longer.
+    // InvalidStateError means that it is already committing, and will finish without the page.
     if ((error as Error).name !== "InvalidStateError") throw error;
   }
 }

@@ -2,8 +2,8 @@ import "./kernel/disposal-globals.ts";
 import { Buffer } from "buffer/";
 
 /**
- * The one script of all workers of the page, so that the course's modules are there once. The worker's name says which part
- * it plays. Each part loads when it is needed.
+ * The entry point of all the page's workers, which share one script so that the course's modules are bundled only once.
+ * A worker's name selects its role, whose code is loaded on demand.
  */
 const parts: Readonly<Record<string, () => Promise<{ readonly receive: (data: never) => void }>>> = {
   knobs: async () => import("./knobs.ts"),
@@ -12,11 +12,11 @@ const parts: Readonly<Record<string, () => Promise<{ readonly receive: (data: ne
   types: async () => import("./types/types.ts"),
 };
 
-// The kernel's code, and cells, expect it to be there.
+// The kernel's code and cells expect a global Buffer.
 Object.assign(globalThis, { Buffer });
 
 const part = parts[self.name]?.();
 
-// What arrives while the part is being loaded waits for it, in order.
+// Messages that arrive while the role is loading wait for it, in order.
 self.onmessage = async ({ data }: MessageEvent<unknown>) => (await part)?.receive(data as never);
 part?.catch((error: unknown) => reportError(error));

@@ -13,11 +13,11 @@ export interface CellProps<Cell = CellModel> extends LessonProps {
 }
 
 export interface CodeCellProps extends CellProps<CodeCellModel> {
-  /** Which of the lesson's code cells this is, from 1. */
+  /** The cell's one-based position among the lesson's code cells. */
   readonly place: number;
 }
 
-/** What can be done with any cell. Those of the lesson itself cannot be deleted. */
+/** The action buttons of a cell. Only the learner's own cells can be deleted. */
 export function CellActions({ cell, model }: CellProps) {
   const add = (kind: CellModel["kind"]) => () => write(model.edits.insert("below", cell, kind));
   const remove = () => {
@@ -47,7 +47,7 @@ export function CellActions({ cell, model }: CellProps) {
   );
 }
 
-/** The way back to the lesson's text of one cell. Where the lesson has a new text too, the learner chooses below the cell. */
+/** Restores the lesson's text in one cell. It is hidden during a merge conflict, which has its own buttons. */
 export function RestoreCellButton({ cell, model }: CellProps) {
   if (!isRewritten(cell) || cell.newText.value !== null) return null;
   return (
@@ -65,13 +65,13 @@ export function RestoreCellButton({ cell, model }: CellProps) {
 
 interface ActionProps {
   readonly label: string;
-  /** The command of the cell that does the same. */
+  /** The equivalent keyboard shortcut. */
   readonly keys: string;
   readonly act: () => void;
   readonly children: ComponentChildren;
 }
 
-/** A button for hands and screen readers. Tab passes it by: from the cell, keys do the same. */
+/** A button for pointers and screen readers. It is left out of the tab order, because it has a shortcut. */
 function Action({ label, keys, act, children }: ActionProps) {
   return (
     <button
@@ -87,7 +87,7 @@ function Action({ label, keys, act, children }: ActionProps) {
   );
 }
 
-/** Runs the cell; while it waits or runs, interrupts it. */
+/** Runs the cell, or interrupts it if it is queued or running. */
 export function RunButton({ cell, model, place }: CodeCellProps) {
   const isWorking = isUnderWay(cell);
   const press = ({ detail: clicks }: MouseEvent) => {
@@ -95,7 +95,7 @@ export function RunButton({ cell, model, place }: CodeCellProps) {
       model.run(cell);
       showResult(cell.id);
     }
-    // The second click of a double click was meant to run the cell, too.
+    // Do not treat the second click of a double click as an interrupt.
     else if (clicks < 2) void model.runner.interrupt();
   };
   return (
@@ -114,5 +114,5 @@ export function RunButton({ cell, model, place }: CodeCellProps) {
   );
 }
 
-/** Who interrupts goes on where they were writing. */
+/** Stops a click from moving the focus, so that the cursor stays in the editor. */
 export const keepFocus = (event: Event): void => event.preventDefault();

@@ -13,17 +13,17 @@ import { openingOf } from "../ui/place.ts";
 import { outlineOf } from "./prose.ts";
 
 interface Props extends CellProps {
-  /** Which of the lesson's code cells this is, from 1. */
+  /** The cell's one-based position among the lesson's code cells. */
   readonly place: number;
   readonly headings: readonly Heading[];
 }
 
 interface CellViewProps extends Props {
-  /** The page opens at this cell, or near it. */
+  /** Whether the cell is in or near the viewport when the page opens. */
   readonly isFirst: boolean;
 }
 
-/** One cell, drawn while it is near the window: editors and outputs take much memory. */
+/** One cell, rendered lazily, because editors and outputs use a lot of memory. */
 export function CellView({ cell, model, place, headings, isFirst }: CellViewProps) {
   const host = useRef<HTMLDivElement>(null);
   const height = useRef<number | undefined>(undefined);
@@ -50,7 +50,7 @@ export function CellView({ cell, model, place, headings, isFirst }: CellViewProp
 
 function DrawnCell({ cell, model, place, headings }: Props) {
   const [error] = useErrorBoundary((thrown) => reportError(thrown));
-  // Who has just pasted too much keeps the editor, to take it back.
+  // Computed only once, so that a learner who pastes too much keeps the editor and can undo it.
   const isTooLong = useMemo(() => isHuge(cell.source.peek()), [cell]);
   if (error !== undefined) return <Undrawable cell={cell} why={(error as Error).message} />;
   if (isTooLong) return <HugeCell cell={cell} model={model} place={place} />;
@@ -64,7 +64,7 @@ function DrawnCell({ cell, model, place, headings }: Props) {
   }
 }
 
-/** The beginning of a cell that is too long for an editor. Its code can be run, and all of its text is saved. */
+/** Shows the beginning of a cell that is too long to edit. It can still be run, and its full text is saved. */
 function HugeCell({ cell, model, place }: Omit<Props, "headings">) {
   const text = (
     <>
@@ -85,7 +85,7 @@ function HugeCell({ cell, model, place }: Omit<Props, "headings">) {
 
 const beginningOf = (text: string): string => `${text.slice(0, 2_000)}…`;
 
-/** A mistake of the page in one cell leaves the others as they are. */
+/** The fallback for a cell that threw while rendering, which leaves the other cells working. */
 function Undrawable({ cell, why }: Pick<Props, "cell"> & { readonly why: string }) {
   return (
     <section class="prose-cell" data-cell={cell.id} tabIndex={-1} aria-label="A cell that cannot be shown">
@@ -95,7 +95,7 @@ function Undrawable({ cell, why }: Pick<Props, "cell"> & { readonly why: string 
   );
 }
 
-/** Somebody writes in the cell, or it asks somebody. */
+/** Whether the cell has the focus, is being edited or is waiting for input. */
 function isInUse(cell: CellModel, host: HTMLElement | null): boolean {
   const isAsking = cell.kind === "code" && cell.outputs.value.question !== null;
   const isWritten = cell.kind !== "code" && cell.isEditing.value;
@@ -104,12 +104,12 @@ function isInUse(cell: CellModel, host: HTMLElement | null): boolean {
 
 interface UndrawnCellProps {
   readonly cell: CellModel;
-  /** How high the cell was when it was drawn last; undefined if it never was. */
+  /** The cell's height when it was last rendered, if it ever was. */
   readonly height: number | undefined;
   readonly headings: readonly Heading[];
 }
 
-/** A cell out of sight: its text, which the browser can search and print, and the places that links lead to. */
+/** The placeholder for an off-screen cell: its plain text, for searching and printing, and the anchors of its headings. */
 function UndrawnCell({ cell, height, headings }: UndrawnCellProps) {
   const isCode = cell.kind === "code";
   const whole = isCode ? codeShown(cell) : cell.shown.value;
@@ -132,14 +132,14 @@ function UndrawnCell({ cell, height, headings }: UndrawnCellProps) {
 const codeShown = (cell: CodeCellModel): string =>
   cell.isCodeShown.value ? cell.source.value : foldedTitle(cell);
 
-/** A lesson of so many cells is drawn whole, once the browser has time. */
+/** Lessons with up to this many cells are rendered completely when the browser is idle. */
 const mostCells = 150;
 
 const isDrawnWhole = (model: LessonModel): boolean => model.cells.value.length <= mostCells;
 
 /**
- * True once all cells are drawn and have their heights: from then on the browser may pass over those out of sight. Use it
- * in the lesson, whose effects come after those of its cells.
+ * Becomes true once all cells have been rendered and laid out, after which the browser may skip those off screen. Call
+ * it from the lesson's component, whose effects run after those of its cells.
  */
 export function useAllDrawn(model: LessonModel): ReadonlySignal<boolean> {
   const isDrawn = useSignal(false);
@@ -148,8 +148,8 @@ export function useAllDrawn(model: LessonModel): ReadonlySignal<boolean> {
 }
 
 /**
- * The cells that are in the window when the lesson opens. They are drawn before anything is seen: a text must not change its
- * form while somebody reads it.
+ * The cells in the viewport when the lesson opens. They are rendered before the first paint, so that text does not
+ * change its appearance while it is being read.
  */
 export function useFirstCells(model: LessonModel): ReadonlySet<CellModel> {
   return useMemo(() => {
@@ -158,7 +158,7 @@ export function useFirstCells(model: LessonModel): ReadonlySet<CellModel> {
     const later = cells.slice(first);
     let height = 0;
     const last = later.findIndex((cell) => (height += leastHeightOf(cell)) > innerHeight);
-    // The end of the cell before may be seen, too.
+    // The end of the previous cell may be visible too.
     const before = cells.slice(Math.max(0, first - 1), first);
     return new Set([...before, ...later.slice(0, last === -1 ? undefined : last + 1)]);
   }, [model]);
@@ -177,7 +177,7 @@ function placeOfFirst(cells: readonly CellModel[], slug: string): number {
   );
 }
 
-/** In pixels: on narrow screens, and with outputs, the cell is higher. */
+/** A low estimate of the cell's height in pixels. Outputs and narrow screens make it taller. */
 const leastHeightOf = ({ source }: CellModel): number =>
   source
     .peek()

@@ -15,7 +15,7 @@ import { useIdle, useIsNear } from "../ui/hooks.ts";
 import { writeIn } from "./focus.ts";
 import type { Question } from "../outputs/reduce.ts";
 
-/** A cell of code: its editor or what stands `instead`, how its execution stands, and what it printed. */
+/** A code cell: its editor (or `instead`, if given), its execution status and its outputs. */
 export function CodeCell({ cell, model, place, instead }: CodeCellProps & { readonly instead?: VNode }) {
   const run = cell.run.value;
   const results = useRef<HTMLDivElement>(null);
@@ -57,7 +57,7 @@ export function CodeCell({ cell, model, place, instead }: CodeCellProps & { read
           </span>
         </div>
       </div>
-      {/* Together: the knobs stay in sight as long as the figure is. */}
+      {/* One container, so that the sticky knobs stay visible for as long as the figure is. */}
       <div class="results" ref={results}>
         <ChangeRun.Provider value={(diagram, change) => void model.knobRuns.change(cell, diagram, change)}>
           <Outputs state={shown} label={`Output of cell ${place}`} />
@@ -71,14 +71,14 @@ export function CodeCell({ cell, model, place, instead }: CodeCellProps & { read
 }
 
 function OutOfDate({ cell }: { readonly cell: CodeCellModel }) {
-  // To run it again would not help.
+  // Running this cell again would not help.
   if (cell.needsFailed.value && cell.run.value.kind === "finished")
     return <span class="old">a cell that this one needs has an error: mend that one first</span>;
   const why = whyOutOfDate(cell);
   return why === null ? null : <span class="old">{why}: run it again</span>;
 }
 
-/** How long a cell runs, or ran. */
+/** The duration of the current or last run. */
 function Elapsed({ run }: { readonly run: RunState }) {
   switch (run.kind) {
     case "never":
@@ -111,7 +111,7 @@ function durationText(ms: number): string {
   return `${Math.floor(ms / 60_000)} min ${Math.round((ms % 60_000) / 1000)} s`;
 }
 
-/** Code that only draws stays behind one line until somebody wants it. */
+/** Code that is collapsed to a one-line summary until the reader expands it. */
 function FoldedCode(props: CodeCellProps) {
   const { isCodeShown } = props.cell;
   return (
@@ -126,13 +126,13 @@ function FoldedCode(props: CodeCellProps) {
   );
 }
 
-/** The code of a cell, to be read until its editor is there. Editors begin one by one, so that nobody waits for all. */
+/** Shows static code until its editor is ready. Editors are created one at a time, to keep the page responsive. */
 function CellCode(props: CodeCellProps) {
   const place = useRef<HTMLDivElement>(null);
   const areLoaded = useEditors(false) !== null;
   const hasTime = useIdle(areLoaded);
   const isNear = useIsNear(place, areLoaded && !hasTime);
-  // The editor takes the place that is followed, which then counts as far away: it must not go again, with the focus in it.
+  // Latch this: once the editor replaces the observed element, `isNear` turns false, and the editor must stay.
   const isWritable = useRef(false);
   isWritable.current ||= hasTime || isNear;
   return isWritable.current ? <WritableCode {...props} /> : <StaticCode cell={props.cell} place={place} />;
@@ -173,7 +173,7 @@ function WritableCode({ cell, model, place }: CodeCellProps) {
   );
 }
 
-/** The line in which the learner answers what a cell asks, as long as it asks. */
+/** The input field for a cell's pending input request. */
 function QuestionRow({ cell, model }: CellProps<CodeCellModel>) {
   const { question } = cell.outputs.value;
   return question && <Row key={question.id} question={question} cell={cell} model={model} />;
@@ -212,7 +212,7 @@ function Row({ question, cell, model }: CellProps<CodeCellModel> & { readonly qu
   );
 }
 
-/** Takes the focus unless it would catch what is being typed elsewhere; gives it back in the end. */
+/** Focuses the input, unless the learner is typing elsewhere. Returns a function that restores the focus. */
 function borrowFocus(input: HTMLInputElement | null): (() => void) | undefined {
   const before = document.activeElement;
   if (!input || isTypingOutside(input.closest(".code-cell"))) return undefined;
@@ -223,15 +223,15 @@ function borrowFocus(input: HTMLInputElement | null): (() => void) | undefined {
   };
 }
 
-/** Between two keystrokes of somebody who is typing there are at most so many milliseconds. */
+/** The learner counts as typing for this long after a keystroke. */
 const pause = 1000;
 
 let lastInput: Event | undefined;
 
-// CodeMirror's editors and plain text fields alike say so when text is typed into them.
+// Both CodeMirror and plain text fields fire this event.
 addEventListener("beforeinput", (event) => (lastInput = event), { capture: true, passive: true });
 
-/** Is the learner in the middle of typing, and not into this part of the page? Then nothing may take the focus. */
+/** Whether the learner is typing outside this element, in which case the focus must not be taken from them. */
 function isTypingOutside(part: Element | null): boolean {
   if (!lastInput || performance.now() - lastInput.timeStamp > pause) return false;
   return !(lastInput.target instanceof Node && part?.contains(lastInput.target));

@@ -7,14 +7,14 @@ import { headerHeight } from "../ui/place.ts";
 import { bufferKey, bufferPaste, focusedCell } from "./focus.ts";
 import { useListeners } from "../ui/hooks.ts";
 
-/** All that the keyboard can do, over the page. */
+/** The dialog that lists the keyboard shortcuts. */
 export function CommandList({ isOpen }: { readonly isOpen: Signal<boolean> }) {
   return isOpen.value ? <OpenList close={() => (isOpen.value = false)} /> : null;
 }
 
 function OpenList({ close }: { readonly close: () => void }) {
   const dialog = useRef<HTMLDialogElement>(null);
-  // A modal dialog gives the focus back when it closes. It is open before the next key.
+  // A layout effect opens it before the next keystroke. A modal dialog restores the focus when it closes.
   useLayoutEffect(() => dialog.current?.showModal(), []);
   const leave = () => dialog.current?.close();
   return (
@@ -69,7 +69,7 @@ const names: Readonly<Record<string, string>> = {
   Alt: isMac ? "⌥" : "Alt",
 };
 
-/** The keys of a command, any of which does it. */
+/** Renders a command's alternative shortcuts. */
 function KeyText({ keys }: { readonly keys: readonly string[] }) {
   return (
     <>
@@ -85,7 +85,7 @@ function KeyText({ keys }: { readonly keys: readonly string[] }) {
   );
 }
 
-/** Capitals and `_` are typed with Shift. */
+/** Splits a shortcut into key caps, adding Shift for capitals and `_`. */
 function partsOf(row: string): readonly string[] {
   return row
     .split(" ")
@@ -95,7 +95,7 @@ function partsOf(row: string): readonly string[] {
 
 const commands = lessonCommands.flatMap((group) => group.commands);
 
-/** Lets the keys do what the list of commands says. */
+/** Installs the lesson's keyboard shortcuts. */
 export function useCommands({ model, find, isListOpen }: Omit<LessonPlace, "cell" | "isWriting">): void {
   useListeners(
     (signal) => {
@@ -116,11 +116,11 @@ export function useCommands({ model, find, isListOpen }: Omit<LessonPlace, "cell
         if (!command) return;
         const cell = focusedCell(model.cells.peek());
         consume(event);
-        // A key that is held moves on, and does nothing else again and again.
+        // Only navigation keys auto-repeat.
         if (event.repeat && !/^(Arrow\w+|[jk])$/.test(name)) return;
         command.run({ model, find, isListOpen, cell, isWriting: focus === "editor" });
       };
-      // Before editors use the keys for themselves.
+      // Listen in the capture phase, before the editors handle the keys.
       addEventListener("keydown", press, { capture: true, signal });
       addEventListener("paste", (event) => bufferPaste(event) && consume(event), { capture: true, signal });
     },
@@ -128,22 +128,21 @@ export function useCommands({ model, find, isListOpen }: Omit<LessonPlace, "cell
   );
 }
 
-/** Nobody else does anything with it. */
 function consume(event: Event): void {
   event.preventDefault();
   event.stopPropagation();
 }
 
-/** Escape closes what an editor shows over the page, before it leaves the editor. */
+/** Whether the editor has an open tooltip, which Escape should close before it leaves the editor. */
 const hasPopup = (target: EventTarget | null): boolean =>
   target instanceof Element && target.closest(".cm-editor")?.querySelector(".cm-tooltip") instanceof Element;
 
-/** Arrows scroll through what is higher than the window, and through a page without a chosen cell. */
+/** Whether an arrow key should scroll the page: when the selected cell extends beyond the viewport, or none is selected. */
 function isScrolling({ key, target }: KeyboardEvent, isOnCell: boolean): boolean {
   if (key !== "ArrowDown" && key !== "ArrowUp") return false;
   const cell = isOnCell && target instanceof Element ? target.closest("[data-cell]") : null;
   if (!cell) return focusOf(target) === "page";
   const { top, bottom } = cell.getBoundingClientRect();
-  // Places on the page are no whole pixels.
+  // Allow one pixel, since positions are fractional.
   return key === "ArrowDown" ? bottom > innerHeight + 1 : top < headerHeight() - 1;
 }

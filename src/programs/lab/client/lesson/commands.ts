@@ -7,7 +7,7 @@ import type { Find } from "./find-bar.tsx";
 import { answerTo } from "../question/settling.ts";
 import { showResult, cellInWindow, choose, editorOf, select, stepThroughRun, writeIn } from "./focus.ts";
 
-/** What commands act on. */
+/** The state that a keyboard command acts on. */
 export interface LessonPlace {
   readonly model: LessonModel;
   readonly find: Find;
@@ -20,14 +20,14 @@ export interface LessonPlace {
 type LessonCommand = Command<LessonPlace>;
 type CellPlace = LessonPlace & { readonly cell: CellModel };
 
-/** A command that needs a cell. */
+/** Wraps a handler so that it does nothing unless a cell has the focus. */
 const onCell =
   (run: (place: CellPlace) => void) =>
   (place: LessonPlace): void => {
     if (place.cell) run({ ...place, cell: place.cell });
   };
 
-/** A command for a cell that has the focus while nobody writes in it. */
+/** A command for a cell that is selected but not being edited (Jupyter's command mode). */
 const onSelected = (key: string, words: string, run: (place: CellPlace) => void): LessonCommand => ({
   keys: [key],
   words,
@@ -152,7 +152,7 @@ const others: readonly LessonCommand[] = [
   },
 ];
 
-/** All commands, in the groups of the list. */
+/** All commands, grouped as in the shortcuts dialog. */
 export const lessonCommands: readonly {
   readonly title: string;
   readonly commands: readonly LessonCommand[];
@@ -178,7 +178,10 @@ function closePopups({ id }: CellModel): void {
   if (editor) editors.peek()?.closePopups(editor);
 }
 
-/** Who writes goes on writing if the next cell is code. After code, the window stays where the result is. */
+/**
+ * Moves to the next cell, staying in edit mode if that is code. After a code cell it does not scroll, to keep the
+ * output visible.
+ */
 function goOn({ model, cell, isWriting }: CellPlace): void {
   const cells = model.cells.peek();
   const next = cells[cells.indexOf(cell) + 1];
@@ -188,13 +191,13 @@ function goOn({ model, cell, isWriting }: CellPlace): void {
   else select(next.id, way);
 }
 
-/** Goes into the cell: to the choices of a question, or else to its text. */
+/** Focuses a question's choices, or else edits the cell. */
 function enter({ cell }: CellPlace): void {
   if (cell.kind !== "code" && cell.question.peek()) choose(cell.id);
   else write(cell);
 }
 
-/** After the last one, the first comes again. */
+/** Goes to the next unanswered question, wrapping around at the end. */
 function goToQuestion({ model, cell }: LessonPlace): void {
   const cells = model.cells.peek();
   const from = cells.indexOf(cell ?? cellInWindow(cells)!) + (cell ? 1 : 0);
@@ -204,7 +207,7 @@ function goToQuestion({ model, cell }: LessonPlace): void {
   if (next) choose(next.id);
 }
 
-/** Shows the cell's text to be written. */
+/** Opens the cell's editor and focuses it. */
 export function write(cell: CellModel): void {
   if (cell.kind === "code") cell.isCodeShown.value = true;
   else cell.isEditing.value = true;
@@ -223,7 +226,7 @@ function step({ model, cell }: LessonPlace, by: 1 | -1): void {
   if (next) select(next.id);
 }
 
-/** Deleted cells come back with the focus, and the focus does not go with those that vanish. */
+/** Undoes or redoes an edit, and selects a cell that reappears, or a neighbour if the selected cell disappears. */
 function undoOrRedo({ model, cell }: LessonPlace, way: "undo" | "redo"): void {
   const before = model.cells.peek();
   model.edits[way]();

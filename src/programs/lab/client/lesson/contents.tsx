@@ -21,7 +21,7 @@ interface ContentsProps {
   readonly slug: string;
 }
 
-/** The sidebar: sections of this lesson, and the other lessons. Folded away on narrow screens. */
+/** The sidebar with this lesson's sections and the other lessons. It is collapsed on narrow screens. */
 export function Contents({ headings, sections, lessons, slug }: ContentsProps) {
   const listed = headings.filter(({ level }) => level === 2 || level === 3);
   const current = useCurrentSection(listed.map((heading) => heading.slug));
@@ -34,11 +34,11 @@ export function Contents({ headings, sections, lessons, slug }: ContentsProps) {
   useEffect(() => {
     const { current: host } = list;
     const link = host?.querySelector<HTMLElement>('[aria-current="location"]');
-    // Only the list scrolls: the page is where the reader wants it.
+    // Scroll only the list. `scrollIntoView` would also move the page.
     if (host && link && host.scrollHeight > host.clientHeight)
       host.scrollTo({ top: link.offsetTop - host.clientHeight / 2 });
   }, [current]);
-  // Beside the lesson, nothing opens it.
+  // As a sidebar it has no toggle, so it must be open.
   const isBeside = useMedia("(min-width: 70rem)");
   return (
     <aside class="contents">
@@ -73,7 +73,7 @@ export function Contents({ headings, sections, lessons, slug }: ContentsProps) {
   );
 }
 
-/** The heading under which the reader is; null above the first. */
+/** The slug of the heading that the reader has most recently scrolled past, or null above the first. */
 function useCurrentSection(slugs: readonly string[]): string | null {
   const [current, setCurrent] = useState<string | null>(null);
   const key = slugs.join(" ");
@@ -81,10 +81,10 @@ function useCurrentSection(slugs: readonly string[]): string | null {
     let frame = 0;
     const look = () => {
       frame = 0;
-      // A heading counts from where a link to it leads.
+      // A heading becomes current at the position to which a link to it scrolls.
       const edge = headerHeight() + 24;
       const headings = slugs.flatMap((slug) => document.getElementById(slug) ?? []);
-      // To measure a heading lays out its cell, so few of thousands are measured.
+      // Binary search, because measuring a heading forces a layout of its cell and there may be thousands.
       let [above, below] = [-1, headings.length];
       while (below - above > 1) {
         const middle = (above + below) >> 1;
@@ -110,13 +110,13 @@ interface ProgressProps {
   readonly sections: ReadonlySignal<readonly Section[]>;
 }
 
-/** How long the rest of the lesson takes. */
+/** The estimated time for the rest of the lesson. */
 export function TimeLeft({ sections }: ProgressProps) {
   const left = sections.value.reduce((sum, { minutesLeft }) => sum + minutesLeft, 0);
   return <span class="pill time-left">{left === 0 ? "all done" : `${wholeMinutes(left)} min left`}</span>;
 }
 
-/** How far the learner is in one section: a circle that fills if there is something to do, and the minutes that are left. */
+/** A section's progress: a circle that fills as its tasks are done, and the minutes left. */
 function SectionProgress({
   slug,
   sections,
@@ -141,10 +141,10 @@ function SectionProgress({
   );
 }
 
-/** Who has the end of a text in sight for so long, in milliseconds, has read it. */
+/** A section counts as read once its end is visible at two consecutive checks, this far apart. */
 const lookMs = 1500;
 
-/** Notes which of the sections without anything to do have been read. */
+/** Marks the sections without tasks as read when the learner reaches their end. */
 export function useReading(model: LessonModel, sections: ReadonlySignal<readonly Section[]>): void {
   useEffect(() => {
     let seenBefore: readonly (string | null)[] = [];
@@ -169,7 +169,7 @@ function endsInWindow(cell: Element | undefined): boolean {
   return box !== undefined && !document.hidden && box.bottom > 0 && box.bottom < innerHeight;
 }
 
-/** The sections of the lesson, and how far the learner is in each. */
+/** The lesson's sections, with the learner's progress in each. */
 export function useSections(
   model: LessonModel,
   exercises: readonly ExerciseSummary[] | undefined,
@@ -178,7 +178,7 @@ export function useSections(
   return useMemo(() => computed(sections), [model, exercises]);
 }
 
-/** `?present` in the address shows a lesson to a room: one section at a time, in large type. */
+/** `?present` in the URL selects presentation mode: one section at a time, in large type. */
 const isPresenting = (): boolean => new URLSearchParams(location.search).has("present");
 
 /** The cells of the section that is presented; null if the whole lesson is shown. */
@@ -203,7 +203,7 @@ export function useSlide(sections: ReadonlySignal<readonly Section[]>): readonly
         wanted.value = Math.min(last, Math.max(0, place.peek() + step));
         scrollTo(0, 0);
       };
-      // The projector leads from one section of a lesson to another.
+      // The projector page switches sections by changing the URL fragment.
       const follow = (): void => {
         hash.value = location.hash;
         wanted.value = null;
@@ -218,6 +218,6 @@ export function useSlide(sections: ReadonlySignal<readonly Section[]>): readonly
   return isPresenting() ? (sections.value[place.value]?.cells ?? null) : null;
 }
 
-/** A question is named by its cell: `#lab:text-ask-agree`. */
+/** Whether the anchor names one of these cells, as `#lab:text-ask-agree` does for a question. */
 const isIn = (cells: readonly CellModel[], named: string | null): boolean =>
   cells.some(({ id }) => named === `lab:text-${id}`);

@@ -6,14 +6,14 @@ import { cellElement, editorOf, select } from "./focus.ts";
 import type { CellModel } from "../model/cell.ts";
 import { Button } from "../ui/controls.tsx";
 
-/** The field for a text to find, and the way through its matches. */
+/** The search field, with buttons for stepping through the matches. */
 export function FindBar({ find }: { readonly find: Find }) {
   return find.isOpen.value ? <OpenBar find={find} /> : null;
 }
 
 function OpenBar({ find }: { readonly find: Find }) {
   const input = useRef<HTMLInputElement>(null);
-  // Before the next key, which is meant for this field.
+  // A layout effect moves the focus before the next keystroke, which is meant for this field.
   useLayoutEffect(() => {
     input.current?.focus();
     input.current?.select();
@@ -55,12 +55,12 @@ function OpenBar({ find }: { readonly find: Find }) {
   );
 }
 
-/** Looks for a text in the whole lesson: a browser sees only what is drawn. */
+/** Searches the whole lesson. The browser's own search would miss whatever is not rendered. */
 export class Find {
   readonly isOpen = signal(false);
   readonly text = signal("");
   readonly matches = signal<readonly Match[]>([]);
-  /** Which of the matches is shown, from 0. */
+  /** The index of the current match. */
   readonly current = signal(0);
   readonly #model: LessonModel;
 
@@ -72,7 +72,7 @@ export class Find {
     this.isOpen.value = true;
   }
 
-  /** Goes to the first match, or stays at the one that is shown if it still matches. */
+  /** Searches for a text, staying on the current match if it still matches and going to the first otherwise. */
   look(text: string): void {
     const before = this.#match;
     this.text.value = text;
@@ -86,7 +86,7 @@ export class Find {
     this.#show();
   }
 
-  /** Outputs and texts may have changed since the last step. */
+  /** Moves to the next or previous match. It searches again, since the cells may have changed. */
   step(by: 1 | -1): void {
     this.matches.value = findIn(this.#model.cells.peek(), this.text.peek());
     const { length } = this.matches.peek();
@@ -94,7 +94,7 @@ export class Find {
     this.#show();
   }
 
-  /** The focus goes to the cell that was found. */
+  /** Closes the bar and selects the cell with the current match. */
   close(): void {
     const match = this.#match;
     this.isOpen.value = false;
@@ -115,10 +115,10 @@ export class Find {
 
 /** The name of the highlight in the style sheet. */
 const highlight = "found";
-/** A cell far away is drawn some frames after it has been scrolled to. */
+/** How many frames to wait for a distant cell to render after scrolling to it. */
 const framesToWait = 30;
 
-/** Scrolls to a match and marks it, unless another one is wanted before it is drawn. */
+/** Scrolls to a match and highlights it, unless it is superseded before its cell has rendered. */
 function show(match: Match, isWanted: () => boolean, frames = framesToWait): void {
   if (!isWanted()) return;
   const range = rangeOf(match);
@@ -129,7 +129,7 @@ function show(match: Match, isWanted: () => boolean, frames = framesToWait): voi
   }
   if (!range) return;
   range.startContainer.parentElement?.scrollIntoView({ block: "center", inline: "nearest" });
-  // Browsers without highlights only scroll.
+  // Browsers without the CSS Custom Highlight API only scroll.
   if ("highlights" in CSS) CSS.highlights.set(highlight, new Highlight(range));
 }
 
@@ -137,13 +137,13 @@ function hide(): void {
   if ("highlights" in CSS) CSS.highlights.delete(highlight);
 }
 
-/** Null while the place is not drawn. */
+/** The match as a DOM range, or null if it is not rendered yet. */
 function rangeOf({ cell, part, from, to }: Match): Range | null {
   if (part !== "code") return rangeIn(shownPart(cell, part), from, to);
   if (cell.kind === "code") cell.isCodeShown.value = true;
   const view = editorOf(cell.id);
   if (!view) return null;
-  // Who goes on to write begins there.
+  // Select the match, so that editing starts there.
   view.dispatch({ selection: { anchor: from, head: to }, scrollIntoView: true });
   return view.visibleRanges.some((seen) => seen.from <= from && to <= seen.to)
     ? between(view.domAtPos(from), view.domAtPos(to))
@@ -161,7 +161,7 @@ function rangeIn(part: Element | null, from: number, to: number): Range | null {
   return start && end ? between(start, end) : null;
 }
 
-/** @param isStart at the border of two texts, the later one counts. */
+/** The DOM position of a text offset. @param isStart whether to prefer the later text node at a boundary. */
 function pointAt(part: Element, at: number, isStart: boolean): Point | null {
   const texts = document.createTreeWalker(part, NodeFilter.SHOW_TEXT);
   let before = 0;
@@ -182,16 +182,16 @@ function between(start: Point, end: Point): Range {
 
 type ShownPart = "prose" | "outputs";
 
-/** A place where the text that is looked for stands. */
+/** One occurrence of the search text. */
 interface Match {
   readonly cell: CellModel;
-  /** The code as it is written, or a part of the cell as it is shown: its text or its outputs. */
+  /** What the offsets refer to: the cell's source, its rendered text or its outputs. */
   readonly part: "code" | ShownPart;
   readonly from: number;
   readonly to: number;
 }
 
-/** All places in the lesson, in its order. Capitals do not matter. */
+/** All case-insensitive matches in the lesson, in order. */
 function findIn(cells: readonly CellModel[], text: string): readonly Match[] {
   if (text === "") return [];
   const pattern = new RegExp(escapeRegExp(text), "giu");
@@ -207,13 +207,13 @@ function findIn(cells: readonly CellModel[], text: string): readonly Match[] {
   );
 }
 
-/** Null while it is not drawn. */
+/** The element for that part of the cell, or null if it is not rendered. */
 const shownPart = ({ id }: CellModel, part: ShownPart): Element | null =>
   cellElement(id)?.querySelector(
     part === "outputs" ? ":scope > .results > .outputs" : ":scope > :first-child",
   ) ?? null;
 
-/** Editors hold only the lines that are seen, so their text comes from the model. */
+/** The searchable texts of a cell. Code comes from the model, because editors only render their visible lines. */
 function partsOf(cell: CellModel): readonly (readonly [Match["part"], string])[] {
   const shown = (part: ShownPart): string => shownPart(cell, part)?.textContent ?? "";
   if (cell.kind === "code") {

@@ -6,22 +6,22 @@ import { stepForward } from "../player/mount.tsx";
 import { headerHeight, onUserInput } from "../ui/place.ts";
 import { focusOf } from "./keys.ts";
 
-/** An editor is made some frames after its cell, and a cell some frames after it has been scrolled to. */
+/** How many frames to wait for a cell to render after scrolling to it. */
 const framesToWait = 30;
-/** On a slow machine it takes longer, and what is typed waits for it. */
+/** How many frames to wait for an editor, which can take a while on a slow machine. Keystrokes are buffered meanwhile. */
 const framesForEditor = 600;
 
 type FindPart = (cell: HTMLElement) => HTMLElement | null;
 
-/** Counts the requests for the focus: only the last one still waits for its part. */
+/** Numbers the focus requests, so that a new one cancels any that is still waiting. */
 let latest = 0;
 
 type ScrollMode = "scroll" | "stay";
 
 /**
- * Puts the cursor into a cell's editor, once it is on the page. What is typed until then is written there.
+ * Focuses a cell's editor as soon as it exists. Keystrokes are buffered until then, and replayed into it.
  *
- * @param way `stay`: the window stays where it is.
+ * @param scrollMode `stay` prevents scrolling.
  */
 export function writeIn(id: string, way: ScrollMode = "scroll"): void {
   startBuffering();
@@ -30,21 +30,21 @@ export function writeIn(id: string, way: ScrollMode = "scroll"): void {
   if (editors.peek() !== null) return write();
   const request = ++latest;
   const ifLatest = (go: () => void) => () => void (request === latest && go());
-  // The page says so when editors cannot be loaded.
+  // A failure to load is reported by `reportMissingChunks`.
   loadEditors().then(ifLatest(write), ifLatest(dropBufferedKeys));
 }
 
-/** Gives the focus to the cell itself, where keys are commands. */
+/** Focuses the cell itself (command mode). */
 export function select(id: string, way: ScrollMode = "scroll"): void {
   focusPart(id, (cell) => (cell.classList.contains("undrawn") ? null : cell), { way });
 }
 
-/** Gives the focus to the choices of a question. */
+/** Focuses the choices of a question. */
 export function choose(id: string): void {
   focusPart(id, (cell) => cell.querySelector(":checked") ?? cell.querySelector("input[type=radio]"));
 }
 
-/** @param arrived called when the part has the focus. @param frames how long to wait for it. */
+/** Focuses an element in a cell, retrying for up to `frames` frames until it exists, and then calls `arrived`. */
 function focusPart(
   id: string,
   find: FindPart,
@@ -54,12 +54,12 @@ function focusPart(
   const attempt = (nth: number): void => {
     const cell = cellElement(id);
     const part = cell && find(cell);
-    // At once if it can be: the next key is meant for it.
+    // Focus synchronously if possible, so that the next keystroke goes there.
     part?.focus({ preventScroll: true });
-    // After a while, the reader may have scrolled on.
+    // Stop scrolling after a while, since the reader may have moved on.
     if (way === "scroll" && nth <= framesToWait) cell?.scrollIntoView({ block: "nearest" });
     if (part) arrived();
-    // A cell that has just been added is on the page in a moment; what has just changed may be drawn again.
+    // A new cell renders within a microtask, and a changed one may be rendered again, so check back either way.
     const later = !part && nth === 0 ? queueMicrotask : requestAnimationFrame;
     later(() => {
       if (request !== latest || part?.isConnected) return;
@@ -73,13 +73,13 @@ function focusPart(
 export const cellElement = (id: string): HTMLElement | null =>
   document.querySelector<HTMLElement>(`[data-cell="${CSS.escape(id)}"]`);
 
-/** Null while the cell has none, or is not drawn. */
+/** The cell's editor, or null if it has none or is not rendered. */
 export function editorOf(id: string): EditorView | null {
   const editor = cellElement(id)?.querySelector<HTMLElement>(".cm-editor");
   return (editor && editors.peek()?.viewAt(editor)) ?? null;
 }
 
-/** Goes one step forward in the run that a cell shows. Below the run, where who has run its cell is, the key is for it too. */
+/** Steps forward in the player of this cell or of the previous one, since Shift-Enter moves past the cell that it runs. */
 export function stepThroughRun(cells: readonly CellModel[], cell: CellModel): void {
   const place = cells.indexOf(cell);
   for (const { id } of [cell, ...cells.slice(Math.max(0, place - 1), place)]) {
@@ -90,13 +90,13 @@ export function stepThroughRun(cells: readonly CellModel[], cell: CellModel): vo
   }
 }
 
-/** The cell that has the focus, or around what has it. */
+/** The cell that contains the focus. */
 export function focusedCell(cells: readonly CellModel[]): CellModel | null {
   const id = document.activeElement?.closest<HTMLElement>("[data-cell]")?.dataset["cell"];
   return cells.find((cell) => cell.id === id) ?? null;
 }
 
-/** The first cell that can be seen whole, or else any part of the window. */
+/** The first cell that starts below the header, or else the last cell. */
 export function cellInWindow(cells: readonly CellModel[]): CellModel | null {
   const edge = 100;
   const isBelow = ({ id }: CellModel): boolean =>
@@ -104,14 +104,14 @@ export function cellInWindow(cells: readonly CellModel[]): CellModel | null {
   return cells.find(isBelow) ?? cells.at(-1) ?? null;
 }
 
-/** How long a result is waited for, in milliseconds. */
+/** How long to keep scrolling a cell's output into view. */
 const timeoutMs = 20_000;
-/** Below the result, in pixels: the next cell begins there, and has the cursor. */
+/** The space to leave below the output, in pixels, so that the start of the next cell and its cursor are visible. */
 const margin = 110;
 
 let release: (() => void) | null = null;
 
-/** Scrolls until the result of a cell is in the window, or its beginning is at the top. Stops when the reader does something. */
+/** Keeps a cell's growing output in view, without scrolling past its top. Any user input stops it. */
 export function showResult(id: string): void {
   release?.();
   const cell = cellElement(id);
@@ -135,47 +135,47 @@ export function showResult(id: string): void {
 }
 
 /**
- * What is typed while the focus is on its way to an editor that is not there yet. It is typed again, in its order, once the
- * editor has the focus. A text is one that was pasted.
+ * The keystrokes and pasted strings received while waiting for an editor. They are replayed in order once it has the
+ * focus.
  */
 const buffered: (KeyboardEvent | string)[] = [];
 let isBuffering = false;
 
-/** From now on, keys are for an editor that will come. Those for another one that never came are gone. */
+/** Starts buffering for an editor, discarding any input for a previous one that never appeared. */
 function startBuffering(): void {
   if (isBuffering) buffered.length = 0;
   isBuffering = true;
 }
 
-/** The editor does not come. */
+/** Stops waiting for an editor, and discards its input. */
 function dropBufferedKeys(): void {
   if (isBuffering) buffered.length = 0;
   isBuffering = false;
 }
 
-/** The editor has the focus. */
+/** Replays the buffered input into the editor that now has the focus. */
 function typeBufferedKeys(): void {
   isBuffering = false;
-  // One of the keys may lead on to an editor that is not there yet: the others are for that one.
+  // A replayed key may move on to another editor that is not ready yet. The remaining input then waits for that one.
   while (buffered.length > 0 && !isWaiting()) type(buffered.shift()!);
 }
 
 const isWaiting = (): boolean => isBuffering;
 
-/** The keys of editors; all others, such as F5, stay with the browser. */
+/** The keys that are buffered. Others, such as F5, are left to the browser. */
 const keysOfEditors = /^(?:.|Enter|Tab|Escape|Backspace|Delete|Home|End|Arrow\w+)$/u;
 
-/** @returns whether the key is kept for an editor. */
+/** @returns whether the key was captured for an editor that is still loading. */
 export function bufferKey(event: KeyboardEvent): boolean {
   const { key, ctrlKey, metaKey, target } = event;
   const isShortcut = (ctrlKey || metaKey) && key !== "Enter" && !event.getModifierState("AltGraph");
   if (!isBuffering || isShortcut || !keysOfEditors.test(key) || focusOf(target) === "field") return false;
-  // Who holds Enter down for too long means one.
+  // Ignore auto-repeat, as when Enter is held down too long.
   if (!event.repeat) buffered.push(event);
   return true;
 }
 
-/** Keeps pasted text for an editor that is still loading. */
+/** Buffers pasted text for an editor that is still loading. @returns whether it did. */
 export function bufferPaste({ clipboardData, target }: ClipboardEvent): boolean {
   if (!isBuffering || focusOf(target) === "field") return false;
   buffered.push(clipboardData?.getData("text/plain") ?? "");
@@ -185,7 +185,7 @@ export function bufferPaste({ clipboardData, target }: ClipboardEvent): boolean 
 function type(what: KeyboardEvent | string): void {
   const place = document.activeElement ?? document.body;
   const isText = typeof what === "string";
-  // Commands and the editor's own keys do what they always do.
+  // Dispatch the key first, so that shortcuts and the editor's key bindings can handle it.
   if (!isText && !place.dispatchEvent(new KeyboardEvent("keydown", what))) return;
   const text = isText ? what : what.key.length === 1 ? what.key : "";
   const element = place.closest<HTMLElement>(".cm-editor");

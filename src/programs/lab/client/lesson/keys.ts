@@ -1,13 +1,13 @@
 type Press = Pick<KeyboardEvent, "key" | "code" | "ctrlKey" | "metaKey" | "altKey" | "shiftKey">;
 
-/** Two keys in a row count as one command if no more time than this passes between them, in milliseconds. */
+/** The maximum time between the two keys of a sequence such as `d d`. */
 const sequenceMs = 800;
 
-/** What was pressed, as the list of commands writes it: `Shift-Enter`, `Ctrl-s`, `M` or `?`. A Mac's ⌘ counts as Ctrl. */
+/** The name of a keystroke as used in commands: `Shift-Enter`, `Ctrl-s`, `M` or `?`. On a Mac, ⌘ counts as Ctrl. */
 export function nameOf({ key, code, ctrlKey, metaKey, altKey, shiftKey }: Press): string {
   const plain = characterOf(key, code, altKey);
   const isCharacter = plain.length === 1;
-  // Caps Lock changes nothing, and Shift is part of a character.
+  // Ignore Caps Lock, and express Shift through the character's case.
   const name = !isCharacter ? plain : shiftKey ? plain.toUpperCase() : plain.toLowerCase();
   const modifiers = [
     (ctrlKey || metaKey) && "Ctrl",
@@ -17,7 +17,7 @@ export function nameOf({ key, code, ctrlKey, metaKey, altKey, shiftKey }: Press)
   return [...modifiers, name].join("-");
 }
 
-/** The Latin letter on the key, where a layout has another script or Alt makes another character. */
+/** Falls back to the key's Latin letter on non-Latin layouts, and when Alt produces a special character. */
 function characterOf(key: string, code: string, isAlt: boolean): string {
   const letter = /^Key([A-Z])$/.exec(code)?.[1];
   const isLatin = key.length > 1 || /^[ -~]$/.test(key);
@@ -29,10 +29,10 @@ export class KeySequence {
   #before: { readonly name: string; readonly at: number } | null = null;
 
   /**
-   * Takes a key and returns the command that it ends.
+   * Records a keystroke and returns the command that it completes, if any.
    *
-   * @param at in milliseconds.
-   * @param find the command with these keys, if there is one.
+   * @param at the keystroke's timestamp, in milliseconds.
+   * @param find looks up a command by its key sequence.
    */
   press<Command>(name: string, at: number, find: (keys: string) => Command | undefined): Command | undefined {
     const before = this.#before && at - this.#before.at < sequenceMs ? this.#before.name : null;
@@ -42,15 +42,15 @@ export class KeySequence {
   }
 }
 
-/**
- * Where the focus is: in the editor of a cell, on a cell itself or something in it, elsewhere on the page, or in a field
- * that takes text.
- */
+/** Where the focus is: in a cell's editor, elsewhere in a cell, elsewhere on the page, or in another text field. */
 type Focus = "editor" | "cell" | "page" | "field";
 
-/** Something that keys do. The list that the learner sees and the handler of the keys are both made of these. */
+/** A keyboard command. Both the key handler and the shortcuts dialog are generated from these. */
 export interface Command<Context> {
-  /** Each of them does it; two keys in a row have a space between them. Where text is written, characters are text. */
+  /**
+   * Alternative shortcuts. A space separates the keys of a sequence. Plain characters do not trigger while editing
+   * text.
+   */
   readonly keys: readonly string[];
   readonly words: string;
   readonly where: readonly Focus[];
@@ -58,10 +58,10 @@ export interface Command<Context> {
 }
 
 export const anywhere: readonly Focus[] = ["editor", "cell", "page", "field"];
-/** Where letters are not text. */
+/** Where plain characters are commands rather than text. */
 export const notWriting: readonly Focus[] = ["cell", "page"];
 
-/** Is the key text where text is written? */
+/** Whether the keystroke is ordinary text input. */
 export const isText = (name: string, focus: Focus): boolean =>
   name.length === 1 && (focus === "editor" || focus === "field");
 
@@ -69,7 +69,7 @@ export const isText = (name: string, focus: Focus): boolean =>
 const controls = "a, button, summary, input, .diagram, .player, [role=slider], [role=button]";
 const controlKeys = /^(Enter| |Arrow\w+)$/;
 
-/** Fields that take text. Letters are commands on sliders and on choices. */
+/** Fields that take text. Sliders, radio buttons and checkboxes are excluded, so that shortcuts work on them. */
 const fields =
   "input:not([type=radio], [type=range], [type=checkbox]), textarea, select, dialog, [contenteditable=true]";
 
@@ -81,13 +81,13 @@ export function focusOf(target: EventTarget | null): Focus {
   return cell ? "cell" : "page";
 }
 
-/** Does the element that has the focus need this key for itself? */
+/** Whether the focused control handles this key itself. */
 export function isKeyOfControl(event: KeyboardEvent): boolean {
   const { key, shiftKey, ctrlKey, metaKey, altKey } = event;
   return (
     !(shiftKey || ctrlKey || metaKey || altKey) &&
     controlKeys.test(key) &&
-    // The path leads into figures and runs, too, which are one element to the page.
+    // `composedPath` also looks inside the shadow roots of diagrams and players.
     event.composedPath().some((place) => place instanceof Element && place.matches(controls))
   );
 }

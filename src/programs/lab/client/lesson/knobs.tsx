@@ -6,14 +6,14 @@ import { knobsIn } from "../outputs/parse.ts";
 import { Button } from "../ui/controls.tsx";
 import type { CellProps } from "./cell-actions.tsx";
 
-/** What the cell lets its reader turn. */
+/** The cell's knobs: sliders, switches and menus that rerun it with other values. */
 export function Knobs({ cell, model }: CellProps<CodeCellModel>) {
   const knobs = useComputed(() => knobsIn(cell.outputs.value.outputs)).value;
   const turned = cell.turned.value;
   const problem = turned?.problem ?? null;
   const isShown = knobs.length > 0 || turned !== null;
   const bar = useRef<HTMLDivElement>(null);
-  // What is said of the figure stands above the knobs, where both stay in sight.
+  // Expose the bar's height to CSS, so that the figure's sticky caption can sit above it.
   useLayoutEffect(() => {
     const { current } = bar;
     if (!current) return;

@@ -31,7 +31,7 @@ interface Opened {
   readonly lesson: Lesson;
 }
 
-/** The learner's copy is damaged; the lesson is not. */
+/** The lesson is intact, but its working copy cannot be opened. */
 interface Damaged {
   readonly slug: string;
   readonly problem: string;
@@ -68,7 +68,7 @@ async function openLesson(host: PageHost, name: string): Promise<Opened | Damage
     if (listed?.isCopyBroken) return { slug: listed.slug, problem: lesson.message };
     throw lesson;
   }
-  // Its name in an earlier version opens it, too.
+  // The lesson was opened by a former slug, so update the URL.
   if (lesson.slug !== name)
     history.replaceState(history.state, "", lessonAddress(lesson.slug) + location.search + location.hash);
   return { course, lesson };
@@ -160,7 +160,7 @@ function LessonView({ model, lessons }: Props) {
   );
 }
 
-/** Leads to the text that is in the window, where keys are commands. */
+/** Selects the first visible cell, which enables the keyboard shortcuts. */
 function skipToText(event: Event, cells: readonly CellModel[]): void {
   const cell = cellInWindow(cells);
   if (!cell) return;
@@ -170,7 +170,7 @@ function skipToText(event: Event, cells: readonly CellModel[]): void {
 
 const none: readonly never[] = [];
 
-/** The place of each code cell among the code cells, from 1. */
+/** The one-based position of each code cell among the code cells. */
 function placesOf(cells: readonly CellModel[]): ReadonlyMap<CellModel, number> {
   const code = cells.filter(({ kind }) => kind === "code");
   return new Map(code.map((cell, index) => [cell, index + 1]));
@@ -182,7 +182,7 @@ interface LessonsProps {
   readonly slug: string;
 }
 
-/** What there is to solve after the lesson. */
+/** The exercises that follow the lesson. */
 function LessonExercises({ exercises }: Pick<LessonSummary, "exercises">) {
   if (exercises.length === 0) return null;
   return (
@@ -216,10 +216,10 @@ function PreviousAndNext({ lessons, slug }: LessonsProps) {
   );
 }
 
-/** So long a notice is read, in milliseconds. Undo works afterwards, too. */
+/** How long an edit notice stays visible. The edit can still be undone afterwards. */
 const readMs = 10_000;
 
-/** Says what has just happened to a cell, in the corner of the window, and offers to undo it. */
+/** A toast that describes the latest cell edit and offers to undo it. */
 function EditNotice({ edits }: { readonly edits: CellEdits }) {
   const notice = edits.notice.value;
   useEffect(() => {

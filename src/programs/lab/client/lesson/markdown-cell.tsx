@@ -17,7 +17,7 @@ interface Props extends CellProps<ProseCellModel> {
   readonly headings: readonly Heading[];
 }
 
-/** A passage of the lesson: to be read, and written only on request. */
+/** A text cell, which is rendered unless the learner chooses to edit it. */
 export function MarkdownCell({ cell, model, headings }: Props) {
   if (cell.isEditing.value) return <TextEditor cell={cell} model={model} />;
   return <RenderedText cell={cell} model={model} headings={headings} />;
@@ -34,7 +34,7 @@ function RenderedText({ cell, model, headings }: Props) {
       tabIndex={-1}
       aria-label="Text"
       onClick={followCourseLink}
-      // In the lesson's own text, a double click selects a word.
+      // A double click edits only the learner's own cells. In the lesson's text it selects a word.
       onDblClick={(event) => isLearners(cell) && !isOnControl(event) && write(cell)}
     >
       {cell.question.value ? (
@@ -61,7 +61,7 @@ interface AfterGameProps extends CellProps<ProseCellModel> {
   readonly children: VNode;
 }
 
-/** What a text says about a game waits until the learner has played, or wants to read on. */
+/** Collapses the text after a game, which would give away the outcome, until the learner has played or expands it. */
 function AfterGame({ cell, model, isSection, children }: AfterGameProps) {
   const cells = model.cells.value;
   if (isSection || !isOpenGame(cells[cells.indexOf(cell) - 1])) return children;
@@ -73,7 +73,7 @@ function AfterGame({ cell, model, isSection, children }: AfterGameProps) {
   );
 }
 
-/** Ids of the page have a colon, and those of notebooks none. */
+/** The lab's own element ids contain a colon, so they cannot collide with ids from notebooks. */
 const proseId = ({ id }: ProseCellModel): string => `lab:text-${id}`;
 
 const placeholder = '<p class="empty">An empty text: press Enter to write.</p>';
@@ -107,20 +107,20 @@ function isOnControl({ target }: MouseEvent): boolean {
   return target instanceof Element && target.closest("a, button, summary, input, label") !== null;
 }
 
-/** Links to other lessons and to exercises stay in this tab: the way back leads to the same place. */
+/** Follows links to lessons and exercises without a page load, so that Back returns to the same position. */
 function followCourseLink(event: MouseEvent): void {
   const page = (event.target as Element).closest("a")?.getAttribute("href")?.replace(/#.*/, "") ?? "";
   if (lessonAt(page) !== null || exerciseAt(page) !== null) followLink(event);
 }
 
-/** A question: the learner commits to a choice, runs what settles it, and then reads why. */
+/** A question: the learner commits to a choice, runs the cells that reveal the answer, and then reads the explanation. */
 function QuestionView({
   cell,
   question,
   model,
 }: CellProps<ProseCellModel> & { readonly question: Question }) {
   const answer = answerTo(cell);
-  // A room sees the answer together.
+  // During a workshop poll, the answer stays hidden until the instructor closes it.
   const open = openQuestion.value?.cell === cell.id ? openQuestion.value : null;
   const isHeld = open !== null;
   const shown = cell.shownQuestion.value ?? question;

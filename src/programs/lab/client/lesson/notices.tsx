@@ -11,7 +11,7 @@ import { useEffect, useState } from "preact/hooks";
 import type { Definition } from "../../host/lessons.ts";
 import { neededCells } from "../../shared/needed-cells.ts";
 
-/** What the learner must know now: what happened, that nothing is lost, and what to do. */
+/** The notices above a lesson. Each says what happened, whether any work is affected, and what to do. */
 export function Notices({ model }: LessonProps) {
   return (
     <div class="notices" aria-live="polite">
@@ -123,12 +123,12 @@ function UnsavedTextNotice({ model }: LessonProps) {
   );
 }
 
-/** Nothing is replaced before it is kept. */
+/** Reports a failed replacement. These operations back up first, so a failure means that nothing was replaced. */
 function reportFailure(model: LessonModel, work: Promise<void>): void {
   work.catch(({ message }: Error) => (model.message.value = `Nothing was replaced: ${message}`));
 }
 
-/** The lesson's text below the learner's own, where both have changed a cell. */
+/** For a cell with a merge conflict, shows the lesson's new text below the learner's. */
 export function TextConflict({ cell, model }: CellProps) {
   const { value: newText } = cell.newText;
   return newText === null ? null : <NewText cell={cell} model={model} newText={newText} />;
@@ -163,7 +163,7 @@ function NewText({ cell, model, newText }: CellProps & { readonly newText: strin
   );
 }
 
-/** How many cells have two texts, and the way to the first. */
+/** Says how many cells have merge conflicts, and links to the first. */
 function TextConflictNotice({ model }: LessonProps) {
   const cells = undecidedCells(model);
   const [first] = cells;
@@ -177,11 +177,11 @@ function TextConflictNotice({ model }: LessonProps) {
   );
 }
 
-/** The cells that the learner and the course have both changed, and whose text the learner has yet to choose. */
+/** The cells with an unresolved merge conflict. */
 const undecidedCells = (model: LessonModel): readonly CellModel[] =>
   model.cells.value.filter(({ newText }) => newText.value !== null);
 
-/** Gives a cell the learner's text, the lesson's, or the lesson's with the learner's in a cell of its own below. */
+/** Resolves a merge conflict. With "both", the cell gets the lesson's text and the learner's moves to a new cell below. */
 async function chooseText(
   model: LessonModel,
   cell: CellModel,
@@ -190,7 +190,7 @@ async function chooseText(
   const newText = cell.newText.peek();
   if (newText === null) return;
   if (choice === "lesson's") {
-    // The server keeps what it knows: the text as it was typed last must be there.
+    // Save first, so that the backup that the host makes includes the learner's latest text.
     await model.saver.save();
     if (model.saver.isDirty) throw new Error("Your own text is not saved yet. Try again in a moment.");
   }
@@ -204,7 +204,7 @@ async function chooseText(
     if (cell.kind === "code" && cell.run.peek().kind === "finished") cell.isOutdated.value = true;
     model.edits.replace("The cell has the lesson’s text.", () => {
       cell.source.value = newText;
-      // What other cells of the lesson needed beside the learner's text.
+      // The collapsed copy of the lesson's version, which other cells depended on, is no longer needed.
       const beside = `${keptPrefixes.lesson}${cell.id}`;
       return model.cells.peek().filter(({ id }) => id !== beside);
     });
@@ -212,7 +212,7 @@ async function chooseText(
   model.saver.textChanged();
 }
 
-/** What helps a cell that has failed because the learner and the course have changed the lesson in different ways. */
+/** Offers help for an error that may be caused by the learner's edits and a lesson update diverging. */
 export function MissingNameHelp({ cell, model }: CellProps<CodeCellModel>) {
   const error = cell.outputs.value.outputs.find((output) => output.output_type === "error");
   if (error === undefined) return null;
@@ -227,12 +227,12 @@ export function MissingNameHelp({ cell, model }: CellProps<CodeCellModel>) {
   );
 }
 
-/** Says where a name is defined that the lesson lacks, and puts that cell above this one. */
+/** Says where a missing name is declared, and offers to insert that cell above this one. */
 function MissingName({ cell, model, name }: CellProps<CodeCellModel> & { readonly name: string }) {
   const host = useHost();
   const [found, setFound] = useState<Definition | null>(null);
   useEffect(() => {
-    // The error itself says what is wrong.
+    // If the lookup fails, offer nothing: the cell's own error is still shown.
     host.definition(model.slug, name).then(setFound, () => undefined);
   }, [host, model, name]);
   if (found === null) return null;
@@ -251,7 +251,7 @@ function wordsFor(place: Definition["place"], { slug }: LessonModel): string {
   return place.slug === slug ? "another cell of this lesson" : `the lesson ${place.slug}`;
 }
 
-/** Puts code above a cell, folded, unless the lesson has it there already; and runs the cell. */
+/** Inserts collapsed cells above this one, skipping sources that are already there, and then runs it. */
 function putAbove(model: LessonModel, cell: CodeCellModel, sources: readonly string[]): void {
   const cells = model.cells.peek();
   const place = cells.indexOf(cell);
@@ -268,7 +268,7 @@ function putAbove(model: LessonModel, cell: CodeCellModel, sources: readonly str
   model.run(cell);
 }
 
-/** A cell may need the lesson's text where the learner has another one. */
+/** Points out a dependency with an unresolved merge conflict, since the cell may need the lesson's version of it. */
 function TextConflictNeeded({ cell, model }: CellProps<CodeCellModel>) {
   const cells = model.cells.value.filter((one) => one.kind === "code");
   const texts = cells.map((one) => ({ source: one.source.value, one }));

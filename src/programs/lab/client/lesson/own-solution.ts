@@ -5,35 +5,33 @@ import { showInCorner } from "../ui/corner-notice.ts";
 import { navigate } from "../ui/controls.tsx";
 import { placeLeft, type ReadingPlace } from "../ui/place.ts";
 
-/**
- * The exercise whose solution the lesson that opens next runs. Only a click sets it: an address must never run code.
- */
+/** The solution to run in the next lesson that opens. It is not passed in the URL, because a URL must never run code. */
 let wanted: {
   readonly lesson: string;
   readonly exercise: string;
-  /** Where the learner was in the lesson. */
+  /** The learner's previous reading position in the lesson. */
   readonly left: ReadingPlace | null;
 } | null = null;
 
-/** Opens a lesson, and runs there the cells that use the learner's solution of an exercise. */
+/** Opens a lesson and runs the cells that use the learner's solution to an exercise. */
 export function openInLesson(exercise: string, lesson: string): void {
   wanted = { lesson, exercise, left: placeLeft(lesson) };
   navigate(lessonAddress(lesson));
 }
 
-/** Does in a lesson that has just been opened what the learner has asked for. */
+/** Carries out a pending {@link openInLesson} request once the lesson has opened. */
 export function runOwnSolution(model: LessonModel): void {
   if (wanted?.lesson !== model.slug) return;
   const { exercise, left } = wanted;
   wanted = null;
   const cells = cellsWith(model, exercise);
-  // The page opens at the cell that it is told here.
+  // The fragment makes the page open at this cell.
   history.replaceState(null, "", `#cell:${cells[0]!.id}`);
   if (left) offerWayBack(left);
   void model.runner.ready.then(() => cells.forEach((cell) => model.run(cell)));
 }
 
-/** The place in the lesson is kept by the history of the tab, so that Back leads here again. */
+/** Offers to return to the previous reading position. It pushes a history entry, so that Back leads here again. */
 function offerWayBack(place: ReadingPlace): void {
   const path = location.pathname;
   showInCorner("lab:own-solution", "Your solution runs in this lesson.", {
@@ -46,7 +44,7 @@ function offerWayBack(place: ReadingPlace): void {
   });
 }
 
-/** The cell that takes the solution into the lesson, with those that follow it up to the next text. */
+/** The cell that imports the solution, and the code cells that directly follow it. */
 function cellsWith(model: LessonModel, exercise: string): readonly CodeCellModel[] {
   const cells = model.cells.peek();
   const uses = (name: string) =>
@@ -61,7 +59,7 @@ function cellsWith(model: LessonModel, exercise: string): readonly CodeCellModel
   return after.slice(0, end === -1 ? undefined : end).filter((cell) => cell.kind === "code");
 }
 
-/** A cell of the learner's own, for exercises that the lesson itself does not go on with. */
+/** Adds a cell that imports the solution, for lessons that have none. */
 function addedCell(model: LessonModel, exercise: string, place: number): CodeCellModel {
   const name = `own-${exercise}`.replaceAll(/-(.)/g, (_, letter: string) => letter.toUpperCase());
   const type = "Record<string, (...args: any[]) => any>";

@@ -4,7 +4,7 @@ import type { CellModel, ProseCellModel } from "../model/cell.ts";
 import { isHuge } from "../../shared/cells.ts";
 import { safeHtml } from "../outputs/sanitize.ts";
 
-/** The headings of a lesson by cell. Cells are drawn when they are scrolled to; the contents list all of them. */
+/** A lesson's headings by cell. They come from the source, because the contents also list cells that are not rendered. */
 export type Outline = ReadonlyMap<CellModel, readonly Heading[]>;
 
 export function outlineOf(cells: readonly CellModel[]): Outline {
@@ -13,7 +13,7 @@ export function outlineOf(cells: readonly CellModel[]): Outline {
   for (const cell of cells) {
     if (cell.kind !== "markdown") continue;
     const shown = titlesOf(cell, cell.shown);
-    // Links to a section work in each language.
+    // Slugs come from the English headings, so that links work in every language.
     const headings = titlesOf(cell, cell.source).map((heading, nth) => ({
       ...heading,
       title: shown[nth]?.title ?? heading.title,
@@ -29,7 +29,7 @@ type Titles = ReturnType<typeof titlesIn>;
 const known = new WeakMap<ReadonlySignal<string>, { readonly text: string; readonly titles: Titles }>();
 
 function titlesOf({ isEditing }: ProseCellModel, source: ReadonlySignal<string>): Titles {
-  // What is being written is not rendered at every key.
+  // While the cell is being edited, do not subscribe, to avoid parsing on every keystroke.
   const text = isEditing.value ? source.peek() : source.value;
   const before = known.get(source);
   if (before?.text === text) return before.titles;
@@ -38,13 +38,13 @@ function titlesOf({ isEditing }: ProseCellModel, source: ReadonlySignal<string>)
   return titles;
 }
 
-/** One paragraph as safe HTML that can stand within a line. */
+/** Renders one paragraph as sanitised inline HTML. */
 export const renderLine = (text: string): string => renderProse(text, []).replaceAll(/^<p>|<\/p>\s*$/g, "");
 
-/** A text of the lesson as safe HTML. */
+/** Renders a text cell as sanitised HTML. */
 export function renderProse(text: string, headings: readonly Heading[]): string {
   const slugs = headings.map(({ slug }) => slug);
   const { html } = createMarkdown(safeHtml).render(text, slugs);
-  // The contents have the same links: who goes from link to link need not pass all of them twice.
+  // Take heading anchors out of the tab order, since the contents have the same links.
   return html.replaceAll('<a class="anchor"', '<a tabindex="-1" class="anchor"');
 }

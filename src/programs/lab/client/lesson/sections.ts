@@ -4,9 +4,9 @@ import { isLearners, type CellModel } from "../model/cell.ts";
 import { answerTo } from "../question/settling.ts";
 import type { Outline } from "./prose.ts";
 
-/** A part of the lesson that begins with its title or a heading of the second level. */
+/** A part of the lesson that starts at a level 1 or 2 heading. */
 export interface Section extends SectionState {
-  /** The heading's; null for what stands before the first one. */
+  /** The heading's slug, or null for the cells before the first heading. */
   readonly slug: string | null;
   readonly cells: readonly CellModel[];
 }
@@ -29,7 +29,7 @@ export function sectionsOf(
     .map((section) => ({ ...section, ...sectionState(section.cells.map(asStudied), exercises) }));
 }
 
-/** To run a cell again does not undo what was done. */
+/** The cells that have been completed, so that they still count while they are being rerun. */
 const doneBefore = new WeakSet<CellModel>();
 
 function asStudied(cell: CellModel): SectionCell {

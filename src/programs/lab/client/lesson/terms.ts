@@ -5,10 +5,10 @@ import { onUserInput } from "../ui/place.ts";
 
 const meanings = new Map(wordsIn(glossary));
 
-/** Words that have no other meaning in everyday English about computers. */
+/** The glossary terms to mark. Only those without another common meaning are included. */
 const terms = /\b(ballot|quorum|acceptor|proposer|nack|corporator|crore)s?\b/gi;
 
-/** Marks where a text uses each term first, for readers who have skipped the lesson that explains it. */
+/** Marks the first use of each term, so that a reader who skipped the lesson that defines it can look it up. */
 export function withTerms(html: string): string {
   const seen = new Set<string>();
   const mark = (word: string, stem: string): string => {
@@ -24,7 +24,7 @@ export function withTerms(html: string): string {
   );
 }
 
-/** Tells the meaning of the term that was clicked or touched, until the reader goes on. */
+/** Shows the definition of a clicked term until the next user input. */
 export function explainTerm({ target }: Event): void {
   const term = target instanceof HTMLElement ? target.dataset["term"] : undefined;
   if (term === undefined) return;

@@ -10,11 +10,11 @@ import { useListeners } from "../ui/hooks.ts";
 
 interface Props {
   readonly model: LessonModel;
-  /** Whether the list of keys is open. */
+  /** Whether the shortcuts dialog is open. */
   readonly isListOpen: Signal<boolean>;
 }
 
-/** What can be done with the whole lesson. */
+/** The actions that apply to the whole lesson. */
 export function Toolbar({ model, isListOpen }: Props) {
   const { runner } = model;
   const isBusy = runner.status.value === "busy";
@@ -50,7 +50,7 @@ export function Toolbar({ model, isListOpen }: Props) {
   );
 }
 
-/** Asks below the toolbar, which keeps its buttons where they are. */
+/** The reset button. Its confirmation opens below the toolbar, so that the other buttons do not move. */
 function Reset({ model }: LessonProps) {
   const [isAsking, setIsAsking] = useState(false);
   const button = useRef<HTMLButtonElement>(null);
@@ -88,7 +88,7 @@ function Reset({ model }: LessonProps) {
   );
 }
 
-/** One button for all outputs of earlier sessions and from before a change. */
+/** A button that reruns all cells with stale outputs. */
 function BringUpToDate({ model }: LessonProps) {
   const count = model.cells.value.filter((cell) => cell.kind === "code" && whyOutOfDate(cell)).length;
   if (count === 0) return null;
@@ -101,8 +101,8 @@ function BringUpToDate({ model }: LessonProps) {
 }
 
 /**
- * The keys that the role `toolbar` promises: Tab leads to one of its buttons, the last that was used; arrows, Home and End
- * lead to the others. What a button opens in a group of its own has Tab.
+ * Implements the ARIA toolbar pattern with a roving tabindex: Tab reaches the most recently used button, and the arrow
+ * keys, Home and End move between buttons. Buttons in a nested group keep their normal tab order.
  */
 function useToolbarKeys(toolbar: RefObject<HTMLElement | null>): void {
   useListeners((signal) => {
@@ -124,14 +124,14 @@ function useToolbarKeys(toolbar: RefObject<HTMLElement | null>): void {
       const next = { ArrowRight: place + 1, ArrowLeft: place - 1, Home: 0, End: -1 }[event.key];
       if (place === -1 || next === undefined) return;
       event.preventDefault();
-      // After the last button, the first comes again.
+      // Wrap around at either end.
       all.at(next % all.length)?.focus();
     };
     const enter = ({ target }: FocusEvent): void => {
       latest = target as Element;
       setTabStop();
     };
-    // Buttons come and go, and some are hidden when they lose the focus.
+    // Buttons are added and removed, and some are hidden when they lose the focus.
     const observer = new MutationObserver(setTabStop);
     observer.observe(bar, { childList: true, subtree: true });
     setTabStop();

@@ -4,8 +4,8 @@ import type * as dist from "katex/dist/katex.mjs";
 type Katex = typeof dist;
 
 /**
- * Takes the place of KaTeX in the page, where most lessons need none: a formula is an element that loads the real one, and
- * shows its source until then.
+ * Replaces KaTeX in the bundle, since most lessons have no formulas. It emits a custom element that loads the real
+ * KaTeX on demand, and shows the formula's source until then.
  */
 export function renderToString(source: string, options: KatexOptions): string {
   const formula = document.createElement("lab-formula");
@@ -19,7 +19,7 @@ let katex: Katex | undefined;
 class Formula extends HTMLElement {
   connectedCallback(): void {
     const options = this.getAttribute("options");
-    // A formula that has been drawn already may move.
+    // Already rendered: this callback also fires when the element is moved.
     if (options === null) return;
     const draw = ({ renderToString: render }: Katex): void => {
       this.removeAttribute("options");

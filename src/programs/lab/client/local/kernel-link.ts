@@ -27,12 +27,12 @@ import {
 } from "./lab-server.ts";
 import { RefusedError } from "../server.ts";
 
-/** Signs that the learner is there. */
+/** Events that show that the learner is active. */
 const activity = ["pointermove", "keydown", "scroll"] as const;
-/** The type checker of a kernel sleeps when it has not been asked for twice this time, in milliseconds. */
+/** The interval between keep-alive requests. The kernel's type checker stops after twice this long without a request. */
 const callDelayMs = 20_000;
 
-/** The page's end of one kernel: found by the lesson's session, kept through lost connections and restarts. */
+/** The client's connection to a lesson's kernel. It survives lost connections and restarts of the kernel or server. */
 export class KernelLink implements Kernel {
   readonly #settings = ServerConnection.makeSettings({ baseUrl: location.origin + labPath, appUrl: "" });
   readonly #path: string;
@@ -43,12 +43,12 @@ export class KernelLink implements Kernel {
   #connection: KernelConnection | null = null;
   #closed = false;
   #isLost = false;
-  /** When the kernel was last asked for something by this page. Null before the first cell: then nothing needs to be awake. */
+  /** The time of the last execution or keep-alive. Null until the first cell runs, as keep-alives are not needed before. */
   #lastCall: number | null = null;
-  /** Counts what was heard of executions, to tell whether an answer about them is out of date. */
+  /** Counts execution status messages, to detect that a fetched state is already stale. */
   #executionNews = 0;
 
-  /** @param path the name under which the lesson has its session. */
+  /** @param path the notebook path that identifies the lesson's session. */
   constructor(path: string, listener: KernelListener) {
     this.#path = path;
     this.#listener = listener;
@@ -63,7 +63,7 @@ export class KernelLink implements Kernel {
     this.#say("starting");
     const path = this.#path;
     const session = await SessionAPI.startSession(
-      // Without a name it is the kernel that the server runs lessons on.
+      // An empty name selects the server's default kernel.
       { path, name: path, type: "notebook", kernel: { name: "" } },
       this.#settings,
     ).catch((error: unknown) => this.#fail(error));
@@ -79,20 +79,20 @@ export class KernelLink implements Kernel {
       cellId,
     });
     future.onStdin = (message) => this.#listener({ kind: "published", event: eventOf(message) });
-    // Every end of an execution is heard on iopub; a future cancelled by a restart is no news.
+    // Completion is reported on iopub, so a future that is cancelled by a restart can be ignored.
     future.done.catch(() => undefined);
     return future.msg.header.msg_id;
   }
 
-  /** Answers a cell's question; null declines to. */
+  /** Replies to an input request. Null cancels it. */
   answer(questionId: string, value: string | null): void {
     const content = value === null ? { status: "aborted" as const } : { status: "ok" as const, value };
-    // Of the question's header the kernel needs no more than this.
+    // The kernel only needs these fields of the request's header.
     const question = { msg_id: questionId, msg_type: "input_request" };
     this.#connection?.sendInputReply(content, question as KernelMessage.IHeader<"input_request">);
   }
 
-  /** What could stand at `cursor`, in code units. Kernels such as ours answer while a cell runs, too. */
+  /** The completions at `cursor`, in code units. Our kernel also answers while a cell is running. */
   async complete(code: string, cursor: number): Promise<Completions | null> {
     return this.#complete(async () => {
       const place = { code, cursor_pos: toCodePoints(code, cursor) };
@@ -101,7 +101,7 @@ export class KernelLink implements Kernel {
     });
   }
 
-  /** What is known about the place `cursor`, in code units. */
+  /** The documentation at `cursor`, in code units. */
   async inspect(code: string, cursor: number): Promise<Explanation | null> {
     return this.#inspect(async () => {
       const place = { code, cursor_pos: toCodePoints(code, cursor), detail_level: 0 as const };
@@ -110,7 +110,7 @@ export class KernelLink implements Kernel {
     });
   }
 
-  /** Only our kernel knows; the others answer an ordinary inspection. */
+  /** Uses our kernel's extension to `inspect_request`. Other kernels ignore it, and the result is then null. */
   async problems(code: string): Promise<readonly TypeProblem[] | null> {
     return this.#problems(async () => {
       const place = { code, cursor_pos: 0, detail_level: 0 as const, problems: true };
@@ -135,7 +135,7 @@ export class KernelLink implements Kernel {
     try {
       await KernelAPI.restartKernel(old.id, this.#settings);
     } catch (error) {
-      // The server was restarted, and knows nothing of this kernel.
+      // The server has restarted and no longer has this kernel.
       if (statusOf(error) === 404) return this.open();
       this.#fail(error);
     }
@@ -156,7 +156,7 @@ export class KernelLink implements Kernel {
     this.#connection?.dispose();
   }
 
-  /** The next cell of somebody who reads on does not wait until the type checker has started again. */
+  /** Keeps the type checker running while the learner reads, so that their next cell does not wait for it to restart. */
   readonly #keepAwake = (): void => {
     const now = performance.now();
     if (this.#lastCall === null || now - this.#lastCall < callDelayMs || !this.isConnected) return;
@@ -165,7 +165,7 @@ export class KernelLink implements Kernel {
     this.#connection?.requestInspect(nothing).catch(() => undefined);
   };
 
-  /** Null if the server knows nothing of it. */
+  /** Fetches from the executions API. Returns null if the server refuses the request, as it does for an unknown id. */
   async #ask<T>(path: string): Promise<T | null> {
     if (!this.#connection) return null;
     try {
@@ -206,7 +206,7 @@ export class KernelLink implements Kernel {
     this.#listener({ kind: "connected" });
   }
 
-  /** What the kernel was doing when the page came: it tells of changes only. */
+  /** Fetches the kernel's state after connecting, because iopub only reports changes. */
   async #learnState(connection: KernelConnection): Promise<void> {
     const before = this.#executionNews;
     const model = await KernelAPI.getKernelModel(connection.id, this.#settings).catch(() => undefined);
@@ -214,7 +214,7 @@ export class KernelLink implements Kernel {
     if (model && !isOutdated) this.#say(model.execution_state === "busy" ? "busy" : "idle");
   }
 
-  /** The kernel is busy with other requests, too, even while a cell runs: with completions, say. */
+  /** Tracks the status of execute requests only, since other requests, such as completions, also report busy and idle. */
   #followExecutions({ header, parent_header: parent, content }: KernelMessage.IIOPubMessage): void {
     if (header.msg_type !== "status" || !("msg_type" in parent)) return;
     if (parent.msg_type !== "execute_request" || !("execution_state" in content)) return;
@@ -235,7 +235,7 @@ export class KernelLink implements Kernel {
     }
   }
 
-  /** The library waits up to half a minute between attempts; a learner should not. */
+  /** Retries every second, because the library's own backoff waits for up to half a minute. */
   #onLost(connection: KernelConnection): void {
     if (connection !== this.#connection || this.#isLost) return;
     this.#say("lost");
@@ -247,7 +247,7 @@ export class KernelLink implements Kernel {
     setTimeout(() => void attempt(), 500);
   }
 
-  /** Goes back to the kernel, if the server answers and still has it. */
+  /** Reconnects if the server is reachable, to a new kernel if the old one is gone. */
   async #findAgain(): Promise<void> {
     const connection = this.#connection;
     if (this.#closed || !connection || connection.isDisposed || this.isConnected) return;
@@ -256,16 +256,16 @@ export class KernelLink implements Kernel {
     if (answer === null) this.#say("lost");
     else if (answer.status === 401) this.#say("refused");
     else if (answer.status === 404) await this.#replace(connection);
-    // It may be lost again before it is there.
+    // The connection may drop again, in which case the next attempt retries.
     else await connection.reconnect().catch(() => undefined);
   }
 
-  /** The server was started again: it answers, but knows nothing of this kernel. */
+  /** Opens a new kernel after the server has restarted. */
   async #replace(gone: KernelConnection): Promise<void> {
     try {
       await this.open();
     } catch {
-      // It may be stopped again; the next attempt will tell.
+      // The server may have stopped again. The next attempt retries.
       this.#say("lost");
       return;
     }

@@ -3,7 +3,7 @@ import { Server } from "../server.ts";
 import type { KernelMessage } from "@jupyterlab/services";
 import type { Completions, Explanation, Proposal, TypeProblem } from "../../host/kernel.ts";
 
-/** The browser gets the lab's token with the address. */
+/** The message for a 401 response. */
 export const unauthorizedText =
   labPath === "/"
     ? "The lab does not know this browser."
@@ -11,12 +11,12 @@ export const unauthorizedText =
 
 export const lab = new Server("The lab", labPath, unauthorizedText);
 
-/** An answer that comes later than this only disturbs, in milliseconds. A kernel may never answer. */
+/** A later reply would be of no use to the editor, and a kernel may never reply. */
 const timeoutMs = 2000;
 
 /**
- * Asks one question at a time. Of those that come up meanwhile only the last is asked: for the others, as for those
- * that fail or take too long, the answer is null.
+ * Returns a function that runs one request at a time and, of those that pile up meanwhile, only the latest. A request
+ * that is skipped, fails or times out resolves to null.
  */
 export function latestOnly(): <T>(ask: () => Promise<T>) => Promise<T | null> {
   let pending: Promise<unknown> = Promise.resolve();
@@ -32,7 +32,7 @@ export function latestOnly(): <T>(ask: () => Promise<T>) => Promise<T | null> {
   };
 }
 
-/** Questions fail when the kernel is restarted or lost, which the page shows elsewhere. */
+/** Requests fail when the kernel restarts or disconnects, which the page reports elsewhere. */
 function orNull<T>(answer: Promise<T>): Promise<T | null> {
   return answer.catch(() => null);
 }
@@ -45,7 +45,7 @@ async function timeOut(): Promise<null> {
 
 type Reply<Message extends { readonly content: unknown }> = Message["content"];
 
-/** A complete_reply about `code`. The types beside the matches are an extension that JupyterLab shows, too. */
+/** Converts a `complete_reply` for `code`. The types come from a protocol extension that JupyterLab also uses. */
 export function completionsOf(
   reply: Reply<KernelMessage.ICompleteReplyMsg>,
   code: string,
@@ -65,19 +65,19 @@ export function completionsOf(
   };
 }
 
-/** An inspect_reply; null when there is nothing to say. */
+/** Converts an `inspect_reply`. Returns null if the kernel found nothing. */
 export function explanationOf(reply: Reply<KernelMessage.IInspectReplyMsg>): Explanation | null {
   if (reply.status !== "ok" || !reply.found) return null;
   const { data, metadata } = reply;
   const markdown = data["text/markdown"] ?? asBlock(data["text/plain"]);
   if (typeof markdown !== "string") return null;
   const parts = metadata["paxoslab"] as Partial<Explanation> | undefined;
-  // A kernel that does not tell its parts apart has one: what stands there.
+  // Other kernels do not split their reply, so treat all of it as documentation of the symbol.
   if (!parts) return { whole: markdown, call: undefined, symbol: markdown };
   return { whole: markdown, call: parts.call, symbol: parts.symbol };
 }
 
-/** The errors in an inspect_reply of our kernel; null if it says nothing of them. */
+/** The type errors in our kernel's `inspect_reply`, or null if the reply does not include them. */
 export function problemsOf(
   reply: Reply<KernelMessage.IInspectReplyMsg>,
   code: string,
@@ -102,7 +102,10 @@ interface Problems {
 const asBlock = (plain: unknown): string | undefined =>
   typeof plain === "string" ? `\`\`\`\n${plain}\n\`\`\`` : undefined;
 
-/** Jupyter counts a cell's characters in Unicode code points, the browser in UTF-16 code units: a 🌧 is one, or two. */
+/**
+ * Jupyter counts positions in Unicode code points and the browser in UTF-16 code units: 🌧 is one of the former, two of
+ * the latter.
+ */
 export function toCodePoints(text: string, codeUnits: number): number {
   return Array.from(text.slice(0, codeUnits)).length;
 }

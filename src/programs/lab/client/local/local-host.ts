@@ -10,13 +10,13 @@ const calls = Object.fromEntries(
   Object.entries(routes).map(([name, route]) => [name, async (...values: unknown[]) => call(route, values)]),
 ) as unknown as Calls;
 
-/** The lab that `paxoslab lab` serves: cells run in a real kernel, and work lives in files. */
+/** The host for `paxoslab lab`, where cells run in a real kernel and work is stored in files. */
 export const localHost: PageHost = {
   ...calls,
   check,
   solutionLanguage,
   kernel: (lesson, listener) => new KernelLink(`${lesson}.ipynb`, listener),
-  // JupyterHub has its own way in.
+  // JupyterHub has its own login.
   ...(labPath === "/" && { entry: { isNeeded: lab.isSignedOut, enter } }),
   keepsWorkIn: "files",
   work: { save: calls.saveWork, open: calls.openWork },
@@ -35,7 +35,7 @@ async function call({ method, path, body: fields, result }: Route, values: unkno
       ? Object.fromEntries(fields.map((field, index) => [field, values[index]]))
       : (values[0] as object | undefined);
   const response = await lab.send(method, `/lab/api/${address}`, { body });
-  // A conflict with another tab's save is an outcome, and no failure.
+  // A save conflict is a normal result, not an error.
   if (response.status === 409) return response.json();
   const answer = await lab.read<Readonly<Record<string, unknown>>>(response);
   return result === undefined ? answer : answer[result];
@@ -52,7 +52,7 @@ async function check(slug: string, { judged, signal }: CheckOptions): Promise<Ch
   throw new Error("The check ended without a report: is the lab being stopped?");
 }
 
-/** (Safari cannot iterate over a stream.) */
+/** Yields the lines of a stream. It uses a reader, because Safari's streams are not async iterable. */
 async function* linesOf(body: ReadableStream<Uint8Array<ArrayBuffer>>): AsyncGenerator<string> {
   const reader = body.pipeThrough(new TextDecoderStream()).getReader();
   let rest = "";

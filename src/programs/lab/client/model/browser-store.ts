@@ -1,25 +1,25 @@
 import { number, object, safeParse, unknown, type GenericSchema, type InferOutput } from "valibot";
 
 /**
- * What the page keeps in the browser. There is room for a few million characters: what can be undone gives way to text and
- * results that the host does not have yet.
+ * A wrapper for `localStorage`, whose quota is a few million characters. When it is full, undo history is evicted to
+ * make room for edits and results that the host has not saved yet.
  */
 
 const undoPrefix = "paxoslab:undo:";
-/** So much of what can be undone is kept, in characters: in one place, and in all lessons. */
+/** The maximum size of stored undo history, in characters: per entry and in total. */
 const most = { inOne: 100_000, inAll: 1_500_000 } as const;
 
-/** @returns whether there was room. */
+/** Stores a string, evicting all undo history if necessary. @returns whether it was stored. */
 export function store(key: string, text: string): boolean {
   if (tryToStore(key, text)) return true;
   for (const name of undoNames()) forget(name);
   return tryToStore(key, text);
 }
 
-/** Stores a value as JSON. @returns whether there was room. */
+/** Stores a value as JSON. @returns whether it was stored. */
 export const keep = (key: string, value: unknown): boolean => store(key, JSON.stringify(value));
 
-/** What is kept. A browser may keep nothing, and a text may be damaged or of another version: both are like nothing. */
+/** Reads JSON from `localStorage`. Returns null if storage is unavailable, or if the value is missing or invalid. */
 export function kept<T>(key: string, schema: GenericSchema<unknown, T>): T | null {
   try {
     const found = safeParse(schema, JSON.parse(localStorage.getItem(key) ?? "null"));
@@ -29,7 +29,7 @@ export function kept<T>(key: string, schema: GenericSchema<unknown, T>): T | nul
   }
 }
 
-/** A text as it was given to {@link store}; null if there is none, or the browser keeps nothing. */
+/** Reads a string from `localStorage`. Returns null if it is missing or storage is unavailable. */
 export function keptText(key: string): string | null {
   try {
     return localStorage.getItem(key);
@@ -42,22 +42,22 @@ export function forget(key: string): void {
   try {
     localStorage.removeItem(key);
   } catch {
-    // There is nothing to forget.
+    // Storage is unavailable, so there is nothing to remove.
   }
 }
 
 const undoSchema = object({
-  /** When it was kept, in milliseconds. */
+  /** When the entry was stored, in milliseconds since the epoch. */
   at: number(),
   state: unknown(),
 });
 
 type KeptUndo = InferOutput<typeof undoSchema>;
 
-/** What can be undone in a place, such as the editor of a cell; null if nothing is kept. */
+/** The stored undo history for an id, such as that of a cell's editor, or null if there is none. */
 export const keptUndo = (place: string): unknown => kept(undoPrefix + place, undoSchema)?.state ?? null;
 
-/** Keeps what can be undone in a place, and forgets what is oldest if that is too much. */
+/** Stores undo history under an id, evicting the oldest entries if the total exceeds the limit. */
 export function keepUndo(place: string, state: object): void {
   const text = JSON.stringify({ at: Date.now(), state } satisfies KeptUndo);
   const isKept = text.length <= most.inOne && tryToStore(undoPrefix + place, text);
@@ -89,7 +89,7 @@ function tryToStore(key: string, text: string): boolean {
     localStorage.setItem(key, text);
     return true;
   } catch {
-    // There is no room, or the browser keeps nothing.
+    // The quota is exceeded, or storage is unavailable.
     return false;
   }
 }

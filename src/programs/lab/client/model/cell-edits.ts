@@ -1,24 +1,24 @@
 import { batch, signal, type Signal } from "@preact/signals";
 import { emptyCell, isLearners, isRewritten, newCell, type CellModel } from "./cell.ts";
 
-/** The cells at one moment, and the text of those that an edit changed. */
+/** The cell list before an edit, and the previous text of each cell that the edit changed. */
 export interface Snapshot {
   readonly cells: readonly CellModel[];
   readonly texts: ReadonlyMap<CellModel, string>;
 }
 
-/** What has just been done, for the learner to read. */
+/** A notice that describes the latest edit. */
 export interface EditNotice {
   readonly words: string;
   readonly canUndo: boolean;
 }
 
-/** So many edits can be undone. */
+/** The maximum number of edits that can be undone. */
 const mostUndone = 100;
 
 /**
- * Adds, deletes, splits and joins the cells of a lesson. Every edit can be undone, and done again. The lesson's own cells
- * cannot be deleted: a new version of the course brings its text to them.
+ * Structural edits to a lesson (adding, deleting, splitting and merging cells), with undo and redo. The lesson's own
+ * cells cannot be deleted, because updates to the course are merged into them.
  */
 export class CellEdits {
   readonly notice = signal<EditNotice | null>(null);
@@ -28,7 +28,7 @@ export class CellEdits {
   #past: readonly Snapshot[] = [];
   #future: readonly Snapshot[] = [];
 
-  /** @param changed called after each edit, with what can be undone. */
+  /** @param changed called after each edit with the undo stack. */
   constructor(cells: Signal<readonly CellModel[]>, changed: (past: readonly Snapshot[]) => void) {
     this.#cells = cells;
     this.#changed = changed;
@@ -42,7 +42,7 @@ export class CellEdits {
     return added;
   }
 
-  /** Returns the cell that takes its place; null if the cell stays. */
+  /** Deletes a cell. Returns the cell to focus next, or null if the cell cannot be deleted. */
   remove(cell: CellModel): CellModel | null {
     if (!this.#mayGo(cell, "deleted")) return null;
     const place = this.#cells.peek().indexOf(cell);
@@ -56,7 +56,7 @@ export class CellEdits {
     this.notice.value = { words: "The cell is copied: v pastes it.", canUndo: false };
   }
 
-  /** The cell is copied first; returns what `remove` returns. */
+  /** Like `remove`, but also copies the cell for `paste`. */
   cut(cell: CellModel): CellModel | null {
     const { kind, source } = cell;
     const next = this.remove(cell);
@@ -71,7 +71,7 @@ export class CellEdits {
     return added;
   }
 
-  /** The text from `at` on goes into a cell below; returns that cell. */
+  /** Moves the text from offset `at` into a new cell below, and returns that cell. */
   split(cell: CellModel, at: number): CellModel {
     const text = cell.source.peek();
     const rest = newCell(cell.kind);
@@ -84,11 +84,11 @@ export class CellEdits {
     return rest;
   }
 
-  /** Joins a cell with the one below; returns what they became, or null if they stay. */
+  /** Merges a cell with the one below. Returns the merged cell, or null if they cannot be merged. */
   merge(cell: CellModel): CellModel | null {
     const below = this.#cells.peek()[this.#cells.peek().indexOf(cell) + 1];
     if (!below) return null;
-    // A cell of the lesson stays, whichever of the two it is.
+    // If one of the two belongs to the lesson, that one survives.
     const [kept, gone] = isLearners(below) ? [cell, below] : [below, cell];
     if (!this.#mayGo(gone, "merged")) return null;
     const text = `${cell.source.peek()}\n${below.source.peek()}`;
@@ -100,7 +100,7 @@ export class CellEdits {
     return kept;
   }
 
-  /** Makes text of code, or code of text; returns the cell in its new form. */
+  /** Converts a cell between code and text, and returns the converted cell. */
   turnInto(kind: CellModel["kind"], cell: CellModel): CellModel {
     if (cell.kind === kind || !this.#mayGo(cell, "changed into something else")) return cell;
     const turned = emptyCell(cell.id, kind, cell.source.peek());
@@ -108,7 +108,7 @@ export class CellEdits {
     return turned;
   }
 
-  /** Gives a cell the text with which it came. All else stays: the other cells, the answers, and what the cell printed. */
+  /** Restores the lesson's original text in one cell, without touching answers or outputs. */
   putBack(cell: CellModel): void {
     const text = cell.lessonText.peek();
     if (text === null) return this.#say("This cell is your own: the lesson has no text for it.");
@@ -121,7 +121,7 @@ export class CellEdits {
     this.notice.value = { words: "The cell is as it came.", canUndo: true };
   }
 
-  /** Other cells and texts take the place of these, in one edit. */
+  /** Replaces the cells and their texts as a single undoable edit. */
   replace(words: string, edit: () => readonly CellModel[]): void {
     this.#edit(this.#cells.peek(), edit);
     this.notice.value = { words, canUndo: true };
@@ -146,12 +146,12 @@ export class CellEdits {
     this.#say("Done again.");
   }
 
-  /** Goes on with the edits of an earlier visit. */
+  /** Restores the undo stack of an earlier visit. */
   remember(past: readonly Snapshot[]): void {
     this.#past = past;
   }
 
-  /** The cells have been replaced: earlier ones mean nothing any more. */
+  /** Clears the undo and redo stacks, which are invalid once the cells have been replaced from outside. */
   forget(): void {
     this.#past = [];
     this.#future = [];
@@ -184,7 +184,7 @@ export class CellEdits {
     return { cells: this.#cells.peek(), texts };
   }
 
-  /** Returns what was there, for the way back. */
+  /** Restores a snapshot, and returns one of the state that it replaced. */
   #return({ cells, texts }: Snapshot): Snapshot {
     const now = this.#snapshot(texts.keys());
     batch(() => {

@@ -11,38 +11,38 @@ import { readingLanguage } from "../ui/reading-language.ts";
 import type { KnobValues } from "../../../../course/figures/index.ts";
 import type { Change } from "../../../../engine/sim/index.ts";
 
-/** Where a code cell's execution stands. */
+/** The execution state of a code cell. */
 export type RunState =
   | { readonly kind: "never" }
   | { readonly kind: "queued" }
   | { readonly kind: "running"; readonly requestId: string; readonly startedAt: number | null }
   | { readonly kind: "finished"; readonly requestId: string; readonly elapsedMs: number | null };
 
-/** The lesson's text, while the learner has yet to choose between it and their own; else null. */
+/** The lesson's new text while the cell has an unresolved merge conflict, and null otherwise. */
 type NewText = Signal<string | null>;
 
-/** The text that the lesson has in this cell; null if the lesson has no such cell. */
+/** The lesson's original text for this cell, or null if the lesson has no such cell. */
 type LessonText = Signal<string | null>;
 
-/** A markdown cell; raw cells are shown as they are. */
+/** A Markdown cell, or a raw cell, which is displayed verbatim. */
 export interface ProseCellModel {
   readonly kind: "markdown" | "raw";
   readonly id: string;
   readonly source: Signal<string>;
-  /** The text in the language that the learner reads, as long as there is one. */
+  /** The text to display: the translation if one is selected and the cell is unedited, or else the source. */
   readonly shown: ReadonlySignal<string>;
   readonly newText: NewText;
   readonly lessonText: LessonText;
-  /** The cell's text is shown to be written, not to be read. */
+  /** Whether the cell shows an editor instead of rendered Markdown. */
   readonly isEditing: Signal<boolean>;
-  /** The question that the text is; null if it is none. */
+  /** The parsed question, or null if the cell is not one. */
   readonly question: ReadonlySignal<Question | null>;
-  /** The question in the language that the learner reads. */
+  /** The question in the reading language. */
   readonly shownQuestion: ReadonlySignal<Question | null>;
-  /** What the learner has chosen and not committed to yet. */
+  /** The choice that the learner has selected but not yet committed to. */
   readonly choice: Signal<string | null>;
   readonly answer: Signal<Answer | null>;
-  /** The learner has read the section that begins here, in which there is nothing to do. */
+  /** Set on the first cell of a section without tasks once the learner has read that section. */
   readonly isRead: Signal<boolean>;
 }
 
@@ -55,35 +55,35 @@ export interface CodeCellModel {
   readonly outputs: Signal<OutputState>;
   readonly executionCount: Signal<number | null>;
   readonly run: Signal<RunState>;
-  /** While it waits or runs: what came of it before. It counts until the new run has ended. */
+  /** While the cell is queued or running: its previous result, which is what gets saved until the new run ends. */
   readonly earlier: Signal<Result | null>;
-  /** The cell ran with “Run all”, or because another cell needed it, and never by hand. */
+  /** The cell has only run through “Run all” or as a dependency, never individually. */
   readonly isAutomatic: Signal<boolean>;
-  /** The outputs are from a kernel that has ended, variables and all. */
+  /** The outputs come from a kernel that has since exited, so the cell's variables are gone. */
   readonly isOld: Signal<boolean>;
-  /** The outputs are of a text that the course has replaced. */
+  /** A lesson update has replaced the source that produced the outputs. */
   readonly isOutdated: Signal<boolean>;
-  /** A fingerprint of its text and of all that it needed when it ran; null if that is not known. */
+  /** The fingerprint of the cell and its dependencies when it last ran, or null if unknown. */
   readonly ranAs: Signal<string | null>;
-  /** The cell's text, or that of a cell that it needs, has changed since it ran. */
+  /** The cell or one of its dependencies has been edited since it ran. */
   readonly isChanged: Signal<boolean>;
-  /** A cell that it needs ended with an error: it knows only what that cell declared before. */
+  /** One of the cell's dependencies threw an error, so some of its declarations may be missing. */
   readonly needsFailed: Signal<boolean>;
-  /** What the learner should know of the latest run. */
+  /** A remark about the latest run, shown below the cell. */
   readonly note: Signal<string | null>;
-  /** The learner writes it, as an exercise. */
+  /** The learner is meant to write this cell's code. */
   readonly isExercise: boolean;
-  /** The code teaches nothing, and is there for who wants to see it. */
+  /** The code is incidental to the lesson, and starts out collapsed. */
   readonly isFolded: boolean;
-  /** Always, if it is not folded. */
+  /** Whether the code is expanded. Always true unless the cell `isFolded`. */
   readonly isCodeShown: Signal<boolean>;
-  /** What the learner has turned since the cell ran, and what it shows then. */
+  /** The knob values and injected faults that the learner has set since the cell ran, with the resulting outputs. */
   readonly turned: Signal<Turned | null>;
 }
 
 export type CellModel = ProseCellModel | CodeCellModel;
 
-/** What came of a cell's run. */
+/** The result of running a cell. */
 export type Result = Pick<CodeCell, "executionCount" | "outputs" | "run">;
 
 export function cellModel(cell: LessonCell): CellModel {
@@ -140,15 +140,15 @@ function proseModel(cell: ProseCell): ProseCellModel {
   };
 }
 
-/** A host names the lesson's text only where it is another one. */
+/** The lesson's text for a cell. Hosts omit `lessonText` when it equals the source. */
 export const lessonTextOf = ({ source, lessonText }: LessonCell): string | null =>
   lessonText === undefined ? source : lessonText;
 
-/** Does the cell have another text than the lesson gave it? */
+/** Whether the learner has changed the lesson's text in this cell. */
 export const isRewritten = ({ source, lessonText }: CellModel): boolean =>
   lessonText.value !== null && lessonText.value !== source.value;
 
-/** A cell without text yet; prose begins by being written. */
+/** Creates an empty cell for the learner. A text cell starts in edit mode. */
 export function newCell(kind: CellModel["kind"]): CellModel {
   const id = `${learnerPrefix}${crypto.getRandomValues(new Uint32Array(2)).join("-")}`;
   const cell = emptyCell(id, kind);
@@ -156,17 +156,17 @@ export function newCell(kind: CellModel["kind"]): CellModel {
   return cell;
 }
 
-/** A cell that the lesson does not have. */
+/** Creates a cell that is not part of the lesson. */
 export function emptyCell(id: string, kind: CellModel["kind"], source = ""): CellModel {
   const text = { id, source, lessonText: null };
   if (kind !== "code") return cellModel({ kind, ...text });
   return cellModel({ kind, ...text, executionCount: null, outputs: [], run: null });
 }
 
-/** Did the learner add this cell to the lesson? */
+/** Whether the learner added this cell. */
 export const isLearners = ({ id }: CellModel): boolean => isLearnersId(id);
 
-/** The cell as the server keeps it. */
+/** Converts a cell model to the form in which the host stores it. */
 export function cellData(cell: CellModel): LessonCell {
   const newText = cell.newText.peek();
   const text = { id: cell.id, source: cell.source.peek(), ...(newText !== null && { newText }) };
@@ -182,7 +182,7 @@ export function cellData(cell: CellModel): LessonCell {
   return { kind: "code", ...text, ...resultOf(cell) };
 }
 
-/** What came of a cell; as long as it waits or runs, what came of it before, if it has run. */
+/** The result to save. While a cell is queued or running, that is its previous result, if it has one. */
 function resultOf(cell: CodeCellModel): Result {
   const [{ kind }, earlier] = [cell.run.peek(), cell.earlier.peek()];
   const run = savedRun(cell);
@@ -191,24 +191,24 @@ function resultOf(cell: CodeCellModel): Result {
   return { ...earlier, run: run && earlier.run ? { ...run, before: earlier.run } : earlier.run };
 }
 
-/** Call this before a run begins: what the cell shows is not lost if nothing comes of the run. */
+/** Call this before starting a run, so that the current outputs survive if the run never completes. */
 export function keepResult(cell: CodeCellModel): void {
   const { kind } = cell.run.peek();
   if (kind === "finished") cell.earlier.value = resultOf(cell);
   if (kind === "never") cell.earlier.value = null;
 }
 
-/** The run of a cell whose game the learner has played as it stands in the lesson. No kernel knows of it. */
+/** A placeholder request id for a game that was played from the lesson's stored output, without a kernel. */
 const played = "played";
 
-/** The lesson shows a run that waits for the learner's decision, and nobody has played it. */
+/** Whether the cell's stored output is an interactive run that the learner has not played yet. */
 export const isOpenGame = (cell: CellModel | undefined): cell is CodeCellModel =>
   cell?.kind === "code" && cell.run.value.kind === "never" && cell.outputs.value.outputs.some(isPlayer);
 
 const isPlayer = (output: Output): boolean =>
   "data" in output && String(output.data["text/html"]).startsWith('<div class="paxoslab-player">');
 
-/** To have played a game is to have done its cell. */
+/** Playing a game counts as running its cell. */
 export function markPlayed(cell: CodeCellModel): void {
   cell.isOld.value = true;
   cell.run.value = { kind: "finished", requestId: played, elapsedMs: null };
@@ -217,7 +217,7 @@ export function markPlayed(cell: CodeCellModel): void {
 export const isPlayed = ({ run }: CodeCellModel): boolean =>
   run.value.kind === "finished" && run.value.requestId === played;
 
-/** Gives the cell a result from elsewhere: from another copy of the lesson, or from an earlier run. */
+/** Loads a result from another copy of the lesson, or from an earlier run, into the cell. */
 export function showResult(cell: CodeCellModel, { executionCount, outputs, run }: Result): void {
   cell.outputs.value = { ...noOutputs, outputs };
   cell.executionCount.value = executionCount;
@@ -258,18 +258,18 @@ function savedRun(cell: CodeCellModel): SavedRun | null {
   }
 }
 
-/** A cell whose knobs have been turned, or whose runs have been changed. */
+/** The state of a cell whose knobs have been changed, or into whose diagrams faults have been injected. */
 export interface Turned {
   readonly knobs: KnobValues;
-  /** What the learner has changed in the runs that the cell draws, by diagram. */
+  /** The injected faults, one list per diagram. */
   readonly changes: readonly (readonly Change[])[];
-  /** Null until the cell has run with them: what the kernel made of it stays. */
+  /** Null until the cell has been rerun with these values. The kernel's outputs are shown until then. */
   readonly outputs: readonly Output[] | null;
-  /** Why the outputs do not follow the knobs. */
+  /** The error message, if the rerun failed. */
   readonly problem: string | null;
 }
 
-/** Whether the cell waits for its turn, or runs. */
+/** Whether the cell is queued or running. */
 export const isUnderWay = ({ run }: CodeCellModel): boolean =>
   run.value.kind === "queued" || run.value.kind === "running";
 

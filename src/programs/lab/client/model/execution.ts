@@ -2,16 +2,16 @@ import type { RecordedMessage } from "../../host/lessons.ts";
 import { applyMessage, noOutputs, withoutQuestion } from "../outputs/reduce.ts";
 import { keepResult, type CodeCellModel } from "./cell.ts";
 
-/** What a message has changed: the outputs; and perhaps the cell has thrown an error, or ended. */
+/** The effect of a kernel message: the outputs changed, the cell threw an error, or the execution ended. */
 export type Change = "outputs" | "threw" | "ended";
 
-/** One run of a cell. What the kernel publishes for it goes into the cell. */
+/** One run of a cell. Applies the kernel's messages to the cell's model. */
 export class Execution {
   readonly requestId: string;
   readonly cell: CodeCellModel;
-  /** Another tab started it, and saves what it prints. */
+  /** Whether another tab started this run. That tab is responsible for saving its outputs. */
   readonly isForeign: boolean;
-  /** Messages already shown: after a lost connection some come twice. */
+  /** The ids of the messages already applied, to drop duplicates after a reconnection. */
   readonly #seen = new Set<string>();
   #held: RecordedMessage[] | null = null;
 
@@ -21,7 +21,7 @@ export class Execution {
     this.isForeign = isForeign;
   }
 
-  /** Empties the cell, which runs from now on. */
+  /** Clears the cell's outputs and marks it as running. */
   begin(): void {
     const { cell, requestId } = this;
     keepResult(cell);
@@ -34,27 +34,27 @@ export class Execution {
   }
 
   /**
-   * Holds back what is published while the record of what came before is being fetched: the record and the live messages
-   * come by different connections, in no particular order.
+   * Starts buffering live messages while the recorded ones are being fetched. The two arrive over different
+   * connections, so they could otherwise be applied out of order.
    */
   hold(): void {
     this.#held = [];
   }
 
-  /** @returns what was held back. */
+  /** Stops buffering and returns the buffered messages. */
   release(): readonly RecordedMessage[] {
     const held = this.#held ?? [];
     this.#held = null;
     return held;
   }
 
-  /** Keeps a message for later if others are held back. @returns whether it did. */
+  /** Buffers the message if buffering is on. @returns whether it was buffered. */
   holdBack(message: RecordedMessage): boolean {
     this.#held?.push(message);
     return this.#held !== null;
   }
 
-  /** @returns null if the message changes nothing that the learner's copy should keep. */
+  /** Applies a message. @returns null if it changed nothing that needs saving. */
   show(message: RecordedMessage): Change | null {
     if (this.holdBack(message) || this.#seen.has(message.id)) return null;
     this.#seen.add(message.id);
@@ -69,7 +69,7 @@ export class Execution {
     return message.type === "error" ? "threw" : "outputs";
   }
 
-  /** @param elapsedMs null if nobody knows how long it took. */
+  /** @param elapsedMs null if the duration is unknown. */
   end(elapsedMs: number | null): Change {
     const { cell, requestId } = this;
     cell.run.value = { kind: "finished", requestId, elapsedMs };
@@ -84,7 +84,7 @@ export class Execution {
     const run = cell.run.peek();
     const startedAt = run.kind === "running" ? run.startedAt : null;
     if (content["execution_state"] === "idle") return this.end(startedAt === null ? null : at - startedAt);
-    // A kernel says that it is busy again whenever it has answered something else meanwhile.
+    // A kernel reports "busy" again after answering another request, so keep the first start time.
     if (content["execution_state"] === "busy")
       cell.run.value = { kind: "running", requestId, startedAt: startedAt ?? at };
     return null;

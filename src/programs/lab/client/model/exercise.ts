@@ -6,29 +6,29 @@ import { SolutionText } from "./solution.ts";
 
 export type CheckState =
   | { readonly kind: "none" }
-  /** The cases judged so far. */
+  /** `cases` are the checks judged so far. */
   | { readonly kind: "running"; readonly cases: readonly JudgedCase[] }
   | { readonly kind: "failed"; readonly message: string };
 
-/** What the judge said last, and of which text. */
+/** The judge's latest report, and the text that it applies to. */
 export interface Answer {
   readonly report: CheckResult;
   readonly text: string;
 }
 
-/** A step of a run that the learner looks at. */
+/** The step of a failing run that the learner is viewing. */
 export interface Walk {
-  /** How many steps have happened. */
+  /** The number of steps taken. */
   readonly step: number;
-  /** The line of the text that sent what is sent in this step; null if it is not known. */
+  /** The line of the solution that sent this step's message, or null if unknown. */
   readonly line: number | null;
 }
 
-/** A text that is compared with the learner's own. */
+/** A text shown as a diff against the learner's solution. */
 export interface ComparedText {
   readonly title: string;
   readonly text: string;
-  /** One of the learner's own, to go on with. */
+  /** Whether it is one of the learner's earlier attempts, which can be restored. */
   readonly isAttempt: boolean;
 }
 
@@ -36,27 +36,27 @@ export interface ExerciseProps {
   readonly model: ExerciseModel;
 }
 
-/** One exercise open in this page. */
+/** The state of an open exercise. */
 export class ExerciseModel {
   readonly exercise: Exercise;
   readonly solution: SolutionText;
   readonly language: Language;
   readonly progress: Signal<ExerciseProgress>;
   readonly check = signal<CheckState>({ kind: "none" });
-  /** Stays until there is another. */
+  /** The latest report. It stays visible while the next check runs. */
   readonly answer = signal<Answer | null>(null);
-  /** The first type error of the text, as it is; null if none is known. */
+  /** The first type error in the current text, or null if none is known. */
   readonly typeError = signal<TypeProblem | null>(null);
   readonly other = signal<ComparedText | null>(null);
   readonly walk = signal<Walk | null>(null);
-  /** The hint to be read now. */
+  /** The index of the expanded hint. */
   readonly openHint = signal<number | null>(null);
-  /** A place in the text that the editor is to show, in code units. */
+  /** An offset in the text, in code units, to which the editor should move the cursor. */
   readonly wantedPlace = signal<number | null>(null);
-  /** What just went wrong, for the learner to read and dismiss. */
+  /** A dismissible error message. */
   readonly message = signal<string | null>(null);
   readonly #host: PageHost;
-  /** The latest check: what an older one says is no news. */
+  /** Aborts the latest check when another one supersedes it. */
   #latest = new AbortController();
 
   constructor(host: PageHost, exercise: Exercise) {
@@ -65,19 +65,19 @@ export class ExerciseModel {
     this.language = this.#notingTypeErrors(host.solutionLanguage(exercise.slug));
     this.progress = signal(exercise.progress);
     this.solution = new SolutionText(host, exercise);
-    // A check that failed because the text was not saved is no news once it is.
+    // Once the text is saved, clear a failure that was caused by not being able to save it.
     this.solution.state.subscribe(({ kind }) => {
       if (kind === "saved" && this.check.peek().kind === "failed") this.check.value = { kind: "none" };
     });
   }
 
-  /** The line to mark, while the text is still the one that was judged. */
+  /** The line to highlight for the current step. Null once the text differs from the one that was judged. */
   readonly walkedLine = computed<number | null>(() => {
     const isSame = this.answer.value?.text === this.solution.text.value;
     return isSame ? (this.walk.value?.line ?? null) : null;
   });
 
-  /** The one that helps with the first mistake, or else the gentlest that is closed; null if all are open. */
+  /** The next hint to offer: one that fits a failing check, or else the first unopened one. Null if all are open. */
   readonly nextHint = computed<number | null>(() => {
     const { hints } = this.progress.value;
     const report = this.answer.value?.report;
@@ -98,7 +98,7 @@ export class ExerciseModel {
       if (signal.aborted) return;
       if (!isSaved) throw new Error(whyUnsaved(this.solution));
       const text = this.solution.text.peek();
-      // An editor out of sight does not ask. What the compiler cannot say, the judge will.
+      // An editor that is off screen does not request type errors. If this request fails, the judge still runs.
       void this.language.problems(text);
       const { report, progress } = await this.#host.check(this.exercise.slug, {
         signal,
@@ -127,7 +127,7 @@ export class ExerciseModel {
     this.#try(this.#host.noteHint(this.exercise.slug, nth));
   }
 
-  /** Goes on with another text: the stub, or an earlier attempt. */
+  /** Replaces the solution with the stub or an earlier attempt. */
   replaceText(text: string): void {
     const replace = async (): Promise<void> => {
       this.#latest.abort();
@@ -140,7 +140,7 @@ export class ExerciseModel {
     this.#try(replace());
   }
 
-  /** Another text, to compare one's own with it. */
+  /** Shows a diff against the reference solution or an earlier attempt. */
   compare(what: "reference" | { readonly attempt: string }): void {
     const { slug } = this.exercise;
     const load = async (): Promise<void> => {
@@ -152,7 +152,7 @@ export class ExerciseModel {
     this.#try(load());
   }
 
-  /** Settles a conflict with another program. */
+  /** Resolves a conflict with an external edit. */
   settle(keep: "mine" | "theirs"): void {
     this.#try(keep === "mine" ? this.solution.keepMine() : this.solution.takeTheirs());
   }
@@ -162,12 +162,12 @@ export class ExerciseModel {
     void this.solution.save();
   }
 
-  /** The editor asks while the learner types: what it hears is good to know for the whole page. */
+  /** Wraps the language service so that the editor's requests for type errors also update `typeError`. */
   #notingTypeErrors(language: Language): Language {
     let latest: { readonly text: string; readonly answer: ReturnType<Language["problems"]> } | undefined;
     const ask = async (text: string): ReturnType<Language["problems"]> => {
       const problems = await language.problems(text).catch(() => null);
-      // A compiler that is starting says nothing, and may be asked again.
+      // The compiler returns null while it is starting, so do not cache that result.
       if (problems === null) latest = undefined;
       else if (text === this.solution.text.peek())
         this.typeError.value = problems.toSorted((a, b) => a.from - b.from)[0] ?? null;
@@ -177,7 +177,7 @@ export class ExerciseModel {
       complete: async (...asked) => language.complete(...asked),
       inspect: async (...asked) => language.inspect(...asked),
       problems: async (text) => {
-        // A host may answer only the latest question: editor and judge ask the same one.
+        // A host may answer only the latest request, so the editor and `judge` share one.
         if (latest?.text !== text) latest = { text, answer: ask(text) };
         return latest.answer;
       },
@@ -195,15 +195,15 @@ function whyUnsaved({ state }: SolutionText): string {
   return `Your text could not be saved: ${"message" in rest ? rest.message : "try again."}`;
 }
 
-/** One mistake, as far as the judge can tell. */
+/** A group of failing checks that probably share one bug. */
 export interface Finding {
-  /** The case that shows it best. */
+  /** The check that shows the bug best. */
   readonly cause: JudgedCase;
-  /** Those that probably fail for the same reason. */
+  /** The checks that probably fail for the same reason. */
   readonly alike: readonly JudgedCase[];
 }
 
-/** What does not hold, by its cause: the first is the one to begin with. */
+/** Groups the failing checks by cause. The first group is the one to fix first. */
 export function findingsIn(cases: readonly JudgedCase[]): readonly Finding[] {
   const failed = cases.filter(({ outcome }) => outcome === "failed");
   const isCause = ({ followsFrom }: JudgedCase): boolean => !failed.some(({ name }) => name === followsFrom);

@@ -4,18 +4,18 @@ import { emptyCell, type CellModel, isLearners } from "./cell.ts";
 import type { Snapshot } from "./cell-edits.ts";
 
 /**
- * The learner's text, kept in the browser between a keystroke and the server's word that it is saved.
- * The journal survives a server that was killed.
+ * A write-ahead copy of the learner's text, kept in `localStorage` from a keystroke until the host acknowledges the
+ * save, so that edits survive a crash of the server or a closed tab.
  */
 export interface Journal {
-  /** The revision the text was typed on. */
+  /** The revision that the text is based on. */
   readonly revision: string | null;
   readonly cells: readonly CellText[];
-  /** The ids of the cells whose text the server does not have; absent in journals of the first release. */
+  /** The ids of the cells with unsaved text. Absent in journals from the first release. */
   readonly unsaved?: readonly string[];
 }
 
-/** What a learner has typed into a cell, without what came of it. */
+/** A cell's source, without outputs or answers. */
 export interface CellText {
   readonly id: string;
   readonly kind: CellModel["kind"];
@@ -30,7 +30,7 @@ const schema = object({
 
 const keyOf = (slug: string): string => `paxoslab:text:${slug}`;
 
-/** @param saved what the server has. */
+/** @param saved the cells as the host last stored them. */
 export function writeJournal(
   slug: string,
   revision: string | null,
@@ -51,15 +51,15 @@ export function textOf(cells: readonly CellModel[]): readonly CellText[] {
   return cells.map(({ id, kind, source }) => ({ id, kind, source: source.peek() }));
 }
 
-/** Do the cells hold anything else, or in another order? */
+/** Whether two cell lists differ in their ids, sources or order. */
 export function differs(kept: readonly CellText[], cells: readonly CellText[]): boolean {
   if (kept.length !== cells.length) return true;
   return kept.some(({ id, source }, index) => cells[index]?.id !== id || cells[index].source !== source);
 }
 
 /**
- * The cells with the learner's unsaved text in them. If the rest of the lesson has changed meanwhile, as with a new version
- * of the course, it stays as it is now.
+ * Applies a journal's unsaved text to the cells. If the rest of the lesson has changed in the meantime, for example
+ * through an update, those changes are preserved.
  */
 export function withUnsaved(current: readonly CellModel[], journal: Journal): readonly CellModel[] {
   const unsaved = new Set(journal.unsaved ?? journal.cells.map(({ id }) => id));
@@ -77,17 +77,17 @@ export function withUnsaved(current: readonly CellModel[], journal: Journal): re
   for (const [place, text] of journal.cells.entries()) {
     if (!unsaved.has(text.id)) continue;
     const cell = take(text);
-    // A cell of the learner's own follows the same cell as before.
+    // A cell that the learner added goes after the same cell as before.
     const before = cells.findIndex(({ id }) => id === journal.cells[place - 1]?.id);
     if (!existing.has(text.id)) cells.splice(before + 1, 0, cell);
   }
   return cells;
 }
 
-/** The latest edits of a lesson's cells. Cells are named by their place in `cells`: one that was turned into text is another. */
+/** A serialised undo stack. It refers to cells by index into `cells`, because converting a cell's type reuses its id. */
 interface KeptEdits {
   readonly cells: readonly CellText[];
-  /** The cells that the lesson had after the last edit. */
+  /** The cell list after the last edit. */
   readonly now: readonly number[];
   readonly past: readonly KeptSnapshot[];
 }
@@ -97,15 +97,15 @@ interface KeptSnapshot {
   readonly texts: readonly (readonly [cell: number, text: string])[];
 }
 
-/** So many edits are kept for the next visit. */
+/** The maximum number of edits that are stored for the next visit. */
 const mostKept = 20;
 
 const placeOf = (slug: string): string => `${slug}/cells`;
 
-/** Keeps what was there before the latest edits, deleted cells too, so that they can be undone on another day. */
+/** Stores the undo stack, including deleted cells, so that edits can still be undone on a later visit. */
 export function keepEdits(slug: string, now: readonly CellModel[], past: readonly Snapshot[]): void {
   const here = new Set(now);
-  // A lesson that was reset is more than its text: the whole of it is among the backups.
+  // Undoing a reset needs more than the cells' text, so stop there. The reset made a full backup.
   const isReset = ({ cells }: Snapshot): boolean =>
     cells.some((cell) => !isLearners(cell) && !here.has(cell));
   const latest = past.slice(past.findLastIndex(isReset) + 1).slice(-mostKept);
@@ -123,7 +123,7 @@ export function keepEdits(slug: string, now: readonly CellModel[], past: readonl
   keepUndo(placeOf(slug), kept);
 }
 
-/** @returns nothing if the lesson has other cells by now. */
+/** Loads the stored undo stack. It is empty if the lesson's cells have changed since. */
 export function keptEdits(slug: string, now: readonly CellModel[]): readonly Snapshot[] {
   const kept = keptUndo(placeOf(slug)) as KeptEdits | null;
   const isSame =
@@ -147,7 +147,7 @@ const choicesSchema = record(string(), string());
 
 const choicesKey = (slug: string): string => `paxoslab:choices:${slug}`;
 
-/** Keeps in the browser what the learner has chosen and not committed to: the host knows of answers only. */
+/** Stores the selected but uncommitted choices in the browser, since the host only stores committed answers. */
 export function keepChoices(slug: string, cells: readonly CellModel[]): void {
   const chosen = cells.flatMap((cell): [string, string][] => {
     const choice = cell.kind === "code" || cell.answer.peek() !== null ? null : cell.choice.peek();
@@ -157,7 +157,7 @@ export function keepChoices(slug: string, cells: readonly CellModel[]): void {
   else keep(choicesKey(slug), Object.fromEntries(chosen));
 }
 
-/** Chooses again what was chosen before a reload, where the question still has it. */
+/** Restores the stored selections, for questions that still offer them. */
 export function recoverChoices(slug: string, cells: readonly CellModel[]): void {
   const chosen = new Map(Object.entries(kept(choicesKey(slug), choicesSchema) ?? {}));
   for (const cell of cells) {

@@ -9,7 +9,7 @@ import { neededBy } from "./staleness.ts";
 
 const untouched: Turned = { knobs: {}, changes: [], outputs: null, problem: null };
 
-/** Runs cells of a lesson again in the browser, as their knobs are turned. The kernel does not hear of it. */
+/** Reruns cells in a web worker when their knobs (input widgets) change, without involving the kernel. */
 export class KnobRuns {
   readonly #cells: () => readonly CodeCellModel[];
   readonly #runner = new KnobWorker();
@@ -18,18 +18,18 @@ export class KnobRuns {
     this.#cells = cells;
   }
 
-  /** Runs what the cell needs before its first knob moves, so that it answers at once. */
+  /** Runs the cell and its dependencies in advance, so that the first change of a knob responds immediately. */
   async prepare(cell: CodeCellModel): Promise<void> {
     if (cell.turned.peek() === null) await this.#run(cell, untouched);
   }
 
-  /** Another value gives another run, in which earlier changes mean nothing. */
+  /** Sets a knob. That produces a different simulated run, so the injected faults are cleared. */
   async turn(cell: CodeCellModel, label: string, value: KnobValue): Promise<void> {
     const before = cell.turned.peek() ?? untouched;
     await this.#show(cell, { ...before, knobs: { ...before.knobs, [label]: value }, changes: [] });
   }
 
-  /** @param diagram - the data of the output in which the run is drawn. */
+  /** Injects a fault into a simulated run. @param diagram the data of the output that draws the run. */
   async change(cell: CodeCellModel, diagram: MimeBundle, change: Change): Promise<void> {
     const before = cell.turned.peek() ?? untouched;
     const shown = (before.outputs ?? cell.outputs.peek().outputs).flatMap(changeableIn);
@@ -44,7 +44,7 @@ export class KnobRuns {
     cell.turned.value = turned;
     const outcome = await this.#run(cell, turned);
     const current = cell.turned.peek();
-    // The kernel may have run the cell again meanwhile.
+    // The run was superseded, or the kernel has rerun the cell in the meantime.
     if (outcome === null || current === null) return;
     cell.turned.value =
       outcome.kind === "failed"
@@ -52,7 +52,7 @@ export class KnobRuns {
         : { ...current, outputs: outputsOf(outcome.messages), problem: null };
   }
 
-  /** Back to what the kernel made of the cell. */
+  /** Returns to the kernel's outputs. */
   reset(cell: CodeCellModel): void {
     cell.turned.value = null;
   }
@@ -77,18 +77,18 @@ function outputsOf(messages: readonly CellMessage[]): readonly Output[] {
   return messages.reduce((state, message) => applyMessage(state, { id: "", ...message }), noOutputs).outputs;
 }
 
-/** How long a cell may take, in milliseconds: less if another run waits for its end. */
+/** How long a cell may run, in milliseconds. The limit is shorter if another run is waiting. */
 const timeouts = { alone: 10_000, awaited: 1_000 } as const;
 
 interface Job {
   readonly run: CellRun;
-  /** Null: a later run took its place. */
+  /** Called with null if a later run superseded this one. */
   readonly done: (outcome: CellOutcome | null) => void;
 }
 
 /**
- * Runs cells in a worker of this page, which starts with the first of them. Of the runs that are asked for while another
- * one goes on only the last counts. A run without end is stopped by ending the worker.
+ * Runs cells in a lazily started web worker. Of the runs requested while one is in progress, only the latest is kept. A
+ * run that times out is stopped by terminating the worker.
  */
 export class KnobWorker {
   readonly #start: () => PageWorker;
@@ -102,7 +102,7 @@ export class KnobWorker {
     this.#start = start;
   }
 
-  /** What the cell shows; null if a later run took its place. */
+  /** Resolves to the cell's outputs, or to null if a later run superseded this one. */
   async run(run: CellRun): Promise<CellOutcome | null> {
     return new Promise((done) => {
       this.#next?.done(null);
@@ -148,7 +148,7 @@ export class KnobWorker {
     this.#timer = setTimeout(stop, Math.max(0, ms));
   }
 
-  /** Ends the worker and whatever runs there. */
+  /** Terminates the worker, and finishes the current job with this outcome. */
   #end(outcome: CellOutcome | null): void {
     this.#worker?.terminate();
     this.#worker = null;

@@ -31,28 +31,28 @@ import { Runner } from "./runner.ts";
 import { Saver } from "./saver.ts";
 import { Tabs } from "./tabs.ts";
 
-/** Text of an earlier visit, and where it is kept. */
+/** Unsaved text from an earlier visit, and the path of its backup. */
 interface UnsavedText {
   readonly journal: Journal;
   readonly backup: string;
 }
 
-/** One lesson open in this page: its cells, and what runs, keeps and guards them. */
+/** The state of an open lesson: its cells, and the objects that run and save them. */
 export class LessonModel {
   readonly slug: string;
   readonly title: string;
-  /** The user's own notebook: it has no way back, no neighbours and no time to study. */
+  /** Whether this is one of the user's own notebooks, which have no reset, navigation or time estimate. */
   readonly isOwn: boolean;
-  /** Texts of the lesson are there in Hinglish, too. */
+  /** Whether any cell has a Hinglish translation. */
   readonly hasHinglish: boolean;
   readonly cells = signal<readonly CellModel[]>([]);
   readonly edits = new CellEdits(this.cells, (past) => {
     keepEdits(this.slug, this.cells.peek(), past);
     this.#textChanged();
   });
-  /** Text typed here that never reached the host and no longer fits what is there. */
+  /** Text from an earlier visit that was never saved and is based on a stale revision. */
   readonly unsavedText = signal<UnsavedText | null>(null);
-  /** What just went wrong or was done, for the learner to read and dismiss. */
+  /** A dismissible status or error message. */
   readonly message = signal<string | null>(null);
   readonly runner: Runner;
   readonly saver: Saver;
@@ -61,7 +61,7 @@ export class LessonModel {
 
   readonly #host: PageHost;
   readonly #closed = new AbortController();
-  /** What a new version of the lesson changes, if the learner has not been told yet. */
+  /** The summary of a lesson update, until it has been shown. */
   #news: string | null;
   readonly #staleness = new Staleness(() => this.codeCells);
 
@@ -89,13 +89,13 @@ export class LessonModel {
       failed: (message) => (this.message.value = message),
       fingerprint: (cell) => this.#staleness.fingerprint(cell),
     });
-    // What was typed or came of cells, and was not saved when the page or the server went away.
+    // Recover edits and results that were unsaved when the page closed or the server stopped.
     this.#recoverText(lesson);
     recoverChoices(this.slug, cells());
     if (recoverResults(this.slug, cells(), lesson.cells)) this.saver.changed();
     this.edits.remember(keptEdits(this.slug, cells()));
     this.#news = lesson.news ?? null;
-    // The copy itself is still of the earlier version.
+    // The stored copy is still based on the earlier version, so save the merged one.
     if (lesson.lessonChanged) this.saver.changed();
     this.#staleness.lookSoon();
     this.runner.kernel.open().catch((error: Error) => {
@@ -111,7 +111,7 @@ export class LessonModel {
     return this.cells.peek().filter((cell) => cell.kind === "code");
   }
 
-  /** Runs a cell, and before it those it needs that this kernel has not run, or not since they were changed. */
+  /** Runs a cell, preceded by any dependencies that this kernel has not run in their current form. */
   run(cell: CodeCellModel): void {
     const missing = this.#staleness.missingFor(cell);
     this.#runAutomatically(missing);
@@ -125,7 +125,7 @@ export class LessonModel {
     this.#runAutomatically(this.codeCells);
   }
 
-  /** Runs the cells whose outputs are out of date, and what they need. */
+  /** Reruns the cells with stale outputs, and their dependencies. */
   bringUpToDate(): void {
     this.#staleness.look();
     const old = this.codeCells.filter((cell) => whyOutOfDate(cell) !== null);
@@ -133,39 +133,39 @@ export class LessonModel {
     this.#runAutomatically(this.codeCells.filter((cell) => wanted.has(cell)));
   }
 
-  /** Nobody may have looked at cells that run together: that is not to have learned them. */
+  /** Runs cells without counting them as progress, since the learner may not have looked at them. */
   #runAutomatically(cells: readonly CodeCellModel[]): void {
     for (const cell of cells) if (cell.run.peek().kind === "never") cell.isAutomatic.value = true;
     this.runner.run(cells);
   }
 
-  /** Keeps what the learner has answered to a question. */
+  /** Records the learner's answer to a question. */
   answer(cell: ProseCellModel, answer: Answer): void {
     cell.answer.value = answer;
     keepChoices(this.slug, this.cells.peek());
     this.saver.changed();
   }
 
-  /** The learner has decided what a node does, in a game that stands open. */
+  /** Records that the learner has made a move in the cell's game. */
   play(cell: CodeCellModel): void {
     if (!isOpenGame(cell)) return;
     markPlayed(cell);
     this.saver.changed();
   }
 
-  /** The learner may still change their mind. */
+  /** Selects a choice without committing to it. */
   choose(cell: ProseCellModel, choice: string): void {
     cell.choice.value = choice;
     keepChoices(this.slug, this.cells.peek());
   }
 
-  /** The learner has read the section that begins with this cell. That alone begins no copy of the lesson. */
+  /** Marks the section that starts at this cell as read. That alone does not create a working copy. */
   read(cell: ProseCellModel): void {
     cell.isRead.value = true;
     if (this.saver.revision !== null) this.saver.changed();
   }
 
-  /** What the kernel knows of a cell's code, and of the cells that would run first. */
+  /** The language service for a cell, which also sees the dependencies that have not run yet. */
   language(cell: CodeCellModel): Language {
     const unknown = () => this.#staleness.unknownFor(cell).map(({ source }) => source.peek());
     return cellLanguage(this.runner.kernel, unknown);
@@ -177,13 +177,16 @@ export class LessonModel {
     this.#textChanged();
   }
 
-  /** Back to the lesson as it ships, on a fresh kernel. The attempt is kept as a file, and can be brought back. */
+  /**
+   * Restores the original lesson and restarts the kernel. The learner's version is backed up, and the reset can be
+   * undone.
+   */
   async reset(): Promise<void> {
     await this.saver.save();
-    // The host puts aside the copy that it has, and it may not have all.
+    // The host backs up only what it has stored, so back up unsaved cells separately.
     const unsaved = this.saver.isDirty ? await this.#backUpCells() : null;
     const { lesson, backup } = await this.#host.resetLesson(this.slug);
-    // What runs ends with the kernel, before its cells go.
+    // Restart first, so that running executions end before their cells are replaced.
     const restarted = this.runner.restart();
     this.edits.replace("The lesson is as it was at first.", () => lesson.cells.map(cellModel));
     this.saver.adopt(lesson);
@@ -193,14 +196,14 @@ export class LessonModel {
     await restarted;
   }
 
-  /** Ends a conflict with what another tab has saved. The version that goes is kept among the backups. */
+  /** Resolves a conflict with another tab's save. The discarded version is backed up. */
   async settle(keep: "mine" | "theirs"): Promise<void> {
     const state = this.saver.state.peek();
     if (state.kind !== "conflict") return;
     const { current } = state;
     const isMine = keep === "mine";
     const backup = await (isMine ? this.#host.keepCells(this.slug, current.cells) : this.#backUpCells());
-    // Somebody has clicked twice.
+    // A double click has already resolved the conflict.
     if (this.saver.state.peek() !== state) return;
     this.message.value = `${isMine ? "The other version" : "Your version"} is kept in ${backup}.`;
     if (isMine) return this.saver.keepMine();
@@ -209,7 +212,7 @@ export class LessonModel {
     this.saver.adopt(current);
   }
 
-  /** Takes the text found in the browser as the learner's text. What it replaces is kept, too. */
+  /** Applies the unsaved text found in the browser, after backing up the current cells. */
   async restoreUnsavedText(): Promise<void> {
     const unsavedText = this.unsavedText.peek();
     if (!unsavedText) return;
@@ -241,14 +244,14 @@ export class LessonModel {
     if (!journal) return;
     if (!differs(journal.cells, textOf(this.cells.peek()))) dropJournal(this.slug);
     else if (journal.revision === lesson.revision) {
-      // The page before the reload sent this when it went; it may arrive only now.
+      // The previous page sent this text as it unloaded, and that request may still arrive.
       this.saver.mayHaveSent(journal.cells);
       this.cells.value = withUnsaved(this.cells.peek(), journal);
       this.saver.textChanged();
     } else void this.#backUpUnsavedText(journal, lesson);
   }
 
-  /** At once: what the learner types next takes its place in the browser. */
+  /** Backs up a stale journal immediately, because the next keystroke overwrites it. */
   async #backUpUnsavedText(journal: Journal, lesson: Lesson): Promise<void> {
     const cells = withUnsaved(lesson.cells.map(cellModel), journal).map(cellData);
     try {
@@ -262,12 +265,12 @@ export class LessonModel {
     }
   }
 
-  /** Keeps the cells as they are among the backups. @returns where. */
+  /** Backs up the current cells and returns the backup's path. */
   async #backUpCells(): Promise<string> {
     for (;;) {
       const cells = this.cells.peek().map(cellData);
       const backup = await this.#host.keepCells(this.slug, cells);
-      // More may have been typed meanwhile.
+      // Repeat if the learner typed more in the meantime.
       if (!differs(cells, textOf(this.cells.peek()))) return backup;
     }
   }
@@ -277,7 +280,7 @@ export class LessonModel {
     this.#news = null;
   }
 
-  /** With nothing unsaved here, following the other tab loses nothing. */
+  /** Loads what another tab has saved, unless this tab has unsaved changes. */
   async #otherSaved(revision?: string): Promise<void> {
     if (this.saver.isDirty || (revision !== undefined && this.saver.revision === revision)) return;
     const lesson = await this.#host.lesson(this.slug);

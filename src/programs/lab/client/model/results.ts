@@ -4,12 +4,12 @@ import { forget, kept, store } from "./browser-store.ts";
 import { cellData, showResult, type CellModel, cellModel, lessonTextOf } from "./cell.ts";
 
 /**
- * What came of a cell: its outputs, or the learner's answer. It is kept in the browser until the host has it, and so survives
- * a reload right after the cell has run.
+ * A cell's outputs or answer, kept in `localStorage` until the host has saved it, so that it survives a reload right
+ * after the cell has run.
  */
 interface KeptResult {
   readonly cell: LessonCell;
-  /** The run that the host knew; null if it knew none. */
+  /** The request id of the run that the host had stored at the time, or null if there was none. */
   readonly runBefore: string | null;
 }
 
@@ -17,12 +17,12 @@ const isCell = (value: unknown): boolean =>
   typeof value === "object" && value !== null && "id" in value && "kind" in value;
 const schema = array(object({ cell: custom<LessonCell>(isCell), runBefore: nullable(string()) }));
 
-/** So much is kept, in characters: large figures are left to the host. */
+/** The maximum total size. Results that do not fit, such as large figures, are only saved by the host. */
 const most = 2_000_000;
 
 const keyOf = (slug: string): string => `paxoslab:results:${slug}`;
 
-/** @param saved what the host has. */
+/** @param saved the cells as the host last stored them. */
 export function writeResults(slug: string, cells: readonly CellModel[], saved: readonly LessonCell[]): void {
   const before = new Map(saved.map((cell) => [cell.id, cell]));
   const texts: string[] = [];
@@ -42,10 +42,10 @@ export function writeResults(slug: string, cells: readonly CellModel[], saved: r
 export const dropResults = (slug: string): void => forget(keyOf(slug));
 
 /**
- * Gives the cells what was kept, unless somebody has run or answered them elsewhere since.
+ * Restores stored results, except for cells that have since been run or answered elsewhere.
  *
- * @param saved what the host has now.
- * @returns whether there was anything that the host does not have.
+ * @param saved the cells as the host stores them now.
+ * @returns whether anything was restored, and so needs saving.
  */
 export function recoverResults(
   slug: string,
@@ -69,7 +69,7 @@ export function recoverResults(
   return hasAny;
 }
 
-/** Takes what the learner has read or answered elsewhere. A question is answered once: what is there stays. */
+/** Merges in an answer or read mark from another copy. A question is answered only once, so an existing choice stays. */
 function addStudied(
   model: Exclude<CellModel, { readonly kind: "code" }>,
   { answer, isRead }: ProseCell,
@@ -83,7 +83,7 @@ function addStudied(
 const runOf = (cell: LessonCell | undefined): string | null =>
   (cell?.kind === "code" && cell.run?.requestId) || null;
 
-/** Has the cell been run or answered since the host has heard of it? */
+/** Whether the cell has been run, answered or read since it was last saved. */
 function hasNews(cell: LessonCell, saved: LessonCell | undefined): boolean {
   if (cell.kind !== "code") {
     const had = saved && saved.kind !== "code" ? saved : undefined;
@@ -98,9 +98,9 @@ function hasNews(cell: LessonCell, saved: LessonCell | undefined): boolean {
 }
 
 /**
- * The cells of another copy of the lesson. Those that are here take what is in it, and keep their editors and what runs.
+ * Adopts another copy of the lesson. Existing cell models are updated in place, so they keep their editors and runs.
  *
- * @returns all of them, in the order of that copy.
+ * @returns the models of all cells, in that copy's order.
  */
 export function cellsOfCopy(here: readonly CellModel[], copy: Lesson): readonly CellModel[] {
   const mine = new Map(here.map((cell) => [cell.id, cell]));
@@ -120,7 +120,7 @@ export function cellsOfCopy(here: readonly CellModel[], copy: Lesson): readonly 
   });
 }
 
-/** Takes what came of the cells where that is newer in another copy; the text stays as it is here. */
+/** Merges newer outputs and answers from another copy, leaving the cells' text unchanged. */
 export function takeRuns(here: readonly CellModel[], copy: Lesson): void {
   const theirs = new Map(copy.cells.map((cell) => [cell.id, cell]));
   for (const cell of here) {

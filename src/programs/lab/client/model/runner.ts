@@ -1,3 +1,13 @@
+/**
+ * Runs a lesson's cells one at a time, and keeps their outputs in sync with the kernel, which other tabs may share.
+ *
+ * After a reload, a reconnection or another tab's run, `#catchUp` replays the host's record of each execution. For
+ * example, if the page reloads after a cell has printed lines 1 and 2, the record supplies those two. Line 3 may arrive
+ * live during the fetch, so it is buffered, applied afterwards, and dropped if the record has it too.
+ *
+ * Invariant: this page has at most one execute request in flight (`#current`), and the other cells wait in `#queue`.
+ */
+
 import { batch, signal } from "@preact/signals";
 import type { Kernel, KernelEvent, KernelListener, KernelStatus } from "../../host/kernel.ts";
 import type { ExecutionSummary } from "../../host/lessons.ts";
@@ -15,31 +25,29 @@ import { Execution, type Change } from "./execution.ts";
 
 export interface RunnerOptions {
   readonly cells: () => readonly CellModel[];
-  /** Outputs changed that the learner's copy should keep. */
+  /** Called when outputs have changed and need saving. */
   readonly changed: () => void;
   readonly failed: (message: string) => void;
-  /** What a cell and all that it needs are like now; null if that is not known. */
+  /** The current fingerprint of a cell and its dependencies, or null if unknown. */
   readonly fingerprint: (cell: CodeCellModel) => string | null;
 }
 
-/** A cell that waits for its turn. */
 interface Waiting {
   readonly cell: CodeCellModel;
   readonly code: string;
   readonly fingerprint: string | null;
-  /** The state to which the cell returns if its turn never comes. */
+  /** The state to restore if the cell is dequeued without running. */
   readonly before: RunState;
 }
 
-/** Runs cells one after another on the lesson's kernel. */
 export class Runner {
   readonly kernel: Kernel;
   readonly status = signal<KernelStatus>("connecting");
-  /** The kernel is a new one, of which the learner has not made use yet. */
+  /** Whether a server restart has replaced the kernel, and no cell has run since. */
   readonly isReplaced = signal(false);
-  /** What runs and what has ended, for those who listen to the page. */
+  /** A progress announcement for screen readers. */
   readonly news = signal("");
-  /** Settled once the page knows what the kernel has run. */
+  /** Resolves once the page has caught up with the kernel's executions. */
   readonly ready: Promise<void>;
   #isReady = (): void => undefined;
   readonly #options: RunnerOptions;
@@ -63,7 +71,7 @@ export class Runner {
   /** Queues cells in the order given. A cell that fails, an interrupt or a restart empties the queue. */
   run(cells: readonly CodeCellModel[]): void {
     const idle = cells.filter((cell) => !isUnderWay(cell));
-    // What a cell needs goes before it.
+    // Running any cell dismisses the notice, because its dependencies are rerun first.
     if (idle.length > 0) this.isReplaced.value = false;
     const waiting = idle.map((cell): Waiting => {
       const fingerprint = this.#options.fingerprint(cell);
@@ -80,7 +88,7 @@ export class Runner {
     this.#next();
   }
 
-  /** Answers what a running cell asks; null declines to. */
+  /** Replies to a running cell's input request. Null cancels it. */
   answer(cell: CodeCellModel, question: Question, value: string | null): void {
     if (cell.outputs.peek().question !== question) return;
     this.kernel.answer(question.id, value);
@@ -132,11 +140,11 @@ export class Runner {
     const execution = this.#executions.get(event.parentId);
     if (event.type === "update_display_data") this.#updateDisplays(event);
     else if (execution) this.#follow(execution, execution.show(event));
-    // Somebody else runs a cell on this kernel: another tab, perhaps of this very lesson.
+    // Another client, such as a second tab, has started a cell on this kernel.
     else if (event.type === "execute_input") void this.#catchUp(true);
   }
 
-  /** What is shown may be in any cell, and in one whose outputs are just being fetched. */
+  /** Applies a display update. The display may be in any cell, including one whose outputs are being fetched. */
   #updateDisplays(event: KernelEvent): void {
     for (const execution of this.#executions.values()) execution.holdBack(event);
     for (const cell of this.#options.cells()) {
@@ -148,7 +156,7 @@ export class Runner {
   #follow({ requestId, cell, isForeign }: Execution, change: Change | null): void {
     if (change !== null && !isForeign) this.#options.changed();
     if (this.#current !== requestId) return;
-    // Cells queued behind a failure do not run; those the learner queues after seeing it do.
+    // A failure cancels the cells queued so far, but not those that the learner queues afterwards.
     if (change === "threw") this.#emptyQueue(`${this.#nameOf(cell)} failed`);
     if (change !== "ended") return;
     this.news.value = `${hasError(cell) ? "An error in" : "Done:"} ${this.#nameOf(cell)}.`;
@@ -156,15 +164,11 @@ export class Runner {
     this.#next();
   }
 
-  /**
-   * Fetches what the kernel published while this page was not listening, and corrects what the cells say of themselves.
-   *
-   * @param isForeign another tab runs something: it saves what its cells print.
-   */
+  /** Replays the messages that this page missed. @param isForeign whether another tab's run triggered this. */
   async #catchUp(isForeign: boolean): Promise<void> {
     try {
       const summaries = await this.kernel.executions();
-      // If the kernel went away meanwhile, it says so itself.
+      // The kernel is gone, which it reports through a separate event.
       if (summaries === null) return;
       for (const summary of summaries) await this.#replay(summary, isForeign);
       batch(() => this.#correct(summaries));
@@ -175,7 +179,7 @@ export class Runner {
     this.#next();
   }
 
-  /** Shows an execution from its start. */
+  /** Replays an execution from its start. */
   async #replay(summary: ExecutionSummary, isForeign: boolean): Promise<void> {
     const { cellId, requestId } = summary;
     const cell = this.#options.cells().find(({ id }) => id === cellId);
@@ -193,12 +197,12 @@ export class Runner {
       execution.begin();
       if (!isKnown) cell.ranAs.value = null;
       for (const message of [...record.messages, ...held]) this.#follow(execution, execution.show(message));
-      // An execution whose kernel ended before it did never says so.
+      // If the kernel died during the execution, the record has no final "idle" message.
       if (record.finished && cell.run.peek().kind === "running") this.#follow(execution, execution.end(null));
     });
   }
 
-  /** Is there something in this execution that its cell does not show yet? */
+  /** Whether the execution has messages that its cell does not show yet. */
   #isNews(cell: CodeCellModel, { requestId, finished }: ExecutionSummary, isForeign: boolean): boolean {
     const run = cell.run.peek();
     if (run.kind === "never") return true;
@@ -214,18 +218,18 @@ export class Runner {
       if (cell.kind !== "code") continue;
       const before = cell.run.peek();
       if (before.kind === "running" && !known.has(before.requestId)) {
-        // A request of ours may still be on its way to the server. Of any other, nobody will ever hear again.
+        // Our own request may still be in flight. Any other unknown run will never finish.
         const isOnItsWay = before.requestId === this.#current && this.#executions.has(before.requestId);
         if (!isOnItsWay) giveUp(cell);
       }
       const run = cell.run.peek();
-      // Outputs stay when their kernel ends, and look as if its variables were still there.
+      // Outputs outlive their kernel, so flag those whose variables are gone.
       if (run.kind === "finished")
         cell.isOld.value = known.get(run.requestId)?.isOld ?? !known.has(run.requestId);
     }
   }
 
-  /** @param why those that wait do not run, as the end of a sentence. */
+  /** @param why completes the sentence "Not run, because …". */
   #emptyQueue(why: string): void {
     batch(() => {
       for (const { cell, before } of this.#queue) {
@@ -242,7 +246,7 @@ export class Runner {
     return `code cell ${code.indexOf(cell) + 1}`;
   }
 
-  /** What runs and what waits will not come to an end. */
+  /** Cancels the running and queued cells after the kernel has gone. */
   #abandon(why: string): void {
     batch(() => {
       this.#emptyQueue(why);
@@ -261,7 +265,7 @@ export class Runner {
   }
 }
 
-/** Nobody will ever hear of the cell's run again. What came of the run before it counts. */
+/** Abandons a run that will never finish, and restores the previous result if there is one. */
 function giveUp(cell: CodeCellModel): void {
   const earlier = cell.earlier.peek();
   if (earlier) showResult(cell, earlier);
@@ -271,10 +275,7 @@ function giveUp(cell: CodeCellModel): void {
     : "Not run to its end.";
 }
 
-/**
- * Collects items and hands them over once a frame, so that a flood of messages costs one redraw a frame.
- * Hidden pages get no frames, so there is a timer too.
- */
+/** Batches items per animation frame, so that a flood of messages causes only one redraw per frame. */
 function inFrames<T>(handle: (items: readonly T[]) => void): (item: T) => void {
   let waiting: T[] = [];
   const flush = () => {
@@ -288,7 +289,7 @@ function inFrames<T>(handle: (items: readonly T[]) => void): (item: T) => void {
     if (waiting.length > 1) return;
     if (document.hidden) setTimeout(flush, 100);
     else requestAnimationFrame(flush);
-    // A page hidden between the request and the frame would otherwise keep the items.
+    // Fallback for a page that becomes hidden, and so stops getting frames, before the frame arrives.
     setTimeout(flush, 400);
   };
 }

@@ -1,3 +1,14 @@
+/**
+ * Autosaves a lesson, with a journal in `localStorage` as protection against crashes.
+ *
+ * Each save carries the revision that it is based on, and the host rejects a stale one. A rejection does not always
+ * mean that another tab has edited the lesson. For example, this page saves on revision r1, the host stores r2, and the
+ * response is lost, so the retry on r1 is rejected. The stored text is one that this page sent, so the saver adopts r2
+ * and saves again. The learner is only asked to choose if the stored text is unknown to this page.
+ *
+ * Invariant: the journal is only discarded once the host has all changes, or the page adopts the host's version.
+ */
+
 import { signal } from "@preact/signals";
 import type { PageHost } from "../../host/host.ts";
 import type { Lesson, LessonCell } from "../../host/lessons.ts";
@@ -8,45 +19,47 @@ import { dropResults, writeResults } from "./results.ts";
 export type SaveState<Saved = Lesson> =
   | { readonly kind: "saved" | "unsaved" | "saving" }
   | { readonly kind: "failed"; readonly message: string }
-  /** Somebody else has saved while there was unsaved text here. Both texts stay until the learner has chosen. */
+  /** Another writer saved while this page had unsaved text. Both versions are kept until the learner chooses. */
   | { readonly kind: "conflict"; readonly current: Saved };
 
 const journalAfterMs = 150;
 const saveAfterMs = 800;
 const retryAfterMs = 2500;
-/** Saving large outputs keeps the page busy for a moment. So it may take this share of the time, and then waits longer. */
+/**
+ * Serialising large outputs blocks the page, so the delay between saves grows to keep that below this share of the
+ * time.
+ */
 const busyShare = 0.05;
 const longestPauseMs = 10_000;
-/** So many texts are kept while no answer comes. */
+/** The maximum number of unacknowledged saves to remember. */
 const mostUnanswered = 8;
 
 export interface SaverOptions {
   readonly cells: () => readonly CellModel[];
-  /** Told of each revision that this page has saved. */
+  /** Called with each revision that this page has saved. */
   readonly saved: (revision: string) => void;
-  /** Told where the copy is kept as it was, when text of it has been replaced. */
+  /** Called with the backup's path if a save made one. */
   readonly kept: (backup: string) => void;
-  /** Told of what somebody else has saved, with text that was here before: this page itself, before a reload. */
+  /** Called when the host has a newer revision whose text this page already knows, so that only results can differ. */
   readonly savedElsewhere: (current: Lesson) => void;
 }
 
-/** Keeps the learner's copy on the server up to date, and the text in the browser until it is. */
 export class Saver {
   readonly state = signal<SaveState>({ kind: "saved" });
   revision: string | null;
   readonly #host: PageHost;
   readonly #slug: string;
   readonly #options: SaverOptions;
-  /** What this page has taken from the server, or brought there. */
+  /** The cells as last loaded from the host or saved to it. */
   #base: readonly LessonCell[];
-  /** What was sent and not answered, the latest last: the server may have any of these. */
+  /** The texts of unacknowledged saves, oldest first. The host may have stored any of them. */
   #unanswered: readonly (readonly CellText[])[] = [];
-  /** Counts changes, to notice those made while a save is on its way. */
+  /** Counts changes, to detect those made while a save is in flight. */
   #changes = 0;
   #timer: ReturnType<typeof setTimeout> | undefined;
   #journalTimer: ReturnType<typeof setTimeout> | undefined;
   #isStopped = false;
-  /** How long to wait after a change. */
+  /** The debounce delay, in milliseconds. */
   #pause = saveAfterMs;
 
   constructor(host: PageHost, lesson: Lesson, options: SaverOptions) {
@@ -83,7 +96,7 @@ export class Saver {
     if (this.isDirty) writeJournal(this.#slug, this.revision, this.#options.cells(), this.#base);
   }
 
-  /** The page may go away before the server has heard of anything: then the browser has it. */
+  /** Call this when the page may be about to close. It writes to `localStorage` first, since the save may not complete. */
   leave(): void {
     this.writeJournal();
     if (this.isDirty) writeResults(this.#slug, this.#options.cells(), this.#base);
@@ -125,7 +138,7 @@ export class Saver {
     }
   }
 
-  /** Somebody has saved since. If nobody has typed anything since, that is no conflict. */
+  /** Handles a rejected save. It is only a real conflict if the stored text is unknown to this page. */
   async #settle(current: Lesson): Promise<void> {
     const known = [this.#base, ...this.#unanswered];
     this.#unanswered = [];
@@ -135,7 +148,7 @@ export class Saver {
     await this.keepMine();
   }
 
-  /** After a conflict: these cells replace what the other tab saved. */
+  /** Resolves a conflict by overwriting the other tab's version. */
   async keepMine(): Promise<void> {
     const state = this.state.peek();
     if (state.kind !== "conflict") return;
@@ -145,7 +158,7 @@ export class Saver {
     await this.save();
   }
 
-  /** The cells are now those of the server. */
+  /** Marks the page as in sync with this version from the host. */
   adopt({ revision, cells }: Lesson): void {
     clearTimeout(this.#timer);
     clearTimeout(this.#journalTimer);

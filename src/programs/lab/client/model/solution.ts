@@ -5,7 +5,7 @@ import type { Attempt, Exercise, Solution } from "../../host/exercises.ts";
 import type { PageHost } from "../../host/host.ts";
 import type { SaveState } from "./saver.ts";
 
-/** A draft is the text between a keystroke and the host's word that it is saved, with the revision that it was typed on. */
+/** A draft holds the text and its base revision in `localStorage`, from a keystroke until the save is acknowledged. */
 const draftSchema = object({ revision: nullable(string()), text: string() });
 
 const saveAfterMs = 600;
@@ -13,11 +13,11 @@ const retryAfterMs = 2500;
 
 type SolutionHost = Pick<PageHost, "solution" | "saveSolution" | "keepAttempt">;
 
-/** Keeps the text of a solution the same on the page and in the host. Nothing typed is ever lost. */
+/** Keeps a solution in sync between the page and the host. Any text that gets replaced is first saved as an attempt. */
 export class SolutionText {
   readonly text = signal("");
   readonly state = signal<SaveState<Solution>>({ kind: "saved" });
-  /** Texts that were replaced, the latest first. */
+  /** Earlier versions of the solution, newest first. */
   readonly attempts = signal<readonly Attempt[]>([]);
   readonly #host: SolutionHost;
   readonly #slug: string;
@@ -49,7 +49,7 @@ export class SolutionText {
     this.#saveSoon(saveAfterMs);
   }
 
-  /** Brings the text to the host. @returns whether it is there: not if another program has written meanwhile. */
+  /** Saves the text. @returns false if the save failed or conflicts with an external edit. */
   async save(): Promise<boolean> {
     clearTimeout(this.#timer);
     for (let kind = this.state.peek().kind; kind !== "saved"; kind = this.state.peek().kind) {
@@ -61,18 +61,18 @@ export class SolutionText {
     return true;
   }
 
-  /** Looks whether another program has changed the text. */
+  /** Polls the host for external edits. */
   async look(): Promise<void> {
     if (this.#saving) return;
     const current = await this.#host.solution(this.#slug);
-    // A save may have begun meanwhile, and its answer is newer.
+    // A save may have started in the meantime, and its response will be more recent.
     if (this.#saving || current.revision === this.#revision) return;
     const { kind } = this.state.peek();
     if (kind === "saved" || current.text === this.text.peek()) this.#adopt(current);
     else this.state.value = { kind: "conflict", current };
   }
 
-  /** After a conflict: this text replaces the other, which is kept as an attempt. */
+  /** Resolves a conflict in favour of this page's text, and saves the other as an attempt. */
   async keepMine(): Promise<void> {
     const state = this.state.peek();
     if (state.kind !== "conflict") return;
@@ -82,7 +82,7 @@ export class SolutionText {
     await this.save();
   }
 
-  /** After a conflict: the other text replaces this one, which is kept as an attempt. */
+  /** Resolves a conflict in favour of the other text, and saves this page's as an attempt. */
   async takeTheirs(): Promise<void> {
     const state = this.state.peek();
     if (state.kind !== "conflict") return;
@@ -90,7 +90,7 @@ export class SolutionText {
     this.#adopt(state.current);
   }
 
-  /** Goes on with another text, and keeps this one as an attempt. */
+  /** Replaces the text, after saving the current one as an attempt. */
   async replace(text: string): Promise<void> {
     await this.#keepAsAttempt();
     this.edit(text);
@@ -102,11 +102,11 @@ export class SolutionText {
     do {
       text = this.text.peek();
       this.attempts.value = await this.#host.keepAttempt(this.#slug, text);
-      // More may have been typed meanwhile.
+      // Repeat if the learner typed more in the meantime.
     } while (text !== this.text.peek());
   }
 
-  /** Text that was typed before, and never reached the host. */
+  /** Recovers a draft from an earlier visit that never reached the host. */
   #recover(solution: Solution): void {
     const draft = kept(this.#draftKey, draftSchema);
     if (draft === null) return;

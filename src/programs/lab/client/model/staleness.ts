@@ -2,10 +2,10 @@ import { isPlayed, type CodeCellModel, hasError } from "./cell.ts";
 import { fingerprints, neededCells, replacedCells } from "../../shared/needed-cells.ts";
 import type { Language } from "../../host/kernel.ts";
 
-/** Typing goes first, in milliseconds. */
+/** Delays the analysis, so that it does not slow down typing. */
 const lookAfterMs = 250;
 
-/** Knows which outputs are out of date: from a kernel that has ended, or from before a change. */
+/** Tracks which outputs are stale, and which dependencies have to run before a cell can. */
 export class Staleness {
   readonly #cells: () => readonly CodeCellModel[];
   #fingerprints: ReadonlyMap<CodeCellModel, string> = new Map();
@@ -15,11 +15,11 @@ export class Staleness {
     this.#cells = cells;
   }
 
-  /** Call this when a text or the state of a run has changed. */
+  /** Schedules an update. Call this when a cell's source or run state has changed. */
   lookSoon(): void {
     this.#timer ??= setTimeout(() => {
       this.stop();
-      // Nothing is out of date where nothing has run.
+      // Nothing can be stale until a cell has run.
       if (this.#cells().some(({ run }) => run.peek().kind === "finished")) this.look();
     }, lookAfterMs);
   }
@@ -51,8 +51,8 @@ export class Staleness {
   }
 
   /**
-   * What these cells need and the kernel has not run, or not since it was changed or another cell took its names; in the
-   * lesson's order.
+   * The dependencies that have to run before these cells, in lesson order: those that this kernel has not run, that
+   * were edited since, or whose declarations another cell has overwritten.
    */
   missingFor(...wanted: readonly CodeCellModel[]): readonly CodeCellModel[] {
     const needed = this.#neededFor(wanted);
@@ -65,7 +65,7 @@ export class Staleness {
     return needed.filter((cell) => !hasRunHere(cell) || cell.isChanged.peek() || replaced.has(cell));
   }
 
-  /** What this cell needs and the kernel does not know yet: also what waits for its turn. */
+  /** The cell's dependencies that the kernel has not run in their current form, including those that are queued. */
   unknownFor(wanted: CodeCellModel): readonly CodeCellModel[] {
     const isKnown = ({ run, isOld, isChanged }: CodeCellModel): boolean =>
       run.peek().kind === "finished" && !isOld.peek() && !isChanged.peek();
@@ -78,7 +78,7 @@ export class Staleness {
   }
 }
 
-/** The cells that declare what the wanted ones use, in their order. */
+/** The transitive dependencies of the wanted cells, in lesson order. */
 export function neededBy(
   cells: readonly CodeCellModel[],
   wanted: readonly CodeCellModel[],
@@ -89,7 +89,7 @@ export function neededBy(
 
 const textOf = ({ source }: CodeCellModel) => ({ source: source.peek() });
 
-/** Why the cell would print something else than what it shows; null if it would not, or shows nothing. */
+/** Why the cell's outputs are stale, as a phrase for display. Null if they are current or the cell has not run. */
 export function whyOutOfDate(cell: CodeCellModel): string | null {
   const { isChanged, isOld, isOutdated, run } = cell;
   if (run.value.kind !== "finished" || isPlayed(cell)) return null;
@@ -98,18 +98,19 @@ export function whyOutOfDate(cell: CodeCellModel): string | null {
   return isChanged.value ? "from before a change" : null;
 }
 
-/** Waiting counts: what waits runs before anything that is asked for later. */
+/** A queued cell counts as having run, because it runs before anything that is queued later. */
 const hasRunHere = ({ run, isOld }: CodeCellModel): boolean => run.peek().kind !== "never" && !isOld.peek();
 
 /**
- * What the kernel knows of a cell's language, with the cells that it has not run yet: types are known before anything runs.
+ * Wraps the kernel's language service so that it also sees dependencies that have not run, by prepending their code to
+ * each request. Types are therefore available before any cell has run.
  *
- * @param unknown the code of those cells that this one needs.
+ * @param pendingSources returns the code of those dependencies.
  */
 export function cellLanguage(kernel: Language, unknown: () => readonly string[]): Language {
   const inFront = (code: string): string => {
     const texts = unknown();
-    // What begins with an instruction to the kernel is no code to put something before.
+    // Nothing can be prepended to a cell that starts with a magic (`%`) or a shell command (`!`).
     return texts.length === 0 || /^\s*[%!]/.test(code) ? "" : `${texts.join("\n;")}\n;`;
   };
   return {
@@ -135,6 +136,6 @@ export function cellLanguage(kernel: Language, unknown: () => readonly string[])
   };
 }
 
-/** Cells may declare again what others have declared; the compiler takes them for one cell here. */
+/** Cells may redeclare each other's names, but the compiler sees the concatenated code as one cell. */
 const isRedeclaration = (message: string): boolean =>
   /^(Cannot redeclare|Duplicate identifier)/.test(message);

@@ -7,10 +7,10 @@ type TabMessage =
 
 const channelOf = (slug: string): BroadcastChannel => new BroadcastChannel(`paxoslab:${slug}`);
 
-/** How often work from another device has arrived in this page: what shows progress reads it again. */
+/** Incremented whenever work is imported or reset, so that views of the learner's progress reload. */
 export const arrivals = signal(0);
 
-/** Tells this page, and the open pages of lessons, that these files have come from another device. */
+/** Notifies this page, and any tabs that show the affected lessons, that these files have been imported. */
 export function announceArrival(paths: Iterable<string>): void {
   arrivals.value += 1;
   for (const path of paths) {
@@ -22,13 +22,13 @@ export function announceArrival(paths: Iterable<string>): void {
   }
 }
 
-/** Which other tabs of this browser have the same lesson open, and what they save. */
+/** Tracks the other tabs that have the same lesson open, and their saves, through a BroadcastChannel. */
 export class Tabs {
   readonly others = signal<ReadonlySet<string>>(new Set());
   readonly #me = String(crypto.getRandomValues(new Uint32Array(1))[0]);
   readonly #channel: BroadcastChannel;
 
-  /** @param otherSaved told of the revision that is saved now, if it is known. */
+  /** @param otherSaved called when another tab has saved or imported the lesson, with the new revision if it is known. */
   constructor(slug: string, otherSaved: (revision?: string) => void) {
     this.#channel = channelOf(slug);
     this.#channel.addEventListener("message", (event: MessageEvent<TabMessage>) => {

@@ -17,10 +17,10 @@ import { useWidth } from "../ui/use-width.ts";
 import { LiveDiagram } from "./live-diagram.ts";
 import { mimeText } from "./parse.ts";
 
-/** Changes the run that an output draws. */
+/** Provides the function that injects a fault into the run that a diagram shows. */
 export const ChangeRun = createContext<((diagram: MimeBundle, change: Change) => void) | null>(null);
 
-/** A diagram of the course, drawn in the page itself: it follows a slider, which a frame would be too slow for. */
+/** One of the course's diagrams. It is rendered in the page, because an iframe would be too slow to follow a slider. */
 export function DiagramView({ data }: { readonly data: MimeBundle }) {
   const host = useRef<HTMLDivElement>(null);
   const live = useRef<LiveDiagram | null>(null);
@@ -57,10 +57,10 @@ export function DiagramView({ data }: { readonly data: MimeBundle }) {
 
 const touch = matchMedia("(pointer: coarse)").matches ? "Tap" : "Click";
 
-/** So far a drawing may shrink before its words are too small. */
+/** The smallest scale at which a diagram's labels are still legible. */
 const smallest = 0.85;
 
-/** Whether the page has room for a drawing, draws it otherwise, or lets it scroll. */
+/** Whether a diagram fits the available width, needs its narrow variant, or has to scroll. */
 function fitOf(html: string, room: number, hasNarrow: boolean): "fits" | "narrow" | "scrolls" {
   const width = Number(/<svg[^>]* width="([\d.]+)"/.exec(html)?.[1] ?? 0);
   if (room >= smallest * width) return "fits";
@@ -71,7 +71,7 @@ const sheet = new CSSStyleSheet();
 sheet.replaceSync(`${style}${narrowStyle}${logStyle}${historyStyle}${treeStyle}${ladderStyle}${tipStyle}
 :host { display: block; contain: content; }
 .paxoslab-st, .paxoslab-st text { font-family: var(--sans); }
-/* The frame of a player. */
+/* The same border as the player. */
 .paxoslab-st { height: auto; border-radius: 8px; outline: 1px solid var(--rule); outline-offset: -1px; }
 .paxoslab-st.fits { max-width: 100%; }
 .paxoslab-st.narrow { width: 100%; max-width: 30rem; }
@@ -81,7 +81,7 @@ sheet.replaceSync(`${style}${narrowStyle}${logStyle}${historyStyle}${treeStyle}$
 .changeable :is(.m, .ward) { cursor: pointer; }
 .changeable .ward:hover .hit, .ward.lit .hit { stroke: var(--news); opacity: .3; }`);
 
-/** All that the course's diagrams consist of. None of it runs, loads or leads anywhere. */
+/** The allowlist: only what the course's diagrams use. None of it can run scripts, load resources or navigate. */
 const elements = new Set(["svg", "g", "path", "rect", "circle", "text", "title", "desc"]);
 const attributes = new Set([
   "class",
@@ -103,16 +103,16 @@ const attributes = new Set([
   "y",
 ]);
 
-/** The only property that a diagram sets for one element: the width of a line. */
+/** The only inline style that diagrams use: a line's width. */
 const lineWidth = /^--w:[\d.]+px$/;
 const svg = "http://www.w3.org/2000/svg";
 
 /**
- * The drawing in the HTML of a diagram with nothing but what the course's own diagrams have: the HTML may come from
- * anybody's notebook. This takes a tenth of the time that a general sanitizer takes, so that a diagram follows a slider.
+ * Extracts the SVG from a diagram's HTML and sanitises it against the allowlist, since it may come from an untrusted
+ * notebook. This takes a tenth of the time of a general sanitiser, which is fast enough to follow a slider.
  */
 function drawingIn(html: string): SVGElement | null {
-  // What is parsed in a template runs and loads nothing.
+  // A template's content is inert: it runs no scripts and loads nothing.
   const template = document.createElement("template");
   const end = html.lastIndexOf("</svg>") + "</svg>".length;
   template.innerHTML = html.slice(html.indexOf("<svg"), end);

@@ -1,23 +1,23 @@
-/** What the queue can do with a frame. */
+/** The operations that the queue needs on an iframe. */
 export interface QueuedFrame {
-  /** Puts the frame into the page. */
+  /** Inserts the frame into the page. */
   readonly start: () => void;
-  /** Takes it out again, for the moment. */
+  /** Removes the frame temporarily. */
   readonly pause: () => void;
-  /** Takes it out until the reader asks for it. */
+  /** Removes the frame until the reader restarts it. */
   readonly stop: () => void;
 }
 
-/** Longer than a large figure takes on a slow machine, in milliseconds. */
+/** Long enough for a large figure on a slow machine. */
 const loadTimeoutMs = 8_000;
 
-/** A process ends some time after its last frame, in milliseconds. */
+/** How long the browser takes to end a process after its last frame has been removed. */
 const processExitMs = 600;
 
 /**
- * The browser runs all frames with scripts of notebooks in one process: a script that never ends would keep the
- * others empty, even after its frame has gone. So they start one at a time. When one does not get through, all are
- * taken out, which ends the process, and the others start again.
+ * Starts sandboxed output frames one at a time. The browser runs them all in one process, so an infinite loop in one
+ * would leave the others blank, even after its own frame has been removed. When a frame times out, the queue therefore
+ * removes all frames, which ends the process, and restarts those that were not at fault.
  */
 export class FrameQueue {
   readonly #running = new Set<QueuedFrame>();
@@ -26,7 +26,7 @@ export class FrameQueue {
   #hasLoaded = false;
   #timer: ReturnType<typeof setTimeout> | undefined;
 
-  /** Starts the frame when it is its turn. */
+  /** Queues the frame to be started. */
   enter(frame: QueuedFrame): void {
     this.#queue = [...this.#queue, frame];
     this.#next();
@@ -38,12 +38,12 @@ export class FrameQueue {
     if (this.#current === frame) this.#pass();
   }
 
-  /** The frame is there, and its scripts are about to run. */
+  /** Call this when the frame has loaded and its scripts are about to run. */
   loaded(frame: QueuedFrame): void {
     if (this.#current === frame) this.#hasLoaded = true;
   }
 
-  /** The frame's scripts have run. */
+  /** Call this when the frame's scripts have run. */
   shown(frame: QueuedFrame): void {
     if (this.#current !== frame) return;
     this.#running.add(frame);
@@ -69,7 +69,7 @@ export class FrameQueue {
   #free(late: QueuedFrame): void {
     const others = [...this.#running];
     this.#running.clear();
-    // A frame that could not even load was kept waiting by one that ran before; nobody knows by which.
+    // If the frame never even loaded, an earlier one is blocking the process. We cannot tell which, so stop them all.
     const wasBlocked = !this.#hasLoaded && others.length > 0;
     const [stopped, again] = wasBlocked ? [others, [late]] : [[late], others];
     for (const frame of again) frame.pause();

@@ -7,7 +7,7 @@ import { useIsNear } from "../ui/hooks.ts";
 import { FrameQueue } from "./frame-queue.ts";
 import { Button } from "../ui/controls.tsx";
 
-/** The course's own style sheets: what somebody else's notebook brings is not among them. */
+/** The course's own style sheets. Styles from a notebook's outputs are never added here. */
 const sheet = new CSSStyleSheet();
 sheet.replaceSync(
   `:host { display: block; } a { color: var(--accent); } ${verdictStyle}${judgedStyle}${runsStyle}`,
@@ -17,7 +17,10 @@ const known = new Set([verdictStyle, judgedStyle, runsStyle]);
 /** Whether an output has a run to step through. */
 export const hasPlayer = (html: string): boolean => html.includes('<div class="paxoslab-player">');
 
-/** An output of the course with its players: drawn in the page itself, without the scripts that it brings for other pages. */
+/**
+ * An output that contains players. It is rendered in a shadow root, without the scripts that it embeds for other
+ * viewers.
+ */
 export function CourseHtml({ html }: { readonly html: string }) {
   const host = useRef<HTMLDivElement>(null);
   const { text, playbacks } = useMemo(() => withoutPlayers(html), [html]);
@@ -34,19 +37,19 @@ export function CourseHtml({ html }: { readonly html: string }) {
   return text === null ? <FramedHtml html={html} /> : <div class="html of-course" ref={host} />;
 }
 
-/** The places of the runs in an output that is drawn. */
+/** The elements that host the players in a rendered output. */
 export const playersIn = (output: Element): readonly HTMLElement[] => [
   ...(output.shadowRoot?.querySelectorAll<HTMLElement>(".player-place") ?? []),
 ];
 
 interface Parts {
-  /** Safe to draw; null if it would not look as it was meant to. */
+  /** The sanitised HTML, or null if sanitising would change its appearance. */
   readonly text: string | null;
   readonly playbacks: readonly Playback[];
 }
 
 function withoutPlayers(html: string): Parts {
-  // What is parsed in a template runs and loads nothing.
+  // A template's content is inert: it runs no scripts and loads nothing.
   const template = document.createElement("template");
   template.innerHTML = html;
   const playbacks: Playback[] = [];
@@ -70,7 +73,7 @@ interface FrameMessage {
 
 const frameQueue = new FrameQueue();
 
-/** HTML with scripts, in a frame whose origin is its own: it can draw, and reach nothing of the lab. */
+/** Renders HTML with scripts in a sandboxed iframe, whose opaque origin has no access to the lab. */
 export function FramedHtml({ html }: { readonly html: string }) {
   const place = useRef<HTMLDivElement>(null);
   const isNear = useIsNear(place);
@@ -118,7 +121,7 @@ function Frame({ html, loaded, shown }: FrameProps) {
   const frame = useRef<HTMLIFrameElement>(null);
   const [height, setHeight] = useState(80);
   const show = () => frame.current?.contentWindow?.postMessage({ html }, "*");
-  // Before the frame can be there: a fast frame must not say that it is ready to nobody.
+  // A layout effect adds the listener before the frame can load, so that its "ready" message is not missed.
   useLayoutEffect(() => {
     const hear = (event: MessageEvent<FrameMessage>) => {
       const target = frame.current?.contentWindow;

@@ -3,8 +3,8 @@ import type { Change } from "../../../../engine/sim/index.ts";
 type Target = SVGElement & { readonly dataset: DOMStringMap };
 
 /**
- * A diagram that tells of what the pointer or the arrow keys are at, and lets its reader change the run. The element that
- * has the focus stays when another drawing takes the place of the first.
+ * Makes a diagram interactive: it shows tooltips for the pointer and the arrow keys, and lets the reader inject faults.
+ * The focusable wrapper is kept when the SVG is replaced, so the focus survives a redraw.
  */
 export class LiveDiagram {
   readonly #frame = document.createElement("div");
@@ -12,7 +12,7 @@ export class LiveDiagram {
   readonly #tip = document.createElement("div");
   #change: ((change: Change) => void) | null = null;
   #lit: Target | null = null;
-  /** Which message and which ward the keys are at; -1 for none. */
+  /** The indexes of the message and the node selected by keyboard, or -1 for none. */
   #message = -1;
   #ward = -1;
 
@@ -28,7 +28,7 @@ export class LiveDiagram {
     this.#frame.append(this.#drawing, this.#tip);
     root.append(this.#frame);
     this.#frame.addEventListener("pointermove", (event) => {
-      // A browser also sends one when something else moves below the pointer.
+      // Browsers also fire this event when the content moves under a stationary pointer.
       if (event.movementX === 0 && event.movementY === 0) return;
       this.#show(targetOf(event), event.clientX, event.clientY);
     });
@@ -36,19 +36,19 @@ export class LiveDiagram {
     this.#frame.addEventListener("blur", () => this.#hide());
     this.#frame.addEventListener("click", (event) => {
       const { clientX, clientY } = event;
-      // A finger does not hover: where nothing can be changed, it asks for the tip.
+      // Touch screens have no hover, so in a read-only diagram a tap shows the tooltip.
       if (this.#change === null) this.#show(targetOf(event), clientX, clientY);
       else this.#act(nearest([...this.#messages, ...this.#wards], clientX, clientY), clientX, clientY);
     });
     this.#frame.addEventListener("keydown", (event) => this.#press(event));
   }
 
-  /** @param change - null if the run cannot be changed. */
+  /** @param change injects a fault. Null if the diagram is read-only. */
   show(svg: SVGElement | null, change: ((change: Change) => void) | null): void {
     this.#change = change;
     this.#frame.classList.toggle("changeable", change !== null);
     if (svg === null) return;
-    // The browser's own tips are slow.
+    // Replace native tooltips, which are slow to appear.
     for (const title of svg.querySelectorAll("g > title")) {
       (title.parentElement as Element).setAttribute("data-tip", title.textContent);
       title.remove();
@@ -71,7 +71,7 @@ export class LiveDiagram {
     return [...this.#drawing.querySelectorAll<Target>(".ward")];
   }
 
-  /** What the keys are at. */
+  /** The element selected by keyboard. */
   get #chosen(): Target | undefined {
     return this.#ward === -1 ? this.#messages[this.#message] : this.#wards[this.#ward];
   }
@@ -103,7 +103,7 @@ export class LiveDiagram {
     event.stopPropagation();
   }
 
-  /** By keyboard, a ward crashes when the message that was looked at last is sent. */
+  /** The position for a keyboard action, chosen so that a node crashes when the last selected message is sent. */
   #keyPlace(): [clientX: number, clientY: number] {
     const box = (this.#messages[this.#message] ?? this.#wards[0])?.getBoundingClientRect();
     return [(box?.left ?? 0) + 1, (box?.top ?? 0) + 1];
@@ -117,12 +117,12 @@ export class LiveDiagram {
       this.#change({ kind: "node", node: Number(node), at: this.#timeAt(clientX, clientY) });
   }
 
-  /** The virtual time at a place of the window. */
+  /** The virtual time at a point in the viewport. */
   #timeAt(clientX: number, clientY: number): number {
     const lanes = this.#drawing.querySelector<SVGGraphicsElement>("[data-times]");
     const matrix = lanes?.getScreenCTM();
     if (!lanes || !matrix) return 0;
-    // Wherever time runs on the page, it is x among the lanes.
+    // In the lanes' own coordinates, time always runs along x, however the diagram is rotated.
     return timeAt(
       lanes.dataset["times"] ?? "",
       new DOMPoint(clientX, clientY).matrixTransform(matrix.inverse()).x,
@@ -169,10 +169,10 @@ export class LiveDiagram {
 const targetOf = (event: Event): Target | null =>
   (event.target as Element).closest<Target>("[data-tip], [data-node]");
 
-/** So far from a line a click still means it, in pixels: half of what a finger needs. */
+/** A click within this many pixels of a line hits it. That is half the size of a touch target. */
 const reach = 13;
 
-/** The target whose line is nearest to a place of the window; null if all are too far. */
+/** The target whose line is nearest to a point in the viewport, or null if none is within the hit radius. */
 function nearest(targets: readonly Target[], clientX: number, clientY: number): Target | null {
   let [found, least]: [Target | null, number] = [null, reach];
   for (const target of targets) {
@@ -205,7 +205,7 @@ function row(words: string): HTMLElement {
   return line;
 }
 
-/** @param scale - positions and times, such as `160:0 900:24000`; time passes evenly between two of them. */
+/** Interpolates the time at position `x`. @param scale pairs of position and time, such as `160:0 900:24000`. */
 function timeAt(scale: string, x: number): number {
   const points = scale.split(" ").map((point) => point.split(":").map(Number) as [number, number]);
   const next = points.findIndex(([position]) => position >= x);

@@ -13,10 +13,10 @@ import { plotlyMime, addTableControls, tableIn } from "../../../../notebook/kern
 import Anser from "anser";
 import { Button } from "../ui/controls.tsx";
 
-/** A cell draws this many outputs until the reader asks for all. */
+/** Only this many of the latest outputs are rendered until the reader asks for all. */
 const drawnAtFirst = 60;
 
-/** Everything a cell printed, in order. */
+/** A cell's outputs, in order. */
 export function Outputs({
   state,
   label,
@@ -24,7 +24,7 @@ export function Outputs({
   readonly state: ReadonlySignal<OutputState>;
   readonly label: string;
 }) {
-  // Knobs have their place below.
+  // Knobs are rendered separately, below the outputs.
   const outputs = state.value.outputs.filter((output) => knobOf(output) === null);
   const [isWhole, setIsWhole] = useState(false);
   if (outputs.length === 0) return null;
@@ -61,7 +61,7 @@ function OutputView({ output }: { readonly output: Output }) {
   }
 }
 
-/** What went wrong in a cell, as the kernel wrote it; the code it points at stands out. */
+/** A cell's error as the kernel formatted it, with its code frames highlighted. */
 function ErrorView({ error }: { readonly error: ErrorOutput }) {
   const traceback = error.traceback.join("\n");
   const headline = error.evalue === "" ? error.ename : `${error.ename}: ${error.evalue}`;
@@ -114,7 +114,7 @@ function Line({ line: { number, code, isMarked } }: { readonly line: FrameLine }
   );
 }
 
-/** One displayed value, in the richest of the forms it comes in. */
+/** A displayed value, in the richest of its MIME types. */
 function Rich({ data }: { readonly data: MimeBundle }) {
   const mime = bestMime(data);
   if (mime === undefined)
@@ -154,7 +154,7 @@ function Rich({ data }: { readonly data: MimeBundle }) {
   }
 }
 
-/** In the page if it can stay whole there; what needs scripts or styles of its own is in a frame. */
+/** Renders HTML inline if sanitising leaves it intact, and in a sandboxed frame if it needs scripts or styles. */
 function Html({ html }: { readonly html: string }) {
   const place = useRef<HTMLDivElement>(null);
   const table = useMemo(() => tableIn(html), [html]);
@@ -163,7 +163,7 @@ function Html({ html }: { readonly html: string }) {
     if (table && place.current) addTableControls(place.current, table.data);
   }, [table]);
   if (!safe.isWhole) return <FramedHtml html={html} />;
-  // The controls change the table, so another one begins with elements of its own.
+  // The controls mutate the table's DOM, so the key gives a new table fresh elements.
   return <div key={table && html} class="html" ref={place} dangerouslySetInnerHTML={{ __html: safe.html }} />;
 }
 
@@ -172,10 +172,10 @@ function Markdown({ text }: { readonly text: string }) {
   return <div class="prose" dangerouslySetInnerHTML={{ __html: safe }} />;
 }
 
-/** The plain form of a picture describes it to who cannot see it. */
+/** An image's alternative text is its plain-text representation. */
 const altText = (data: MimeBundle): string => mimeText(data["text/plain"] ?? "Picture printed by the cell");
 
-/** Text as a terminal shows it, its end first: a flood must not freeze the page. */
+/** Terminal-style text. Only its end is rendered at first, so that a flood of output cannot freeze the page. */
 function LongText({ text }: { readonly text: string }) {
   const [isWhole, setIsWhole] = useState(false);
   const shown = isWhole ? { text, hiddenLines: 0 } : excerpt(text);

@@ -3,7 +3,7 @@ import type { MimeBundle, Output } from "../../host/lessons.ts";
 import { type Knob, knobMime } from "../../../../course/figures/index.ts";
 import type { LayoutAxis } from "plotly.js";
 
-/** Richest first: a figure that can be hovered beats its picture, a picture beats its description. */
+/** The MIME types that the page can render, richest first. */
 const preference = [
   plotlyMime,
   "text/html",
@@ -20,9 +20,9 @@ const preference = [
 
 export type ShownMime = (typeof preference)[number];
 
-/** Which of an output's forms the page shows; undefined when it can show none. */
+/** The MIME type to render for an output, or undefined if none is supported. */
 export function bestMime(data: MimeBundle): ShownMime | undefined {
-  // The page has the cartesian build of plotly.js; the HTML of other figures brings the full one.
+  // The page only bundles the cartesian build of plotly.js. Other figures use their HTML, which loads the full build.
   const skipped = tracesBeyondCartesian(data[plotlyMime]).length > 0 ? plotlyMime : null;
   return preference.find((mime) => mime !== skipped && data[mime] !== undefined);
 }
@@ -33,13 +33,13 @@ export function mimeText(value: unknown): string {
   return typeof value === "string" ? value : JSON.stringify(value, null, 2);
 }
 
-/** The knob that an output stands for; null if it is something to see. */
+/** The knob that an output declares, or null for an ordinary output. */
 export function knobOf(output: Output): Knob | null {
   if (output.output_type !== "display_data") return null;
   return (output.data[knobMime] as Knob | undefined) ?? null;
 }
 
-/** The knobs that a cell has named, each once. */
+/** The knobs that a cell declares, deduplicated by label. */
 export function knobsIn(outputs: readonly Output[]): readonly Knob[] {
   const knobs = new Map<string, Knob>();
   for (const output of outputs) {
@@ -49,17 +49,17 @@ export function knobsIn(outputs: readonly Output[]): readonly Knob[] {
   return [...knobs.values()];
 }
 
-/** A traceback in pieces: what it says, and the code it points at. */
+/** A part of a traceback: a message or a code frame. */
 export type TracebackPart =
   | { readonly kind: "headline" | "text"; readonly text: string }
   | { readonly kind: "frame"; readonly lines: readonly FrameLine[] };
 
 /** A line of a code frame, such as `> 12 | const x: number = "1";`, or the one below it with the caret. */
 export interface FrameLine {
-  /** `12`; empty beside the caret. */
+  /** The line number, or an empty string on the caret's line. */
   readonly number: string;
   readonly code: string;
-  /** The line that is to blame. */
+  /** Whether this is the line with the error. */
   readonly isMarked: boolean;
 }
 
@@ -68,7 +68,7 @@ const frameLine = /^([> ]) {1,}(\d*) *\|(?: (.*))?$/;
 /** A type error, such as `In [2]:1:7 TS2322: …`. */
 const typeError = /^\S.*:\d+:\d+ TS\d+: /;
 
-/** Finds in the traceback of an error called `name` what happened, and the code frames. */
+/** Splits the traceback of an error named `name` into headlines, code frames and other text. */
 export function tracebackParts(traceback: string, name: string): readonly TracebackPart[] {
   const parts: TracebackPart[] = [];
   for (const line of traceback.split("\n")) {
@@ -90,12 +90,12 @@ export function tracebackParts(traceback: string, name: string): readonly Traceb
   return parts;
 }
 
-/** In pixels: a sign of the usual size, and the space between two labels. */
+/** In pixels: the approximate width of a character, and the gap between two labels. */
 const [sign, space] = [8, 6];
 
 /**
- * On an axis that names each of its values (1, 2, 4, 8 …), Plotly turns labels that are too close. This leaves out those that
- * would touch their neighbour, and keeps the first and the last; every value keeps its line.
+ * Blanks the tick labels that would overlap, which Plotly would otherwise rotate, on an axis with explicit ticks (1, 2,
+ * 4, 8 …). The first and last labels and all grid lines are kept.
  */
 export function withRoomForLabels(axis: Partial<LayoutAxis>, width: number): Partial<LayoutAxis> {
   const { type, tickvals, ticktext } = axis;

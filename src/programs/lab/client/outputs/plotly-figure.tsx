@@ -30,11 +30,11 @@ export function PlotlyFigure({ figure }: { readonly figure: unknown }) {
       ...(isTouched && { displayModeBar: false }),
     };
     const draw = async () => {
-      // To start its program and to draw a chart takes a fifth of a second each, and longer on a slow machine.
+      // Loading Plotly and drawing a chart each block the page for about 200 ms, or longer on a slow machine.
       if (!isDrawn.current) await whenWanted(element);
       const plotly = await loadPlotly();
       if (!element.isConnected) return;
-      // Plotly writes into what it is given, and the outputs are kept and saved.
+      // Plotly mutates its arguments, and the outputs are saved with the notebook.
       const own = withTitleObjects(structuredClone({ data, layout }));
       isDrawn.current = true;
       const { xaxis = {} } = own.layout;
@@ -60,16 +60,16 @@ export function PlotlyFigure({ figure }: { readonly figure: unknown }) {
   );
 }
 
-/** What the labels of the vertical axis and the margins usually take, in pixels. */
+/** The typical width of the y-axis labels and the margins, in pixels. */
 const besidePlot = 95;
 
-/** A finger on a figure scrolls the page. */
+/** On touch screens, dragging on a figure should scroll the page. */
 const isTouched = matchMedia("(pointer: coarse)").matches;
 
-/** A little more than can be seen, so that what one scrolls to is there, in pixels. */
+/** Draw figures within 300 pixels of the viewport, so that they are ready when they scroll into view. */
 const nearViewport = new NearViewport(300, 300);
 
-/** Resolves when somebody is about to see the element, or when nobody has typed or clicked for some seconds. */
+/** Resolves when the element nears the viewport, or after a few seconds without user input. */
 async function whenWanted(element: Element): Promise<void> {
   const { promise, resolve } = Promise.withResolvers<void>();
   const leave = nearViewport.follow(element, (isNear) => isNear && resolve());
@@ -79,7 +79,7 @@ async function whenWanted(element: Element): Promise<void> {
   cancel();
 }
 
-/** The library's own file, which sets a global. Its cartesian build has the interface of the whole. */
+/** Loads Plotly's prebuilt script, which sets a global. The cartesian build has the same API as the full one. */
 async function loadPlotly(): Promise<typeof Plotly> {
   await import(/* @vite-ignore */ plotlyAddress);
   return Reflect.get(globalThis, "Plotly");
@@ -94,7 +94,7 @@ function titleOf(layout: Partial<Layout>): string {
   return typeof title === "string" && title !== "" ? title.replaceAll(/<[^>]*>/g, " ") : "Figure";
 }
 
-/** Colours that can be told apart by readers who see few of them, on light and on dark paper. */
+/** Palettes that colour-blind readers can distinguish, for light and dark backgrounds. */
 const colorway = {
   light: ["#1d5f86", "#c2571a", "#2f7d4f", "#8a4f9e", "#a8842c", "#5a6b75"],
   dark: ["#7fbbdc", "#ec9a5e", "#7cc79a", "#c99ad8", "#d8bd6a", "#a3b3bd"],
@@ -102,7 +102,7 @@ const colorway = {
 
 const family = '"Source Sans 3 Variable", system-ui, sans-serif';
 
-/** The figure's layout over the page's colours. What the figure says itself wins, except for the font. */
+/** Applies the page's theme as defaults under the figure's layout. Only the font family overrides the figure. */
 function themed(layout: Partial<Layout>, isDark: boolean): Partial<Layout> {
   const ink = isDark ? "#dfe5e6" : "#22272b";
   const grid = isDark ? "#2c373e" : "#e3ded3";

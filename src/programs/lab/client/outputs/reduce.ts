@@ -1,28 +1,28 @@
 import type { MimeBundle, Output, RecordedMessage, ShownOutput } from "../../host/lessons.ts";
 
-/** What a cell shows, and what comes of it next. */
+/** A cell's outputs and pending input request. */
 export interface OutputState {
   readonly outputs: readonly Output[];
-  /** The next output replaces these (`clear_output(wait)`). */
+  /** Whether the next output replaces the current ones (`clear_output(wait)`). */
   readonly clearBeforeNext: boolean;
-  /** What the cell asks and waits for. */
+  /** The input request that the cell is waiting on. */
   readonly question: Question | null;
 }
 
-/** A cell asks the learner for a line of text. */
+/** A cell's request for a line of input. */
 export interface Question {
   readonly id: string;
   readonly prompt: string;
-  /** What is typed is not to be shown. */
+  /** Whether the input must be masked. */
   readonly isPassword: boolean;
 }
 
 export const noOutputs: OutputState = { outputs: [], clearBeforeNext: false, question: null };
 
-/** A cell keeps this many outputs; a loop that displays for ever must not fill the memory. */
+/** Only this many of the latest outputs are kept, so that an endless loop cannot exhaust memory. */
 export const maxOutputs = 500;
 
-/** The outputs after one more message of the cell's execution; messages of other kinds change nothing. */
+/** The reducer that applies one kernel message to a cell's outputs. Unrelated message types change nothing. */
 export function applyMessage(
   state: OutputState,
   message: Pick<RecordedMessage, "id" | "type" | "content">,
@@ -56,7 +56,7 @@ export function applyMessage(
   }
 }
 
-/** Replaces what was displayed under the same display id; the display may be in another cell. */
+/** Replaces the outputs that have the message's display id. The message may come from another cell. */
 export function updateDisplay(state: OutputState, content: RecordedMessage["content"]): OutputState {
   const displayId = displayIdOf(content);
   if (displayId === undefined) return state;
@@ -70,7 +70,7 @@ export function updateDisplay(state: OutputState, content: RecordedMessage["cont
   return { ...state, outputs };
 }
 
-/** Question and answer stay to be read, as in a terminal. */
+/** Echoes the prompt and the reply to stdout, as a terminal would. */
 function answered(state: OutputState, { status, value }: RecordedMessage["content"]): OutputState {
   const { question } = state;
   if (!question) return state;
@@ -79,7 +79,7 @@ function answered(state: OutputState, { status, value }: RecordedMessage["conten
   return appendStream({ ...state, question: null }, "stdout", line);
 }
 
-/** The cell has ended: it waits for nothing any more. */
+/** Clears the pending input request, for a cell that has finished. */
 export function withoutQuestion(state: OutputState): OutputState {
   return state.question ? { ...state, question: null } : state;
 }
@@ -128,12 +128,12 @@ const objectOf = (value: unknown): MimeBundle =>
 
 const textOf = (value: unknown): string => (typeof value === "string" ? value : "");
 
-/** A stream keeps this many characters at its start and as many at its end. */
+/** A truncated stream keeps this many characters at its start and as many at its end. */
 const keepEachSide = 400_000;
 
 const gap = /^\n… (\d+) characters left out …\n/;
 
-/** `text` followed by `more`; when that grows past all use, the middle is left out and its size told. */
+/** Appends to a stream's text. If it grows too long, the middle is replaced by a count of the omitted characters. */
 export function appendText(text: string, more: string): string {
   const whole = text + more;
   if (whole.length <= 3 * keepEachSide) return whole;
@@ -145,17 +145,17 @@ export function appendText(text: string, more: string): string {
   return `${head}\n… ${missing} characters left out …\n${tail}`;
 }
 
-/** The last lines of a text, and whether there were more. */
+/** The end of a text, and the number of lines omitted before it. */
 interface Excerpt {
   readonly text: string;
   readonly hiddenLines: number;
 }
 
-/** What of a long output is drawn until the reader asks for all of it: its end, where the news is. */
+/** The tail of a long output, which is all that is rendered until the reader asks for the rest. */
 export function excerpt(text: string, maxLines = 200, maxCharacters = 30_000): Excerpt {
   let start = text.length;
   for (let lines = 0; lines < maxLines && start > 0; lines++) {
-    // A search from before the beginning would find a newline that is the first character.
+    // `lastIndexOf` clamps a negative position to 0, and would find a leading newline again.
     start = start < 2 ? 0 : text.lastIndexOf("\n", start - 2) + 1;
     if (text.length - start > maxCharacters) break;
   }

@@ -7,17 +7,18 @@ import {
 } from "../../../../notebook/ipynb/browser.ts";
 import { addressOfExercise, addressOfNotebook, lessonAt, picturesAddress } from "../address.ts";
 
-/** HTML that stays in its place, and whether it still looks as it was meant to. */
+/** Sanitised HTML. `isWhole` is false if sanitising changed its appearance. */
 export interface Sanitized {
   readonly html: string;
   readonly isWhole: boolean;
 }
 
 /**
- * HTML of a notebook with nothing in it that runs, or reaches out of its place. Links to notebooks and
- * exercises become links to their pages, others open a new tab; pictures beside the notebook come from the server.
+ * Removes everything from a notebook's HTML that could run scripts or draw outside its container. Links to notebooks
+ * and exercises are rewritten to their pages, other links open in a new tab, and relative image paths are pointed at
+ * the server.
  *
- * @param place `apart`: in a shadow root, where no class means anything to the page.
+ * @param destination `apart` means a shadow root, where class names cannot collide with the page's.
  */
 export function sanitize(html: string, place: "in the page" | "apart" = "in the page"): Sanitized {
   isWhole = true;
@@ -25,24 +26,24 @@ export function sanitize(html: string, place: "in the page" | "apart" = "in the 
   return { html: purifier.sanitize(html, config), isWhole };
 }
 
-/** HTML as it may stand in a text: what does not stay in its place is left out. */
+/** Sanitises HTML for use in Markdown, silently dropping whatever is unsafe. */
 export const safeHtml = (html: string): string => sanitize(html).html;
 
 const config: Config = {
   ALLOWED_TAGS: [...allowedTags, "#text"],
   ALLOWED_ATTR: [...allowedAttributes, "rel", "target"],
-  // Styles and scripts at the beginning would go into a head, which is not looked at.
+  // Otherwise leading styles and scripts are parsed into the head, where the hooks do not see them.
   FORCE_BODY: true,
   ALLOW_DATA_ATTR: false,
   ALLOW_ARIA_ATTR: false,
 };
 
-/** The element that DOMPurify puts first for FORCE_BODY, and takes away again. */
+/** The placeholder element that DOMPurify inserts and removes to implement FORCE_BODY. */
 const forcesBody = "remove";
 
 const purifier = DOMPurify(window);
 
-/** Told by the hooks, which DOMPurify calls while it works. */
+/** State shared with the hooks during one call of `sanitize`. */
 let isWhole = true;
 let isApart = false;
 
@@ -60,13 +61,13 @@ purifier.addHook("uponSanitizeAttribute", (element, attribute) => {
 
 const pictures = new URL(picturesAddress, location.href);
 
-/** Tells the server in which folder to look. The slugs of own notebooks begin with a tilde. */
+/** The query that tells the server which folder holds the image. The slugs of the user's own notebooks start with `~`. */
 function ownNotebookQuery(): string {
   const slug = lessonAt(location.pathname);
   return slug?.startsWith("~") ? `?beside=${encodeURIComponent(slug)}` : "";
 }
 
-/** A path beside the notebook, rather than an address or a path from the server's root. */
+/** Whether this is a path relative to the notebook, rather than a URL or an absolute path. */
 const isRelative = (src: string): boolean => !/^([a-z][a-z\d+.-]*:|[/#])/i.test(src);
 
 purifier.addHook("afterSanitizeAttributes", (element) => {
@@ -84,7 +85,7 @@ purifier.addHook("afterSanitizeAttributes", (element) => {
   }
 });
 
-/** Classes that the page's own style sheets, or its editors, give a meaning. */
+/** Whether the page's style sheets or its libraries use this class, in which case a notebook must not. */
 function isOwnClass(name: string): boolean {
   if (isApart) return false;
   if (document.styleSheets.length !== sheetsRead) {

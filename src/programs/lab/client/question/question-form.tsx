@@ -6,25 +6,25 @@ import { renderLine, renderProse } from "../lesson/prose.ts";
 import { Button } from "../ui/controls.tsx";
 
 interface Props {
-  /** Names the question on the page. */
+  /** Identifies the question within the page. */
   readonly name: string;
   readonly question: Question;
   /** The language of the question, if it is not that of the page. */
   readonly lang?: string | undefined;
-  /** The index of the learner's choice; −1 before. */
+  /** The index of the selected choice, or −1 if there is none. */
   readonly chosen: number;
   readonly choose: (choice: number) => void;
-  /** The learner has committed to the choice. */
+  /** Whether the learner has committed to the choice. */
   readonly isAnswered: boolean;
-  /** The learner may see which choice is right, and why. */
+  /** Whether to reveal the correct choice and the explanation. */
   readonly isSettled: boolean;
-  /** Null where each choice counts at once. */
+  /** Null if selecting a choice submits it immediately. */
   readonly commit: (() => void) | null;
-  /** What there is to do after the answer. */
+  /** The actions to show below the question. */
   readonly children?: ComponentChildren;
 }
 
-/** Draws a question: its choices, and then why one of them is right. */
+/** A multiple-choice question, followed by its explanation once that is revealed. */
 export function QuestionForm(props: Props) {
   const { name, question, lang, chosen, choose, isAnswered, isSettled, commit, children } = props;
   const next = useFocusOnNext(!isAnswered ? "asked" : isSettled ? "settled" : "answered");
@@ -72,7 +72,7 @@ export function QuestionForm(props: Props) {
   );
 }
 
-/** Each step removes the element that had the focus. The next one gets it, for people who work by keyboard. */
+/** Each step removes the focused element, so this moves the focus to its successor for keyboard users. */
 function useFocusOnNext(step: "asked" | "answered" | "settled") {
   const form = useRef<HTMLFormElement>(null);
   const before = useRef(step);
@@ -82,7 +82,7 @@ function useFocusOnNext(step: "asked" | "answered" | "settled") {
     if (before.current !== step && hadFocus.current) {
       const next = form.current?.querySelector<HTMLElement>("[data-next]");
       next?.focus({ preventScroll: true });
-      // No further than it needs to be read.
+      // Scroll no further than necessary.
       next?.scrollIntoView({ block: "nearest" });
     }
     before.current = step;
@@ -91,17 +91,17 @@ function useFocusOnNext(step: "asked" | "answered" | "settled") {
 }
 
 interface ChoiceProps {
-  /** Names the question on the page. */
+  /** The name of the radio group. */
   readonly group: string;
   readonly html: string;
   readonly isChosen: boolean;
-  /** Null until the question is settled. */
+  /** Null until the answer is revealed. */
   readonly isRight: boolean | null;
   /** Null once the learner has committed to an answer. */
   readonly choose: (() => void) | null;
 }
 
-/** One of the choices; once the question is settled, with what is to be said of it. */
+/** One choice. Once the answer is revealed, it is labelled if it is the learner's or the correct one. */
 function Choice({ group, html, isChosen, isRight, choose }: ChoiceProps) {
   const verdict = [isChosen && "your answer", isRight && "right"].filter(Boolean).join(", ");
   return (

@@ -13,13 +13,13 @@ import {
 } from "../model/cell.ts";
 import type { LessonModel } from "../model/lesson.ts";
 
-/** What the learner has answered; null also if the question has changed, and the choice is gone. */
+/** The learner's answer, or null if there is none or the question no longer offers that choice. */
 export function answerTo({ answer, question }: ProseCellModel): Answer | null {
   const given = answer.value;
   return given && question.value?.choices.includes(given.choice) ? given : null;
 }
 
-/** The cells whose run settles a question: the next ones of code, if they are in its section. */
+/** The cells that reveal a question's answer: the next consecutive code cells within its section. */
 export function settlingCells(cells: readonly CellModel[], asking: ProseCellModel): readonly CodeCellModel[] {
   const after = cells.slice(cells.indexOf(asking) + 1).filter((cell) => !isLearners(cell));
   const settling: CodeCellModel[] = [];
@@ -30,15 +30,15 @@ export function settlingCells(cells: readonly CellModel[], asking: ProseCellMode
   return settling;
 }
 
-/** Takes what the learner has chosen for their answer. */
+/** Commits the selected choice as the learner's answer. */
 export function commit(model: Pick<LessonModel, "answer">, cell: ProseCellModel): void {
   const choice = cell.choice.peek();
   if (choice !== null) model.answer(cell, { choice, isSettled: false });
 }
 
 /**
- * Explains each answer as soon as the cells that settle its question have run. Who has chosen, and then runs them, has
- * committed.
+ * Reveals each explanation once the question's code cells have run. Running those cells also commits a choice that is
+ * only selected.
  */
 export function useSettling(model: LessonModel): void {
   useEffect(() => settleAnswers(model), [model]);
@@ -46,7 +46,7 @@ export function useSettling(model: LessonModel): void {
 
 type Asked = Pick<LessonModel, "cells" | "answer">;
 
-/** @returns what ends it. */
+/** Starts the effects behind {@link useSettling}, and returns a function that stops them. */
 export function settleAnswers(model: Asked): () => void {
   const running = new Set<ProseCellModel>();
   const commitWithRun = (): void => {
@@ -57,7 +57,7 @@ export function settleAnswers(model: Asked): () => void {
       const hasTurned = isRunning !== running.has(cell);
       if (isRunning) running.add(cell);
       else running.delete(cell);
-      // A choice alone does not bring the effect here: it can be changed until a run begins or ends.
+      // Selecting a choice does not trigger this effect, so it can be changed until a run starts or ends.
       if (hasTurned && untracked(() => answerTo(cell)) === null) commit(model, cell);
     }
   };
@@ -79,11 +79,11 @@ const beginsSection = ({ source }: ProseCellModel): boolean =>
 
 const hasRun = (cell: CodeCellModel): boolean => cell.run.value.kind === "finished" && !hasError(cell);
 
-/** A question that a whole room answers now. It is not explained to anybody before the instructor closes it. */
+/** The question of an open workshop poll. Its explanation stays hidden until the instructor closes the poll. */
 interface OpenQuestion {
   /** The id of its cell. */
   readonly cell: string;
-  /** Tells the room. Each click counts, and the last one stands. */
+  /** Sends a vote to the server. Every click is sent, and the last one counts. */
   readonly choose: (choice: string) => void;
 }
 

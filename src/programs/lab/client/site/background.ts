@@ -4,13 +4,13 @@ import { whenIdle } from "../ui/hooks.ts";
 import { homeAddress } from "../address.ts";
 import { showInCorner } from "../ui/corner-notice.ts";
 
-/** Cells and checks that compute for the learner at this moment. */
+/** The number of cells and checks that are running. */
 const busyCount = signal(0);
 
-/** Whatever else the page loads and prepares leaves the processor to them. */
+/** While this is true, background work waits so as not to compete for the CPU. */
 const isComputing = computed(() => busyCount.value > 0);
 
-/** Resolves when nothing computes for the learner. */
+/** Resolves when no cell or check is running. */
 export async function whenNotComputing(): Promise<void> {
   if (!isComputing.peek()) return;
   await new Promise<void>((resolve) => {
@@ -20,7 +20,7 @@ export async function whenNotComputing(): Promise<void> {
   });
 }
 
-/** Counts a check while it goes on. */
+/** Runs a check, counting it as foreground work. */
 export async function computing<T>(check: () => Promise<T>): Promise<T> {
   busyCount.value += 1;
   try {
@@ -30,16 +30,16 @@ export async function computing<T>(check: () => Promise<T>): Promise<T> {
   }
 }
 
-/** Who has run no cell after so long is reading, in milliseconds. */
+/** If no cell has run within this time, assume that the learner is reading and start the background downloads. */
 const readingMs = 5_000;
-/** Some cells take longer than anybody should wait for the rest. */
+/** The longest time that a slow cell may delay the background downloads. */
 const longestMs = 10_000;
-/** How long the page may take to draw a result. */
+/** The time allowed for rendering a result. */
 const drawingMs = 500;
 
 const { promise, resolve } = Promise.withResolvers<void>();
 
-/** Until the first cell has shown its result, what it needs has the line for itself. */
+/** Resolves once the first cell has shown its result, or after a timeout. Background downloads wait for it. */
 export const firstResult: Promise<void> = promise;
 
 let timer: ReturnType<typeof setTimeout>;
@@ -49,7 +49,7 @@ function resolveAfter(ms: number): void {
 }
 resolveAfter(longestMs);
 
-/** Passes a kernel's news on, counts the kernel while it is busy, and notes when its first cell has run. */
+/** Wraps a kernel listener to count the kernel as foreground work while it is busy, and to resolve `firstResult`. */
 export function watchKernel(listener: KernelListener): KernelListener {
   let [isBusy, hasBegun] = [false, false];
   return (news) => {
@@ -65,15 +65,15 @@ export function watchKernel(listener: KernelListener): KernelListener {
 }
 
 /**
- * Lets the site work without a network from the next visit on. A new version of the course waits until the learner takes
- * it. Over plain http there is no service worker: then the site needs its server.
+ * Registers the service worker, so that the site works offline from the next visit on. A new version of the course
+ * waits until the learner accepts it. Service workers are unavailable over plain HTTP.
  */
 export function registerServiceWorker(): void {
   if (!("serviceWorker" in navigator)) return;
   const { serviceWorker } = navigator;
   const hadVersion = serviceWorker.controller !== null;
   const keep = async (): Promise<void> => {
-    // At the first visit, the first result needs the line. Later, all files are here.
+    // On the first visit, leave the bandwidth to the first cell. On later visits, all files are cached.
     if (!hadVersion) await firstResult.then(whenNotComputing);
     const address = `${homeAddress}service-worker.js`;
     const registration = await serviceWorker.register(address, { scope: homeAddress }).catch(() => null);
@@ -82,7 +82,7 @@ export function registerServiceWorker(): void {
     const offer = (): void => {
       if (hadVersion && registration.waiting) offerUpdate(registration.waiting);
     };
-    // The browser may have begun to fetch a version before this page asks.
+    // The browser may already be installing an update.
     const follow = (): void => registration.installing?.addEventListener("statechange", offer);
     offer();
     follow();
@@ -91,10 +91,10 @@ export function registerServiceWorker(): void {
   void keep();
 }
 
-/** Each word holds for a moment only: the tab may be closed meanwhile. */
+/** A pause request expires quickly, in case the tab is closed, so it has to be repeated. */
 const repeatMs = 1_000;
 
-/** While something computes for the learner, no more files are fetched for use without a network. */
+/** Asks the service worker to pause its precaching while a cell or check is running. */
 function pauseCachingWhileBusy(registration: ServiceWorkerRegistration): void {
   effect(() => {
     if (!isComputing.value) return;

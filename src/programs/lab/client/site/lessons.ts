@@ -64,7 +64,7 @@ const copiesInBrowser: CopyStore = {
 
 const copies = new WorkingCopies(copiesInBrowser, lessonsOfSite);
 
-/** The half of the site's host that knows of lessons: the course's text is in files, the learner's in the browser. */
+/** The lesson methods of the site's host. Lessons are static files, and working copies are in IndexedDB. */
 export const lessons = {
   ...copies.calls,
 
@@ -85,13 +85,13 @@ export const lessons = {
   searchIndex: async () => requireFile(searchFile),
 
   async recall(today) {
-    // Who comes for the first time need not load the questions.
+    // A first-time visitor has nothing to review, so skip loading the questions.
     if ((await readFolder("lessons/")).size === 0) return { questions: [], next: null };
     const all = JSON.parse(await requireFile(oldQuestionsFile)) as StudiedLesson["questions"];
     const begun: StudiedLesson[] = [];
     for (const lesson of (await siteIndex()).lessons) {
       const questions = all.filter((question) => question.lesson === lesson.slug);
-      // The list of lessons says what is wrong with a damaged copy.
+      // Skip a damaged copy: the lesson list reports it.
       const copy = questions.length > 0 && (await copies.workIn(lesson).catch(() => null));
       if (copy) begun.push(studied(lesson, questions, copy));
     }
@@ -105,7 +105,7 @@ export const lessons = {
     })),
 } satisfies Partial<PageHost>;
 
-/** The solutions in which the learner has written, whether or not the judge has seen them. */
+/** The modification times of the solutions that the learner has edited, whether or not they have been judged. */
 async function writtenHere({ exercises }: SiteIndex): Promise<Written> {
   const files = await readFolder("exercises/");
   const found = exercises.map(async ({ slug }): Promise<readonly [string, string][]> => {
@@ -117,7 +117,7 @@ async function writtenHere({ exercises }: SiteIndex): Promise<Written> {
 
 const stubs = new Map<string, string>();
 
-/** What the learner begins an exercise with. */
+/** An exercise's starter code. */
 export async function stubOf(slug: string): Promise<string> {
   const stub = stubs.get(slug) ?? (await requireFile(`exercises/${slug}/stub.ts`));
   stubs.set(slug, stub);
@@ -126,7 +126,7 @@ export async function stubOf(slug: string): Promise<string> {
 
 let index: Promise<SiteIndex> | undefined;
 
-/** What the site has, read once a visit. */
+/** The site's list of lessons and exercises, fetched once per visit. */
 export async function siteIndex(): Promise<SiteIndex> {
   index ??= requireFile("course.json").then((text) => parsedFile(text, "course.json") as SiteIndex);
   index.catch(() => (index = undefined));
@@ -139,7 +139,7 @@ export async function requireFile(path: string): Promise<string> {
   return text;
 }
 
-/** @throws Error that names the file, if somebody has copied half of it. */
+/** @throws Error that names the file if it is not valid JSON, as after an incomplete upload. */
 export function parsedFile(text: string, path: string): unknown {
   try {
     return JSON.parse(text) as unknown;
@@ -152,7 +152,7 @@ type SiteLesson = CourseLesson & { readonly hinglish: Translation };
 
 const opened = new Map<string, SiteLesson>();
 
-/** @param name one of today, or of an earlier version. */
+/** @param name a current or former slug. */
 async function courseLesson(name: string): Promise<SiteLesson> {
   const listed = lessonNamed(name, (await siteIndex()).lessons);
   const slug = listed?.slug ?? name;
@@ -170,7 +170,7 @@ async function courseLesson(name: string): Promise<SiteLesson> {
   return lesson;
 }
 
-/** Without it, the lesson is there in English. */
+/** Returns an empty translation if the file is missing or invalid, so that the lesson appears in English. */
 async function translationIn(path: string): Promise<Translation> {
   try {
     return new Map(JSON.parse(await requireFile(path)) as [string, Translated][]);

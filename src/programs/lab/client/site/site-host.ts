@@ -26,7 +26,7 @@ import { startWorker } from "../in-browser/start-worker.ts";
 /** What `paxoslab site` writes into `exercise.json`. */
 type ExerciseText = Pick<Exercise, "introduction" | "contract" | "hints" | "hinglish" | "isReferenceHidden">;
 
-/** The half of the site's host that knows of exercises: they are judged in the browser, by the course's own judge. */
+/** The exercise methods of the site's host. Solutions are judged in a web worker, by the same judge as in the CLI. */
 const exercises = {
   async exercise(slug): Promise<Exercise> {
     const entry = (await siteIndex()).exercises.find((one) => one.slug === slug);
@@ -57,7 +57,7 @@ const exercises = {
   },
 
   async check(slug, { judged, signal }) {
-    // What draws failing runs is no part of the first page.
+    // The report module is imported lazily, because it includes the code that draws failing runs.
     const [{ text }, packed, { judgedCase, reportOf }] = await Promise.all([
       solutions.read(slug),
       packedExercise(slug),
@@ -86,7 +86,7 @@ const exercises = {
   solutionLanguage: () => types.language(),
 } satisfies Partial<PageHost>;
 
-/** The page has the judges of the package; that of an exercise which a course has added is a file. */
+/** Fetches the judge of a custom exercise. Returns undefined for built-in exercises, whose judges are in the bundle. */
 async function packedExercise(slug: string): Promise<PackedExercise | undefined> {
   const isOwn = (await siteIndex()).exercises.some((one) => one.slug === slug && one.lesson === "");
   return isOwn ? { slug, folder: "", script: await requireFile(ownJudgeFile(slug)) } : undefined;
@@ -94,7 +94,7 @@ async function packedExercise(slug: string): Promise<PackedExercise | undefined>
 
 const solutions = new Solutions(filesInBrowser(stubOf));
 
-/** Takes the learner's work to another browser, or to the lab, and back. */
+/** Exports and imports the learner's work, to move it between browsers or to and from the local lab. */
 const work: WorkFiles = {
   async save() {
     const files = new Map([...(await readFolder())].map(([path, { text }]) => [path, text]));
@@ -111,10 +111,10 @@ const work: WorkFiles = {
   risk: async () => (!storesNothing() && (await mayBeDeleted()) ? whenDeleted(navigator.userAgent) : null),
 };
 
-/** One compiler for the page: it is the largest of its programs. */
+/** All editors share one compiler, which is the page's largest download. */
 const types = new BrowserTypes(() => startWorker("types"), firstResult, whenNotComputing);
 
-/** The static site: cells run in workers of the page, and work lives in the browser. */
+/** The host for the static site, where cells run in web workers and work is stored in the browser. */
 export const siteHost: PageHost = {
   ...lessons,
 

@@ -3,7 +3,7 @@ import { keepPlaceIn } from "../ui/place.ts";
 import type { PageHost } from "../../host/host.ts";
 import { start, type Gate } from "../start.tsx";
 import { registerServiceWorker } from "./background.ts";
-// Letters of one weight are half as large to load as those of all.
+// The single-weight font is half the size of the variable one.
 import "@fontsource/source-serif-4/latin-400.css";
 import "@fontsource/source-serif-4/latin-400-italic.css";
 import "@fontsource/source-serif-4/latin-600.css";
@@ -11,7 +11,7 @@ import "@fontsource/jetbrains-mono/latin-400.css";
 import "@fontsource/jetbrains-mono/latin-600.css";
 import "../style/site.css";
 
-/** Draws a page of a static site, with or without a room around it. */
+/** Starts the UI of a static site or a workshop. */
 export function startSite(host: PageHost, gate?: Gate): void {
   start(host, gate);
   replaceStaticText();
@@ -19,8 +19,8 @@ export function startSite(host: PageHost, gate?: Gate): void {
 }
 
 /**
- * The page comes with the text of its place, to be read at once. When the page itself has drawn the place, that text goes,
- * and the reader stays where they are.
+ * Each page ships with prerendered text that can be read immediately. This removes that text once the app has rendered,
+ * preserving the scroll position.
  */
 function replaceStaticText(): void {
   const [page, text] = ["lab:page", "lab:text"].map((id) => document.getElementById(id));
@@ -29,7 +29,7 @@ function replaceStaticText(): void {
   const leaveText = slug === null ? undefined : keepPlaceIn(text, slug);
   const look = (): void => {
     if (page.querySelector(".trouble") !== null) {
-      // The text can be read nevertheless.
+      // The app failed to load, so show its error and leave the prerendered text readable.
       page.hidden = false;
       return;
     }

@@ -1,11 +1,11 @@
 import type { ComponentProps, ComponentChildren } from "preact";
 
 interface Props extends Omit<ComponentProps<"button">, "class" | "ref"> {
-  /** Classes beside `button`, such as `strong`, `quiet` or `danger`. */
+  /** Additional classes, such as `strong`, `quiet` or `danger`. */
   readonly class?: string;
 }
 
-/** A button in the look of the page. It sends no form, unless its `type` says so. */
+/** A styled button. Its default `type` is "button", so it does not submit forms. */
 export function Button({ class: more, ...rest }: Props) {
   return <button type="button" class={more === undefined ? "button" : `button ${more}`} {...rest} />;
 }
@@ -16,7 +16,7 @@ interface LinkProps {
   readonly children: ComponentChildren;
 }
 
-/** A link inside the page: followed without loading the page again, unless a new tab is asked for. */
+/** An internal link, which navigates without a page load unless the user asks for a new tab. */
 export function Link({ to, children, ...rest }: LinkProps) {
   return (
     <a href={to} onClick={followLink} {...rest}>
@@ -25,7 +25,7 @@ export function Link({ to, children, ...rest }: LinkProps) {
   );
 }
 
-/** Follows a clicked link without loading the page again. All links below the listener must lead to places of the page. */
+/** A click handler that navigates without a page load. All links inside its element must be internal. */
 export function followLink(event: MouseEvent): void {
   const link = event.target instanceof Element ? event.target.closest("a") : null;
   if (!link || event.metaKey || event.ctrlKey || event.shiftKey || event.button !== 0) return;
@@ -39,12 +39,12 @@ export function navigate(path: string): void {
   dispatchEvent(new PopStateEvent("popstate"));
 }
 
-/** A hand that presses moves less than this, in pixels. */
+/** The pointer may move this far between press and release and still count as stationary. */
 const jitterPx = 6;
 
 /**
- * The page grows while it is drawn, so what was pressed may be elsewhere when the button is released. Browsers then click on
- * whatever is around both places, and nothing happens. Here, what was pressed gets the click.
+ * Makes clicks survive layout shifts. If an element moves between press and release, browsers send the click to the
+ * common ancestor of the two targets, where it does nothing. This redirects it to the element that was pressed.
  */
 export function keepClicks(): void {
   let pressed: HTMLElement | null = null;
@@ -56,11 +56,11 @@ export function keepClicks(): void {
   const click = (event: MouseEvent): void => {
     const meant = pressed;
     pressed = null;
-    // Keys and programs click without a press.
+    // Clicks from the keyboard or from scripts have no preceding press.
     if (!meant || !event.isTrusted || event.detail === 0) return;
     const hasMoved = Math.hypot(event.clientX - x, event.clientY - y) > jitterPx;
     if (hasMoved || meant.contains(event.target as Node)) return;
-    // A link leads somewhere even when its part of the page has just been drawn anew.
+    // A link is still worth following if a render has just replaced it, but other detached controls are not.
     if (!meant.isConnected && !(meant instanceof HTMLAnchorElement)) return;
     event.preventDefault();
     event.stopImmediatePropagation();
@@ -75,7 +75,7 @@ export function keepClicks(): void {
 const controlAt = (target: EventTarget | null): HTMLElement | null =>
   target instanceof Element ? target.closest<HTMLElement>("a[href], button, summary, label, input") : null;
 
-/** Saves `content` as the browser saves a download. */
+/** Saves `content` as a browser download. */
 export function download(content: Blob, fileName: string): void {
   const address = URL.createObjectURL(content);
   const link = document.createElement("a");

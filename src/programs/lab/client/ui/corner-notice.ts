@@ -1,10 +1,10 @@
-/** What a button of a notice does. A sentence that it brings back is shown in place of the first. */
+/** A button's click handler. If it resolves to a message, that replaces the notice's text. */
 type Press = (close: () => void) => void | Promise<string | undefined>;
 
 /**
- * Shows a notice that concerns the whole page, in its corner. It works without the rest of the page.
+ * Shows a toast in the corner of the page. It uses the DOM directly, so it works even if the app has failed.
  *
- * @param id of its element: a notice that is still there is not shown again.
+ * @param id the element's id. A notice that is already showing is not duplicated.
  */
 export function showInCorner(id: string, sentence: string, buttons: Readonly<Record<string, Press>>): void {
   if (document.getElementById(id)) return;

@@ -4,13 +4,13 @@ import { Link, Button } from "./controls.tsx";
 import type { ExerciseSummary } from "../../host/lessons.ts";
 import { hinglish, readIn, readingLanguage, type ReadingLanguage } from "./reading-language.ts";
 
-/** The band at the top of every place: the lab's name, and what belongs to the place. */
+/** The header of every page: the logo, followed by route-specific content. */
 export function Header({ children }: { readonly children?: ComponentChildren }) {
   return (
     <header class="top">
       <Link to={homeAddress} class="brand">
         <Mark />
-        {/* Narrow pages show the mark only, which has the name as well. */}
+        {/* Narrow screens show only the logo, so the logo carries the accessible name. */}
         <span aria-hidden="true">Paxos Lab</span>
       </Link>
       {children}
@@ -18,7 +18,7 @@ export function Header({ children }: { readonly children?: ComponentChildren }) 
   );
 }
 
-/** Three lanes and the messages between them. */
+/** The logo: three timelines with messages between them. */
 function Mark() {
   return (
     <svg class="mark" viewBox="0 0 32 32" role="img" aria-label="Paxos Lab">
@@ -32,7 +32,7 @@ function Mark() {
   );
 }
 
-/** What there is to solve after a lesson, and what has been. */
+/** A list of exercises with their status. */
 export function Exercises({ exercises }: { readonly exercises: readonly ExerciseSummary[] }) {
   if (exercises.length === 0) return null;
   return (
@@ -54,7 +54,7 @@ const words = { untouched: "not begun", tried: "begun", passed: "passed" } as co
 
 const names: Readonly<Record<ReadingLanguage, string>> = { english: "English", hinglish: "Hinglish" };
 
-/** @param corrections the file of the translation, for readers who know better. */
+/** @param corrections the path of the translation file, where readers can contribute corrections. */
 export function LanguageSwitch({ corrections }: { readonly corrections: string }) {
   const chosen = readingLanguage.value;
   return (

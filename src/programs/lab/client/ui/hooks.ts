@@ -3,15 +3,18 @@ import { useEffect, useState, useMemo } from "preact/hooks";
 
 type Follow = (isNear: boolean) => void;
 
-/** The part of the page around the window. It has few observers, since notebooks have thousands of cells. */
+/**
+ * Tracks which elements are near the viewport. Its IntersectionObservers are shared, since a notebook may have
+ * thousands of cells.
+ */
 export class NearViewport {
   readonly #followers = new WeakMap<Element, Follow>();
   readonly #distances: readonly [near: number, far: number];
   #observers: readonly IntersectionObserver[] | undefined;
 
   /**
-   * @param near how far outside the window something may be and still count as near, in pixels.
-   * @param far beyond this it counts as far again. What is between stays as it is, so that nothing flickers.
+   * @param near an element becomes near within this many pixels of the viewport.
+   * @param far it becomes far again beyond this distance. The gap between the two prevents flickering.
    */
   constructor(near: number, far: number) {
     this.#distances = [near, far];
@@ -32,7 +35,7 @@ export class NearViewport {
     return [this.#observer(near, (isInside) => isInside), this.#observer(far, (isInside) => !isInside)];
   }
 
-  /** Follows those who come within `distance`, or leave it. */
+  /** An observer for elements that come within `distance` of the viewport or leave that range. */
   #observer(distance: number, isNews: (isInside: boolean) => boolean): IntersectionObserver {
     const hear = (entries: readonly IntersectionObserverEntry[]) => {
       for (const { target, isIntersecting } of entries) {
@@ -46,9 +49,9 @@ export class NearViewport {
 const nearViewport = new NearViewport(1_200, 12_000);
 
 /**
- * Is this part of the page in the window, or near it?
+ * Whether the element is in or near the viewport.
  *
- * @param isOfInterest without interest, the answer stays as it is. Each part that is followed costs time at every frame.
+ * @param isEnabled if false, the last result is kept and the element is not observed, which saves time on every frame.
  */
 export function useIsNear(place: RefObject<HTMLElement | null>, isOfInterest = true): boolean {
   const [isNear, setIsNear] = useState(false);
@@ -59,7 +62,7 @@ export function useIsNear(place: RefObject<HTMLElement | null>, isOfInterest = t
   return isNear;
 }
 
-/** An effect that adds listeners. Those that get the signal end with it. */
+/** An effect for adding event listeners. Those registered with the signal are removed on cleanup. */
 export function useListeners(listen: (signal: AbortSignal) => void, inputs: readonly unknown[]): void {
   useEffect(() => {
     const ended = new AbortController();
@@ -68,7 +71,7 @@ export function useListeners(listen: (signal: AbortSignal) => void, inputs: read
   }, inputs);
 }
 
-/** Whether a media query holds: a reader may turn a tablet, or choose dark colours, while the page is open. */
+/** Whether a media query matches. It updates when, for example, the reader rotates a tablet or switches to dark mode. */
 export function useMedia(query: string): boolean {
   const media = useMemo(() => matchMedia(query), [query]);
   const [holds, setHolds] = useState(media.matches);
@@ -79,27 +82,24 @@ export function useMedia(query: string): boolean {
   return holds;
 }
 
-/** So long the browser may be busy before it does the next thing nevertheless, in milliseconds. */
+/** The longest wait for an idle period before the next task runs anyway. */
 const timeoutMs = 1_000;
 
 const presses = ["keydown", "pointerdown"] as const;
 
-/**
- * Does one thing after the other, each when the browser has nothing more urgent to do: the reader can read and write in
- * between.
- */
+/** Runs tasks one at a time when the browser is idle, so that the page stays responsive between them. */
 class IdleTime {
   readonly #restMs: number;
   readonly #waiting = new Set<() => void>();
   #isPlanned = false;
   #lastPressAt = -Infinity;
 
-  /** @param restMs who types or clicks goes first: after a press nothing begins for so long, in milliseconds. */
+  /** @param quietMs no task starts within this time after a keystroke or click. */
   constructor(restMs: number) {
     this.#restMs = restMs;
   }
 
-  /** The returned function takes it back. */
+  /** Queues a task, and returns a function that cancels it. */
   readonly use = (act: () => void): (() => void) => {
     this.#waiting.add(act);
     if (!this.#isPlanned) {
@@ -135,13 +135,16 @@ class IdleTime {
   };
 }
 
-/** For work of some milliseconds, such as drawing a cell. */
+/** Schedules a task of a few milliseconds, such as rendering a cell. */
 export const whenIdle = new IdleTime(500).use;
 
-/** For work that a writer would notice, such as starting a large program: between two sentences, nobody types for 500 ms. */
+/**
+ * Schedules a task long enough to disturb typing, such as loading a large library. A 500 ms pause is too common for
+ * that.
+ */
 export const whenLongIdle = new IdleTime(4_000).use;
 
-/** True as soon as the browser has had time for this part of the page. */
+/** Becomes true once the idle queue reaches this component. */
 export function useIdle(isWanted: boolean): boolean {
   const [isIdle, setIsIdle] = useState(false);
   useEffect(() => (isWanted && !isIdle ? whenIdle(() => setIsIdle(true)) : undefined), [isWanted]);

@@ -6,15 +6,15 @@ import { createContext, type ComponentChildren } from "preact";
 import type { PageHost, Entry } from "../../host/host.ts";
 import { Header } from "./header.tsx";
 
-/** Most places are there before anybody could read a word, in milliseconds. */
+/** The delay before showing a loading message. Most pages load sooner. */
 const shortMs = 700;
-/** After so long something may be wrong, in milliseconds. */
+/** The delay before suggesting that something is wrong. */
 const longMs = 10_000;
 
-/** Who leaves a page ends what it was loading. After so long the page is gone, or there is an error to tell, in milliseconds. */
+/** Navigating away aborts pending requests, so errors are delayed by this long to avoid flashing them on the way out. */
 const goneAfterMs = 1_000;
 
-/** Stands where a place of the page will be, once it is loaded. */
+/** The placeholder for a page that is loading. */
 export function Waiting() {
   const [passedMs, setPassedMs] = useState(0);
   useEffect(() => {
@@ -40,10 +40,7 @@ export const BarePage = ({ children = <Waiting /> }: { readonly children?: Compo
   </div>
 );
 
-/**
- * Parts of the page's program load when they are needed. When one does not come, whatever it is, the page says so and
- * offers to try again.
- */
+/** Shows a notice with a retry button whenever a lazily loaded chunk fails to load. */
 export function reportMissingChunks(): void {
   const tell = (): void =>
     showInCorner(
@@ -61,8 +58,8 @@ export function reportMissingChunks(): void {
 }
 
 /**
- * Loads the whole page again, if there is an answer: Firefox remembers which part did not come, and a new version of the
- * page has other parts. Without an answer, this page is better than none.
+ * Reloads the page if the server is reachable, and otherwise keeps the current one. A full reload is needed because
+ * Firefox caches failed imports, and because a new release has different chunks.
  */
 export async function loadAgain(): Promise<void> {
   const isThere = await fetch(location.href, { cache: "no-store" }).then(
@@ -75,11 +72,11 @@ export async function loadAgain(): Promise<void> {
 interface LoadErrorProps {
   readonly message: string;
   readonly retry: () => void;
-  /** What can be done nevertheless. */
+  /** Actions that are still available. */
   readonly children?: ComponentChildren;
 }
 
-/** Shown instead of a place that could not be loaded. */
+/** Shown instead of a page that could not be loaded. */
 export function LoadError({ message, retry, children }: LoadErrorProps) {
   const { entry, keepsWorkIn } = useHost();
   if (entry?.isNeeded.value) {
@@ -113,7 +110,7 @@ type Loaded<T> =
   | { readonly kind: "ready"; readonly value: T }
   | { readonly kind: "failed"; readonly message: string };
 
-/** What a promise brings, as state. Loads again when `key` changes or `retry` is called. */
+/** The state of an asynchronous load, which restarts when `key` changes or `retry` is called. */
 export function useLoaded<T>(
   load: () => Promise<T>,
   key: string,
@@ -134,7 +131,7 @@ export function useLoaded<T>(
     };
   }, [key, attempt]);
   const retry = () => {
-    // So that the reader sees that it is tried again.
+    // Show the loading state, so that the retry is visible.
     setState({ kind: "loading" });
     setAttempt(attempt + 1);
   };
@@ -143,7 +140,7 @@ export function useLoaded<T>(
 
 const HostContext = createContext<PageHost | null>(null);
 
-/** Tells the page in which host it runs. */
+/** Provides the host to the component tree. */
 export const HostProvider = HostContext.Provider;
 
 export function useHost(): PageHost {
@@ -157,7 +154,7 @@ interface Props {
   readonly done: () => void;
 }
 
-/** Where a browser that the lab does not know is let in. */
+/** The form in which an unauthenticated browser enters the token. */
 export function Enter({ entry, done }: Props) {
   const [problem, setProblem] = useState("");
   const enter = async (event: SubmitEvent) => {
@@ -188,7 +185,7 @@ interface ResetCopyProps {
   readonly done: () => void;
 }
 
-/** The way out of a copy that cannot be opened: the lesson begins again, and the damaged text is kept. */
+/** The button for recovering from a damaged working copy, which backs it up and resets the lesson. */
 export function ResetCopy({ slug, done }: ResetCopyProps) {
   const host = useHost();
   const [problem, setProblem] = useState("");

@@ -7,15 +7,15 @@ import { keep, kept } from "../model/browser-store.ts";
 import type { Place } from "../../host/room.ts";
 import { useListeners } from "./hooks.ts";
 
-/** A place on a page that grows while it is drawn: so far below the beginning of one of its parts. */
+/** A scroll position relative to a cell, which stays valid while the page grows during rendering. */
 export interface ReadingPlace {
-  /** The part's `data-cell`; null for the page itself. */
+  /** The cell's `data-cell`, or null for a position relative to the top of the page. */
   readonly cell: string | null;
-  /** In pixels. */
+  /** The distance below the top of the cell, in pixels. */
   readonly below: number;
 }
 
-/** Where a page opens: where the reader was, or at the section that its address names. */
+/** Where a page opens: at a saved reading position, or at the section named in its URL. */
 type Opening =
   | { readonly kind: "place"; readonly place: ReadingPlace }
   | { readonly kind: "section"; readonly name: string };
@@ -25,9 +25,9 @@ const keyOf = (name: string): string => `paxoslab:place:${name}`;
 const placeSchema = object({ cell: nullable(string()), below: number() });
 
 /**
- * A link to a section goes before the place of the last visit, and a place in the history before both.
+ * Picks the initial position: the one in the history entry, or else the URL's fragment, or else that of the last visit.
  *
- * @param name of the place for the next visit; null if this is none, or if the page begins at the top then.
+ * @param name the page's key for the position of the last visit, or null to ignore that position.
  */
 export function openingOf(name: string | null): Opening | null {
   const place = (history.state as { readonly place?: ReadingPlace } | null)?.place;
@@ -38,20 +38,20 @@ export function openingOf(name: string | null): Opening | null {
   return left === null ? null : { kind: "place", place: left };
 }
 
-/** Where the reader left a page, by the name under which it keeps its place; null if they have not been there. */
+/** The reading position stored for a page, or null if there is none. */
 export const placeLeft = (name: string): ReadingPlace | null => kept(keyOf(name), placeSchema);
 
-/** A page that has kept its length for so long, in milliseconds, is drawn. */
+/** A page counts as fully rendered once its height has been stable for this long. */
 const settledAfterMs = 5_000;
-/** After so long without scrolling the reader has arrived. */
+/** The position is saved after this long without scrolling. */
 const restedAfterMs = 150;
 
 let arrivedAt: number | null = null;
 
-/** The page has just opened here, or followed a link: it is not the reader who scrolls. */
+/** Whether the current scroll position was set by this module rather than by the reader. */
 const hasArrived = (): boolean => scrollY === arrivedAt;
 
-/** Keeps the reader's place: for Back, Forward and reload in the history of the tab, and for the next visit in the browser. */
+/** Saves and restores the reading position: in the tab's history for Back, Forward and reload, and in `localStorage`. */
 class PlaceKeeper {
   readonly #page: HTMLElement;
   readonly #name: string | null;
@@ -60,11 +60,11 @@ class PlaceKeeper {
   #release: (() => void) | null = null;
   #timer: ReturnType<typeof setTimeout> | undefined;
 
-  /** @param name under which the place is kept for the next visit; null to begin at the top then. */
+  /** @param name the key under which the position is stored for the next visit, or null not to store it. */
   constructor(page: HTMLElement, name: string | null) {
     this.#page = page;
     this.#name = name;
-    // The browser would look for the place before the page is as long as it was.
+    // The browser would restore the position before the page has grown to its full height.
     history.scrollRestoration = "manual";
     const { signal } = this.#ended;
     addEventListener("scroll", () => this.#scrolled(), { signal, passive: true });
@@ -85,7 +85,7 @@ class PlaceKeeper {
     this.#hold(() => (opening.kind === "place" ? topOf(opening.place) : topOfSection(opening.name)));
   }
 
-  /** Stays there while parts above it are drawn, until the reader does something. */
+  /** Pins the scroll position while the cells above it render, until the first user input. */
   #hold(find: () => number | null): void {
     this.#release?.();
     const go = (): void => {
@@ -93,7 +93,7 @@ class PlaceKeeper {
       if (top === null) return;
       scrollTo({ top, behavior: "instant" });
       arrivedAt = scrollY;
-      // The place stands below the bars at the top.
+      // The position assumes that the top bars are visible.
       delete document.documentElement.dataset["bars"];
     };
     const held = new AbortController();
@@ -118,7 +118,7 @@ class PlaceKeeper {
   #scrolled(): void {
     clearTimeout(this.#timer);
     this.#timer = setTimeout(() => {
-      // It may be this class that scrolls, or the way to another page.
+      // Ignore scrolling caused by this class or by navigation to another page.
       if (this.#release || location.pathname !== this.#path) return;
       const place = placeNow(this.#page);
       history.replaceState({ ...(history.state as object | null), place }, "");
@@ -127,23 +127,26 @@ class PlaceKeeper {
   }
 }
 
-/** Calls `act` when the reader scrolls, clicks or presses a key. It must capture: keys that are commands reach nobody else. */
+/**
+ * Calls `act` when the reader scrolls, clicks or presses a key. It uses the capture phase, because shortcuts stop
+ * propagation.
+ */
 export function onUserInput(act: () => void, signal: AbortSignal): void {
   for (const hand of ["wheel", "touchstart", "pointerdown", "keydown"])
     addEventListener(hand, act, { signal, passive: true, capture: true });
 }
 
-/** What covers the top of the page, in pixels: headings that are linked to stand below it. */
+/** The height of the sticky bars, in pixels. Link targets are scrolled to just below them. */
 export const headerHeight = (): number =>
   parseFloat(getComputedStyle(document.documentElement).scrollPaddingTop) || 0;
 
-/** The part that is being read, and how far. */
+/** The current reading position. */
 function placeNow(page: HTMLElement): ReadingPlace {
   const edge = headerHeight();
   for (const part of page.querySelectorAll<HTMLElement>("[data-cell]")) {
     const { top, bottom } = part.getBoundingClientRect();
     if (bottom <= edge) continue;
-    // Above the first part there is the page's own head.
+    // The reader is still in the page's header, above the first cell.
     if (top > edge && scrollY < edge) break;
     return { cell: part.dataset["cell"] ?? null, below: Math.round(edge - top) };
   }
@@ -156,7 +159,7 @@ function topOf({ cell, below }: ReadingPlace): number | null {
   return part && part.getBoundingClientRect().top + scrollY - headerHeight() + below;
 }
 
-/** `cell:…` names a cell, anything else a heading. */
+/** The scroll position of an anchor. `cell:…` names a cell, and anything else an element's id. */
 function topOfSection(name: string): number | null {
   if (name.startsWith("cell:")) return topOf({ cell: name.slice("cell:".length), below: 0 });
   const target = document.getElementById(name);
@@ -164,9 +167,9 @@ function topOfSection(name: string): number | null {
 }
 
 /**
- * Opens a text where the reader left it, unless they have begun to read.
+ * Restores the reading position in the prerendered text, unless the reader has already scrolled, and then tracks it.
  *
- * @returns what to call when the text goes.
+ * @returns a function to call when the text is removed.
  */
 export function keepPlaceIn(text: HTMLElement, name: string): () => void {
   if (scrollY > 0) history.replaceState({ ...(history.state as object | null), place: placeNow(text) }, "");
@@ -174,9 +177,9 @@ export function keepPlaceIn(text: HTMLElement, name: string): () => void {
   return () => keeper.stop();
 }
 
-/** Opens the page where the reader left it. @param name of the place for the next visit; null to begin at the top then. */
+/** Restores and tracks the reading position. @param name the key for the next visit, or null to start at the top then. */
 export function usePlace(page: RefObject<HTMLElement | null>, name: string | null): void {
-  // The page is there before it is seen: nothing jumps under the eyes of the reader.
+  // A layout effect scrolls before the first paint, so the page does not visibly jump.
   useLayoutEffect(() => {
     if (!page.current) return;
     const keeper = new PlaceKeeper(page.current, name);
@@ -184,15 +187,15 @@ export function usePlace(page: RefObject<HTMLElement | null>, name: string | nul
   }, [name]);
 }
 
-/** The section or the exercise that the learner has before them; null on other pages. */
+/** The section or exercise that the learner is viewing, or null on other pages. */
 export const currentPlace = signal<Place | null>(null);
 
-/** So far the reader scrolls in one direction before the bars at the top follow, in pixels. */
+/** How many pixels the reader has to scroll in one direction before the top bars react. */
 const enough = 12;
 
 /**
- * Takes the bars at the top of the page away while the reader scrolls down, and brings them back on the way up. The root's
- * `data-bars` says so to the style sheet, which keeps a bar that has the focus.
+ * Hides the top bars while the reader scrolls down, and shows them on the way up. It sets `data-bars` on the root
+ * element for the style sheet, which keeps a bar visible if it has the focus.
  */
 export function useAutoHidingBars(): void {
   useListeners((signal) => {
@@ -204,7 +207,7 @@ export function useAutoHidingBars(): void {
         return;
       }
       const isAside = root.dataset["bars"] === "aside";
-      // The place where the reader turned round.
+      // The position at which the scroll direction last reversed.
       turn = isAside ? Math.max(turn, scrollY) : Math.min(turn, scrollY);
       if (isAside && (turn - scrollY > enough || scrollY < enough)) delete root.dataset["bars"];
       else if (!isAside && scrollY - turn > enough && scrollY > innerHeight / 4)

@@ -2,10 +2,10 @@ import { signal } from "@preact/signals";
 import { h, type ComponentChild } from "preact";
 import { keptText, store } from "../model/browser-store.ts";
 
-/** The language of the lessons' texts. Where a text is there in English only, it stays English. */
+/** The language in which lessons are shown. Text without a translation stays in English. */
 export type ReadingLanguage = "english" | "hinglish";
 
-/** How a page marks such a text: Hindi in Latin letters. */
+/** The language tag for Hinglish: Hindi in Latin script. */
 export const hinglish = "hi-Latn";
 
 const key = "paxoslab:reading-language";
@@ -14,7 +14,7 @@ export const readingLanguage = signal<ReadingLanguage>(keptText(key) === "hingli
 
 export function readIn(language: ReadingLanguage): void {
   readingLanguage.value = language;
-  // A browser that keeps nothing asks again next time.
+  // If storage is unavailable, the choice lasts only for this visit.
   store(key, language);
 }
 
@@ -32,6 +32,6 @@ const inHinglish = {
   "The whole contract": "Poora contract",
 };
 
-/** Words of the page, in the language that the learner reads. */
+/** Translates a UI string into the reading language. */
 export const say = (words: keyof typeof inHinglish): ComponentChild =>
   readingLanguage.value === "hinglish" ? h("span", { lang: hinglish }, inHinglish[words]) : words;

@@ -8,16 +8,16 @@ import { useHost } from "./loading.tsx";
 import { Button, download } from "./controls.tsx";
 import type { WorkFiles } from "../../host/host.ts";
 
-/** Several sites may share an origin. */
+/** The key includes the base URL, since several sites may share an origin. */
 const savedName = `paxoslab:saved-to-file:${homeAddress}`;
 
 interface News {
   readonly sentence: string;
-  /** What could not be taken along, or in. */
+  /** One message for each file that could not be exported or imported. */
   readonly problems: readonly string[];
 }
 
-/** Takes all work along in one file, and opens it again: on another device, on a static site, or in the lab. */
+/** The buttons that export all work to a file and import it, to move it between devices, sites and the local lab. */
 export function WorkFile() {
   const { work } = useHost();
   const [{ sentence, problems }, setNews] = useState<News>({ sentence: "", problems: [] });
@@ -76,7 +76,7 @@ function whatCame(changed: number, problems: number): string {
   return problems === 0 ? "Everything in this file is here already." : `Nothing is new here.${but}`;
 }
 
-/** Says that the browser may delete the work, where that is so. */
+/** Warns that the browser may evict the stored work, if that applies. */
 function Risk() {
   const { work } = useHost();
   const [risk, setRisk] = useState<string | null>(null);
@@ -97,14 +97,14 @@ function Risk() {
 
 const workFileName = "paxoslab-work.json";
 
-/** Saves all work as a download. @returns a sentence about each part that is damaged. */
+/** Downloads all work as a file. @returns one message for each damaged part. */
 export async function saveToFile(work: WorkFiles): Promise<readonly string[]> {
   const { text, problems } = await work.save();
   download(new Blob([text], { type: "application/json" }), workFileName);
   return problems;
 }
 
-/** Says so where the browser stores nothing. @param save brings what has just been typed to the rest of the work. */
+/** Warns if browser storage is unavailable. @param save flushes pending edits, so that an export includes them. */
 export function LostWithPage({ save }: { readonly save: () => Promise<unknown> }) {
   const { work } = useHost();
   const [problem, setProblem] = useState("");

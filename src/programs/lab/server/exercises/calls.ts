@@ -32,10 +32,10 @@ import { readTask } from "./task.ts";
 import type { Language } from "../../host/kernel.ts";
 import { type WorkFolders, filesIn } from "../work-folder.ts";
 
-/** Changes what is known of an exercise. @returns what the page shows of it then. */
+/** Updates an exercise's progress record and returns the client's view of it. */
 type Note = (slug: string, change: (before: Known) => Known) => Promise<ExerciseProgress>;
 
-/** The exercises: the learner's solutions, what the judge says of them, and what the compiler knows. */
+/** Implements the calls for exercises: storing solutions, judging them, and the language service. */
 export function exerciseCalls(app: FastifyInstance, { exercises, work }: WorkFolders) {
   const solutions = new Solutions(filesIn(exercises));
   const checkers = new Checkers();
@@ -86,7 +86,7 @@ export function exerciseCalls(app: FastifyInstance, { exercises, work }: WorkFol
   } satisfies Partial<Calls>;
 }
 
-/** Answers with one line of JSON for each case as soon as it is judged, and one at the end. */
+/** Adds the route that judges a solution. It streams NDJSON: one line per check, then one with the full report. */
 function addCheckRoute(app: FastifyInstance, exercises: string, checkers: Checkers, note: Note): void {
   app.post<{ Params: { readonly slug: string } }>(
     "/lab/api/exercises/:slug/check",
@@ -123,7 +123,7 @@ function compilerCalls(app: FastifyInstance, exercises: string): Pick<Calls, key
   const hasTypes = initialTypesMode(process.env, () => undefined) !== "off";
   const ask = async <T>(slug: string, question: (folder: string) => Promise<T>): Promise<T | null> => {
     const own = dirname(solutionFile(entryOf(slug).slug, exercises));
-    // Imports are found from where the solution is, or will be looked for where the stub is.
+    // Resolve imports from the solution's folder, or from the stub's if the solution does not exist yet.
     return hasTypes ? question(existsSync(own) ? own : handedOut(slug)) : null;
   };
   return {
@@ -140,15 +140,15 @@ function entryOf(slug: string): CatalogueEntry {
   return entry;
 }
 
-/** How long a process waits for a check that may never come, in milliseconds. */
+/** How long an idle judge process is kept. */
 const timeoutMs = 10 * 60_000;
 
-/** Judges solutions in processes of their own, the next of which is ready before it is asked for. */
+/** Judges each solution in a fresh process, which is started in advance to hide its startup time. */
 class Checkers {
   #ready: { readonly slug: string; readonly checker: PreparedChecker } | null = null;
   #timer: NodeJS.Timeout | undefined;
 
-  /** Loads the judge of an exercise, for a check that may come soon. */
+  /** Starts a judge process for this exercise, unless one is already waiting. */
   prepare(slug: string): void {
     clearTimeout(this.#timer);
     this.#timer = setTimeout(() => this.close(), timeoutMs).unref();

@@ -8,17 +8,17 @@ import {
 } from "../../../../notebook/kernel/service/index.ts";
 import type { Completions, Explanation, TypeProblem } from "../../host/kernel.ts";
 
-/** How long a compiler waits for the next question, in milliseconds. */
+/** How long an idle language server is kept. */
 const timeoutMs = 5 * 60_000;
 
-/** What the compiler knows about the solution that is being written: one compiler, for the exercise asked about last. */
+/** The language service for solutions. It runs a single language server, for the exercise queried last. */
 export class SolutionTypes {
   readonly #log: (problem: unknown) => void;
   #folder = "";
   #service: LanguageService | null = null;
   #timer: NodeJS.Timeout | undefined;
 
-  /** @param log told of what is wrong with the compiler itself. */
+  /** @param log receives failures of the language server itself. */
   constructor(log: (problem: unknown) => void) {
     this.#log = log;
   }
@@ -38,7 +38,7 @@ export class SolutionTypes {
     return { whole: found.markdown, call: found.parts.call, symbol: found.parts.symbol };
   }
 
-  /** Null while there is no compiler. */
+  /** Returns null if the language server is unavailable. */
   async problems(folder: string, code: string): Promise<readonly TypeProblem[] | null> {
     const service = this.#for(folder);
     const textDocument = { uri: service.project.draft.uri };

@@ -5,7 +5,7 @@ import { packageRoot } from "../../../study/package-root.ts";
 import type { Task } from "../../host/exercises.ts";
 import { handedOut, hintsIn } from "../../../study/stubs.ts";
 
-/** What the page shows of an exercise's README: its hints are opened one at a time, and its commands are for a terminal. */
+/** Splits an exercise's README into introduction, contract and hints, dropping the title and the shell commands. */
 export function taskIn(readme: string): Task {
   const text = readme
     .replace(/^# .*\n/, "")
@@ -20,7 +20,7 @@ export function taskIn(readme: string): Task {
   };
 }
 
-/** The task of an exercise; in Hinglish too, if there is a translation of the present text. */
+/** Reads an exercise's task, with its Hinglish translation if that is up to date. */
 export async function readTask(slug: string): Promise<Task & { readonly hinglish?: Task }> {
   const readme = await readText(join(handedOut(slug), "README.md"));
   const file = join(packageRoot, "notebooks/hinglish/exercises", `${slug}.md`);

@@ -6,17 +6,17 @@ export interface HubUser {
   readonly scopes: readonly string[];
 }
 
-/** How long an answer of the Hub counts, in milliseconds: so long somebody who has logged out may go on. */
+/** How long a token lookup is cached, and so how long access continues after a logout. */
 const cacheMs = 60_000;
 
-/** How long the Hub may take for an answer, in milliseconds. */
+/** The timeout for requests to the Hub. */
 const timeoutMs = 10_000;
 
-/** JupyterHub, as the server of one of its users talks to it. */
+/** A client for the JupyterHub API, as used by a single-user server. */
 export class Hub {
   readonly #settings: HubSettings;
   readonly #server: oauth.AuthorizationServer;
-  /** Only tokens that the Hub knows are kept. */
+  /** Caches valid tokens only. */
   readonly #known = new Map<string, { readonly user: HubUser; readonly until: number }>();
 
   constructor(settings: HubSettings) {
@@ -25,8 +25,8 @@ export class Hub {
   }
 
   /**
-   * Where a browser logs in. It comes back with `state`.
-   * @param challenge is the hash of the verifier that `tokenFor` gets.
+   * The OAuth authorisation URL. The Hub passes `state` back to the callback.
+   * @param challenge the PKCE challenge: the hash of the verifier later given to `exchangeCode`.
    */
   loginAddress(state: string, challenge: string): string {
     const { clientId, callback, login } = this.#settings;
@@ -41,7 +41,7 @@ export class Hub {
     return `${login}?${query}`;
   }
 
-  /** The token of somebody who comes back from the Hub. @throws Error if the Hub did not send them for this `state`. */
+  /** Exchanges the callback's authorisation code for a token. @throws Error if the response does not match `state`. */
   async tokenFor(answer: URLSearchParams, state: string, verifier: string): Promise<string> {
     const { clientId, token, callback } = this.#settings;
     const client: oauth.Client = { client_id: clientId };
@@ -52,14 +52,14 @@ export class Hub {
       oauth.validateAuthResponse(this.#server, client, answer, state),
       callback,
       verifier,
-      // The Hub and its servers talk http in their own network.
+      // The Hub and its servers use plain HTTP on their internal network.
       { [oauth.allowInsecureRequests]: true },
     );
     const result = await oauth.processAuthorizationCodeResponse(this.#server, client, response);
     return result.access_token;
   }
 
-  /** Whose token this is; null if the Hub does not know it. */
+  /** The user who owns this token, or null if the Hub rejects it. */
   async userWith(token: string): Promise<HubUser | null> {
     const known = this.#known.get(token);
     if (known && known.until > performance.now()) return known.user;
@@ -74,13 +74,13 @@ export class Hub {
     return user;
   }
 
-  /** The owner of this server, and whom the Hub lets in besides: an administrator, perhaps. */
+  /** Whether the user may access this server: its owner, or anybody else with an access scope, such as an administrator. */
   mayEnter({ scopes }: HubUser): boolean {
-    // `access:servers` is the right for all that `access:servers!user=asha` is a part of.
+    // An unfiltered scope such as `access:servers` includes filtered ones such as `access:servers!user=asha`.
     return this.#settings.scopes.some((one) => scopes.includes(one) || scopes.includes(one.split("!")[0]!));
   }
 
-  /** The Hub stops servers that nobody uses. @throws Error if it did not take the report. */
+  /** Reports activity, so that the Hub does not cull this server as idle. @throws Error if the request fails. */
   async reportActivity(at: Date): Promise<void> {
     const { activityAddress, serverName, token } = this.#settings;
     const moment = { last_activity: at.toISOString() };
@@ -92,7 +92,7 @@ export class Hub {
     checkStatus(response);
   }
 
-  /** @throws Error if the Hub does not answer. */
+  /** @throws Error if the Hub is unreachable. */
   async version(): Promise<string> {
     const response = await ask(`${this.#settings.api}/`);
     checkStatus(response);
@@ -100,7 +100,7 @@ export class Hub {
   }
 }
 
-/** @throws Error that says where nobody answers, and why: `fetch` itself says only that it failed. */
+/** Like `fetch` with a timeout, but its error names the URL and the cause instead of just "fetch failed". */
 async function ask(address: string, request: RequestInit = {}): Promise<Response> {
   try {
     return await fetch(address, { ...request, signal: AbortSignal.timeout(timeoutMs) });
@@ -116,25 +116,25 @@ function checkStatus({ ok, status, url }: Response): void {
   if (!ok) throw new Error(`JupyterHub answers with status ${status} at ${url}.`);
 }
 
-/** What JupyterHub tells a server that it starts for one of its users. */
+/** The settings that JupyterHub passes to a single-user server through environment variables. */
 export interface HubSettings {
   readonly user: string;
   /** Empty for the user's default server. */
   readonly serverName: string;
-  /** The path below which the Hub's proxy passes requests on, with a slash at both ends. */
+  /** The URL prefix under which the Hub's proxy serves the lab. It starts and ends with a slash. */
   readonly prefix: string;
   readonly host: string;
   readonly port: number;
-  /** Where this server, and not the browser, reaches the Hub. */
+  /** The Hub's API URL, as seen from this server. */
   readonly api: string;
   readonly activityAddress: string;
   readonly token: string;
   readonly clientId: string;
-  /** Where the Hub sends browsers back to after the login. */
+  /** The OAuth redirect URI. */
   readonly callback: string;
-  /** Where browsers log in. */
+  /** The OAuth authorisation endpoint, as seen from the browser. */
   readonly login: string;
-  /** Whoever has one of these scopes may use this server. */
+  /** Any one of these scopes grants access to this server. */
   readonly scopes: readonly string[];
   readonly activityIntervalMs: number;
 }
@@ -163,7 +163,7 @@ export function hubSettings(environment: Environment): HubSettings {
     clientId: read("CLIENT_ID"),
     callback: read("OAUTH_CALLBACK_URL"),
     login: `${read("HOST")}${read("BASE_URL")}hub/api/oauth2/authorize`,
-    // The second name is that of JupyterHub 2.
+    // JupyterHub 2 uses the second variable.
     scopes: JSON.parse(
       environment["JUPYTERHUB_OAUTH_ACCESS_SCOPES"] ?? read("OAUTH_SCOPES"),
     ) as readonly string[],
@@ -171,7 +171,7 @@ export function hubSettings(environment: Environment): HubSettings {
   };
 }
 
-/** `http://:8888/…` is every address of this machine, and an IPv6 address may come without brackets. */
+/** Parses the service URL. An empty host (`http://:8888/…`) means all interfaces, and IPv6 brackets may be missing. */
 function listenAt(address: string): Pick<HubSettings, "host" | "port"> {
   const [, host = "", port] = /^http:\/\/\[?([^/]*?)\]?:(\d+)(?:\/|$)/.exec(address) ?? [];
   if (port === undefined) {

@@ -10,32 +10,32 @@ import { sameSecret, tokenInHeader } from "../access.ts";
 
 export { hubSettings, type HubSettings } from "./hub.ts";
 
-/** @throws LabStartError if the Hub does not answer. */
+/** Sets up authentication and activity reports. @throws LabStartError if the Hub is unreachable. */
 export async function joinHub(
   app: FastifyInstance,
   registry: KernelRegistry,
   settings: HubSettings,
 ): Promise<void> {
   const hub = new Hub(settings);
-  // The Hub warns of servers that do not name its own version.
+  // The Hub logs a warning unless its servers report its own version.
   const version = await reachHub(hub, app.log);
   app.addHook("onRequest", async (_, reply) => void reply.header("x-jupyterhub-version", version));
   admitHubUsers(app, hub, settings);
   reportActivity(app, hub, registry, settings.activityIntervalMs);
 }
 
-/** The Hub's proxy passes paths on as they are; inside, the lab's begin with a slash. */
+/** Strips the URL prefix, which the Hub's proxy leaves in place, so that the lab's routes match. */
 export const withoutPrefix =
   (prefix: string) =>
   ({ url = "/" }: { readonly url?: string | undefined }): string =>
     `${url}/`.startsWith(prefix) ? `/${url.slice(prefix.length)}` : url;
 
-/** After a report that the Hub did not take, in milliseconds. */
+/** The delay before retrying a failed activity report. */
 const retryMs = 15_000;
 
 /**
- * Tells the Hub when somebody last did something here. Its proxy sees what goes through it, but not the kernels that work
- * on while no page is open.
+ * Periodically reports the latest kernel activity to the Hub. Its proxy sees HTTP traffic, but not kernels that keep
+ * computing while no page is open.
  */
 function reportActivity(app: FastifyInstance, hub: Hub, registry: KernelRegistry, intervalMs: number): void {
   let lastReported = new Date();
@@ -62,15 +62,14 @@ function reportActivity(app: FastifyInstance, hub: Hub, registry: KernelRegistry
 }
 
 /**
- * Between the attempts, in milliseconds. The Hub gives up a server that is not there after 30 seconds, unless its
- * `http_timeout` says otherwise.
+ * The backoff between attempts to reach the Hub. By default (`http_timeout`), the Hub gives up on a server that has not
+ * started within 30 seconds.
  */
 const usualPauses = [1_000, 2_000, 4_000, 8_000];
 
 /**
- * The version of the Hub. The network of a container may be ready a moment after its programs start, so one attempt is
- * not enough.
- * @throws LabStartError if no attempt succeeds.
+ * Fetches the Hub's version, with retries, because a container's network may come up after its processes do.
+ * @throws LabStartError if all attempts fail.
  */
 export async function reachHub(
   hub: Pick<Hub, "version">,
@@ -92,12 +91,12 @@ export async function reachHub(
   }
 }
 
-/** A login that takes longer starts again, in seconds. */
+/** How long a login may take before it has to be restarted. */
 const longestLogin = 600;
 
 /**
- * Lets in whom JupyterHub lets in. A browser logs in at the Hub and comes back with a token, which it keeps in a cookie.
- * Programs send a token of the Hub with each request.
+ * Delegates authentication to JupyterHub. A browser logs in through OAuth and keeps the resulting token in a cookie,
+ * whereas programs send a Hub token with each request.
  */
 export function admitHubUsers(app: FastifyInstance, hub: Hub, settings: HubSettings): void {
   const { clientId, prefix } = settings;
@@ -109,18 +108,18 @@ export function admitHubUsers(app: FastifyInstance, hub: Hub, settings: HubSetti
       value,
       path: prefix,
       httpOnly: true,
-      // A login at another site, such as GitHub, ends with a way back from there.
+      // Not "strict", because a login through another site, such as GitHub, ends with a cross-site redirect.
       sameSite: "lax",
       secure: isEncrypted(request),
       ...(maxAge !== undefined && { maxAge }),
     });
 
-  /** What a login began with. Only the browser and this server know it: addresses show its hash, the challenge. */
+  /** The PKCE verifier from the login cookie. Only its hash, the challenge, ever appears in a URL. */
   const verifierOf = (request: FastifyRequest): string | undefined =>
     /^[\w-]{43}$/.exec(cookiesOf(request)[cookies.login] ?? "")?.[0];
 
   const logIn = async (request: FastifyRequest, reply: FastifyReply): Promise<FastifyReply> => {
-    // Several tabs may log in at once: what belongs to the browser is the same for all, the rest says where to go then.
+    // Several tabs may log in at once, so they share the verifier, and each puts its own return URL in `state`.
     const verifier = verifierOf(request) ?? generateRandomCodeVerifier();
     const challenge = await calculatePKCECodeChallenge(verifier);
     const state = `${challenge}.${Buffer.from(request.url).toString("base64url")}`;
@@ -151,9 +150,9 @@ export function admitHubUsers(app: FastifyInstance, hub: Hub, settings: HubSetti
     const token = await hub.tokenFor(answer, state, verifier).catch((cause: unknown) => {
       throw new HttpError(403, `JupyterHub did not complete the login: ${(cause as Error).message}`);
     });
-    // The path alone, so that nobody is sent to another site.
+    // Use only the path and query, to prevent an open redirect.
     const { pathname, search } = new URL(Buffer.from(next, "base64url").toString(), "http://lab");
-    // The cookie of the login stays until it expires: another tab may still be on its way back.
+    // Leave the login cookie to expire, since another tab may still be logging in.
     return reply
       .header("set-cookie", cookie(request, cookies.token, token))
       .redirect(prefix + pathname.replace(/^\/+/, "") + search);
@@ -167,13 +166,13 @@ function sentToken(request: FastifyRequest): string | undefined {
   return tokenInHeader(request) ?? (typeof token === "string" ? token : undefined);
 }
 
-/** Other sites can make a browser send its cookie. Proxies hide whether it speaks https, so only the host is compared. */
+/** The CSRF check for the cookie. It compares hosts only, because a proxy may hide the scheme. */
 function isFromThisHost({ headers }: FastifyRequest): boolean {
   if (headers.origin !== undefined) return URL.parse(headers.origin)?.host === headers.host;
   const site = headers["sec-fetch-site"];
   return site === undefined || site === "same-origin";
 }
 
-/** Of several proxies, the first is the one that the browser talks to. */
+/** Whether the browser uses HTTPS. In a chain of proxies, the first entry is the browser's connection. */
 const isEncrypted = ({ headers, protocol }: FastifyRequest): boolean =>
   (String(headers["x-forwarded-proto"] ?? protocol).split(",")[0] ?? "").trim() === "https";

@@ -10,22 +10,22 @@ import {
 import { notFound, HttpError } from "../http.ts";
 import { SharedKernel, type KernelOnDemand } from "./shared-kernel.ts";
 
-/** Longer than a kernel takes that has to be killed, in milliseconds. */
+/** How long shutdown waits for the kernels. It is long enough for one that has to be killed. */
 const timeoutMs = 5_000;
-/** The first cell of a lesson has the processor for itself before another spare kernel starts, in milliseconds. */
+/** The delay before starting the next spare kernel, so that it does not compete with a lesson's first cell for the CPU. */
 const spareDelayMs = 10_000;
 
-/** What the first cells of nearly all lessons import. Where lessons do without, nothing is missing. */
+/** Preloads the modules that nearly every lesson imports. Failures are ignored, since other notebooks may not need them. */
 const loadCourse = `await Promise.allSettled([
   import("paxoslab/core"), import("paxoslab/figures"), import("paxoslab/player"), import("paxoslab/scenarios"),
 ]);`;
 
 export interface RegistryOptions {
-  /** The folder kernels run in: where the lessons are, so that their imports resolve. */
+  /** The kernels' working directory: the lessons folder, so that imports resolve. */
   readonly folder: string;
-  /** The kernel for a request that names none. */
+  /** The kernel spec to use if a request names none. */
   readonly defaultName: string;
-  /** What kernels find in their environment besides what there is. */
+  /** Additional environment variables for kernels. */
   readonly env?: Readonly<Record<string, string>>;
 }
 
@@ -59,13 +59,13 @@ export class KernelRegistry {
     return shared;
   }
 
-  /** @throws HttpError 404 for an unknown name, 500 if it will not start. */
+  /** @throws HttpError 404 for an unknown name, 500 if the kernel fails to start. */
   async start(name = this.defaultName, folder = this.#folder): Promise<SharedKernel> {
     const kernel = await this.#startNamed(name, folder);
     return this.#add(kernel.spec, kernel);
   }
 
-  /** Starts the kernel of the next lesson. Call this when a page is opened: its reader may run a cell at once. */
+  /** Starts a spare kernel in the background. Call this when a page is opened, since a cell may be run right away. */
   prepare(): void {
     if (this.#isClosed) return;
     this.#spare.prepare().catch((error: Error) => {
@@ -73,7 +73,7 @@ export class KernelRegistry {
     });
   }
 
-  /** A kernel for a lesson, whose process starts with the first cell. @throws HttpError 500 if none will start. */
+  /** A kernel that gets its process only when the first cell runs. @throws HttpError 500 if no kernel can be started. */
   async open(): Promise<SharedKernel> {
     const info = await this.#spare.info();
     const start = async (): Promise<Kernel> => {
@@ -92,7 +92,7 @@ export class KernelRegistry {
 
   async #startSpare(): Promise<Kernel> {
     const kernel = await this.#startNamed(this.defaultName);
-    // Nobody waits for this; a cell that comes meanwhile needs these modules, too.
+    // Not awaited: a cell that arrives in the meantime would have to load these modules anyway.
     if (kernel.spec.name === "paxoslab") kernel.execute(loadCourse, { silent: true });
     return kernel;
   }
@@ -114,7 +114,7 @@ export class KernelRegistry {
     if (this.list().some((shared) => shared.isUnstarted)) this.prepare();
   }
 
-  /** Ends every kernel. One that is still starting is not waited for long: it ends with this process. */
+  /** Shuts down all kernels, with a timeout. One that is still starting exits with this process. */
   async close(): Promise<void> {
     this.#isClosed = true;
     const ended = Promise.all([this.#spare.close(), ...this.list().map((shared) => shared.close())]);
@@ -132,9 +132,7 @@ async function specNamed(name: string): Promise<KernelSpec> {
   }
 }
 
-/**
- * One kernel that runs and waits for the first cell of any lesson, so that the learner does not wait for it.
- */
+/** A prestarted kernel, which the next lesson to run a cell takes over without waiting for a process to start. */
 export class SpareKernel {
   readonly #start: () => Promise<Kernel>;
   #spare: Promise<Kernel> | undefined;
@@ -169,7 +167,7 @@ export class SpareKernel {
     const spare = this.prepare();
     const kernel = await spare;
     if (this.#isClosed) throw new Error("The lab is being stopped.");
-    // Another lesson has taken it.
+    // Another lesson took this spare while we were waiting.
     if (this.#spare !== spare) return this.take();
     this.#spare = undefined;
     return kernel.isAlive ? kernel : this.take();

@@ -8,10 +8,10 @@ export interface IdParams {
   readonly id: string;
 }
 
-/** The version of Jupyter Server whose REST API this follows. */
+/** The version of Jupyter Server whose REST API these routes implement. */
 const apiVersion = "2.17.0";
 
-/** The REST half of the Jupyter Server API for kernels, so that any Jupyter client can attach. */
+/** Adds the REST routes of the Jupyter Server kernel API, so that any Jupyter client can attach. */
 export function addKernelRoutes(app: FastifyInstance, registry: KernelRegistry): void {
   const started = new Date().toISOString();
   app.get("/api", { config: { public: true } }, async () => ({ version: apiVersion }));
@@ -58,7 +58,7 @@ export function addKernelRoutes(app: FastifyInstance, registry: KernelRegistry):
     return kernel.model;
   });
 
-  // What kernels have published, for a page that was away. Jupyter has no such routes.
+  // Recorded executions, for a page that missed their messages. These routes are not part of Jupyter's API.
   const at = "/lab/api/kernels/:id/executions";
   app.get<{ Params: IdParams }>(at, async ({ params }) => registry.get(params.id).executions.list());
   app.get<{ Params: IdParams & { readonly request: string } }>(`${at}/:request`, async ({ params }) => {
@@ -68,7 +68,7 @@ export function addKernelRoutes(app: FastifyInstance, registry: KernelRegistry):
   });
 }
 
-/** The lab knows no users: a request with the token comes from the learner. */
+/** The lab has no user accounts: every authenticated request comes from the learner. */
 const identity = {
   username: "learner",
   name: "Learner",
@@ -108,16 +108,16 @@ interface SessionRequest {
   readonly kernel?: { readonly id?: string; readonly name?: string };
 }
 
-/** Which document uses which kernel: the same path asked for twice gets the same kernel. */
+/** Maps documents to kernels. Opening the same path twice gives the same kernel. */
 export class Sessions {
   readonly #registry: KernelRegistry;
   readonly #sessions = new Map<string, Session>();
-  /** A kernel takes a while to start; two pages asking at once must share one. */
+  /** Sessions whose kernel is still starting, by path, so that concurrent requests share one kernel. */
   readonly #starting = new Map<string, Promise<Session>>();
 
   readonly #folderOf: (path: string) => string | undefined;
 
-  /** @param folderOf where the kernel of a document runs, if not beside the lessons. */
+  /** @param folderOf the working directory for a document's kernel, or undefined for the lessons folder. */
   constructor(registry: KernelRegistry, folderOf: (path: string) => string | undefined) {
     this.#registry = registry;
     this.#folderOf = folderOf;

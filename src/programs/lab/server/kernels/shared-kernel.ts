@@ -13,12 +13,12 @@ import { newMessage } from "../../../../notebook/kernel/messaging/index.ts";
 import { HttpError } from "../http.ts";
 import { Executions } from "../../shared/executions.ts";
 
-/** Gets the messages of a kernel: one WebSocket. */
+/** Receives a kernel's messages on behalf of one WebSocket connection. */
 export type KernelClient = (channel: Channel, message: Message) => void;
 
 /**
- * A kernel whose process starts with the first request that needs one. A lesson that is only read needs none: pages ask what
- * kind of kernel it is, and that is known.
+ * A kernel whose process is started lazily. Merely reading a lesson needs no process, because the page only sends a
+ * `kernel_info_request`, which is answered from `info`.
  */
 export interface KernelOnDemand {
   /** The content of its kernel_info_reply. */
@@ -35,23 +35,23 @@ export interface KernelModel {
   readonly connections: number;
 }
 
-/** One kernel and everybody connected to it. Outlives the kernel's process, which may die and be restarted. */
+/** Multiplexes one kernel among its clients. It outlives the kernel's process, which may die and be restarted. */
 export class SharedKernel {
   readonly id = randomUUID();
   readonly executions = new Executions();
   readonly #name: string;
   readonly #onDemand: KernelOnDemand | undefined;
   #kernel: Kernel | undefined;
-  /** Resolves when the process runs, or has failed to start. */
+  /** Resolves once the process is running or has failed to start. */
   #starting: Promise<void> | undefined;
-  /** Requests that came while the process started. */
+  /** Requests received while the process was starting. */
   readonly #queuedRequests: [RequestChannel, Message][] = [];
   readonly #clients = new Set<KernelClient>();
-  /** By request: replies go to the sender alone, what is published goes to all. */
+  /** The sender of each pending request, by message id. Replies go only to the sender, whereas iopub is broadcast. */
   readonly #senders = new Map<string, KernelClient>();
   #state = "idle";
   #lastActivity = new Date();
-  /** Messages we speak for the kernel carry its session: clients drop those of a session they do not know. */
+  /** The kernel's session id, for the messages that we synthesise. Clients drop messages from unknown sessions. */
   #session: string = randomUUID();
 
   constructor(name: string, kernel: Kernel | KernelOnDemand) {
@@ -70,7 +70,7 @@ export class SharedKernel {
     };
   }
 
-  /** Whether nothing has run here, so that there is no process yet. */
+  /** Whether this is a lazy kernel whose process has not been needed yet. */
   get isUnstarted(): boolean {
     return !this.#kernel && !this.#starting && this.#state !== "dead";
   }
@@ -84,7 +84,7 @@ export class SharedKernel {
     };
   }
 
-  /** Passes a client's message on to the kernel. A dead kernel answers with its status. */
+  /** Forwards a client's message to the kernel. If the kernel is dead, the client gets a "dead" status instead. */
   send(client: KernelClient, channel: RequestChannel, message: Message): void {
     this.#lastActivity = new Date();
     if (channel !== "stdin") this.#senders.set(message.header.msg_id, client);
@@ -94,7 +94,7 @@ export class SharedKernel {
     client("iopub", this.#deadStatus());
   }
 
-  /** @throws HttpError 501 where that would end the kernel. */
+  /** @throws HttpError 501 if an interrupt would kill the kernel. */
   async interrupt(): Promise<void> {
     await this.#starting;
     await this.#kernel?.interrupt().catch((error: unknown) => {
@@ -119,7 +119,7 @@ export class SharedKernel {
     else this.#onDeath({ kind: "shut-down" });
   }
 
-  /** Ends the kernel because the lab ends: its clients lose the lab, and are not told of a kernel that died. */
+  /** Stops the kernel when the server shuts down. Clients see a lost connection rather than a dead kernel. */
   async close(): Promise<void> {
     this.#clients.clear();
     await this.shutdown();
@@ -178,7 +178,7 @@ export class SharedKernel {
     if (channel !== "stdin") this.#senders.delete(request);
   }
 
-  /** A kernel is busy for the moment of each request; what matters is whether a cell runs. */
+  /** Tracks the state of execute requests only, since a kernel also reports "busy" briefly for every other request. */
   #trackState({ header, parent_header: parent, content }: Message): void {
     const { execution_state: state } = content;
     if (header.msg_type !== "status" || parent.msg_type !== "execute_request") return;

@@ -6,13 +6,13 @@ import type { KernelRegistry } from "./registry.ts";
 import type { IdParams } from "./routes.ts";
 import type { KernelClient, SharedKernel } from "./shared-kernel.ts";
 
-/** Jupyter's compact WebSocket protocol: the parts of a message behind a table of their offsets. */
+/** Jupyter's binary WebSocket subprotocol, in which a table of offsets precedes the parts of a message. */
 export const compactProtocol = "v1.kernel.websocket.jupyter.org";
 
-/** Largest message a page may send, in bytes: a cell is text. */
+/** The maximum size of a client's message, in bytes. */
 const maxPayload = 32 * 1024 * 1024;
 
-/** Bytes waiting in one socket beyond which its reader is taken to have stopped reading. */
+/** A client with more than this many bytes buffered is assumed to have stopped reading, and is disconnected. */
 const maxWaiting = 256 * 1024 * 1024;
 
 /** `/api/kernels/<id>/channels`: a kernel's four channels over one WebSocket. */
@@ -76,7 +76,7 @@ export function toFrame(channel: Channel, message: Message, protocol: string): s
   return withShortOffsets([Buffer.from(JSON.stringify(described)), ...buffers.map(toBuffer)]);
 }
 
-/** @throws HttpError when the frame is no message for a kernel. */
+/** @throws HttpError if the frame is not a valid message to a kernel. */
 export function fromFrame(frame: Buffer, protocol: string, isBinary = false): ChannelMessage {
   try {
     if (protocol === compactProtocol) return fromCompact(frame);
@@ -112,10 +112,13 @@ function addressed(channel: string | undefined, message: Partial<Message>): Chan
   return { channel, message: { header, parent_header: parent, metadata, content, buffers } };
 }
 
-/** Without a copy: buffers may be large. */
+/** Wraps the bytes without copying them, since they may be large. */
 const toBuffer = (bytes: Uint8Array): Buffer => Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
 
-/** Layout of the compact protocol: how many offsets, the offsets (64 bits, little endian; the last is the end), the parts. */
+/**
+ * The compact protocol's layout: the number of offsets, the offsets (64-bit little-endian, the last marks the end), the
+ * parts.
+ */
 function withOffsets(parts: readonly Buffer[]): Buffer {
   const table = Buffer.alloc(8 * (parts.length + 2));
   table.writeBigUInt64LE(BigInt(parts.length + 1), 0);
@@ -134,7 +137,7 @@ function splitAtOffsets(frame: Buffer): readonly Buffer[] {
   return offsets.slice(0, -1).map((start, index) => frame.subarray(start, offsets[index + 1]));
 }
 
-/** Layout of the default protocol: how many parts, their offsets (32 bits, big endian), the parts. */
+/** The default protocol's layout: the number of parts, their offsets (32-bit big-endian), the parts. */
 function withShortOffsets(parts: readonly Buffer[]): Buffer {
   const table = Buffer.alloc(4 * (parts.length + 1));
   table.writeUInt32BE(parts.length, 0);

@@ -44,11 +44,11 @@ export interface CourseParts {
   readonly notebooks: OwnNotebooks;
   readonly registry: KernelRegistry;
   readonly sessions: Sessions;
-  /** Where the learner solves exercises. */
+  /** The folder with the learner's solutions. */
   readonly exercises: string;
 }
 
-/** The course: its lessons, and the learner's copies of them. The user's own notebooks open in the same page. */
+/** Implements the calls for lessons and working copies. The user's own notebooks go through the same calls. */
 export function lessonCalls(parts: CourseParts) {
   const {
     catalogue,
@@ -79,7 +79,7 @@ export function lessonCalls(parts: CourseParts) {
   } satisfies Partial<Calls>;
 }
 
-/** A lesson that cannot be opened is listed with the reason, beside the others. */
+/** Lists the course. A lesson that cannot be opened is listed with its error. */
 async function courseIn({ catalogue, disk, copies, exercises: folder }: CourseParts): Promise<Course> {
   const solved = await readProgress(join(disk.folder, "progress.json"));
   const written = await writtenIn(folder);
@@ -105,7 +105,7 @@ function tooManyCells(file: string, count: number): HttpError {
   );
 }
 
-/** What the start page searches in. It is made when somebody looks for something, and again when a lesson has changed. */
+/** Returns a function that builds the search index on first use, and rebuilds it after a lesson has changed. */
 function searchIndexOf(catalogue: Catalogue): () => Promise<string> {
   let made: { readonly version: string; readonly text: Promise<string> } | null = null;
   return async () => {
@@ -114,7 +114,7 @@ function searchIndexOf(catalogue: Catalogue): () => Promise<string> {
     );
     const version = lessons.map(({ slug, digest }) => `${slug} ${digest}`).join("\n");
     if (made?.version !== version) made = { version, text: indexOf(catalogue, lessons) };
-    // A file that could not be read now may be there the next time.
+    // Do not cache a failure: the file may be readable next time.
     made.text.catch(() => (made = null));
     return made.text;
   };
@@ -133,7 +133,7 @@ async function indexOf(catalogue: Catalogue, listed: readonly ListedLesson[]): P
   return searchIndex({ lessons, exercises: await Promise.all(exercises) }, glossary);
 }
 
-/** Questions of lessons that come back on later evenings. What became of them is a file beside the learner's copies. */
+/** Implements the calls for review questions. The review history is a file in the work folder. */
 function recallCalls({ catalogue, disk, copies }: CourseParts): Pick<Calls, "recall" | "noteRecall"> {
   const file = join(disk.folder, memoryFile);
   const writing = new SerialQueue();
@@ -143,7 +143,7 @@ function recallCalls({ catalogue, disk, copies }: CourseParts): Pick<Calls, "rec
       const lessons: StudiedLesson[] = [];
       for (const lesson of await catalogue.list()) {
         if ("problem" in lesson || lesson.lasting.length === 0) continue;
-        // The list of lessons says what is wrong with a damaged copy.
+        // Skip a damaged copy: the lesson list reports it.
         const copy = await copies.workIn(lesson).catch(() => null);
         if (copy)
           lessons.push(studied(lesson, oldQuestions(lesson, await catalogue.hinglishOf(lesson.slug)), copy));
@@ -159,7 +159,7 @@ function recallCalls({ catalogue, disk, copies }: CourseParts): Pick<Calls, "rec
   };
 }
 
-/** A file that nobody can read is kept under another name. Only the distances are lost: the answers are in the lessons. */
+/** Reads the review history. An unreadable file is renamed, which only resets the intervals: answers are in the lessons. */
 async function readMemory(file: string): Promise<Memory> {
   if (!existsSync(file)) return noMemory;
   const memory = await readText(file).then(parseMemory, (error: unknown) =>

@@ -16,19 +16,19 @@ import { lessonNamed } from "../../shared/former-names.ts";
 import { originsOf } from "../../shared/moved.ts";
 import { lastingQuestions, type LastingQuestion } from "../../shared/recall.ts";
 
-/** What the list of lessons needs to know of one. */
+/** The metadata of a lesson, without its cells. */
 export interface ListedLesson extends Omit<Description, "minutes"> {
   readonly minutes: number | null;
-  /** The notebook's file name without its ending: any name that the disk allows. */
+  /** The notebook's file name without its extension. It can be any name that the file system allows. */
   readonly slug: string;
 
-  /** Names this version of the lesson. */
+  /** A hash that identifies this version of the lesson. */
   readonly digest: string;
-  /** The lessons that sections of this one come from. */
+  /** The slugs of the lessons that this one took sections from. */
   readonly origins: readonly string[];
-  /** The questions that may be asked again on later evenings. */
+  /** The questions that are eligible for review. */
   readonly lasting: readonly LastingQuestion[];
-  /** The list has read only the beginning of the file, and knows no more than the title. */
+  /** The file is too large to parse for the list, so only its title is known. */
   readonly isLarge?: true;
 }
 
@@ -44,39 +44,39 @@ export interface BrokenLesson {
 }
 
 const ending = ".ipynb";
-/** In bytes. To read a larger notebook would hold up the start page, and every other request, for a second or more. */
+/** Parsing a larger notebook would block the start page, and every other request, for a second or more. */
 const largestListed = 5_000_000;
 
-/** The notebooks in a folder: first those whose names begin with a number, in order, then the others by name. */
+/** The notebooks in a folder. Those whose names start with a number come first, in order, then the others by name. */
 export class Catalogue {
   readonly folder: string;
-  /** A page that is opened again need not repeat in the terminal what a notebook lacks. */
+  /** Repair warnings already printed, so that reopening a notebook does not repeat them. */
   readonly #reportedRepairs = new Set<string>();
-  /** What is known of files that have not changed since: a large one must not delay every page. */
+  /** Caches each file's metadata until the file changes, so that a large notebook does not slow down every page. */
   readonly #listed = new Map<string, { readonly stamp: string; readonly lesson: ListedLesson }>();
 
   constructor(folder: string) {
     this.folder = folder;
   }
 
-  /** One notebook that cannot be opened does not keep the others from being listed. */
+  /** A notebook that cannot be opened is listed with its error, and does not affect the others. */
   async list(): Promise<readonly (ListedLesson | BrokenLesson)[]> {
     const lessons: (ListedLesson | BrokenLesson)[] = [];
-    // One after the other: each may be large.
+    // Read sequentially, since each file may be large.
     for (const slug of await this.#slugs()) lessons.push(await this.#readOrExplain(slug));
     return lessons;
   }
 
-  /** @param name one of today, or of an earlier version. @throws HttpError 404 for an unknown lesson, 500 for a broken one. */
+  /** @param name a current or former slug. @throws HttpError 404 for an unknown lesson, 500 for a broken one. */
   async read(name: string): Promise<LessonFile> {
     const lessons = (await this.#slugs()).map((slug) => ({ slug }));
-    // Links and keyboards may spell a name in other code points than the disk does.
+    // A URL may use a different Unicode normalisation form than the file system.
     const found = lessonNamed(name, lessons) ?? lessons.find(({ slug }) => isSameName(slug, name));
     if (found === undefined) throw notFound(`The lesson "${name}"`);
     return this.#read(found.slug);
   }
 
-  /** The lesson that has this very name today; null if there is none. @throws HttpError for a broken one. */
+  /** Unlike `read`, ignores former slugs, and returns null for an unknown lesson. @throws HttpError for a broken one. */
   async find(slug: string): Promise<LessonFile | null> {
     return (await this.#slugs()).includes(slug) ? this.#read(slug) : null;
   }
@@ -85,7 +85,7 @@ export class Catalogue {
     return join(this.folder, `${slug}${ending}`);
   }
 
-  /** Without a translation that can be read, the lesson is there in English. */
+  /** Returns an empty translation if the file is missing or unreadable, so that the lesson appears in English. */
   async hinglishOf(slug: string): Promise<Translation> {
     return readTranslation(this.fileOf(slug), "hinglish").catch(() => new Map());
   }
@@ -153,9 +153,9 @@ export class Catalogue {
 }
 
 /**
- * Tells whether a file has changed.
+ * A string that changes whenever the file does.
  *
- * @throws HttpError if it is none: a pipe named like a notebook would keep its reader waiting for ever.
+ * @throws HttpError if the path is not a regular file. Reading a named pipe, for example, would block forever.
  */
 export async function fileStamp(path: string): Promise<string> {
   const found = await stat(path).catch((error: NodeJS.ErrnoException) => {
@@ -167,7 +167,7 @@ export async function fileStamp(path: string): Promise<string> {
   return `${found?.ino} ${found?.size} ${found?.mtimeMs}`;
 }
 
-/** Infinity for a name that begins with none. */
+/** The slug's leading number, or Infinity if it has none. */
 const numberOf = (slug: string): number => Number(/^\d+/.exec(slug)?.[0] ?? Infinity);
 
 const byNumberThenName = (a: string, b: string): number =>
@@ -175,7 +175,7 @@ const byNumberThenName = (a: string, b: string): number =>
 
 const isSameName = (a: string, b: string): boolean => a.normalize() === b.normalize();
 
-/** Somebody may have edited the file by hand: then the page says what is wrong with it. */
+/** Reads a notebook, converting format and file errors to an HttpError that the page can display. */
 export async function readForPage(path: string, onRepair?: (repair: string) => void): Promise<Notebook> {
   try {
     return await readNotebook(path, onRepair);

@@ -27,8 +27,8 @@ interface SaveBody {
 }
 
 /**
- * The Jupyter Server API for files, over the lessons: other clients list and open them as the learner has them, and
- * what they save becomes the working copy. There is one folder, and nothing in it can be made, moved or deleted.
+ * Adds the Jupyter Server contents API, so that other Jupyter clients can list and open the learner's working copies
+ * and save to them. It exposes a single folder, in which nothing can be created, moved or deleted.
  */
 export function addContentsRoutes(
   app: FastifyInstance,
@@ -75,7 +75,8 @@ export function addContentsRoutes(
     async ({ params, body }) => {
       const lesson = await lessonAt(params["*"]);
       if (body?.type !== "notebook") throw new HttpError(400, "Only notebooks can be saved here.");
-      // The client has compared times; a page that has the lesson open is told of this save as of another tab's.
+      // Jupyter clients detect conflicts themselves, by modification time. An open lab page sees this as another tab's
+      // save.
       const { revision = null, undecided } = (await copies.open(lesson)) ?? {};
       const { kind } = await copies.save(
         lesson,
@@ -88,7 +89,7 @@ export function addContentsRoutes(
     },
   );
 
-  /** Where Jupyter clients download a file from. */
+  /** The route from which Jupyter clients download files. */
   app.get<{ Params: PathParams }>("/files/*", async ({ params }, reply) => {
     const lesson = await lessonAt(params["*"]);
     const notebook = (await copies.open(lesson))?.notebook ?? lesson.notebook;
@@ -102,7 +103,7 @@ export function addContentsRoutes(
 }
 
 function refuseOtherChanges(app: FastifyInstance): void {
-  // JupyterLab makes a checkpoint after each save. Here the lesson itself is what one can go back to.
+  // JupyterLab creates a checkpoint after each save. Report the original lesson as that checkpoint.
   app.post<{ Params: PathParams }>("/api/contents/*", async ({ params }, reply) => {
     if (!params["*"].endsWith("/checkpoints")) return refuse();
     return reply.code(201).send({ id: "lesson", last_modified: new Date().toISOString() });
@@ -111,7 +112,7 @@ function refuseOtherChanges(app: FastifyInstance): void {
   app.route({ method: ["POST", "PATCH", "DELETE"], url: "/api/contents", handler: refuse });
 }
 
-/** A name as RFC 8187 writes it in a header. */
+/** Encodes a file name for a header, as specified in RFC 8187. */
 function escapedName(name: string): string {
   return encodeURIComponent(name).replaceAll(
     /['()*]/g,
@@ -136,7 +137,7 @@ function notebookIn({ content }: SaveBody, path: string): Notebook {
   }
 }
 
-/** What Jupyter clients read of any file. @param content null if it was not asked for. */
+/** The contents model fields common to files and folders. @param content null if it was not requested. */
 function fileModel(name: string, content: object | null, found: Stats | null | undefined): object {
   const { birthtime = new Date(0), mtime = new Date(0) } = found ?? {};
   return {

@@ -28,17 +28,18 @@ import { readForPage, fileStamp } from "./catalogue.ts";
 import type { CopiesOnDisk } from "../work-folder.ts";
 
 const ending = ".ipynb";
-/** So many notebooks are offered on the start page, and so many completions of a path. */
+/** The maximum numbers of recent notebooks on the start page and of path completions. */
 const [mostRecent, mostCompletions] = [12, 200];
 
 /**
- * Notebooks in any folder, saved in their own files. Only a notebook that the user has opened or made gets a slug, and
- * only a slug reads or writes: no path in an address reaches the disk. The work folder has their list.
+ * The user's own notebooks, which may be in any folder and are saved in place. Reads and writes go through slugs, which
+ * are only issued for notebooks that the user has opened or created, so a path in a URL never reaches the file system.
+ * The list of these notebooks is stored in the work folder.
  */
 export class OwnNotebooks {
   readonly #work: CopiesOnDisk;
   readonly #lessons: string;
-  /** By slug, the latest last. */
+  /** Paths by slug, most recently opened last. */
   readonly #paths: Map<string, string>;
   readonly #writing = new SerialQueue();
 
@@ -60,7 +61,7 @@ export class OwnNotebooks {
       const path = notebookPath(typed);
       if (!existsSync(path)) throw notFound(path);
       const real = await realpath(path);
-      // A lesson is never written, also when somebody names its file or the file of its copy.
+      // A lesson's file, or its working copy, opens as that lesson, so that the original is never overwritten.
       if (await this.#isOfCourse(dirname(real))) return basename(real, ending);
       await readOwn(real);
       return this.#remember(real);
@@ -81,7 +82,7 @@ export class OwnNotebooks {
     return this.#paths.has(slug);
   }
 
-  /** Where the notebook's kernel runs and its pictures lie; undefined for a lesson. */
+  /** The notebook's folder, which is its kernel's working directory and the base for its images. Undefined for a lesson. */
   folderOf(slug: string): string | undefined {
     const path = this.#paths.get(slug);
     return path && dirname(path);
@@ -106,7 +107,7 @@ export class OwnNotebooks {
     });
   }
 
-  /** Keeps cells that are about to be replaced, among the backups of the work folder. @returns where. */
+  /** Backs up cells that are about to be replaced, in the work folder. @returns the backup's path. */
   async keepCells(slug: string, cells: readonly LessonCell[]): Promise<string> {
     return this.#work.keep(slug, withPageCells(emptyNotebook, cells));
   }
@@ -146,11 +147,11 @@ export class OwnNotebooks {
   }
 }
 
-/** The digest comes first, so that no slug looks like that of a numbered lesson. */
+/** The slug starts with `~` and a hash of the path, so that it cannot be mistaken for a numbered lesson. */
 const slugOf = (path: string): string =>
   `~${textDigest(path).slice(0, 10)}-${basename(path, ending).slice(0, 40).toWellFormed()}`;
 
-/** The page lets people delete and move the cells whose ids mark them as their own, and here all cells are. */
+/** The client only lets users delete cells with a learner's id, so every cell of their own notebook is given one. */
 const pageId = (id: string): string => (isLearnersId(id) ? id : learnerPrefix + textDigest(id).slice(0, 16));
 
 function withPageCells(notebook: Notebook, cells: readonly LessonCell[]): Notebook {
@@ -163,7 +164,7 @@ function withPageCells(notebook: Notebook, cells: readonly LessonCell[]): Notebo
 
 const absolute = (typed: string): string => resolve(typed.replace(/^~(?=[\\/]|$)/, () => homedir()));
 
-/** Whatever was typed, the path names a notebook. Windows copies paths with quotes around them. */
+/** Resolves typed input to the absolute path of a notebook. Strips the quotes that Windows adds to copied paths. */
 function notebookPath(typed: string): string {
   const path = typed.trim().replace(/^"(.*)"$/, "$1");
   if (/(?:^|[\\/])(?:\.{0,2}|~)$/.test(path) || path.includes("\0"))
@@ -173,7 +174,7 @@ function notebookPath(typed: string): string {
 
 async function completePath(typed: string): Promise<readonly string[]> {
   const [, folder = "", start = ""] = /^(.*[\\/])?(.*)$/s.exec(typed)!;
-  // Half a path names no folder yet.
+  // A partly typed path may not name an existing folder.
   const entries = await readdir(absolute(folder), { withFileTypes: true }).catch(() => []);
   return entries
     .filter(
@@ -222,7 +223,7 @@ async function create(path: string): Promise<void> {
   );
 }
 
-/** A damaged list loses no work: each notebook can be opened again. */
+/** A damaged list is treated as empty. No work is lost, since each notebook can be opened again by its path. */
 function readList(file: string): readonly string[] {
   if (!existsSync(file)) return [];
   try {

@@ -11,21 +11,21 @@ import type { CellText } from "./cell-process.ts";
 import { CellOutputs } from "../../../../../notebook/kernel/host/cell-outputs.ts";
 import type { PageWorker } from "../start-worker.ts";
 
-/** A cell that has run. */
+/** A cell that has run successfully. */
 interface Ran {
   readonly source: string;
-  /** Whether the worker still has its variables. */
+  /** Whether its variables exist in the current worker. */
   isThere: boolean;
 }
 
-/** A run of one cell in the worker. `execution` is its id; a run that only brings back variables has none, and shows nothing. */
+/** A request to run a cell. `execution` is null for a silent rerun that only restores variables. */
 interface Run extends CellText {
   readonly execution: string | null;
 }
 
 /**
- * The kernel of one lesson: a worker of this page. To stop a cell is to end the worker, with all variables. The next cell
- * gets back those that it needs: the cells that declare them run again first, and show nothing.
+ * The static site's kernel, which runs a lesson's cells in a web worker. The only way to interrupt a worker is to
+ * terminate it, which loses all variables, so the next cell first silently reruns the cells that it depends on.
  */
 export class BrowserKernel implements Kernel {
   readonly #start: () => PageWorker;
@@ -34,18 +34,18 @@ export class BrowserKernel implements Kernel {
   readonly #events = new CellOutputs((...event) => this.#publish(...event));
   readonly #executions = new Executions();
   #isOpen = false;
-  /** Null after one has failed, until the next cell: one that cannot be loaded would fail again and again. */
+  /** Null after a failure until the next cell runs, so that a worker that cannot load is not restarted in a loop. */
   #worker: PageWorker | null = null;
-  /** What this kernel has run without an error, the latest last. */
+  /** The cells that have run without an error, oldest first. */
   #history: readonly Ran[] = [];
-  /** By run: what a timer prints later belongs to its cell, too. */
+  /** The execution of each run id. Entries are kept, because a timer may print after its cell has finished. */
   readonly #executionOf = new Map<number, string>();
   #waiting: readonly Run[] = [];
   #current: Run | null = null;
   #count = 0;
   #ids = 0;
 
-  /** @param language knows types, and is told which cells have run. */
+  /** @param language creates the language service, given a function that returns the sources run so far. */
   constructor(
     listener: KernelListener,
     start: () => PageWorker,
@@ -73,7 +73,7 @@ export class BrowserKernel implements Kernel {
     this.#count += 1;
     const run = this.#newRun(code, `In [${this.#count}]`, requestId);
     const content = { code, execution_count: this.#count };
-    // The page learns the id first.
+    // Defer the events until the caller has received the request id.
     queueMicrotask(() => {
       this.#tell(requestId, "status", { execution_state: "busy" });
       this.#tell(requestId, "execute_input", content);
@@ -83,7 +83,7 @@ export class BrowserKernel implements Kernel {
     return requestId;
   }
 
-  /** No cell can wait for an answer here: see `docs/teaching.md`. */
+  /** Does nothing, because cells cannot wait for input in the browser: see `docs/teaching.md`. */
   answer(): void {}
 
   async interrupt(): Promise<void> {
@@ -117,7 +117,7 @@ export class BrowserKernel implements Kernel {
 
   close(): void {
     this.#isOpen = false;
-    // A cell that was running ends with it.
+    // Terminating the worker also ends the running cell.
     if (this.#current) this.#listener({ kind: "status", status: "idle" });
     this.#end();
   }
@@ -144,7 +144,7 @@ export class BrowserKernel implements Kernel {
     for (const ran of this.#history) ran.isThere = false;
   }
 
-  /** Ends the worker; what runs and what waits fails with this error. */
+  /** Terminates the worker, and fails the running and queued cells with this error. */
   #abort(error: CellError): void {
     const lost = [this.#current, ...this.#waiting];
     this.#end();
@@ -176,7 +176,7 @@ export class BrowserKernel implements Kernel {
     worker.postMessage({ id, label, source } satisfies CellText);
   }
 
-  /** What the cell needs, and went with an earlier worker. */
+  /** The cell's dependencies whose variables were lost with an earlier worker. */
   #missingFor({ source }: Run): readonly Ran[] {
     const wanted: Ran = { source, isThere: true };
     return neededCells([...this.#history, wanted], wanted).filter(({ isThere }) => !isThere);
@@ -218,7 +218,7 @@ export class BrowserKernel implements Kernel {
     this.#tell(execution, "status", { execution_state: "idle" });
   }
 
-  /** What a cell shows belongs to its execution, also when a timer shows it later. */
+  /** Publishes an output under the execution that produced it, even if that has already finished. */
   #publish(cellId: number, type: string, content: RecordedMessage["content"]): void {
     const execution = this.#executionOf.get(cellId);
     if (execution) this.#tell(execution, type, content);

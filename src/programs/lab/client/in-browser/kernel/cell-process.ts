@@ -42,12 +42,12 @@ export interface CellText {
 }
 
 interface Compiled extends Pick<KnownScript, "maps"> {
-  /** That of the script, for its stack traces. */
+  /** The script's name in stack traces. */
   readonly name: string;
   readonly run: () => Promise<unknown>;
 }
 
-/** Runs the cells of one lesson in this worker, with the parts of the real kernel that need nothing but JavaScript. */
+/** Runs a lesson's cells inside a web worker, reusing the parts of the real kernel that do not depend on Node. */
 export class CellProcess {
   readonly #send: (message: FromWorker) => void;
   readonly #displays: Displays;
@@ -55,7 +55,7 @@ export class CellProcess {
   readonly #compiled = new Map<string, Compiled>();
   readonly #import: LoadModule;
 
-  /** @param importModule loads what cells import. */
+  /** @param importModule loads the modules that cells import. */
   constructor(importModule: LoadModule, send: (message: FromWorker) => void) {
     this.#send = send;
     this.#import = importModule;
@@ -99,7 +99,7 @@ export class CellProcess {
     }
   }
 
-  /** A cell whose knobs turn runs many times. */
+  /** Compiles a cell, with a cache, since a cell with knobs runs many times. */
   #compile(source: string, id: number): Compiled {
     const known = this.#compiled.get(source);
     if (known) return known;
@@ -113,10 +113,10 @@ export class CellProcess {
     return compiled;
   }
 
-  /** A cell waits for its imports one after the other; those of the course are fetched at the same time. */
+  /** Prefetches the course's modules in parallel, since the cell awaits its imports one at a time. */
   #fetchCourse(code: string): void {
     for (const [, specifier = ""] of code.matchAll(/\.import\("(paxoslab[^"]*)"\)/g)) {
-      // The cell itself says what is wrong.
+      // The cell's own import reports the error.
       this.#import(specifier).catch(() => undefined);
     }
   }
@@ -197,8 +197,8 @@ function define(name: string, value: unknown): void {
 }
 
 /**
- * V8's REPL mode lets scripts declare a name again and wait at their top level. Browsers do not offer it to pages, so a
- * script for it becomes an asynchronous function here, and what it declares becomes properties of the global object.
+ * Emulates V8's REPL mode, which allows redeclarations and top-level `await` but is not available to web pages. The
+ * script is wrapped in an async function, and its declarations become properties of the global object.
  */
 function globalScript({ code, maps, endsInExpression }: Transpiled): Pick<Transpiled, "code" | "maps"> {
   const { program } = parseSync("cell.js", code, { lang: "js", sourceType: "module" });

@@ -1,13 +1,13 @@
 import { transform } from "sucrase";
 import { lowerUsing } from "./lower-using.ts";
 
-/** Loads a module of the course, or of Node, by its name. */
+/** Loads a course module or a Node shim by its specifier. */
 export type LoadModule = (specifier: string) => Promise<object>;
 
-/** The text of the learner's own solution of an exercise; null if there is no such exercise. */
+/** Returns the source of the learner's solution, or null if there is no such exercise. */
 export type ReadSolution = (slug: string) => Promise<string | null>;
 
-/** Loads modules for cells: those of the course, and what the learner has written. */
+/** Resolves a cell's imports to course modules or to the learner's solutions. */
 export class Modules {
   readonly #load: LoadModule;
   readonly #read: ReadSolution;
@@ -27,15 +27,15 @@ export class Modules {
   };
 }
 
-/** `./exercises/acceptor/acceptor.ts`, seen from a lesson or from another solution. */
+/** The exercise slug in a specifier such as `./exercises/acceptor/acceptor.ts`, or null if it names a package. */
 function solutionAt(specifier: string): string | null {
   return /^(?:\.{1,2}\/|#exercise\/)(?:[^"]*\/)?([\w-]+)(?:\.[jt]s)?$/.exec(specifier)?.[1] ?? null;
 }
 
 /**
- * Loads a module from its text. Its lines stay where they are.
+ * Evaluates TypeScript source as a module, preserving its line numbers.
  *
- * @param change may change the module when its types are gone.
+ * @param change an optional transformation, applied after the types have been stripped.
  * @throws SyntaxError
  */
 export async function loadText(

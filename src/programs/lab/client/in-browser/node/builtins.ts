@@ -1,7 +1,10 @@
-/** What the kernel uses of `node:path`, `url`, `timers/promises`, `async_hooks` and `module`. */
+/**
+ * Browser shims for the parts of `node:path`, `url`, `timers/promises`, `async_hooks` and `module` that the kernel
+ * uses.
+ */
 import { originalPositionFor, TraceMap, type EncodedSourceMap } from "@jridgewell/trace-mapping";
 
-/** No file has a path here: the kernel asks only for modules that come from a disk. */
+/** The path functions return their input: the kernel only needs them for modules on disk, and the browser has none. */
 export const relative = (_: string, path: string): string => path;
 export const fileURLToPath = (url: string): string => url;
 
@@ -13,8 +16,8 @@ export const setTimeout = async (ms: number): Promise<void> =>
 export const setImmediate = async (): Promise<void> => setTimeout(0);
 
 /**
- * Follows a cell through timers, as `AsyncLocalStorage` does. Cells run one after another here, so what follows an `await`
- * belongs to the cell that runs.
+ * A minimal `AsyncLocalStorage` that just remembers the latest store. That suffices because cells run one at a time, so
+ * the code after an `await` belongs to the current cell.
  */
 export class AsyncLocalStorage<T> {
   #store: T | undefined;
@@ -33,7 +36,7 @@ export class AsyncLocalStorage<T> {
   }
 }
 
-/** A program that only Node can load. */
+/** Returns a `require` that always throws, since its callers load modules that only work in Node. */
 export function createRequire(): (name: string) => never {
   return (name) => {
     throw new Error(`This needs ${name}, which runs only on your own machine: npx paxoslab`);
@@ -46,7 +49,7 @@ interface Entry {
   readonly originalColumn: number;
 }
 
-/** Node's reader of source maps. Lines count from 0. */
+/** A shim for Node's `SourceMap`. Lines are zero-based. */
 export class SourceMap {
   readonly #map: TraceMap;
 

@@ -2,7 +2,10 @@ import { hmac } from "@noble/hashes/hmac.js";
 import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex } from "@noble/hashes/utils.js";
 
-/** The parts of `node:crypto` that the course uses. Browsers have these too, but only with `await`. */
+/**
+ * A shim for the parts of `node:crypto` that the course uses. Web Crypto cannot replace them, because it is
+ * asynchronous.
+ */
 interface Hash {
   update(data: string | Uint8Array): Hash;
   digest(): Buffer;
@@ -18,7 +21,7 @@ function hashOf(hash: { update(data: Uint8Array): unknown; digest(): Uint8Array 
     digest(encoding?: "hex" | "base64"): never {
       const bytes = hash.digest();
       if (encoding === "hex") return bytesToHex(bytes) as never;
-      // Cells have a Buffer; the page itself asks for digits only, and does without its weight.
+      // Only workers have a Buffer polyfill. The page itself uses hex digests, which keeps the polyfill out of its bundle.
       const buffer = Buffer.from(bytes);
       return (encoding === undefined ? buffer : buffer.toString(encoding)) as never;
     },
@@ -41,7 +44,7 @@ export function createHmac(algorithm: string, key: Uint8Array): Hash {
   return hashOf(hmac.create(sha256, key));
 }
 
-/** `crypto.randomUUID` is there on https pages only. */
+/** `crypto.randomUUID` is only available in secure contexts. */
 export function randomUUID(): string {
   const bytes = crypto.getRandomValues(new Uint8Array(16));
   bytes[6] = (bytes[6]! & 0x0f) | 0x40;

@@ -12,7 +12,7 @@ function convertStack(this: Error): Error {
   converted.add(this);
   const sites = (this.stack ?? "").split("\n").flatMap((frame) => {
     const [, name, place] = /^([^@]*)@(.*)$/.exec(frame) ?? [];
-    // Safari gives no place for evaluated code, which includes all cells.
+    // Safari gives no location for evaluated code, which includes all cells.
     return (name && place ? `${name} (${place})` : name || place) || [];
   });
   // The kernel's hook maps frames to the source of cells. Where it is not installed, frames would mean nothing.

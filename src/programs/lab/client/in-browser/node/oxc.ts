@@ -2,8 +2,8 @@ import { parse, type Options } from "acorn";
 import { transform } from "sucrase";
 
 /**
- * The parser of the real kernel is a native program. This one reads the same language into the same kind of tree (ESTree),
- * except for types: those are gone before the tree matters.
+ * A shim for the kernel's native parser, oxc. It produces the same ESTree format with acorn, but only for JavaScript,
+ * which is enough because types are stripped before the tree is used.
  */
 export interface Node {
   readonly type: string;
@@ -63,7 +63,7 @@ const importsOf = ({ body }: Program): readonly object[] =>
 
 type Handlers = Readonly<Record<string, (node: Node) => void>>;
 
-/** Calls a handler for each node of its type, and one such as `Program:exit` when it has been through the node. */
+/** Walks a tree, calling the handler for each node's type on entry, and one such as `Program:exit` on exit. */
 export class Visitor {
   readonly #handlers: Handlers;
 
@@ -96,7 +96,7 @@ interface TransformOptions {
   readonly typescript?: { readonly onlyRemoveTypeImports?: boolean };
 }
 
-/** Takes the types out of TypeScript, and leaves each line where it is. */
+/** Strips TypeScript's types, preserving line numbers. */
 export function transformSync(_: string, source: string, { typescript }: TransformOptions = {}): Transformed {
   try {
     const { code, sourceMap } = transform(source, {
@@ -106,7 +106,7 @@ export function transformSync(_: string, source: string, { typescript }: Transfo
       filePath: "cell.ts",
       sourceMapOptions: { compiledFilename: "cell.js" },
     });
-    // It passes on what it does not understand.
+    // Sucrase passes some invalid syntax through, so parse the result to find it.
     const [error] = parseSync("cell.js", code).errors;
     if (!error) return { code, map: sourceMap!, errors: [] };
     const line = code.slice(0, error.labels[0]?.start).split("\n").length;
@@ -123,7 +123,7 @@ export function transformSync(_: string, source: string, { typescript }: Transfo
   }
 }
 
-/** Where a line and column are; both count from 1. */
+/** The offset of a one-based line and column. */
 function startOf(source: string, line: number, column: number): number {
   const before = source.split("\n").slice(0, line - 1);
   return before.reduce((sum, text) => sum + text.length + 1, 0) + column - 1;

@@ -1,7 +1,7 @@
 import { ed25519 } from "@noble/curves/ed25519.js";
 import { Buffer } from "buffer/";
 
-/** The signatures of `node:crypto` that a lesson measures. */
+/** A shim for the Ed25519 signatures of `node:crypto`, which one lesson benchmarks. */
 interface Key {
   readonly type: "private" | "public";
   readonly bytes: Uint8Array;

@@ -1,4 +1,4 @@
-/** The parts of `node:util` that the kernel uses to show values. */
+/** A shim for the parts of `node:util` that the kernel uses to display values. */
 import "./error-stacks.ts";
 
 export { format, inspect } from "node-inspect-extracted";
@@ -15,6 +15,6 @@ export const types = {
   isNativeError: isA(Error),
   isAnyArrayBuffer: isA(ArrayBuffer),
   isBoxedPrimitive: isA(Number, String, Boolean),
-  /** No browser tells a proxy from its target. */
+  /** Browsers cannot distinguish a proxy from its target. */
   isProxy: (): boolean => false,
 };

@@ -1,6 +1,6 @@
 import { deflate } from "pako";
 
-/** For the kernel's PNG files. */
+/** The kernel uses this to encode PNG images. */
 export const deflateSync = (data: Uint8Array): Uint8Array => deflate(data);
 
 /** The CRC of RFC 1952, section 8. */

@@ -2,7 +2,7 @@ import type { Language } from "../../../host/kernel.ts";
 import type { TypeReply, TypeRequest } from "./cell-files.ts";
 import type { PageWorker } from "../start-worker.ts";
 
-/** The compiler of the page: a worker that starts with the first question. */
+/** A client for the in-browser TypeScript compiler, which runs in a worker that starts on the first request. */
 export class BrowserTypes {
   readonly #start: () => PageWorker;
   readonly #waiting = new Map<number, (answer: unknown) => void>();
@@ -12,8 +12,8 @@ export class BrowserTypes {
   #ids = 0;
 
   /**
-   * @param allowed until then nothing is known of types: cells come first.
-   * @param whenNotComputing the compiler takes a processor for some seconds when it starts, so it waits for this.
+   * @param allowed until this resolves, all requests return null, so that the first cell gets the bandwidth.
+   * @param whenNotComputing awaited before starting the compiler, which occupies a core for several seconds.
    */
   constructor(start: () => PageWorker, allowed: Promise<void>, whenNotComputing: () => Promise<void>) {
     this.#start = start;
@@ -21,7 +21,7 @@ export class BrowserTypes {
     void allowed.then(() => (this.#isAllowed = true));
   }
 
-  /** @param earlier the cells whose names the code may use. */
+  /** @param earlier returns the sources of the cells whose declarations are in scope. */
   language(earlier: () => readonly string[] = () => []): Language {
     const ask = async <T>(about: keyof Language, code: string, cursor = 0): Promise<T | null> =>
       this.#ask({ about, code, cursor, earlier: earlier() }) as Promise<T | null>;
@@ -49,7 +49,7 @@ export class BrowserTypes {
       this.#waiting.get(id)?.(answer);
       this.#waiting.delete(id);
     };
-    // Code can be written without it; the next question starts another one.
+    // Editing works without the compiler, and the next request starts a new worker.
     worker.onerror = () => {
       worker.terminate();
       this.#worker = null;

@@ -1,19 +1,22 @@
 import ts from "typescript-5";
 import type { Language } from "../../../host/kernel.ts";
 
-/** The file with the code that is being written. */
+/** The virtual file with the code being edited. */
 export const draft = "/cells/draft.ts";
 
-/** The text in which the compiler finds the code, after one line that declares what earlier cells have. */
+/**
+ * The virtual files that the compiler sees. Each cell's file starts with one line that declares the earlier cells'
+ * names.
+ */
 export interface CellFiles {
   readonly files: ReadonlyMap<string, string>;
-  /** Where the code begins in its file. */
+  /** The offset of the edited code within its file. */
   readonly start: number;
-  /** What the names of earlier cells stand for. */
+  /** The kind of each name that earlier cells declare. */
   readonly names: ReadonlyMap<string, NameKind>;
 }
 
-/** Each cell is a module of its own, so that a later one can declare a name again. */
+/** Makes each cell a separate module, so that a later cell can redeclare a name. */
 export function cellFiles({ code, earlier, solutions = new Map() }: CodeInProgress): CellFiles {
   const files = new Map(Array.from(solutions, ([path, text]) => [`/cells/${path}`, text]));
   const known = new Map<string, { readonly kind: NameKind; readonly file: string }>();
@@ -36,7 +39,7 @@ export function cellFiles({ code, earlier, solutions = new Map() }: CodeInProgre
   };
 }
 
-/** Any cell may have written to a variable, so that it has its declared type only. */
+/** A variable is declared instead of imported, so that it is assignable. Any cell may change it, so it is not narrowed. */
 const declaration = (
   name: string,
   { kind, file }: { readonly kind: NameKind; readonly file: string },
@@ -50,7 +53,7 @@ const isExported = (source: string, name: string): boolean =>
     `\\bexport\\s+(?:default\\s+)?(?:async\\s+)?[a-z]+\\*?\\s+${name.replaceAll("$", "\\$")}\\b`,
   ).test(source);
 
-/** What a cell's name stands for: others may write to a variable, and import everything else. */
+/** Later cells see a variable through `declare let`, and import the other kinds. */
 type NameKind = "variable" | "constant" | "other";
 
 /** The names that a text declares at its top level. */
@@ -91,7 +94,7 @@ function addImported({ importClause }: ts.ImportDeclaration, names: Map<string, 
   for (const one of [{ name }, ...group]) if (one?.name) names.set(one.name.text, "other");
 }
 
-/** Code that somebody writes, and the code of the cells that it uses, in their order. */
+/** The code being edited, and the sources of the cells that it can refer to, in order. */
 export interface CodeInProgress {
   readonly code: string;
   readonly earlier: readonly string[];
@@ -99,15 +102,15 @@ export interface CodeInProgress {
   readonly solutions?: ReadonlyMap<string, string>;
 }
 
-/** What the worker is asked. */
+/** A request to the compiler's worker. */
 export interface TypeRequest extends Pick<CodeInProgress, "code" | "earlier"> {
   readonly id: number;
   readonly about: keyof Language;
-  /** In code units; of no meaning where the whole text is asked about. */
+  /** In UTF-16 code units. Ignored for `problems`. */
   readonly cursor: number;
 }
 
-/** What it says; null if nothing. */
+/** The worker's reply. `answer` is null if there is no result. */
 export interface TypeReply {
   readonly id: number;
   readonly answer: unknown;

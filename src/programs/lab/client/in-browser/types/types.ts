@@ -11,7 +11,7 @@ import {
 import ts from "typescript-5";
 import type { Completions, Explanation, Proposal, TypeProblem } from "../../../host/kernel.ts";
 
-/** The part of a worker that knows types: TypeScript itself, with the declarations of the course. */
+/** The worker role that provides the language service: TypeScript itself, with the course's type declarations. */
 const compiler = siteFile(declarationsFile).then(
   (text) => new Compiler(new Map(Object.entries(JSON.parse(text ?? "{}") as Record<string, string>))),
 );
@@ -31,7 +31,7 @@ async function answerTo({ about, cursor, code, earlier }: TypeRequest): Promise<
   }
 }
 
-/** The learner's solutions that cells import, by their paths from there. */
+/** The sources of the learner's solutions that these cells import, by import path. */
 async function solutionsIn(sources: readonly string[]): Promise<ReadonlyMap<string, string>> {
   const paths = sources.flatMap((source) =>
     Array.from(source.matchAll(/["']\.\/(exercises\/([\w-]+)\/[\w-]+\.ts)["']/g)),
@@ -41,10 +41,10 @@ async function solutionsIn(sources: readonly string[]): Promise<ReadonlyMap<stri
   return solutions;
 }
 
-/** So many proposals are shown with their declarations: each is looked up by itself. */
+/** Only lists up to this length get signatures, since each one needs a separate lookup. */
 const signaturesAtMost = 6;
 
-/** Something has no declared type. As in the kernel, a notebook need not declare everything. */
+/** Whether a diagnostic is about an implicit `any`. As in the kernel, these are allowed in notebooks. */
 const isAccepted = (code: number): boolean => code === 2683 || (code >= 7005 && code <= 7034);
 
 function problems(compiler: Compiler, written: CodeInProgress): readonly TypeProblem[] {
@@ -57,7 +57,7 @@ function problems(compiler: Compiler, written: CodeInProgress): readonly TypePro
     if (from < 0 || from > written.code.length) return [];
     const to = Math.min(from + length, written.code.length);
     const message = ts.flattenDiagnosticMessageText(messageText, "\n");
-    // Constants of earlier cells are imports for the compiler.
+    // The compiler sees constants from earlier cells as imports, so correct its wording.
     const isConstant = names.get(written.code.slice(from, to)) === "constant";
     return [{ from, to, message: isConstant ? message.replace(/an import\.$/, "a constant.") : message }];
   });
@@ -76,7 +76,7 @@ function completions(compiler: Compiler, written: CodeInProgress, cursor: number
       fitting.length > signaturesAtMost ? undefined : declarationOf(compiler, start + cursor, name);
     return { text: insertText, type: kinds[kind] ?? kind, signature };
   });
-  // Behind a value that may be missing, they replace the dot, too.
+  // After a nullable value, a completion also replaces the dot with `?.`.
   const from = fitting[0]?.replacementSpan?.start ?? start + cursor - word.length;
   return { proposals, start: from - start, end: cursor };
 }
@@ -86,7 +86,7 @@ function declarationOf({ service }: Compiler, at: number, name: string): string 
   return details && withoutAlias(ts.displayPartsToString(details.displayParts));
 }
 
-/** The words of the kernel, where TypeScript has others. */
+/** Maps TypeScript's completion kinds to those that the kernel reports. */
 const kinds: Readonly<Record<string, string>> = {
   const: "constant",
   let: "variable",
@@ -113,7 +113,7 @@ function nameAt({ service }: Compiler, at: number): string | undefined {
   return declaration === "any" ? undefined : inMarkdown(declaration, found.documentation);
 }
 
-/** The call that the place is in, with the parameter that is next. */
+/** Signature help for the enclosing call, with the current parameter. */
 function callAround({ service }: Compiler, at: number): string | undefined {
   const help = service.getSignatureHelpItems(draft, at, undefined);
   const item = help?.items[help.selectedItemIndex];
@@ -130,7 +130,7 @@ function callAround({ service }: Compiler, at: number): string | undefined {
 const inMarkdown = (declaration: string, documentation: ts.SymbolDisplayPart[] | undefined): string =>
   `\`\`\`typescript\n${declaration}\n\`\`\`\n\n${ts.displayPartsToString(documentation)}`.trim();
 
-/** Names of other cells are imports for the compiler; this removes the signs of it. */
+/** Removes the signs that names from other cells are imports for the compiler. */
 const withoutAlias = (text: string): string =>
   text.replaceAll("(alias) ", "").replaceAll(/\nimport [\p{ID_Continue}$]+$/gu, "");
 
@@ -150,14 +150,14 @@ const options: ts.CompilerOptions = {
   },
 };
 
-/** TypeScript over files that exist only here: the course's declarations, and the cells. */
+/** A TypeScript language service over virtual files: the course's declarations and the cells. */
 class Compiler {
   readonly service: ts.LanguageService;
   readonly #declarations: ReadonlyMap<string, string>;
   readonly #snapshots = new Map<string, { readonly text: string; readonly version: number }>();
   #cells: CellFiles = { files: new Map(), start: 0, names: new Map() };
 
-  /** @param declarations texts by path; those in `/library` are known everywhere. */
+  /** @param declarations file contents by path. Those under `/library` are global. */
   constructor(declarations: ReadonlyMap<string, string>) {
     this.#declarations = declarations;
     const library = [...declarations.keys()].filter((path) => path.startsWith("/library/"));
@@ -178,7 +178,7 @@ class Compiler {
     });
   }
 
-  /** Takes in what is being written. */
+  /** Updates the virtual files to match the code being edited. */
   open(written: CodeInProgress): CellFiles {
     this.#cells = cellFiles(written);
     for (const [path, text] of this.#cells.files) {

@@ -17,7 +17,7 @@ const stampSchema = v.object({
 /** Validates the JSON of a saved evening, and replays it. @throws EveningError */
 export function openEvening(data: unknown): Evening {
   const stamp = v.safeParse(stampSchema, data);
-  if (!stamp.success) throw new EveningError("it is not a saved evening; choose a file from “Save the run”");
+  if (!stamp.success) throw new EveningError("it is not a saved evening; choose a file from “Save the game”");
   const { format, paxoslab, moves } = stamp.output;
   requireFormat(format, paxoslab);
   if (moves.length > eveningLimits.moves) throw tooLong(eveningLimits.moves, "moves");

@@ -235,7 +235,7 @@ function frontPage(course: SiteCourse, { base, source }: SiteAddress): SitePage 
     title: "Paxos Lab",
     description:
       "Learn distributed consensus by breaking it: lessons and exercises in TypeScript that run in your browser.",
-    text: () => `<div class="home">${header(base, "", `<nav aria-label="Parts of this page">${siteParts.links}</nav>`)}<main>
+    text: () => `<div class="home">${header(base, "", `<nav aria-label="Sections of this page">${siteParts.links}</nav>`)}<main>
 <section>${storyHtml({ start, lessons: timed })}</section>
 ${lessonList(course, base)}
 ${exerciseList(

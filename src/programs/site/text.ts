@@ -34,7 +34,7 @@ ${header(base, lesson.title)}
 <main>
 ${cells.join("\n")}
 ${exerciseList(exercises, base)}
-<nav class="neighbours" aria-label="Neighbouring lessons">${neighbours.join("")}</nav>
+<nav class="neighbours" aria-label="Previous and next lesson">${neighbours.join("")}</nav>
 </main>
 </div>
 </div>`;

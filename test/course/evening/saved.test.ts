@@ -33,7 +33,7 @@ it("says why a file cannot be opened", () => {
   });
   expect(reasons).toMatchInlineSnapshot(`
     [
-      "another file: it is not a saved evening; choose a file from “Save the run”",
+      "another file: it is not a saved evening; choose a file from “Save the game”",
       "a move that does not fit: move 2 of 3 does not fit the moves before it",
       "another result: its moves lead to another result than the one that it records",
       "an unknown move: it is damaged at "moves.0.kind"",

@@ -61,7 +61,7 @@ function findsNothingSerious(visit: LabVisit): void {
     await page.locator('.pill.kernel[data-status="busy"]').waitFor();
     await page.locator('.pill.kernel[data-status="idle"]').waitFor();
     expect(await seriousOn(page)).toEqual([]);
-    await page.getByRole("button", { name: "Keys" }).click();
+    await page.getByRole("button", { name: "Keyboard shortcuts" }).click();
     await page.getByRole("dialog").waitFor();
     expect(await seriousOn(page, "dialog")).toEqual([]);
   });

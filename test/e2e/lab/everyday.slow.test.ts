@@ -24,7 +24,7 @@ describeLab("notebooks that are no lessons", (visit) => {
     await mkdir(join(file, ".."));
     const page = await visit.open("/");
     await page.getByLabel("Path of a notebook").fill(file);
-    await page.getByRole("button", { name: "Make notebook" }).click();
+    await page.getByRole("button", { name: "Create notebook" }).click();
     await new LessonOnPage(page).kernelIs("idle");
     await page.locator(".cm-content[contenteditable=true]").fill(`
       display({ data: [{ type: "bar", y: [1, 2] }], layout: { title: "In " + process.cwd().slice(-4) } });

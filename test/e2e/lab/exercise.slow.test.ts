@@ -40,7 +40,7 @@ describeLab("an exercise on the lab's page", (visit) => {
     const stub = await readFile(file, "utf8");
     await editor().fill(`${stub}\n${await calls.textContent()}\n`);
     await check();
-    await page.getByText("Your solution printed").click();
+    await page.getByText("Console output").click();
     expect(await page.locator(".printed pre").textContent()).toContain("kind: 'promise'");
     await page.getByText("1 of 13 points.").waitFor();
 
@@ -81,11 +81,11 @@ describeLab("an exercise on the lab's page", (visit) => {
     await page.getByRole("button", { name: "Compare with the reference" }).click();
     await page.getByRole("heading", { name: "The reference solution" }).waitFor();
     expect(await page.locator(".beside .cm-changedLine").count()).toBe(1);
-    await page.getByRole("button", { name: "Back to your text" }).click();
+    await page.getByRole("button", { name: "Back to your solution" }).click();
   });
 
   test("one click runs it in the lesson, another one leads back", async () => {
-    await page.getByRole("button", { name: "Use mine in the lesson" }).click();
+    await page.getByRole("button", { name: "Use my solution in the lesson" }).click();
     const added = page.locator(".code-cell", { hasText: "ownModule" });
     await added.getByText("The acceptor: your own code from here on.").waitFor();
     await page.goBack();
@@ -98,7 +98,7 @@ describeLab("an exercise on the lab's page", (visit) => {
     await page.evaluate(() => Object.defineProperty(document, "hidden", { value: true }));
     await writeFile(file, "// from an editor again\n");
     await editor().fill("// <b>typed</b> here\n");
-    await page.getByLabel("The file’s text").getByText("from an editor again").waitFor();
+    await page.getByLabel("The version on disk").getByText("from an editor again").waitFor();
     await page.getByRole("button", { name: "Keep mine" }).click();
     await page.getByText("Saved in").waitFor();
     await expect.poll(async () => readFile(file, "utf8")).toBe("// <b>typed</b> here\n");

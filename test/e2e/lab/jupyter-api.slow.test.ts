@@ -74,7 +74,9 @@ describe("JupyterLab's own client", () => {
     expect(JSON.stringify((await drive.get("00-first-steps.ipynb")).content)).toContain("wards.toSorted");
     expect(await readFile(join(work, "00-first-steps.ipynb"), "utf8")).toContain("wards.toSorted");
 
-    await expect(drive.delete("00-first-steps.ipynb")).rejects.toThrow("The lab keeps the lessons it has");
+    await expect(drive.delete("00-first-steps.ipynb")).rejects.toThrow(
+      "Lessons cannot be created, moved or deleted",
+    );
     await expect(drive.get("99-nothing.ipynb")).rejects.toThrow("does not exist");
     drive.dispose();
   });

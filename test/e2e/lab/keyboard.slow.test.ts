@@ -40,7 +40,7 @@ describeLab("a lesson by keyboard", (visit) => {
     // A comment, since Escape would first close a list of completions.
     await lesson.page.keyboard.type("// my own");
     await lesson.press("Escape", "d", "d");
-    await lesson.page.getByText("The cell is deleted.").waitFor();
+    await lesson.page.getByText("Cell deleted.").waitFor();
     expect(await added().count()).toBe(0);
     await chosen("stop");
     await lesson.press("z");
@@ -63,19 +63,19 @@ describeLab("a lesson by keyboard", (visit) => {
     await lesson.press("ArrowRight", "ArrowRight");
     await focused("Restart kernel");
     await lesson.press("End");
-    await focused("Keys");
+    await focused("Keyboard shortcuts");
     await lesson.press("ArrowRight");
     await focused("Run all");
     await lesson.press("ArrowLeft", "Tab");
     expect(await lesson.page.locator('[role="toolbar"] :focus').count()).toBe(0);
     await lesson.press("Shift+Tab");
-    await focused("Keys");
+    await focused("Keyboard shortcuts");
     await lesson.cell("stop").focus();
   });
 
   test("? lists the keys, and Escape gives the focus back", async () => {
     await lesson.press("?");
-    const list = lesson.page.getByRole("dialog", { name: "Keys" });
+    const list = lesson.page.getByRole("dialog", { name: "Keyboard shortcuts" });
     await list.getByText("Delete the cell").waitFor();
     await lesson.press("Escape");
     await list.waitFor({ state: "detached" });

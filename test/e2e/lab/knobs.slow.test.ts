@@ -16,7 +16,7 @@ describeLab("things to turn in a lesson", (visit) => {
   const cell = () => lesson.cell("wards");
   const says = async (text: string) => cell().getByText(text).first().waitFor();
   const asItWas = async () => {
-    await cell().getByRole("button", { name: "As it was" }).click();
+    await cell().getByRole("button", { name: "Reset values" }).click();
     await says("5 decisions");
   };
 
@@ -81,7 +81,10 @@ describeLab("things to turn in a lesson", (visit) => {
   test("a cell that only the kernel can run says so, and keeps its output", async () => {
     await lesson.run("kernel-only");
     await lesson.cell("kernel-only").getByLabel("louder").check();
-    await lesson.cell("kernel-only").getByText("“node:os” is there in the kernel only.").waitFor();
+    await lesson
+      .cell("kernel-only")
+      .getByText("“node:os” is not available in the browser, only in the local kernel.")
+      .waitFor();
     await lesson.output("kernel-only").getByText("true false").waitFor();
   });
 });

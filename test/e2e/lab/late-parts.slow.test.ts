@@ -36,7 +36,7 @@ describeLab("parts of the page that come late, or not at all", (visit) => {
     await link.waitFor();
     const find = await lose(page, "lesson-page");
     await link.click();
-    await page.getByText("A part of the page did not come.").waitFor();
+    await page.getByText("Part of the lab could not be loaded.").waitFor();
     await find();
     await page.getByRole("button", { name: "Try again" }).click();
     await page.locator('[data-cell="sum"]').waitFor();
@@ -49,7 +49,7 @@ describeLab("parts of the page that come late, or not at all", (visit) => {
     await link.waitFor();
     const find = await lose(page, "editor");
     await link.click();
-    await page.getByText("A part of this page could not be loaded").waitFor();
+    await page.getByText("Part of this page could not be loaded").waitFor();
     await find();
     await page.getByRole("button", { name: "Try again" }).click();
     await page.locator('[data-cell="sum"] .cm-content').waitFor();

@@ -27,8 +27,8 @@ describeInBrowser("a new version of the course", {}, () => {
 
     lesson = await visit.openLesson("00-first-steps");
     await lesson.page.getByRole("heading", { name: "First strides" }).first().waitFor();
-    await lesson.page.getByText(/kept in .*backups/).waitFor();
-    const choice = lesson.page.getByRole("region", { name: "The lesson’s text of this cell" });
+    await lesson.page.getByText(/backed up to .*backups/).waitFor();
+    const choice = lesson.page.getByRole("region", { name: "The lesson’s version of this cell" });
     expect(await choice.locator(".differs").count()).toBeGreaterThan(0);
     await choice.getByRole("button", { name: "Keep both" }).click();
     await choice.waitFor({ state: "detached" });
@@ -61,11 +61,11 @@ describeInBrowser("a new version of the course", {}, () => {
     await lesson.type("fail", "'mine'");
     await lesson.isSaved();
     await dropSum();
-    await lesson.notice("kept in").waitFor();
+    await lesson.notice("backed up to").waitFor();
     await lesson.type("after", "console.log(`${wards.length} wards`);");
     await lesson.run("after");
     await lesson.notice("wards is defined in an earlier version of this lesson").waitFor();
-    await lesson.click("Put that cell above this one");
+    await lesson.click("Insert that cell above this one");
     await lesson.output("after").getByText("3 wards").waitFor();
   });
 });

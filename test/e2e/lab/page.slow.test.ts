@@ -9,7 +9,7 @@ describeLab("the lab's page in a browser", (visit) => {
     const page = await visit.browser.newPage();
     const answer = await page.goto(visit.address("/?token=wrong"));
     expect(answer?.status()).toBe(401);
-    await page.getByText("copy the address that paxoslab lab shows").waitFor();
+    await page.getByText("Paste the link that paxoslab lab printed").waitFor();
     await page.close();
   });
 

@@ -48,14 +48,14 @@ describeLab("the reader's place in a lesson", (visit) => {
     await lesson.kernelIs("idle");
     await lesson.run("after");
     await lesson.output("after").getByText("still 3 wards").waitFor();
-    await lesson.cell("after").getByText("it went first").waitFor();
+    await lesson.cell("after").getByText("Ran an earlier cell").waitFor();
   });
 
   test("outputs of a kernel that has ended are marked", async () => {
     await lesson.click("Restart kernel");
-    await lesson.cell("after").getByText("from an earlier session").waitFor();
+    await lesson.cell("after").getByText("output from an earlier session").waitFor();
     await lesson.kernelIs("idle");
     await lesson.page.reload();
-    await lesson.cell("after").getByText("from an earlier session").waitFor();
+    await lesson.cell("after").getByText("output from an earlier session").waitFor();
   });
 });

@@ -50,13 +50,13 @@ describeLab("questions and sections of a lesson", (visit) => {
     await lesson.press("Enter");
     await focused().getByText("Run the next cell").waitFor();
     expect(await explanation().count()).toBe(0);
-    await section("Votes").getByText("not begun").waitFor();
+    await section("Votes").getByText("not started").waitFor();
     await lesson.press("Enter");
     await focused().getByText("whoever abstains").waitFor();
     await focused().getByText("only of those who voted").waitFor();
     expect(await lesson.output("count").textContent()).toBe("3");
     await asked().getByRole("radio", { name: "two your answer" }).waitFor();
-    await asked().getByRole("radio", { name: "three right" }).waitFor();
+    await asked().getByRole("radio", { name: "three correct" }).waitFor();
     await section("Votes").getByText("done").waitFor();
   });
 
@@ -72,7 +72,7 @@ describeLab("questions and sections of a lesson", (visit) => {
     await lesson.kernelIs("idle");
     await lesson.click("Run all");
     await lesson.output("drops").getByText("many").waitFor();
-    await section("Rain").getByText("not begun").waitFor();
+    await section("Rain").getByText("not started").waitFor();
     await lesson.page.getByText("1 min left", { exact: true }).waitFor();
     await lesson.run("drops");
     await section("Rain").getByText("done").waitFor();

@@ -11,9 +11,9 @@ describeLab("what the page saves", (visit) => {
     await lesson.isSaved();
     await lesson.click("Reset lesson");
     await lesson.click("Reset");
-    const notice = lesson.notice("Your attempt is kept in");
+    const notice = lesson.notice("Your version was backed up to");
     await notice.waitFor();
-    const backup = /kept in (.+\.ipynb)/.exec((await notice.textContent()) ?? "")?.[1] ?? "";
+    const backup = /backed up to (.+\.ipynb)/.exec((await notice.textContent()) ?? "")?.[1] ?? "";
     expect(await readFile(backup, "utf8")).toContain("my attempt");
     await lesson.kernelIs("idle");
     await lesson.page.reload();
@@ -49,7 +49,7 @@ describeLab("what the page saves", (visit) => {
     expect(await second.editor("colours").textContent()).toBe("'second'");
     await conflict.getByRole("button", { name: "Keep mine" }).click();
     await second.isSaved();
-    await second.notice("The other version is kept in").waitFor();
+    await second.notice("The other version was backed up to").waitFor();
     await first.page.reload();
     expect(await first.editor("colours").textContent()).toBe("'second'");
 
@@ -58,11 +58,11 @@ describeLab("what the page saves", (visit) => {
     await second.type("colours", "'third'");
     await second.isSaved();
     await first.type("colours", "'given up'");
-    await first.click("Take the other");
-    const kept = first.notice("Your version is kept in");
+    await first.click("Use the other version");
+    const kept = first.notice("Your version was backed up to");
     await kept.waitFor();
     expect(await first.editor("colours").textContent()).toBe("'third'");
-    const backup = /kept in (.+\.ipynb)/.exec((await kept.textContent()) ?? "")?.[1] ?? "";
+    const backup = /backed up to (.+\.ipynb)/.exec((await kept.textContent()) ?? "")?.[1] ?? "";
     expect(await readFile(backup, "utf8")).toContain("'given up'");
     await first.page.getByRole("button", { name: "Undo" }).click();
     expect(await first.editor("colours").textContent()).toBe("'given up'");
@@ -119,17 +119,17 @@ describeLab("what the page saves", (visit) => {
       await lesson.type("after", "'typed in the dark'");
     });
     await lesson.isSaved();
-    const notice = lesson.notice("The lab was started again, so the variables of this lesson are gone.");
-    await notice.getByRole("button", { name: "Run again what is needed" }).click();
+    const notice = lesson.notice("The lab was restarted, so this lesson’s variables have been lost.");
+    await notice.getByRole("button", { name: "Rerun affected cells" }).click();
     await lesson.output("after").getByText("typed in the dark").waitFor();
   });
 
   test("says how to be let in by a lab that was started again, and goes on where it was", async () => {
     const lesson = await visit.openLesson("00-first-steps");
     await visit.restartServer(async () => lesson.type("after", "'typed over night'"), "another-token");
-    const notice = lesson.notice("The lab does not know this browser");
+    const notice = lesson.notice("This browser is not signed in");
     await notice.getByRole("textbox").fill(visit.lab.url);
-    await notice.getByRole("button", { name: "Go on" }).click();
+    await notice.getByRole("button", { name: "Sign in" }).click();
     await lesson.kernelIs("idle");
     await lesson.run("after");
     await lesson.output("after").getByText("typed over night").waitFor();

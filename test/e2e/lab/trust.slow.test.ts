@@ -102,7 +102,7 @@ describeLab("somebody else's notebook in the lab's page", (visit) => {
   test("keeps no output empty by a script that never ends", async () => {
     const { page } = lesson;
     await page.locator(".outputs").scrollIntoViewIfNeeded();
-    await page.getByText("A script in this output did not come to an end").waitFor();
+    await page.getByText("A script in this output timed out").waitFor();
     const frames = page.locator("iframe.framed");
     await frames.nth(0).contentFrame().getByText("styled").waitFor();
     await frames.nth(1).contentFrame().getByText("drawn by a script").waitFor();

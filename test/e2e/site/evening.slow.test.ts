@@ -43,7 +43,7 @@ describe("an evening alone", needs(whyNoBrowser), () => {
     await look("told");
 
     // Two files of one evening have the same seed and kind.
-    const open = page.getByLabel("Open a saved run");
+    const open = page.getByLabel("Open a saved game");
     for (const [answer, verdict] of [
       ["no", "does not allow this step"],
       ["yes", "allows every step"],

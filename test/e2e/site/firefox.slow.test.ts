@@ -87,7 +87,7 @@ describe("somebody takes the course on a static site in Firefox", needs(whyNoFir
     await begin(Number(new URL(server.address).port));
     const input = await page.waitForSelector("input[type=file]");
     await input.uploadFile(join(downloads, saved()[0]!));
-    await see("::-p-text(Your work is here.)");
+    await see("::-p-text(Your work has been imported.)");
     await page.reload();
     await see(".exercises .passed ::-p-text(The acceptor)");
     // Lessons 02 and 03 are begun; no section of them is done.

@@ -81,7 +81,8 @@ majority(all).name`;
     await lesson.kernelIs("idle");
     expect(await lesson.output("sum").textContent()).toBe("'after the reload'");
     // The lab's kernel has outlived the page.
-    if (visit instanceof SiteVisit) await lesson.cell("sum").getByText("from an earlier session").waitFor();
+    if (visit instanceof SiteVisit)
+      await lesson.cell("sum").getByText("output from an earlier session").waitFor();
   });
 
   test("another tab follows", async () => {

@@ -60,7 +60,7 @@ describeInBrowser("somebody takes the course on a static site", {}, () => {
     await visit.restart(Number(port));
     const other = await visit.open("");
     await other.getByLabel("Open work from a file").setInputFiles(file);
-    await other.getByText("Your work is here.").waitFor();
+    await other.getByText("Your work has been imported.").waitFor();
     await other.reload();
     await other.locator(".exercises .passed", { hasText: "The acceptor" }).waitFor();
     // Lessons 02 and 03 are begun; no section of them is done.

@@ -74,7 +74,7 @@ console.log(down, who, knob("late", false))`;
 
 test("what a browser does not have is named", async () => {
   expect(await run(`import { check } from "paxoslab/study";`)).toContain(
-    "“paxoslab/study” is there in the kernel only.",
+    "“paxoslab/study” is not available in the browser, only in the local kernel.",
   );
 });
 

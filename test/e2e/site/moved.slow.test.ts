@@ -64,11 +64,11 @@ describeInBrowser("a new version of the site in a browser", {}, () => {
     await write("12-notes-on-trial", markdownCell("# One trial"), named("after", codeCell("'after'")));
     writeSite(join(visit.folder, "site"), notebooks);
     const lesson = await visit.openLesson("12-notes-on-trial");
-    await lesson.notice("kept in backups").waitFor();
+    await lesson.notice("backed up to backups").waitFor();
     await lesson.type("after", "console.log(typeof check, check.length);");
     await lesson.run("after");
     await lesson.notice("check is defined in an earlier version of this lesson").waitFor();
-    await lesson.click("Put that cell above this one");
+    await lesson.click("Insert that cell above this one");
     await lesson.output("after").getByText("function").waitFor();
   });
 });

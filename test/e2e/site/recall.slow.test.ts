@@ -93,7 +93,7 @@ describe.each(hosts)("old questions on %s", needs(whyNoBrowser), (_, begin) => {
     await page.locator(":focus").getByText("Kurla.").waitFor();
     await page.keyboard.press("Tab");
     await page.keyboard.press("Enter");
-    await page.locator(":focus").getByText("Tomorrow, one question comes back, from “Wards”.").waitFor();
+    await page.locator(":focus").getByText("Tomorrow, 1 question is due, from “Wards”.").waitFor();
   });
 
   test("the wrong one is there tomorrow, and can be put away", async () => {
@@ -101,7 +101,7 @@ describe.each(hosts)("old questions on %s", needs(whyNoBrowser), (_, begin) => {
     await panel().getByText("Which ward is first?").waitFor();
     await panel().getByText("1 of 1").waitFor();
     await panel().getByRole("button", { name: "Not today" }).click();
-    await page.locator(":focus").getByText("They come back tomorrow.").waitFor();
+    await page.locator(":focus").getByText("These questions will be asked again tomorrow.").waitFor();
     await comeOn("2026-07-03");
     expect(await panel().count()).toBe(0);
   });

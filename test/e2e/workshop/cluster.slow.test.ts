@@ -69,11 +69,11 @@ describe("three evenings with thirty pages, and a server that is killed", needs(
     step++;
     plansChosen = Promise.withResolvers();
     await press(/^Next/);
-    for (const page of [phone, laptop]) await page.getByText("You get a ward when").waitFor();
+    for (const page of [phone, laptop]) await page.getByText("You will be assigned a ward").waitFor();
     await expect.poll(() => others.every((one) => one.step === step), patience).toBe(true);
     await projector.getByText("There is money for one plan").waitFor();
     await look("waiting");
-    await press("Begin the evening");
+    await press("Start the game");
     await phone.locator("[data-call]").waitFor();
     await projector.getByText("28 people · 29 wards · majority 15").waitFor();
     await look("called");
@@ -178,13 +178,13 @@ describe("three evenings with thirty pages, and a server that is killed", needs(
     await look("found");
     expect(await projector.locator("main").innerText()).not.toMatch(/Asha|Ben|Person/);
 
-    const [download] = await Promise.all([laptop.waitForEvent("download"), press("Save the run", laptop)]);
+    const [download] = await Promise.all([laptop.waitForEvent("download"), press("Save the game", laptop)]);
     const file = join(folder, "saved.json");
     await download.saveAs(file);
     await laptop.close();
     laptop = await open(1280, 900, `${room.address}evening/`);
     await press("Read without joining", laptop);
-    await laptop.getByLabel("Open a saved run").setInputFiles(file);
+    await laptop.getByLabel("Open a saved game").setInputFiles(file);
     await laptop.getByText("Check each step").click();
     await laptop.getByText(found).waitFor();
     if (pictures !== undefined) await laptop.screenshot({ path: join(pictures, "home.png"), fullPage: true });

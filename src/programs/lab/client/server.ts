@@ -14,7 +14,7 @@ export class RefusedError extends Error {
 /** The request got no response, for example because the server has stopped or the machine was asleep. */
 class UnreachableError extends Error {
   constructor(server: string, cause: unknown) {
-    super(`${server} does not answer.`, { cause });
+    super(`${server} is not responding.`, { cause });
     this.name = "UnreachableError";
   }
 }
@@ -80,7 +80,7 @@ export class Server {
     const { status } = response;
     const { message } = (await response.json().catch(() => ({}))) as { readonly message?: string };
     const sentence = (status === 401 ? this.#unauthorizedText : undefined) ?? message;
-    throw new RefusedError(status, sentence ?? `${this.#name} answered with status ${status}.`);
+    throw new RefusedError(status, sentence ?? `${this.#name} responded with status ${status}.`);
   }
 }
 

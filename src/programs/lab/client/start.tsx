@@ -35,7 +35,7 @@ const openGate: Gate = ({ children }) => <>{children}</>;
 /** Renders the app on the given host. */
 export function start(host: PageHost, gate = openGate): void {
   const root = document.getElementById("lab:page");
-  if (!root) throw new Error("The page has lost its element lab:page");
+  if (!root) throw new Error("The page has no element with the id lab:page");
   reportMissingChunks();
   keepClicks();
   // Remove the fallback message from index.html.
@@ -83,7 +83,7 @@ function LoadedPlace({ load, slug }: { readonly load: () => Promise<PageOf>; rea
   const { state, retry } = useLoaded(load, "page");
   if (state.kind === "loading") return <BarePage />;
   if (state.kind === "ready") return <state.value key={slug} slug={slug} />;
-  const message = "A part of the page did not come. Is there a network?";
+  const message = "Part of the lab could not be loaded. Check your network connection.";
   return (
     <BarePage>
       <LoadError message={message} retry={() => void loadAgain().then(retry)} />
@@ -134,7 +134,7 @@ function ErrorBoundary({ children }: { readonly children: ComponentChildren }) {
   return (
     <BarePage>
       <LoadError
-        message={`The page has made a mistake, and cannot go on. Your work is kept. (${(error as Error).message})`}
+        message={`The lab ran into an unexpected error. Your work is safe. (${(error as Error).message})`}
         retry={() => location.reload()}
       />
     </BarePage>

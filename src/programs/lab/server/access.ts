@@ -28,7 +28,7 @@ export function requireToken(app: FastifyInstance, token: string, extraHosts: re
     { config: { public: true } },
     async ({ body }, reply) => {
       if (!sameSecret(body?.token, token))
-        throw new HttpError(403, "This is not the token of the lab that runs here now.");
+        throw new HttpError(403, "Wrong token. Use the link that the running lab printed in the terminal.");
       return reply.header("set-cookie", cookie.header).send({});
     },
   );
@@ -47,7 +47,10 @@ export function requireToken(app: FastifyInstance, token: string, extraHosts: re
     if (cookie.isIn(request) && (page || isFromOwnPage(request))) return;
     // Serve the page anyway, with status 401: it asks for the token.
     if (page) return void reply.code(401);
-    throw new HttpError(401, "This needs the lab's token: send `Authorization: token …` or ?token=….");
+    throw new HttpError(
+      401,
+      "Authentication required: send the lab's token as `Authorization: token …` or ?token=….",
+    );
   });
 }
 
@@ -58,7 +61,7 @@ function checkHost(request: FastifyRequest, names: ReadonlySet<string>): void {
   const name = bareName(request.headers.host ?? "");
   // DNS rebinding needs a host name under the attacker's control, so IP addresses are safe.
   if (names.has(name) || isIP(name) !== 0 || namesOfMachine(hostname()).includes(name)) return;
-  throw new HttpError(403, `This lab does not answer for the host name "${name}".`);
+  throw new HttpError(403, `This lab does not accept requests for the host name "${name}".`);
 }
 
 function checkOrigin(request: FastifyRequest): void {

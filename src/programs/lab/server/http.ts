@@ -33,7 +33,7 @@ export function answerMalformedHttp(error: NodeJS.ErrnoException, socket: Socket
     socket.destroy();
     return;
   }
-  const body = JSON.stringify({ message: "This is no HTTP request that the lab can read.", reason: null });
+  const body = JSON.stringify({ message: "Malformed HTTP request.", reason: null });
   const headers = {
     ...securityHeaders,
     "content-type": "application/json",
@@ -59,7 +59,7 @@ export function answerErrors(app: FastifyInstance): void {
     if (!(error instanceof HttpError) && status >= 500) request.log.error(error);
     return answer(reply, status, error.message);
   });
-  app.setNotFoundHandler(async (request, reply) => answer(reply, 404, `There is nothing at ${request.url}.`));
+  app.setNotFoundHandler(async (request, reply) => answer(reply, 404, `Not found: ${request.url}`));
 }
 
 async function answer(reply: FastifyReply, status: number, message: string): Promise<FastifyReply> {
@@ -177,10 +177,10 @@ function explain(code: string, host: string, port: number): string {
     case "EACCES":
       if (port >= firstUnprivilegedPort)
         return `Port ${port} is reserved by this system: choose another with --port, or 0 for any free one.`;
-      return `Port ${port} may not be used without special rights: choose one above 1023 with --port.`;
+      return `Port ${port} requires administrator privileges: choose one above 1023 with --port.`;
     case "EADDRNOTAVAIL":
     case "ENOTFOUND":
-      return `This machine has no address "${host}": choose another with --host, or leave it out for this machine only.`;
+      return `This machine has no address "${host}": choose another with --host, or omit --host to listen on this machine only.`;
     default:
       return `The lab cannot listen on ${host}:${port} (${code}).`;
   }

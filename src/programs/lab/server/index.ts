@@ -56,7 +56,7 @@ export async function startLab(options: LabOptions = {}): Promise<Lab> {
   const notebooks = options.notebooks ?? join(packageRoot, "notebooks");
   if (!existsSync(notebooks)) {
     throw new LabStartError(
-      `${notFoundMessage("Folder", notebooks)} (set the folder of the lessons with --notebooks)`,
+      `${notFoundMessage("Folder", notebooks)} (set the lessons folder with --notebooks)`,
     );
   }
   await requireWorkFolder(work);
@@ -88,11 +88,9 @@ async function requireWorkFolder(work: string): Promise<void> {
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     const why =
-      code === "EEXIST" || code === "ENOTDIR"
-        ? "there is a file in its place"
-        : `it cannot be written (${code})`;
+      code === "EEXIST" || code === "ENOTDIR" ? "it is not a folder" : `it cannot be written (${code})`;
     throw new LabStartError(
-      `Your work cannot be kept in ${work}: ${why}. Choose another folder with --work.`,
+      `Your work cannot be saved in ${work}: ${why}. Choose another folder with --work.`,
       {
         cause: error,
       },
@@ -158,7 +156,7 @@ export async function noteStart(starts: string, work: string, start: LastStart):
     const text = `${JSON.stringify({ version: 1, ...start })}\n`;
     await retryWhileLocked(() => writeFileAtomic(file, text, { mode: 0o600 }));
   } catch (error) {
-    process.emitWarning(`The lab's token cannot be kept for the next start: ${(error as Error).message}`);
+    process.emitWarning(`Could not save the lab's token for the next start: ${(error as Error).message}`);
   }
 }
 

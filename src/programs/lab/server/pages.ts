@@ -2,6 +2,7 @@ import { readdir, readFile } from "node:fs/promises";
 import { createRequire } from "node:module";
 import { extname, join, relative, sep } from "node:path";
 import type { FastifyInstance } from "fastify";
+import { notFoundMessage } from "../../../text/index.ts";
 import { framePolicy } from "../../../notebook/ipynb/index.ts";
 import { packageRoot } from "../../study/package-root.ts";
 import { licenceFiles } from "../host/licence-files.ts";
@@ -32,12 +33,14 @@ export async function servePages(app: FastifyInstance, prefix = "/"): Promise<vo
   const files = await readPage();
   const index = files.get("index.html")?.toString().replaceAll('="/assets/', `="${prefix}assets/`);
   if (index === undefined) {
-    throw new LabStartError(`The lab's page is not built (${pageFolder} is missing): run \`npm run build\`.`);
+    throw new LabStartError(
+      `The lab's web UI has not been built (${pageFolder} is missing): run \`npm run build\`.`,
+    );
   }
   app.get("/assets/*", { config: { public: true } }, async (request, reply) => {
     const path = `assets/${(request.params as { readonly "*": string })["*"]}`;
     const body = files.get(path);
-    if (!body) throw notFound(`The file ${path}`);
+    if (!body) throw new HttpError(404, notFoundMessage("File", path));
     if (path.startsWith("assets/worker-")) reply.header("content-security-policy", workerPolicy);
     return reply
       .type(mimeTypes[extname(path)] ?? "application/octet-stream")

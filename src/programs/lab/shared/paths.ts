@@ -1,3 +1,4 @@
+import { formatCount } from "../../../text/index.ts";
 import type { LessonSummary } from "../host/lessons.ts";
 
 /** A selection of lessons and exercises for a given time budget. */
@@ -76,7 +77,7 @@ export const minutesOf = (lessons: readonly Listed[]): number =>
 
 /** A rounded duration, such as `2 hours`. */
 export function timeText(minutes: number): string {
-  if (minutes < 55) return `${Math.max(1, Math.round(minutes))} minutes`;
+  if (minutes < 55) return formatCount(Math.max(1, Math.round(minutes)), "minute");
   const hours = Math.round(minutes / 60);
   return hours === 1 ? "an hour" : `${hours} hours`;
 }

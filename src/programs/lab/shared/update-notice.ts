@@ -1,5 +1,5 @@
 import { type Cell, isKeptId } from "../../../notebook/ipynb/browser.ts";
-import { formatCount } from "../../../text/index.ts";
+import { formatCount, formatList, pluralise } from "../../../text/index.ts";
 import { questionIn } from "./cells.ts";
 import type { Heir } from "./moved.ts";
 
@@ -21,15 +21,15 @@ export function newsIn({ before, after, gone, heirs }: Versions): string {
   const places = heirs.filter(({ lesson, copy }) =>
     [...lesson.notebook.cells, ...(copy?.cells ?? [])].some(({ id = "" }) => gone.has(id)),
   );
-  const names = places.map(({ slug }) => slug).join(" and ");
+  const names = formatList(places.map(({ slug }) => slug));
   return [
-    "The course has a new version of this lesson. You see it with all your changes.",
+    "This lesson has been updated, and your changes were merged into the new version.",
     fresh > 0 &&
-      `${formatCount(fresh, "question is", "questions are")} new or ${fresh === 1 ? "has" : "have"} other answers.`,
-    dropped > 0 && `${formatCount(dropped, "question is", "questions are")} gone.`,
+      `${formatCount(fresh, "question is", "questions are")} new or ${pluralise(fresh, "has", "have")} different choices.`,
+    dropped > 0 && `${formatCount(dropped, "question was", "questions were")} removed.`,
     kept > 0 &&
-      `${formatCount(kept, "cell stays", "cells stay")} folded, because others need ${kept === 1 ? "it" : "them"}.`,
-    names !== "" && `What you wrote in sections that have moved is in ${names}.`,
+      `${formatCount(kept, "cell was", "cells were")} kept, collapsed, because other cells depend on ${pluralise(kept, "it", "them")}.`,
+    names !== "" && `Your work on sections that have moved is now in ${names}.`,
   ]
     .filter(Boolean)
     .join(" ");

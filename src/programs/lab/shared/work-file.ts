@@ -89,15 +89,15 @@ export const damagedIn = (work: Work): readonly string[] =>
 function whyUnusable(path: string, content: unknown): string | null {
   // The path is untrusted and may contain terminal control characters.
   const name = path.replaceAll(/\p{Cc}/gu, "\uFFFD");
-  if (!isWork(path)) return `${name} is no file of a learner's work.`;
-  if (typeof content !== "string") return `${name} is no text.`;
+  if (!isWork(path)) return `${name} is not a file that a work file may contain.`;
+  if (typeof content !== "string") return `${name} does not contain a string.`;
   // Do not import a file that would be too large to read back.
   const tooLarge = problemOf(() => requireSize(name, new Blob([content]).size, limitOf(path)));
   if (tooLarge !== null) return tooLarge;
   if (path === progressName)
-    return parseProgress(content) === null ? `${name} is no record of progress.` : null;
+    return parseProgress(content) === null ? `${name} is not a valid progress file.` : null;
   if (path === memoryFile)
-    return parseMemory(content) === null ? `${name} is no record of old questions.` : null;
+    return parseMemory(content) === null ? `${name} is not a valid review history.` : null;
   if (!path.startsWith("lessons/")) return null;
   const file = path.slice("lessons/".length);
   return problemOf(() =>
@@ -124,10 +124,10 @@ function filesIn(text: string, name: string): Readonly<Record<string, unknown>> 
   requireJsonLimits(name, text, fileLimits.workFile);
   const { format: found, version: form, files } = parsed(text);
   if (found !== format || typeof files !== "object" || files === null) {
-    throw new Error("This is not a file with work from Paxos Lab.");
+    throw new Error("This is not a Paxos Lab work file.");
   }
   if (form !== 1)
-    throw new Error("This file comes from a newer version of the course: update this one first.");
+    throw new Error("This work file was saved by a newer version of Paxos Lab. Update Paxos Lab to open it.");
   requireCount(name, Object.keys(files).length, maxFiles, "files");
   return files as Readonly<Record<string, unknown>>;
 }
@@ -139,7 +139,7 @@ function parsed(text: string): Readonly<Record<string, unknown>> {
     // The file was truncated, for example by a full disk.
     if (text.includes(`"${format}"`))
       throw new Error(
-        "This file with work is damaged, and cannot be opened: save it again where it came from.",
+        "This work file is damaged and cannot be opened. Save it again on the device that it came from.",
         {
           cause,
         },

@@ -22,7 +22,7 @@ const texts = (): readonly string[] => cells.value.map(({ source }) => source.va
 
 test("a deleted cell comes back with its text", () => {
   expect(edits.remove(mine)).toBe(ofLesson);
-  expect(edits.notice.value).toEqual({ words: "The cell is deleted.", canUndo: true });
+  expect(edits.notice.value).toEqual({ words: "Cell deleted.", canUndo: true });
   edits.undo();
   expect(cells.value).toEqual([ofLesson, mine]);
   edits.redo();

@@ -50,7 +50,7 @@ test("a run without end is stopped, and the next one has a new worker", async ()
     await vi.advanceTimersByTimeAsync(10_000);
     expect(await endless).toEqual({
       kind: "failed",
-      why: "It had not ended after 10 seconds, so it was stopped.",
+      why: "The cell timed out after 10 seconds.",
     });
     const again = runner.run(cell("for ever"));
     const next = runner.run(cell("5"));

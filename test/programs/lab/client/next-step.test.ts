@@ -109,13 +109,11 @@ test("the first button says where one goes on, and how long it takes", () => {
   const paxos = lesson("Paxos", no);
   expect(told([lesson("Votes", no), paxos])).toBe("Start the first lesson: 30 minutes");
   expect(told([lesson("Votes", ["half"]), paxos])).toMatchInlineSnapshot(
-    `"Go on with “Votes”: section 5 of 10, 12 min left"`,
+    `"Continue with “Votes”: section 5 of 10, 12 min left"`,
   );
   const withExercise = (done: Done) => told([lesson("Votes", ["done"], [exercise("Quorums", done)])]);
-  expect(withExercise(no)).toMatchInlineSnapshot(`"Go on with “Quorums”: an exercise, 20 minutes"`);
-  expect(withExercise(["half"])).toMatchInlineSnapshot(
-    `"Go on with “Quorums”: an exercise that you have begun"`,
-  );
+  expect(withExercise(no)).toMatchInlineSnapshot(`"Continue with “Quorums”: an exercise, 20 minutes"`);
+  expect(withExercise(["half"])).toMatchInlineSnapshot(`"Continue with “Quorums”: an exercise in progress"`);
   expect(told([lesson("Votes", ["done"])])).toBe("nothing");
 });
 
@@ -123,6 +121,6 @@ test("after a path, it leads on into the course, and says so", () => {
   const path = { name: "evening", time: "One evening", goal: "votes", steps: ["Votes"] } as const;
   const lessons = [lesson("Votes", ["done"]), lesson("Paxos", no)];
   expect(told(lessons, path)).toMatchInlineSnapshot(
-    `"Go on with “Paxos”: “One evening” is done: this comes next"`,
+    `"Continue with “Paxos”: “One evening” is complete, and this comes next"`,
   );
 });

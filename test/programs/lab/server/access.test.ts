@@ -28,7 +28,7 @@ describe("the token", () => {
   ])("%s is refused with 401 and a sentence", async (_, url, headers) => {
     const answer = await get(url, headers);
     expect(answer.statusCode).toBe(401);
-    expect(answer.json()).toMatchObject({ message: expect.stringContaining("needs the lab's token") });
+    expect(answer.json()).toMatchObject({ message: expect.stringContaining("send the lab's token") });
   });
 
   test("in a page's address becomes a cookie that scripts cannot read, and leaves the address", async () => {
@@ -52,7 +52,7 @@ describe("the token", () => {
         payload: { token: given },
       });
     expect((await enter("yesterday")).json()).toMatchObject({
-      message: expect.stringContaining("not the token"),
+      message: expect.stringContaining("Wrong token"),
     });
     expect((await enter(token, "http://127.0.0.1:9999")).statusCode).toBe(403);
     const right = await enter(token);
@@ -182,5 +182,5 @@ test.each([
 test("an address that does not exist answers 404 with a sentence", async () => {
   const answer = await get("/api/nonsense");
   expect(answer.statusCode).toBe(404);
-  expect(answer.json()).toMatchObject({ message: "There is nothing at /api/nonsense." });
+  expect(answer.json()).toMatchObject({ message: "Not found: /api/nonsense" });
 });

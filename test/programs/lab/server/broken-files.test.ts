@@ -72,7 +72,7 @@ test("a work file brings what can be used", async () => {
   });
   expect(await readdir(work)).toContain("01-figures.ipynb");
   expect(await ask("/lab/api/work", { text: "rain" })).toMatchObject({
-    message: "This is not a file with work from Paxos Lab.",
+    message: "This is not a Paxos Lab work file.",
   });
 });
 

@@ -63,8 +63,8 @@ test("the lab starts when the Hub answers at the third attempt", async () => {
   expect(await reach()).toBe("6.0.0");
   expect(attempts()).toBe(3);
   expect(written).toEqual([
-    `JupyterHub answers with status 503 at ${api}/. The lab tries again in 0.001 s.`,
-    `JupyterHub answers with status 503 at ${api}/. The lab tries again in 0.002 s.`,
+    `JupyterHub responded with status 503 at ${api}/. Retrying in 0.001 s.`,
+    `JupyterHub responded with status 503 at ${api}/. Retrying in 0.002 s.`,
   ]);
 });
 
@@ -78,7 +78,7 @@ test("the lab says why nobody answers", async () => {
   const { api, server, reach } = await hubReadyAt(1);
   await server.close();
   await expect(reach()).rejects.toThrow(
-    `JupyterHub does not answer at ${api}/ (ECONNREFUSED). The lab has tried 5 times: ` +
+    `Cannot reach JupyterHub at ${api}/ (ECONNREFUSED). Gave up after 5 attempts: ` +
       "this server must be able to reach the Hub at JUPYTERHUB_API_URL.",
   );
 });

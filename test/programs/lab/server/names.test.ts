@@ -93,7 +93,7 @@ describe("beside other lessons there may be", () => {
     const answer = await get("/lab/api/lessons/long");
     expect(answer.statusCode).toBe(413);
     expect(answer.json<{ message: string }>().message).toMatchInlineSnapshot(
-      `"long.ipynb has 10,001 cells, and this page shows up to 10,000. Split the notebook, or run it with \`paxoslab run\`."`,
+      `"long.ipynb has 10,001 cells, but the lab can show at most 10,000. Split the notebook, or run it with \`paxoslab run\`."`,
     );
   });
 

@@ -69,7 +69,7 @@ test("pictures beside it are served, and no others", async () => {
 
 test.each([
   ["new", "python.ipynb", /exists: open it/],
-  ["new", "nowhere/a", /The folder .* does not exist/],
+  ["new", "nowhere/a", /Folder not found: .*nowhere/],
   ["new", "../a", /holds the lessons/],
   ["open", "python.ipynb", /is a notebook in python/],
   ["open", "secret.json", /does not exist/],

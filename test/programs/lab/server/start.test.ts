@@ -12,9 +12,7 @@ import { needsPosix } from "../../../needs.ts";
 test("does not open where work cannot be kept", async () => {
   const start = startLab({ port: 0, work: import.meta.filename });
   await expect(start).rejects.toThrow(LabStartError);
-  await expect(start).rejects.toThrow(
-    /start\.test\.ts: there is a file in its place\. Choose another .*--work\./,
-  );
+  await expect(start).rejects.toThrow(/start\.test\.ts: it is not a folder\. Choose another .*--work\./);
 });
 
 test("does not open without a folder of lessons", async () => {
@@ -109,7 +107,7 @@ test("a hundred reserved ports in a row are passed over", async () => {
 
 test.each([
   [8227, "Port 8227 is reserved by this system: choose another with --port, or 0 for any free one."],
-  [80, "Port 80 may not be used without special rights: choose one above 1023 with --port."],
+  [80, "Port 80 requires administrator privileges: choose one above 1023 with --port."],
 ])("the port %i that was asked for and is refused is told of", async (port, sentence) => {
   const app = withReserved(() => true);
   await expect(listen(app, { host: "127.0.0.1", port })).rejects.toThrow(sentence);

@@ -25,13 +25,13 @@ it("what is saved can be opened", () => {
 
 it("takes no file that is something else, and no path that leads elsewhere", () => {
   expect(() => readWorkFile("rain")).toThrowErrorMatchingInlineSnapshot(
-    `[Error: This is not a file with work from Paxos Lab.]`,
+    `[Error: This is not a Paxos Lab work file.]`,
   );
   expect(() => readWorkFile("null")).toThrowErrorMatchingInlineSnapshot(
-    `[Error: This is not a file with work from Paxos Lab.]`,
+    `[Error: This is not a Paxos Lab work file.]`,
   );
   expect(() => readWorkFile(workFile(new Map()).slice(0, -5))).toThrowErrorMatchingInlineSnapshot(
-    `[Error: This file with work is damaged, and cannot be opened: save it again where it came from.]`,
+    `[Error: This work file is damaged and cannot be opened. Save it again on the device that it came from.]`,
   );
   const paths = [
     "../secret.ipynb",
@@ -114,10 +114,10 @@ it("names the texts that cannot be used, and takes the others", () => {
   expect(Object.fromEntries(kept)).toEqual({ "exercises/lease/lease.attempt-1.ts": "older" });
   expect(problems.toSorted()).toMatchInlineSnapshot(`
     [
-      "../se�cret.ipynb is no file of a learner's work.",
+      "../se�cret.ipynb is not a file that a work file may contain.",
       "02.ipynb is empty, so it is not a notebook.",
       "03.ipynb is JSON but not a Jupyter notebook: it has no numeric "nbformat" field.",
-      "progress.json is no record of progress.",
+      "progress.json is not a valid progress file.",
     ]
   `);
 });
@@ -139,8 +139,12 @@ it.each([
   ["lessons/a.ipynb", notebookWith(`"a": ${"[".repeat(5_000)}${"]".repeat(5_000)}`), "500 levels of nesting"],
   ["lessons/b.ipynb", notebookWith(`"cells": [${Array(10_001).fill(cell).join()}]`), "it has 10,001 cells"],
   ["exercises/quorum/quorum.ts", " ".repeat(2 ** 24 + 1), "the limit for a text file is 16 MB"],
-  ["progress.json", progress(1, null).replace(/"hints":\d+/, '"hints":1e9'), "no record of progress"],
-  ["progress.json", progress(7, null).replace('"attempts":7', '"attempts":1e999'), "no record of progress"],
+  ["progress.json", progress(1, null).replace(/"hints":\d+/, '"hints":1e9'), "not a valid progress file"],
+  [
+    "progress.json",
+    progress(7, null).replace('"attempts":7', '"attempts":1e999'),
+    "not a valid progress file",
+  ],
 ])("does not replace %s by a text that could not be opened afterwards (%#)", (path, text, problem) => {
   const opened = openWorkFile(new Map([[path, "mine"]]), workFile(new Map([[path, text]])), now);
   expect(opened).toEqual({

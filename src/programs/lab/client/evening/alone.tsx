@@ -43,7 +43,7 @@ function keptEvening(): Shown {
   try {
     return { evening: saved === null ? first : openEvening(saved) };
   } catch (error) {
-    return { evening: first, problem: problemWith("Your last evening", error) };
+    return { evening: first, problem: problemWith("Your last game", error) };
   }
 }
 
@@ -57,7 +57,7 @@ async function eveningIn(file: File): Promise<Evening> {
 function problemWith(name: string, error: unknown): string {
   if (error instanceof LimitError) return error.message;
   const reason =
-    error instanceof EveningError ? error.message : `it is not a saved evening (${(error as Error).message})`;
+    error instanceof EveningError ? error.message : `it is not a saved game (${(error as Error).message})`;
   return `${name} cannot be opened: ${reason}.`;
 }
 
@@ -84,7 +84,8 @@ export function EveningPage() {
       <main class="evening alone">
         <h1>Be a ward</h1>
         <p>
-          Answer your calls; machines play the other wards. When your telephone stays quiet, end the evening.
+          Reply to the messages that you receive, while the computer plays the other wards. When no more
+          messages arrive, end the game.
         </p>
         <Choice
           setup={evening.setup}
@@ -145,7 +146,7 @@ function Choice({ setup, problem, show, fail }: ChoiceProps) {
         ))}
       </select>
       <label class="button">
-        Open a saved run
+        Open a saved game
         <input
           type="file"
           class="visually-hidden"

@@ -71,7 +71,7 @@ export function WardPage({ step, roomKey: key }: Props) {
       setProblem("");
     } catch (error) {
       const isFinal = error instanceof RefusedError && error.status < 500;
-      setProblem(isFinal ? error.message : "Your answer waits for the room.");
+      setProblem(isFinal ? error.message : "Cannot reach the workshop. Retrying your answer…");
       // Replies are idempotent, so it is safe to retry.
       if (!isFinal) return await pause(pauses.afterFailure).then(async () => send(reply));
     }
@@ -85,7 +85,9 @@ export function WardPage({ step, roomKey: key }: Props) {
       {view ? (
         <Phone view={view} reply={(reply) => void send(reply)} isBusy={isBusy} />
       ) : (
-        <p role="status">You get a ward when the instructor begins. Keep this page open.</p>
+        <p role="status">
+          You will be assigned a ward when the instructor starts the game. Keep this page open.
+        </p>
       )}
       {!view && <Rules kind={kind} />}
       {problem !== "" && <p role="alert">{problem}</p>}
@@ -115,7 +117,9 @@ export function EveningPanel({ step, roomKey: key }: Props) {
   const press = (kind: Press | "begin"): void =>
     void room.request<{ readonly counts: boolean }>("POST", path, { key, body: { kind } }).then(
       ({ counts }) =>
-        setProblem(counts ? "" : "That changed nothing: it came twice, or no ward is left for it."),
+        setProblem(
+          counts ? "" : "That had no effect: it was already done, or no ward is left to apply it to.",
+        ),
       (error: unknown) => setProblem((error as Error).message),
     );
   if (news === null) return null;
@@ -131,9 +135,9 @@ export function EveningPanel({ step, roomKey: key }: Props) {
       ) : (
         <div class="choice">
           <Button class="strong" onClick={() => press("begin")}>
-            Begin the evening
+            Start the game
           </Button>
-          Each open page gets a ward. Only you see the votes before the end.
+          Each connected participant is assigned a ward. Only you can see the votes until the game ends.
         </div>
       )}
       {problem !== "" && <p role="alert">{problem}</p>}

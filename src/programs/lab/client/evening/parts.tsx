@@ -1,5 +1,6 @@
 /** The game's components, shared by the workshop and the single-player page. */
 import { useRef } from "preact/hooks";
+import { formatCount } from "../../../../text/index.ts";
 import {
   beliefs,
   plans,
@@ -65,7 +66,7 @@ export function Rules({ kind }: { readonly kind: EveningKind }) {
           <li key={rule}>{rule}</li>
         ))}
       </ol>
-      {rules.length > 0 && <p class="soft">Ballot 2:0 is above 1:12, and 1:12 is above 1:7.</p>}
+      {rules.length > 0 && <p class="soft">Ballot 2:0 is higher than 1:12, which is higher than 1:7.</p>}
     </div>
   );
 }
@@ -98,13 +99,13 @@ function Turn({ view, reply, isBusy }: Required<PhoneProps>) {
             button(words, { kind: "answer", call: call.number, answer }),
           )}
           {waiting > 0 && (
-            <p class="soft">{waiting === 1 ? "1 more call waits" : `${waiting} more calls wait`}.</p>
+            <p class="soft">{formatCount(waiting, "more message is", "more messages are")} waiting.</p>
           )}
         </div>
       )}
       {!call && phase === "playing" && (
         <p class="soft">
-          {view.isDown ? "Your ward has no power. Its notebook is safe." : "Your telephone is quiet."}
+          {view.isDown ? "Your ward has no power. Its notebook is safe." : "No messages are waiting."}
         </p>
       )}
       {isAsked && (
@@ -133,9 +134,9 @@ export function Board({ view }: { readonly view: BoardView }) {
   return (
     <section class="evening-board" aria-label="All wards">
       <p class="soft">
-        {people} {people === 1 ? "person" : "people"} · {wards.length} wards · majority {majority}
-        {view.isLossy && <strong class="fault"> · every third call is lost</strong>}
-        {view.isFlooded && <strong class="fault"> · flood: no calls across</strong>}
+        {formatCount(people, "player")} · {wards.length} wards · majority {majority}
+        {view.isLossy && <strong class="fault"> · every third message is lost</strong>}
+        {view.isFlooded && <strong class="fault"> · flood: the network is partitioned</strong>}
       </p>
       <div class="city" data-flooded={view.isFlooded} data-many={wards.length > 48}>
         <Dots wards={wards.slice(0, majority)} />
@@ -144,7 +145,8 @@ export function Board({ view }: { readonly view: BoardView }) {
       <div role="status">
         {phase === "playing" && (
           <p class="soft">
-            Calls answered: {view.answered}. A ring has a call waiting; a square is a machine.
+            Messages answered: {view.answered}. A ring marks a ward with a message waiting, and a square one
+            that the computer plays.
           </p>
         )}
         {phase === "asking" && (
@@ -185,7 +187,7 @@ function Bars({
           <span>{kind === "free" ? plan : `${plan} at ${ballot}`}</span>
           <i style={{ "--share": votes / wards.length, "--needed": majority / wards.length }} />
           <span>
-            {votes} {votes === 1 ? "vote" : "votes"}
+            {formatCount(votes, "vote")}
             {votes >= majority && ": chosen"}
           </span>
         </p>
@@ -223,12 +225,16 @@ export function Controls({ view: { phase, isFlooded, isLossy, isFull, wards }, p
   return (
     <div class="controls">
       {phase === "playing" && isFull && (
-        <p role="alert">This evening has reached the limit on its length, and can only be ended.</p>
+        <p role="alert">This game has reached its maximum length. End it to see the result.</p>
       )}
       {phase === "playing" && !isFull && <p>{faults.map((kind) => button(kind, "danger"))}</p>}
       {phase === "playing" && !isFull && <p>{remedies.map((kind) => button(kind))}</p>}
       {/* A separate button, so that a double click on the one that reveals the result does not restart the game. */}
-      {phase === "told" && <p class="soft">The run is below. To play again replaces it: save it first.</p>}
+      {phase === "told" && (
+        <p class="soft">
+          The run is shown below. Playing again replaces it, so save it first if you want to keep it.
+        </p>
+      )}
       <p>
         {phase === "playing" && button("ask", "strong")}
         {phase === "asking" && button("tell", "strong")}
@@ -241,6 +247,6 @@ export function Controls({ view: { phase, isFlooded, isLossy, isFull, wards }, p
 /** Replays the finished game. The player needs the simulator, so it is loaded only now. */
 export function RunReview({ run }: { readonly run: SavedEvening }) {
   const { state } = useLoaded(async () => import("./run.tsx"), "run");
-  if (state.kind === "failed") return <p role="alert">The player did not come. Load the page again.</p>;
+  if (state.kind === "failed") return <p role="alert">The player could not be loaded. Reload the page.</p>;
   return state.kind === "ready" ? <state.value.Run run={run} /> : null;
 }

@@ -27,7 +27,7 @@ export function Run({ run }: { readonly run: SavedEvening }) {
         <Button class="strong" onClick={begin}>
           Step through the run
         </Button>
-        <Button onClick={save}>Save the run</Button>
+        <Button onClick={save}>Save the game</Button>
       </div>
       <div ref={place} />
       <details>

@@ -53,8 +53,8 @@ function Beginning(props: Props) {
   return (
     <>
       <p class="soft">
-        “Check” looks at your text as a judge does: it asks your functions questions, and tries every run of
-        the protocol with them.
+        “Check” runs the judge on your solution. It calls your functions with test inputs, and explores the
+        protocol’s runs with your code in place.
       </p>
       <Hints model={model} />
     </>
@@ -65,7 +65,7 @@ function Latest({ answer, ...props }: Props & { readonly answer: Answer }) {
   const { model } = props;
   const { report } = answer;
   const isOld = answer.text !== model.solution.text.value;
-  const old = isOld && <span class="soft">You have changed the text since.</span>;
+  const old = isOld && <span class="soft">You have edited your solution since this check.</span>;
   if (report.kind === "not judged")
     return (
       <>
@@ -102,7 +102,7 @@ function Latest({ answer, ...props }: Props & { readonly answer: Answer }) {
       <OtherCases cases={cases} outcome="passed" />
       {!hasPassed && model.progress.value.passedAt !== null && (
         <p>
-          {model.progress.value.stricter ?? "An earlier text of yours has passed."}{" "}
+          {model.progress.value.stricter ?? "An earlier version of your solution passed."}{" "}
           <CompareButton model={model} />
         </p>
       )}
@@ -116,9 +116,9 @@ function Tally({ cases }: { readonly cases: readonly JudgedCase[] }) {
   const [passed, failed, notRun] = [count("passed"), count("failed"), count("not run")];
   return (
     <>
-      {passed > 0 && <span class="good">✓ {passed === 1 ? "1 holds" : `${passed} hold`}</span>}
-      {failed > 0 && <span class="bad">✗ {failed === 1 ? "1 does not hold" : `${failed} do not hold`}</span>}
-      {notRun > 0 && <span class="soft">{notRun} not reached</span>}
+      {passed > 0 && <span class="good">✓ {passed} passed</span>}
+      {failed > 0 && <span class="bad">✗ {failed} failed</span>}
+      {notRun > 0 && <span class="soft">{notRun} not run</span>}
     </>
   );
 }
@@ -127,7 +127,7 @@ function Printed({ text }: { readonly text: string }) {
   if (text === "") return null;
   return (
     <details class="printed">
-      <summary>Your solution printed</summary>
+      <summary>Console output</summary>
       <pre>{text}</pre>
     </details>
   );
@@ -185,7 +185,9 @@ function NextLink({ model, lesson, back, next }: Props) {
       )}
       <CompareButton model={model} />
       {lesson && (
-        <Button onClick={() => openInLesson(model.exercise.slug, lesson.slug)}>Use mine in the lesson</Button>
+        <Button onClick={() => openInLesson(model.exercise.slug, lesson.slug)}>
+          Use my solution in the lesson
+        </Button>
       )}
     </p>
   );

@@ -1,4 +1,5 @@
 import { useEffect, useState, useLayoutEffect, useRef } from "preact/hooks";
+import { formatCount } from "../../../../text/index.ts";
 import type { Exercise } from "../../host/exercises.ts";
 import type { PageHost } from "../../host/host.ts";
 import { ExerciseModel, type ExerciseProps } from "../model/exercise.ts";
@@ -96,7 +97,7 @@ function ExerciseView({ model, ...links }: ExerciseProps & NextLinks) {
   return (
     <div class="exercise-page">
       <a class="skip" href="#lab:solution">
-        Skip to your text
+        Skip to your solution
       </a>
       <Header>
         <span class="where">
@@ -108,7 +109,7 @@ function ExerciseView({ model, ...links }: ExerciseProps & NextLinks) {
         </span>
         {attempts > 0 && (
           <span class="pill">
-            {attempts === 1 ? "1 check" : `${attempts} checks`} · best {best} of {of}
+            {formatCount(attempts, "attempt")} · best {best} of {of}
           </span>
         )}
         {/* A `disabled` button would lose the focus. */}
@@ -131,8 +132,8 @@ function ExerciseView({ model, ...links }: ExerciseProps & NextLinks) {
               <Comparison model={model} other={other} />
             )}
           </div>
-          <Splitter label="Height of your text" part="above" usual={44} />
-          <section class="answer" ref={place} aria-label="What the judge says">
+          <Splitter label="Height of the editor" part="above" usual={44} />
+          <section class="answer" ref={place} aria-label="Check results">
             <AnswerText model={model} {...links} />
           </section>
         </div>
@@ -176,21 +177,22 @@ function ExerciseNotices({ model }: ExerciseProps) {
       )}
       {state.kind === "failed" && !entry?.isNeeded.value && (
         <p class="notice warning">
-          Your text is not saved yet: {state.message} It is kept in this browser, and saving is tried again.
+          Your solution could not be saved: {state.message} Your changes are safe in this browser, and saving
+          will be retried.
           {keepsWorkIn === "files" && " If you stopped the lab, start it again with: npx paxoslab lab"}
         </p>
       )}
       {state.kind === "conflict" && (
         <section class="notice warning" aria-label="Two versions">
           <span>
-            Another program has changed this file while you were typing. Yours is in the editor, the file’s is
-            here. Whichever you choose, the other is kept among your attempts.
+            Another program has changed this file while you were typing. Your version is in the editor, and
+            the version on disk is shown here. The one that you do not choose is saved as an earlier attempt.
           </span>
           <div class="theirs">
-            <ReadOnlyCode text={state.current.text} label="The file’s text" />
+            <ReadOnlyCode text={state.current.text} label="The version on disk" />
           </div>
           <Button onClick={() => model.settle("mine")}>Keep mine</Button>
-          <Button onClick={() => model.settle("theirs")}>Take the file’s</Button>
+          <Button onClick={() => model.settle("theirs")}>Use the version on disk</Button>
         </section>
       )}
       {model.message.value !== null && (
@@ -249,7 +251,7 @@ function Splitter({ label, part, usual }: SplitterProps) {
       aria-valuenow={Math.round(share)}
       aria-valuemin={least}
       aria-valuemax={most}
-      title="Drag to move, double-click to put back"
+      title="Drag to resize, double-click to reset"
       onPointerDown={({ currentTarget, pointerId }) => currentTarget.setPointerCapture(pointerId)}
       onPointerMove={follow}
       onDblClick={() => move(usual)}

@@ -98,7 +98,7 @@ function Folded({ one, children }: FoldedProps) {
 }
 
 const Sign = () => (
-  <span class="sign bad" role="img" aria-label="Wrong:">
+  <span class="sign bad" role="img" aria-label="Failed:">
     ✗
   </span>
 );

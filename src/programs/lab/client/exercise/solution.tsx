@@ -78,10 +78,10 @@ const following = <T,>(source: ReadonlySignal<T>, act: (view: EditorView, value:
 
 const saveWords = {
   saved: "Saved in",
-  unsaved: "Being saved in",
-  saving: "Being saved in",
+  unsaved: "Saving to",
+  saving: "Saving to",
   failed: "Not saved yet in",
-  conflict: "Not the same as in",
+  conflict: "Conflicts with",
 } as const;
 
 /** The bar with the save status, the earlier attempts and the reset button. */
@@ -116,10 +116,10 @@ export function SolutionBar({ model }: ExerciseProps) {
         </details>
       )}
       {isAsking ? (
-        <p role="group" class="asking" aria-label="Begin again?">
-          Begin again with the text as it was handed out? Yours is kept among your attempts.{" "}
+        <p role="group" class="asking" aria-label="Start again?">
+          Start again from the starter code? Your solution will be saved as an earlier attempt.{" "}
           <Button class="danger" onClick={reset}>
-            Begin again
+            Start again
           </Button>{" "}
           <Button onClick={() => setIsAsking(false)}>Keep working</Button>
         </p>
@@ -203,7 +203,7 @@ function HandIn({ model }: ExerciseProps) {
     if (student.trim() === "") return setNews("");
     keep(nameKey, student);
     setSaved(null);
-    setNews("Checking your text …");
+    setNews("Checking your solution …");
     if (model.answer.peek()?.text !== model.solution.text.peek()) await model.judge();
     // Download the file even if judging failed, so that nobody misses a deadline because of that.
     const [text, answer] = [model.solution.text.peek(), model.answer.peek()];
@@ -213,9 +213,9 @@ function HandIn({ model }: ExerciseProps) {
     setSaved(text);
     const next =
       text === model.exercise.stub
-        ? "It holds none of your work: you have not begun here."
-        : "Nothing is sent yet: upload it to your course.";
-    setNews(`“${file.name}” is among your downloads: ${file.points}. ${next}`);
+        ? "It contains only the starter code, because you have not edited the solution here."
+        : "It has not been submitted yet: upload it to your course’s platform.";
+    setNews(`“${file.name}” has been downloaded: ${file.points}. ${next}`);
   };
   return (
     <>
@@ -236,7 +236,9 @@ function HandIn({ model }: ExerciseProps) {
             />
           </label>
           <Button type="submit">Save the file</Button> <Button onClick={() => setNews(null)}>Close</Button>
-          <p role="status">{isOld ? "You have changed the text since: save the file again." : news}</p>
+          <p role="status">
+            {isOld ? "You have edited your solution since then. Save the file again." : news}
+          </p>
         </form>
       )}
     </>
@@ -272,15 +274,15 @@ export function Comparison({
         </h2>
         <span class="legend">
           {isSame ? (
-            "Yours says the same."
+            "Your solution is the same."
           ) : (
             <>
               <del>only in yours</del> <ins>only in this one</ins>
             </>
           )}
         </span>
-        {isAttempt && <Button onClick={() => model.replaceText(text)}>Go on with this text</Button>}
-        <Button onClick={() => (model.other.value = null)}>Back to your text</Button>
+        {isAttempt && <Button onClick={() => model.replaceText(text)}>Restore this attempt</Button>}
+        <Button onClick={() => (model.other.value = null)}>Back to your solution</Button>
       </header>
       <ReadOnlyCode class="compared" text={theirs} label={title} more={differences} />
     </section>

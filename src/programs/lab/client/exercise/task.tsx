@@ -22,14 +22,14 @@ export function TaskText({ exercise, isWide }: { readonly exercise: Exercise; re
       <Markdown text={task.introduction} lang={lang} />
       {task.contract !== "" && (
         <details class="contract" open={isWide}>
-          <summary>{say("The whole contract")}</summary>
+          <summary>{say("Full contract")}</summary>
           <Markdown text={task.contract} lang={lang} />
         </details>
       )}
       {isFile && (
         <p class="soft">
-          Your text is the file <code>{exercise.solution.place}</code>. Open it in your own editor, too: this
-          page follows.
+          Your solution is the file <code>{exercise.solution.place}</code>. You can also edit it in your own
+          editor, and this page will pick up the changes.
         </p>
       )}
     </section>

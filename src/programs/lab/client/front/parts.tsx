@@ -1,4 +1,5 @@
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
+import { formatCount, formatList } from "../../../../text/index.ts";
 import {
   aboutHtml,
   labParts,
@@ -33,7 +34,7 @@ const parts = isSite ? siteParts : labParts;
 
 /** Links to the sections of the start page. */
 export const PartLinks = () => (
-  <nav aria-label="Parts of this page" dangerouslySetInnerHTML={{ __html: parts.links }} />
+  <nav aria-label="Sections of this page" dangerouslySetInnerHTML={{ __html: parts.links }} />
 );
 
 /** The closing sections of the start page, on installing the course and on teaching with it. */
@@ -91,14 +92,14 @@ export function Find() {
     } catch (error) {
       // Try again on the next keystroke.
       loading.current = null;
-      setProblem(`The search has no index yet. ${(error as Error).message}`);
+      setProblem(`The search index could not be loaded. ${(error as Error).message}`);
     }
   };
   const found = text.trim() === "" || index === null ? [] : (index.search(text) as Found[]);
   return (
     <search class="find-course">
       <label>
-        Find a lesson, an exercise or a word{" "}
+        Search lessons, exercises and terms{" "}
         <input
           type="search"
           autocomplete="off"
@@ -139,8 +140,8 @@ const loadIndex = async (host: PageHost): Promise<MiniSearch> =>
   MiniSearch.loadJSON(await host.searchIndex(), searchOptions);
 
 function tellCount(count: number): string {
-  if (count === 0) return "Nothing found: try another word, or only its beginning.";
-  return count > mostShown ? `${mostShown} of ${count} places` : count === 1 ? "1 place" : `${count} places`;
+  if (count === 0) return "No results. Try another word, or just its first few letters.";
+  return count > mostShown ? `${mostShown} of ${count} results` : formatCount(count, "result");
 }
 
 /** How long the animation continues after the last event, in microseconds of virtual time. */
@@ -222,7 +223,7 @@ class LiveMeeting {
     const board = this.#find("svg");
     board.innerHTML = drawMeeting(meeting, now, board.clientWidth);
     const { isUp, chosen } = stateAt(meeting, now);
-    setText(this.#find("[data-chosen]"), chosen.join(" and ") || "nothing yet");
+    setText(this.#find("[data-chosen]"), formatList(chosen) || "nothing yet");
     const { head, why, tone } = describeMeeting(meeting, now);
     const told = this.#find(".told");
     told.dataset["tone"] = tone;
@@ -249,7 +250,7 @@ class LiveMeeting {
 
 function showWard(button: HTMLButtonElement, node: number, isUp: boolean): void {
   press(button, !isUp);
-  button.title = `${isUp ? "Crash" : "Start"} ${wards[node]}${isUp ? "" : " again"}`;
+  button.title = `${isUp ? "Crash" : "Restart"} ${wards[node]}`;
 }
 
 const press = (button: HTMLButtonElement, isPressed: boolean): void =>

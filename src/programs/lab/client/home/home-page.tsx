@@ -79,14 +79,14 @@ function CourseView({ course, front, recall }: CourseProps) {
       </section>
       {course.exercises.length > 0 && (
         <section class="own-exercises" aria-labelledby="lab:exercises">
-          <h2 id="lab:exercises">Exercises of your course</h2>
+          <h2 id="lab:exercises">Exercises for your course</h2>
           <Exercises exercises={course.exercises} />
         </section>
       )}
       {notebooks && <OwnNotebooks files={notebooks} />}
       <front.Afterword />
       <footer class="colophon">
-        Your copies of the lessons are kept in <code>{course.workFolder}</code>.
+        Your copies of the lessons are saved in <code>{course.workFolder}</code>.
         <WorkFile />
         <p dangerouslySetInnerHTML={{ __html: licenceLinks(homeAddress) }} />
       </footer>
@@ -101,7 +101,7 @@ interface LessonsProps {
 }
 
 function Lessons({ lessons, all }: LessonsProps) {
-  if (lessons.length === 0) return <p>No lessons here yet: the folder holds no notebook (*.ipynb).</p>;
+  if (lessons.length === 0) return <p>No lessons found: the folder contains no notebooks (*.ipynb).</p>;
   return (
     <>
       <ol class="lessons">
@@ -162,7 +162,7 @@ function BrokenRow({ lesson }: { readonly lesson: LessonSummary }) {
 
 function ProgressMark({ lesson }: { readonly lesson: LessonSummary }) {
   const { progress } = lesson;
-  if (progress === null) return <span class="visually-hidden">not begun</span>;
+  if (progress === null) return <span class="visually-hidden">not started</span>;
   if (isDone(lesson)) return <span class="progress done">✓ done</span>;
   return (
     <span class="progress">
@@ -229,7 +229,7 @@ async function recalled(host: PageHost): Promise<ComponentChildren> {
     // The key resets the panel when imported work changes which questions are due.
     return <RecallPanel key={`${day} ${names.join()}`} day={day} questions={questions} />;
   } catch (error) {
-    return <p class="recall-end">Your old questions could not be loaded. {(error as Error).message}</p>;
+    return <p class="recall-end">Your review questions could not be loaded. {(error as Error).message}</p>;
   }
 }
 
@@ -276,7 +276,7 @@ function OwnNotebooks({ files }: { readonly files: NotebookFiles }) {
           {completions.kind === "ready" && completions.value.map((one) => <option key={one} value={one} />)}
         </datalist>
         <Button type="submit">Open notebook</Button>
-        <Button onClick={() => go("create")}>Make notebook</Button>
+        <Button onClick={() => go("create")}>Create notebook</Button>
         {problem !== "" && <p role="alert">{problem}</p>}
       </form>
     </section>

@@ -113,13 +113,13 @@ export function startOn(path: CoursePath, course: Pick<Course, "lessons" | "exer
   const hasBegun = course.lessons.some(({ progress }) => progress !== null) || isAnyBegun(course);
   const isFirst = step.kind === "lesson" && step.lesson === course.lessons[0];
   const begin = isFirst ? "Start the first lesson" : `Start with “${title}”`;
-  const place = isBeyond ? `“${path.time}” is done: this comes next` : placeIn(step);
+  const place = isBeyond ? `“${path.time}” is complete, and this comes next` : placeIn(step);
   // Open the lesson at the section that the button's caption mentions.
   const cell = step.kind === "lesson" && stateOf(step) === "begun" ? step.lesson.progress?.cell : undefined;
   return {
     address:
       step.kind === "lesson" ? lessonAddress(slug) + (cell ? `#cell:${cell}` : "") : exerciseAddress(slug),
-    words: hasBegun ? `Go on with “${title}”` : begin,
+    words: hasBegun ? `Continue with “${title}”` : begin,
     note: `${place}${isSite && !hasBegun ? ", nothing to install" : ""}`,
     hasBegun,
   };
@@ -132,7 +132,7 @@ const isAnyBegun = ({ lessons, exercises }: Pick<Course, "lessons" | "exercises"
 function placeIn(step: Step): string {
   if (step.kind === "exercise") {
     const { minutes } = step.exercise;
-    return stateOf(step) === "begun" ? "an exercise that you have begun" : `an exercise, ${minutes} minutes`;
+    return stateOf(step) === "begun" ? "an exercise in progress" : `an exercise, ${minutes} minutes`;
   }
   const { progress, minutes } = step.lesson;
   if (progress === null || stateOf(step) === "untouched") return `${minutes ?? 0} minutes`;

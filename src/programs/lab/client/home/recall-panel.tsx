@@ -6,7 +6,7 @@ import { QuestionForm } from "../question/question-form.tsx";
 import { Link, Button } from "../ui/controls.tsx";
 import { useHost } from "../ui/loading.tsx";
 import { hinglish, readingLanguage } from "../ui/reading-language.ts";
-import { formatList } from "../../../../text/index.ts";
+import { formatCount, formatList } from "../../../../text/index.ts";
 
 interface Props {
   readonly day: Day;
@@ -27,12 +27,12 @@ export function RecallPanel({ day, questions }: Props) {
 
   const note = (what: RecallNote) => {
     noted.current = host.noteRecall(what).catch(({ message }: Error) => {
-      setProblem(`This could not be noted, so the same questions may come again. ${message}`);
+      setProblem(`This could not be saved, so you may be asked the same questions again. ${message}`);
     });
   };
   const putAway = () => {
     note({ kind: "put away", day });
-    setEnd("They come back tomorrow.");
+    setEnd("These questions will be asked again tomorrow.");
   };
   const isLast = nth + 1 >= questions.length;
   const goOn = async () => {
@@ -124,7 +124,7 @@ function goOnFrom(panel: HTMLElement | null): void {
 function sentenceOn({ day, titles }: NextRecall, today: Day): string {
   const days = daysBetween(today, day);
   const when = days === 1 ? "Tomorrow" : `In ${days} days`;
-  const what = titles.length === 1 ? "one question comes back" : `${titles.length} questions come back`;
+  const what = `${formatCount(titles.length, "question is", "questions are")} due`;
   const lessons = [...new Set(titles)].map((title) => `“${title}”`);
   return `${when}, ${what}, from ${formatList(lessons)}.`;
 }

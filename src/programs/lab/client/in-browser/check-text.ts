@@ -25,8 +25,8 @@ export async function checkText(
       const worker = start();
       worker.onmessage = ({ data }: MessageEvent<RunnerMessage>) => hear(data);
       worker.onerror = ({ message }) => {
-        const why = message || "the page could not load it";
-        hear({ kind: "ended", sentence: `The judge did not get to its end: ${why}.` });
+        const why = message || "its worker could not be loaded";
+        hear({ kind: "ended", sentence: `The judge did not finish: ${why}.` });
       };
       return { send: (task) => worker.postMessage(task), end: () => worker.terminate() };
     },

@@ -39,6 +39,7 @@ export const courseModule = async (specifier: string): Promise<object> =>
 async function importModule(specifier: string, known: typeof modules): Promise<object> {
   const load =
     known[specifier] ?? protocolsAndSystems[`${specifier.replace(/^paxoslab/, "../../../../api")}.ts`];
-  if (load === undefined) throw new Error(`“${specifier}” is there in the kernel only.`);
+  if (load === undefined)
+    throw new Error(`“${specifier}” is not available in the browser, only in the local kernel.`);
   return load();
 }

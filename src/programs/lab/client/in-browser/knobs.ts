@@ -106,7 +106,7 @@ function changeableSpaceTime(trace: Trace, options: SpaceTimeOptions = {}): Spac
 
 function drawChanged(trace: Trace, options: SpaceTimeOptions, changes: readonly Change[]): MimeBundle {
   const result = whatIf(trace, changes);
-  if (result === null) throw new Error("this run cannot be repeated, so it cannot be changed.");
+  if (result === null) throw new Error("this run cannot be replayed, so faults cannot be injected into it.");
   const bundle = displayOf(spaceTime(result.trace, { ...options, before: trace }))!();
   const { words } = viewOf(trace, options);
   const told = tellChanges(result.changed, trace.names, words);

@@ -158,7 +158,7 @@ export async function mayBeDeleted(): Promise<boolean> {
 export function whenDeleted(userAgent: string): string {
   const isWebKit = /AppleWebKit/.test(userAgent) && !/Chrom(?:e|ium)\//.test(userAgent);
   return isWebKit
-    ? "This browser may delete your work if you do not come here for seven days."
+    ? "This browser may delete your work if you do not visit this site for seven days."
     : "This browser may delete your work when the disk is full.";
 }
 
@@ -186,7 +186,7 @@ async function fetchWithRetries(address: URL): Promise<Response> {
 export async function siteFile(path: string): Promise<string | null> {
   const response = await fetchWithRetries(new URL(`../${path}`, here));
   if (response.status === 404) return null;
-  if (!response.ok) throw new Error(`The site does not answer (${response.status}): try again.`);
+  if (!response.ok) throw new Error(`Could not load ${path} (status ${response.status}). Try again.`);
   return response.text();
 }
 

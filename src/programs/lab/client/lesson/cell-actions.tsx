@@ -53,11 +53,11 @@ export function RestoreCellButton({ cell, model }: CellProps) {
   return (
     <span class="as-it-came">
       <Action
-        label="As it came: the lesson’s text of this cell"
+        label="Restore the lesson’s original text in this cell"
         keys="r"
         act={() => model.edits.putBack(cell)}
       >
-        as it came
+        restore
       </Action>
     </span>
   );

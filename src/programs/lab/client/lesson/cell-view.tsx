@@ -89,7 +89,7 @@ const beginningOf = (text: string): string => `${text.slice(0, 2_000)}…`;
 function Undrawable({ cell, why }: Pick<Props, "cell"> & { readonly why: string }) {
   return (
     <section class="prose-cell" data-cell={cell.id} tabIndex={-1} aria-label="A cell that cannot be shown">
-      <p role="alert">The page cannot show this cell ({why}). This is its text, and it is kept:</p>
+      <p role="alert">This cell could not be rendered ({why}). Its source is intact:</p>
       <pre class="raw-cell">{cell.source}</pre>
     </section>
   );

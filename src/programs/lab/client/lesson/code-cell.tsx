@@ -50,7 +50,7 @@ export function CodeCell({ cell, model, place, instead }: CodeCellProps & { read
           {cell.note.value !== null && <span class="note">{cell.note.value}</span>}
           <OutOfDate cell={cell} />
           <span class="keys">
-            <kbd>Enter</kbd> to write
+            <kbd>Enter</kbd> to edit
           </span>
           <span class="actions">
             <CellActions cell={cell} model={model} />
@@ -73,7 +73,7 @@ export function CodeCell({ cell, model, place, instead }: CodeCellProps & { read
 function OutOfDate({ cell }: { readonly cell: CodeCellModel }) {
   // Running this cell again would not help.
   if (cell.needsFailed.value && cell.run.value.kind === "finished")
-    return <span class="old">a cell that this one needs has an error: mend that one first</span>;
+    return <span class="old">a cell that this one depends on has an error: fix that one first</span>;
   const why = whyOutOfDate(cell);
   return why === null ? null : <span class="old">{why}: run it again</span>;
 }
@@ -206,7 +206,7 @@ function Row({ question, cell, model }: CellProps<CodeCellModel> & { readonly qu
         />
       </label>
       <span class="keys">
-        <kbd>Enter</kbd> answers, <kbd>Esc</kbd> declines
+        <kbd>Enter</kbd> to submit, <kbd>Esc</kbd> to cancel
       </span>
     </form>
   );

@@ -26,17 +26,17 @@ function OpenList({ close }: { readonly close: () => void }) {
       onClick={(event) => event.target === dialog.current && leave()}
     >
       <header>
-        <h2 id="lab:commands">Keys</h2>
+        <h2 id="lab:commands">Keyboard shortcuts</h2>
         <Button onClick={leave}>Close</Button>
       </header>
       <p>
-        While you write in a cell, keys write. Press <kbd>Esc</kbd>, and single letters are commands for the
-        cell; <kbd>Enter</kbd> goes back to writing.
+        Press <kbd>Esc</kbd> to leave a cell’s editor. Single letters then act as commands on the selected
+        cell, until you press <kbd>Enter</kbd> to edit it again.
       </p>
       <p>
-        You cannot damage anything. <em>Interrupt</em> stops a cell and keeps all variables.{" "}
-        <em>Restart kernel</em> removes the variables, but no text. <em>As it came</em> brings back one cell,
-        and <em>Reset lesson</em> the whole lesson.
+        It is safe to experiment. <em>Interrupt</em> stops a cell and keeps all variables.{" "}
+        <em>Restart kernel</em> clears the variables but keeps your edits. <em>Restore</em> brings back the
+        original text of one cell, and <em>Reset lesson</em> that of the whole lesson.
       </p>
       <div class="groups">
         {lessonCommands.map(({ title, commands }) => (

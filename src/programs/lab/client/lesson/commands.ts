@@ -49,7 +49,7 @@ const editing = (
 const running: readonly LessonCommand[] = [
   {
     keys: ["Shift-Enter"],
-    words: "Run the cell and go on to the next",
+    words: "Run the cell and move to the next",
     where: ["editor", "cell"],
     run: onCell((place) => {
       runCell(place);
@@ -68,7 +68,7 @@ const running: readonly LessonCommand[] = [
   },
   {
     keys: ["Alt-i", "i i"],
-    words: "Interrupt what runs",
+    words: "Interrupt the running cell",
     where: anywhere,
     run: ({ model }) => void model.runner.interrupt(),
   },
@@ -81,8 +81,13 @@ const running: readonly LessonCommand[] = [
 ];
 
 const moving: readonly LessonCommand[] = [
-  onSelected("Enter", "Write in the cell", enter),
-  { keys: ["Escape"], words: "Leave the editor, or the run", where: ["editor", "cell"], run: onCell(leave) },
+  onSelected("Enter", "Edit the cell", enter),
+  {
+    keys: ["Escape"],
+    words: "Leave the editor or the player",
+    where: ["editor", "cell"],
+    run: onCell(leave),
+  },
   {
     keys: ["ArrowDown", "j"],
     words: "Go to the next cell",
@@ -91,22 +96,22 @@ const moving: readonly LessonCommand[] = [
   },
   {
     keys: ["ArrowUp", "k"],
-    words: "Go to the cell before",
+    words: "Go to the previous cell",
     where: notWriting,
     run: (place) => step(place, -1),
   },
   {
     keys: ["q"],
-    words: "Go to the next question without an answer",
+    words: "Go to the next unanswered question",
     where: notWriting,
     run: goToQuestion,
   },
-  onSelected("ArrowRight", "Go into the run, and one step forward", ({ model, cell }) =>
+  onSelected("ArrowRight", "Step forward in the cell’s player", ({ model, cell }) =>
     stepThroughRun(model.cells.peek(), cell),
   ),
   {
     keys: ["Ctrl-f", "f"],
-    words: "Find in the lesson; Ctrl F again: the browser’s own search",
+    words: "Find in the lesson (press Ctrl+F again for the browser’s search)",
     where: ["editor", "cell", "page"],
     run: ({ find }) => find.open(),
   },
@@ -115,20 +120,20 @@ const moving: readonly LessonCommand[] = [
 const changing: readonly LessonCommand[] = [
   editing("a", "Add a cell above", (edits, cell) => edits.insert("above", cell, "code")),
   editing("b", "Add a cell below", (edits, cell) => edits.insert("below", cell, "code")),
-  onSelected("t", "Add a text below, and write it", ({ model, cell }) =>
+  onSelected("t", "Add a text cell below and edit it", ({ model, cell }) =>
     write(model.edits.insert("below", cell, "markdown")),
   ),
-  onSelected("r", "Put the cell back as it came", ({ model, cell }) => model.edits.putBack(cell)),
+  onSelected("r", "Restore the cell’s original text", ({ model, cell }) => model.edits.putBack(cell)),
   editing("d d", "Delete the cell", (edits, cell) => edits.remove(cell)),
   {
     keys: ["z", "Ctrl-z"],
-    words: "Undo the last change of cells",
+    words: "Undo the last cell operation",
     where: notWriting,
     run: (place) => undoOrRedo(place, "undo"),
   },
   {
     keys: ["Z", "Ctrl-Z"],
-    words: "Do it again",
+    words: "Redo the cell operation",
     where: notWriting,
     run: (place) => undoOrRedo(place, "redo"),
   },
@@ -136,9 +141,9 @@ const changing: readonly LessonCommand[] = [
   onSelected("c", "Copy the cell", ({ model, cell }) => model.edits.copy(cell)),
   editing("v", "Paste below", (edits, cell) => edits.paste("below", cell)),
   editing("V", "Paste above", (edits, cell) => edits.paste("above", cell)),
-  editing("m", "Make it text", (edits, cell) => edits.turnInto("markdown", cell)),
-  editing("y", "Make it code", (edits, cell) => edits.turnInto("code", cell)),
-  editing("M", "Join it with the cell below", (edits, cell) => edits.merge(cell)),
+  editing("m", "Convert the cell to text", (edits, cell) => edits.turnInto("markdown", cell)),
+  editing("y", "Convert the cell to code", (edits, cell) => edits.turnInto("code", cell)),
+  editing("M", "Merge with the cell below", (edits, cell) => edits.merge(cell)),
   { keys: ["Ctrl-_"], words: "Split the cell at the cursor", where: ["editor"], run: onCell(split) },
 ];
 
@@ -159,8 +164,8 @@ export const lessonCommands: readonly {
 }[] = [
   { title: "Run", commands: running },
   { title: "Move", commands: moving },
-  { title: "Change cells", commands: changing },
-  { title: "Besides", commands: others },
+  { title: "Edit cells", commands: changing },
+  { title: "Other", commands: others },
 ];
 
 function runCell({ model, cell }: CellPlace): void {

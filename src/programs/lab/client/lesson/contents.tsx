@@ -116,6 +116,13 @@ export function TimeLeft({ sections }: ProgressProps) {
   return <span class="pill time-left">{left === 0 ? "all done" : `${wholeMinutes(left)} min left`}</span>;
 }
 
+const progressLabels = {
+  "not begun": "not started",
+  begun: "in progress",
+  done: "done",
+  read: "read",
+} as const;
+
 /** A section's progress: a circle that fills as its tasks are done, and the minutes left. */
 function SectionProgress({
   slug,
@@ -130,7 +137,9 @@ function SectionProgress({
   return (
     <>
       <span class="section-progress" data-progress={hasTasks ? progress : "no tasks"} aria-hidden="true" />
-      <span class="visually-hidden">, {hasTasks || progress === "read" ? progress : "to read"}</span>
+      <span class="visually-hidden">
+        , {hasTasks || progress === "read" ? progressLabels[progress] : "to read"}
+      </span>
       {progress !== "done" && progress !== "read" && (
         <small>
           <span class="visually-hidden">, </span>

@@ -43,12 +43,12 @@ export function Knobs({ cell, model }: CellProps<CodeCellModel>) {
       ))}
       {turned !== null && (
         <Button class="quiet" onClick={() => model.knobRuns.reset(cell)}>
-          As it was
+          Reset values
         </Button>
       )}
       {problem !== null && (
         <p class="problem" role="alert">
-          The figure does not follow: {problem}
+          The figure could not be updated: {problem}
         </p>
       )}
     </div>

@@ -199,7 +199,7 @@ function PreviousAndNext({ lessons, slug }: LessonsProps) {
   const previous = lessons.slice(0, Math.max(index, 0)).findLast(canBeOpened);
   const next = lessons.slice(index + 1).find(canBeOpened);
   return (
-    <nav class="neighbours" aria-label="Neighbouring lessons">
+    <nav class="neighbours" aria-label="Previous and next lesson">
       {previous && (
         <Link to={lessonAddress(previous.slug)} class="previous">
           <small>{say("Previous")}</small>

@@ -76,16 +76,16 @@ function AfterGame({ cell, model, isSection, children }: AfterGameProps) {
 /** The lab's own element ids contain a colon, so they cannot collide with ids from notebooks. */
 const proseId = ({ id }: ProseCellModel): string => `lab:text-${id}`;
 
-const placeholder = '<p class="empty">An empty text: press Enter to write.</p>';
+const placeholder = '<p class="empty">Empty text cell. Press Enter to edit it.</p>';
 
 function TextEditor({ cell, model }: CellProps<ProseCellModel>) {
   const editors = useEditors(true);
   return (
-    <section class="prose-cell writing" data-cell={cell.id} tabIndex={-1} aria-label="Text being written">
+    <section class="prose-cell writing" data-cell={cell.id} tabIndex={-1} aria-label="Text cell being edited">
       {editors && (
         <editors.Editor
           source={cell.source}
-          label="Text in markdown"
+          label="Markdown source"
           edit={(text) => model.edit(cell, text)}
           place={`${model.slug}/${cell.id}`}
           isTabStop={false}
@@ -93,7 +93,7 @@ function TextEditor({ cell, model }: CellProps<ProseCellModel>) {
       )}
       <div class="below">
         <span>
-          <kbd>Shift</kbd> <kbd>Enter</kbd> shows the text
+          <kbd>Shift</kbd> <kbd>Enter</kbd> to render
         </span>
         <span class="actions">
           <RestoreCellButton cell={cell} model={model} />
@@ -145,7 +145,7 @@ function QuestionView({
         <p role="status" class="asked-in-room">
           {answer
             ? "This is your answer. You can change it until the question is closed."
-            : "Everybody answers now: click on your answer."}
+            : "The poll is open. Click your answer."}
         </p>
       )}
       {answer?.isSettled === false && !isHeld && <RunNext cell={cell} model={model} />}
@@ -162,7 +162,7 @@ function RunNext({ cell, model }: CellProps<ProseCellModel>) {
       <Button data-next aria-disabled={isRunning} onClick={run}>
         {cells.length === 1 ? say("Run the next cell") : `Run the next ${cells.length} cells`}
       </Button>
-      <span role="status">{isRunning ? "It is running." : say("It shows whether you are right.")}</span>
+      <span role="status">{isRunning ? "Running…" : say("The output shows whether you are right.")}</span>
     </p>
   );
 }

@@ -1,3 +1,4 @@
+import { formatCount } from "../../../../text/index.ts";
 import type { LessonModel } from "../model/lesson.ts";
 import { Enter, useHost } from "../ui/loading.tsx";
 import { LostWithPage } from "../ui/work-file.tsx";
@@ -34,13 +35,13 @@ export function Notices({ model }: LessonProps) {
 function KernelNotice({ model }: LessonProps) {
   const { runner } = model;
   const { entry } = useHost();
-  const again = <Button onClick={() => void runner.reconnect()}>Connect again</Button>;
+  const again = <Button onClick={() => void runner.reconnect()}>Reconnect</Button>;
   switch (runner.status.value) {
     case "dead":
       return (
         <div class="notice warning">
-          The kernel died; your text and outputs are safe. Its variables are gone: after a restart, each cell
-          first runs what it needs.
+          The kernel died; your text and outputs are safe. Its variables are lost, but after a restart each
+          cell first reruns the cells that it depends on.
           <Button onClick={() => void runner.restart()}>Restart kernel</Button>
         </div>
       );
@@ -48,8 +49,8 @@ function KernelNotice({ model }: LessonProps) {
       return (
         <div class="notice warning">
           <span>
-            The connection to the lab is lost. Your text is kept in this browser, and saved when the lab is
-            back. If you stopped it, start it again with <code>npx paxoslab lab</code>.
+            The connection to the lab is lost. Your changes are safe in this browser, and will be saved when
+            the lab is back. If you stopped it, start it again with <code>npx paxoslab lab</code>.
           </span>
           {again}
         </div>
@@ -60,7 +61,7 @@ function KernelNotice({ model }: LessonProps) {
           {entry ? (
             <Enter entry={entry} done={() => void runner.reconnect()} />
           ) : (
-            <>JupyterHub wants you to log in again: reload this page. Your text is kept.</>
+            <>Your JupyterHub session has expired. Reload this page to log in again. Your changes are safe.</>
           )}
         </div>
       );
@@ -69,8 +70,8 @@ function KernelNotice({ model }: LessonProps) {
         runner.isReplaced.value && model.cells.value.some((cell) => cell.kind === "code" && cell.isOld.value);
       return isNews ? (
         <div class="notice warning">
-          The lab was started again, so the variables of this lesson are gone.
-          <Button onClick={() => model.bringUpToDate()}>Run again what is needed</Button>
+          The lab was restarted, so this lesson’s variables have been lost.
+          <Button onClick={() => model.bringUpToDate()}>Rerun affected cells</Button>
         </div>
       ) : null;
     }
@@ -83,8 +84,8 @@ function SaveNotice({ model }: LessonProps) {
   if (state.kind === "failed" && !isTold) {
     return (
       <div class="notice warning">
-        Your work could not be saved: {state.message} It is kept in this browser, and saving is tried again
-        every few seconds.
+        Your work could not be saved: {state.message} Your changes are safe in this browser, and saving is
+        retried every few seconds.
       </div>
     );
   }
@@ -92,9 +93,9 @@ function SaveNotice({ model }: LessonProps) {
   const settle = (keep: "mine" | "theirs") => () => reportFailure(model, model.settle(keep));
   return (
     <div class="notice warning">
-      Another tab or device saved this lesson while you changed it here, so there are two versions. Which one
-      do you want to go on with? The other one is kept, too.
-      <Button onClick={settle("theirs")}>Take the other</Button>
+      Another tab or device saved this lesson while you were editing it here, so there are two versions. Which
+      one do you want to continue with? The other will be backed up.
+      <Button onClick={settle("theirs")}>Use the other version</Button>
       <Button onClick={settle("mine")}>Keep mine</Button>
     </div>
   );
@@ -115,10 +116,12 @@ function UnsavedTextNotice({ model }: LessonProps) {
   if (unsavedText === null) return null;
   return (
     <div class="notice warning">
-      This browser still held text of yours that was never saved, and the saved copy has changed since. It is
-      kept in {unsavedText.backup}.
-      <Button onClick={() => reportFailure(model, model.restoreUnsavedText())}>Use the unsaved text</Button>
-      <Button onClick={() => (model.unsavedText.value = null)}>Go on without it</Button>
+      This browser had unsaved changes from an earlier visit, but the saved copy has changed since then. They
+      were backed up to {unsavedText.backup}.
+      <Button onClick={() => reportFailure(model, model.restoreUnsavedText())}>
+        Restore the unsaved changes
+      </Button>
+      <Button onClick={() => (model.unsavedText.value = null)}>Continue without them</Button>
     </div>
   );
 }
@@ -141,22 +144,22 @@ function NewText({ cell, model, newText }: CellProps & { readonly newText: strin
     select(cell.id);
   };
   return (
-    <section class="two-texts" aria-label="The lesson’s text of this cell">
+    <section class="two-texts" aria-label="The lesson’s version of this cell">
       <p>
-        <strong>You have changed this cell, and so has the course.</strong> Above is your text. This is the
-        lesson’s:
+        <strong>You have changed this cell, and so has the course.</strong> Your version is above, and this is
+        the lesson’s:
       </p>
       {editors && (
         <editors.ReadOnlyCode
           text={newText}
-          label="The lesson’s text"
+          label="The lesson’s version"
           comparedWith={cell.source.value}
           isProse={cell.kind !== "code"}
         />
       )}
       <p class="choice">
         <Button onClick={choose("mine")}>Keep mine</Button>
-        <Button onClick={choose("lesson's")}>Take the lesson’s</Button>
+        <Button onClick={choose("lesson's")}>Use the lesson’s version</Button>
         <Button onClick={choose("both")}>Keep both</Button>
       </p>
     </section>
@@ -170,8 +173,8 @@ function TextConflictNotice({ model }: LessonProps) {
   if (!first) return null;
   return (
     <div class="notice plain">
-      {cells.length === 1 ? "One cell has" : `${cells.length} cells have`} two texts: yours, and a new one of
-      the lesson.
+      {formatCount(cells.length, "cell has", "cells have")} two versions: yours, and a new one from the
+      lesson.
       <Button onClick={() => select(first.id)}>Show {cells.length === 1 ? "it" : "the first"}</Button>
     </div>
   );
@@ -192,7 +195,7 @@ async function chooseText(
   if (choice === "lesson's") {
     // Save first, so that the backup that the host makes includes the learner's latest text.
     await model.saver.save();
-    if (model.saver.isDirty) throw new Error("Your own text is not saved yet. Try again in a moment.");
+    if (model.saver.isDirty) throw new Error("Your version has not been saved yet. Try again in a moment.");
   }
   const mine = cell.source.peek();
   if (choice === "both") {
@@ -202,7 +205,7 @@ async function chooseText(
   cell.newText.value = null;
   if (choice !== "mine") {
     if (cell.kind === "code" && cell.run.peek().kind === "finished") cell.isOutdated.value = true;
-    model.edits.replace("The cell has the lesson’s text.", () => {
+    model.edits.replace("The cell now has the lesson’s version.", () => {
       cell.source.value = newText;
       // The collapsed copy of the lesson's version, which other cells depended on, is no longer needed.
       const beside = `${keptPrefixes.lesson}${cell.id}`;
@@ -241,7 +244,7 @@ function MissingName({ cell, model, name }: CellProps<CodeCellModel> & { readonl
       <span>
         <code>{name}</code> is defined in {wordsFor(found.place, model)}.
       </span>
-      <Button onClick={() => putAbove(model, cell, found.cells)}>Put that cell above this one</Button>
+      <Button onClick={() => putAbove(model, cell, found.cells)}>Insert that cell above this one</Button>
     </div>
   );
 }
@@ -263,7 +266,9 @@ function putAbove(model: LessonModel, cell: CodeCellModel, sources: readonly str
       const code = { kind: "code", executionCount: null, outputs: [], run: null, isFolded: true } as const;
       return cellModel({ ...code, id, source, lessonText: null });
     });
-  model.edits.replace("What the cell needs stands above it.", () => cells.toSpliced(place, 0, ...added));
+  model.edits.replace("Inserted the missing cells above this one.", () =>
+    cells.toSpliced(place, 0, ...added),
+  );
   model.saver.textChanged();
   model.run(cell);
 }
@@ -277,8 +282,8 @@ function TextConflictNeeded({ cell, model }: CellProps<CodeCellModel>) {
   if (first === undefined) return null;
   return (
     <div class="notice plain">
-      This cell needs another one that has two texts: yours, and a new one of the lesson. It may need the
-      lesson’s.
+      This cell depends on one that has two versions: yours, and a new one from the lesson. It may need the
+      lesson’s version.
       <Button onClick={() => select(first.one.id)}>Show it</Button>
     </div>
   );

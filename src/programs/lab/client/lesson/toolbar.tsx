@@ -1,4 +1,5 @@
 import type { Signal } from "@preact/signals";
+import { pluralise } from "../../../../text/index.ts";
 import { say } from "../ui/reading-language.ts";
 import { useRef, useState } from "preact/hooks";
 import { whyOutOfDate } from "../model/staleness.ts";
@@ -41,8 +42,8 @@ export function Toolbar({ model, isListOpen }: Props) {
       <Button
         class="keys"
         onClick={() => (isListOpen.value = true)}
-        aria-label="Keys"
-        title="What the keyboard can do (?)"
+        aria-label="Keyboard shortcuts"
+        title="Keyboard shortcuts (?)"
       >
         ?
       </Button>
@@ -77,7 +78,7 @@ function Reset({ model }: LessonProps) {
       </button>
       {isAsking && (
         <span class="ask" role="group" aria-label="Reset this lesson?">
-          <span>Put the lesson back as it was? Your attempt is kept as a file.</span>
+          <span>Restore the original lesson? Your version will be backed up.</span>
           <Button class="danger" onClick={reset}>
             Reset
           </Button>
@@ -95,7 +96,7 @@ function BringUpToDate({ model }: LessonProps) {
   return (
     <Button onClick={() => model.bringUpToDate()}>
       Update {count}
-      <span class="spare"> {count === 1 ? "output" : "outputs"}</span>
+      <span class="spare"> {pluralise(count, "output")}</span>
     </Button>
   );
 }

@@ -6,8 +6,8 @@ import type { Completions, Explanation, Proposal, TypeProblem } from "../../host
 /** The message for a 401 response. */
 export const unauthorizedText =
   labPath === "/"
-    ? "The lab does not know this browser."
-    : "JupyterHub wants you to log in again: reload this page.";
+    ? "This browser is not signed in to the lab."
+    : "Your JupyterHub session has expired. Reload this page to log in again.";
 
 export const lab = new Server("The lab", labPath, unauthorizedText);
 

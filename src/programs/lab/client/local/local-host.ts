@@ -49,7 +49,7 @@ async function check(slug: string, { judged, signal }: CheckOptions): Promise<Ch
     if (message.kind === "end") return message;
     judged(message.one);
   }
-  throw new Error("The check ended without a report: is the lab being stopped?");
+  throw new Error("The check ended without a report. The lab may be shutting down.");
 }
 
 /** Yields the lines of a stream. It uses a reader, because Safari's streams are not async iterable. */
@@ -75,6 +75,6 @@ function solutionLanguage(slug: string): Language {
 async function enter(given: string): Promise<void> {
   const address = /^https?:\/\/([^/]+)\S*[?&]token=([^&#\s]+)/.exec(given.trim());
   if (address && address[1] !== location.host)
-    throw new Error(`This is the address of a lab at ${address[1]}: open it in a tab of its own.`);
+    throw new Error(`This link is for a different lab, at ${address[1]}. Open it in a new tab.`);
   await lab.request("POST", "/lab/api/enter", { body: { token: address?.[2] ?? given.trim() } });
 }

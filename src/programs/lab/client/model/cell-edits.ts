@@ -47,13 +47,13 @@ export class CellEdits {
     if (!this.#mayGo(cell, "deleted")) return null;
     const place = this.#cells.peek().indexOf(cell);
     this.#edit([], (cells) => cells.toSpliced(place, 1));
-    this.notice.value = { words: "The cell is deleted.", canUndo: true };
+    this.notice.value = { words: "Cell deleted.", canUndo: true };
     return this.#cells.peek()[place] ?? this.#cells.peek().at(-1) ?? null;
   }
 
   copy(cell: CellModel): void {
     this.#copied = { kind: cell.kind, text: cell.source.peek() };
-    this.notice.value = { words: "The cell is copied: v pastes it.", canUndo: false };
+    this.notice.value = { words: "Cell copied. Press v to paste it.", canUndo: false };
   }
 
   /** Like `remove`, but also copies the cell for `paste`. */
@@ -96,13 +96,13 @@ export class CellEdits {
       kept.source.value = text;
       return cells.filter((each) => each !== gone);
     });
-    this.notice.value = { words: "The cells are one.", canUndo: true };
+    this.notice.value = { words: "Cells merged.", canUndo: true };
     return kept;
   }
 
   /** Converts a cell between code and text, and returns the converted cell. */
   turnInto(kind: CellModel["kind"], cell: CellModel): CellModel {
-    if (cell.kind === kind || !this.#mayGo(cell, "changed into something else")) return cell;
+    if (cell.kind === kind || !this.#mayGo(cell, "converted to another type")) return cell;
     const turned = emptyCell(cell.id, kind, cell.source.peek());
     this.#edit([], (cells) => cells.map((each) => (each === cell ? turned : each)));
     return turned;
@@ -111,14 +111,15 @@ export class CellEdits {
   /** Restores the lesson's original text in one cell, without touching answers or outputs. */
   putBack(cell: CellModel): void {
     const text = cell.lessonText.peek();
-    if (text === null) return this.#say("This cell is your own: the lesson has no text for it.");
-    if (cell.newText.peek() !== null) return this.#say("This cell has two texts: choose one below it.");
-    if (!isRewritten(cell)) return this.#say("The cell is as it came.");
+    if (text === null) return this.#say("You added this cell, so it has no original to restore.");
+    if (cell.newText.peek() !== null)
+      return this.#say("This cell has two versions. Choose one of them below the cell.");
+    if (!isRewritten(cell)) return this.#say("This cell has not been changed.");
     this.#edit([cell], (cells) => {
       cell.source.value = text;
       return cells;
     });
-    this.notice.value = { words: "The cell is as it came.", canUndo: true };
+    this.notice.value = { words: "Restored the cell’s original text.", canUndo: true };
   }
 
   /** Replaces the cells and their texts as a single undoable edit. */
@@ -129,21 +130,20 @@ export class CellEdits {
 
   undo(): void {
     const before = this.#past.at(-1);
-    if (!before)
-      return this.#say("No change of cells is left to undo. In a cell, Ctrl Z undoes what you typed.");
+    if (!before) return this.#say("Nothing to undo. To undo typing, press Ctrl+Z inside the cell.");
     this.#past = this.#past.slice(0, -1);
     this.#future = [...this.#future, this.#return(before)];
     this.#changed(this.#past);
-    this.#say("Undone. Shift-Z does it again.");
+    this.#say("Undone. Press Shift+Z to redo.");
   }
 
   redo(): void {
     const after = this.#future.at(-1);
-    if (!after) return this.#say("There is nothing to do again.");
+    if (!after) return this.#say("Nothing to redo.");
     this.#future = this.#future.slice(0, -1);
     this.#past = [...this.#past, this.#return(after)];
     this.#changed(this.#past);
-    this.#say("Done again.");
+    this.#say("Redone.");
   }
 
   /** Restores the undo stack of an earlier visit. */

@@ -191,8 +191,8 @@ export class ExerciseModel {
 
 function whyUnsaved({ state }: SolutionText): string {
   const { kind, ...rest } = state.peek();
-  if (kind === "conflict") return "There are two versions of your text: choose one first.";
-  return `Your text could not be saved: ${"message" in rest ? rest.message : "try again."}`;
+  if (kind === "conflict") return "There are two versions of your solution. Choose one first.";
+  return `Your solution could not be saved: ${"message" in rest ? rest.message : "try again."}`;
 }
 
 /** A group of failing checks that probably share one bug. */

@@ -135,7 +135,7 @@ export class KnobWorker {
       if (data.id === this.#current?.id) this.#finish(data.outcome);
     };
     worker.onerror = (event) => {
-      const why = event.message || "The part of the page that runs cells could not be loaded.";
+      const why = event.message || "The worker that runs cells could not be loaded.";
       this.#end({ kind: "failed", why });
     };
     return worker;
@@ -143,7 +143,7 @@ export class KnobWorker {
 
   #limit(ms: number): void {
     clearTimeout(this.#timer);
-    const why = `It had not ended after ${timeouts.alone / 1000} seconds, so it was stopped.`;
+    const why = `The cell timed out after ${timeouts.alone / 1000} seconds.`;
     const stop = () => this.#end(this.#next === null ? { kind: "failed", why } : null);
     this.#timer = setTimeout(stop, Math.max(0, ms));
   }

@@ -188,11 +188,11 @@ export class LessonModel {
     const { lesson, backup } = await this.#host.resetLesson(this.slug);
     // Restart first, so that running executions end before their cells are replaced.
     const restarted = this.runner.restart();
-    this.edits.replace("The lesson is as it was at first.", () => lesson.cells.map(cellModel));
+    this.edits.replace("The lesson has been reset.", () => lesson.cells.map(cellModel));
     this.saver.adopt(lesson);
     keepChoices(this.slug, this.cells.peek());
     const kept = unsaved ?? backup;
-    if (kept !== null) this.message.value = `Your attempt is kept in ${kept}.`;
+    if (kept !== null) this.message.value = `Your version was backed up to ${kept}.`;
     await restarted;
   }
 
@@ -205,9 +205,9 @@ export class LessonModel {
     const backup = await (isMine ? this.#host.keepCells(this.slug, current.cells) : this.#backUpCells());
     // A double click has already resolved the conflict.
     if (this.saver.state.peek() !== state) return;
-    this.message.value = `${isMine ? "The other version" : "Your version"} is kept in ${backup}.`;
+    this.message.value = `${isMine ? "The other version" : "Your version"} was backed up to ${backup}.`;
     if (isMine) return this.saver.keepMine();
-    const words = `This is the other version. Yours is kept in ${backup}.`;
+    const words = `Switched to the other version. Yours was backed up to ${backup}.`;
     this.edits.replace(words, () => cellsOfCopy(this.cells.peek(), current));
     this.saver.adopt(current);
   }
@@ -219,10 +219,10 @@ export class LessonModel {
     const backup = await this.#backUpCells();
     if (this.unsavedText.peek() !== unsavedText) return;
     this.unsavedText.value = null;
-    this.edits.replace("Your unsaved text is here.", () =>
+    this.edits.replace("Restored your unsaved changes.", () =>
       withUnsaved(this.cells.peek(), unsavedText.journal),
     );
-    this.message.value = `The copy as it was is kept in ${backup}.`;
+    this.message.value = `The previous version was backed up to ${backup}.`;
   }
 
   close(): void {
@@ -260,8 +260,8 @@ export class LessonModel {
       if (!this.saver.isDirty) dropJournal(this.slug);
     } catch (error) {
       this.message.value =
-        "This browser holds text of yours that was never saved, and it could not be kept as a file: " +
-        `${(error as Error).message} Reload this page before you write here.`;
+        "This browser has unsaved changes from an earlier visit, which could not be backed up: " +
+        `${(error as Error).message} Reload the page before editing.`;
     }
   }
 
@@ -276,7 +276,7 @@ export class LessonModel {
   }
 
   #tellKept(backup: string): void {
-    this.message.value = [this.#news, `Your copy as it was is kept in ${backup}.`].filter(Boolean).join(" ");
+    this.message.value = [this.#news, `Your old copy was backed up to ${backup}.`].filter(Boolean).join(" ");
     this.#news = null;
   }
 
@@ -298,5 +298,5 @@ export class LessonModel {
 
 const whatRunsFirst = (count: number): string =>
   count === 1
-    ? "This cell needs another one: it went first."
-    : `This cell needs ${count} others: they went first.`;
+    ? "Ran an earlier cell that this one depends on."
+    : `Ran ${count} earlier cells that this one depends on.`;

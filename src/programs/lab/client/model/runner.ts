@@ -63,7 +63,7 @@ export class Runner {
       if (news.kind === "status") this.status.value = news.status;
       else if (news.kind === "published") hear(news.event);
       else if (news.kind === "connected") void this.#catchUp(false);
-      else this.#abandon(news.kind === "died" ? "the kernel died" : "the lab was started again");
+      else this.#abandon(news.kind === "died" ? "the kernel died" : "the lab was restarted");
       if (news.kind === "replaced") this.isReplaced.value = true;
     });
   }
@@ -159,7 +159,7 @@ export class Runner {
     // A failure cancels the cells queued so far, but not those that the learner queues afterwards.
     if (change === "threw") this.#emptyQueue(`${this.#nameOf(cell)} failed`);
     if (change !== "ended") return;
-    this.news.value = `${hasError(cell) ? "An error in" : "Done:"} ${this.#nameOf(cell)}.`;
+    this.news.value = `${hasError(cell) ? "Error in" : "Finished"} ${this.#nameOf(cell)}.`;
     this.#current = null;
     this.#next();
   }
@@ -234,7 +234,7 @@ export class Runner {
     batch(() => {
       for (const { cell, before } of this.#queue) {
         cell.run.value = before;
-        const shown = before.kind === "finished" ? " This is from the run before." : "";
+        const shown = before.kind === "finished" ? " The output is from the previous run." : "";
         cell.note.value = `Not run, because ${why}.${shown}`;
       }
     });
@@ -257,7 +257,7 @@ export class Runner {
         cell.isOld.value = cell.run.peek().kind === "finished";
         if (cell.run.peek().kind !== "running") continue;
         cell.run.value = { kind: "never" };
-        cell.note.value = `Not run to its end, because ${why}.`;
+        cell.note.value = `Did not finish, because ${why}.`;
         cell.outputs.value = withoutQuestion(cell.outputs.peek());
       }
     });
@@ -271,8 +271,8 @@ function giveUp(cell: CodeCellModel): void {
   if (earlier) showResult(cell, earlier);
   else cell.run.value = { kind: "never" };
   cell.note.value = earlier
-    ? "The last run did not come to its end. This is from the run before."
-    : "Not run to its end.";
+    ? "The last run did not finish. The output is from the previous run."
+    : "The last run did not finish.";
 }
 
 /** Batches items per animation frame, so that a flood of messages causes only one redraw per frame. */

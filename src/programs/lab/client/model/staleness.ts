@@ -93,9 +93,9 @@ const textOf = ({ source }: CodeCellModel) => ({ source: source.peek() });
 export function whyOutOfDate(cell: CodeCellModel): string | null {
   const { isChanged, isOld, isOutdated, run } = cell;
   if (run.value.kind !== "finished" || isPlayed(cell)) return null;
-  if (isOutdated.value) return "the lesson has a new text since";
-  if (isOld.value) return "from an earlier session";
-  return isChanged.value ? "from before a change" : null;
+  if (isOutdated.value) return "the lesson has updated this cell";
+  if (isOld.value) return "output from an earlier session";
+  return isChanged.value ? "output from before an edit" : null;
 }
 
 /** A queued cell counts as having run, because it runs before anything that is queued later. */

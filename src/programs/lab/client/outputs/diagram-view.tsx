@@ -47,8 +47,8 @@ export function DiagramView({ data }: { readonly data: MimeBundle }) {
       </p>
       {isChangeable && changeRun && (
         <p class="how-to">
-          {touch} a message to lose it, again to make it late. {touch} a ward’s line to crash it, or to start
-          it again.
+          {touch} a message to drop it, and again to delay it instead. {touch} a node’s timeline to crash or
+          restart the node.
         </p>
       )}
     </>

@@ -103,8 +103,7 @@ export function FramedHtml({ html }: { readonly html: string }) {
       )}
       {state === "stopped" && (
         <p class="plain">
-          A script in this output did not come to an end, so it was stopped.{" "}
-          <Button onClick={begin}>Start it again</Button>
+          A script in this output timed out and was stopped. <Button onClick={begin}>Run it again</Button>
         </p>
       )}
     </div>

@@ -54,8 +54,8 @@ export class LiveDiagram {
       title.remove();
     }
     const own = svg.querySelector(":scope > title");
-    const keys = "Left and right go from message to message, up and down from ward to ward.";
-    const enter = change === null ? "" : " Enter loses the message, or crashes the ward.";
+    const keys = "Use the left and right arrow keys to select a message, and up and down to select a node.";
+    const enter = change === null ? "" : " Press Enter to drop the message or crash the node.";
     if (own) this.#frame.ariaLabel = `${own.textContent}. ${keys}${enter}`;
     own?.remove();
     this.#drawing.replaceChildren(svg);

@@ -57,7 +57,7 @@ function OutputView({ output }: { readonly output: Output }) {
     case "execute_result":
       return <Rich data={output.data} />;
     case "unknown":
-      return <div class="plain">(This page cannot show outputs of this type.)</div>;
+      return <div class="plain">(The lab cannot display outputs of this type.)</div>;
   }
 }
 
@@ -118,7 +118,7 @@ function Line({ line: { number, code, isMarked } }: { readonly line: FrameLine }
 function Rich({ data }: { readonly data: MimeBundle }) {
   const mime = bestMime(data);
   if (mime === undefined)
-    return <div class="plain">(This page cannot show {Object.keys(data).join(", ")}.)</div>;
+    return <div class="plain">(The lab cannot display {Object.keys(data).join(", ")}.)</div>;
   const text = mime === plotlyMime ? "" : mimeText(data[mime]);
   switch (mime) {
     case plotlyMime:
@@ -173,7 +173,7 @@ function Markdown({ text }: { readonly text: string }) {
 }
 
 /** An image's alternative text is its plain-text representation. */
-const altText = (data: MimeBundle): string => mimeText(data["text/plain"] ?? "Picture printed by the cell");
+const altText = (data: MimeBundle): string => mimeText(data["text/plain"] ?? "Image output of the cell");
 
 /** Terminal-style text. Only its end is rendered at first, so that a flood of output cannot freeze the page. */
 function LongText({ text }: { readonly text: string }) {

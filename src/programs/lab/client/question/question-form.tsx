@@ -103,7 +103,7 @@ interface ChoiceProps {
 
 /** One choice. Once the answer is revealed, it is labelled if it is the learner's or the correct one. */
 function Choice({ group, html, isChosen, isRight, choose }: ChoiceProps) {
-  const verdict = [isChosen && "your answer", isRight && "right"].filter(Boolean).join(", ");
+  const verdict = [isChosen && "your answer", isRight && "correct"].filter(Boolean).join(", ");
   return (
     <label class="choice" data-right={isRight}>
       <input

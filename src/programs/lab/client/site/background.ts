@@ -106,8 +106,8 @@ function pauseCachingWhileBusy(registration: ServiceWorkerRegistration): void {
 }
 
 function offerUpdate(next: ServiceWorker): void {
-  showInCorner("lab:update", "The course has a new version. Your work stays.", {
-    "Take it": () => {
+  showInCorner("lab:update", "A new version of the course is available. Updating keeps your work.", {
+    Update: () => {
       navigator.serviceWorker.addEventListener("controllerchange", () => location.reload(), { once: true });
       next.postMessage("take over");
     },

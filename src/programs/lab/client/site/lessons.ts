@@ -1,3 +1,4 @@
+import { notFoundMessage } from "../../../../text/index.ts";
 import type { PageHost } from "../../host/host.ts";
 import { digestOf } from "../../shared/copy.ts";
 import { backupFile, isBackupOf } from "../../shared/work-file.ts";
@@ -135,7 +136,7 @@ export async function siteIndex(): Promise<SiteIndex> {
 
 export async function requireFile(path: string): Promise<string> {
   const text = await siteFile(path);
-  if (text === null) throw new Error("There is no such page in this course.");
+  if (text === null) throw new Error(notFoundMessage("File", path));
   return text;
 }
 

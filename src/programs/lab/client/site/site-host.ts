@@ -30,7 +30,7 @@ type ExerciseText = Pick<Exercise, "introduction" | "contract" | "hints" | "hing
 const exercises = {
   async exercise(slug): Promise<Exercise> {
     const entry = (await siteIndex()).exercises.find((one) => one.slug === slug);
-    if (!entry) throw new Error(`There is no exercise "${slug}" in this course.`);
+    if (!entry) throw new Error(`The exercise "${slug}" does not exist.`);
     const [text, stub, solution, progress] = await Promise.all([
       requireFile(`exercises/${slug}/exercise.json`),
       stubOf(slug),
@@ -52,7 +52,7 @@ const exercises = {
   keepAttempt: async (slug, text) => solutions.keep(slug, text),
   async attempt(slug, name) {
     const text = await solutions.attempt(slug, name);
-    if (text === null) throw new Error(`The attempt ${name} is not here any more.`);
+    if (text === null) throw new Error(`The attempt ${name} does not exist.`);
     return text;
   },
 
@@ -74,7 +74,7 @@ const exercises = {
 
   async reference(slug) {
     const text = await requireFile(`exercises/${slug}/reference.ts`);
-    if (text === "") throw new Error(`This course does not show the solution of ${slug}.`);
+    if (text === "") throw new Error(`This course hides the reference solution to ${slug}.`);
     await noteProgress(slug, (before) => ({ ...before, solutionShown: true }));
     return text;
   },

@@ -50,7 +50,7 @@ export function Exercises({ exercises }: { readonly exercises: readonly Exercise
 }
 
 const signs = { untouched: "○", tried: "◐", passed: "✓" } as const;
-const words = { untouched: "not begun", tried: "begun", passed: "passed" } as const;
+const words = { untouched: "not started", tried: "in progress", passed: "passed" } as const;
 
 const names: Readonly<Record<ReadingLanguage, string>> = { english: "English", hinglish: "Hinglish" };
 

@@ -25,7 +25,7 @@ export function Waiting() {
   return (
     <div class="waiting">
       <p role="status">
-        {passedMs < longMs ? "Loading …" : "This takes longer than it should. Your work is kept."}
+        {passedMs < longMs ? "Loading …" : "This is taking longer than expected. Your work is safe."}
       </p>
       {passedMs === longMs && <Button onClick={() => void loadAgain()}>Try again</Button>}
     </div>
@@ -45,11 +45,11 @@ export function reportMissingChunks(): void {
   const tell = (): void =>
     showInCorner(
       "lab:missing-part",
-      "A part of this page could not be loaded, so something here may not work. Your work is kept.",
+      "Part of this page could not be loaded, so some features may not work. Your work is safe.",
       {
         "Try again": async () => {
           await loadAgain();
-          return "There is still no answer. Is there a network?";
+          return "The server is still not responding. Check your network connection.";
         },
         Later: (close) => close(),
       },
@@ -97,7 +97,7 @@ export function LoadError({ message, retry, children }: LoadErrorProps) {
             If the lab was stopped, start it again with <code>npx paxoslab lab</code>.{" "}
           </>
         )}
-        All lessons are <Link to={homeAddress}>on the first page</Link>.
+        All lessons are <Link to={homeAddress}>on the start page</Link>.
       </p>
       <Button onClick={retry}>Try again</Button>
       {children}
@@ -145,7 +145,7 @@ export const HostProvider = HostContext.Provider;
 
 export function useHost(): PageHost {
   const host = useContext(HostContext);
-  if (!host) throw new Error("The page was drawn without a host.");
+  if (!host) throw new Error("useHost was called outside a HostProvider.");
   return host;
 }
 
@@ -170,11 +170,11 @@ export function Enter({ entry, done }: Props) {
   return (
     <form class="enter" onSubmit={(event) => void enter(event)}>
       <label>
-        The lab does not know this browser: copy the address that <code>paxoslab lab</code> shows in the
-        terminal into this field.
+        This browser is not signed in to the lab. Paste the link that <code>paxoslab lab</code> printed in the
+        terminal.
         <input name="given" required autocomplete="off" spellcheck={false} placeholder="http://…/?token=…" />
       </label>
-      <Button type="submit">Go on</Button>
+      <Button type="submit">Sign in</Button>
       {problem !== "" && <p role="alert">{problem}</p>}
     </form>
   );
@@ -191,8 +191,8 @@ export function ResetCopy({ slug, done }: ResetCopyProps) {
   const [problem, setProblem] = useState("");
   const reset = async () => {
     const { backup } = await host.resetLesson(slug);
-    const kept = backup === null ? "" : ` Your damaged copy is kept in ${backup}.`;
-    showInCorner(`lab:reset-${slug}`, `The lesson is as it was at first.${kept}`, {
+    const kept = backup === null ? "" : ` Your damaged copy was backed up to ${backup}.`;
+    showInCorner(`lab:reset-${slug}`, `The lesson has been reset.${kept}`, {
       Close: (close) => close(),
     });
     done();
@@ -202,7 +202,7 @@ export function ResetCopy({ slug, done }: ResetCopyProps) {
       <Button onClick={() => void reset().catch((error: Error) => setProblem(error.message))}>
         Reset lesson
       </Button>{" "}
-      {problem === "" ? "Your damaged copy is put aside, not deleted." : <span role="alert">{problem}</span>}
+      {problem === "" ? "Your damaged copy will be backed up first." : <span role="alert">{problem}</span>}
     </span>
   );
 }

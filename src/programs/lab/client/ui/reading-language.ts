@@ -27,9 +27,9 @@ const inHinglish = {
   Next: "Agla",
   "Commit to this answer": "Yahi jawaab pakka kijiye",
   "Run the next cell": "Agla cell chalaaiye",
-  "It shows whether you are right.": "Isse dikhega ki aap sahi hain ya nahin.",
+  "The output shows whether you are right.": "Isse dikhega ki aap sahi hain ya nahin.",
   "Decide first. Then read what it means.": "Pehle faisla kijiye. Phir uska matlab padhiye.",
-  "The whole contract": "Poora contract",
+  "Full contract": "Poora contract",
 };
 
 /** Translates a UI string into the reading language. */

@@ -27,8 +27,8 @@ export function WorkFile() {
   const save = async (): Promise<News> => {
     const problems = await saveToFile(work);
     keep(savedName, new Date().toISOString());
-    const but = problems.length === 0 ? "" : " These parts of it are damaged:";
-    return { sentence: `All your work is in ${workFileName}.${but}`, problems };
+    const but = problems.length === 0 ? "" : " These parts are damaged:";
+    return { sentence: `Saved all your work to ${workFileName}.${but}`, problems };
   };
   const open = async (input: HTMLInputElement): Promise<News> => {
     const file = input.files?.[0];
@@ -71,9 +71,9 @@ export function WorkFile() {
 }
 
 function whatCame(changed: number, problems: number): string {
-  const but = problems === 0 ? "" : " These parts of the file cannot be used:";
-  if (changed > 0) return `Your work is here. What it replaced is kept beside it.${but}`;
-  return problems === 0 ? "Everything in this file is here already." : `Nothing is new here.${but}`;
+  const but = problems === 0 ? "" : " These parts of the file could not be imported:";
+  if (changed > 0) return `Your work has been imported. Anything that it replaced was backed up.${but}`;
+  return problems === 0 ? "You already have everything in this file." : `Nothing was imported.${but}`;
 }
 
 /** Warns that the browser may evict the stored work, if that applies. */
@@ -89,8 +89,8 @@ function Risk() {
     <p class="risk">
       {risk}{" "}
       {savedAt === null
-        ? "A file is safe from that."
-        : `You saved it to a file last on ${new Date(savedAt).toLocaleDateString("en-GB", { dateStyle: "long" })}.`}
+        ? "Save it to a file to be safe."
+        : `You last saved it to a file on ${new Date(savedAt).toLocaleDateString("en-GB", { dateStyle: "long" })}.`}
     </p>
   );
 }
@@ -119,7 +119,7 @@ export function LostWithPage({ save }: { readonly save: () => Promise<unknown> }
   return (
     <div class="notice warning">
       <span>
-        This browser keeps nothing for this site. Save your work to a file before you close the page.{" "}
+        This browser blocks storage for this site. Save your work to a file before you close the page.{" "}
         {problem}
       </span>
       <Button onClick={() => void toFile()}>Save all work to a file</Button>

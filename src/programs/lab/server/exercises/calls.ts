@@ -75,7 +75,7 @@ export function exerciseCalls(app: FastifyInstance, { exercises, work }: WorkFol
     },
     async reference(slug) {
       if (isSolutionHidden(entryOf(slug).slug))
-        throw new HttpError(403, `This course does not show the solution of ${slug}.`);
+        throw new HttpError(403, `This course hides the reference solution to ${slug}.`);
       await note(slug, (before) => ({ ...before, solutionShown: true }));
       return solutionText(slug);
     },

@@ -106,14 +106,14 @@ async function ask(address: string, request: RequestInit = {}): Promise<Response
     return await fetch(address, { ...request, signal: AbortSignal.timeout(timeoutMs) });
   } catch (error) {
     const { message, cause } = error as Error & { readonly cause?: NodeJS.ErrnoException };
-    throw new Error(`JupyterHub does not answer at ${address} (${cause?.code ?? message}).`, {
+    throw new Error(`Cannot reach JupyterHub at ${address} (${cause?.code ?? message}).`, {
       cause: error,
     });
   }
 }
 
 function checkStatus({ ok, status, url }: Response): void {
-  if (!ok) throw new Error(`JupyterHub answers with status ${status} at ${url}.`);
+  if (!ok) throw new Error(`JupyterHub responded with status ${status} at ${url}.`);
 }
 
 /** The settings that JupyterHub passes to a single-user server through environment variables. */

@@ -1,5 +1,6 @@
 /** The lab as a single-user server of JupyterHub. */
 import type { FastifyInstance, FastifyBaseLogger, FastifyReply, FastifyRequest } from "fastify";
+import { formatCount } from "../../../../text/index.ts";
 import type { KernelRegistry } from "../kernels/registry.ts";
 import { Hub, type HubSettings } from "./hub.ts";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -50,7 +51,7 @@ function reportActivity(app: FastifyInstance, hub: Hub, registry: KernelRegistry
       if (latest > lastReported) await hub.reportActivity(latest);
       lastReported = latest;
     } catch (error) {
-      app.log.error(error, "JupyterHub did not take the report of activity");
+      app.log.error(error, "Could not report activity to JupyterHub");
       pause = Math.min(retryMs, intervalMs);
     }
     timer = setTimeout(() => void report(), pause).unref();
@@ -83,9 +84,11 @@ export async function reachHub(
       const [{ message }, pause] = [cause as Error, pauses[attempt - 1]];
       if (pause === undefined) {
         const advice = "this server must be able to reach the Hub at JUPYTERHUB_API_URL";
-        throw new LabStartError(`${message} The lab has tried ${attempt} times: ${advice}.`, { cause });
+        throw new LabStartError(`${message} Gave up after ${formatCount(attempt, "attempt")}: ${advice}.`, {
+          cause,
+        });
       }
-      log.error(`${message} The lab tries again in ${pause / 1_000} s.`);
+      log.error(`${message} Retrying in ${pause / 1_000} s.`);
       await sleep(pause);
     }
   }
@@ -136,7 +139,8 @@ export function admitHubUsers(app: FastifyInstance, hub: Hub, settings: HubSetti
     const token = sent ?? kept;
     const user = token === undefined ? null : await hub.userWith(token);
     if (user === null && page) return logIn(request, reply);
-    if (user === null) throw new HttpError(401, "This needs a login at JupyterHub, or a token of it.");
+    if (user === null)
+      throw new HttpError(401, "Authentication required: log in to JupyterHub, or send a JupyterHub token.");
     if (!hub.mayEnter(user)) throw new HttpError(403, `This server belongs to ${settings.user}.`);
   });
 

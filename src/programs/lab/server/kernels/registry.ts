@@ -101,7 +101,7 @@ export class KernelRegistry {
     const kernel = await startKernel(await specNamed(name), { cwd, env: this.#env });
     if (!this.#isClosed) return kernel;
     await kernel.shutdown();
-    throw new HttpError(503, "The lab is being stopped.");
+    throw new HttpError(503, "The lab is shutting down.");
   }
 
   #add({ name }: KernelSpec, kernel: Kernel | KernelOnDemand): SharedKernel {
@@ -166,7 +166,7 @@ export class SpareKernel {
   async take(): Promise<Kernel> {
     const spare = this.prepare();
     const kernel = await spare;
-    if (this.#isClosed) throw new Error("The lab is being stopped.");
+    if (this.#isClosed) throw new Error("The lab is shutting down.");
     // Another lesson took this spare while we were waiting.
     if (this.#spare !== spare) return this.take();
     this.#spare = undefined;

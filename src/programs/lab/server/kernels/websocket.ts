@@ -30,7 +30,7 @@ export async function addChannels(app: FastifyInstance, registry: KernelRegistry
       registry.get(request.params.id);
     },
     handler: () => {
-      throw new HttpError(400, "This address takes WebSocket connections only.");
+      throw new HttpError(400, "This endpoint only accepts WebSocket connections.");
     },
     wsHandler: (socket, request) => connect(socket, registry.get(request.params.id)),
   });
@@ -39,7 +39,8 @@ export async function addChannels(app: FastifyInstance, registry: KernelRegistry
 function connect(socket: WebSocket, kernel: SharedKernel): void {
   const client: KernelClient = (channel, message) => {
     if (socket.readyState !== socket.OPEN) return;
-    if (socket.bufferedAmount > maxWaiting) socket.close(1013, "You read too slowly; connect again.");
+    if (socket.bufferedAmount > maxWaiting)
+      socket.close(1013, "The client is reading too slowly; reconnect.");
     else socket.send(toFrame(channel, message, socket.protocol));
   };
   socket.on("close", kernel.connect(client));
@@ -132,7 +133,7 @@ function withOffsets(parts: readonly Buffer[]): Buffer {
 
 function splitAtOffsets(frame: Buffer): readonly Buffer[] {
   const count = Number(frame.readBigUInt64LE(0));
-  if (8 * (count + 1) > frame.length) throw new RangeError("its table of offsets is longer than itself");
+  if (8 * (count + 1) > frame.length) throw new RangeError("its offset table is longer than the frame");
   const offsets = Array.from({ length: count }, (_, index) => Number(frame.readBigUInt64LE(8 * (index + 1))));
   return offsets.slice(0, -1).map((start, index) => frame.subarray(start, offsets[index + 1]));
 }
@@ -151,7 +152,7 @@ function withShortOffsets(parts: readonly Buffer[]): Buffer {
 
 function splitAtShortOffsets(frame: Buffer): readonly Buffer[] {
   const count = frame.readUInt32BE(0);
-  if (4 * (count + 1) > frame.length) throw new RangeError("its table of offsets is longer than itself");
+  if (4 * (count + 1) > frame.length) throw new RangeError("its offset table is longer than the frame");
   const offsets = Array.from({ length: count }, (_, index) => frame.readUInt32BE(4 * (index + 1)));
   return offsets.map((start, index) => frame.subarray(start, offsets[index + 1]));
 }

@@ -100,7 +100,7 @@ function tooManyCells(file: string, count: number): HttpError {
   const inWords = (cells: number): string => cells.toLocaleString("en");
   return new HttpError(
     413,
-    `${file} has ${inWords(count)} cells, and this page shows up to ${inWords(maxCellsInPage)}. ` +
+    `${file} has ${inWords(count)} cells, but the lab can show at most ${inWords(maxCellsInPage)}. ` +
       "Split the notebook, or run it with `paxoslab run`.",
   );
 }
@@ -139,7 +139,7 @@ function recallCalls({ catalogue, disk, copies }: CourseParts): Pick<Calls, "rec
   const writing = new SerialQueue();
   return {
     async recall(day) {
-      if (!isDay(day)) throw new HttpError(400, `"${day}" is no day such as 2026-07-26.`);
+      if (!isDay(day)) throw new HttpError(400, `"${day}" is not a valid date: use the form 2026-07-26.`);
       const lessons: StudiedLesson[] = [];
       for (const lesson of await catalogue.list()) {
         if ("problem" in lesson || lesson.lasting.length === 0) continue;
@@ -168,7 +168,7 @@ async function readMemory(file: string): Promise<Memory> {
   if (memory !== null && !(memory instanceof LimitError)) return memory;
   await moveFile(file, `${file}.unreadable`);
   process.emitWarning(
-    `${file} could not be read${memory ? ` (${memory.reason})` : ""}, and is kept as ${file}.unreadable. Old questions begin anew.`,
+    `${file} could not be read${memory ? ` (${memory.reason})` : ""}, so it was renamed to ${file}.unreadable. The review schedule starts again.`,
   );
   return noMemory;
 }

@@ -92,7 +92,7 @@ export class Catalogue {
 
   async #slugs(): Promise<readonly string[]> {
     const names = await readdir(this.folder).catch((cause: Error) => {
-      throw new HttpError(500, `The folder of lessons cannot be read: ${cause.message}`);
+      throw new HttpError(500, `The lessons folder cannot be read: ${cause.message}`);
     });
     return names
       .filter((name) => name.endsWith(ending) && !name.startsWith("."))

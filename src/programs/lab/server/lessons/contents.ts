@@ -123,7 +123,7 @@ function escapedName(name: string): string {
 function refuse(): never {
   throw new HttpError(
     403,
-    "The lab keeps the lessons it has: make, move and delete notebooks in a folder of your own.",
+    "Lessons cannot be created, moved or deleted. Keep your own notebooks in a separate folder.",
   );
 }
 

@@ -2,6 +2,7 @@ import { existsSync } from "node:fs";
 import { readdir, realpath, stat, writeFile } from "node:fs/promises";
 import { homedir } from "node:os";
 import { basename, dirname, join, resolve, sep } from "node:path";
+import { notFoundMessage } from "../../../../text/index.ts";
 import {
   makeFolder,
   readTextSync,
@@ -59,7 +60,7 @@ export class OwnNotebooks {
     completePath,
     openNotebook: async (typed) => {
       const path = notebookPath(typed);
-      if (!existsSync(path)) throw notFound(path);
+      if (!existsSync(path)) throw new HttpError(404, notFoundMessage("File", path));
       const real = await realpath(path);
       // A lesson's file, or its working copy, opens as that lesson, so that the original is never overwritten.
       if (await this.#isOfCourse(dirname(real))) return basename(real, ending);
@@ -168,7 +169,7 @@ const absolute = (typed: string): string => resolve(typed.replace(/^~(?=[\\/]|$)
 function notebookPath(typed: string): string {
   const path = typed.trim().replace(/^"(.*)"$/, "$1");
   if (/(?:^|[\\/])(?:\.{0,2}|~)$/.test(path) || path.includes("\0"))
-    throw new HttpError(400, "The path needs the name of a notebook at its end, such as sales.ipynb.");
+    throw new HttpError(400, "The path must end with a notebook's name, such as sales.ipynb.");
   return absolute(path.endsWith(ending) ? path : path + ending);
 }
 
@@ -186,9 +187,9 @@ async function completePath(typed: string): Promise<readonly string[]> {
 }
 
 async function readOwn(path: string): Promise<Notebook> {
-  if (!existsSync(path)) throw notFound(path);
+  if (!existsSync(path)) throw new HttpError(404, notFoundMessage("File", path));
   if (!path.endsWith(ending))
-    throw new HttpError(400, `${path} is not named *${ending}, so the lab does not write it.`);
+    throw new HttpError(400, `${path} does not have the extension ${ending}, so the lab will not open it.`);
   await fileStamp(path);
   const notebook = await readForPage(path);
   const language = (notebook.metadata["kernelspec"] as { readonly language?: unknown } | undefined)?.language;
@@ -211,12 +212,12 @@ const emptyNotebook: Notebook = {
 
 async function create(path: string): Promise<void> {
   if (!(await stat(dirname(path)).catch(() => null))?.isDirectory())
-    throw notFound(`The folder ${dirname(path)}`);
+    throw new HttpError(404, notFoundMessage("Folder", dirname(path)));
   await writeFile(path, serializeNotebook(emptyNotebook), { flag: "wx" }).catch(
     (error: NodeJS.ErrnoException) => {
       const why =
         error.code === "EEXIST"
-          ? "exists: open it, or choose another name"
+          ? "already exists: open it, or choose another name"
           : `cannot be written (${error.code})`;
       throw new HttpError(400, `${path} ${why}.`);
     },

@@ -126,8 +126,8 @@ export class BrowserKernel implements Kernel {
     const worker = this.#start();
     worker.onmessage = ({ data }: MessageEvent<FromWorker>) => this.#hear(data);
     worker.onerror = (event) => {
-      const why = event.message || "the part of the page that runs cells could not be loaded";
-      const sentence = `The cell's worker has ended: ${why}. Its variables come back with the next cell.`;
+      const why = event.message || "its script could not be loaded";
+      const sentence = `The worker that runs cells has stopped: ${why}. The next cell that you run restores the variables it needs.`;
       this.#abort({ ename: "WorkerEnded", evalue: sentence, traceback: [sentence] });
     };
     this.#worker = worker;

@@ -158,7 +158,9 @@ export class CellProcess {
 
   #installGlobals(): void {
     const unasked = (): never => {
-      throw new Error("Questions to you need the real kernel: npx paxoslab");
+      throw new Error(
+        "prompt() and confirm() are not available in the browser. Run the lab locally with: npx paxoslab",
+      );
     };
     const globals = {
       ...templates,

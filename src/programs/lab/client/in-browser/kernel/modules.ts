@@ -1,4 +1,5 @@
 import { transform } from "sucrase";
+import { notFoundMessage } from "../../../../../text/index.ts";
 import { lowerUsing } from "./lower-using.ts";
 
 /** Loads a course module or a Node shim by its specifier. */
@@ -22,7 +23,9 @@ export class Modules {
     if (slug === null) return this.#load(specifier);
     const text = await this.#read(slug);
     if (text === null)
-      throw new Error(`There is no file ${specifier}: the files here are your solutions of exercises.`);
+      throw new Error(
+        `${notFoundMessage("File", specifier)} (in the browser, only your exercise solutions can be imported)`,
+      );
     return loadText(text, this.import, `${slug}.ts`);
   };
 }

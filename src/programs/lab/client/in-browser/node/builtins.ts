@@ -39,7 +39,9 @@ export class AsyncLocalStorage<T> {
 /** Returns a `require` that always throws, since its callers load modules that only work in Node. */
 export function createRequire(): (name: string) => never {
   return (name) => {
-    throw new Error(`This needs ${name}, which runs only on your own machine: npx paxoslab`);
+    throw new Error(
+      `This needs ${name}, which is not available in the browser. Run the lab locally with: npx paxoslab`,
+    );
   };
 }
 

@@ -31,7 +31,7 @@ function hashOf(hash: { update(data: Uint8Array): unknown; digest(): Uint8Array 
 
 function requireSha256(algorithm: string): void {
   if (algorithm !== "sha256")
-    throw new Error(`Of hashes, the browser has sha256 only, and not ${algorithm}.`);
+    throw new Error(`Unsupported hash ${algorithm}: only sha256 is available in the browser.`);
 }
 
 export function createHash(algorithm: string): Hash {

@@ -8,7 +8,8 @@ interface Key {
 }
 
 export function generateKeyPairSync(type: string): { readonly privateKey: Key; readonly publicKey: Key } {
-  if (type !== "ed25519") throw new Error(`Of signatures, the browser has ed25519 only, and not ${type}.`);
+  if (type !== "ed25519")
+    throw new Error(`Unsupported key type ${type}: only ed25519 is available in the browser.`);
   const { secretKey, publicKey } = ed25519.keygen();
   return {
     privateKey: { type: "private", bytes: secretKey },

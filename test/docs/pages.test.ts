@@ -3,7 +3,12 @@ import { dirname, join } from "node:path";
 import { describe, expect, it } from "vitest";
 import manifest from "../../package.json" with { type: "json" };
 import { newProgram } from "../../src/programs/cli/main.ts";
-import { coursePaths, lessonsOn, minutesOf, pathsThrough } from "../../src/programs/lab/shared/paths.ts";
+import {
+  coursePaths,
+  lessonsOnPath,
+  minutesOf,
+  availablePaths,
+} from "../../src/programs/lab/shared/paths.ts";
 import { describeLesson } from "../../src/programs/lab/shared/course-texts.ts";
 import { asTaught, readNotebook } from "../../src/notebook/ipynb/index.ts";
 import { catalogue } from "../../src/course/judge/index.ts";
@@ -66,11 +71,11 @@ describe("docs/course.md", () => {
     const lessons = await listed();
     const number = (slug: string): string => /^\d+[a-z]?(?=-)/.exec(slug)?.[0] ?? `\`${slug}\``;
     const told = coursePaths.map((path) => {
-      const hours = minutesOf(lessonsOn(path, lessons)) / 60;
+      const hours = minutesOf(lessonsOnPath(path, lessons)) / 60;
       const steps = path.steps?.map(number).join(", ") ?? "everything, in order";
       return { start: `| ${path.time} | ${path.goal} | ${steps} |`, hours };
     });
-    expect(pathsThrough(lessons)).toEqual(coursePaths);
+    expect(availablePaths(lessons)).toEqual(coursePaths);
     for (const { start, hours } of told) {
       const row = page("docs/course.md")
         .split("\n")

@@ -16,7 +16,7 @@ import { parseRecording, playIn, registerPaxos } from "../../src/course/verify/i
 import { explorer, type SavedSearch } from "../../src/engine/check/index.ts";
 import { CopiesOnDisk } from "../../src/programs/lab/server/work-folder.ts";
 import { WorkingCopies } from "../../src/programs/lab/shared/working-copies.ts";
-import { workingCopy } from "../../src/programs/lab/shared/copy.ts";
+import { workingCopy } from "../../src/programs/lab/shared/merge.ts";
 
 /** Files that the first release has written, one of each kind. They stay as they are; a later format adds its own. */
 const stored = fileURLToPath(new URL("stored", import.meta.url));

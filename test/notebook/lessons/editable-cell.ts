@@ -1,7 +1,7 @@
 import { stripVTControlCharacters } from "node:util";
 import { type Cell, type CodeCell, type Notebook, type Output } from "../../../src/notebook/ipynb/index.ts";
 import { runCells } from "../../../src/notebook/ipynb/run.ts";
-import { neededCells } from "../../../src/programs/lab/shared/needed-cells.ts";
+import { findDependencies } from "../../../src/programs/lab/shared/needed-cells.ts";
 import { startLessonKernel } from "./support/kernel.ts";
 
 /** A place in a lesson where the learner writes code, and what learners write there. */
@@ -39,10 +39,10 @@ export async function outputsAfter(
   const runs = answers.map((answer) => {
     const code = withAnswer(lesson.notebook, lesson.cells, answer);
     const judges = code.filter(({ id = "" }) => answer.cell.judgedBy.includes(id));
-    const needed = [...neededCells(code, ...judges), ...judges];
+    const needed = [...findDependencies(code, ...judges), ...judges];
     // Most of what the judges need is the same for all answers, and some of it takes long.
     const toRun = code.filter((cell) => {
-      const text = [...neededCells(code, cell), cell].map(({ source }) => source).join("\n");
+      const text = [...findDependencies(code, cell), cell].map(({ source }) => source).join("\n");
       const isDue = needed.includes(cell) && (judges.includes(cell) || lastRun.get(cell.id) !== text);
       if (isDue) lastRun.set(cell.id, text);
       return isDue;

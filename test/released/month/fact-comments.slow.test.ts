@@ -6,8 +6,8 @@ import { readNotebook, writeNotebook } from "../../../src/notebook/ipynb/index.t
 import { Catalogue } from "../../../src/programs/lab/server/lessons/catalogue.ts";
 import { CopiesOnDisk } from "../../../src/programs/lab/server/work-folder.ts";
 import { lessonCells } from "../../../src/programs/lab/shared/cells.ts";
-import { noMemory, noted } from "../../../src/programs/lab/shared/recall-memory.ts";
-import { oldQuestions, recallOn, studied } from "../../../src/programs/lab/shared/recall.ts";
+import { emptyHistory, recordEvent } from "../../../src/programs/lab/shared/review-history.ts";
+import { oldQuestions, planReview, studiedLesson } from "../../../src/programs/lab/shared/recall.ts";
 import { WorkingCopies } from "../../../src/programs/lab/shared/working-copies.ts";
 import { needs, whyNoHistory } from "../../needs.ts";
 import { writeReleased } from "./course.ts";
@@ -92,9 +92,9 @@ describe("when the released lessons lose their fact comments", needs(whyNoHistor
       const dueIn = async (course: string) => {
         const copies = copiesOf(course, work());
         const lessons = (await lessonsIn(course)).map(async (lesson) =>
-          studied(lesson, oldQuestions(lesson, new Map()), (await copies.open(lesson))!.notebook),
+          studiedLesson(lesson, oldQuestions(lesson, new Map()), (await copies.open(lesson))!.notebook),
         );
-        return recallOn("2026-03-02", await Promise.all(lessons), noted(noMemory, answer));
+        return planReview("2026-03-02", await Promise.all(lessons), recordEvent(emptyHistory, answer));
       };
       const due = await dueIn(before());
       expect(due.questions).not.toEqual([]);

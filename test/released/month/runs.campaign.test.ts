@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { runNotebook, type Notebook } from "../../../src/notebook/ipynb/index.ts";
 import { findKernelSpec } from "../../../src/notebook/kernel/client/index.ts";
 import { lessonCells } from "../../../src/programs/lab/shared/cells.ts";
-import { neededCells } from "../../../src/programs/lab/shared/needed-cells.ts";
+import { findDependencies } from "../../../src/programs/lab/shared/needed-cells.ts";
 import { releases } from "./course.ts";
 import { lessonsIn, monthWith, todaysLessons, update, type Copies } from "./outcome.ts";
 import { needs, whyNoHistory } from "../../needs.ts";
@@ -43,7 +43,7 @@ describe.each(lessons)(
         texts.has(id) && texts.get(id) !== source;
       const code = notebook.cells.filter((cell) => cell.cell_type === "code");
       const failed = code.filter(({ outputs }) => outputs.some(({ output_type: type }) => type === "error"));
-      const withoutCure = failed.filter((cell) => !neededCells(code, cell).some(isChanged));
+      const withoutCure = failed.filter((cell) => !findDependencies(code, cell).some(isChanged));
       expect(withoutCure.map(({ id }) => id)).toEqual([]);
     }, 600_000);
   },

@@ -10,54 +10,55 @@ export const labPath = globalThis.document?.documentElement.dataset["prefix"] ??
 export const isSite = sitePath !== undefined;
 
 /** The URL of the course's source code, if the site provides one. */
-export const sourceAddress = globalThis.document?.documentElement.dataset["source"] ?? null;
+export const sourceUrl = globalThis.document?.documentElement.dataset["source"] ?? null;
 
 /** On a static site each page is a folder, so its URL ends with a slash. */
-const end = sitePath === undefined ? "" : "/";
+const trailingSlash = sitePath === undefined ? "" : "/";
 
 /** The URL of the start page. */
 export const homeAddress = sitePath ?? labPath;
 
 /** The URL of a lesson. A slug can be any file name, including spaces, `#`, `%` and non-Latin scripts. */
 export const lessonAddress = (slug: string): string =>
-  `${homeAddress}lessons/${encodeURIComponent(slug)}${end}`;
+  `${homeAddress}lessons/${encodeURIComponent(slug)}${trailingSlash}`;
 
 /** The base URL for images that notebooks reference by relative path. */
-export const picturesAddress = sitePath === undefined ? `${labPath}lab/files/` : `${sitePath}notebooks/`;
+export const imagesUrl = sitePath === undefined ? `${labPath}lab/files/` : `${sitePath}notebooks/`;
 
 /** The URL of the sandboxed frame for HTML outputs with scripts. */
-export const frameAddress = sitePath === undefined ? `${labPath}lab/frame` : `${sitePath}frame.html`;
+export const frameUrl = sitePath === undefined ? `${labPath}lab/frame` : `${sitePath}frame.html`;
 
 /** The slug in a lesson's URL path, or null for any other path. */
-export function lessonAt(path: string): string | null {
-  const name = /^lessons\/([^/]+)\/?$/.exec(inPage(path))?.[1];
+export function lessonSlugIn(path: string): string | null {
+  const name = /^lessons\/([^/]+)\/?$/.exec(relativePath(path))?.[1];
   return name === undefined ? null : decoded(name);
 }
 
 export const exerciseAddress = (slug: string): string =>
-  `${homeAddress}exercises/${encodeURIComponent(slug)}${end}`;
+  `${homeAddress}exercises/${encodeURIComponent(slug)}${trailingSlash}`;
 
 /** The slug in an exercise's URL path, or null for any other path. */
-export function exerciseAt(path: string): string | null {
-  const name = /^exercises\/([^/]+)\/?$/.exec(inPage(path))?.[1];
+export function exerciseSlugIn(path: string): string | null {
+  const name = /^exercises\/([^/]+)\/?$/.exec(relativePath(path))?.[1];
   return name === undefined ? null : decoded(name);
 }
 
 /** The URL of the single-player version of the workshop games. */
-export const eveningAddress = `${homeAddress}evening${end}`;
+export const gameUrl = `${homeAddress}evening${trailingSlash}`;
 
-export const isEveningAt = (path: string): boolean => /^evening\/?$/.test(inPage(path));
+export const isGamePath = (path: string): boolean => /^evening\/?$/.test(relativePath(path));
 
-const inPage = (path: string): string => (path.startsWith(homeAddress) ? path.slice(homeAddress.length) : "");
+const relativePath = (path: string): string =>
+  path.startsWith(homeAddress) ? path.slice(homeAddress.length) : "";
 
 /** Maps a notebook's relative link to an exercise folder to that exercise's URL. Returns null for other links. */
-export function addressOfExercise(href: string): string | null {
+export function resolveExerciseLink(href: string): string | null {
   const slug = /^\.\.\/exercises\/([\w-]+)\/?$/.exec(href)?.[1];
   return slug === undefined ? null : exerciseAddress(slug);
 }
 
 /** Maps a relative link to a sibling notebook to that lesson's URL. Returns null for other links. */
-export function addressOfNotebook(href: string): string | null {
+export function resolveNotebookLink(href: string): string | null {
   const [, name, section = ""] = /^(?:\.\/)?([^/?#:]+)\.ipynb(#.*)?$/i.exec(href) ?? [];
   const slug = name === undefined ? null : decoded(name);
   return slug === null ? null : lessonAddress(slug) + section;
@@ -76,8 +77,8 @@ function decoded(text: string): string | null {
 }
 
 /** The URL of a location. @param mode `present` opens a lesson in large type, one section at a time. */
-export function addressOf({ kind, slug, section }: Place, how?: "present"): string {
-  const query = how === undefined ? "" : `?${how}`;
+export function addressOf({ kind, slug, section }: Place, mode?: "present"): string {
+  const query = mode === undefined ? "" : `?${mode}`;
   if (kind === "exercise") return exerciseAddress(slug);
   return `${lessonAddress(slug)}${query}${section === "" ? "" : `#${section}`}`;
 }

@@ -61,10 +61,10 @@ export class Server {
       ...(key !== undefined && { authorization: `Bearer ${key}` }),
     };
     const text = body === undefined ? null : JSON.stringify(body);
-    const address = this.#root + path.slice(1);
+    const url = this.#root + path.slice(1);
     try {
       const request = { method, headers, body: text, cache: "no-store", signal: abort ?? null } as const;
-      const response = await fetch(address, request);
+      const response = await fetch(url, request);
       // Other error statuses say nothing about authentication.
       if (response.ok || response.status === 401) this.isSignedOut.value = !response.ok;
       return response;
@@ -79,8 +79,8 @@ export class Server {
     if (response.ok) return (await response.json()) as T;
     const { status } = response;
     const { message } = (await response.json().catch(() => ({}))) as { readonly message?: string };
-    const sentence = (status === 401 ? this.#unauthorizedText : undefined) ?? message;
-    throw new RefusedError(status, sentence ?? `${this.#name} responded with status ${status}.`);
+    const explanation = (status === 401 ? this.#unauthorizedText : undefined) ?? message;
+    throw new RefusedError(status, explanation ?? `${this.#name} responded with status ${status}.`);
   }
 }
 

@@ -2,7 +2,7 @@ import { render, type ComponentChildren, type ComponentType } from "preact";
 import type { PageHost } from "../host/host.ts";
 import { keepClicks } from "./ui/controls.tsx";
 import {
-  loadAgain,
+  reloadIfReachable,
   reportMissingChunks,
   LoadError,
   useLoaded,
@@ -10,7 +10,7 @@ import {
   BarePage,
 } from "./ui/loading.tsx";
 import { useState, useErrorBoundary } from "preact/hooks";
-import { exerciseAt, isEveningAt, lessonAt } from "./address.ts";
+import { exerciseSlugIn, isGamePath, lessonSlugIn } from "./address.ts";
 import { HomePage } from "./home/home-page.tsx";
 import "@fontsource-variable/source-sans-3/wght.css";
 import "@fontsource-variable/jetbrains-mono/wght.css";
@@ -58,35 +58,36 @@ export function start(host: PageHost, gate = openGate): void {
 function App({ gate: Gate }: { readonly gate: Gate }) {
   const [path, setPath] = useState(location.pathname);
   useListeners((signal) => addEventListener("popstate", () => setPath(location.pathname), { signal }), []);
-  useKeptFocus();
-  const [lesson, exercise] = [lessonAt(path), exerciseAt(path)];
-  if (lesson !== null) return <LoadedPlace key="lesson" load={lessonPage} slug={lesson} />;
+  useFocusRecovery();
+  const [lesson, exercise] = [lessonSlugIn(path), exerciseSlugIn(path)];
+  if (lesson !== null) return <LazyRoute key="lesson" load={lessonPage} slug={lesson} />;
   if (exercise !== null) {
     return (
       <Gate exercise={exercise}>
-        <LoadedPlace key="exercise" load={exercisePage} slug={exercise} />
+        <LazyRoute key="exercise" load={exercisePage} slug={exercise} />
       </Gate>
     );
   }
-  if (isEveningAt(path)) return <LoadedPlace key="evening" load={eveningPage} slug="" />;
+  if (isGamePath(path)) return <LazyRoute key="evening" load={gamePage} slug="" />;
   return <HomePage />;
 }
 
-type PageOf = ComponentType<{ readonly slug: string }>;
+type PageComponent = ComponentType<{ readonly slug: string }>;
 
-const lessonPage = async (): Promise<PageOf> => (await import("./lesson/lesson-page.tsx")).LessonPage;
-const eveningPage = async (): Promise<PageOf> => (await import("./evening/alone.tsx")).EveningPage;
-const exercisePage = async (): Promise<PageOf> => (await import("./exercise/exercise-page.tsx")).ExercisePage;
+const lessonPage = async (): Promise<PageComponent> => (await import("./lesson/lesson-page.tsx")).LessonPage;
+const gamePage = async (): Promise<PageComponent> => (await import("./evening/single-player.tsx")).GamePage;
+const exercisePage = async (): Promise<PageComponent> =>
+  (await import("./exercise/exercise-page.tsx")).ExercisePage;
 
 /** Loads a route lazily, so that the start page does not wait for the editors, KaTeX and the Jupyter client. */
-function LoadedPlace({ load, slug }: { readonly load: () => Promise<PageOf>; readonly slug: string }) {
+function LazyRoute({ load, slug }: { readonly load: () => Promise<PageComponent>; readonly slug: string }) {
   const { state, retry } = useLoaded(load, "page");
   if (state.kind === "loading") return <BarePage />;
   if (state.kind === "ready") return <state.value key={slug} slug={slug} />;
   const message = "Part of the lab could not be loaded. Check your network connection.";
   return (
     <BarePage>
-      <LoadError message={message} retry={() => void loadAgain().then(retry)} />
+      <LoadError message={message} retry={() => void reloadIfReachable().then(retry)} />
     </BarePage>
   );
 }
@@ -95,7 +96,7 @@ function LoadedPlace({ load, slug }: { readonly load: () => Promise<PageOf>; rea
  * When the focused element is removed, such as a dismissed notice or the previous route, moves the focus to the last
  * focused cell or else to the main element, so that keyboard users do not lose their position.
  */
-function useKeptFocus(): void {
+function useFocusRecovery(): void {
   useListeners((signal) => {
     let focused: Element | null = null;
     let cell: Element | null = null;
@@ -108,11 +109,11 @@ function useKeptFocus(): void {
       // Distinguish a click on the background, which clears the focus on purpose, from a removal, which completes later.
       setTimeout(() => {
         const isHere = target instanceof Element && target.isConnected;
-        if (isHere && target === focused && isNowhere()) focused = null;
+        if (isHere && target === focused && isFocusLost()) focused = null;
       });
     };
     const removals = new MutationObserver(() => {
-      if (!focused || focused.isConnected || !isNowhere()) return;
+      if (!focused || focused.isConnected || !isFocusLost()) return;
       const next = cell?.isConnected ? cell : document.querySelector("main");
       if (!(next instanceof HTMLElement)) return;
       if (!next.hasAttribute("tabindex")) next.tabIndex = -1;
@@ -125,7 +126,7 @@ function useKeptFocus(): void {
   }, []);
 }
 
-const isNowhere = (): boolean => document.activeElement === document.body;
+const isFocusLost = (): boolean => document.activeElement === document.body;
 
 /** Shows an error message instead of a blank page if rendering throws. */
 function ErrorBoundary({ children }: { readonly children: ComponentChildren }) {

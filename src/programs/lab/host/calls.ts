@@ -1,10 +1,10 @@
 import type { NotebookFiles, PageHost, WorkFiles } from "./host.ts";
 import type { Language } from "./kernel.ts";
 
-type OfSolution<Ask extends (...question: never[]) => unknown> = (
+type WithSlug<Method extends (...args: never[]) => unknown> = (
   slug: string,
-  ...question: Parameters<Ask>
-) => ReturnType<Ask>;
+  ...args: Parameters<Method>
+) => ReturnType<Method>;
 
 /** The host methods that are a single JSON request to the server. Checks and kernels stream, so they are excluded. */
 export interface Calls extends Omit<
@@ -24,9 +24,9 @@ export interface Calls extends Omit<
   readonly completePath: NotebookFiles["complete"];
   readonly openNotebook: NotebookFiles["open"];
   readonly createNotebook: NotebookFiles["create"];
-  readonly complete: OfSolution<Language["complete"]>;
-  readonly inspect: OfSolution<Language["inspect"]>;
-  readonly problems: OfSolution<Language["problems"]>;
+  readonly complete: WithSlug<Language["complete"]>;
+  readonly inspect: WithSlug<Language["inspect"]>;
+  readonly problems: WithSlug<Language["problems"]>;
 }
 
 export type BodyField = "text" | "revision" | "cells" | "nth" | "cursor" | "path";

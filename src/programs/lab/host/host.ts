@@ -59,7 +59,7 @@ export interface PageHost {
   solutionLanguage(slug: string): Language;
 
   /** Present only if the host authenticates with a token. */
-  readonly entry?: Entry;
+  readonly entry?: TokenLogin;
 
   /** Where work is stored. External editors can only open it if it is in files. */
   readonly keepsWorkIn: "files" | "browser";
@@ -84,7 +84,7 @@ export interface NotebookFiles {
 }
 
 /** Token login for a browser that is not, or is no longer, authenticated. */
-export interface Entry {
+export interface TokenLogin {
   readonly isNeeded: { readonly value: boolean };
   /** @param given the token, or a URL that contains it. */
   enter(given: string): Promise<void>;
@@ -117,7 +117,7 @@ export interface OpenedWork {
 
 export interface CheckOptions {
   /** Called with each check as soon as it has been judged. */
-  readonly judged: (one: JudgedCase) => void;
+  readonly judged: (check: JudgedCase) => void;
   readonly signal: AbortSignal;
 }
 

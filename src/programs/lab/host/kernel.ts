@@ -21,7 +21,7 @@ export interface KernelEvent extends RecordedMessage {
 }
 
 /** What a kernel reports to its listener. */
-export type KernelNews =
+export type KernelNotification =
   | { readonly kind: "status"; readonly status: KernelStatus }
   /** An output, a status message or an input request. */
   | { readonly kind: "published"; readonly event: KernelEvent }
@@ -32,7 +32,7 @@ export type KernelNews =
   /** The server was restarted, so the lesson has a new kernel without the old variables. */
   | { readonly kind: "replaced" };
 
-export type KernelListener = (news: KernelNews) => void;
+export type KernelListener = (notification: KernelNotification) => void;
 
 /** Runs the cells of one lesson. On failure, methods reject with an error whose message can be shown to the learner. */
 export interface Kernel extends Language {
@@ -72,7 +72,7 @@ export interface TypeProblem {
 }
 
 /** One completion candidate. */
-export interface Proposal {
+export interface CompletionCandidate {
   readonly text: string;
   /** Its kind, such as "function", "class" or "property", if known. */
   readonly type: string | undefined;
@@ -81,7 +81,7 @@ export interface Proposal {
 }
 
 export interface Completions {
-  readonly proposals: readonly Proposal[];
+  readonly proposals: readonly CompletionCandidate[];
   /** The range that a candidate replaces, in UTF-16 code units. */
   readonly start: number;
   readonly end: number;

@@ -194,7 +194,7 @@ export interface RecordedMessage {
 export type Day = string;
 
 /** A question from a lesson, as asked in a review. */
-export interface OldQuestion {
+export interface ReviewQuestion {
   /** Its key in the review history: the lesson slug and cell id at the time of its first review. */
   readonly name: string;
   /** The lesson's slug. */
@@ -212,7 +212,7 @@ export interface OldQuestion {
 /** One day's review. */
 export interface Recall {
   /** In the order in which they are asked. */
-  readonly questions: readonly OldQuestion[];
+  readonly questions: readonly ReviewQuestion[];
   /** The next day on which questions are due, or null if there are none. */
   readonly next: NextRecall | null;
 }

@@ -2,8 +2,8 @@
 import * as v from "valibot";
 
 const textUpTo = (length: number) => v.pipe(v.string(), v.maxLength(length));
-const listOf = <Item extends v.GenericSchema>(item: Item, most = Infinity) =>
-  v.pipe(v.array(item), v.maxLength(most), v.readonly());
+const listOf = <Item extends v.GenericSchema>(item: Item, maxLength = Infinity) =>
+  v.pipe(v.array(item), v.maxLength(maxLength), v.readonly());
 const ofKind = <const Kind extends string, Fields extends v.ObjectEntries>(kind: Kind, fields: Fields) =>
   v.strictObject({ kind: v.literal(kind), ...fields });
 

@@ -21,7 +21,7 @@ export const newToken = (): string => randomBytes(32).toString("hex");
  * rebinding. The Origin check stops pages served from other ports of this machine, which share the lab's cookies.
  */
 export function requireToken(app: FastifyInstance, token: string, extraHosts: readonly string[]): void {
-  const names = new Set(["localhost", ...extraHosts.map(bareName)]);
+  const names = new Set(["localhost", ...extraHosts.map(normaliseHost)]);
   const cookie = new PageCookie(token);
   app.post<{ Body: { readonly token?: unknown } | null }>(
     "/lab/api/enter",
@@ -58,7 +58,7 @@ export const tokenInHeader = ({ headers }: FastifyRequest): string | undefined =
   /^(?:token|bearer) +(\S+)$/i.exec(headers.authorization ?? "")?.[1];
 
 function checkHost(request: FastifyRequest, names: ReadonlySet<string>): void {
-  const name = bareName(request.headers.host ?? "");
+  const name = normaliseHost(request.headers.host ?? "");
   // DNS rebinding needs a host name under the attacker's control, so IP addresses are safe.
   if (names.has(name) || isIP(name) !== 0 || namesOfMachine(hostname()).includes(name)) return;
   throw new HttpError(403, `This lab does not accept requests for the host name "${name}".`);
@@ -75,7 +75,7 @@ function checkOrigin(request: FastifyRequest): void {
 }
 
 /** Normalises a host name: lower case, and without the port, IPv6 brackets or a trailing dot. */
-export function bareName(host: string): string {
+export function normaliseHost(host: string): string {
   if (isIP(host) !== 0) return host.toLowerCase();
   const name = /^\[(.+)\](?::\d+)?$/.exec(host)?.[1] ?? host.replace(/:\d+$/, "");
   return name.replace(/\.$/, "").toLowerCase();
@@ -84,7 +84,7 @@ export function bareName(host: string): string {
 /** The names of this machine. macOS and Windows also answer to `NAME.local`, whatever domain the router assigns. */
 export function namesOfMachine(hostname: string): readonly string[] {
   // Browsers send non-ASCII host names in Punycode (`xn--…`).
-  const name = bareName(domainToASCII(hostname) || hostname);
+  const name = normaliseHost(domainToASCII(hostname) || hostname);
   const [first = ""] = name.split(".");
   return first === "" ? [] : [name, first, `${first}.local`];
 }

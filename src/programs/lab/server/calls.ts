@@ -3,10 +3,10 @@ import { fileLimits } from "../../../notebook/files/index.ts";
 import { routes, type BodyField, type Calls } from "../host/calls.ts";
 
 /** Registers a handler for each route in {@link routes}. */
-export function answerCalls(app: FastifyInstance, calls: Calls): void {
+export function addCallRoutes(app: FastifyInstance, calls: Calls): void {
   for (const name of Object.keys(routes) as readonly (keyof Calls)[]) {
     const { method, path, body: fields, result } = routes[name];
-    const answer = calls[name] as (...values: unknown[]) => Promise<unknown>;
+    const handle = calls[name] as (...values: unknown[]) => Promise<unknown>;
     const schema = typeof fields === "string" ? wholeBodies[fields] : fields && objectOf(fields);
     const bodyLimit = bodyLimits[name];
     app.route<{ Params: Readonly<Record<string, string>>; Body: Readonly<Record<string, unknown>> }>({
@@ -17,7 +17,7 @@ export function answerCalls(app: FastifyInstance, calls: Calls): void {
       handler: async ({ params, body }, reply) => {
         const inPath = [...path.matchAll(/:(\w+)/g)].map(([, param]) => params[param!]);
         const inBody = typeof fields === "string" ? [body] : (fields ?? []).map((field) => body[field]);
-        const value = await answer(...inPath, ...inBody);
+        const value = await handle(...inPath, ...inBody);
         const isConflict = (value as { readonly kind?: unknown } | null | undefined)?.kind === "conflict";
         const json = JSON.stringify(result === undefined ? (value ?? null) : { [result]: value });
         return reply

@@ -18,17 +18,17 @@ export class HttpError extends Error {
 export const notFound = (what: string): HttpError => new HttpError(404, `${what} does not exist.`);
 
 /** Responds to requests rejected before routing, such as those with invalid percent-encoding or overlong parameters. */
-export function answerUnrouted(
+export function handleUnrouted(
   error: Error & { statusCode?: number },
   request: FastifyRequest,
   reply: FastifyReply,
 ): void {
   endRefusedUpgrade(request, reply);
-  void answer(reply.headers(securityHeaders), error.statusCode ?? 400, error.message);
+  void sendError(reply.headers(securityHeaders), error.statusCode ?? 400, error.message);
 }
 
 /** Responds to input that is not valid HTTP, if the connection is still open. */
-export function answerMalformedHttp(error: NodeJS.ErrnoException, socket: Socket): void {
+export function handleMalformedHttp(error: NodeJS.ErrnoException, socket: Socket): void {
   if (error.code === "ECONNRESET" || !socket.writable) {
     socket.destroy();
     return;
@@ -48,26 +48,26 @@ export function answerMalformedHttp(error: NodeJS.ErrnoException, socket: Socket
 export function answerErrors(app: FastifyInstance): void {
   app.setErrorHandler(async (error: Error & { statusCode?: number }, request, reply) => {
     if (error instanceof errorCodes.FST_ERR_CTP_BODY_TOO_LARGE)
-      return answer(
+      return sendError(
         reply,
         413,
         `The request is larger than ${inMegabytes(request.routeOptions.bodyLimit)}, which is the limit.`,
       );
-    if (error instanceof LimitError) return answer(reply, 500, error.message);
+    if (error instanceof LimitError) return sendError(reply, 500, error.message);
     const status = error.statusCode ?? 500;
     // An HttpError is expected. Log any other server error with its stack.
     if (!(error instanceof HttpError) && status >= 500) request.log.error(error);
-    return answer(reply, status, error.message);
+    return sendError(reply, status, error.message);
   });
-  app.setNotFoundHandler(async (request, reply) => answer(reply, 404, `Not found: ${request.url}`));
+  app.setNotFoundHandler(async (request, reply) => sendError(reply, 404, `Not found: ${request.url}`));
 }
 
-async function answer(reply: FastifyReply, status: number, message: string): Promise<FastifyReply> {
+async function sendError(reply: FastifyReply, status: number, message: string): Promise<FastifyReply> {
   return reply.code(status).send({ message, reason: null });
 }
 
 /** The grace period for WebSocket connections to close. */
-const goodbyeMs = 500;
+const closeGraceMs = 500;
 
 /**
  * On shutdown, stops the kernels first and then destroys the remaining upgraded connections. Node stops tracking a
@@ -82,7 +82,7 @@ export function closeInOrder(app: FastifyInstance, endKernels: () => Promise<voi
   app.addHook("onResponse", async (request, reply) => endRefusedUpgrade(request, reply));
   app.addHook("preClose", async () => {
     await endKernels();
-    setTimeout(() => upgraded.forEach((socket) => socket.destroy()), goodbyeMs);
+    setTimeout(() => upgraded.forEach((socket) => socket.destroy()), closeGraceMs);
   });
 }
 
@@ -144,9 +144,9 @@ const firstUnprivilegedPort = 1024;
 export async function listen(
   app: FastifyInstance,
   wanted: ListenOptions,
-  usual = defaultPort,
+  firstPort = defaultPort,
 ): Promise<number> {
-  const ports = wanted.port === undefined ? portsFrom(usual, wanted.last) : [wanted.port];
+  const ports = wanted.port === undefined ? portsFrom(firstPort, wanted.last) : [wanted.port];
   for (const port of ports) {
     try {
       await app.listen({ host: wanted.host, port });
@@ -154,15 +154,15 @@ export async function listen(
     } catch (error) {
       const { code = "unknown error" } = error as NodeJS.ErrnoException;
       if (!isTaken(code, port) || port === ports.at(-1))
-        throw new LabStartError(explain(code, wanted.host, port), { cause: error });
+        throw new LabStartError(describeListenError(code, wanted.host, port), { cause: error });
     }
   }
   throw new Error("There was no port to try.");
 }
 
 /** The ports to try, in order. The last, 0, means any free port: Hyper-V and WSL reserve blocks of a hundred. */
-function portsFrom(usual: number, last = usual): readonly number[] {
-  return [last, ...Array.from({ length: extraPorts + 1 }, (_, nth) => usual + nth), 0];
+function portsFrom(firstPort: number, last = firstPort): readonly number[] {
+  return [last, ...Array.from({ length: extraPorts + 1 }, (_, offset) => firstPort + offset), 0];
 }
 
 /** Windows answers EACCES for a port that Hyper-V or WSL has reserved. */
@@ -170,7 +170,7 @@ function isTaken(code: string, port: number): boolean {
   return code === "EADDRINUSE" || (code === "EACCES" && port >= firstUnprivilegedPort);
 }
 
-function explain(code: string, host: string, port: number): string {
+function describeListenError(code: string, host: string, port: number): string {
   switch (code) {
     case "EADDRINUSE":
       return `Port ${port} is in use, perhaps by another lab: choose another with --port, or 0 for any free one.`;

@@ -70,7 +70,7 @@ export async function startLab(options: LabOptions = {}): Promise<Lab> {
   const app = await buildServer({ token, notebooks, work, exercises, kernelName, extraHosts: [host], hub });
   const port = await listen(app, { host, port: wantedPort, last: last?.port });
   if (starts !== undefined)
-    await noteStart(starts, work, { token, port: wantedPort === undefined ? port : last?.port });
+    await saveStart(starts, work, { token, port: wantedPort === undefined ? port : last?.port });
   return {
     url: `http://${shownHost(host)}:${port}/?token=${token}`,
     port,
@@ -149,7 +149,7 @@ export async function lastStart(starts: string, work: string): Promise<LastStart
 }
 
 /** Saves the token and port. A failure only causes a warning, since the next start can generate a new token. */
-export async function noteStart(starts: string, work: string, start: LastStart): Promise<void> {
+export async function saveStart(starts: string, work: string, start: LastStart): Promise<void> {
   try {
     makeFolder(starts, { mode: 0o700 });
     const file = await fileFor(starts, work);

@@ -6,7 +6,7 @@ import { notFoundMessage } from "../../../text/index.ts";
 import { framePolicy } from "../../../notebook/ipynb/index.ts";
 import { packageRoot } from "../../study/package-root.ts";
 import { licenceFiles } from "../host/licence-files.ts";
-import { notFound, LabStartError } from "./http.ts";
+import { HttpError, LabStartError } from "./http.ts";
 
 export const pageFolder = join(packageRoot, "dist", "programs", "lab", "page");
 

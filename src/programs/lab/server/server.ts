@@ -6,9 +6,9 @@ import { pictureTypes } from "../../../notebook/ipynb/index.ts";
 import { requireToken } from "./access.ts";
 import {
   closeInOrder,
-  answerMalformedHttp,
+  handleMalformedHttp,
   answerErrors,
-  answerUnrouted,
+  handleUnrouted,
   notFound,
   HttpError,
   addSecurityHeaders,
@@ -20,7 +20,7 @@ import { addKernelRoutes, addSessionRoutes, Sessions } from "./kernels/routes.ts
 import { Catalogue } from "./lessons/catalogue.ts";
 import { addContentsRoutes } from "./lessons/contents.ts";
 import { lessonCalls } from "./lessons/calls.ts";
-import { answerCalls } from "./calls.ts";
+import { addCallRoutes } from "./calls.ts";
 import { OwnNotebooks } from "./lessons/own-notebooks.ts";
 import { openWork, saveWork, type WorkFolders, CopiesOnDisk } from "./work-folder.ts";
 import { servePages } from "./pages.ts";
@@ -46,8 +46,8 @@ export async function buildServer(options: ServerOptions): Promise<FastifyInstan
   const app = Fastify({
     // Otherwise a browser's idle connections would delay shutdown.
     forceCloseConnections: true,
-    frameworkErrors: answerUnrouted,
-    clientErrorHandler: answerMalformedHttp,
+    frameworkErrors: handleUnrouted,
+    clientErrorHandler: handleMalformedHttp,
     logger: { level: "error" },
     // A file name of 255 bytes, each escaped as %XX.
     routerOptions: { maxParamLength: 3 * 255 },
@@ -81,7 +81,7 @@ export async function buildServer(options: ServerOptions): Promise<FastifyInstan
   const catalogue = new Catalogue(options.notebooks);
   const copies = new WorkingCopies(disk, catalogue);
   addContentsRoutes(app, { catalogue, disk, copies });
-  answerCalls(app, {
+  addCallRoutes(app, {
     ...lessonCalls({ catalogue, disk, copies, notebooks, registry, sessions, exercises: options.exercises }),
 
     ...exerciseCalls(app, options),

@@ -15,12 +15,12 @@ import {
 import { catalogue } from "../../../course/judge/catalogue.ts";
 import { isUntouched, layOut, solutionFile, stubText } from "../../study/index.ts";
 import { shownPath } from "../../study/folders.ts";
-import type { SolutionFiles, Written } from "../shared/solutions.ts";
+import type { SolutionFiles, EditTimes } from "../shared/solutions.ts";
 import { HttpError } from "./http.ts";
 import type { OpenedWork, SavedWork } from "../host/host.ts";
 import {
-  damagedIn,
-  isWork,
+  findDamaged,
+  isWorkPath,
   limitOf,
   openWorkFile,
   workFile,
@@ -42,25 +42,25 @@ export interface WorkFolders {
 
 /** Exports all work as one file. Damaged or unreadable files are reported, and do not stop the export. */
 export async function saveWork(folders: WorkFolders): Promise<SavedWork & { readonly count: number }> {
-  const { work, problems } = await workIn(folders);
-  return { text: workFile(work), count: work.size, problems: [...problems.values(), ...damagedIn(work)] };
+  const { work, problems } = await readWork(folders);
+  return { text: workFile(work), count: work.size, problems: [...problems.values(), ...findDamaged(work)] };
 }
 
 /** Imports a work file, backing up whatever it replaces. @throws Error with a message for the user. */
 export async function openWork(folders: WorkFolders, text: string, name?: string): Promise<OpenedWork> {
-  const { work, problems: unreadable } = await workIn(folders);
+  const { work, problems: unreadable } = await readWork(folders);
   const { kept, written, problems } = openWorkFile(work, text, new Date(), name);
   // Write the backups before replacing anything.
   for (const [path, own] of kept) await write(path, own, folders);
   const changed: string[] = [];
   const failures: string[] = [];
-  for (const [path, brought] of written) {
+  for (const [path, imported] of written) {
     if (unreadable.has(path)) {
       failures.push(`${unreadable.get(path)} It was not replaced, because no backup could be made.`);
       continue;
     }
     try {
-      await write(path, brought, folders);
+      await write(path, imported, folders);
       changed.push(path);
     } catch (error) {
       failures.push((error as Error).message);
@@ -70,7 +70,7 @@ export async function openWork(folders: WorkFolders, text: string, name?: string
 }
 
 async function write(path: string, text: string, folders: WorkFolders): Promise<void> {
-  const target = placeOf(path, folders);
+  const target = diskPath(path, folders);
   try {
     const slug = /^exercises\/([^/]+)\//.exec(path)?.[1];
     // The work may come from a version of the course with exercises that this one lacks.
@@ -82,7 +82,7 @@ async function write(path: string, text: string, folders: WorkFolders): Promise<
   }
 }
 
-function placeOf(path: string, { work, exercises }: WorkFolders): string {
+function diskPath(path: string, { work, exercises }: WorkFolders): string {
   const [, folder, rest = path] = /^(lessons|exercises)\/(.*)$/.exec(path) ?? [];
   return folder === "exercises" ? join(exercises, rest) : join(work, rest);
 }
@@ -93,11 +93,11 @@ interface WorkOnDisk {
   readonly problems: ReadonlyMap<string, string>;
 }
 
-async function workIn(folders: WorkFolders): Promise<WorkOnDisk> {
+async function readWork(folders: WorkFolders): Promise<WorkOnDisk> {
   const work = new Map<string, string>();
   const problems = new Map<string, string>();
-  for (const path of await pathsIn(folders)) {
-    const file = placeOf(path, folders);
+  for (const path of await listWorkPaths(folders)) {
+    const file = diskPath(path, folders);
     try {
       // Reading a named pipe would block forever.
       if (!(await stat(file)).isFile()) throw new Error("it is not a file");
@@ -109,13 +109,13 @@ async function workIn(folders: WorkFolders): Promise<WorkOnDisk> {
   return { work, problems };
 }
 
-async function pathsIn({ work, exercises }: WorkFolders): Promise<readonly string[]> {
-  const paths = (await namesIn(work)).map((name) => (name.endsWith(".ipynb") ? `lessons/${name}` : name));
-  paths.push(...(await namesIn(join(work, "backups"))).map((name) => `backups/${name}`));
-  for (const slug of await namesIn(exercises)) {
-    paths.push(...(await namesIn(join(exercises, slug))).map((name) => `exercises/${slug}/${name}`));
+async function listWorkPaths({ work, exercises }: WorkFolders): Promise<readonly string[]> {
+  const paths = (await listFolder(work)).map((name) => (name.endsWith(".ipynb") ? `lessons/${name}` : name));
+  paths.push(...(await listFolder(join(work, "backups"))).map((name) => `backups/${name}`));
+  for (const slug of await listFolder(exercises)) {
+    paths.push(...(await listFolder(join(exercises, slug))).map((name) => `exercises/${slug}/${name}`));
   }
-  return paths.filter(isWork);
+  return paths.filter(isWorkPath);
 }
 
 /** Whether the file is an unmodified stub, which does not count as work. */
@@ -125,7 +125,7 @@ async function isStub(path: string, file: string): Promise<boolean> {
 }
 
 /** The sorted entries of a folder, or none if it does not exist. */
-async function namesIn(folder: string): Promise<readonly string[]> {
+async function listFolder(folder: string): Promise<readonly string[]> {
   if (!existsSync(folder) || !(await stat(folder)).isDirectory()) return [];
   return (await readdir(folder)).sort();
 }
@@ -197,7 +197,7 @@ export class CopiesOnDisk implements CopyStore {
 }
 
 /** Stores solutions in the exercises folder, which `paxoslab learn` and external editors also use. */
-export function filesIn(exercises: string): SolutionFiles {
+export function solutionFilesOnDisk(exercises: string): SolutionFiles {
   const writing = new SerialQueue();
   const folderOf = (slug: string): string => dirname(solutionFile(slug, exercises));
   const read = async (slug: string, name: string): Promise<string | null> =>
@@ -231,7 +231,7 @@ export function filesIn(exercises: string): SolutionFiles {
 }
 
 /** The modification times of the solutions that the learner has edited, whether or not they have been judged. */
-export async function writtenIn(exercises: string): Promise<Written> {
+export async function readEditTimes(exercises: string): Promise<EditTimes> {
   const found = catalogue.map(async ({ slug }): Promise<readonly [string, string][]> => {
     const file = solutionFile(slug, exercises);
     if (!existsSync(file)) return [];

@@ -13,7 +13,7 @@ import type { Answer, CodeCell, LessonCell, Output, ProseCell, SavedRun } from "
 /**
  * Converts a notebook's cells to the client's representation, assigning ids where nbformat < 4.5 has none.
  *
- * @param conflicts the lesson's new source, by cell id, for each cell with an unresolved merge conflict.
+ * @param undecided the lesson's new source, by cell id, for each cell with an unresolved merge conflict.
  */
 export function lessonCells(
   notebook: Notebook,
@@ -26,9 +26,9 @@ export function lessonCells(
     const source = withUnixLineEnds(cell.source);
     const text = { id, source, ...(newText !== undefined && { newText: withUnixLineEnds(newText) }) };
     if (cell.cell_type !== "code")
-      return { kind: cell.cell_type, ...text, ...studied(ourMetadata(cell.metadata)) };
+      return { kind: cell.cell_type, ...text, ...readStudyState(ourMetadata(cell.metadata)) };
     const run = (ourMetadata(cell.metadata)["run"] as SavedRun | undefined) ?? null;
-    const outputs = cell.outputs.map(shownOutput);
+    const outputs = cell.outputs.map(clientOutput);
     const marks = {
       ...(isExercise(cell) && { isExercise: true as const }),
       ...(isFolded(cell) && { isFolded: true as const }),
@@ -48,21 +48,23 @@ export function withCells(notebook: Notebook, cells: readonly LessonCell[]): Not
 }
 
 /** Whether the learner ran this cell individually. Only that counts as progress; “Run all” does not. */
-export function isLearned({ run }: CodeCell): boolean {
+export function wasRunManually({ run }: CodeCell): boolean {
   const ended = run?.finished === false ? run.before : run;
   return ended?.finished === true && ended.isAutomatic !== true;
 }
 
 /** The `paxoslab` entry of a notebook's or a cell's metadata, or an empty object if there is none. */
 export function ourMetadata(metadata: Notebook["metadata"]): Readonly<Record<string, unknown>> {
-  const ours = metadata["paxoslab"];
-  return typeof ours === "object" && ours !== null ? (ours as Readonly<Record<string, unknown>>) : {};
+  const labEntry = metadata["paxoslab"];
+  return typeof labEntry === "object" && labEntry !== null
+    ? (labEntry as Readonly<Record<string, unknown>>)
+    : {};
 }
 
-type Studied = Pick<ProseCell, "rightChoice" | "answer" | "isRead">;
+type StudyState = Pick<ProseCell, "rightChoice" | "answer" | "isRead">;
 
 /** Reads a text cell's correct choice (if it is a question), the learner's answer and the read mark from its metadata. */
-function studied({ question, answer, isRead }: Readonly<Record<string, unknown>>): Studied {
+function readStudyState({ question, answer, isRead }: Readonly<Record<string, unknown>>): StudyState {
   const right = (question as { readonly right?: unknown } | null | undefined)?.right;
   return {
     ...(typeof right === "number" ? { rightChoice: right } : {}),
@@ -80,16 +82,20 @@ function storedCell(cell: LessonCell, before: Cell | undefined): Cell {
   const metadata = before?.metadata ?? {};
   if (cell.kind !== "code") {
     const attachments = before && before.cell_type !== "code" ? before.attachments : undefined;
-    const { answer: _, isRead: __, ...ours } = ourMetadata(metadata);
+    const { answer: _, isRead: __, ...labEntry } = ourMetadata(metadata);
     const { answer, isRead } = cell;
-    const kept = withOurs(metadata, { ...ours, ...(answer && { answer }), ...(isRead && { isRead }) });
+    const kept = withOurMetadata(metadata, {
+      ...labEntry,
+      ...(answer && { answer }),
+      ...(isRead && { isRead }),
+    });
     return { cell_type: cell.kind, id, metadata: kept, source, ...(attachments ? { attachments } : {}) };
   }
-  const { run: _, ...ours } = ourMetadata(metadata);
+  const { run: _, ...labEntry } = ourMetadata(metadata);
   return {
     cell_type: "code",
     id,
-    metadata: withOurs(metadata, cell.run === null ? ours : { ...ours, run: cell.run }),
+    metadata: withOurMetadata(metadata, cell.run === null ? labEntry : { ...labEntry, run: cell.run }),
     source,
     execution_count: cell.executionCount,
     outputs: cell.outputs.map(storedOutput),
@@ -97,14 +103,14 @@ function storedCell(cell: LessonCell, before: Cell | undefined): Cell {
 }
 
 /** The part of a cell's metadata that records the learner's activity: the last run, the answer and the read mark. */
-export function learnersNotes({ metadata }: Cell): { readonly run?: SavedRun } & Partial<Studied> {
+export function learnerState({ metadata }: Cell): { readonly run?: SavedRun } & Partial<StudyState> {
   const notes = Object.entries(ourMetadata(metadata));
   return Object.fromEntries(notes.filter(([name]) => ["run", "answer", "isRead"].includes(name)));
 }
 
 /** Sets the `paxoslab` entry of the metadata, unless the new entry is empty. */
-export const withOurs = (metadata: Cell["metadata"], ours: object): Cell["metadata"] =>
-  Object.keys(ours).length === 0 ? metadata : { ...metadata, paxoslab: ours };
+export const withOurMetadata = (metadata: Cell["metadata"], labEntry: object): Cell["metadata"] =>
+  Object.keys(labEntry).length === 0 ? metadata : { ...metadata, paxoslab: labEntry };
 
 /**
  * Moves the display id into the output's `paxoslab` metadata. nbformat has no field for it, because it is only
@@ -118,7 +124,7 @@ function storedOutput(output: Output): StoredOutput {
     : { ...kept, metadata: { ...kept.metadata, paxoslab: { displayId } } };
 }
 
-function shownOutput(output: StoredOutput): Output {
+function clientOutput(output: StoredOutput): Output {
   if (output.output_type !== "display_data" && output.output_type !== "execute_result") return output;
   const { displayId } = ourMetadata(output.metadata);
   if (typeof displayId !== "string") return output;
@@ -127,17 +133,18 @@ function shownOutput(output: StoredOutput): Output {
 }
 
 /** In characters. Highlighting, parsing or rendering a longer cell would freeze the page. */
-export const hugeCell = 250_000;
+export const maxCellLength = 250_000;
 
 /** Whether a cell is so long that it is shown as plain text. Embedded images are cheap and mostly do not count. */
 export const isHuge = (source: string): boolean =>
-  source.length > hugeCell &&
-  (source.length > 40 * hugeCell || source.replaceAll(/\(data:image\/[^)]*/g, "").length > hugeCell);
+  source.length > maxCellLength &&
+  (source.length > 40 * maxCellLength ||
+    source.replaceAll(/\(data:image\/[^)]*/g, "").length > maxCellLength);
 
-export type NamedCell = Cell & { readonly id: string };
+export type IdentifiedCell = Cell & { readonly id: string };
 
 /** Parses a text cell as a multiple-choice question. Returns null if the cell is not one. */
 export function questionIn({ source, metadata }: Cell): Question | null {
-  const { rightChoice } = studied(ourMetadata(metadata));
+  const { rightChoice } = readStudyState(ourMetadata(metadata));
   return rightChoice === undefined ? null : readQuestion(source, rightChoice);
 }

@@ -1,6 +1,6 @@
 /**
  * Records and recognises the merge base of a working copy: the text that the course had in each cell when the copy was
- * last saved. Digests suffice, because the merge in copy.ts only asks whether a text equals the base.
+ * last saved. Digests suffice, because the merge in merge.ts only asks whether a text equals the base.
  */
 
 import { textDigest } from "../../../notebook/files/browser.ts";
@@ -13,7 +13,7 @@ import {
   studyMinutes,
   wholeMinutes,
 } from "../../../notebook/ipynb/browser.ts";
-import { hugeCell, lessonCells, ourMetadata } from "./cells.ts";
+import { maxCellLength, lessonCells, ourMetadata } from "./cells.ts";
 
 /** One version of a lesson, as shipped with the course. */
 export interface LessonVersion {
@@ -23,9 +23,9 @@ export interface LessonVersion {
 }
 
 /** The cell texts of the lesson version on which a working copy is based. */
-export interface CourseTexts {
+export interface MergeBase {
   /** Whether `source` is the course's own text for this cell, as opposed to an edit by the learner. */
-  had(id: string, source: string): boolean;
+  isOriginal(id: string, source: string): boolean;
 }
 
 /** Digests of cell texts, by cell id. */
@@ -34,47 +34,51 @@ export type TextDigests = Readonly<Record<string, string>>;
 /**
  * The metadata that records a merge base: the lesson's version and a digest of each cell's text.
  *
- * @param previous the digests recorded so far. Those of retained dependency cells (see kept-cells.ts) carry over.
+ * @param previous the digests recorded so far. Those of retained dependency cells (see restore-dependencies.ts) carry over.
  */
-export function noteOf(lesson: LessonVersion, undecided: ReadonlySet<string>, before: TextDigests): object {
+export function mergeBaseMetadata(
+  lesson: LessonVersion,
+  undecided: ReadonlySet<string>,
+  previous: TextDigests,
+): object {
   // A conflicting cell gets no base, so that it is still a conflict the next time the copy is opened.
   const known = withIds(lesson.notebook.cells).filter(({ id }) => !undecided.has(id));
-  const earlier = Object.entries(before).filter(([id]) => isKeptId(id));
-  return { lesson: lesson.digest, courseTexts: { ...digestsOf(known), ...Object.fromEntries(earlier) } };
+  const earlier = Object.entries(previous).filter(([id]) => isKeptId(id));
+  return { lesson: lesson.digest, courseTexts: { ...cellDigests(known), ...Object.fromEntries(earlier) } };
 }
 
-export const digestsOf = (cells: readonly Cell[]): TextDigests =>
-  Object.fromEntries(cells.map(({ id = "", source }) => [id, digestOf(source)]));
+export const cellDigests = (cells: readonly Cell[]): TextDigests =>
+  Object.fromEntries(cells.map(({ id = "", source }) => [id, sourceDigest(source)]));
 
 /** The base digests recorded in a working copy. Copies from the first release have none. */
-export function notedTexts({ metadata }: Notebook): TextDigests {
+export function recordedDigests({ metadata }: Notebook): TextDigests {
   const { courseTexts } = ourMetadata(metadata);
   return isObject(courseTexts) ? (courseTexts as TextDigests) : {};
 }
 
-export const textsIn = (texts: TextDigests): CourseTexts => ({
-  had: (id, source) => texts[id] === digestOf(source),
+export const mergeBaseFrom = (texts: TextDigests): MergeBase => ({
+  isOriginal: (id, source) => texts[id] === sourceDigest(source),
 });
 
 /** The merge base of a copy, or null if its metadata does not link it to any lesson version. */
-export function courseTextsOf(copy: Notebook, lesson: LessonVersion): CourseTexts | null {
+export function readMergeBase(copy: Notebook, lesson: LessonVersion): MergeBase | null {
   const { lesson: version, courseTexts } = ourMetadata(copy.metadata);
-  if (isObject(courseTexts)) return textsIn(courseTexts as TextDigests);
+  if (isObject(courseTexts)) return mergeBaseFrom(courseTexts as TextDigests);
   if (version === undefined) return null;
-  if (version !== lesson.digest) return ofFirstRelease;
-  const own = new Map(withIds(lesson.notebook.cells).map(({ id, source }) => [id, digestOf(source)]));
-  return { had: (id, source) => own.get(id) === digestOf(source) };
+  if (version !== lesson.digest) return firstReleaseBase;
+  const own = new Map(withIds(lesson.notebook.cells).map(({ id, source }) => [id, sourceDigest(source)]));
+  return { isOriginal: (id, source) => own.get(id) === sourceDigest(source) };
 }
 
 /** The base of copies from the first release, which record only a version: any text that this release shipped. */
-export const ofFirstRelease: CourseTexts = {
-  had: (_, source) => releasedTexts.has(digestOf(source).slice(0, 8)),
+export const firstReleaseBase: MergeBase = {
+  isOriginal: (_, source) => firstReleaseDigests.has(sourceDigest(source).slice(0, 8)),
 };
 
-const digestOf = (source: string): string => textDigest(source).slice(0, 16);
+const sourceDigest = (source: string): string => textDigest(source).slice(0, 16);
 
 /** The first 8 hex digits of the SHA-256 of every cell text in the first release's lessons. */
-const releasedTexts: ReadonlySet<string> = new Set(
+const firstReleaseDigests: ReadonlySet<string> = new Set(
   `
 0062e1b5 0063a074 00b7e48e 012b635c 017e31bf 01bf2dbd 032188fc 04aa30f0 04ac4815 0506e33d 0588f607
 06a2e427 06c57d73 076ddc04 0801a956 08d93785 0923d830 093c1c7c 0975912f 097c3270 09c8ddd3 09d334c8
@@ -165,15 +169,15 @@ export function describeLesson(notebook: Notebook, name: string): Description {
   const cells = lessonCells(notebook);
   const prose = cells
     .filter((cell) => cell.kind === "markdown")
-    .map((cell) => cell.source.slice(0, hugeCell))
+    .map((cell) => cell.source.slice(0, maxCellLength))
     .join("\n\n");
-  const ours = ourMetadata(notebook.metadata);
+  const labEntry = ourMetadata(notebook.metadata);
   const heading = /^#\s+(.+)$/m.exec(prose)?.[1];
   const title = plainTitle(heading ?? name);
-  const summary = typeof ours["summary"] === "string" ? ours["summary"] : opening(prose);
+  const summary = typeof labEntry["summary"] === "string" ? labEntry["summary"] : openingSentences(prose);
   return {
-    title: shortened(title || name),
-    summary: summary && shortened(summary),
+    title: truncate(title || name),
+    summary: summary && truncate(summary),
     minutes: wholeMinutes(studyMinutes(cells)),
   };
 }
@@ -181,29 +185,29 @@ export function describeLesson(notebook: Notebook, name: string): Description {
 /** Strips the lesson number and the Markdown markup from a heading. */
 export const plainTitle = (heading: string): string =>
   heading
-    .slice(0, 10 * longest)
+    .slice(0, 10 * maxTitleLength)
     .replace(/^(?:Lesson\s+|A)?\d+[a-z]?\s*[.:·–—-]\s*/i, "")
     .replaceAll(/\[([^\]]*)\]\([^)]*\)/g, "$1")
     .replaceAll(/(?<![\p{L}\p{N}])(\*{1,3}|_{1,3}|`)(\S(?:.*?\S)??)\1(?![\p{L}\p{N}])/gu, "$2")
     .trim();
 
 /** In characters. Titles and summaries are truncated, because a user's notebook may begin with raw data. */
-const longest = 300;
+const maxTitleLength = 300;
 
-const shortened = (text: string): string =>
-  text.length <= longest ? text : `${Array.from(text).slice(0, longest).join("")}…`;
+const truncate = (text: string): string =>
+  text.length <= maxTitleLength ? text : `${Array.from(text).slice(0, maxTitleLength).join("")}…`;
 
 /** The first sentence or two of the first plain paragraph, without markup. */
-function opening(prose: string): string | null {
+function openingSentences(prose: string): string | null {
   const isPlain = (block: string): boolean => /^[\p{L}*_“"'(₹\d]/u.test(block) && !/^\d+\./.test(block);
   const paragraph = prose.split(/\n\s*\n/).find((block) => isPlain(block.trim()));
   const plain = paragraph?.replaceAll(/\s+/g, " ").replaceAll(/[*_`]|\[([^\]]*)\]\([^)]*\)/g, "$1");
   const [first, ...rest] = plain?.trim().split(/(?<=[.!?]) (?=\p{Lu})/u) ?? [];
   if (!first) return null;
-  const isShortWith = (more: string): boolean => `${text} ${more}`.length <= 180 && !more.includes("$");
+  const fitsWith = (more: string): boolean => `${text} ${more}`.length <= 180 && !more.includes("$");
   let text = first;
   for (const sentence of rest) {
-    if (!isShortWith(sentence)) break;
+    if (!fitsWith(sentence)) break;
     text = `${text} ${sentence}`;
   }
   return text;

@@ -18,9 +18,9 @@ export function lessonNamed<Lesson extends { readonly slug: string }>(
 export function formerNames<Lesson extends { readonly slug: string }>(
   lessons: readonly Lesson[],
 ): ReadonlyMap<string, Lesson> {
-  const gone = Object.keys(successors).filter((name) => !lessons.some(({ slug }) => slug === name));
+  const removed = Object.keys(successors).filter((name) => !lessons.some(({ slug }) => slug === name));
   return new Map(
-    gone.flatMap((name) => {
+    removed.flatMap((name) => {
       const lesson = lessonNamed(name, lessons);
       return lesson === undefined ? [] : [[name, lesson] as const];
     }),
@@ -28,5 +28,5 @@ export function formerNames<Lesson extends { readonly slug: string }>(
 }
 
 /** The slugs of the removed lessons that this lesson replaces. */
-export const namesBefore = (slug: string): readonly string[] =>
+export const predecessors = (slug: string): readonly string[] =>
   Object.keys(successors).filter((name) => successors[name] === slug);

@@ -29,17 +29,17 @@ import {
   type Notebook,
   parseNotebook,
 } from "../../../notebook/ipynb/browser.ts";
-import { learnersNotes, ourMetadata, withOurs, type NamedCell, questionIn } from "./cells.ts";
+import { learnerState, ourMetadata, withOurMetadata, type IdentifiedCell, questionIn } from "./cells.ts";
 import {
-  courseTextsOf,
-  notedTexts,
-  ofFirstRelease,
-  textsIn,
-  type CourseTexts,
+  readMergeBase,
+  recordedDigests,
+  firstReleaseBase,
+  mergeBaseFrom,
+  type MergeBase,
   type LessonVersion,
   type TextDigests,
 } from "./course-texts.ts";
-import { namesBefore } from "./former-names.ts";
+import { predecessors } from "./former-names.ts";
 
 /** A lesson that sections have moved out of, with the learner's copy of it. */
 export interface Origin {
@@ -50,7 +50,7 @@ export interface Origin {
   /** Whether the lesson was removed and its successor is not this target, which then receives only its own sections. */
   readonly hasOtherSuccessor?: boolean;
   /** Set if this target is the successor of a removed lesson: the other lessons that took sections from it. */
-  readonly otherHeirs?: readonly Heir[];
+  readonly otherTargets?: readonly MigrationTarget[];
 }
 
 /** The slugs of a lesson's origins: those in its `paxoslab.from` metadata, and the removed lessons that it replaces. */
@@ -59,21 +59,20 @@ export function originsOf(slug: string, { metadata }: Notebook): readonly string
   const named = Array.isArray(from) ? from.filter((name) => typeof name === "string") : [];
   // Slugs become file names, so reject any that could escape the folder.
   const usable = named.filter((name) => !/^\.|[/\\:]/.test(name));
-  return [...new Set([...usable, ...namesBefore(slug)])].filter((name) => name !== slug);
+  return [...new Set([...usable, ...predecessors(slug)])].filter((name) => name !== slug);
 }
 
 /** A cell imported from the learner's copy of another lesson. */
-interface Arrived {
-  readonly cell: NamedCell;
+interface ImportedCell {
+  readonly cell: IdentifiedCell;
   /** For a learner's own cell: the id of the lesson cell after which it belongs, if there is one. */
-  readonly behind: string | null;
+  readonly anchorId: string | null;
 }
 
-/** Everything that a lesson imports from its origins. */
-export interface Arrivals {
-  readonly arrived: readonly Arrived[];
+export interface IncomingCells {
+  readonly imported: readonly ImportedCell[];
   /** The merge base for an imported lesson cell, which comes from its origin. Undefined for other cells. */
-  readonly textsOf: (id: string) => CourseTexts | undefined;
+  readonly baseOf: (id: string) => MergeBase | undefined;
 }
 
 /**
@@ -82,120 +81,125 @@ export interface Arrivals {
  *
  * @param copy the learner's copy of this lesson. Cells that it already knows about are skipped.
  */
-export function arrivals(
+export function findIncomingCells(
   copy: Notebook | null,
   lesson: LessonVersion,
   origins: readonly Origin[],
-): Arrivals | null {
-  const today = new Map(withIds(lesson.notebook.cells).map((cell) => [cell.id, cell]));
-  const settled = copy === null ? [] : settledIn(copy);
+): IncomingCells | null {
+  const current = new Map(withIds(lesson.notebook.cells).map((cell) => [cell.id, cell]));
+  const settled = copy === null ? [] : readSettled(copy);
   const known = new Set<unknown>(settled);
   for (const { id } of withIds(copy?.cells ?? [])) known.add(id);
-  for (const id of Object.keys(copy === null ? {} : notedTexts(copy))) known.add(id);
-  const texts = new Map<string, CourseTexts>();
-  const arrived: Arrived[] = [];
-  let hasAny = false;
+  for (const id of Object.keys(copy === null ? {} : recordedDigests(copy))) known.add(id);
+  const texts = new Map<string, MergeBase>();
+  const imported: ImportedCell[] = [];
+  let hasWork = false;
   for (const origin of origins) {
-    const before = textsBehind(origin);
-    if (before === null) continue;
-    const stays = new Set(withIds(origin.lesson?.notebook.cells ?? []).map(({ id }) => id));
-    const isGone = origin.lesson === null && !settled.includes(origin.slug);
-    const elsewhere = isGone ? takenByOthers(origin) : null;
-    let behind: string | null = null;
-    for (const cell of cellsBefore(origin.copy)) {
+    const base = originMergeBase(origin);
+    if (base === null) continue;
+    const remainingIds = new Set(withIds(origin.lesson?.notebook.cells ?? []).map(({ id }) => id));
+    const isRemoved = origin.lesson === null && !settled.includes(origin.slug);
+    const claimedElsewhere = isRemoved ? claimedByOtherTargets(origin) : null;
+    let anchorId: string | null = null;
+    for (const cell of cellsWithArchived(origin.copy)) {
       const { id, source } = cell;
-      const theirs = stays.has(id) ? undefined : today.get(id);
-      const isLearners = !before.had(id, source);
+      const theirs = remainingIds.has(id) ? undefined : current.get(id);
+      const isLearnerText = !base.isOriginal(id, source);
       const isKnown = (name: string): boolean => known.has(name) || texts.has(name);
-      if (theirs !== undefined && fits(cell, theirs, before)) {
-        behind = id;
+      if (theirs !== undefined && isSameCell(cell, theirs, base)) {
+        anchorId = id;
         if (!isKnown(id)) {
-          texts.set(id, before);
-          arrived.push({ cell: withFittingAnswer(cell, theirs), behind: null });
-          hasAny ||= isLearners || isStudied(cell);
+          texts.set(id, base);
+          imported.push({ cell: dropStaleAnswer(cell, theirs), anchorId: null });
+          hasWork ||= isLearnerText || hasActivity(cell);
           continue;
         }
-      } else if (stays.has(id) || beginsSection(cell)) behind = null;
-      const isOfSection = behind !== null && isLearnersId(id);
-      const isLeftOver = !origin.hasOtherSuccessor && !elsewhere?.has(id);
-      const comes = origin.lesson === null ? isGone && (isOfSection || isLeftOver) : isOfSection;
+      } else if (remainingIds.has(id) || beginsSection(cell)) anchorId = null;
+      const isInMovedSection = anchorId !== null && isLearnersId(id);
+      const isLeftOver = !origin.hasOtherSuccessor && !claimedElsewhere?.has(id);
+      const shouldImport =
+        origin.lesson === null ? isRemoved && (isInMovedSection || isLeftOver) : isInMovedSection;
       const own = isLearnersId(id) ? id : `${learnerPrefix}${id}`.slice(0, 64);
-      if (!comes || !isLearners || isKnown(own) || source.trim() === "") continue;
-      arrived.push({ cell: { ...cell, id: own }, behind });
-      hasAny = true;
+      if (!shouldImport || !isLearnerText || isKnown(own) || source.trim() === "") continue;
+      imported.push({ cell: { ...cell, id: own }, anchorId });
+      hasWork = true;
     }
   }
-  return hasAny ? { arrived, textsOf: (id) => texts.get(id) } : null;
+  return hasWork ? { imported, baseOf: (id) => texts.get(id) } : null;
 }
 
-const takenByOthers = ({ otherHeirs = [], ...origin }: Origin): ReadonlySet<string> =>
-  departures({ ...origin, hasOtherSuccessor: true }, otherHeirs);
+const claimedByOtherTargets = ({ otherTargets: otherHeirs = [], ...origin }: Origin): ReadonlySet<string> =>
+  findOutgoingCells({ ...origin, hasOtherSuccessor: true }, otherHeirs);
 
 /** Sections move as a whole, so a heading that did not move ends the run of cells that did. */
-const beginsSection = ({ id, cell_type: type, source }: NamedCell): boolean =>
+const beginsSection = ({ id, cell_type: type, source }: IdentifiedCell): boolean =>
   type === "markdown" && !isLearnersId(id) && /^##? /m.test(source);
 
 /** Inserts imported cells: a learner's own cell after its anchor, and the others at the end, for the merge to reorder. */
-export function withArrived(cells: readonly NamedCell[], arrived: readonly Arrived[]): readonly NamedCell[] {
-  const came = new Set(arrived.map(({ cell }) => cell.id));
-  const joined = cells.filter(({ id }) => !came.has(id));
-  for (const { cell, behind } of arrived) {
-    let place = behind === null ? -1 : joined.findIndex(({ id }) => id === behind);
-    if (place === -1) place = joined.length - 1;
-    else while (isLearnersId(joined[place + 1]?.id ?? "")) place += 1;
-    joined.splice(place + 1, 0, cell);
+export function insertImported(
+  cells: readonly IdentifiedCell[],
+  imported: readonly ImportedCell[],
+): readonly IdentifiedCell[] {
+  const importedIds = new Set(imported.map(({ cell }) => cell.id));
+  const joined = cells.filter(({ id }) => !importedIds.has(id));
+  for (const { cell, anchorId } of imported) {
+    let index = anchorId === null ? -1 : joined.findIndex(({ id }) => id === anchorId);
+    if (index === -1) index = joined.length - 1;
+    else while (isLearnersId(joined[index + 1]?.id ?? "")) index += 1;
+    joined.splice(index + 1, 0, cell);
   }
   return joined;
 }
 
 /** A lesson that took sections from an origin, with the learner's copy of it. */
-export interface Heir {
+export interface MigrationTarget {
   readonly slug: string;
   readonly lesson: LessonVersion;
   readonly copy: Notebook | null;
 }
 
 /** The ids of the cells in the origin's copy that a target has already imported, or will import when it is opened. */
-export function departures(origin: Origin, heirs: readonly Heir[]): ReadonlySet<string> {
-  const stays = new Set(withIds(origin.lesson?.notebook.cells ?? []).map(({ id }) => id));
-  const own = withIds(origin.copy.cells).filter(({ id }) => !stays.has(id));
-  const gone = heirs.flatMap(({ lesson, copy }) => {
+export function findOutgoingCells(origin: Origin, targets: readonly MigrationTarget[]): ReadonlySet<string> {
+  const remainingIds = new Set(withIds(origin.lesson?.notebook.cells ?? []).map(({ id }) => id));
+  const own = withIds(origin.copy.cells).filter(({ id }) => !remainingIds.has(id));
+  const gone = targets.flatMap(({ lesson, copy }) => {
     const there = new Map(withIds(copy?.cells ?? []).map(({ id, source }) => [id, source]));
     // The learner may have edited or deleted a cell since it was imported.
-    const settled = copy === null ? [] : settledIn(copy);
-    const isThere = ({ id, source }: NamedCell): boolean => there.get(id) === source || settled.includes(id);
-    const goes = arrivals(copy, lesson, [origin])?.arrived ?? [];
-    return [...own.filter(isThere), ...goes.map(({ cell }) => cell)].map(({ id }) => id);
+    const settled = copy === null ? [] : readSettled(copy);
+    const isImported = ({ id, source }: IdentifiedCell): boolean =>
+      there.get(id) === source || settled.includes(id);
+    const isLeaving = findIncomingCells(copy, lesson, [origin])?.imported ?? [];
+    return [...own.filter(isImported), ...isLeaving.map(({ cell }) => cell)].map(({ id }) => id);
   });
   return new Set(gone);
 }
 
 /** Whether the learner has run, answered or read the cell. */
-export const isStudied = (cell: Cell): boolean => Object.keys(learnersNotes(cell)).length > 0;
+export const hasActivity = (cell: Cell): boolean => Object.keys(learnerState(cell)).length > 0;
 
 /**
  * The `settled` metadata, which makes migration idempotent by listing the removed lessons and own cells already
  * imported.
  */
-export function settling(
+export function settledMetadata(
   copy: Notebook,
   origins: readonly Origin[],
-  arrived: readonly Arrived[] = [],
+  imported: readonly ImportedCell[] = [],
 ): object {
   const gone = origins.filter(({ lesson }) => lesson === null).map(({ slug }) => slug);
-  const own = arrived.map(({ cell }) => cell.id).filter(isLearnersId);
-  const settled = new Set([...settledIn(copy), ...gone, ...own]);
+  const own = imported.map(({ cell }) => cell.id).filter(isLearnersId);
+  const settled = new Set([...readSettled(copy), ...gone, ...own]);
   return settled.size === 0 ? {} : { settled: [...settled] };
 }
 
 /** The lesson slugs and cell ids that the copy lists as already imported. */
-function settledIn({ metadata }: Notebook): readonly unknown[] {
+function readSettled({ metadata }: Notebook): readonly unknown[] {
   const { settled } = ourMetadata(metadata);
   return Array.isArray(settled) ? settled : [];
 }
 
 /** The `left` metadata: cells that are no longer in the lesson, with the learner's work and their base digests. */
-interface Left {
+interface Archive {
   readonly cells: readonly Cell[];
   readonly texts: TextDigests;
 }
@@ -205,25 +209,27 @@ interface Left {
  *
  * @param isLeaving whether the cell is about to be removed from the copy.
  */
-export function leaving(
+export function archiveMetadata(
   copy: Notebook,
   lesson: Notebook,
-  goes: (cell: NamedCell) => boolean,
-): { readonly left?: Left } {
-  const today = new Set(withIds(lesson.cells).map(({ id }) => id));
-  const left = [...leftCells(copy), ...withIds(copy.cells).filter(goes)];
-  const cells = left.filter(({ id }) => !today.has(id));
-  const texts = Object.entries({ ...leftTexts(copy), ...notedTexts(copy) }).filter(([id]) => !today.has(id));
+  isLeaving: (cell: IdentifiedCell) => boolean,
+): { readonly left?: Archive } {
+  const current = new Set(withIds(lesson.cells).map(({ id }) => id));
+  const left = [...archivedCells(copy), ...withIds(copy.cells).filter(isLeaving)];
+  const cells = left.filter(({ id }) => !current.has(id));
+  const texts = Object.entries({ ...archivedDigests(copy), ...recordedDigests(copy) }).filter(
+    ([id]) => !current.has(id),
+  );
   return cells.length + texts.length === 0 ? {} : { left: { cells, texts: Object.fromEntries(texts) } };
 }
 
 /** All cells of a copy, the archived ones first. */
-export const cellsBefore = (copy: Notebook): readonly NamedCell[] => [
-  ...leftCells(copy),
+export const cellsWithArchived = (copy: Notebook): readonly IdentifiedCell[] => [
+  ...archivedCells(copy),
   ...withIds(copy.cells),
 ];
 
-function leftCells({ metadata }: Notebook): readonly NamedCell[] {
+function archivedCells({ metadata }: Notebook): readonly IdentifiedCell[] {
   const { left } = ourMetadata(metadata);
   if (!isObject(left)) return [];
   try {
@@ -235,56 +241,58 @@ function leftCells({ metadata }: Notebook): readonly NamedCell[] {
   }
 }
 
-function leftTexts({ metadata }: Notebook): TextDigests {
+function archivedDigests({ metadata }: Notebook): TextDigests {
   const { left } = ourMetadata(metadata);
   return isObject(left) && isObject(left["texts"]) ? (left["texts"] as TextDigests) : {};
 }
 
 /** The merge base of an origin's copy, including its archived cells. Null if the copy has no base. */
-function textsBehind({ copy, lesson }: Origin): CourseTexts | null {
-  const noted = courseTextsOf(copy, lesson ?? { notebook: { ...copy, cells: [] }, digest: "" });
+function originMergeBase({ copy, lesson }: Origin): MergeBase | null {
+  const noted = readMergeBase(copy, lesson ?? { notebook: { ...copy, cells: [] }, digest: "" });
   if (noted === null) return null;
-  const texts = [noted, textsIn(leftTexts(copy)), ofFirstRelease];
-  return { had: (id, source) => texts.some((one) => one.had(id, source)) };
+  const texts = [noted, mergeBaseFrom(archivedDigests(copy)), firstReleaseBase];
+  return { isOriginal: (id, source) => texts.some((one) => one.isOriginal(id, source)) };
 }
 
 /**
  * Whether two cells with the same id in different lessons are one cell: their texts are similar, or the answer still
  * applies.
  */
-function fits(own: NamedCell, theirs: NamedCell, before: CourseTexts): boolean {
+function isSameCell(own: IdentifiedCell, theirs: IdentifiedCell, base: MergeBase): boolean {
   if (own.cell_type !== theirs.cell_type) return false;
-  return before.had(own.id, theirs.source) || isAlike(own.source, theirs.source) || answerFits(own, theirs);
+  return (
+    base.isOriginal(own.id, theirs.source) ||
+    isSimilar(own.source, theirs.source) ||
+    answerStillApplies(own, theirs)
+  );
 }
 
 /** The default threshold for word overlap (Sørensen–Dice). 19 of 20 pairs of cells that merely share an id score lower. */
-const leastShared = 0.4;
+const defaultMinSimilarity = 0.4;
 
-export function isAlike(one: string, other: string, least = leastShared): boolean {
+export function isSimilar(one: string, other: string, minSimilarity = defaultMinSimilarity): boolean {
   if (one === other) return true;
   const [words, others] = [wordsIn(one), wordsIn(other)];
   const shared = [...words].filter((word) => others.has(word)).length;
-  return 2 * shared >= least * (words.size + others.size);
+  return 2 * shared >= minSimilarity * (words.size + others.size);
 }
 
 const wordsIn = (text: string): ReadonlySet<string> => new Set(text.match(/[\p{L}\p{N}_]+/gu));
 
-function answerFits(own: Cell, theirs: Cell): boolean {
-  const { answer } = learnersNotes(own);
+function answerStillApplies(own: Cell, theirs: Cell): boolean {
+  const { answer } = learnerState(own);
   return answer !== undefined && questionIn(theirs)?.choices.includes(answer.choice) === true;
 }
 
 /** Drops the learner's answer if it is no longer among the choices, so that the question is asked again. */
-function withFittingAnswer(own: NamedCell, theirs: NamedCell): NamedCell {
-  const { answer, ...ours } = ourMetadata(own.metadata);
-  if (answer === undefined || answerFits(own, theirs)) return own;
-  return { ...own, metadata: withOurs({ ...own.metadata, paxoslab: {} }, ours) };
+function dropStaleAnswer(own: IdentifiedCell, theirs: IdentifiedCell): IdentifiedCell {
+  const { answer, ...labEntry } = ourMetadata(own.metadata);
+  if (answer === undefined || answerStillApplies(own, theirs)) return own;
+  return { ...own, metadata: withOurMetadata({ ...own.metadata, paxoslab: {} }, labEntry) };
 }
 
-/** The lessons that have exchanged sections with this one. */
-export interface Neighbours {
-  /** The lessons that sections came from. */
+/** The lessons that have exchanged sections with this one, in either direction. */
+export interface RelatedLessons {
   readonly origins: readonly Origin[];
-  /** The lessons that sections moved to. */
-  readonly heirs: readonly Heir[];
+  readonly targets: readonly MigrationTarget[];
 }

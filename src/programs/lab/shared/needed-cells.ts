@@ -8,7 +8,7 @@
  * Invariant: dependencies always point upwards, so the graph is acyclic and notebook order is a valid execution order.
  */
 
-import { hugeCell } from "./cells.ts";
+import { maxCellLength } from "./cells.ts";
 import { parser } from "@lezer/javascript";
 import murmurhash from "murmurhash";
 
@@ -22,44 +22,46 @@ export interface Names {
   readonly used: ReadonlySet<string>;
 }
 
-interface Text {
+interface CellSource {
   readonly source: string;
 }
 
 /** The transitive dependencies of the wanted cells, in notebook order. */
-export function neededCells<Cell extends Text>(
+export function findDependencies<Cell extends CellSource>(
   cells: readonly Cell[],
   ...wanted: readonly Cell[]
 ): readonly Cell[] {
-  const needs = directNeeds(cells);
+  const dependencies = directDependencies(cells);
   const needed = new Set<number>();
-  const follow = (place: number): void => {
-    for (const source of needs[place] ?? []) {
+  const visit = (index: number): void => {
+    for (const source of dependencies[index] ?? []) {
       if (needed.has(source)) continue;
       needed.add(source);
-      follow(source);
+      visit(source);
     }
   };
-  const places = new Map(cells.map((cell, place) => [cell, place]));
-  for (const cell of wanted) follow(places.get(cell) ?? -1);
-  return cells.filter((_, place) => needed.has(place));
+  const indexes = new Map(cells.map((cell, index) => [cell, index]));
+  for (const cell of wanted) visit(indexes.get(cell) ?? -1);
+  return cells.filter((_, index) => needed.has(index));
 }
 
-interface RunText extends Text {
+interface ExecutedCell extends CellSource {
   /** The execution count, or null if the kernel has not run the cell. */
   readonly count: number | null;
 }
 
 /** The dependencies of `dependents` whose declarations have been overwritten in the kernel by a cell that ran later. */
-export function replacedCells<Cell extends RunText>(
+export function findOverwritten<Cell extends ExecutedCell>(
   cells: readonly Cell[],
-  users: readonly Cell[],
+  dependents: readonly Cell[],
 ): readonly Cell[] {
   const statementIn = (cell: Cell, name: string): string | undefined =>
     namesIn(cell.source).declared.get(name);
-  const replaced = users.flatMap((user) => {
-    const above = cells.slice(0, cells.indexOf(user));
-    const names = [...namesIn(user.source).used].filter((name) => statementIn(user, name) === undefined);
+  const replaced = dependents.flatMap((dependent) => {
+    const above = cells.slice(0, cells.indexOf(dependent));
+    const names = [...namesIn(dependent.source).used].filter(
+      (name) => statementIn(dependent, name) === undefined,
+    );
     return names.flatMap((name) => {
       const source = above.findLast((cell) => statementIn(cell, name) !== undefined);
       const statement = source && statementIn(source, name);
@@ -75,39 +77,42 @@ export function replacedCells<Cell extends RunText>(
 }
 
 /** A hash of each cell's source and that of its transitive dependencies. If it changes, the cell's outputs may be stale. */
-export function fingerprints(cells: readonly Text[]): readonly string[] {
-  const prints: string[] = [];
-  for (const [place, sources] of directNeeds(cells).entries()) {
-    const needed = sources.map((source) => prints[source]).join(" ");
-    prints.push(murmurhash.v3(`${needed}\n${cells[place]!.source.trim()}`).toString(36));
+export function fingerprints(cells: readonly CellSource[]): readonly string[] {
+  const hashes: string[] = [];
+  for (const [index, sources] of directDependencies(cells).entries()) {
+    const needed = sources.map((source) => hashes[source]).join(" ");
+    hashes.push(murmurhash.v3(`${needed}\n${cells[index]!.source.trim()}`).toString(36));
   }
-  return prints;
+  return hashes;
 }
 
 /** For each cell, the indexes of its direct dependencies. */
-type Needs = readonly (readonly number[])[];
+type Dependencies = readonly (readonly number[])[];
 
 /** The most recent result, cached because each keystroke triggers several queries about the same sources. */
-let latest: { readonly sources: readonly string[]; readonly needs: Needs } = { sources: [], needs: [] };
+let latest: { readonly sources: readonly string[]; readonly needs: Dependencies } = {
+  sources: [],
+  needs: [],
+};
 
-function directNeeds(cells: readonly Text[]): Needs {
+function directDependencies(cells: readonly CellSource[]): Dependencies {
   const { sources } = latest;
   const isSame =
-    sources.length === cells.length && cells.every(({ source }, place) => source === sources[place]);
-  if (!isSame) latest = { sources: cells.map(({ source }) => source), needs: readNeeds(cells) };
+    sources.length === cells.length && cells.every(({ source }, index) => source === sources[index]);
+  if (!isSame) latest = { sources: cells.map(({ source }) => source), needs: computeDependencies(cells) };
   return latest.needs;
 }
 
-function readNeeds(cells: readonly Text[]): Needs {
+function computeDependencies(cells: readonly CellSource[]): Dependencies {
   const declaredAt = new Map<string, number>();
-  return cells.map(({ source }, place) => {
+  return cells.map(({ source }, index) => {
     const { declared, used } = namesIn(source);
     const sources = new Set<number>();
     for (const name of used) {
       const at = declared.has(name) ? undefined : declaredAt.get(name);
       if (at !== undefined) sources.add(at);
     }
-    for (const name of declared.keys()) declaredAt.set(name, place);
+    for (const name of declared.keys()) declaredAt.set(name, index);
     return [...sources].toSorted((a, b) => a - b);
   });
 }
@@ -131,44 +136,44 @@ const scopes = new Set([
 ]);
 
 /** Parse results by source. The same cells are analysed repeatedly while the learner types or drags a slider. */
-const known = new Map<string, Names>();
-const mostKnown = 2_000;
+const namesCache = new Map<string, Names>();
+const maxCacheSize = 2_000;
 
 export function namesIn(source: string): Names {
-  const before = known.get(source);
+  const before = namesCache.get(source);
   if (before) return before;
-  if (known.size >= mostKnown) known.clear();
+  if (namesCache.size >= maxCacheSize) namesCache.clear();
   const names = readNames(source);
-  known.set(source, names);
+  namesCache.set(source, names);
   return names;
 }
 
 const noNames = () => ({ declared: new Map<string, string>(), used: new Set<string>() });
 
 function readNames(source: string): Names {
-  const open = [noNames()];
+  const scopeStack = [noNames()];
   // A huge cell holds data, so only its beginning is parsed.
-  typescript.parse(source.slice(0, hugeCell)).iterate({
+  typescript.parse(source.slice(0, maxCellLength)).iterate({
     enter: ({ name: type, from, to, node }) => {
-      if (scopes.has(type)) open.push(noNames());
+      if (scopes.has(type)) scopeStack.push(noNames());
       const name = source.slice(from, to);
       const parent = node.parent?.name ?? "";
       const isImport = imports.has(parent);
       // A shorthand property such as `{ nodes }` uses the variable of that name.
       const isShort = type === "PropertyDefinition" && node.parent?.firstChild?.nextSibling === null;
-      if ((uses.has(type) && !isImport) || isShort) open.at(-1)!.used.add(name);
+      if ((uses.has(type) && !isImport) || isShort) scopeStack.at(-1)!.used.add(name);
       if (!definitions.has(type) || parent === "TypeParamList") return;
       // A function's name belongs to the enclosing scope.
-      const { declared } = open.at(parent === "FunctionDeclaration" ? -2 : -1)!;
+      const { declared } = scopeStack.at(parent === "FunctionDeclaration" ? -2 : -1)!;
       declared.set(name, isImport ? importOf(node, source) : statementOf(node, source));
     },
     leave: ({ name: type }) => {
       if (!scopes.has(type)) return;
-      const { declared, used } = open.pop()!;
-      for (const name of used) if (!declared.has(name)) open.at(-1)!.used.add(name);
+      const { declared, used } = scopeStack.pop()!;
+      for (const name of used) if (!declared.has(name)) scopeStack.at(-1)!.used.add(name);
     },
   });
-  return open[0]!;
+  return scopeStack[0]!;
 }
 
 /** The source of the top-level statement that contains the node. */

@@ -52,7 +52,7 @@ type Listed = Pick<LessonSummary, "slug" | "minutes"> & {
 };
 
 /** The lessons on a path, each with only those exercises that are on the path. */
-export function lessonsOn<Lesson extends Listed>(
+export function lessonsOnPath<Lesson extends Listed>(
   { steps }: CoursePath,
   lessons: readonly Lesson[],
 ): readonly Lesson[] {
@@ -63,7 +63,7 @@ export function lessonsOn<Lesson extends Listed>(
 }
 
 /** The paths on offer. There are none unless all their lessons are present, as in a folder of unrelated notebooks. */
-export function pathsThrough(lessons: readonly Listed[]): readonly CoursePath[] {
+export function availablePaths(lessons: readonly Listed[]): readonly CoursePath[] {
   const here = new Set(lessons.flatMap(({ slug, exercises }) => [slug, ...exercises.map((one) => one.slug)]));
   const isHere = ({ steps }: CoursePath): boolean => steps?.every((slug) => here.has(slug)) ?? true;
   return coursePaths.every(isHere) ? coursePaths : [];

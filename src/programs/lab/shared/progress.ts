@@ -5,8 +5,8 @@ import {
   type Notebook,
 } from "../../../notebook/ipynb/browser.ts";
 import type { ExerciseSummary, LessonCell, Progress } from "../host/lessons.ts";
-import { isLearned, lessonCells, ourMetadata } from "./cells.ts";
-import { notedTexts, textsIn } from "./course-texts.ts";
+import { wasRunManually, lessonCells, ourMetadata } from "./cells.ts";
+import { recordedDigests, mergeBaseFrom } from "./course-texts.ts";
 
 type Exercises = readonly Pick<ExerciseSummary, "slug" | "state">[];
 
@@ -16,7 +16,7 @@ export function progressOf(copy: Notebook, exercises: Exercises = []): Progress 
   const { workedAt } = ourMetadata(copy.metadata);
   return {
     ...sectionProgress(cells, exercises),
-    actions: cells.filter(isActedOn).length + writtenCells(copy, cells),
+    actions: cells.filter(isActedOn).length + countEditedCells(copy, cells),
     workedAt: typeof workedAt === "string" ? workedAt : null,
   };
 }
@@ -26,9 +26,9 @@ export function sectionProgress(
   cells: readonly LessonCell[],
   exercises: Exercises = [],
 ): Omit<Progress, "actions" | "workedAt"> {
-  const all = sectionsIn(cells).map((one) => ({
+  const all = splitIntoSections(cells).map((one) => ({
     cells: one,
-    ...sectionState(one.map(asStudied), exercises),
+    ...sectionState(one.map(toSectionCell), exercises),
   }));
   const counted = all.some(({ hasTasks }) => hasTasks) ? all.filter(({ hasTasks }) => hasTasks) : all;
   const latest = counted.findLastIndex((section) => section.cells.some(isActedOn));
@@ -71,7 +71,7 @@ export function sectionState(cells: readonly SectionCell[], exercises: Exercises
   return { hasTasks, progress: done.length > 0 ? "begun" : "not begun", minutesLeft };
 }
 
-function sectionsIn(cells: readonly LessonCell[]): readonly (readonly LessonCell[])[] {
+function splitIntoSections(cells: readonly LessonCell[]): readonly (readonly LessonCell[])[] {
   const sections: LessonCell[][] = [[]];
   for (const cell of cells.filter(({ id }) => !isLearnersId(id))) {
     if (cell.kind === "markdown") sections.push(...headingsIn(cell.source).map(() => []));
@@ -84,22 +84,22 @@ function sectionsIn(cells: readonly LessonCell[]): readonly (readonly LessonCell
 const headingsIn = (markdown: string): readonly string[] =>
   markdown.replaceAll(/^```[^]*?^```/gm, "").match(/^#{1,2}\s/gm) ?? [];
 
-function asStudied(cell: LessonCell): SectionCell {
-  if (cell.kind === "code") return { ...cell, isTask: true, isDone: isLearned(cell) };
+function toSectionCell(cell: LessonCell): SectionCell {
+  if (cell.kind === "code") return { ...cell, isTask: true, isDone: wasRunManually(cell) };
   const isTask = cell.rightChoice !== undefined;
   return { ...cell, isTask, isDone: (isTask ? cell.answer?.isSettled : cell.isRead) === true };
 }
 
 const isActedOn = (cell: LessonCell): boolean =>
-  cell.kind === "code" ? isLearned(cell) : cell.answer !== undefined;
+  cell.kind === "code" ? wasRunManually(cell) : cell.answer !== undefined;
 
 /** The number of cells that the learner has edited or added. Edits cannot be detected in copies from the first release. */
-function writtenCells(copy: Notebook, cells: readonly LessonCell[]): number {
-  const noted = notedTexts(copy);
-  const texts = textsIn(noted);
+function countEditedCells(copy: Notebook, cells: readonly LessonCell[]): number {
+  const digests = recordedDigests(copy);
+  const texts = mergeBaseFrom(digests);
   return cells.filter(({ id, source }) =>
     isLearnersId(id)
-      ? source.trim() !== "" && !texts.had(id, source)
-      : noted[id] !== undefined && !texts.had(id, source),
+      ? source.trim() !== "" && !texts.isOriginal(id, source)
+      : digests[id] !== undefined && !texts.isOriginal(id, source),
   ).length;
 }

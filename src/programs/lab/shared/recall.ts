@@ -1,5 +1,5 @@
-import type { Answer, Day, OldQuestion, Recall } from "../host/lessons.ts";
-import { dueOn, type Boxed, dayAfter, later, type Memory } from "./recall-memory.ts";
+import type { Answer, Day, ReviewQuestion, Recall } from "../host/lessons.ts";
+import { dueOn, type ReviewState, dayAfter, later, type ReviewHistory } from "./review-history.ts";
 import {
   titlesIn,
   readQuestion,
@@ -11,41 +11,41 @@ import {
   type JsonObject,
   type Notebook,
 } from "../../../notebook/ipynb/browser.ts";
-import { learnersNotes, ourMetadata } from "./cells.ts";
+import { learnerState, ourMetadata } from "./cells.ts";
 
 /** The daily limit, which keeps a review to two or three minutes. */
-export const mostADay = 4;
+export const maxPerDay = 4;
 
 /** A lesson that the learner has started. */
 export interface StudiedLesson {
   /** The slugs under which its questions may appear in the history: the current one, then those of its origins. */
   readonly names: readonly string[];
-  readonly questions: readonly Omit<OldQuestion, "name">[];
+  readonly questions: readonly Omit<ReviewQuestion, "name">[];
   /** The answers given in the lesson itself, by cell id. */
   readonly answers: ReadonlyMap<string, Answer>;
 }
 
-interface Card extends Boxed {
-  readonly question: OldQuestion;
+interface Card extends ReviewState {
+  readonly question: ReviewQuestion;
 }
 
 /** Selects today's review questions, and previews the next review. */
-export function recallOn(today: Day, lessons: readonly StudiedLesson[], memory: Memory): Recall {
-  const cards = lessons.flatMap((lesson) => cardsOf(lesson, memory, today));
-  const answeredToday = Object.values(memory.questions).filter(({ on }) => on === today).length;
-  const left = memory.putAwayOn === today ? 0 : Math.max(0, mostADay - answeredToday);
+export function planReview(today: Day, lessons: readonly StudiedLesson[], history: ReviewHistory): Recall {
+  const cards = lessons.flatMap((lesson) => cardsOf(lesson, history, today));
+  const answeredToday = Object.values(history.questions).filter(({ on }) => on === today).length;
+  const remaining = history.putAwayOn === today ? 0 : Math.max(0, maxPerDay - answeredToday);
   const tomorrow = dayAfter(today, 1);
   const [first] = cards.map((card) => (dueOn(card) <= tomorrow ? tomorrow : dueOn(card))).sort();
-  const questions = chosen(cards, today, left);
+  const questions = selectDue(cards, today, remaining);
   if (first === undefined) return { questions, next: null };
   return {
     questions,
-    next: { day: first, titles: chosen(cards, first, mostADay).map(({ title }) => title) },
+    next: { day: first, titles: selectDue(cards, first, maxPerDay).map(({ title }) => title) },
   };
 }
 
 /** Up to `limit` due questions, taken round-robin from the lessons, most overdue first. */
-function chosen(cards: readonly Card[], day: Day, most: number): readonly OldQuestion[] {
+function selectDue(cards: readonly Card[], day: Day, limit: number): readonly ReviewQuestion[] {
   const due = cards
     .filter((card) => dueOn(card) <= day)
     .toSorted((one, other) => dueOn(one).localeCompare(dueOn(other)));
@@ -57,7 +57,7 @@ function chosen(cards: readonly Card[], day: Day, most: number): readonly OldQue
   });
   return ranked
     .toSorted((one, other) => one.rank - other.rank)
-    .slice(0, most)
+    .slice(0, limit)
     .map(({ question }) => question);
 }
 
@@ -65,24 +65,29 @@ function chosen(cards: readonly Card[], day: Day, most: number): readonly OldQue
 const longAgo: Day = "2000-01-01";
 
 /** The review cards of a lesson. A question whose chosen answer no longer exists is skipped: the lesson asks it again. */
-function cardsOf({ names, questions, answers }: StudiedLesson, memory: Memory, today: Day): readonly Card[] {
+function cardsOf(
+  { names, questions, answers }: StudiedLesson,
+  history: ReviewHistory,
+  today: Day,
+): readonly Card[] {
   // A date in the future means that the clock was wrong. One day is tolerated for changes of time zone.
-  const dated = (boxed: Boxed): Boxed => (boxed.on > dayAfter(today, 1) ? { ...boxed, on: longAgo } : boxed);
+  const withPlausibleDate = (state: ReviewState): ReviewState =>
+    state.on > dayAfter(today, 1) ? { ...state, on: longAgo } : state;
   return questions.flatMap((question) => {
     const { cell } = question;
     const answer = answers.get(cell);
     if (answer?.isSettled !== true || !question.question.choices.includes(answer.choice)) return [];
     const possible = names.map((lesson) => `${lesson}/${cell}`);
-    const name = possible.find((one) => memory.questions[one] !== undefined) ?? possible[0]!;
-    const inLesson = dated({ box: 0, on: answer.settledOn ?? longAgo });
-    const since = memory.questions[name];
-    const boxed = since === undefined ? inLesson : later(inLesson, dated(since));
-    return [{ ...boxed, question: { ...question, name } }];
+    const name = possible.find((one) => history.questions[one] !== undefined) ?? possible[0]!;
+    const inLesson = withPlausibleDate({ box: 0, on: answer.settledOn ?? longAgo });
+    const since = history.questions[name];
+    const state = since === undefined ? inLesson : later(inLesson, withPlausibleDate(since));
+    return [{ ...state, question: { ...question, name } }];
   });
 }
 
 /** A question that makes sense out of context, and is marked with `recall` in its metadata. */
-export interface LastingQuestion {
+export interface ReviewableQuestion {
   readonly cell: string;
   /** The cell's Markdown. */
   readonly source: string;
@@ -95,7 +100,7 @@ export interface LastingQuestion {
 }
 
 /** The questions of a lesson that are eligible for review. */
-export function lastingQuestions(notebook: Notebook): readonly LastingQuestion[] {
+export function reviewableQuestions(notebook: Notebook): readonly ReviewableQuestion[] {
   let section = "";
   return withIds(notebook.cells).flatMap(({ id: cell, cell_type: type, source, metadata }) => {
     if (type !== "markdown") return [];
@@ -108,7 +113,7 @@ export function lastingQuestions(notebook: Notebook): readonly LastingQuestion[]
   });
 }
 
-const wordingIn = ({ text, explanation }: JsonObject): LastingQuestion["alone"] => ({
+const wordingIn = ({ text, explanation }: JsonObject): ReviewableQuestion["alone"] => ({
   ...(typeof text === "string" && { text }),
   ...(typeof explanation === "string" && { explanation }),
 });
@@ -116,14 +121,14 @@ const wordingIn = ({ text, explanation }: JsonObject): LastingQuestion["alone"] 
 interface Lesson {
   readonly slug: string;
   readonly title: string;
-  readonly lasting: readonly LastingQuestion[];
+  readonly lasting: readonly ReviewableQuestion[];
 }
 
 /** A lesson's review questions, parsed and worded for use outside the lesson. */
 export function oldQuestions(
   { slug: lesson, title, lasting }: Lesson,
   translation: Translation,
-): readonly Omit<OldQuestion, "name">[] {
+): readonly Omit<ReviewQuestion, "name">[] {
   return lasting.flatMap(({ cell, source, right, section, alone }) => {
     const question = readQuestion(source, right);
     if (question === null) return [];
@@ -138,13 +143,13 @@ export function oldQuestions(
 }
 
 /** Combines a lesson's review questions with the answers in the learner's copy. */
-export function studied(
+export function studiedLesson(
   { slug, origins }: { readonly slug: string; readonly origins: readonly string[] },
   questions: StudiedLesson["questions"],
   copy: Notebook,
 ): StudiedLesson {
   const answers = withIds(copy.cells).flatMap((cell) => {
-    const { answer } = learnersNotes(cell);
+    const { answer } = learnerState(cell);
     return answer === undefined ? [] : [[cell.id, answer] as const];
   });
   return { names: [slug, ...origins], questions, answers: new Map(answers) };

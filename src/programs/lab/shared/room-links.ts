@@ -1,21 +1,21 @@
 /** Links into a workshop carry their secret in the URL fragment, which browsers do not send to the server. */
 
-const marks = { join: "#join=", me: "#me=" } as const;
+const prefixes = { join: "#join=", me: "#me=" } as const;
 
-const after = (mark: string, hash: string): string | null =>
-  hash.startsWith(mark) ? decodeURIComponent(hash.slice(mark.length)) : null;
+const after = (prefix: string, hash: string): string | null =>
+  hash.startsWith(prefix) ? decodeURIComponent(hash.slice(prefix.length)) : null;
 
 /** A link that opens the join form with the room code filled in. */
-export const joinLink = (address: string, code: string): string => `${address}${marks.join}${code}`;
+export const joinLink = (url: string, code: string): string => `${url}${prefixes.join}${code}`;
 
 /** The room code in a URL fragment, or null if there is none. */
-export const codeIn = (hash: string): string | null => after(marks.join, hash);
+export const codeIn = (hash: string): string | null => after(prefixes.join, hash);
 
 /** A link that opens one participant's work on any device. */
-export const personalLink = (address: string, key: string): string => `${address}${marks.me}${key}`;
+export const personalLink = (url: string, key: string): string => `${url}${prefixes.me}${key}`;
 
 /** The participant's key in a URL fragment, or null if there is none. */
-export const keyIn = (hash: string): string | null => after(marks.me, hash);
+export const keyIn = (hash: string): string | null => after(prefixes.me, hash);
 
 /** Normalises a name or a free-text answer for comparison, since phone keyboards change case and add spaces. */
 export const withoutCase = (text: string): string =>

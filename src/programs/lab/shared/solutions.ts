@@ -54,7 +54,7 @@ export class Solutions {
     const kept = await this.attempts(slug);
     const known = kept.map(async ({ name }) => this.#files.read(slug, name));
     if ((await Promise.all([this.#files.stub(slug), ...known])).includes(text)) return kept;
-    const name = `${slug}.attempt-${numberIn(kept[0]?.name ?? "") + 1}.ts`;
+    const name = `${slug}.attempt-${attemptNumber(kept[0]?.name ?? "") + 1}.ts`;
     let isFree = true;
     await this.#files.write(slug, name, (before) => {
       isFree = before === null;
@@ -69,7 +69,7 @@ export class Solutions {
     const files = await this.#files.list(slug);
     return files
       .filter(({ name }) => isAttempt(slug, name))
-      .sort((a, b) => numberIn(b.name) - numberIn(a.name));
+      .sort((a, b) => attemptNumber(b.name) - attemptNumber(a.name));
   }
 
   /** Null if there is no such attempt. */
@@ -87,34 +87,34 @@ export class Solutions {
 const isAttempt = (slug: string, name: string): boolean =>
   new RegExp(`^${slug}\\.attempt-\\d+\\.ts$`).test(name);
 
-const numberIn = (name: string): number => Number(/(\d+)\.ts$/.exec(name)?.[1] ?? 0);
+const attemptNumber = (name: string): number => Number(/(\d+)\.ts$/.exec(name)?.[1] ?? 0);
 
 interface ListedExercise extends Pick<ExerciseSummary, "slug" | "title" | "minutes"> {
   readonly lesson: string;
 }
 
 /** The modification time (ISO 8601) of each solution that differs from its stub, by slug. */
-export type Written = ReadonlyMap<string, string>;
+export type EditTimes = ReadonlyMap<string, string>;
 
 /** A lesson's exercises with their state, from the progress file that the CLI, notebooks and the lab share. */
 export function exercisesOf(
   lesson: string,
   all: readonly ListedExercise[],
   { exercises }: Progress,
-  written: Written,
+  editTimes: EditTimes,
 ): readonly ExerciseSummary[] {
   return all
     .filter((entry) => entry.lesson === lesson)
     .map(({ slug, title, minutes }) => {
       const { attempts, passedAt } = exercises[slug] ?? untouched;
-      const isBegun = attempts > 0 || written.has(slug);
+      const isBegun = attempts > 0 || editTimes.has(slug);
       const state = passedAt !== null ? "passed" : isBegun ? "tried" : "untouched";
-      return { slug, title, minutes, state, workedAt: written.get(slug) ?? null };
+      return { slug, title, minutes, state, workedAt: editTimes.get(slug) ?? null };
     });
 }
 
 /** The part of an exercise's progress record that the client displays. */
-export function shownProgress(known: Progress["exercises"][string] = untouched): ExerciseProgress {
+export function progressForClient(known: Progress["exercises"][string] = untouched): ExerciseProgress {
   const { attempts, best, of, passedAt } = known;
   return { attempts, best, of, passedAt, stricter: stricterTaskNotice(known), hints: openedHints(known) };
 }

@@ -1,27 +1,27 @@
 import { type Cell, isKeptId } from "../../../notebook/ipynb/browser.ts";
 import { formatCount, formatList, pluralise } from "../../../text/index.ts";
 import { questionIn } from "./cells.ts";
-import type { Heir } from "./moved.ts";
+import type { MigrationTarget } from "./moved.ts";
 
 interface Versions {
   readonly before: readonly Cell[];
   readonly after: readonly Cell[];
   /** The ids of the cells that have moved to other lessons. */
   readonly gone: ReadonlySet<string>;
-  readonly heirs: readonly Heir[];
+  readonly targets: readonly MigrationTarget[];
 }
 
 /** The message that tells the learner what a lesson update has changed. */
-export function newsIn({ before, after, gone, heirs }: Versions): string {
+export function describeUpdate({ before, after, gone: outgoing, targets }: Versions): string {
   const [had, has] = [choicesIn(before), choicesIn(after)];
-  const ofHeirs = new Set(heirs.flatMap(({ lesson }) => lesson.notebook.cells.map(({ id }) => id)));
+  const idsInTargets = new Set(targets.flatMap(({ lesson }) => lesson.notebook.cells.map(({ id }) => id)));
   const fresh = [...has].filter(([id, choices]) => had.get(id) !== choices).length;
-  const dropped = [...had.keys()].filter((id) => !has.has(id) && !ofHeirs.has(id)).length;
+  const dropped = [...had.keys()].filter((id) => !has.has(id) && !idsInTargets.has(id)).length;
   const kept = after.filter(({ id = "" }) => isKeptId(id)).length;
-  const places = heirs.filter(({ lesson, copy }) =>
-    [...lesson.notebook.cells, ...(copy?.cells ?? [])].some(({ id = "" }) => gone.has(id)),
+  const destinations = targets.filter(({ lesson, copy }) =>
+    [...lesson.notebook.cells, ...(copy?.cells ?? [])].some(({ id = "" }) => outgoing.has(id)),
   );
-  const names = formatList(places.map(({ slug }) => slug));
+  const names = formatList(destinations.map(({ slug }) => slug));
   return [
     "This lesson has been updated, and your changes were merged into the new version.",
     fresh > 0 &&

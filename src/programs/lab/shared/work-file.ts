@@ -17,7 +17,7 @@ import {
   type ExerciseProgress,
   type Progress,
 } from "../../study/progress-record.ts";
-import { joinedTexts, memoryFile, parseMemory } from "./recall-memory.ts";
+import { mergeHistoryFiles, historyFile, parseHistory } from "./review-history.ts";
 
 /** All of a learner's files: contents by path. Browser storage and the work file use the same paths. */
 export type Work = ReadonlyMap<string, string>;
@@ -50,12 +50,14 @@ export function workFile(work: Work): string {
 export function readWorkFile(text: string): Work {
   const entries = Object.entries(filesIn(text, unnamed));
   return new Map(
-    entries.filter((entry): entry is [string, string] => isWork(entry[0]) && typeof entry[1] === "string"),
+    entries.filter(
+      (entry): entry is [string, string] => isWorkPath(entry[0]) && typeof entry[1] === "string",
+    ),
   );
 }
 
 /** The writes needed to import a work file. */
-interface TakenIn {
+interface ImportPlan {
   /** Backups of the files that the import replaces. They must be written first. */
   readonly kept: Work;
   /** The imported files. */
@@ -65,47 +67,47 @@ interface TakenIn {
 }
 
 /** Plans the import of a work file's valid entries. @throws Error if the text is not a work file. */
-export function openWorkFile(here: Work, text: string, now: Date, name = unnamed): TakenIn {
-  const brought = new Map<string, string>();
+export function openWorkFile(local: Work, text: string, now: Date, name = unnamed): ImportPlan {
+  const imported = new Map<string, string>();
   const problems: string[] = [];
   for (const [path, content] of Object.entries(filesIn(text, name))) {
     const problem = whyUnusable(path, content);
-    if (problem === null) brought.set(path, content as string);
+    if (problem === null) imported.set(path, content as string);
     else problems.push(problem);
   }
-  const all = [...takeIn(here, brought, now)];
+  const all = [...takeIn(local, imported, now)];
   return {
-    kept: new Map(all.filter(([path]) => !brought.has(path))),
-    written: new Map(all.filter(([path]) => brought.has(path))),
+    kept: new Map(all.filter(([path]) => !imported.has(path))),
+    written: new Map(all.filter(([path]) => imported.has(path))),
     problems,
   };
 }
 
 /** One message for each file that fails validation. */
-export const damagedIn = (work: Work): readonly string[] =>
+export const findDamaged = (work: Work): readonly string[] =>
   [...work].map(([path, text]) => whyUnusable(path, text)).filter((problem) => problem !== null);
 
 /** Returns what is wrong with a file, or null. The contents of backups and solutions are not validated. */
 function whyUnusable(path: string, content: unknown): string | null {
   // The path is untrusted and may contain terminal control characters.
   const name = path.replaceAll(/\p{Cc}/gu, "\uFFFD");
-  if (!isWork(path)) return `${name} is not a file that a work file may contain.`;
+  if (!isWorkPath(path)) return `${name} is not a file that a work file may contain.`;
   if (typeof content !== "string") return `${name} does not contain a string.`;
   // Do not import a file that would be too large to read back.
-  const tooLarge = problemOf(() => requireSize(name, new Blob([content]).size, limitOf(path)));
+  const tooLarge = errorMessageOf(() => requireSize(name, new Blob([content]).size, limitOf(path)));
   if (tooLarge !== null) return tooLarge;
   if (path === progressName)
     return parseProgress(content) === null ? `${name} is not a valid progress file.` : null;
-  if (path === memoryFile)
-    return parseMemory(content) === null ? `${name} is not a valid review history.` : null;
+  if (path === historyFile)
+    return parseHistory(content) === null ? `${name} is not a valid review history.` : null;
   if (!path.startsWith("lessons/")) return null;
   const file = path.slice("lessons/".length);
-  return problemOf(() =>
+  return errorMessageOf(() =>
     requireCount(file, parseNotebook(content, file).cells.length, maxCellsInPage, "cells"),
   );
 }
 
-function problemOf(check: () => void): string | null {
+function errorMessageOf(check: () => void): string | null {
   try {
     check();
     return null;
@@ -122,17 +124,17 @@ const maxFiles = 20_000;
 
 function filesIn(text: string, name: string): Readonly<Record<string, unknown>> {
   requireJsonLimits(name, text, fileLimits.workFile);
-  const { format: found, version: form, files } = parsed(text);
+  const { format: found, version: formatVersion, files } = parseJson(text);
   if (found !== format || typeof files !== "object" || files === null) {
     throw new Error("This is not a Paxos Lab work file.");
   }
-  if (form !== 1)
+  if (formatVersion !== 1)
     throw new Error("This work file was saved by a newer version of Paxos Lab. Update Paxos Lab to open it.");
   requireCount(name, Object.keys(files).length, maxFiles, "files");
   return files as Readonly<Record<string, unknown>>;
 }
 
-function parsed(text: string): Readonly<Record<string, unknown>> {
+function parseJson(text: string): Readonly<Record<string, unknown>> {
   try {
     return (JSON.parse(text) ?? {}) as Readonly<Record<string, unknown>>;
   } catch (cause) {
@@ -156,8 +158,10 @@ const solution = /^exercises\/([\w-]+)\/(\1(?:\.test)?)(?:\.attempt-\d+)?\.ts$/;
 const progressName = "progress.json";
 
 /** Whether a path is one that a learner's work may contain. */
-export const isWork = (path: string): boolean =>
-  notebook.test(path) || solution.test(path) || [progressName, unreadableProgress, memoryFile].includes(path);
+export const isWorkPath = (path: string): boolean =>
+  notebook.test(path) ||
+  solution.test(path) ||
+  [progressName, unreadableProgress, historyFile].includes(path);
 
 /**
  * The writes that merge imported work into the local work. Progress and review history are merged. For any other file
@@ -165,30 +169,30 @@ export const isWork = (path: string): boolean =>
  *
  * @param now the timestamp for the backups' names.
  */
-export function takeIn(here: Work, brought: Work, now: Date): Work {
+export function takeIn(local: Work, imported: Work, now: Date): Work {
   const written = new Map<string, string>();
-  const taken = (path: string): boolean => here.has(path) || brought.has(path) || written.has(path);
-  for (const [path, text] of brought) {
-    const own = here.get(path);
+  const taken = (path: string): boolean => local.has(path) || imported.has(path) || written.has(path);
+  for (const [path, text] of imported) {
+    const own = local.get(path);
     if (own === text) continue;
     if (path === progressName) {
       if (own !== undefined && parseProgress(own) === null) written.set(unreadableProgress, own);
-      written.set(path, joinedProgress(own, text));
+      written.set(path, mergeProgress(own, text));
       continue;
     }
-    if (path === memoryFile) {
-      written.set(path, joinedTexts(own, text));
+    if (path === historyFile) {
+      written.set(path, mergeHistoryFiles(own, text));
       continue;
     }
     written.set(path, text);
-    const isKept = own === undefined || [...here].some(([other, kept]) => other !== path && kept === own);
-    if (!isKept) written.set(asideOf(path, now, taken), own);
+    const isKept = own === undefined || [...local].some(([other, kept]) => other !== path && kept === own);
+    if (!isKept) written.set(backupPath(path, now, taken), own);
   }
   return written;
 }
 
 /** The backup path for a file that is about to be replaced. */
-function asideOf(path: string, now: Date, taken: (path: string) => boolean): string {
+function backupPath(path: string, now: Date, taken: (path: string) => boolean): string {
   const [, slug, name] = solution.exec(path) ?? [];
   if (slug === undefined) return backupFile(path.replace(/^.*\/|\.ipynb$/g, ""), now);
   for (let nth = 1; ; nth++) {
@@ -197,17 +201,17 @@ function asideOf(path: string, now: Date, taken: (path: string) => boolean): str
   }
 }
 
-function joinedProgress(own: string | undefined, brought: string): string {
-  const [here, there] = [own === undefined ? null : parseProgress(own), parseProgress(brought)];
-  const exercises = { ...here?.exercises };
+function mergeProgress(own: string | undefined, imported: string): string {
+  const [local, there] = [own === undefined ? null : parseProgress(own), parseProgress(imported)];
+  const exercises = { ...local?.exercises };
   for (const [slug, other] of Object.entries(there?.exercises ?? {})) {
     const before = exercises[slug];
-    exercises[slug] = before === undefined ? other : joined(before, other);
+    exercises[slug] = before === undefined ? other : mergeExerciseProgress(before, other);
   }
   return `${JSON.stringify({ version: 1, exercises } satisfies Progress, null, 2)}\n`;
 }
 
-function joined(one: ExerciseProgress, other: ExerciseProgress): ExerciseProgress {
+function mergeExerciseProgress(one: ExerciseProgress, other: ExerciseProgress): ExerciseProgress {
   const passed = [one.passedAt, other.passedAt].filter((at) => at !== null).sort();
   return {
     ...openedHints(other).reduce(withHint, one),

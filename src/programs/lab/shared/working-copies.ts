@@ -1,7 +1,7 @@
 /**
  * Opens, saves and resets working copies, for both the local lab and the static site.
  *
- * This file does the I/O, through a `CopyStore` and a `Lessons` source. The merge itself is in copy.ts, and the
+ * This file does the I/O, through a `CopyStore` and a `Lessons` source. The merge itself is in merge.ts, and the
  * migration between lessons is in moved.ts.
  *
  * Saves use optimistic concurrency control. For example, two tabs open revision r1. The first saves and gets r2. The
@@ -15,11 +15,11 @@ import { translated, type Translation, type Notebook } from "../../../notebook/i
 import type { PageHost } from "../host/host.ts";
 import type { Definition, Lesson, LessonCell, LessonSummary, SaveReply } from "../host/lessons.ts";
 import { lessonCells } from "./cells.ts";
-import { copyAfresh, openCopy, planSave, savedCopy, workingCopy, type OpenedCopy } from "./copy.ts";
+import { copyAfterReset, openCopy, planSave, savedCopy, workingCopy, type OpenedCopy } from "./merge.ts";
 import type { LessonVersion } from "./course-texts.ts";
 import { successors } from "./former-names.ts";
-import { originsOf, type Heir, type Neighbours, type Origin } from "./moved.ts";
-import { namesIn, neededCells } from "./needed-cells.ts";
+import { originsOf, type MigrationTarget, type RelatedLessons, type Origin } from "./moved.ts";
+import { namesIn, findDependencies } from "./needed-cells.ts";
 import { progressOf } from "./progress.ts";
 
 export type CourseLesson = LessonVersion & Pick<Lesson, "slug" | "title">;
@@ -84,14 +84,14 @@ export class WorkingCopies {
   readonly calls: Pick<PageHost, "lesson" | "saveLesson" | "keepCells" | "definition" | "resetLesson"> = {
     lesson: async (name) => {
       const lesson = await this.#lessons.read(name);
-      return this.#forPage(lesson, await this.open(lesson));
+      return this.#forClient(lesson, await this.open(lesson));
     },
     saveLesson: async (name, { revision, cells }) => {
       const lesson = await this.#lessons.read(name);
       const saved = await this.save(lesson, revision, cells);
       return saved.kind === "saved"
         ? saved
-        : { ...saved, current: await this.#forPage(lesson, saved.current) };
+        : { ...saved, current: await this.#forClient(lesson, saved.current) };
     },
     keepCells: async (name, cells) => {
       const lesson = await this.#lessons.read(name);
@@ -102,14 +102,15 @@ export class WorkingCopies {
       for await (const [place, notebook] of this.#sourcesFor(await this.#lessons.read(slug))) {
         const code = (notebook?.cells ?? []).filter(({ cell_type: type }) => type === "code");
         const cell = code.findLast(({ source }) => namesIn(source).declared.has(name));
-        if (cell) return { place, cells: [...neededCells(code, cell), cell].map(({ source }) => source) };
+        if (cell)
+          return { place, cells: [...findDependencies(code, cell), cell].map(({ source }) => source) };
       }
       return null;
     },
     resetLesson: async (name) => {
       const lesson = await this.#lessons.read(name);
       const { copy, backup } = await this.reset(lesson);
-      return { lesson: await this.#forPage(lesson, copy), backup };
+      return { lesson: await this.#forClient(lesson, copy), backup };
     },
   };
 
@@ -120,7 +121,7 @@ export class WorkingCopies {
   async open(lesson: CourseLesson): Promise<OpenedCopy | null> {
     const stored = await this.#store.read(lesson.slug);
     const copy = stored && workingCopy(stored, lesson);
-    return openCopy(copy, lesson, await this.#neighbours(lesson, copy?.lessonChanged === true));
+    return openCopy(copy, lesson, await this.#relatedLessons(lesson, copy?.lessonChanged === true));
   }
 
   /**
@@ -150,7 +151,7 @@ export class WorkingCopies {
     lesson: CourseLesson,
   ): Promise<{ readonly copy: OpenedCopy | null; readonly backup: string | null }> {
     const { result: copy, backup } = await this.#change(lesson, (current, _, { origins }) => {
-      const result = copyAfresh(current, lesson, origins);
+      const result = copyAfterReset(current, lesson, origins);
       return { write: result?.notebook ?? null, backUp: true, result };
     });
     return { copy, backup };
@@ -182,20 +183,20 @@ export class WorkingCopies {
 
   async #change<T>(
     lesson: CourseLesson,
-    decide: (current: OpenedCopy | null, isDamaged: boolean, neighbours: Neighbours) => CopyChange<T>,
+    decide: (current: OpenedCopy | null, isDamaged: boolean, related: RelatedLessons) => CopyChange<T>,
   ) {
     // An up-to-date copy contains the lesson's digest. Searching for it avoids parsing the copy twice on every save.
     const isChanged = (await this.#store.text(lesson.slug))?.includes(lesson.digest) === false;
-    const neighbours = await this.#neighbours(lesson, isChanged);
+    const related = await this.#relatedLessons(lesson, isChanged);
     return this.#store.change(lesson.slug, (read) => {
       let current: OpenedCopy | null;
       try {
         const stored = read();
-        current = openCopy(stored && workingCopy(stored, lesson), lesson, neighbours);
+        current = openCopy(stored && workingCopy(stored, lesson), lesson, related);
       } catch {
-        return decide(openCopy(null, lesson, neighbours), true, neighbours);
+        return decide(openCopy(null, lesson, related), true, related);
       }
-      return decide(current, false, neighbours);
+      return decide(current, false, related);
     });
   }
 
@@ -203,26 +204,27 @@ export class WorkingCopies {
    * @param isChanged whether the copy is based on another version, which is the only case in which sections can move
    * out.
    */
-  async #neighbours({ slug, notebook }: CourseLesson, isChanged: boolean): Promise<Neighbours> {
-    const origins = await readable(originsOf(slug, notebook), async (name): Promise<Origin | null> => {
+  async #relatedLessons({ slug, notebook }: CourseLesson, isChanged: boolean): Promise<RelatedLessons> {
+    const origins = await readAllOrSkip(originsOf(slug, notebook), async (name): Promise<Origin | null> => {
       const copy = await this.#store.read(name);
       if (copy === null) return null;
       const lesson = await this.#lessons.find(name);
       const hasOtherSuccessor = (successors[name] ?? slug) !== slug;
-      const otherHeirs = lesson === null && successors[name] === slug ? await this.#heirsOf(name, slug) : [];
-      return { slug: name, copy, lesson, hasOtherSuccessor, otherHeirs };
+      const otherHeirs =
+        lesson === null && successors[name] === slug ? await this.#targetsOf(name, slug) : [];
+      return { slug: name, copy, lesson, hasOtherSuccessor, otherTargets: otherHeirs };
     });
-    return { origins, heirs: isChanged ? await this.#heirsOf(slug, slug) : [] };
+    return { origins, targets: isChanged ? await this.#targetsOf(slug, slug) : [] };
   }
 
   /** The lessons, other than `except`, that took sections from `origin`. */
-  async #heirsOf(origin: string, except: string): Promise<readonly Heir[]> {
-    const takers = (await this.#lessons.list()).filter(
+  async #targetsOf(origin: string, except: string): Promise<readonly MigrationTarget[]> {
+    const candidates = (await this.#lessons.list()).filter(
       (one) => one.slug !== except && one.origins?.includes(origin),
     );
-    return readable(takers, async (heir): Promise<Heir | null> => {
-      const lesson = await this.#lessons.find(heir.slug);
-      return lesson && { slug: heir.slug, lesson, copy: await this.#store.read(heir.slug) };
+    return readAllOrSkip(candidates, async (target): Promise<MigrationTarget | null> => {
+      const lesson = await this.#lessons.find(target.slug);
+      return lesson && { slug: target.slug, lesson, copy: await this.#store.read(target.slug) };
     });
   }
 
@@ -234,8 +236,8 @@ export class WorkingCopies {
     yield [{ kind: "lesson", slug: lesson.slug }, lesson.notebook];
     for (const file of (await this.#store.backups(lesson.slug)).toReversed())
       yield [{ kind: "backup", file }, await this.#store.readBackup(file).catch(() => null)];
-    const { origins, heirs } = await this.#neighbours(lesson, true);
-    for (const { slug, lesson: other } of [...heirs, ...origins])
+    const { origins, targets } = await this.#relatedLessons(lesson, true);
+    for (const { slug, lesson: other } of [...targets, ...origins])
       yield [{ kind: "lesson", slug }, other?.notebook ?? null];
   }
 
@@ -243,7 +245,7 @@ export class WorkingCopies {
    * The copy, or the lesson itself if there is none, in the client's format. Unedited text cells get their Hinglish
    * translation.
    */
-  async #forPage({ slug, title, notebook }: CourseLesson, copy: OpenedCopy | null): Promise<Lesson> {
+  async #forClient({ slug, title, notebook }: CourseLesson, copy: OpenedCopy | null): Promise<Lesson> {
     const translation = await this.#lessons.hinglishOf(slug);
     const cells = (copy === null ? lessonCells(notebook) : cellsOfCopy(copy, notebook)).map((cell) => {
       const hinglish = cell.kind === "markdown" ? translated(translation, cell.id, cell.source) : undefined;
@@ -268,7 +270,7 @@ function cellsOfCopy({ notebook, undecided }: OpenedCopy, lesson: Notebook): rea
  * Reads all items and skips those that fail. A broken lesson reports its error on its own page, and must not block
  * others.
  */
-async function readable<Name, Found>(
+async function readAllOrSkip<Name, Found>(
   names: readonly Name[],
   read: (name: Name) => Promise<Found | null>,
 ): Promise<readonly Found[]> {

@@ -1,5 +1,9 @@
 import { expect, test } from "vitest";
-import { addressOfNotebook, lessonAddress, lessonAt } from "../../../../src/programs/lab/client/address.ts";
+import {
+  resolveNotebookLink,
+  lessonAddress,
+  lessonSlugIn,
+} from "../../../../src/programs/lab/client/address.ts";
 
 test.each([
   "01-bmc-meeting",
@@ -11,8 +15,8 @@ test.each([
   "%41",
 ])("the lesson %s is found at its address, and by a link to its notebook", (slug) => {
   const address = lessonAddress(slug);
-  expect(lessonAt(new URL(address, "http://lab").pathname)).toBe(slug);
-  expect(addressOfNotebook(`${encodeURIComponent(slug)}.ipynb#goals`)).toBe(`${address}#goals`);
+  expect(lessonSlugIn(new URL(address, "http://lab").pathname)).toBe(slug);
+  expect(resolveNotebookLink(`${encodeURIComponent(slug)}.ipynb#goals`)).toBe(`${address}#goals`);
 });
 
 test.each([
@@ -23,9 +27,10 @@ test.each([
   "#a",
   "%zz.ipynb",
 ])("%s is no link to a lesson", (href) => {
-  expect(addressOfNotebook(href)).toBeNull();
+  expect(resolveNotebookLink(href)).toBeNull();
 });
 
 test("other paths are no lessons", () => {
-  for (const path of ["/", "/lessons/", "/lessons/a/b", "/lessons/%zz"]) expect(lessonAt(path)).toBeNull();
+  for (const path of ["/", "/lessons/", "/lessons/a/b", "/lessons/%zz"])
+    expect(lessonSlugIn(path)).toBeNull();
 });

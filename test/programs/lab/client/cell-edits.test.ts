@@ -1,8 +1,8 @@
 import { signal } from "@preact/signals";
 import { beforeEach, expect, test } from "vitest";
-import { keepEdits, keptEdits } from "../../../../src/programs/lab/client/model/journal.ts";
+import { storeEdits, loadEdits } from "../../../../src/programs/lab/client/model/journal.ts";
 import { CellEdits } from "../../../../src/programs/lab/client/model/cell-edits.ts";
-import { emptyCell, isRewritten, type CellModel } from "../../../../src/programs/lab/client/model/cell.ts";
+import { emptyCell, isEdited, type CellModel } from "../../../../src/programs/lab/client/model/cell.ts";
 import { openBrowserStorage } from "./browser-storage.ts";
 
 const cells = signal<readonly CellModel[]>([]);
@@ -22,7 +22,7 @@ const texts = (): readonly string[] => cells.value.map(({ source }) => source.va
 
 test("a deleted cell comes back with its text", () => {
   expect(edits.remove(mine)).toBe(ofLesson);
-  expect(edits.notice.value).toEqual({ words: "Cell deleted.", canUndo: true });
+  expect(edits.notice.value).toEqual({ message: "Cell deleted.", canUndo: true });
   edits.undo();
   expect(cells.value).toEqual([ofLesson, mine]);
   edits.redo();
@@ -32,9 +32,9 @@ test("a deleted cell comes back with its text", () => {
 test("the lesson's own cells stay", () => {
   expect(edits.remove(ofLesson)).toBeNull();
   expect(edits.cut(ofLesson)).toBeNull();
-  expect(edits.turnInto("markdown", ofLesson)).toBe(ofLesson);
+  expect(edits.convert("markdown", ofLesson)).toBe(ofLesson);
   expect(cells.value).toEqual([ofLesson, mine]);
-  expect(edits.notice.value?.words).toContain("belongs to the lesson");
+  expect(edits.notice.value?.message).toContain("belongs to the lesson");
 });
 
 test("a cell is split at the cursor and joined again; what was typed in between is not lost", () => {
@@ -65,27 +65,27 @@ test("cells are copied, cut and pasted", () => {
 
 test("a ruined cell of the lesson gets the text with which it came, and that can be undone", () => {
   ofLesson.lessonText.value = "const a = 1;";
-  expect(isRewritten(ofLesson)).toBe(false);
+  expect(isEdited(ofLesson)).toBe(false);
   ofLesson.source.value = "const a = ;";
-  expect(isRewritten(ofLesson)).toBe(true);
-  edits.putBack(ofLesson);
+  expect(isEdited(ofLesson)).toBe(true);
+  edits.restore(ofLesson);
   expect(texts()[0]).toBe("const a = 1;");
   edits.undo();
   expect(texts()[0]).toBe("const a = ;");
-  edits.putBack(mine);
-  expect(edits.notice.value?.words).toContain("your own");
+  edits.restore(mine);
+  expect(edits.notice.value?.message).toContain("You added this cell");
 });
 
 test("a cell that was deleted on another day comes back", () => {
   openBrowserStorage();
-  edits = new CellEdits(cells, (past) => keepEdits("00", cells.value, past));
+  edits = new CellEdits(cells, (past) => storeEdits("00", cells.value, past));
   edits.remove(mine);
   const later = signal<readonly CellModel[]>([emptyCell("sum", "code", "const a = 2;")]);
   edits = new CellEdits(later, () => undefined);
-  edits.remember(keptEdits("00", later.value));
+  edits.remember(loadEdits("00", later.value));
   edits.undo();
   expect(later.value.map(({ source }) => source.value)).toEqual(["const a = 2;", mine.source.value]);
-  expect(keptEdits("00", [])).toEqual([]);
+  expect(loadEdits("00", [])).toEqual([]);
 });
 
 test("another version takes the place of the cells, and one step back brings them and their text", () => {
@@ -95,7 +95,7 @@ test("another version takes the place of the cells, and one step back brings the
     return [ofLesson, other];
   });
   expect(texts()).toEqual(["const a = 2;", "const d = 4;"]);
-  expect(edits.notice.value).toEqual({ words: "This is the other version.", canUndo: true });
+  expect(edits.notice.value).toEqual({ message: "This is the other version.", canUndo: true });
   edits.undo();
   expect(texts()).toEqual(["const a = 1;", "const b = 2;\nconst c = 3;"]);
 });

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { findingsIn } from "../../../../src/programs/lab/client/model/exercise.ts";
+import { groupFailures } from "../../../../src/programs/lab/client/model/exercise.ts";
 import type { JudgedCase } from "../../../../src/programs/lab/host/exercises.ts";
 import { inLayoutOf, withoutImports } from "../../../../src/programs/lab/client/exercise/same-layout.ts";
 
@@ -16,15 +16,15 @@ const failed = (name: string, followsFrom: string | null = null): JudgedCase => 
 test("what follows from a mistake stands under it", () => {
   const [early, cause, other] = [failed("early", "cause"), failed("cause"), failed("other")];
   const passed: JudgedCase = { ...failed("passed"), outcome: "passed" };
-  expect(findingsIn([early, passed, cause, other])).toEqual([
-    { cause, alike: [early] },
-    { cause: other, alike: [] },
+  expect(groupFailures([early, passed, cause, other])).toEqual([
+    { cause, related: [early] },
+    { cause: other, related: [] },
   ]);
 });
 
 test("without its cause, a mistake stands for itself", () => {
   const alone = failed("alone", "a case that holds");
-  expect(findingsIn([alone])).toEqual([{ cause: alone, alike: [] }]);
+  expect(groupFailures([alone])).toEqual([{ cause: alone, related: [] }]);
 });
 
 const reference = `import { send } from "paxoslab/core";

@@ -3,10 +3,10 @@ import { cellModel, type ProseCellModel } from "../../../../src/programs/lab/cli
 import {
   readJournal,
   textOf,
-  withUnsaved,
+  applyJournal,
   writeJournal,
   type Journal,
-  keepChoices,
+  storeChoices,
   recoverChoices,
 } from "../../../../src/programs/lab/client/model/journal.ts";
 import { openBrowserStorage } from "./browser-storage.ts";
@@ -15,7 +15,7 @@ const text = (id: string, source: string) => ({ id, kind: "markdown", source }) 
 
 /** The texts of a lesson after what was left in the browser has come back into it. */
 const recovered = (lesson: readonly ReturnType<typeof text>[], journal: Omit<Journal, "revision">) =>
-  textOf(withUnsaved(lesson.map(cellModel), { revision: null, ...journal })).map(({ source }) => source);
+  textOf(applyJournal(lesson.map(cellModel), { revision: null, ...journal })).map(({ source }) => source);
 
 const journal = { cells: [text("a", "old"), text("b", "mine"), text("learner-1", "note")] };
 const unsaved = ["b", "learner-1"];
@@ -65,10 +65,10 @@ function chosenIn(choices: readonly string[]): string | null {
 test("a choice outlives the page until the learner commits to it, or the question loses it", () => {
   const cell = question(["one", "two"]);
   cell.choice.value = "two";
-  keepChoices("02-single-decree", [cell]);
+  storeChoices("02-single-decree", [cell]);
   expect(chosenIn(["two", "one"])).toBe("two");
   expect(chosenIn(["one", "three"])).toBeNull();
   cell.answer.value = { choice: "two", isSettled: false };
-  keepChoices("02-single-decree", [cell]);
+  storeChoices("02-single-decree", [cell]);
   expect(chosenIn(["one", "two"])).toBeNull();
 });

@@ -13,7 +13,7 @@ import {
   bestMime,
   mimeText,
   tracebackParts,
-  withRoomForLabels,
+  hideOverlappingTicks,
 } from "../../../../src/programs/lab/client/outputs/parse.ts";
 
 type Content = Readonly<Record<string, unknown>>;
@@ -171,13 +171,13 @@ const doubled = [1, 2, 4, 8, 16, 32];
 const axis = { tickvals: doubled, ticktext: doubled.map(String) };
 
 it("leaves out labels that would touch their neighbour", () => {
-  expect(withRoomForLabels(axis, 265).ticktext).toEqual(["1", "", "4", "8", "16", "32"]);
-  expect(withRoomForLabels(axis, 900)).toEqual(axis);
+  expect(hideOverlappingTicks(axis, 265).ticktext).toEqual(["1", "", "4", "8", "16", "32"]);
+  expect(hideOverlappingTicks(axis, 900)).toEqual(axis);
 });
 
 it("knows that a logarithmic axis has room for all of them", () => {
   const logarithmic = { ...axis, type: "log" } as const;
-  expect(withRoomForLabels(logarithmic, 265)).toEqual(logarithmic);
+  expect(hideOverlappingTicks(logarithmic, 265)).toEqual(logarithmic);
 });
 
 it("leaves names as they are", () => {
@@ -187,6 +187,6 @@ it("leaves names as they are", () => {
     ticktext: ["no crash", "one crash"],
   } as const;
   expect(
-    withRoomForLabels({ ...names, tickvals: [...names.tickvals], ticktext: [...names.ticktext] }, 50),
+    hideOverlappingTicks({ ...names, tickvals: [...names.tickvals], ticktext: [...names.ticktext] }, 50),
   ).toEqual(names);
 });

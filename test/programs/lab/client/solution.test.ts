@@ -57,7 +57,7 @@ describe("the text of a solution", () => {
   test("follows the file while nothing is typed here", async () => {
     const solution = open(file);
     file.text = "from an editor";
-    await solution.look();
+    await solution.poll();
     expect(solution.text.value).toBe("from an editor");
   });
 

@@ -1,6 +1,6 @@
 import { hostname } from "node:os";
 import { beforeAll, describe, expect, test } from "vitest";
-import { bareName, namesOfMachine } from "../../../../src/programs/lab/server/access.ts";
+import { normaliseHost, namesOfMachine } from "../../../../src/programs/lab/server/access.ts";
 import { token, serverOfSuite } from "./server-for-tests.ts";
 
 const server = serverOfSuite();
@@ -113,7 +113,7 @@ describe("the Host header", () => {
     ["DESKTOP-7Q", "desktop-7q.local."],
     ["Küche", new URL("http://Küche:8227").host],
   ])("the machine %s answers to %s", (hostname, host) => {
-    expect(namesOfMachine(hostname)).toContain(bareName(host));
+    expect(namesOfMachine(hostname)).toContain(normaliseHost(host));
   });
 
   test.each([
@@ -121,7 +121,7 @@ describe("the Host header", () => {
     ["[::1]", "::1"],
     ["::1", "::1"],
   ])("%s is the address %s", (host, address) => {
-    expect(bareName(host)).toBe(address);
+    expect(normaliseHost(host)).toBe(address);
   });
 
   test.each(["localhost:8227", "127.0.0.1", "[::1]:8227", "192.168.1.7:8227"])("%s is ours", async (host) => {

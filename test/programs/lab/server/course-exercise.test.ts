@@ -40,7 +40,7 @@ test("the lab does not hand out a solution that the course hides", async () => {
   const refused = await reference("tickets");
   expect([refused.statusCode, refused.body]).toEqual([
     403,
-    expect.stringContaining("hides the reference solution"),
+    expect.stringContaining("does not show the solution"),
   ]);
   expect((await reference("quorum")).body).toContain("pigeonhole");
 });

@@ -1,7 +1,7 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { describe, expect, test } from "vitest";
 import type { Attempt, Exercise, Solution } from "../../../../src/programs/lab/host/exercises.ts";
-import { taskIn } from "../../../../src/programs/lab/server/exercises/task.ts";
+import { parseTask } from "../../../../src/programs/lab/server/exercises/task.ts";
 import { serverOfSuite } from "./server-for-tests.ts";
 
 describe("the exercises of the lab's server", () => {
@@ -56,7 +56,7 @@ describe("the exercises of the lab's server", () => {
 test("a README is shown without what is for a terminal, and without its hints", () => {
   const readme =
     "# Title\n\nWrite it.\n\n```sh\nnpx paxoslab learn a\n```\n\n## The contract\n\nIt holds.\n\n## Hints\n\nSecret.";
-  expect(taskIn(readme)).toEqual({
+  expect(parseTask(readme)).toEqual({
     introduction: "Write it.",
     contract: "## The contract\n\nIt holds.",
     hints: [],

@@ -72,7 +72,7 @@ test.each([
   ["new", "nowhere/a", /Folder not found: .*nowhere/],
   ["new", "../a", /holds the lessons/],
   ["open", "python.ipynb", /is a notebook in python/],
-  ["open", "secret.json", /does not exist/],
+  ["open", "secret.json", /File not found/],
 ])("%s %s is refused in a sentence", async (how, name, sentence) => {
   expect((await ask("POST", `notebooks/${how}`, { path: at(name) })).json<Error>().message).toMatch(sentence);
 });

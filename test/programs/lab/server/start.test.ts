@@ -1,5 +1,5 @@
 import { expect, beforeAll, test, afterEach } from "vitest";
-import { LabStartError, startLab, lastStart, noteStart } from "../../../../src/programs/lab/server/index.ts";
+import { LabStartError, startLab, lastStart, saveStart } from "../../../../src/programs/lab/server/index.ts";
 import { chmod, mkdir, readdir, stat, symlink } from "node:fs/promises";
 import { join } from "node:path";
 import { newToken } from "../../../../src/programs/lab/server/access.ts";
@@ -17,9 +17,7 @@ test("does not open where work cannot be kept", async () => {
 
 test("does not open without a folder of lessons", async () => {
   const start = startLab({ port: 0, notebooks: `${import.meta.filename}-not` });
-  await expect(start).rejects.toThrow(
-    /Folder not found: .*-not \(set the folder of the lessons with --notebooks\)/,
-  );
+  await expect(start).rejects.toThrow(/Folder not found: .*-not \(set the lessons folder with --notebooks\)/);
 });
 
 const folder = folderOfSuite();
@@ -31,7 +29,7 @@ const noted = { token: newToken(), port: 8228 };
 
 test("a folder for work has its own token, whichever way leads there", async () => {
   const starts = join(folder, "starts");
-  await noteStart(starts, join(folder, "one"), noted);
+  await saveStart(starts, join(folder, "one"), noted);
   await symlink(join(folder, "one"), join(folder, "link"));
   expect(await lastStart(starts, join(folder, "one"))).toMatchObject(noted);
   expect(await lastStart(starts, join(folder, "link"))).toMatchObject(noted);
@@ -40,7 +38,7 @@ test("a folder for work has its own token, whichever way leads there", async () 
 
 test("only its user can read it, or else it counts no more", needsPosix, async () => {
   const starts = join(folder, "private");
-  await noteStart(starts, join(folder, "one"), noted);
+  await saveStart(starts, join(folder, "one"), noted);
   const file = join(starts, (await readdir(starts))[0]!);
   expect([(await stat(starts)).mode & 0o777, (await stat(file)).mode & 0o777]).toEqual([0o700, 0o600]);
   await chmod(file, 0o644);

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import {
   fingerprints,
-  neededCells,
-  replacedCells,
+  findDependencies,
+  findOverwritten,
 } from "../../../../src/programs/lab/shared/needed-cells.ts";
 
 const sources = [
@@ -17,7 +17,7 @@ const sources = [
 const cells = sources.map((source) => ({ source }));
 
 const neededBy = (place: number): readonly number[] =>
-  neededCells(cells, cells[place]!).map((cell) => cells.indexOf(cell));
+  findDependencies(cells, cells[place]!).map((cell) => cells.indexOf(cell));
 
 test("a cell needs those that declare what it uses, and what these need", () => {
   expect(neededBy(6)).toEqual([0, 1, 2, 3, 4]);
@@ -26,8 +26,8 @@ test("a cell needs those that declare what it uses, and what these need", () => 
 
 test("a name in an object that is written short is used", () => {
   const short = [...cells, { source: "judge({ half, quorum: 1 })" }, { source: "judge({ half() {} })" }];
-  expect(neededCells(short, short[7]!)).toEqual([cells[2]]);
-  expect(neededCells(short, short[8]!)).toEqual([]);
+  expect(findDependencies(short, short[7]!)).toEqual([cells[2]]);
+  expect(findDependencies(short, short[8]!)).toEqual([]);
 });
 
 test("a cell that uses nothing of others needs none", () => {
@@ -55,8 +55,8 @@ test("a cell runs again if another one has taken a name of it since", () => {
     ran("const evening = calm();", 3),
     ran("const evening = storm(1);", 4),
   ] as const;
-  expect(replacedCells([first, user, other], [user])).toEqual([first]);
-  expect(replacedCells([first, user, same], [user])).toEqual([]);
-  expect(replacedCells([ran(first.source, 5), user, other], [user])).toEqual([]);
-  expect(replacedCells([ran(first.source, null), user, other], [user])).toEqual([]);
+  expect(findOverwritten([first, user, other], [user])).toEqual([first]);
+  expect(findOverwritten([first, user, same], [user])).toEqual([]);
+  expect(findOverwritten([ran(first.source, 5), user, other], [user])).toEqual([]);
+  expect(findOverwritten([ran(first.source, null), user, other], [user])).toEqual([]);
 });

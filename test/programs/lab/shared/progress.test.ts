@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { lessonCells } from "../../../../src/programs/lab/shared/cells.ts";
-import { savedCopy, workingCopy } from "../../../../src/programs/lab/shared/copy.ts";
+import { savedCopy, workingCopy } from "../../../../src/programs/lab/shared/merge.ts";
 import { progressOf, sectionProgress } from "../../../../src/programs/lab/shared/progress.ts";
 import type { Cell, Notebook } from "../../../../src/notebook/ipynb/index.ts";
 import type { LessonCell } from "../../../../src/programs/lab/host/lessons.ts";

@@ -5,7 +5,7 @@ import { filesInBrowser } from "../../../../src/programs/lab/client/in-browser/s
 import { Solutions, type SolutionFiles } from "../../../../src/programs/lab/shared/solutions.ts";
 import { blockBrowserStorage, storeFile } from "../client/browser-storage.ts";
 import { folderOfTest } from "../../../folders.ts";
-import { filesIn } from "../../../../src/programs/lab/server/work-folder.ts";
+import { solutionFilesOnDisk } from "../../../../src/programs/lab/server/work-folder.ts";
 
 interface Backend {
   readonly files: SolutionFiles;
@@ -20,7 +20,7 @@ async function onDisk(): Promise<Backend> {
     await mkdir(dirname(file), { recursive: true });
     await writeFile(file, text);
   };
-  return { files: filesIn(join(folder, "exercises")), writeElsewhere };
+  return { files: solutionFilesOnDisk(join(folder, "exercises")), writeElsewhere };
 }
 
 async function inBrowser(): Promise<Backend> {

@@ -31,10 +31,10 @@ export function completeByTab(view: EditorView): boolean {
 }
 
 /** The kernel only includes signatures in lists up to this length. */
-const signaturesAtMost = 6;
+const maxSignatures = 6;
 
 async function fromKernel(context: CompletionContext, language: Language): Promise<CompletionResult | null> {
-  if (!context.explicit && !isWorthAsking(context)) return null;
+  if (!context.explicit && !shouldComplete(context)) return null;
   const code = context.state.doc.toString();
   const answer = await language.complete(code, context.pos);
   if (!answer || answer.proposals.length === 0 || context.aborted) return null;
@@ -46,23 +46,23 @@ async function fromKernel(context: CompletionContext, language: Language): Promi
     options: options.map((option) => ({
       ...option,
       info: async (selected) =>
-        (await isLookedAt(selected, context)) ? explain(option, language, code) : null,
+        (await staysSelected(selected, context)) ? explain(option, language, code) : null,
     })),
     // The kernel has filtered by the typed prefix, so the list is only valid while that prefix remains.
     validFor: (text) =>
-      text.startsWith(typed) && /^[\p{ID_Continue}$]*$/u.test(text) && !isWorthAskingAgain(options, text),
+      text.startsWith(typed) && /^[\p{ID_Continue}$]*$/u.test(text) && !shouldRefetch(options, text),
   };
 }
 
 /** Whether filtering has made a long list short enough that a new request would include signatures. */
-function isWorthAskingAgain(options: readonly Option[], text: string): boolean {
+function shouldRefetch(options: readonly Option[], text: string): boolean {
   if (options.some(({ detail }) => detail !== undefined)) return false;
   const left = options.filter(({ label }) => label.toLowerCase().startsWith(text.toLowerCase()));
-  return left.length > 0 && left.length <= signaturesAtMost;
+  return left.length > 0 && left.length <= maxSignatures;
 }
 
 /** Whether to open the list automatically: in identifiers and module names, but not in comments, strings or numbers. */
-function isWorthAsking({ state, pos }: CompletionContext): boolean {
+function shouldComplete({ state, pos }: CompletionContext): boolean {
   const before = state.sliceDoc(Math.max(0, pos - 1), pos);
   switch (kindAt(state, pos)) {
     case "code":
@@ -76,11 +76,11 @@ function isWorthAsking({ state, pos }: CompletionContext): boolean {
 }
 
 /** How long an option must stay selected before its documentation is fetched, which skips it for fast typists. */
-const lookMs = 200;
+const documentationDelayMs = 200;
 
-async function isLookedAt(option: Completion, { view }: CompletionContext): Promise<boolean> {
+async function staysSelected(option: Completion, { view }: CompletionContext): Promise<boolean> {
   const doc = view?.state.doc;
-  await new Promise((resolve) => setTimeout(resolve, lookMs));
+  await new Promise((resolve) => setTimeout(resolve, documentationDelayMs));
   return view !== undefined && view.state.doc === doc && selectedCompletion(view.state) === option;
 }
 

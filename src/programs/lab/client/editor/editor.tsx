@@ -8,7 +8,7 @@ import { useEffect, useRef } from "preact/hooks";
 import { completeByTab, completion } from "./completion.ts";
 import { dismissExplanation, explanation, hover } from "./explanation.ts";
 import type { Language } from "../../host/kernel.ts";
-import { KeptStates } from "./kept-states.ts";
+import { EditorStateStore } from "./state-store.ts";
 import { wrapping, typeScript } from "./read-only-code.tsx";
 import { NearViewport } from "../ui/hooks.ts";
 import { diagnosticCount, linter, lintKeymap, type Diagnostic } from "@codemirror/lint";
@@ -24,7 +24,7 @@ interface Props {
   /** Additional CodeMirror extensions. */
   readonly more?: Extension;
   /** A course-wide id for this text. If set, the undo history is stored for later visits. */
-  readonly place?: string;
+  readonly storageId?: string;
   /** Whether the editor is in the page's tab order. */
   readonly isTabStop?: boolean;
 }
@@ -34,13 +34,13 @@ export function Editor(props: Props) {
   const host = useRef<HTMLDivElement>(null);
   const latest = useRef(props);
   latest.current = props;
-  const { source, place } = props;
+  const { source, storageId } = props;
   useEffect(() => {
     if (!host.current) return;
-    const states = new KeptStates(source, place);
+    const states = new EditorStateStore(source, storageId);
     const editor = new LazyEditor(host.current, source, states, () => extensions(latest));
     return () => editor.leave();
-  }, [source, place]);
+  }, [source, storageId]);
   return <div class="editor" ref={host} />;
 }
 
@@ -100,22 +100,27 @@ export function typeText(view: EditorView, text: string): void {
 }
 
 /** Editors within this distance of the viewport are active. */
-const readyPx = 800;
-const nearViewport = new NearViewport(readyPx, readyPx);
+const activeMarginPx = 800;
+const nearViewport = new NearViewport(activeMarginPx, activeMarginPx);
 
 /**
  * An editor that is suspended while it is far from the viewport, because every live editor on the page slows down each
- * keystroke. A static clone of its DOM takes its place, which looks the same and is searchable.
+ * keystroke. A static clone of its DOM takes its container, which looks the same and is searchable.
  */
 class LazyEditor {
-  readonly #place: HTMLElement;
-  readonly #states: KeptStates;
+  readonly #container: HTMLElement;
+  readonly #states: EditorStateStore;
   readonly #extensions: () => Extension;
   readonly #stops: readonly (() => void)[];
   #view: EditorView | null = null;
 
-  constructor(place: HTMLElement, source: Signal<string>, states: KeptStates, extensions: () => Extension) {
-    this.#place = place;
+  constructor(
+    container: HTMLElement,
+    source: Signal<string>,
+    states: EditorStateStore,
+    extensions: () => Extension,
+  ) {
+    this.#container = container;
     this.#states = states;
     this.#extensions = () => [
       extensions(),
@@ -123,43 +128,43 @@ class LazyEditor {
     ];
     this.#stops = [
       effect(() => this.#show(source.value)),
-      nearViewport.follow(place, (isNear) => (isNear ? this.#wake() : this.#rest())),
+      nearViewport.follow(container, (isNear) => (isNear ? this.#activate() : this.#suspend())),
     ];
     // Scripts and screen readers can reach the editor before the IntersectionObserver fires.
-    place.addEventListener("pointerover", this.#wake);
-    place.addEventListener("focusin", this.#wake);
+    container.addEventListener("pointerover", this.#activate);
+    container.addEventListener("focusin", this.#activate);
   }
 
   /** Destroys the editor, saving its undo history and selection for the next editor of the same text. */
   leave(): void {
     for (const stop of this.#stops) stop();
-    this.#place.removeEventListener("pointerover", this.#wake);
-    this.#place.removeEventListener("focusin", this.#wake);
+    this.#container.removeEventListener("pointerover", this.#activate);
+    this.#container.removeEventListener("focusin", this.#activate);
     this.#end();
   }
 
   #show(text: string): void {
     const doc = this.#view?.state.doc;
-    if (!doc) this.#wake();
+    if (!doc) this.#activate();
     else if (doc.toString() !== text)
       this.#view?.dispatch({ changes: { from: 0, to: doc.length, insert: text } });
   }
 
-  readonly #wake = (): void => {
+  readonly #activate = (): void => {
     if (this.#view) return;
-    const isFocused = this.#place.contains(document.activeElement);
-    this.#place.replaceChildren();
+    const isFocused = this.#container.contains(document.activeElement);
+    this.#container.replaceChildren();
     const state = this.#states.begin(this.#extensions());
-    this.#view = new EditorView({ parent: this.#place, state });
+    this.#view = new EditorView({ parent: this.#container, state });
 
     if (isFocused) this.#view.focus();
   };
 
-  #rest(): void {
+  #suspend(): void {
     if (!this.#view || this.#view.hasFocus) return;
-    const picture = pictureOf(this.#view);
+    const clone = staticClone(this.#view);
     this.#end();
-    this.#place.append(picture);
+    this.#container.append(clone);
   }
 
   #end(): void {
@@ -169,20 +174,20 @@ class LazyEditor {
   }
 }
 
-function pictureOf({ dom }: EditorView): Node {
-  const picture = dom.cloneNode(true) as HTMLElement;
-  const text = picture.querySelector(".cm-content");
+function staticClone({ dom }: EditorView): Node {
+  const clone = dom.cloneNode(true) as HTMLElement;
+  const text = clone.querySelector(".cm-content");
   for (const name of text?.getAttributeNames() ?? []) if (name !== "class") text?.removeAttribute(name);
   text?.setAttribute("tabindex", "-1");
-  return picture;
+  return clone;
 }
 
 /** The delay and the limit for retries while the compiler is starting. */
-const again = { afterMs: 1500, times: 20 } as const;
+const retry = { afterMs: 1500, times: 20 } as const;
 
 /** Forces the linter to run again although the text has not changed. */
-const askAgain = StateEffect.define();
-const ask = (view: EditorView): void => view.dispatch({ effects: askAgain.of(null) });
+const relint = StateEffect.define();
+const requestLint = (view: EditorView): void => view.dispatch({ effects: relint.of(null) });
 
 /**
  * Underlines type errors as the learner types. F8 moves to the next error.
@@ -192,13 +197,14 @@ const ask = (view: EditorView): void => view.dispatch({ effects: askAgain.of(nul
 export function typeErrors(language: Language, { onlyWhenWritten = false } = {}): Extension {
   let unanswered = 0;
   let isWanted = !onlyWhenWritten;
-  const look = async (view: EditorView): Promise<readonly Diagnostic[]> => {
+  const lint = async (view: EditorView): Promise<readonly Diagnostic[]> => {
     isWanted ||= view.hasFocus;
     if (!isWanted) return [];
     const problems = await language.problems(view.state.doc.toString()).catch(() => null);
     if (problems === null) {
       unanswered += 1;
-      if (unanswered <= again.times) setTimeout(() => view.dom.isConnected && ask(view), again.afterMs);
+      if (unanswered <= retry.times)
+        setTimeout(() => view.dom.isConnected && requestLint(view), retry.afterMs);
       return [];
     }
     unanswered = 0;
@@ -211,17 +217,17 @@ export function typeErrors(language: Language, { onlyWhenWritten = false } = {})
     }));
   };
   // An edit in another cell may have fixed the errors.
-  const lookAgain = (_: Event, view: EditorView): void => {
-    if (diagnosticCount(view.state) > 0) ask(view);
+  const relintIfErrors = (_: Event, view: EditorView): void => {
+    if (diagnosticCount(view.state) > 0) requestLint(view);
   };
   return [
-    linter(look, {
+    linter(lint, {
       delay: 350,
       needsRefresh: ({ transactions }) =>
-        transactions.some(({ effects }) => effects.some((effect) => effect.is(askAgain))),
+        transactions.some(({ effects }) => effects.some((effect) => effect.is(relint))),
     }),
     keymap.of(lintKeymap),
-    EditorView.domEventHandlers({ focus: lookAgain }),
+    EditorView.domEventHandlers({ focus: relintIfErrors }),
   ];
 }
 

@@ -1,6 +1,6 @@
 import { pickedCompletion, type Completion } from "@codemirror/autocomplete";
 import type { EditorView } from "@codemirror/view";
-import type { Completions, Proposal } from "../../host/kernel.ts";
+import type { Completions, CompletionCandidate } from "../../host/kernel.ts";
 
 /** A completion, with the edit that applies it. */
 export interface Option extends Completion {
@@ -15,16 +15,16 @@ export function optionsOf(
   { proposals, start, end }: Completions,
   code: string,
 ): { readonly from: number; readonly options: readonly Option[] } {
-  const ahead = /^\W*/.exec(code.slice(start, end))?.[0] ?? "";
-  const from = start + ahead.length;
+  const punctuation = /^\W*/.exec(code.slice(start, end))?.[0] ?? "";
+  const from = start + punctuation.length;
   const options = proposals.map((proposal, index): Option => {
     const { text, signature } = proposal;
-    const isPlain = text.startsWith(ahead);
-    const label = isPlain ? text.slice(ahead.length) : text.replace(/^\??\./, "");
+    const isPlain = text.startsWith(punctuation);
+    const label = isPlain ? text.slice(punctuation.length) : text.replace(/^\??\./, "");
     return {
       label,
       type: iconOf(proposal),
-      ...(signature === undefined ? {} : { detail: shortened(signature, label) }),
+      ...(signature === undefined ? {} : { detail: signatureDetail(signature, label) }),
       // Preserve the kernel's order, which is by relevance.
       sortText: String(index).padStart(5, "0"),
       replacement: { from: start, to: end, text },
@@ -45,7 +45,7 @@ function replaceAll(view: EditorView, completion: Completion, _: number, to: num
 }
 
 /** The part of a declaration after the name: its parameters and type. */
-function shortened(signature: string, name: string): string {
+function signatureDetail(signature: string, name: string): string {
   for (const word of signature.matchAll(/[\p{ID_Continue}$#]+/gu)) {
     const rest = signature.slice(word.index + word[0].length);
     if (word[0] === name && /^([(<:?]|$)/.test(rest))
@@ -55,7 +55,7 @@ function shortened(signature: string, name: string): string {
 }
 
 /** Maps the kernel's LSP completion kinds to CodeMirror's icon types. */
-function iconOf({ type = "text", signature = "" }: Proposal): string {
+function iconOf({ type = "text", signature = "" }: CompletionCandidate): string {
   // The language server reports names from earlier cells as variables, so take the kind from the signature.
   const declared = /^(function|class|enum|interface|type|namespace)\b/.exec(signature)?.[1];
   return declared ?? icons[type] ?? type;

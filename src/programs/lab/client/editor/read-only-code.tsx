@@ -19,7 +19,7 @@ interface Props {
 }
 
 /** A read-only editor, for code that can be selected and copied. */
-export function ReadOnlyCode({ text, label, comparedWith, isProse = false, more, class: look }: Props) {
+export function ReadOnlyCode({ text, label, comparedWith, isProse = false, more, class: className }: Props) {
   const host = useRef<HTMLDivElement>(null);
   useEffect(() => {
     if (!host.current) return;
@@ -27,13 +27,13 @@ export function ReadOnlyCode({ text, label, comparedWith, isProse = false, more,
       EditorState.readOnly.of(true),
       EditorView.contentAttributes.of({ "aria-label": label }),
       isProse ? wrapping : typeScript,
-      comparedWith === undefined ? [] : marked(comparedWith, text),
+      comparedWith === undefined ? [] : highlightDifferences(comparedWith, text),
       more ?? [],
     ];
     const view = new EditorView({ parent: host.current, doc: text, extensions });
     return () => view.destroy();
   }, [text, label, comparedWith, isProse, more]);
-  return <div class={look} ref={host} />;
+  return <div class={className} ref={host} />;
 }
 
 /**
@@ -59,8 +59,8 @@ const wrappedLines: Extension = [
 ];
 
 /** The hanging indent and the maximum total indent, in characters. The limit preserves room on narrow screens. */
-const further = 2;
-const most = 16;
+const hangingIndent = 2;
+const maxIndent = 16;
 
 class Indents {
   decorations: DecorationSet;
@@ -80,7 +80,7 @@ function indentsOf({ state, visibleRanges }: EditorView): DecorationSet {
   for (const { from, to } of visibleRanges) {
     for (let at = from; at <= to;) {
       const line = state.doc.lineAt(at);
-      const indent = Math.min(most, line.text.search(/\S|$/) + further);
+      const indent = Math.min(maxIndent, line.text.search(/\S|$/) + hangingIndent);
       const style = `--indent:${indent}ch`;
       if (line.from > done) builder.add(line.from, line.from, Decoration.line({ attributes: { style } }));
       done = line.from;
@@ -96,7 +96,7 @@ export const typeScript: Extension = [
   wrappedLines,
 ];
 
-function marked(other: string, text: string): Extension {
+function highlightDifferences(other: string, text: string): Extension {
   const changes = presentableDiff(other, text).filter(({ fromB, toB }) => toB > fromB);
   const marks = changes.map(({ fromB, toB }) => Decoration.mark({ class: "differs" }).range(fromB, toB));
   return EditorView.decorations.of(Decoration.set(marks));

@@ -20,44 +20,44 @@ interface Props {
 }
 
 /** In milliseconds. The server holds a long poll for 20 seconds, but a phone that has slept may never get the response. */
-const pauses = { afterFailure: 1_000, betweenBoards: 250, longestWait: 30_000 } as const;
+const delays = { afterFailure: 1_000, betweenBoards: 250, longestWait: 30_000 } as const;
 
 const pause = async (milliseconds: number): Promise<void> =>
   new Promise((resolve) => setTimeout(resolve, milliseconds));
 
 /** Long-polls a game's state while the component is mounted. Failures are retried silently, as the page reports them. */
-function useNews<View>(path: string, key: string | undefined, rest = 0): EveningNews<View> | null {
-  const [news, setNews] = useState<EveningNews<View> | null>(null);
+function useGameState<View>(path: string, key: string | undefined, pauseMs = 0): EveningNews<View> | null {
+  const [update, setUpdate] = useState<EveningNews<View> | null>(null);
   useEffect(() => {
     let isShown = true;
-    let asking = new AbortController();
-    const askAgain = (): void => asking.abort();
-    const follow = async (seen: string): Promise<void> => {
-      asking = new AbortController();
-      const timeout = setTimeout(askAgain, pauses.longestWait);
+    let controller = new AbortController();
+    const restartPoll = (): void => controller.abort();
+    const poll = async (seen: string): Promise<void> => {
+      controller = new AbortController();
+      const timeout = setTimeout(restartPoll, delays.longestWait);
       const next = await room
-        .request<EveningNews<View>>("GET", `${path}?seen=${seen}`, { key, signal: asking.signal })
+        .request<EveningNews<View>>("GET", `${path}?seen=${seen}`, { key, signal: controller.signal })
         .catch(() => null);
       clearTimeout(timeout);
-      if (next !== null && next.mark !== seen) setNews(next);
-      await pause(next === null ? pauses.afterFailure : rest);
-      if (isShown) void follow(next?.mark ?? seen);
+      if (next !== null && next.mark !== seen) setUpdate(next);
+      await pause(next === null ? delays.afterFailure : pauseMs);
+      if (isShown) void poll(next?.mark ?? seen);
     };
-    void follow("");
-    document.addEventListener("visibilitychange", askAgain);
+    void poll("");
+    document.addEventListener("visibilitychange", restartPoll);
     return () => {
       isShown = false;
-      askAgain();
-      document.removeEventListener("visibilitychange", askAgain);
+      restartPoll();
+      document.removeEventListener("visibilitychange", restartPoll);
     };
   }, [path, key]);
-  return news;
+  return update;
 }
 
 /** Replaces a participant's page during a game. */
 export function WardPage({ step, roomKey: key }: Props) {
   const path = `/room/evenings/${step}/ward`;
-  const news = useNews<WardView>(path, key);
+  const update = useGameState<WardView>(path, key);
   const [isBusy, setIsBusy] = useState(false);
   const [problem, setProblem] = useState("");
   const send = async (reply: Reply): Promise<void> => {
@@ -65,20 +65,20 @@ export function WardPage({ step, roomKey: key }: Props) {
     try {
       await room.request("POST", path, {
         key,
-        body: { round: news?.round, reply },
-        signal: AbortSignal.timeout(pauses.longestWait),
+        body: { round: update?.round, reply },
+        signal: AbortSignal.timeout(delays.longestWait),
       });
       setProblem("");
     } catch (error) {
       const isFinal = error instanceof RefusedError && error.status < 500;
       setProblem(isFinal ? error.message : "Cannot reach the workshop. Retrying your answer…");
       // Replies are idempotent, so it is safe to retry.
-      if (!isFinal) return await pause(pauses.afterFailure).then(async () => send(reply));
+      if (!isFinal) return await pause(delays.afterFailure).then(async () => send(reply));
     }
     setIsBusy(false);
   };
-  if (news === null) return null;
-  const { kind, view } = news;
+  if (update === null) return null;
+  const { kind, view } = update;
   return (
     <main class="evening ward-page">
       <h1>{scripts[kind].title}</h1>
@@ -97,13 +97,13 @@ export function WardPage({ step, roomKey: key }: Props) {
 }
 
 export function EveningOnProjector({ step, roomKey, title }: Props & { readonly title: string | null }) {
-  const news = useNews<BoardView>(`/room/evenings/${step}/board`, roomKey, pauses.betweenBoards);
-  const view = news?.view;
+  const update = useGameState<BoardView>(`/room/evenings/${step}/board`, roomKey, delays.betweenBoards);
+  const view = update?.view;
   return (
     <main class="evening">
       <h1>{title}</h1>
       {!view && <p>Each phone is a ward. Open the address above, and keep the page open.</p>}
-      {news && !view && <Rules kind={news.kind} />}
+      {update && !view && <Rules kind={update.kind} />}
       {view && <Board view={view} />}
       {view?.result && <RunReview run={view.result.run} />}
     </main>
@@ -112,7 +112,7 @@ export function EveningOnProjector({ step, roomKey, title }: Props & { readonly 
 
 export function EveningPanel({ step, roomKey: key }: Props) {
   const path = `/room/evenings/${step}/board`;
-  const news = useNews<BoardView>(path, key, pauses.betweenBoards);
+  const update = useGameState<BoardView>(path, key, delays.betweenBoards);
   const [problem, setProblem] = useState("");
   const press = (kind: Press | "begin"): void =>
     void room.request<{ readonly counts: boolean }>("POST", path, { key, body: { kind } }).then(
@@ -122,8 +122,8 @@ export function EveningPanel({ step, roomKey: key }: Props) {
         ),
       (error: unknown) => setProblem((error as Error).message),
     );
-  if (news === null) return null;
-  const { view } = news;
+  if (update === null) return null;
+  const { view } = update;
   return (
     <section class="card evening">
       <h2>The room is the cluster</h2>

@@ -73,30 +73,30 @@ export function Rules({ kind }: { readonly kind: EveningKind }) {
 
 function Turn({ view, reply, isBusy }: Required<PhoneProps>) {
   const { call, phase, belief, waiting, result } = view;
-  const place = useRef<HTMLDivElement>(null);
+  const container = useRef<HTMLDivElement>(null);
   const isAsked = phase === "asking" && belief === null;
-  const button = (words: string, what: Reply) => (
+  const button = (label: string, what: Reply) => (
     <Button
-      key={words}
+      key={label}
       aria-disabled={isBusy}
       onClick={() => {
         // The button is about to disappear, so move the focus to its container.
-        place.current?.focus({ preventScroll: true });
+        container.current?.focus({ preventScroll: true });
         if (!isBusy) reply(what);
       }}
     >
-      {words}
+      {label}
     </Button>
   );
   return (
-    <div class="turn" ref={place} tabIndex={-1} aria-live="polite">
+    <div class="turn" ref={container} tabIndex={-1} aria-live="polite">
       {call && (
         <div class="call" key={call.number} data-call={call.number}>
           <p>
             <strong>{call.from}:</strong> {call.text}
           </p>
-          {call.answers.map(([answer, words]) =>
-            button(words, { kind: "answer", call: call.number, answer }),
+          {call.answers.map(([answer, label]) =>
+            button(label, { kind: "answer", call: call.number, answer }),
           )}
           {waiting > 0 && (
             <p class="soft">{formatCount(waiting, "more message is", "more messages are")} waiting.</p>
@@ -217,8 +217,8 @@ export function Controls({ view: { phase, isFlooded, isLossy, isFull, wards }, p
     mend: !isFlooded && !isLossy && !wards.some(({ isDown }) => isDown),
     hurry: !wards.some(({ isCalled }) => isCalled),
   };
-  const button = (kind: Press, look = "") => (
-    <Button key={kind} class={look} disabled={isIdle[kind] === true} onClick={() => press(kind)}>
+  const button = (kind: Press, className = "") => (
+    <Button key={kind} class={className} disabled={isIdle[kind] === true} onClick={() => press(kind)}>
       {presses[kind]}
     </Button>
   );

@@ -6,18 +6,18 @@ import { mountPlayer, stepForward } from "../player/mount.tsx";
 import { Button, download } from "../ui/controls.tsx";
 
 /** The maximum number of mistakes to list. */
-const most = 8;
+const maxMistakes = 8;
 
 export function Run({ run }: { readonly run: SavedEvening }) {
   // Ignore moves after the end, so that a participant who joins late does not reset the player to its first step.
   const end = run.moves.findIndex(({ kind }) => kind === "tell");
   const played = JSON.stringify({ ...run, moves: run.moves.slice(0, end) });
   const { playback, mistakes, tooLate } = useMemo(() => review(run), [played]);
-  const place = useRef<HTMLDivElement>(null);
-  useEffect(() => mountPlayer(place.current!, { playback }), [playback]);
+  const container = useRef<HTMLDivElement>(null);
+  useEffect(() => mountPlayer(container.current!, { playback }), [playback]);
   const begin = () => {
-    place.current!.scrollIntoView({ block: "start" });
-    stepForward(place.current!);
+    container.current!.scrollIntoView({ block: "start" });
+    stepForward(container.current!);
   };
   const save = () =>
     download(new Blob([JSON.stringify({ ...run, paxoslab: version })]), `evening-${run.kind}.json`);
@@ -29,7 +29,7 @@ export function Run({ run }: { readonly run: SavedEvening }) {
         </Button>
         <Button onClick={save}>Save the game</Button>
       </div>
-      <div ref={place} />
+      <div ref={container} />
       <details>
         <summary>Check each step against the protocol</summary>
         {tooLate && (
@@ -43,13 +43,13 @@ export function Run({ run }: { readonly run: SavedEvening }) {
             : `The protocol does not allow ${mistakes.length === 1 ? "this step" : `${mistakes.length} steps`}:`}
         </p>
         <ul>
-          {mistakes.slice(0, most).map(({ step, text }, nth) => (
-            <li key={nth}>
+          {mistakes.slice(0, maxMistakes).map(({ step, text }, index) => (
+            <li key={index}>
               {step !== null && <strong>Step {step}. </strong>}
               {text}
             </li>
           ))}
-          {mistakes.length > most && <li>And {mistakes.length - most} more.</li>}
+          {mistakes.length > maxMistakes && <li>And {mistakes.length - maxMistakes} more.</li>}
         </ul>
       </details>
     </section>

@@ -1,7 +1,12 @@
 import { useEffect, useRef } from "preact/hooks";
 import type { JudgedCase } from "../../host/exercises.ts";
 import type { LessonSummary, ExerciseSummary } from "../../host/lessons.ts";
-import { type Answer, type ExerciseModel, findingsIn, type ExerciseProps } from "../model/exercise.ts";
+import {
+  type JudgedSolution,
+  type ExerciseModel,
+  groupFailures,
+  type ExerciseProps,
+} from "../model/exercise.ts";
 import { Findings, OtherCases } from "./findings.tsx";
 import { Hints, Sentence } from "./task.tsx";
 import { exerciseAddress, lessonAddress } from "../address.ts";
@@ -13,7 +18,7 @@ import { useHost } from "../ui/loading.tsx";
 type Props = ExerciseProps & NextLinks;
 
 /** The judge's report so far, with hints. */
-export function AnswerText(props: Props) {
+export function ReportView(props: Props) {
   const { model } = props;
   const [check, answer] = [model.check.value, model.answer.value];
   const isRunning = check.kind === "running";
@@ -30,10 +35,10 @@ export function AnswerText(props: Props) {
         </p>
       )}
       {answer === null ? (
-        !isRunning && <Beginning {...props} />
+        !isRunning && <BeforeFirstCheck {...props} />
       ) : (
         <div class={isRunning ? "earlier" : ""} key={answer.text} aria-hidden={isRunning}>
-          <Latest {...props} answer={answer} />
+          <LatestReport {...props} answer={answer} />
         </div>
       )}
     </>
@@ -41,7 +46,7 @@ export function AnswerText(props: Props) {
 }
 
 /** Shown before the first check of this visit. */
-function Beginning(props: Props) {
+function BeforeFirstCheck(props: Props) {
   const { model } = props;
   if (model.progress.value.passedAt !== null)
     return (
@@ -61,18 +66,18 @@ function Beginning(props: Props) {
   );
 }
 
-function Latest({ answer, ...props }: Props & { readonly answer: Answer }) {
+function LatestReport({ answer, ...props }: Props & { readonly answer: JudgedSolution }) {
   const { model } = props;
   const { report } = answer;
-  const isOld = answer.text !== model.solution.text.value;
-  const old = isOld && <span class="soft">You have edited your solution since this check.</span>;
+  const isStale = answer.text !== model.solution.text.value;
+  const staleNote = isStale && <span class="soft">You have edited your solution since this check.</span>;
   if (report.kind === "not judged")
     return (
       <>
         <TypeErrorFirst model={model} />
         <p class="notice warning" role="alert">
           <span>
-            <Sentence text={report.sentence} /> {old}
+            <Sentence text={report.sentence} /> {staleNote}
           </span>
         </p>
         <Hints model={model} />
@@ -88,7 +93,7 @@ function Latest({ answer, ...props }: Props & { readonly answer: Answer }) {
         <strong class={hasPassed ? "good" : ""}>
           {hasPassed ? "All checks passed." : `${points} of ${of} points.`}
         </strong>{" "}
-        <Tally cases={cases} /> {old}
+        <Tally cases={cases} /> {staleNote}
       </p>
       {hasPassed && <NextLink {...props} />}
       {report.remarks.map((remark) => (
@@ -97,7 +102,7 @@ function Latest({ answer, ...props }: Props & { readonly answer: Answer }) {
         </p>
       ))}
       <Printed text={printed} />
-      <Findings model={model} findings={findingsIn(cases)} />
+      <Findings model={model} findings={groupFailures(cases)} />
       <OtherCases cases={cases} outcome="not run" />
       <OtherCases cases={cases} outcome="passed" />
       {!hasPassed && model.progress.value.passedAt !== null && (
@@ -112,7 +117,7 @@ function Latest({ answer, ...props }: Props & { readonly answer: Answer }) {
 
 function Tally({ cases }: { readonly cases: readonly JudgedCase[] }) {
   const count = (outcome: JudgedCase["outcome"]): number =>
-    cases.filter((one) => one.outcome === outcome).length;
+    cases.filter((check) => check.outcome === outcome).length;
   const [passed, failed, notRun] = [count("passed"), count("failed"), count("not run")];
   return (
     <>
@@ -134,11 +139,11 @@ function Printed({ text }: { readonly text: string }) {
 }
 
 /** Returns a ref whose element scrolls to the top whenever a new report arrives. */
-export function useFromTheTop(model: ExerciseModel) {
-  const place = useRef<HTMLElement>(null);
+export function useScrollToTop(model: ExerciseModel) {
+  const container = useRef<HTMLElement>(null);
   const answer = model.answer.value;
-  useEffect(() => place.current?.scrollTo({ top: 0 }), [answer]);
-  return place;
+  useEffect(() => container.current?.scrollTo({ top: 0 }), [answer]);
+  return container;
 }
 
 /** Shows the first type error above the report, since it usually explains the failures. It disappears once it is fixed. */
@@ -150,7 +155,7 @@ function TypeErrorFirst({ model }: ExerciseProps) {
     <p class="notice warning type-error">
       <span>
         <strong>Fix the type error first.</strong>{" "}
-        <button type="button" class="link" onClick={() => (model.wantedPlace.value = error.from)}>
+        <button type="button" class="link" onClick={() => (model.requestedOffset.value = error.from)}>
           Line {line}
         </button>
         : {error.message}

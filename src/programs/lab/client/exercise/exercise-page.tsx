@@ -4,10 +4,10 @@ import type { Exercise } from "../../host/exercises.ts";
 import type { PageHost } from "../../host/host.ts";
 import { ExerciseModel, type ExerciseProps } from "../model/exercise.ts";
 import { Header } from "../ui/header.tsx";
-import { LoadError, Waiting, useLoaded, useHost, Enter } from "../ui/loading.tsx";
+import { LoadError, LoadingIndicator, useLoaded, useHost, TokenForm } from "../ui/loading.tsx";
 import { isDone, nextExercise } from "../home/next-step.ts";
-import { currentPlace, placeLeft } from "../ui/place.ts";
-import { type NextLinks, AnswerText, useFromTheTop } from "./answer.tsx";
+import { currentPlace, storedPosition } from "../ui/place.ts";
+import { type NextLinks, ReportView, useScrollToTop } from "./answer.tsx";
 import { lessonAddress } from "../address.ts";
 import { numberText } from "../../shared/paths.ts";
 import { Link, Button } from "../ui/controls.tsx";
@@ -31,7 +31,7 @@ export function ExercisePage({ slug }: { readonly slug: string }) {
   return (
     <div class="exercise-page">
       <Header />
-      {state.kind === "failed" ? <LoadError message={state.message} retry={retry} /> : <Waiting />}
+      {state.kind === "failed" ? <LoadError message={state.message} retry={retry} /> : <LoadingIndicator />}
     </div>
   );
 }
@@ -45,13 +45,13 @@ async function openExercise(host: PageHost, slug: string): Promise<Opened> {
   return {
     exercise,
     lesson: lessons.find((lesson) => lesson.slug === exercise.lesson),
-    back: lessons.find((lesson) => lesson.slug === from && !isDone(lesson) && placeLeft(from) !== null),
+    back: lessons.find((lesson) => lesson.slug === from && !isDone(lesson) && storedPosition(from) !== null),
     next: nextExercise(course, slug),
   };
 }
 
 /** How often to poll for external edits to the solution. */
-const lookEveryMs = 1000;
+const pollIntervalMs = 1000;
 
 function OpenExercise({ exercise, ...others }: Opened) {
   const host = useHost();
@@ -61,14 +61,14 @@ function OpenExercise({ exercise, ...others }: Opened) {
     setModel(opened);
     document.title = `${exercise.title} · Paxos Lab`;
     // Ignore polling errors. An unreachable host is reported once there is something to save.
-    const look = () => void (document.hidden || opened.solution.look().catch(() => undefined));
+    const poll = () => void (document.hidden || opened.solution.poll().catch(() => undefined));
     const leave = () => void opened.solution.save();
-    const timer = setInterval(look, lookEveryMs);
-    document.addEventListener("visibilitychange", look);
+    const timer = setInterval(poll, pollIntervalMs);
+    document.addEventListener("visibilitychange", poll);
     addEventListener("pagehide", leave);
     return () => {
       clearInterval(timer);
-      document.removeEventListener("visibilitychange", look);
+      document.removeEventListener("visibilitychange", poll);
       removeEventListener("pagehide", leave);
       opened.close();
     };
@@ -86,13 +86,13 @@ function ExerciseView({ model, ...links }: ExerciseProps & NextLinks) {
   const isChecking = model.check.value.kind === "running";
   const { attempts, best, of } = model.progress.value;
   const other = model.other.value;
-  const place = useFromTheTop(model);
+  const reportPane = useScrollToTop(model);
   useCheckKey(model);
   useEffect(() => {
     currentPlace.value = { kind: "exercise", slug: exercise.slug, section: "", title: exercise.title };
   }, [exercise]);
   useEffect(() => {
-    if (isChecking && isNarrow()) place.current?.scrollIntoView({ behavior: "smooth" });
+    if (isChecking && isNarrow()) reportPane.current?.scrollIntoView({ behavior: "smooth" });
   }, [isChecking]);
   return (
     <div class="exercise-page">
@@ -119,7 +119,7 @@ function ExerciseView({ model, ...links }: ExerciseProps & NextLinks) {
       </Header>
       <main class="exercise">
         <TaskText exercise={exercise} isWide={!isNarrow()} />
-        <Splitter label="Width of the task" part="left" usual={29} />
+        <Splitter label="Width of the task" part="left" defaultShare={29} />
         <div class={isLong(model) ? "workbench divided" : "workbench"}>
           <div class="text">
             <ExerciseNotices model={model} />
@@ -132,9 +132,9 @@ function ExerciseView({ model, ...links }: ExerciseProps & NextLinks) {
               <Comparison model={model} other={other} />
             )}
           </div>
-          <Splitter label="Height of the editor" part="above" usual={44} />
-          <section class="answer" ref={place} aria-label="Check results">
-            <AnswerText model={model} {...links} />
+          <Splitter label="Height of the editor" part="above" defaultShare={44} />
+          <section class="answer" ref={reportPane} aria-label="Check results">
+            <ReportView model={model} {...links} />
           </section>
         </div>
       </main>
@@ -172,7 +172,7 @@ function ExerciseNotices({ model }: ExerciseProps) {
       <LostWithPage save={async () => model.solution.save()} />
       {entry?.isNeeded.value && (
         <div class="notice warning">
-          <Enter entry={entry} done={() => void model.solution.save()} />
+          <TokenForm entry={entry} done={() => void model.solution.save()} />
         </div>
       )}
       {state.kind === "failed" && !entry?.isNeeded.value && (
@@ -191,8 +191,8 @@ function ExerciseNotices({ model }: ExerciseProps) {
           <div class="theirs">
             <ReadOnlyCode text={state.current.text} label="The version on disk" />
           </div>
-          <Button onClick={() => model.settle("mine")}>Keep mine</Button>
-          <Button onClick={() => model.settle("theirs")}>Use the version on disk</Button>
+          <Button onClick={() => model.resolveConflict("mine")}>Keep mine</Button>
+          <Button onClick={() => model.resolveConflict("theirs")}>Use the version on disk</Button>
         </section>
       )}
       {model.message.value !== null && (
@@ -211,19 +211,19 @@ interface SplitterProps {
   /** The position of that pane relative to the splitter. */
   readonly part: "left" | "above";
   /** The pane's default size, as a percentage. */
-  readonly usual: number;
+  readonly defaultShare: number;
 }
 
-const [least, most, step] = [20, 80, 2];
+const [minShare, maxShare, step] = [20, 80, 2];
 
 /** Splits its parent into two panes. It can be moved with the pointer or the arrow keys, and remembers its position. */
-function Splitter({ label, part, usual }: SplitterProps) {
+function Splitter({ label, part, defaultShare }: SplitterProps) {
   const key = `paxoslab:border:${part}`;
-  const [share, setShare] = useState(() => kept(key, number()) ?? usual);
+  const [share, setShare] = useState(() => kept(key, number()) ?? defaultShare);
   const border = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => border.current?.parentElement?.style.setProperty(`--${part}`, `${share}%`), [share]);
   const move = (wanted: number): void => {
-    const next = Math.round(Math.min(most, Math.max(least, wanted)) * 10) / 10;
+    const next = Math.round(Math.min(maxShare, Math.max(minShare, wanted)) * 10) / 10;
     keep(key, next);
     setShare(next);
   };
@@ -235,7 +235,7 @@ function Splitter({ label, part, usual }: SplitterProps) {
   };
   const press = (event: KeyboardEvent): void => {
     const [back, forth] = part === "left" ? ["ArrowLeft", "ArrowRight"] : ["ArrowUp", "ArrowDown"];
-    const next = { [back]: share - step, [forth]: share + step, Home: least, End: most }[event.key];
+    const next = { [back]: share - step, [forth]: share + step, Home: minShare, End: maxShare }[event.key];
     if (next === undefined) return;
     event.preventDefault();
     move(next);
@@ -249,12 +249,12 @@ function Splitter({ label, part, usual }: SplitterProps) {
       aria-label={label}
       aria-orientation={part === "left" ? "vertical" : "horizontal"}
       aria-valuenow={Math.round(share)}
-      aria-valuemin={least}
-      aria-valuemax={most}
+      aria-valuemin={minShare}
+      aria-valuemax={maxShare}
       title="Drag to resize, double-click to reset"
       onPointerDown={({ currentTarget, pointerId }) => currentTarget.setPointerCapture(pointerId)}
       onPointerMove={follow}
-      onDblClick={() => move(usual)}
+      onDblClick={() => move(defaultShare)}
       onKeyDown={press}
     />
   );

@@ -15,25 +15,27 @@ interface Props extends ExerciseProps {
 export function Findings({ model, findings }: Props) {
   const [first, ...others] = findings;
   if (first === undefined) return null;
-  const harmful = findings.flatMap(({ cause, alike }) => [cause, ...alike]).find((one) => one.showsHarm);
-  const isHarmShown = harmful === first.cause || (harmful === runOf(first).one && harmful.run !== null);
+  const harmful = findings
+    .flatMap(({ cause, related }) => [cause, ...related])
+    .find((check) => check.showsHarm);
+  const isHarmShown = harmful === first.cause || (harmful === runOf(first).check && harmful.run !== null);
   return (
     <>
       <section class="cause" aria-labelledby="lab:cause">
         <h2 id="lab:cause">
-          <Sign /> <Sentence text={first.cause.name} />
+          <FailureIcon /> <Sentence text={first.cause.name} />
         </h2>
-        <Complaint one={first.cause} />
+        <FailureDetails check={first.cause} />
         <Hints model={model} />
         <Run model={model} {...runOf(first)} />
-        <Alike model={model} cases={first.alike} />
+        <RelatedChecks model={model} cases={first.related} />
       </section>
       {harmful !== undefined && !isHarmShown && (
         <section aria-labelledby="lab:harm">
           <h3 id="lab:harm">The run that violates safety</h3>
-          <Folded one={harmful}>
-            <Run model={model} one={harmful} isOther={false} />
-          </Folded>
+          <CollapsedCheck check={harmful}>
+            <Run model={model} check={harmful} isOther={false} />
+          </CollapsedCheck>
         </section>
       )}
       {others.length > 0 && (
@@ -41,11 +43,11 @@ export function Findings({ model, findings }: Props) {
           <h3 id="lab:others">
             {others.length === 1 ? "One more mistake" : `${others.length} more mistakes`}
           </h3>
-          {others.map(({ cause, alike }) => (
-            <Folded key={cause.name} one={cause}>
-              <Run model={model} {...runOf({ cause, alike })} />
-              <Alike model={model} cases={alike} />
-            </Folded>
+          {others.map(({ cause, related }) => (
+            <CollapsedCheck key={cause.name} check={cause}>
+              <Run model={model} {...runOf({ cause, related })} />
+              <RelatedChecks model={model} cases={related} />
+            </CollapsedCheck>
           ))}
         </section>
       )}
@@ -54,42 +56,48 @@ export function Findings({ model, findings }: Props) {
 }
 
 /** Picks a check with a run to show: the cause if it has one, or else a related check. */
-function runOf({ cause, alike }: Finding): Pick<RunProps, "one" | "isOther"> {
-  const one = [cause, ...alike].find(({ run }) => run !== null) ?? cause;
-  return { one, isOther: one !== cause };
+function runOf({ cause, related }: Finding): Pick<RunProps, "check" | "isOther"> {
+  const check = [cause, ...related].find(({ run }) => run !== null) ?? cause;
+  return { check, isOther: check !== cause };
 }
 
-function Alike({ model, cases }: { readonly model: ExerciseModel; readonly cases: readonly JudgedCase[] }) {
+function RelatedChecks({
+  model,
+  cases,
+}: {
+  readonly model: ExerciseModel;
+  readonly cases: readonly JudgedCase[];
+}) {
   if (cases.length === 0) return null;
   return (
     <details class="alike">
       <summary>Probably the same mistake ({cases.length})</summary>
-      {cases.map((one) => (
-        <Folded key={one.name} one={one}>
-          <Run model={model} one={one} isOther={false} />
-        </Folded>
+      {cases.map((check) => (
+        <CollapsedCheck key={check.name} check={check}>
+          <Run model={model} check={check} isOther={false} />
+        </CollapsedCheck>
       ))}
     </details>
   );
 }
 
-interface FoldedProps {
-  readonly one: JudgedCase;
+interface CollapsedCheckProps {
+  readonly check: JudgedCase;
   readonly children: ComponentChildren;
 }
 
 /** A collapsed check, whose contents are only rendered when it is expanded. */
-function Folded({ one, children }: FoldedProps) {
+function CollapsedCheck({ check, children }: CollapsedCheckProps) {
   const [isOpen, setIsOpen] = useState(false);
   return (
     <details class="case" onToggle={({ currentTarget }) => setIsOpen(currentTarget.open)}>
       <summary>
-        <Sign /> <Sentence text={one.name} />
-        {one.run !== null && <span class="soft"> · with a run</span>}
+        <FailureIcon /> <Sentence text={check.name} />
+        {check.run !== null && <span class="soft"> · with a run</span>}
       </summary>
       {isOpen && (
         <>
-          <Complaint one={one} />
+          <FailureDetails check={check} />
           {children}
         </>
       )}
@@ -97,14 +105,14 @@ function Folded({ one, children }: FoldedProps) {
   );
 }
 
-const Sign = () => (
+const FailureIcon = () => (
   <span class="sign bad" role="img" aria-label="Failed:">
     ✗
   </span>
 );
 
 /** What is wrong, why it matters, and how to reproduce it. */
-function Complaint({ one: { sentence, why, calls } }: { readonly one: JudgedCase }) {
+function FailureDetails({ check: { sentence, why, calls } }: { readonly check: JudgedCase }) {
   return (
     <>
       <p>
@@ -128,16 +136,16 @@ function Complaint({ one: { sentence, why, calls } }: { readonly one: JudgedCase
 }
 
 interface RunProps extends ExerciseProps {
-  readonly one: JudgedCase;
+  readonly check: JudgedCase;
   /** Whether the run belongs to a different check than the one described above it. */
   readonly isOther: boolean;
 }
 
 /** A failing run to step through. The editor highlights the line that sent each message. */
-function Run({ model, one: { run }, isOther }: RunProps) {
+function Run({ model, check: { run }, isOther }: RunProps) {
   const follow = useCallback(
     (move: Move | null, step: number) => {
-      model.walk.value = { step, line: move?.line ?? null };
+      model.viewedStep.value = { step, line: move?.line ?? null };
     },
     [model],
   );
@@ -159,7 +167,7 @@ export function OtherCases({
   readonly cases: readonly JudgedCase[];
   readonly outcome: keyof typeof titles;
 }) {
-  const shown = cases.filter((one) => one.outcome === outcome);
+  const shown = cases.filter((check) => check.outcome === outcome);
   if (shown.length === 0) return null;
   return (
     <details class="others">

@@ -30,8 +30,8 @@ export function Solution({ model, isBesideAnswer }: Props) {
   const { language, solution } = model;
   const more = useMemo(() => {
     const mark = computed<MarkedLine | null>(() => {
-      const line = model.walkedLine.value;
-      return line === null ? null : { line, label: `← step ${model.walk.value?.step}` };
+      const line = model.highlightedLine.value;
+      return line === null ? null : { line, label: `← step ${model.viewedStep.value?.step}` };
     });
     return [
       lineNumbers(),
@@ -39,10 +39,10 @@ export function Solution({ model, isBesideAnswer }: Props) {
       EditorView.contentAttributes.of({ tabindex: "0" }),
       typeErrors(language),
       markField,
-      following(mark, (view, value) => showMark(view, value, isBesideAnswer())),
-      following(model.wantedPlace, (view, place) => {
+      onSignal(mark, (view, value) => showMark(view, value, isBesideAnswer())),
+      onSignal(model.requestedOffset, (view, place) => {
         if (place === null) return;
-        model.wantedPlace.value = null;
+        model.requestedOffset.value = null;
         const anchor = Math.min(place, view.state.doc.length);
         view.dispatch({ selection: { anchor }, effects: EditorView.scrollIntoView(anchor, { y: "center" }) });
         view.focus();
@@ -64,7 +64,7 @@ export function Solution({ model, isBesideAnswer }: Props) {
 }
 
 /** An extension that calls `act` whenever a signal changes. */
-const following = <T,>(source: ReadonlySignal<T>, act: (view: EditorView, value: T) => void): Extension =>
+const onSignal = <T,>(source: ReadonlySignal<T>, act: (view: EditorView, value: T) => void): Extension =>
   ViewPlugin.define((view) => {
     let isOpen = true;
     // Deferred, because an editor accepts no transactions while it is being created or updated.
@@ -76,7 +76,7 @@ const following = <T,>(source: ReadonlySignal<T>, act: (view: EditorView, value:
     return { destroy };
   });
 
-const saveWords = {
+const saveLabels = {
   saved: "Saved in",
   unsaved: "Saving to",
   saving: "Saving to",
@@ -98,7 +98,7 @@ export function SolutionBar({ model }: ExerciseProps) {
     <div class="keep">
       <p>
         <span class="save" data-state={state.value.kind}>
-          {saveWords[state.value.kind]}
+          {saveLabels[state.value.kind]}
         </span>{" "}
         {isFile ? <code>{place}</code> : place}
       </p>
@@ -193,17 +193,17 @@ const nameKey = "paxoslab:hand-in-name";
 function HandIn({ model }: ExerciseProps) {
   const [student, setStudent] = useState(() => kept(nameKey, string()) ?? "");
   /** The form's status message, or null while the form is closed. */
-  const [news, setNews] = useState<string | null>(null);
+  const [status, setStatus] = useState<string | null>(null);
   const [saved, setSaved] = useState<string | null>(null);
-  const isOld = saved !== null && saved !== model.solution.text.value;
+  const isStale = saved !== null && saved !== model.solution.text.value;
   const input = useRef<HTMLInputElement>(null);
-  useEffect(() => void (news === "" && input.current?.focus()), [news]);
+  useEffect(() => void (status === "" && input.current?.focus()), [status]);
   const save = async (event: Event): Promise<void> => {
     event.preventDefault();
-    if (student.trim() === "") return setNews("");
+    if (student.trim() === "") return setStatus("");
     keep(nameKey, student);
     setSaved(null);
-    setNews("Checking your solution …");
+    setStatus("Checking your solution …");
     if (model.answer.peek()?.text !== model.solution.text.peek()) await model.judge();
     // Download the file even if judging failed, so that nobody misses a deadline because of that.
     const [text, answer] = [model.solution.text.peek(), model.answer.peek()];
@@ -215,14 +215,14 @@ function HandIn({ model }: ExerciseProps) {
       text === model.exercise.stub
         ? "It contains only the starter code, because you have not edited the solution here."
         : "It has not been submitted yet: upload it to your course’s platform.";
-    setNews(`“${file.name}” has been downloaded: ${file.points}. ${next}`);
+    setStatus(`“${file.name}” has been downloaded: ${file.points}. ${next}`);
   };
   return (
     <>
       <Button class="quiet" onClick={(event) => void save(event)}>
         File to hand in
       </Button>
-      {news !== null && (
+      {status !== null && (
         <form class="hand-in" aria-label="File to hand in" onSubmit={(event) => void save(event)}>
           <label>
             Your full name
@@ -235,9 +235,9 @@ function HandIn({ model }: ExerciseProps) {
               onInput={({ currentTarget }) => setStudent(currentTarget.value)}
             />
           </label>
-          <Button type="submit">Save the file</Button> <Button onClick={() => setNews(null)}>Close</Button>
+          <Button type="submit">Save the file</Button> <Button onClick={() => setStatus(null)}>Close</Button>
           <p role="status">
-            {isOld ? "You have edited your solution since then. Save the file again." : news}
+            {isStale ? "You have edited your solution since then. Save the file again." : status}
           </p>
         </form>
       )}

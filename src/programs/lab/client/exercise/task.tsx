@@ -1,7 +1,7 @@
 import type { Exercise, Task } from "../../host/exercises.ts";
 import { LanguageSwitch } from "../ui/header.tsx";
 import { useHost } from "../ui/loading.tsx";
-import { hinglish, readingLanguage, say } from "../ui/reading-language.ts";
+import { hinglish, readingLanguage, translate } from "../ui/reading-language.ts";
 import { Button } from "../ui/controls.tsx";
 import { useMemo } from "preact/hooks";
 import { createMarkdown } from "../../../../notebook/ipynb/browser.ts";
@@ -22,7 +22,7 @@ export function TaskText({ exercise, isWide }: { readonly exercise: Exercise; re
       <Markdown text={task.introduction} lang={lang} />
       {task.contract !== "" && (
         <details class="contract" open={isWide}>
-          <summary>{say("Full contract")}</summary>
+          <summary>{translate("Full contract")}</summary>
           <Markdown text={task.contract} lang={lang} />
         </details>
       )}
@@ -43,7 +43,7 @@ const taskToRead = (exercise: Exercise): Task =>
 /** The hints opened so far, and a button for the next one, which is chosen to fit the failing checks. */
 export function Hints({ model }: ExerciseProps) {
   const { hints } = taskToRead(model.exercise);
-  const opened = model.progress.value.hints.filter((nth) => nth < hints.length);
+  const opened = model.progress.value.hints.filter((index) => index < hints.length);
   const next = model.nextHint.value;
   if (hints.length === 0) return null;
   return (
@@ -51,10 +51,10 @@ export function Hints({ model }: ExerciseProps) {
       <div aria-live="polite">
         {opened
           .toSorted((a, b) => a - b)
-          .map((nth) => (
-            <details key={nth} open={nth === model.openHint.value}>
-              <summary>{hints[nth]!.title}</summary>
-              <Markdown text={hints[nth]!.text} />
+          .map((index) => (
+            <details key={index} open={index === model.openHint.value}>
+              <summary>{hints[index]!.title}</summary>
+              <Markdown text={hints[index]!.text} />
             </details>
           ))}
       </div>
@@ -74,5 +74,7 @@ function Markdown({ text, lang }: { readonly text: string; readonly lang?: strin
 
 /** Renders a message, formatting the parts between backticks as code. */
 export function Sentence({ text }: { readonly text: string }) {
-  return <>{text.split("`").map((part, nth) => (nth % 2 === 1 ? <code key={nth}>{part}</code> : part))}</>;
+  return (
+    <>{text.split("`").map((part, index) => (index % 2 === 1 ? <code key={index}>{part}</code> : part))}</>
+  );
 }

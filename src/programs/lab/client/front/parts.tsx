@@ -10,7 +10,7 @@ import {
   describeMeeting,
 } from "../../front/text.ts";
 import type { LessonSummary } from "../../host/lessons.ts";
-import { eveningAddress, isSite, sourceAddress, exerciseAddress, lessonAddress } from "../address.ts";
+import { gameUrl, isSite, sourceUrl, exerciseAddress, lessonAddress } from "../address.ts";
 import { followLink } from "../ui/controls.tsx";
 import MiniSearch, { type SearchResult } from "minisearch";
 import { searchOptions, type Findable } from "../../front/search.ts";
@@ -39,10 +39,7 @@ export const PartLinks = () => (
 
 /** The closing sections of the start page, on installing the course and on teaching with it. */
 export const Afterword = () => (
-  <div
-    class="afterword"
-    dangerouslySetInnerHTML={{ __html: parts.afterword(sourceAddress, eveningAddress) }}
-  />
+  <div class="afterword" dangerouslySetInnerHTML={{ __html: parts.afterword(sourceUrl, gameUrl) }} />
 );
 
 interface StoryProps {
@@ -64,19 +61,19 @@ export function FrontStory({ lessons, start }: StoryProps) {
 }
 
 function MeetingView() {
-  const place = useRef<HTMLDivElement>(null);
+  const container = useRef<HTMLDivElement>(null);
   const html = useMemo(meetingHtml, []);
   useEffect(() => {
-    const live = new LiveMeeting(place.current!.querySelector<HTMLElement>(".meeting")!);
+    const live = new LiveMeeting(container.current!.querySelector<HTMLElement>(".meeting")!);
     return () => live.stop();
   }, []);
-  return <div ref={place} dangerouslySetInnerHTML={{ __html: html }} />;
+  return <div ref={container} dangerouslySetInnerHTML={{ __html: html }} />;
 }
 
 type Found = SearchResult & Findable;
 
 /** The maximum number of search results to show. */
-const mostShown = 8;
+const maxResults = 8;
 
 /** Searches lessons, sections, exercises and glossary terms. The index is loaded on first use. */
 export function Find() {
@@ -111,11 +108,11 @@ export function Find() {
         />
       </label>
       <p role="status" class="count">
-        {problem ?? (index !== null && text.trim() !== "" ? tellCount(found.length) : "")}
+        {problem ?? (index !== null && text.trim() !== "" ? describeCount(found.length) : "")}
       </p>
       <ul>
-        {found.slice(0, mostShown).map((one) => (
-          <FoundRow key={one.id} found={one} />
+        {found.slice(0, maxResults).map((result) => (
+          <FoundRow key={result.id} found={result} />
         ))}
       </ul>
     </search>
@@ -130,28 +127,28 @@ function FoundRow({ found }: { readonly found: Found }) {
     </>
   );
   // A plain link causes a full page load, so that the browser scrolls to the section.
-  return <li>{kind === "word" ? <div>{words}</div> : <a href={addressOfFound(found)}>{words}</a>}</li>;
+  return <li>{kind === "word" ? <div>{words}</div> : <a href={resultUrl(found)}>{words}</a>}</li>;
 }
 
-const addressOfFound = ({ kind, slug, section }: Findable): string =>
+const resultUrl = ({ kind, slug, section }: Findable): string =>
   kind === "exercise" ? exerciseAddress(slug) : lessonAddress(slug) + (section && `#${section}`);
 
 const loadIndex = async (host: PageHost): Promise<MiniSearch> =>
   MiniSearch.loadJSON(await host.searchIndex(), searchOptions);
 
-function tellCount(count: number): string {
+function describeCount(count: number): string {
   if (count === 0) return "No results. Try another word, or just its first few letters.";
-  return count > mostShown ? `${mostShown} of ${count} results` : formatCount(count, "result");
+  return count > maxResults ? `${maxResults} of ${count} results` : formatCount(count, "result");
 }
 
 /** How long the animation continues after the last event, in microseconds of virtual time. */
-const restAfterEnd = 700_000;
+const lingerTime = 700_000;
 /** With reduced motion, each intervention skips ahead by up to this much virtual time instead of animating. */
-const stillSpan = 6_000_000;
+const reducedMotionStep = 6_000_000;
 /** Caps the time step, so that the simulation pauses while the page is hidden or busy. */
-const longestFrameMs = 60;
+const maxFrameMs = 60;
 
-const isStill = matchMedia("(prefers-reduced-motion: reduce)");
+const reducedMotion = matchMedia("(prefers-reduced-motion: reduce)");
 
 /** Animates the start page's simulated Paxos run, and applies the visitor's interventions to it. */
 class LiveMeeting {
@@ -166,7 +163,7 @@ class LiveMeeting {
   constructor(page: HTMLElement) {
     this.#page = page;
     page.addEventListener("click", (event) => this.#press(event), { signal: this.#ended.signal });
-    this.#goOn();
+    this.#resume();
   }
 
   stop(): void {
@@ -179,39 +176,39 @@ class LiveMeeting {
     const { intervention: name, ward } = button?.dataset ?? {};
     if (name === "again") {
       [this.#meeting, this.#now] = [simulateMeeting([]), 0];
-      this.#goOn();
+      this.#resume();
     } else if (ward !== undefined) {
       const node = Number(ward);
-      this.#do({ kind: stateAt(this.#meeting, this.#now).isUp[node] ? "crash" : "restart", node });
+      this.#intervene({ kind: stateAt(this.#meeting, this.#now).isUp[node] ? "crash" : "restart", node });
     } else if (name !== undefined) {
       const intervention = possibleIntervention(name as InterventionName, this.#meeting, this.#now);
-      if (intervention) this.#do(intervention);
+      if (intervention) this.#intervene(intervention);
     }
   }
 
-  #do(intervention: Intervention): void {
+  #intervene(intervention: Intervention): void {
     // Schedule it just after the current time, so that the part already shown does not change.
     const at = Math.floor(this.#now) + 1;
     this.#now = at;
     this.#meeting = simulateMeeting([...this.#meeting.interventions, { at, intervention }]);
-    this.#goOn();
+    this.#resume();
   }
 
   get #end(): Time {
     const last = this.#meeting.interventions.at(-1)?.at ?? 0;
-    return Math.max(this.#meeting.endsAt, last) + restAfterEnd;
+    return Math.max(this.#meeting.endsAt, last) + lingerTime;
   }
 
-  #goOn(): void {
+  #resume(): void {
     cancelAnimationFrame(this.#frame);
     this.#lastFrame = null;
-    if (isStill.matches) this.#now = Math.min(this.#end, this.#now + stillSpan);
+    if (reducedMotion.matches) this.#now = Math.min(this.#end, this.#now + reducedMotionStep);
     else this.#frame = requestAnimationFrame(this.#step);
     this.#show();
   }
 
   readonly #step = (time: number): void => {
-    const passedMs = Math.min(longestFrameMs, time - (this.#lastFrame ?? time));
+    const passedMs = Math.min(maxFrameMs, time - (this.#lastFrame ?? time));
     this.#lastFrame = time;
     this.#now = Math.min(this.#end, this.#now + passedMs * 1_000);
     this.#show();
@@ -225,10 +222,10 @@ class LiveMeeting {
     const { isUp, chosen } = stateAt(meeting, now);
     setText(this.#find("[data-chosen]"), formatList(chosen) || "nothing yet");
     const { head, why, tone } = describeMeeting(meeting, now);
-    const told = this.#find(".told");
-    told.dataset["tone"] = tone;
-    setText(told.querySelector("strong")!, head);
-    setText(told.querySelector("span")!, why);
+    const caption = this.#find(".told");
+    caption.dataset["tone"] = tone;
+    setText(caption.querySelector("strong")!, head);
+    setText(caption.querySelector("span")!, why);
     for (const button of this.#page.querySelectorAll<HTMLButtonElement>("button")) {
       button.disabled = false;
       const { intervention, ward } = button.dataset;

@@ -2,8 +2,8 @@ import type { ComponentChildren } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import type { Course, LessonSummary } from "../../host/lessons.ts";
 import {
-  lessonsOn,
-  pathsThrough,
+  lessonsOnPath,
+  availablePaths,
   wholeCourse,
   numberText,
   coursePaths,
@@ -11,20 +11,20 @@ import {
   timeText,
   type CoursePath,
 } from "../../shared/paths.ts";
-import { usePlace } from "../ui/place.ts";
-import { arrivals } from "../model/tabs.ts";
+import { useReadingPosition } from "../ui/place.ts";
+import { workVersion } from "../model/tabs.ts";
 import { Exercises, Header } from "../ui/header.tsx";
-import { LoadError, Waiting, useLoaded, useHost, ResetCopy } from "../ui/loading.tsx";
+import { LoadError, LoadingIndicator, useLoaded, useHost, ResetCopy } from "../ui/loading.tsx";
 import { startOn, isDone } from "./next-step.ts";
 import { WorkFile } from "../ui/work-file.tsx";
 import { homeAddress, lessonAddress } from "../address.ts";
 import { Link, Button, navigate } from "../ui/controls.tsx";
 import { signal } from "@preact/signals";
-import { keptText, store } from "../model/browser-store.ts";
+import { loadString, storeString } from "../model/browser-store.ts";
 import type * as FrontParts from "../front/parts.tsx";
 import type { PageHost, NotebookFiles } from "../../host/host.ts";
 import { licenceLinks } from "../../host/licence-files.ts";
-import { dayOf } from "../../shared/recall-memory.ts";
+import { dayOf } from "../../shared/review-history.ts";
 
 /** The start page: an interactive simulation, and the lessons with the learner's progress. */
 export function HomePage() {
@@ -34,10 +34,10 @@ export function HomePage() {
     const [course, front, recall] = await Promise.all([
       host.course(),
       import("../front/parts.tsx"),
-      recalled(host),
+      loadReviewPanel(host),
     ]);
     return { course, front, recall };
-  }, `course ${arrivals.value} ${today.value}`);
+  }, `course ${workVersion.value} ${today.value}`);
   useEffect(() => {
     document.title = "Paxos Lab";
   }, []);
@@ -49,7 +49,7 @@ export function HomePage() {
           <WorkFile />
         </LoadError>
       )}
-      {state.kind === "loading" && <Waiting />}
+      {state.kind === "loading" && <LoadingIndicator />}
       {state.kind === "ready" && <CourseView {...state.value} />}
     </div>
   );
@@ -64,8 +64,8 @@ interface CourseProps {
 function CourseView({ course, front, recall }: CourseProps) {
   const page = useRef<HTMLElement>(null);
   const { notebooks } = useHost();
-  usePlace(page, null);
-  const paths = pathsThrough(course.lessons);
+  useReadingPosition(page, null);
+  const paths = availablePaths(course.lessons);
   const path = paths.includes(chosenPath.value) ? chosenPath.value : wholeCourse;
   return (
     <main ref={page}>
@@ -75,7 +75,7 @@ function CourseView({ course, front, recall }: CourseProps) {
         <h2 id="lab:lessons">Lessons</h2>
         {paths.length > 0 && <PathChoice paths={paths} lessons={course.lessons} />}
         <front.Find />
-        <Lessons lessons={lessonsOn(path, course.lessons)} all={course.lessons.length} />
+        <Lessons lessons={lessonsOnPath(path, course.lessons)} all={course.lessons.length} />
       </section>
       {course.exercises.length > 0 && (
         <section class="own-exercises" aria-labelledby="lab:exercises">
@@ -153,7 +153,7 @@ function BrokenRow({ lesson }: { readonly lesson: LessonSummary }) {
         <span class="summary">
           {isCopyBroken ? "Your copy cannot" : "Cannot"} be opened: {problem}
         </span>
-        {isCopyBroken && <ResetCopy slug={slug} done={() => (arrivals.value += 1)} />}
+        {isCopyBroken && <ResetCopy slug={slug} done={() => (workVersion.value += 1)} />}
         <Exercises exercises={lesson.exercises} />
       </span>
     </li>
@@ -175,11 +175,13 @@ function ProgressMark({ lesson }: { readonly lesson: LessonSummary }) {
 const key = "paxoslab:path";
 
 /** The learning path that this reader has chosen. */
-const chosenPath = signal<CoursePath>(coursePaths.find(({ name }) => name === keptText(key)) ?? wholeCourse);
+const chosenPath = signal<CoursePath>(
+  coursePaths.find(({ name }) => name === loadString(key)) ?? wholeCourse,
+);
 
 function choosePath(path: CoursePath): void {
   chosenPath.value = path;
-  store(key, path.name);
+  storeString(key, path.name);
 }
 
 interface Props {
@@ -202,7 +204,7 @@ function PathChoice({ paths, lessons }: Props) {
           />
           <span class="time">{path.time}</span>{" "}
           <span class="goal">
-            {path.goal}, {timeText(minutesOf(lessonsOn(path, lessons)))}
+            {path.goal}, {timeText(minutesOf(lessonsOnPath(path, lessons)))}
           </span>
         </label>
       ))}
@@ -218,7 +220,7 @@ globalThis.document?.addEventListener("visibilitychange", () => {
 });
 
 /** Today's review panel, or null if nothing is due. A failure is shown inline and does not block the page. */
-async function recalled(host: PageHost): Promise<ComponentChildren> {
+async function loadReviewPanel(host: PageHost): Promise<ComponentChildren> {
   const day = today.value;
   try {
     const { questions } = await host.recall(day);
@@ -242,8 +244,8 @@ function OwnNotebooks({ files }: { readonly files: NotebookFiles }) {
     async () => (path === null ? [] : files.complete(path)),
     `at ${path}`,
   );
-  const go = (how: "open" | "create") =>
-    void files[how](path ?? "").then(
+  const go = (action: "open" | "create") =>
+    void files[action](path ?? "").then(
       (slug) => navigate(lessonAddress(slug)),
       ({ message }: Error) => setProblem(message),
     );

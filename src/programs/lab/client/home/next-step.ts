@@ -1,5 +1,5 @@
 import type { Course, ExerciseSummary, LessonSummary } from "../../host/lessons.ts";
-import { lessonsOn, wholeCourse, type CoursePath } from "../../shared/paths.ts";
+import { lessonsOnPath, wholeCourse, type CoursePath } from "../../shared/paths.ts";
 import type { Start } from "../../front/text.ts";
 import { wholeMinutes } from "../../../../notebook/ipynb/browser.ts";
 import { exerciseAddress, isSite, lessonAddress } from "../address.ts";
@@ -12,7 +12,7 @@ export type Step =
 
 /** The lessons of a path that can be opened, each followed by its exercises. */
 function stepsOn(path: CoursePath, { lessons, exercises }: Pick<Course, "lessons" | "exercises">) {
-  const usable = lessonsOn(path, lessons).filter(({ problem }) => problem === undefined);
+  const usable = lessonsOnPath(path, lessons).filter(({ problem }) => problem === undefined);
   const steps = usable.flatMap((lesson): readonly Step[] => [
     { kind: "lesson", lesson },
     ...lesson.exercises.map((exercise) => ({ kind: "exercise", exercise, lesson }) as const),
@@ -22,7 +22,7 @@ function stepsOn(path: CoursePath, { lessons, exercises }: Pick<Course, "lessons
 }
 
 /** A lesson with at most this many actions counts as only looked at, not as started. */
-const lookActions = 2;
+const maxGlanceActions = 2;
 
 type State = "untouched" | "looked at" | "begun" | "done";
 
@@ -32,7 +32,7 @@ function stateOf(step: Step): State {
   const { progress } = step.lesson;
   if (progress === null) return "untouched";
   if (isDone(step.lesson)) return "done";
-  return progress.actions <= lookActions ? "looked at" : "begun";
+  return progress.actions <= maxGlanceActions ? "looked at" : "begun";
 }
 
 /**
@@ -45,8 +45,8 @@ function nextStep(steps: readonly Step[]): Step | undefined {
   if (isOpen(latest)) return latest;
   const lesson = steps.find((step) => step.kind === "lesson" && step.lesson === latest.lesson);
   if (lesson && stateOf(lesson) === "begun") return lesson;
-  const place = steps.indexOf(latest);
-  const open = [...steps.slice(place + 1), ...steps.slice(0, place)].filter(isOpen);
+  const position = steps.indexOf(latest);
+  const open = [...steps.slice(position + 1), ...steps.slice(0, position)].filter(isOpen);
   const nextLesson = open.find(({ kind }) => kind === "lesson");
   // If the learner has already looked at the next lesson, skip the exercises before it.
   return nextLesson && stateOf(nextLesson) === "looked at" ? nextLesson : open[0];
@@ -94,8 +94,8 @@ export function nextExercise(
   after: string,
 ): ExerciseSummary | undefined {
   const all = [...lessons.flatMap((lesson) => lesson.exercises), ...exercises];
-  const place = all.findIndex(({ slug }) => slug === after) + 1;
-  const inTurn = [...all.slice(place), ...all.slice(0, Math.max(0, place - 1))];
+  const position = all.findIndex(({ slug }) => slug === after) + 1;
+  const inTurn = [...all.slice(position), ...all.slice(0, Math.max(0, position - 1))];
   return inTurn.find(({ state }) => state !== "passed");
 }
 
@@ -113,14 +113,14 @@ export function startOn(path: CoursePath, course: Pick<Course, "lessons" | "exer
   const hasBegun = course.lessons.some(({ progress }) => progress !== null) || isAnyBegun(course);
   const isFirst = step.kind === "lesson" && step.lesson === course.lessons[0];
   const begin = isFirst ? "Start the first lesson" : `Start with “${title}”`;
-  const place = isBeyond ? `“${path.time}” is complete, and this comes next` : placeIn(step);
+  const position = isBeyond ? `“${path.time}” is complete, and this comes next` : describePosition(step);
   // Open the lesson at the section that the button's caption mentions.
   const cell = step.kind === "lesson" && stateOf(step) === "begun" ? step.lesson.progress?.cell : undefined;
   return {
     address:
       step.kind === "lesson" ? lessonAddress(slug) + (cell ? `#cell:${cell}` : "") : exerciseAddress(slug),
     words: hasBegun ? `Continue with “${title}”` : begin,
-    note: `${place}${isSite && !hasBegun ? ", nothing to install" : ""}`,
+    note: `${position}${isSite && !hasBegun ? ", nothing to install" : ""}`,
     hasBegun,
   };
 }
@@ -129,7 +129,7 @@ const isAnyBegun = ({ lessons, exercises }: Pick<Course, "lessons" | "exercises"
   [...lessons.flatMap((lesson) => lesson.exercises), ...exercises].some(({ state }) => state !== "untouched");
 
 /** Describes the learner's position in the step and the time that it takes. */
-function placeIn(step: Step): string {
+function describePosition(step: Step): string {
   if (step.kind === "exercise") {
     const { minutes } = step.exercise;
     return stateOf(step) === "begun" ? "an exercise in progress" : `an exercise, ${minutes} minutes`;

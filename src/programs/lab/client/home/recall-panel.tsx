@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from "preact/hooks";
-import type { Day, NextRecall, OldQuestion, RecallNote } from "../../host/lessons.ts";
-import { daysBetween } from "../../shared/recall-memory.ts";
+import type { Day, NextRecall, ReviewQuestion, RecallNote } from "../../host/lessons.ts";
+import { daysBetween } from "../../shared/review-history.ts";
 import { lessonAddress } from "../address.ts";
 import { QuestionForm } from "../question/question-form.tsx";
 import { Link, Button } from "../ui/controls.tsx";
@@ -10,42 +10,42 @@ import { formatCount, formatList } from "../../../../text/index.ts";
 
 interface Props {
   readonly day: Day;
-  readonly questions: readonly OldQuestion[];
+  readonly questions: readonly ReviewQuestion[];
 }
 
 /** Asks the review questions one at a time. */
 export function RecallPanel({ day, questions }: Props) {
   const host = useHost();
   const panel = useRef<HTMLElement>(null);
-  const [nth, setNth] = useState(0);
+  const [index, setIndex] = useState(0);
   const [end, setEnd] = useState<string | null>(null);
   const [problem, setProblem] = useState("");
-  const noted = useRef(Promise.resolve());
+  const pendingSave = useRef(Promise.resolve());
   useEffect(() => {
-    if (nth > 0 || end !== null) goOnFrom(panel.current);
-  }, [nth, end]);
+    if (index > 0 || end !== null) focusNext(panel.current);
+  }, [index, end]);
 
   const note = (what: RecallNote) => {
-    noted.current = host.noteRecall(what).catch(({ message }: Error) => {
+    pendingSave.current = host.noteRecall(what).catch(({ message }: Error) => {
       setProblem(`This could not be saved, so you may be asked the same questions again. ${message}`);
     });
   };
-  const putAway = () => {
+  const dismiss = () => {
     note({ kind: "put away", day });
     setEnd("These questions will be asked again tomorrow.");
   };
-  const isLast = nth + 1 >= questions.length;
-  const goOn = async () => {
-    if (!isLast) return setNth(nth + 1);
-    await noted.current;
+  const isLast = index + 1 >= questions.length;
+  const advance = async () => {
+    if (!isLast) return setIndex(index + 1);
+    await pendingSave.current;
     const next = await host.recall(day).then(
       (recall) => recall.next,
       () => null,
     );
-    setEnd(["That is all for today.", next && sentenceOn(next, day)].filter(Boolean).join(" "));
+    setEnd(["That is all for today.", next && describeNextReview(next, day)].filter(Boolean).join(" "));
   };
 
-  const old = questions[nth]!;
+  const review = questions[index]!;
   return (
     <section class="recall" aria-labelledby="lab:recall" ref={panel}>
       {end === null ? (
@@ -53,19 +53,19 @@ export function RecallPanel({ day, questions }: Props) {
           <header>
             <h2 id="lab:recall">Do you remember?</h2>
             <span>
-              {nth + 1} of {questions.length}
+              {index + 1} of {questions.length}
             </span>
-            <Button onClick={putAway}>Not today</Button>
+            <Button onClick={dismiss}>Not today</Button>
           </header>
           <p class="from">
-            {old.title} · {old.section}
+            {review.title} · {review.section}
           </p>
-          <AskedAgain
-            key={nth}
-            old={old}
+          <ReviewForm
+            key={index}
+            old={review}
             isLast={isLast}
-            onAnswer={(isRight) => note({ kind: "answered", day, name: old.name, isRight })}
-            goOn={() => void goOn()}
+            onAnswer={(isRight) => note({ kind: "answered", day, name: review.name, isRight })}
+            goOn={() => void advance()}
           />
         </>
       ) : (
@@ -78,23 +78,23 @@ export function RecallPanel({ day, questions }: Props) {
   );
 }
 
-interface AskedProps {
-  readonly old: OldQuestion;
+interface ReviewFormProps {
+  readonly old: ReviewQuestion;
   readonly isLast: boolean;
   readonly onAnswer: (isRight: boolean) => void;
   readonly goOn: () => void;
 }
 
-function AskedAgain({ old, isLast, onAnswer, goOn }: AskedProps) {
+function ReviewForm({ old: review, isLast, onAnswer, goOn: advance }: ReviewFormProps) {
   const [chosen, setChosen] = useState(-1);
   const [isAnswered, setIsAnswered] = useState(false);
-  const question = (readingLanguage.value === "hinglish" ? old.hinglish : undefined) ?? old.question;
+  const question = (readingLanguage.value === "hinglish" ? review.hinglish : undefined) ?? review.question;
   return (
     <QuestionForm
-      key={old.name}
-      name={old.name}
+      key={review.name}
+      name={review.name}
       question={question}
-      lang={question === old.question ? undefined : hinglish}
+      lang={question === review.question ? undefined : hinglish}
       chosen={chosen}
       choose={setChosen}
       isAnswered={isAnswered}
@@ -106,8 +106,8 @@ function AskedAgain({ old, isLast, onAnswer, goOn }: AskedProps) {
     >
       {isAnswered && (
         <p class="do">
-          <Button onClick={goOn}>{isLast ? "Done" : "Next question"}</Button>
-          <Link to={`${lessonAddress(old.lesson)}#cell:${old.cell}`}>See it in the lesson</Link>
+          <Button onClick={advance}>{isLast ? "Done" : "Next question"}</Button>
+          <Link to={`${lessonAddress(review.lesson)}#cell:${review.cell}`}>See it in the lesson</Link>
         </p>
       )}
     </QuestionForm>
@@ -115,13 +115,13 @@ function AskedAgain({ old, isLast, onAnswer, goOn }: AskedProps) {
 }
 
 /** Moves the focus to the next question or the closing message, since the button that had it is gone. */
-function goOnFrom(panel: HTMLElement | null): void {
+function focusNext(panel: HTMLElement | null): void {
   panel?.querySelector<HTMLElement>("input, .recall-end")?.focus({ preventScroll: true });
   panel?.scrollIntoView({ block: "nearest" });
 }
 
 /** For example: “In 3 days, 2 questions are due, from “Duels” and “Failures”.” */
-function sentenceOn({ day, titles }: NextRecall, today: Day): string {
+function describeNextReview({ day, titles }: NextRecall, today: Day): string {
   const days = daysBetween(today, day);
   const when = days === 1 ? "Tomorrow" : `In ${days} days`;
   const what = `${formatCount(titles.length, "question is", "questions are")} due`;

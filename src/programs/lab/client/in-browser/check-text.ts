@@ -21,12 +21,12 @@ export async function checkText(
 ): Promise<Judged> {
   const task = { slug, solution: { text }, seed, withLines: true, ...(packed && { packed }) };
   return judgeInRunner(
-    (hear) => {
+    (onMessage) => {
       const worker = start();
-      worker.onmessage = ({ data }: MessageEvent<RunnerMessage>) => hear(data);
+      worker.onmessage = ({ data }: MessageEvent<RunnerMessage>) => onMessage(data);
       worker.onerror = ({ message }) => {
         const why = message || "its worker could not be loaded";
-        hear({ kind: "ended", sentence: `The judge did not finish: ${why}.` });
+        onMessage({ kind: "ended", sentence: `The judge did not finish: ${why}.` });
       };
       return { send: (task) => worker.postMessage(task), end: () => worker.terminate() };
     },

@@ -42,7 +42,7 @@ class CellRunner {
 
   /** Runs the remaining dependencies, or all of them if the list has changed. @returns an error message, or null. */
   async prepare(earlier: readonly string[]): Promise<string | null> {
-    const isContinued = this.#ran.every((source, place) => source === earlier[place]);
+    const isContinued = this.#ran.every((source, index) => source === earlier[index]);
     if (!isContinued) this.#ran = [];
     Reflect.set(globalThis, Symbol.for("paxoslab.knobs"), {});
     for (const source of earlier.slice(this.#ran.length)) {
@@ -109,8 +109,11 @@ function drawChanged(trace: Trace, options: SpaceTimeOptions, changes: readonly 
   if (result === null) throw new Error("this run cannot be replayed, so faults cannot be injected into it.");
   const bundle = displayOf(spaceTime(result.trace, { ...options, before: trace }))!();
   const { words } = viewOf(trace, options);
-  const told = tellChanges(result.changed, trace.names, words);
-  const came = told.length === 0 ? null : tellResult(trace, result.trace, words);
+  const descriptions = tellChanges(result.changed, trace.names, words);
+  const effect = descriptions.length === 0 ? null : tellResult(trace, result.trace, words);
   const diagram = bundle[diagramMime] as Diagram;
-  return { ...bundle, [diagramMime]: { ...diagram, changes: came === null ? told : [...told, came] } };
+  return {
+    ...bundle,
+    [diagramMime]: { ...diagram, changes: effect === null ? descriptions : [...descriptions, effect] },
+  };
 }

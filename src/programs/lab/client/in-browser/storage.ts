@@ -8,7 +8,7 @@ import {
   type Progress,
 } from "../../../study/progress-record.ts";
 import type { SolutionFiles } from "../../shared/solutions.ts";
-import { untilPageIsLeft } from "./transactions.ts";
+import { abortOnPageHide } from "./transactions.ts";
 
 /** One of the learner's files in IndexedDB. Its key is the path that it has in a work file. */
 interface StoredFile {
@@ -21,10 +21,10 @@ interface Schema extends DBSchema {
   files: { key: string; value: StoredFile };
 }
 
-const here = import.meta.url;
+const scriptUrl = import.meta.url;
 
 /** The site's base path, one level above its scripts. It names the database, since several sites may share an origin. */
-const sitePath = new URL("../", here).pathname;
+const sitePath = new URL("../", scriptUrl).pathname;
 
 let opened: Promise<IDBPDatabase<Schema> | null> | undefined;
 
@@ -45,7 +45,7 @@ async function database(): Promise<IDBPDatabase<Schema> | null> {
       terminated: forget,
     });
   opened ??= open().catch((error: Error) => {
-    if (!storesNothing()) throw error;
+    if (!isStorageBlocked()) throw error;
     return null;
   });
   opened.catch(forget);
@@ -53,7 +53,7 @@ async function database(): Promise<IDBPDatabase<Schema> | null> {
 }
 
 /** Whether the browser blocks storage for this site, as it does when cookies are blocked. Work is then lost on unload. */
-export function storesNothing(): boolean {
+export function isStorageBlocked(): boolean {
   try {
     return localStorage === null;
   } catch {
@@ -65,7 +65,7 @@ export function storesNothing(): boolean {
 const databaseOrNull = async (): Promise<IDBPDatabase<Schema> | null> => database().catch(() => null);
 
 const begin = <Mode extends "readonly" | "readwrite">(db: IDBPDatabase<Schema> | null, mode: Mode) =>
-  db ? untilPageIsLeft(db.transaction("files", mode)) : undefined;
+  db ? abortOnPageHide(db.transaction("files", mode)) : undefined;
 
 export async function readFile(path: string): Promise<StoredFile | undefined> {
   const transaction = begin(await databaseOrNull(), "readonly");
@@ -144,7 +144,7 @@ function requestPersistence(): void {
 }
 
 /** Whether there is stored work that the browser may evict. */
-export async function mayBeDeleted(): Promise<boolean> {
+export async function mayBeEvicted(): Promise<boolean> {
   const count = (await begin(await databaseOrNull(), "readonly")?.store.count()) ?? 0;
   // The Storage API is unavailable over plain HTTP.
   return count > 0 && !((await navigator.storage?.persisted?.()) ?? false);
@@ -155,7 +155,7 @@ export async function mayBeDeleted(): Promise<boolean> {
  * without a visit: https://webkit.org/blog/10218/full-third-party-cookie-blocking-and-more/. Other browsers evict it
  * when the disk is full.
  */
-export function whenDeleted(userAgent: string): string {
+export function evictionWarning(userAgent: string): string {
   const isWebKit = /AppleWebKit/.test(userAgent) && !/Chrom(?:e|ium)\//.test(userAgent);
   return isWebKit
     ? "This browser may delete your work if you do not visit this site for seven days."
@@ -171,10 +171,10 @@ export async function solutionText(slug: string): Promise<string | null> {
 /** Retry for long enough to ride out a server restart, such as that of a workshop. */
 const retries = { pauseMs: 1_000, attempts: 30 } as const;
 
-async function fetchWithRetries(address: URL): Promise<Response> {
+async function fetchWithRetries(url: URL): Promise<Response> {
   for (let attempt = 1; ; attempt++) {
     try {
-      return await fetch(address);
+      return await fetch(url);
     } catch (error) {
       if (!navigator.onLine || attempt === retries.attempts) throw error;
       await new Promise((resolve) => setTimeout(resolve, retries.pauseMs));
@@ -184,7 +184,7 @@ async function fetchWithRetries(address: URL): Promise<Response> {
 
 /** Fetches one of the site's static files. Returns null if it does not exist. */
 export async function siteFile(path: string): Promise<string | null> {
-  const response = await fetchWithRetries(new URL(`../${path}`, here));
+  const response = await fetchWithRetries(new URL(`../${path}`, scriptUrl));
   if (response.status === 404) return null;
   if (!response.ok) throw new Error(`Could not load ${path} (status ${response.status}). Try again.`);
   return response.text();
@@ -197,16 +197,16 @@ const progressFile = "progress.json";
 
 export async function readProgress(): Promise<Progress> {
   const stored = await readFile(progressFile);
-  return parsed(stored?.text ?? null);
+  return progressOrEmpty(stored?.text ?? null);
 }
 
 /** Updates one exercise's progress record and returns the new record. */
-export async function noteProgress(
+export async function updateProgress(
   slug: string,
   change: (before: ExerciseProgress) => ExerciseProgress,
 ): Promise<ExerciseProgress> {
   return changeFile(progressFile, (text) => {
-    const { exercises } = parsed(text);
+    const { exercises } = progressOrEmpty(text);
     const isDamaged = text !== null && parseProgress(text) === null;
     const result = change(exercises[slug] ?? untouched);
     const next: Progress = { version: 1, exercises: { ...exercises, [slug]: result } };
@@ -218,12 +218,13 @@ export async function noteProgress(
   });
 }
 
-const parsed = (text: string | null): Progress => (text === null ? null : parseProgress(text)) ?? noProgress;
+const progressOrEmpty = (text: string | null): Progress =>
+  (text === null ? null : parseProgress(text)) ?? noProgress;
 
 /** Stores exercise files in IndexedDB. */
 export function filesInBrowser(stub: SolutionFiles["stub"]): SolutionFiles {
   return {
-    place: () => (storesNothing() ? "this page only" : "this browser"),
+    place: () => (isStorageBlocked() ? "this page only" : "this browser"),
     stub,
     read: async (slug, name) => (await readFile(`exercises/${slug}/${name}`))?.text ?? null,
     list: async (slug) => {

@@ -20,12 +20,12 @@ import { readFile, solutionFile, siteFile } from "./storage.ts";
 const startJudge = (): Worker => new Worker(self.location.href, { type: "module", name: "judge" });
 
 /** The learner's solution, or null if it is still the stub. */
-async function begun(slug: string): Promise<string | null> {
+async function editedSolution(slug: string): Promise<string | null> {
   const own = (await readFile(solutionFile(slug)))?.text;
   return own === undefined || own === (await siteFile(`exercises/${slug}/stub.ts`)) ? null : own;
 }
 
-const judged = async (slug: string, text: string, options?: CheckTextOptions): Promise<Checked> => ({
+const judge = async (slug: string, text: string, options?: CheckTextOptions): Promise<Checked> => ({
   slug,
   file: `${slug}.ts`,
   ...(await checkText(slug, text, startJudge, options)),
@@ -40,8 +40,8 @@ export function studyWith(load: LoadModule): object {
 
   const ownModule = async <Module>(slug: string): Promise<OwnModule<Module>> => {
     catalogued(slug);
-    const own = await begun(slug);
-    return chooseModule<Module>(slug, own === null ? null : await judged(slug, own), async (whose) =>
+    const own = await editedSolution(slug);
+    return chooseModule<Module>(slug, own === null ? null : await judge(slug, own), async (whose) =>
       whose === "yours" ? loadText(own ?? "", load, `${slug}.ts`) : reference(slug),
     );
   };
@@ -56,8 +56,8 @@ export function studyWith(load: LoadModule): object {
       // Throws if there is no such exercise.
       catalogued(slug);
       if (areFunctions(options)) return checkFunctions(slug, options, reference);
-      const own = await begun(slug);
-      return displayed(own === null ? notBegun(slug, `${slug}.ts`) : await judged(slug, own, options));
+      const own = await editedSolution(slug);
+      return displayed(own === null ? notBegun(slug, `${slug}.ts`) : await judge(slug, own, options));
     },
 
     ownModule,

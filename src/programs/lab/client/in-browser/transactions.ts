@@ -13,7 +13,7 @@ const open = new Set<Transaction>();
 let isPageLeft = false;
 
 /** Registers a transaction to be aborted if the page is left before it commits, or has already been left. */
-export function untilPageIsLeft<T extends Transaction>(transaction: T): T {
+export function abortOnPageHide<T extends Transaction>(transaction: T): T {
   open.add(transaction);
   // A failure reaches the caller through the transaction's requests.
   const forget = (): void => void open.delete(transaction);

@@ -5,7 +5,7 @@ import { Buffer } from "buffer/";
  * The entry point of all the page's workers, which share one script so that the course's modules are bundled only once.
  * A worker's name selects its role, whose code is loaded on demand.
  */
-const parts: Readonly<Record<string, () => Promise<{ readonly receive: (data: never) => void }>>> = {
+const roles: Readonly<Record<string, () => Promise<{ readonly receive: (data: never) => void }>>> = {
   knobs: async () => import("./knobs.ts"),
   cells: async () => import("./kernel/cells.ts"),
   judge: async () => import("./judge.ts"),
@@ -15,8 +15,8 @@ const parts: Readonly<Record<string, () => Promise<{ readonly receive: (data: ne
 // The kernel's code and cells expect a global Buffer.
 Object.assign(globalThis, { Buffer });
 
-const part = parts[self.name]?.();
+const role = roles[self.name]?.();
 
 // Messages that arrive while the role is loading wait for it, in order.
-self.onmessage = async ({ data }: MessageEvent<unknown>) => (await part)?.receive(data as never);
-part?.catch((error: unknown) => reportError(error));
+self.onmessage = async ({ data }: MessageEvent<unknown>) => (await role)?.receive(data as never);
+role?.catch((error: unknown) => reportError(error));

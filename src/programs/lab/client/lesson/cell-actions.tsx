@@ -1,7 +1,7 @@
 import type { ComponentChildren } from "preact";
-import { isLearners, isRewritten, type CellModel, type CodeCellModel, isUnderWay } from "../model/cell.ts";
+import { isLearnerCell, isEdited, type CellModel, type CodeCellModel, isPending } from "../model/cell.ts";
 import type { LessonModel } from "../model/lesson.ts";
-import { write } from "./commands.ts";
+import { editCell } from "./commands.ts";
 import { select, showResult } from "./focus.ts";
 
 export interface LessonProps {
@@ -14,12 +14,12 @@ export interface CellProps<Cell = CellModel> extends LessonProps {
 
 export interface CodeCellProps extends CellProps<CodeCellModel> {
   /** The cell's one-based position among the lesson's code cells. */
-  readonly place: number;
+  readonly position: number;
 }
 
 /** The action buttons of a cell. Only the learner's own cells can be deleted. */
 export function CellActions({ cell, model }: CellProps) {
-  const add = (kind: CellModel["kind"]) => () => write(model.edits.insert("below", cell, kind));
+  const add = (kind: CellModel["kind"]) => () => editCell(model.edits.insert("below", cell, kind));
   const remove = () => {
     const next = model.edits.remove(cell);
     if (next) select(next.id);
@@ -27,7 +27,7 @@ export function CellActions({ cell, model }: CellProps) {
   return (
     <>
       {cell.kind !== "code" && (
-        <Action label="Edit this text" keys="Enter" act={() => write(cell)}>
+        <Action label="Edit this text" keys="Enter" act={() => editCell(cell)}>
           edit
         </Action>
       )}
@@ -38,7 +38,7 @@ export function CellActions({ cell, model }: CellProps) {
         + text
       </Action>
       <RestoreCellButton cell={cell} model={model} />
-      {isLearners(cell) && (
+      {isLearnerCell(cell) && (
         <Action label="Delete this cell" keys="d d" act={remove}>
           delete
         </Action>
@@ -49,13 +49,13 @@ export function CellActions({ cell, model }: CellProps) {
 
 /** Restores the lesson's text in one cell. It is hidden during a merge conflict, which has its own buttons. */
 export function RestoreCellButton({ cell, model }: CellProps) {
-  if (!isRewritten(cell) || cell.newText.value !== null) return null;
+  if (!isEdited(cell) || cell.newText.value !== null) return null;
   return (
     <span class="as-it-came">
       <Action
         label="Restore the lesson’s original text in this cell"
         keys="r"
-        act={() => model.edits.putBack(cell)}
+        act={() => model.edits.restore(cell)}
       >
         restore
       </Action>
@@ -88,8 +88,8 @@ function Action({ label, keys, act, children }: ActionProps) {
 }
 
 /** Runs the cell, or interrupts it if it is queued or running. */
-export function RunButton({ cell, model, place }: CodeCellProps) {
-  const isWorking = isUnderWay(cell);
+export function RunButton({ cell, model, position }: CodeCellProps) {
+  const isWorking = isPending(cell);
   const press = ({ detail: clicks }: MouseEvent) => {
     if (!isWorking) {
       model.run(cell);
@@ -104,7 +104,7 @@ export function RunButton({ cell, model, place }: CodeCellProps) {
       class="run"
       onClick={press}
       onMouseDown={isWorking ? keepFocus : undefined}
-      aria-label={isWorking ? `Interrupt code cell ${place}` : `Run code cell ${place}`}
+      aria-label={isWorking ? `Interrupt code cell ${position}` : `Run code cell ${position}`}
       title={isWorking ? "Interrupt (Alt+I)" : "Run this cell (Ctrl+Enter)"}
     >
       <svg viewBox="0 0 16 16" aria-hidden="true">

@@ -3,18 +3,18 @@ import { type Heading, foldedTitle, withoutAnswer } from "../../../../notebook/i
 import type { CellModel, CodeCellModel } from "../model/cell.ts";
 import type { LessonModel } from "../model/lesson.ts";
 import { useIdle, whenIdle, useIsNear } from "../ui/hooks.ts";
-import { hugeCell, isHuge } from "../../shared/cells.ts";
+import { maxCellLength, isHuge } from "../../shared/cells.ts";
 import { CodeCell } from "./code-cell.tsx";
 import { MarkdownCell } from "./markdown-cell.tsx";
 import { TextConflict } from "./notices.tsx";
 import { useSignal, type ReadonlySignal } from "@preact/signals";
 import type { CellProps } from "./cell-actions.tsx";
-import { openingOf } from "../ui/place.ts";
+import { initialPosition } from "../ui/place.ts";
 import { outlineOf } from "./prose.ts";
 
 interface Props extends CellProps {
   /** The cell's one-based position among the lesson's code cells. */
-  readonly place: number;
+  readonly position: number;
   readonly headings: readonly Heading[];
 }
 
@@ -24,12 +24,12 @@ interface CellViewProps extends Props {
 }
 
 /** One cell, rendered lazily, because editors and outputs use a lot of memory. */
-export function CellView({ cell, model, place, headings, isFirst }: CellViewProps) {
+export function CellView({ cell, model, position, headings, isFirst }: CellViewProps) {
   const host = useRef<HTMLDivElement>(null);
   const height = useRef<number | undefined>(undefined);
-  const hasTime = useIdle(isDrawnWhole(model));
-  const isNear = useIsNear(host, !hasTime);
-  const isDrawn = isFirst || isNear || hasTime || isInUse(cell, host.current);
+  const isIdle = useIdle(rendersEagerly(model));
+  const isNear = useIsNear(host, !isIdle);
+  const isDrawn = isFirst || isNear || isIdle || isInUse(cell, host.current);
   useLayoutEffect(() => {
     if (!isDrawn) return;
     return () => (height.current = host.current?.offsetHeight);
@@ -38,34 +38,34 @@ export function CellView({ cell, model, place, headings, isFirst }: CellViewProp
     <div class="cell" ref={host}>
       {isDrawn ? (
         <>
-          <DrawnCell cell={cell} model={model} place={place} headings={headings} />
+          <RenderedCell cell={cell} model={model} position={position} headings={headings} />
           <TextConflict cell={cell} model={model} />
         </>
       ) : (
-        <UndrawnCell cell={cell} height={height.current} headings={headings} />
+        <CellPlaceholder cell={cell} height={height.current} headings={headings} />
       )}
     </div>
   );
 }
 
-function DrawnCell({ cell, model, place, headings }: Props) {
+function RenderedCell({ cell, model, position, headings }: Props) {
   const [error] = useErrorBoundary((thrown) => reportError(thrown));
   // Computed only once, so that a learner who pastes too much keeps the editor and can undo it.
   const isTooLong = useMemo(() => isHuge(cell.source.peek()), [cell]);
-  if (error !== undefined) return <Undrawable cell={cell} why={(error as Error).message} />;
-  if (isTooLong) return <HugeCell cell={cell} model={model} place={place} />;
+  if (error !== undefined) return <CellError cell={cell} why={(error as Error).message} />;
+  if (isTooLong) return <HugeCell cell={cell} model={model} position={position} />;
   switch (cell.kind) {
     case "markdown":
       return <MarkdownCell cell={cell} model={model} headings={headings} />;
     case "raw":
       return <pre class="raw-cell">{cell.source}</pre>;
     case "code":
-      return <CodeCell cell={cell} model={model} place={place} />;
+      return <CodeCell cell={cell} model={model} position={position} />;
   }
 }
 
 /** Shows the beginning of a cell that is too long to edit. It can still be run, and its full text is saved. */
-function HugeCell({ cell, model, place }: Omit<Props, "headings">) {
+function HugeCell({ cell, model, position }: Omit<Props, "headings">) {
   const text = (
     <>
       <p class="note">
@@ -75,7 +75,7 @@ function HugeCell({ cell, model, place }: Omit<Props, "headings">) {
       <pre class="raw-cell">{beginningOf(cell.source.value)}</pre>
     </>
   );
-  if (cell.kind === "code") return <CodeCell cell={cell} model={model} place={place} instead={text} />;
+  if (cell.kind === "code") return <CodeCell cell={cell} model={model} position={position} instead={text} />;
   return (
     <section class="prose-cell" data-cell={cell.id} tabIndex={-1} aria-label="Text">
       {text}
@@ -86,7 +86,7 @@ function HugeCell({ cell, model, place }: Omit<Props, "headings">) {
 const beginningOf = (text: string): string => `${text.slice(0, 2_000)}…`;
 
 /** The fallback for a cell that threw while rendering, which leaves the other cells working. */
-function Undrawable({ cell, why }: Pick<Props, "cell"> & { readonly why: string }) {
+function CellError({ cell, why }: Pick<Props, "cell"> & { readonly why: string }) {
   return (
     <section class="prose-cell" data-cell={cell.id} tabIndex={-1} aria-label="A cell that cannot be shown">
       <p role="alert">This cell could not be rendered ({why}). Its source is intact:</p>
@@ -98,11 +98,11 @@ function Undrawable({ cell, why }: Pick<Props, "cell"> & { readonly why: string 
 /** Whether the cell has the focus, is being edited or is waiting for input. */
 function isInUse(cell: CellModel, host: HTMLElement | null): boolean {
   const isAsking = cell.kind === "code" && cell.outputs.value.question !== null;
-  const isWritten = cell.kind !== "code" && cell.isEditing.value;
-  return isAsking || isWritten || host?.contains(document.activeElement) === true;
+  const isEditing = cell.kind !== "code" && cell.isEditing.value;
+  return isAsking || isEditing || host?.contains(document.activeElement) === true;
 }
 
-interface UndrawnCellProps {
+interface PlaceholderProps {
   readonly cell: CellModel;
   /** The cell's height when it was last rendered, if it ever was. */
   readonly height: number | undefined;
@@ -110,10 +110,10 @@ interface UndrawnCellProps {
 }
 
 /** The placeholder for an off-screen cell: its plain text, for searching and printing, and the anchors of its headings. */
-function UndrawnCell({ cell, height, headings }: UndrawnCellProps) {
+function CellPlaceholder({ cell, height, headings }: PlaceholderProps) {
   const isCode = cell.kind === "code";
   const whole = isCode ? codeShown(cell) : cell.shown.value;
-  const text = whole.length > hugeCell ? beginningOf(whole) : isCode ? whole : withoutAnswer(whole);
+  const text = whole.length > maxCellLength ? beginningOf(whole) : isCode ? whole : withoutAnswer(whole);
   const expected = height ?? 48 + 22.4 * text.split("\n").length;
   return (
     <section
@@ -133,9 +133,9 @@ const codeShown = (cell: CodeCellModel): string =>
   cell.isCodeShown.value ? cell.source.value : foldedTitle(cell);
 
 /** Lessons with up to this many cells are rendered completely when the browser is idle. */
-const mostCells = 150;
+const maxEagerCells = 150;
 
-const isDrawnWhole = (model: LessonModel): boolean => model.cells.value.length <= mostCells;
+const rendersEagerly = (model: LessonModel): boolean => model.cells.value.length <= maxEagerCells;
 
 /**
  * Becomes true once all cells have been rendered and laid out, after which the browser may skip those off screen. Call
@@ -143,7 +143,7 @@ const isDrawnWhole = (model: LessonModel): boolean => model.cells.value.length <
  */
 export function useAllDrawn(model: LessonModel): ReadonlySignal<boolean> {
   const isDrawn = useSignal(false);
-  useEffect(() => (isDrawnWhole(model) ? whenIdle(() => (isDrawn.value = true)) : undefined), [model]);
+  useEffect(() => (rendersEagerly(model) ? whenIdle(() => (isDrawn.value = true)) : undefined), [model]);
   return isDrawn;
 }
 
@@ -154,18 +154,18 @@ export function useAllDrawn(model: LessonModel): ReadonlySignal<boolean> {
 export function useFirstCells(model: LessonModel): ReadonlySet<CellModel> {
   return useMemo(() => {
     const cells = model.cells.peek();
-    const first = Math.max(0, placeOfFirst(cells, model.slug));
+    const first = Math.max(0, indexOfFirst(cells, model.slug));
     const later = cells.slice(first);
     let height = 0;
-    const last = later.findIndex((cell) => (height += leastHeightOf(cell)) > innerHeight);
+    const last = later.findIndex((cell) => (height += minHeightOf(cell)) > innerHeight);
     // The end of the previous cell may be visible too.
     const before = cells.slice(Math.max(0, first - 1), first);
     return new Set([...before, ...later.slice(0, last === -1 ? undefined : last + 1)]);
   }, [model]);
 }
 
-function placeOfFirst(cells: readonly CellModel[], slug: string): number {
-  const opening = openingOf(slug);
+function indexOfFirst(cells: readonly CellModel[], slug: string): number {
+  const opening = initialPosition(slug);
   if (opening === null) return 0;
   if (opening.kind === "place") return cells.findIndex(({ id }) => id === opening.place.cell);
   const { name } = opening;
@@ -178,7 +178,7 @@ function placeOfFirst(cells: readonly CellModel[], slug: string): number {
 }
 
 /** A low estimate of the cell's height in pixels. Outputs and narrow screens make it taller. */
-const leastHeightOf = ({ source }: CellModel): number =>
+const minHeightOf = ({ source }: CellModel): number =>
   source
     .peek()
     .split("\n", 1_000)

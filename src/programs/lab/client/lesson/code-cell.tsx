@@ -1,6 +1,6 @@
 import { useComputed } from "@preact/signals";
-import { whyOutOfDate } from "../model/staleness.ts";
-import { type CodeCellModel, type RunState, isUnderWay } from "../model/cell.ts";
+import { staleReason } from "../model/staleness.ts";
+import { type CodeCellModel, type RunState, isPending } from "../model/cell.ts";
 import { ChangeRun } from "../outputs/diagram-view.tsx";
 import { answerEvent } from "../player/player.tsx";
 import { Outputs } from "../outputs/outputs.tsx";
@@ -10,18 +10,18 @@ import { Knobs } from "./knobs.tsx";
 import type { RefObject, VNode } from "preact";
 import { useEffect, useMemo, useRef, useState, useLayoutEffect } from "preact/hooks";
 import { highlightCode, foldedTitle } from "../../../../notebook/ipynb/browser.ts";
-import { editors, useEditors } from "../editor/late.ts";
+import { editors, useEditors } from "../editor/lazy.ts";
 import { useIdle, useIsNear } from "../ui/hooks.ts";
-import { writeIn } from "./focus.ts";
+import { focusEditor } from "./focus.ts";
 import type { Question } from "../outputs/reduce.ts";
 
 /** A code cell: its editor (or `instead`, if given), its execution status and its outputs. */
-export function CodeCell({ cell, model, place, instead }: CodeCellProps & { readonly instead?: VNode }) {
+export function CodeCell({ cell, model, position, instead }: CodeCellProps & { readonly instead?: VNode }) {
   const run = cell.run.value;
   const results = useRef<HTMLDivElement>(null);
   useEffect(() => results.current?.addEventListener(answerEvent, () => model.play(cell)), [cell, model]);
   const shown = useComputed(() => {
-    const [made, turned] = [cell.outputs.value, cell.turned.value?.outputs];
+    const [made, turned] = [cell.outputs.value, cell.overrides.value?.outputs];
     return turned ? { ...made, outputs: turned } : made;
   });
   return (
@@ -29,21 +29,21 @@ export function CodeCell({ cell, model, place, instead }: CodeCellProps & { read
       class="code-cell"
       data-cell={cell.id}
       data-run={run.kind}
-      aria-label={`Code cell ${place}`}
+      aria-label={`Code cell ${position}`}
       tabIndex={0}
     >
       <div class="gutter">
-        <RunButton cell={cell} model={model} place={place} />
+        <RunButton cell={cell} model={model} position={position} />
         <span class="count" aria-hidden="true">
-          [{isUnderWay(cell) ? "*" : (cell.executionCount.value ?? " ")}]
+          [{isPending(cell) ? "*" : (cell.executionCount.value ?? " ")}]
         </span>
       </div>
       <div class="code">
         {instead ??
           (cell.isFolded ? (
-            <FoldedCode cell={cell} model={model} place={place} />
+            <FoldedCode cell={cell} model={model} position={position} />
           ) : (
-            <CellCode cell={cell} model={model} place={place} />
+            <CellCode cell={cell} model={model} position={position} />
           ))}
         <div class="below">
           <Elapsed run={run} />
@@ -60,21 +60,21 @@ export function CodeCell({ cell, model, place, instead }: CodeCellProps & { read
       {/* One container, so that the sticky knobs stay visible for as long as the figure is. */}
       <div class="results" ref={results}>
         <ChangeRun.Provider value={(diagram, change) => void model.knobRuns.change(cell, diagram, change)}>
-          <Outputs state={shown} label={`Output of cell ${place}`} />
+          <Outputs state={shown} label={`Output of cell ${position}`} />
         </ChangeRun.Provider>
         <MissingNameHelp cell={cell} model={model} />
         <Knobs cell={cell} model={model} />
       </div>
-      <QuestionRow cell={cell} model={model} />
+      <InputRequestRow cell={cell} model={model} />
     </section>
   );
 }
 
 function OutOfDate({ cell }: { readonly cell: CodeCellModel }) {
   // Running this cell again would not help.
-  if (cell.needsFailed.value && cell.run.value.kind === "finished")
+  if (cell.dependencyFailed.value && cell.run.value.kind === "finished")
     return <span class="old">a cell that this one depends on has an error: fix that one first</span>;
-  const why = whyOutOfDate(cell);
+  const why = staleReason(cell);
   return why === null ? null : <span class="old">{why}: run it again</span>;
 }
 
@@ -88,7 +88,7 @@ function Elapsed({ run }: { readonly run: RunState }) {
     case "running":
       return <Ticking since={run.startedAt ?? null} />;
     case "finished":
-      return <span class="elapsed">{run.elapsedMs === null ? "done" : durationText(run.elapsedMs)}</span>;
+      return <span class="elapsed">{run.elapsedMs === null ? "done" : formatDuration(run.elapsedMs)}</span>;
   }
 }
 
@@ -100,12 +100,12 @@ function Ticking({ since }: { readonly since: number | null }) {
   }, []);
   return (
     <span class="elapsed running">
-      running {since === null ? "" : durationText(Math.max(0, now - since))}
+      running {since === null ? "" : formatDuration(Math.max(0, now - since))}
     </span>
   );
 }
 
-function durationText(ms: number): string {
+function formatDuration(ms: number): string {
   if (ms < 1000) return `${Math.round(ms)} ms`;
   if (ms < 60_000) return `${(ms / 1000).toFixed(1)} s`;
   return `${Math.floor(ms / 60_000)} min ${Math.round((ms % 60_000) / 1000)} s`;
@@ -128,25 +128,29 @@ function FoldedCode(props: CodeCellProps) {
 
 /** Shows static code until its editor is ready. Editors are created one at a time, to keep the page responsive. */
 function CellCode(props: CodeCellProps) {
-  const place = useRef<HTMLDivElement>(null);
+  const container = useRef<HTMLDivElement>(null);
   const areLoaded = useEditors(false) !== null;
-  const hasTime = useIdle(areLoaded);
-  const isNear = useIsNear(place, areLoaded && !hasTime);
+  const isIdle = useIdle(areLoaded);
+  const isNear = useIsNear(container, areLoaded && !isIdle);
   // Latch this: once the editor replaces the observed element, `isNear` turns false, and the editor must stay.
   const isWritable = useRef(false);
-  isWritable.current ||= hasTime || isNear;
-  return isWritable.current ? <WritableCode {...props} /> : <StaticCode cell={props.cell} place={place} />;
+  isWritable.current ||= isIdle || isNear;
+  return isWritable.current ? (
+    <WritableCode {...props} />
+  ) : (
+    <StaticCode cell={props.cell} container={container} />
+  );
 }
 
 interface StaticCodeProps extends Pick<CodeCellProps, "cell"> {
-  readonly place: RefObject<HTMLDivElement | null>;
+  readonly container: RefObject<HTMLDivElement | null>;
 }
 
-function StaticCode({ cell, place }: StaticCodeProps) {
+function StaticCode({ cell, container }: StaticCodeProps) {
   const source = cell.source.value;
   const html = useMemo(() => highlightCode(source, "typescript"), [source]);
   return (
-    <div class="editor" ref={place} onClick={() => writeIn(cell.id)}>
+    <div class="editor" ref={container} onClick={() => focusEditor(cell.id)}>
       <pre class="static-code">
         <code dangerouslySetInnerHTML={{ __html: html }} />
       </pre>
@@ -154,7 +158,7 @@ function StaticCode({ cell, place }: StaticCodeProps) {
   );
 }
 
-function WritableCode({ cell, model, place }: CodeCellProps) {
+function WritableCode({ cell, model, position }: CodeCellProps) {
   const { Editor, typeErrors } = editors.value!;
   const [language, more] = useMemo(() => {
     const ofCell = model.language(cell);
@@ -163,18 +167,18 @@ function WritableCode({ cell, model, place }: CodeCellProps) {
   return (
     <Editor
       source={cell.source}
-      label={`Code of cell ${place}`}
+      label={`Code of cell ${position}`}
       edit={(text) => model.edit(cell, text)}
       language={language}
       more={more}
-      place={`${model.slug}/${cell.id}`}
+      storageId={`${model.slug}/${cell.id}`}
       isTabStop={false}
     />
   );
 }
 
 /** The input field for a cell's pending input request. */
-function QuestionRow({ cell, model }: CellProps<CodeCellModel>) {
+function InputRequestRow({ cell, model }: CellProps<CodeCellModel>) {
   const { question } = cell.outputs.value;
   return question && <Row key={question.id} question={question} cell={cell} model={model} />;
 }
@@ -224,7 +228,7 @@ function borrowFocus(input: HTMLInputElement | null): (() => void) | undefined {
 }
 
 /** The learner counts as typing for this long after a keystroke. */
-const pause = 1000;
+const typingWindowMs = 1000;
 
 let lastInput: Event | undefined;
 
@@ -233,6 +237,6 @@ addEventListener("beforeinput", (event) => (lastInput = event), { capture: true,
 
 /** Whether the learner is typing outside this element, in which case the focus must not be taken from them. */
 function isTypingOutside(part: Element | null): boolean {
-  if (!lastInput || performance.now() - lastInput.timeStamp > pause) return false;
+  if (!lastInput || performance.now() - lastInput.timeStamp > typingWindowMs) return false;
   return !(lastInput.target instanceof Node && part?.contains(lastInput.target));
 }

@@ -1,6 +1,6 @@
 import type { Signal } from "@preact/signals";
 import { useLayoutEffect, useRef } from "preact/hooks";
-import { lessonCommands, type LessonPlace } from "./commands.ts";
+import { lessonCommands, type CommandContext } from "./commands.ts";
 import { Button } from "../ui/controls.tsx";
 import { focusOf, isKeyOfControl, isText, KeySequence, nameOf } from "./keys.ts";
 import { headerHeight } from "../ui/place.ts";
@@ -43,12 +43,12 @@ function OpenList({ close }: { readonly close: () => void }) {
           <section key={title}>
             <h3>{title}</h3>
             <dl>
-              {commands.map(({ keys, words }) => (
+              {commands.map(({ keys, description }) => (
                 <div key={keys.join()}>
                   <dt>
                     <KeyText keys={keys} />
                   </dt>
-                  <dd>{words}</dd>
+                  <dd>{description}</dd>
                 </div>
               ))}
             </dl>
@@ -73,11 +73,11 @@ const names: Readonly<Record<string, string>> = {
 function KeyText({ keys }: { readonly keys: readonly string[] }) {
   return (
     <>
-      {keys.map((row, nth) => (
-        <span key={row}>
-          {nth > 0 && " or "}
-          {partsOf(row).map((part, place) => (
-            <kbd key={`${place}${part}`}>{names[part] ?? part}</kbd>
+      {keys.map((sequence, index) => (
+        <span key={sequence}>
+          {index > 0 && " or "}
+          {partsOf(sequence).map((part, position) => (
+            <kbd key={`${position}${part}`}>{names[part] ?? part}</kbd>
           ))}
         </span>
       ))}
@@ -86,8 +86,8 @@ function KeyText({ keys }: { readonly keys: readonly string[] }) {
 }
 
 /** Splits a shortcut into key caps, adding Shift for capitals and `_`. */
-function partsOf(row: string): readonly string[] {
-  return row
+function partsOf(sequence: string): readonly string[] {
+  return sequence
     .split(" ")
     .flatMap((press) => press.split(/-(?=.)/))
     .flatMap((part) => (part === "_" ? ["Shift", "-"] : /^[A-Z]$/.test(part) ? ["Shift", part] : [part]));
@@ -96,10 +96,10 @@ function partsOf(row: string): readonly string[] {
 const commands = lessonCommands.flatMap((group) => group.commands);
 
 /** Installs the lesson's keyboard shortcuts. */
-export function useCommands({ model, find, isListOpen }: Omit<LessonPlace, "cell" | "isWriting">): void {
+export function useCommands({ model, find, isListOpen }: Omit<CommandContext, "cell" | "isWriting">): void {
   useListeners(
     (signal) => {
-      const row = new KeySequence();
+      const sequence = new KeySequence();
       const press = (event: KeyboardEvent): void => {
         const { target, key } = event;
         const focus = focusOf(target);
@@ -110,7 +110,7 @@ export function useCommands({ model, find, isListOpen }: Omit<LessonPlace, "cell
         if (isScrolling(event, focus === "cell")) return;
         const name = nameOf(event);
         if (isText(name, focus)) return;
-        const command = row.press(name, event.timeStamp, (keys) =>
+        const command = sequence.press(name, event.timeStamp, (keys) =>
           commands.find((each) => each.keys.includes(keys) && each.where.includes(focus)),
         );
         if (!command) return;

@@ -1,14 +1,22 @@
 import type { Signal } from "@preact/signals";
-import { editors } from "../editor/late.ts";
-import { anywhere, notWriting, type Command } from "./keys.ts";
+import { editors } from "../editor/lazy.ts";
+import { anywhere, commandMode, type Command } from "./keys.ts";
 import type { CellModel } from "../model/cell.ts";
 import type { LessonModel } from "../model/lesson.ts";
 import type { Find } from "./find-bar.tsx";
 import { answerTo } from "../question/settling.ts";
-import { showResult, cellInWindow, choose, editorOf, select, stepThroughRun, writeIn } from "./focus.ts";
+import {
+  showResult,
+  cellInWindow,
+  focusChoices,
+  editorOf,
+  select,
+  stepThroughRun,
+  focusEditor,
+} from "./focus.ts";
 
 /** The state that a keyboard command acts on. */
-export interface LessonPlace {
+export interface CommandContext {
   readonly model: LessonModel;
   readonly find: Find;
   readonly isListOpen: Signal<boolean>;
@@ -17,20 +25,24 @@ export interface LessonPlace {
   readonly isWriting: boolean;
 }
 
-type LessonCommand = Command<LessonPlace>;
-type CellPlace = LessonPlace & { readonly cell: CellModel };
+type LessonCommand = Command<CommandContext>;
+type CellContext = CommandContext & { readonly cell: CellModel };
 
 /** Wraps a handler so that it does nothing unless a cell has the focus. */
 const onCell =
-  (run: (place: CellPlace) => void) =>
-  (place: LessonPlace): void => {
-    if (place.cell) run({ ...place, cell: place.cell });
+  (run: (context: CellContext) => void) =>
+  (context: CommandContext): void => {
+    if (context.cell) run({ ...context, cell: context.cell });
   };
 
 /** A command for a cell that is selected but not being edited (Jupyter's command mode). */
-const onSelected = (key: string, words: string, run: (place: CellPlace) => void): LessonCommand => ({
+const onSelected = (
+  key: string,
+  description: string,
+  run: (context: CellContext) => void,
+): LessonCommand => ({
   keys: [key],
-  words,
+  description,
   where: ["cell"],
   run: onCell(run),
 });
@@ -38,10 +50,10 @@ const onSelected = (key: string, words: string, run: (place: CellPlace) => void)
 /** A command that changes cells. The cell that `change` returns gets the focus. */
 const editing = (
   key: string,
-  words: string,
+  description: string,
   change: (edits: LessonModel["edits"], cell: CellModel) => CellModel | null,
 ): LessonCommand =>
-  onSelected(key, words, ({ model, cell }) => {
+  onSelected(key, description, ({ model, cell }) => {
     const next = change(model.edits, cell);
     if (next) select(next.id);
   });
@@ -49,33 +61,33 @@ const editing = (
 const running: readonly LessonCommand[] = [
   {
     keys: ["Shift-Enter"],
-    words: "Run the cell and move to the next",
+    description: "Run the cell and move to the next",
     where: ["editor", "cell"],
-    run: onCell((place) => {
-      runCell(place);
-      goOn(place);
+    run: onCell((context) => {
+      runCell(context);
+      advance(context);
     }),
   },
-  { keys: ["Ctrl-Enter"], words: "Run the cell", where: ["editor", "cell"], run: onCell(runCell) },
+  { keys: ["Ctrl-Enter"], description: "Run the cell", where: ["editor", "cell"], run: onCell(runCell) },
   {
     keys: ["Alt-Enter"],
-    words: "Run the cell and add one below",
+    description: "Run the cell and add one below",
     where: ["editor", "cell"],
-    run: onCell((place) => {
-      runCell(place);
-      writeIn(place.model.edits.insert("below", place.cell, "code").id);
+    run: onCell((context) => {
+      runCell(context);
+      focusEditor(context.model.edits.insert("below", context.cell, "code").id);
     }),
   },
   {
     keys: ["Alt-i", "i i"],
-    words: "Interrupt the running cell",
+    description: "Interrupt the running cell",
     where: anywhere,
     run: ({ model }) => void model.runner.interrupt(),
   },
   {
     keys: ["0 0"],
-    words: "Restart the kernel",
-    where: notWriting,
+    description: "Restart the kernel",
+    where: commandMode,
     run: ({ model }) => void model.runner.restart(),
   },
 ];
@@ -84,26 +96,26 @@ const moving: readonly LessonCommand[] = [
   onSelected("Enter", "Edit the cell", enter),
   {
     keys: ["Escape"],
-    words: "Leave the editor or the player",
+    description: "Leave the editor or the player",
     where: ["editor", "cell"],
     run: onCell(leave),
   },
   {
     keys: ["ArrowDown", "j"],
-    words: "Go to the next cell",
-    where: notWriting,
-    run: (place) => step(place, 1),
+    description: "Go to the next cell",
+    where: commandMode,
+    run: (context) => step(context, 1),
   },
   {
     keys: ["ArrowUp", "k"],
-    words: "Go to the previous cell",
-    where: notWriting,
-    run: (place) => step(place, -1),
+    description: "Go to the previous cell",
+    where: commandMode,
+    run: (context) => step(context, -1),
   },
   {
     keys: ["q"],
-    words: "Go to the next unanswered question",
-    where: notWriting,
+    description: "Go to the next unanswered question",
+    where: commandMode,
     run: goToQuestion,
   },
   onSelected("ArrowRight", "Step forward in the cell’s player", ({ model, cell }) =>
@@ -111,7 +123,7 @@ const moving: readonly LessonCommand[] = [
   ),
   {
     keys: ["Ctrl-f", "f"],
-    words: "Find in the lesson (press Ctrl+F again for the browser’s search)",
+    description: "Find in the lesson (press Ctrl+F again for the browser’s search)",
     where: ["editor", "cell", "page"],
     run: ({ find }) => find.open(),
   },
@@ -121,38 +133,43 @@ const changing: readonly LessonCommand[] = [
   editing("a", "Add a cell above", (edits, cell) => edits.insert("above", cell, "code")),
   editing("b", "Add a cell below", (edits, cell) => edits.insert("below", cell, "code")),
   onSelected("t", "Add a text cell below and edit it", ({ model, cell }) =>
-    write(model.edits.insert("below", cell, "markdown")),
+    editCell(model.edits.insert("below", cell, "markdown")),
   ),
-  onSelected("r", "Restore the cell’s original text", ({ model, cell }) => model.edits.putBack(cell)),
+  onSelected("r", "Restore the cell’s original text", ({ model, cell }) => model.edits.restore(cell)),
   editing("d d", "Delete the cell", (edits, cell) => edits.remove(cell)),
   {
     keys: ["z", "Ctrl-z"],
-    words: "Undo the last cell operation",
-    where: notWriting,
-    run: (place) => undoOrRedo(place, "undo"),
+    description: "Undo the last cell operation",
+    where: commandMode,
+    run: (context) => undoOrRedo(context, "undo"),
   },
   {
     keys: ["Z", "Ctrl-Z"],
-    words: "Redo the cell operation",
-    where: notWriting,
-    run: (place) => undoOrRedo(place, "redo"),
+    description: "Redo the cell operation",
+    where: commandMode,
+    run: (context) => undoOrRedo(context, "redo"),
   },
   editing("x", "Cut the cell", (edits, cell) => edits.cut(cell)),
   onSelected("c", "Copy the cell", ({ model, cell }) => model.edits.copy(cell)),
   editing("v", "Paste below", (edits, cell) => edits.paste("below", cell)),
   editing("V", "Paste above", (edits, cell) => edits.paste("above", cell)),
-  editing("m", "Convert the cell to text", (edits, cell) => edits.turnInto("markdown", cell)),
-  editing("y", "Convert the cell to code", (edits, cell) => edits.turnInto("code", cell)),
+  editing("m", "Convert the cell to text", (edits, cell) => edits.convert("markdown", cell)),
+  editing("y", "Convert the cell to code", (edits, cell) => edits.convert("code", cell)),
   editing("M", "Merge with the cell below", (edits, cell) => edits.merge(cell)),
-  { keys: ["Ctrl-_"], words: "Split the cell at the cursor", where: ["editor"], run: onCell(split) },
+  { keys: ["Ctrl-_"], description: "Split the cell at the cursor", where: ["editor"], run: onCell(split) },
 ];
 
 const others: readonly LessonCommand[] = [
-  { keys: ["Ctrl-s", "s"], words: "Save now", where: anywhere, run: ({ model }) => void model.saver.save() },
+  {
+    keys: ["Ctrl-s", "s"],
+    description: "Save now",
+    where: anywhere,
+    run: ({ model }) => void model.saver.save(),
+  },
   {
     keys: ["?", "h"],
-    words: "Show this list",
-    where: notWriting,
+    description: "Show this list",
+    where: commandMode,
     run: ({ isListOpen }) => (isListOpen.value = true),
   },
 ];
@@ -168,7 +185,7 @@ export const lessonCommands: readonly {
   { title: "Other", commands: others },
 ];
 
-function runCell({ model, cell }: CellPlace): void {
+function runCell({ model, cell }: CellContext): void {
   if (cell.kind !== "code") {
     if (cell.isEditing.peek()) leave({ cell });
     return;
@@ -187,62 +204,62 @@ function closePopups({ id }: CellModel): void {
  * Moves to the next cell, staying in edit mode if that is code. After a code cell it does not scroll, to keep the
  * output visible.
  */
-function goOn({ model, cell, isWriting }: CellPlace): void {
+function advance({ model, cell, isWriting }: CellContext): void {
   const cells = model.cells.peek();
   const next = cells[cells.indexOf(cell) + 1];
   if (next === undefined) return;
-  const way = cell.kind === "code" ? "stay" : "scroll";
-  if (next.kind === "code" && isWriting && next.isCodeShown.peek()) writeIn(next.id, way);
-  else select(next.id, way);
+  const mode = cell.kind === "code" ? "stay" : "scroll";
+  if (next.kind === "code" && isWriting && next.isCodeShown.peek()) focusEditor(next.id, mode);
+  else select(next.id, mode);
 }
 
 /** Focuses a question's choices, or else edits the cell. */
-function enter({ cell }: CellPlace): void {
-  if (cell.kind !== "code" && cell.question.peek()) choose(cell.id);
-  else write(cell);
+function enter({ cell }: CellContext): void {
+  if (cell.kind !== "code" && cell.question.peek()) focusChoices(cell.id);
+  else editCell(cell);
 }
 
 /** Goes to the next unanswered question, wrapping around at the end. */
-function goToQuestion({ model, cell }: LessonPlace): void {
+function goToQuestion({ model, cell }: CommandContext): void {
   const cells = model.cells.peek();
   const from = cells.indexOf(cell ?? cellInWindow(cells)!) + (cell ? 1 : 0);
   const isOpen = (each: CellModel): boolean =>
     each.kind !== "code" && each.question.peek() !== null && answerTo(each) === null;
   const next = [...cells.slice(from), ...cells.slice(0, from)].find(isOpen);
-  if (next) choose(next.id);
+  if (next) focusChoices(next.id);
 }
 
 /** Opens the cell's editor and focuses it. */
-export function write(cell: CellModel): void {
+export function editCell(cell: CellModel): void {
   if (cell.kind === "code") cell.isCodeShown.value = true;
   else cell.isEditing.value = true;
-  writeIn(cell.id);
+  focusEditor(cell.id);
 }
 
-function leave({ cell }: Pick<CellPlace, "cell">): void {
+function leave({ cell }: Pick<CellContext, "cell">): void {
   closePopups(cell);
   if (cell.kind !== "code") cell.isEditing.value = false;
   select(cell.id);
 }
 
-function step({ model, cell }: LessonPlace, by: 1 | -1): void {
+function step({ model, cell }: CommandContext, by: 1 | -1): void {
   const cells = model.cells.peek();
   const next = cell ? cells[cells.indexOf(cell) + by] : cellInWindow(cells);
   if (next) select(next.id);
 }
 
 /** Undoes or redoes an edit, and selects a cell that reappears, or a neighbour if the selected cell disappears. */
-function undoOrRedo({ model, cell }: LessonPlace, way: "undo" | "redo"): void {
+function undoOrRedo({ model, cell }: CommandContext, mode: "undo" | "redo"): void {
   const before = model.cells.peek();
-  model.edits[way]();
+  model.edits[mode]();
   const after = model.cells.peek();
   const back = after.find((each) => !before.includes(each));
-  const place = cell ? before.indexOf(cell) : 0;
-  const next = back ?? (cell && after.includes(cell) ? cell : after[Math.min(place, after.length - 1)]);
+  const context = cell ? before.indexOf(cell) : 0;
+  const next = back ?? (cell && after.includes(cell) ? cell : after[Math.min(context, after.length - 1)]);
   if (next && before !== after) select(next.id);
 }
 
-function split({ model, cell }: CellPlace): void {
+function split({ model, cell }: CellContext): void {
   const editor = editorOf(cell.id);
-  if (editor) writeIn(model.edits.split(cell, editor.state.selection.main.head).id);
+  if (editor) focusEditor(model.edits.split(cell, editor.state.selection.main.head).id);
 }

@@ -1,5 +1,5 @@
 import { computed, type ReadonlySignal, useComputed, useSignal } from "@preact/signals";
-import { say } from "../ui/reading-language.ts";
+import { translate } from "../ui/reading-language.ts";
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import { type Heading, wholeMinutes } from "../../../../notebook/ipynb/browser.ts";
 import type { ExerciseSummary, LessonSummary } from "../../host/lessons.ts";
@@ -43,7 +43,7 @@ export function Contents({ headings, sections, lessons, slug }: ContentsProps) {
   return (
     <aside class="contents">
       <details ref={list} open={isBeside}>
-        <summary>{say("Contents")}</summary>
+        <summary>{translate("Contents")}</summary>
         <nav aria-label="Sections of this lesson">
           <ol>
             {listed.map(({ slug, title, level }) => (
@@ -57,7 +57,7 @@ export function Contents({ headings, sections, lessons, slug }: ContentsProps) {
           </ol>
         </nav>
         <nav aria-label="Lessons" class="all-lessons">
-          <h2>{say("Lessons")}</h2>
+          <h2>{translate("Lessons")}</h2>
           <ol>
             {lessons.map((lesson) => (
               <li key={lesson.slug} {...(lesson.slug === slug ? { "aria-current": "page" } : {})}>
@@ -79,7 +79,7 @@ function useCurrentSection(slugs: readonly string[]): string | null {
   const key = slugs.join(" ");
   useEffect(() => {
     let frame = 0;
-    const look = () => {
+    const update = () => {
       frame = 0;
       // A heading becomes current at the position to which a link to it scrolls.
       const edge = headerHeight() + 24;
@@ -93,13 +93,13 @@ function useCurrentSection(slugs: readonly string[]): string | null {
       }
       setCurrent(headings[above]?.id ?? null);
     };
-    const lookSoon = () => {
-      frame ||= requestAnimationFrame(look);
+    const scheduleUpdate = () => {
+      frame ||= requestAnimationFrame(update);
     };
-    lookSoon();
-    addEventListener("scroll", lookSoon, { passive: true });
+    scheduleUpdate();
+    addEventListener("scroll", scheduleUpdate, { passive: true });
     return () => {
-      removeEventListener("scroll", lookSoon);
+      removeEventListener("scroll", scheduleUpdate);
       cancelAnimationFrame(frame);
     };
   }, [key]);
@@ -151,13 +151,13 @@ function SectionProgress({
 }
 
 /** A section counts as read once its end is visible at two consecutive checks, this far apart. */
-const lookMs = 1500;
+const readCheckMs = 1500;
 
 /** Marks the sections without tasks as read when the learner reaches their end. */
 export function useReading(model: LessonModel, sections: ReadonlySignal<readonly Section[]>): void {
   useEffect(() => {
     let seenBefore: readonly (string | null)[] = [];
-    const look = () => {
+    const update = () => {
       const unread = sections.peek().filter(({ hasTasks, progress }) => !hasTasks && progress !== "read");
       const drawn = [...document.querySelectorAll<HTMLElement>("[data-cell]:not(.undrawn)")];
       const elements = new Map(drawn.map((element) => [element.dataset["cell"], element]));
@@ -168,7 +168,7 @@ export function useReading(model: LessonModel, sections: ReadonlySignal<readonly
       }
       seenBefore = seen.map(({ slug }) => slug);
     };
-    const timer = setInterval(look, lookMs);
+    const timer = setInterval(update, readCheckMs);
     return () => clearInterval(timer);
   }, [model, sections]);
 }
@@ -194,7 +194,7 @@ const isPresenting = (): boolean => new URLSearchParams(location.search).has("pr
 export function useSlide(sections: ReadonlySignal<readonly Section[]>): readonly CellModel[] | null {
   const wanted = useSignal<number | null>(null);
   const hash = useSignal(location.hash);
-  const place = useComputed(() => {
+  const index = useComputed(() => {
     const named = sectionAt(hash.value);
     const first = sections.value.findIndex(({ slug, cells }) => slug === named || isIn(cells, named));
     return wanted.value ?? Math.max(0, first);
@@ -203,13 +203,13 @@ export function useSlide(sections: ReadonlySignal<readonly Section[]>): readonly
     (signal) => {
       if (!isPresenting()) return;
       document.documentElement.dataset["presenting"] = "";
-      const turn = (event: KeyboardEvent): void => {
+      const onKeyDown = (event: KeyboardEvent): void => {
         const step = { PageDown: 1, PageUp: -1 }[event.key];
         if (step === undefined || focusOf(event.target) === "editor") return;
         event.preventDefault();
         event.stopPropagation();
         const last = sections.peek().length - 1;
-        wanted.value = Math.min(last, Math.max(0, place.peek() + step));
+        wanted.value = Math.min(last, Math.max(0, index.peek() + step));
         scrollTo(0, 0);
       };
       // The projector page switches sections by changing the URL fragment.
@@ -218,13 +218,13 @@ export function useSlide(sections: ReadonlySignal<readonly Section[]>): readonly
         wanted.value = null;
         scrollTo(0, 0);
       };
-      addEventListener("keydown", turn, { capture: true, signal });
+      addEventListener("keydown", onKeyDown, { capture: true, signal });
       addEventListener("hashchange", follow, { signal });
       signal.addEventListener("abort", () => delete document.documentElement.dataset["presenting"]);
     },
     [sections],
   );
-  return isPresenting() ? (sections.value[place.value]?.cells ?? null) : null;
+  return isPresenting() ? (sections.value[index.value]?.cells ?? null) : null;
 }
 
 /** Whether the anchor names one of these cells, as `#lab:text-ask-agree` does for a question. */

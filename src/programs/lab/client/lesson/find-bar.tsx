@@ -17,7 +17,7 @@ function OpenBar({ find }: { readonly find: Find }) {
   useLayoutEffect(() => {
     input.current?.focus();
     input.current?.select();
-    if (find.text.peek() !== "") find.look(find.text.peek());
+    if (find.text.peek() !== "") find.search(find.text.peek());
   }, []);
   const press = (event: KeyboardEvent) => {
     if (event.key !== "Enter" && event.key !== "Escape") return;
@@ -26,7 +26,7 @@ function OpenBar({ find }: { readonly find: Find }) {
     else find.step(event.shiftKey ? -1 : 1);
   };
   const { length } = find.matches.value;
-  const place = length === 0 ? "not found" : `${find.current.value + 1} of ${length}`;
+  const position = length === 0 ? "not found" : `${find.current.value + 1} of ${length}`;
   return (
     <search class="find">
       <input
@@ -35,12 +35,12 @@ function OpenBar({ find }: { readonly find: Find }) {
         aria-label="Find in the lesson"
         placeholder="Find in the lesson"
         value={find.text.value}
-        onInput={(event) => find.look(event.currentTarget.value)}
+        onInput={(event) => find.search(event.currentTarget.value)}
         onKeyDown={press}
         spellcheck={false}
       />
       <span class="count" role="status">
-        {find.text.value === "" ? "" : place}
+        {find.text.value === "" ? "" : position}
       </span>
       <Button onClick={() => find.step(-1)} aria-label="Previous match">
         ↑
@@ -73,7 +73,7 @@ export class Find {
   }
 
   /** Searches for a text, staying on the current match if it still matches and going to the first otherwise. */
-  look(text: string): void {
+  search(text: string): void {
     const before = this.#match;
     this.text.value = text;
     this.matches.value = findIn(this.#model.cells.peek(), text);

@@ -1,5 +1,5 @@
 import type { EditorView } from "@codemirror/view";
-import { editors, loadEditors } from "../editor/late.ts";
+import { editors, loadEditors } from "../editor/lazy.ts";
 import type { CellModel } from "../model/cell.ts";
 import { playersIn } from "../outputs/isolated-html.tsx";
 import { stepForward } from "../player/mount.tsx";
@@ -23,10 +23,11 @@ type ScrollMode = "scroll" | "stay";
  *
  * @param scrollMode `stay` prevents scrolling.
  */
-export function writeIn(id: string, way: ScrollMode = "scroll"): void {
+export function focusEditor(id: string, scrollMode: ScrollMode = "scroll"): void {
   startBuffering();
   const find = () => editorOf(id)?.contentDOM ?? null;
-  const write = (): void => focusPart(id, find, { arrived: typeBufferedKeys, frames: framesForEditor, way });
+  const write = (): void =>
+    focusPart(id, find, { arrived: typeBufferedKeys, frames: framesForEditor, scrollMode });
   if (editors.peek() !== null) return write();
   const request = ++latest;
   const ifLatest = (go: () => void) => () => void (request === latest && go());
@@ -35,12 +36,12 @@ export function writeIn(id: string, way: ScrollMode = "scroll"): void {
 }
 
 /** Focuses the cell itself (command mode). */
-export function select(id: string, way: ScrollMode = "scroll"): void {
-  focusPart(id, (cell) => (cell.classList.contains("undrawn") ? null : cell), { way });
+export function select(id: string, scrollMode: ScrollMode = "scroll"): void {
+  focusPart(id, (cell) => (cell.classList.contains("undrawn") ? null : cell), { scrollMode });
 }
 
 /** Focuses the choices of a question. */
-export function choose(id: string): void {
+export function focusChoices(id: string): void {
   focusPart(id, (cell) => cell.querySelector(":checked") ?? cell.querySelector("input[type=radio]"));
 }
 
@@ -48,22 +49,22 @@ export function choose(id: string): void {
 function focusPart(
   id: string,
   find: FindPart,
-  { arrived = dropBufferedKeys, frames = framesToWait, way = "scroll" } = {},
+  { arrived = dropBufferedKeys, frames = framesToWait, scrollMode = "scroll" } = {},
 ): void {
   const request = ++latest;
-  const attempt = (nth: number): void => {
+  const attempt = (frame: number): void => {
     const cell = cellElement(id);
     const part = cell && find(cell);
     // Focus synchronously if possible, so that the next keystroke goes there.
     part?.focus({ preventScroll: true });
     // Stop scrolling after a while, since the reader may have moved on.
-    if (way === "scroll" && nth <= framesToWait) cell?.scrollIntoView({ block: "nearest" });
+    if (scrollMode === "scroll" && frame <= framesToWait) cell?.scrollIntoView({ block: "nearest" });
     if (part) arrived();
     // A new cell renders within a microtask, and a changed one may be rendered again, so check back either way.
-    const later = !part && nth === 0 ? queueMicrotask : requestAnimationFrame;
+    const later = !part && frame === 0 ? queueMicrotask : requestAnimationFrame;
     later(() => {
       if (request !== latest || part?.isConnected) return;
-      if (nth < (cell ? frames : framesToWait)) attempt(nth + 1);
+      if (frame < (cell ? frames : framesToWait)) attempt(frame + 1);
       else dropBufferedKeys();
     });
   };
@@ -81,8 +82,8 @@ export function editorOf(id: string): EditorView | null {
 
 /** Steps forward in the player of this cell or of the previous one, since Shift-Enter moves past the cell that it runs. */
 export function stepThroughRun(cells: readonly CellModel[], cell: CellModel): void {
-  const place = cells.indexOf(cell);
-  for (const { id } of [cell, ...cells.slice(Math.max(0, place - 1), place)]) {
+  const index = cells.indexOf(cell);
+  for (const { id } of [cell, ...cells.slice(Math.max(0, index - 1), index)]) {
     const run = [...(cellElement(id)?.querySelectorAll(".of-course") ?? [])].flatMap(playersIn).at(0);
     if (run === undefined) continue;
     stepForward(run);
@@ -183,12 +184,12 @@ export function bufferPaste({ clipboardData, target }: ClipboardEvent): boolean 
 }
 
 function type(what: KeyboardEvent | string): void {
-  const place = document.activeElement ?? document.body;
+  const index = document.activeElement ?? document.body;
   const isText = typeof what === "string";
   // Dispatch the key first, so that shortcuts and the editor's key bindings can handle it.
-  if (!isText && !place.dispatchEvent(new KeyboardEvent("keydown", what))) return;
+  if (!isText && !index.dispatchEvent(new KeyboardEvent("keydown", what))) return;
   const text = isText ? what : what.key.length === 1 ? what.key : "";
-  const element = place.closest<HTMLElement>(".cm-editor");
+  const element = index.closest<HTMLElement>(".cm-editor");
   const editor = element && editors.peek()?.viewAt(element);
   if (editor && text !== "") editors.peek()?.typeText(editor, text);
 }

@@ -52,14 +52,14 @@ export interface Command<Context> {
    * text.
    */
   readonly keys: readonly string[];
-  readonly words: string;
+  readonly description: string;
   readonly where: readonly Focus[];
   readonly run: (context: Context) => void;
 }
 
 export const anywhere: readonly Focus[] = ["editor", "cell", "page", "field"];
 /** Where plain characters are commands rather than text. */
-export const notWriting: readonly Focus[] = ["cell", "page"];
+export const commandMode: readonly Focus[] = ["cell", "page"];
 
 /** Whether the keystroke is ordinary text input. */
 export const isText = (name: string, focus: Focus): boolean =>
@@ -88,6 +88,6 @@ export function isKeyOfControl(event: KeyboardEvent): boolean {
     !(shiftKey || ctrlKey || metaKey || altKey) &&
     controlKeys.test(key) &&
     // `composedPath` also looks inside the shadow roots of diagrams and players.
-    event.composedPath().some((place) => place instanceof Element && place.matches(controls))
+    event.composedPath().some((target) => target instanceof Element && target.matches(controls))
   );
 }

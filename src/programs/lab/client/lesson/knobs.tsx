@@ -9,16 +9,17 @@ import type { CellProps } from "./cell-actions.tsx";
 /** The cell's knobs: sliders, switches and menus that rerun it with other values. */
 export function Knobs({ cell, model }: CellProps<CodeCellModel>) {
   const knobs = useComputed(() => knobsIn(cell.outputs.value.outputs)).value;
-  const turned = cell.turned.value;
-  const problem = turned?.problem ?? null;
-  const isShown = knobs.length > 0 || turned !== null;
+  const overrides = cell.overrides.value;
+  const problem = overrides?.problem ?? null;
+  const isShown = knobs.length > 0 || overrides !== null;
   const bar = useRef<HTMLDivElement>(null);
   // Expose the bar's height to CSS, so that the figure's sticky caption can sit above it.
   useLayoutEffect(() => {
     const { current } = bar;
     if (!current) return;
-    const tell = () => current.parentElement?.style.setProperty("--knobs", `${current.offsetHeight}px`);
-    const observer = new ResizeObserver(tell);
+    const publishHeight = () =>
+      current.parentElement?.style.setProperty("--knobs", `${current.offsetHeight}px`);
+    const observer = new ResizeObserver(publishHeight);
     observer.observe(current);
     return () => observer.disconnect();
   }, [isShown]);
@@ -37,11 +38,11 @@ export function Knobs({ cell, model }: CellProps<CodeCellModel>) {
         <KnobView
           key={knob.label}
           knob={knob}
-          value={valueOf(knob, turned?.knobs ?? {})}
+          value={valueOf(knob, overrides?.knobs ?? {})}
           turn={(value) => void model.knobRuns.turn(cell, knob.label, value)}
         />
       ))}
-      {turned !== null && (
+      {overrides !== null && (
         <Button class="quiet" onClick={() => model.knobRuns.reset(cell)}>
           Reset values
         </Button>
@@ -65,11 +66,11 @@ function KnobView({ knob, value, turn }: KnobProps) {
   const { label } = knob;
   switch (knob.kind) {
     case "number": {
-      const words = tellKnob(knob, value).slice(label.length + 2);
+      const valueText = tellKnob(knob, value).slice(label.length + 2);
       if (knob.to === null) {
         return (
           <Button onClick={() => turn(Number(value) + knob.step)}>
-            {label} {words} →
+            {label} {valueText} →
           </Button>
         );
       }
@@ -82,10 +83,10 @@ function KnobView({ knob, value, turn }: KnobProps) {
             max={knob.to}
             step={knob.step}
             value={Number(value)}
-            aria-valuetext={words}
+            aria-valuetext={valueText}
             onInput={(event) => turn(event.currentTarget.valueAsNumber)}
           />
-          <output>{words}</output>
+          <output>{valueText}</output>
         </label>
       );
     }

@@ -3,14 +3,14 @@ import type { PageHost } from "../../host/host.ts";
 import type { Course, Lesson, LessonSummary } from "../../host/lessons.ts";
 import { lessonAddress } from "../address.ts";
 import { Header, Exercises, LanguageSwitch } from "../ui/header.tsx";
-import { useHost, LoadError, Waiting, useLoaded, ResetCopy } from "../ui/loading.tsx";
+import { useHost, LoadError, LoadingIndicator, useLoaded, ResetCopy } from "../ui/loading.tsx";
 import { lessonNamed } from "../../shared/former-names.ts";
 import { LessonModel } from "../model/lesson.ts";
 import { runOwnSolution } from "./own-solution.ts";
 import { computed, signal } from "@preact/signals";
-import { say } from "../ui/reading-language.ts";
+import { translate } from "../ui/reading-language.ts";
 import { Link, Button } from "../ui/controls.tsx";
-import { usePlace, useAutoHidingBars } from "../ui/place.ts";
+import { useReadingPosition, useAutoHidingBars } from "../ui/place.ts";
 import { numberText } from "../../shared/paths.ts";
 import type { CellModel } from "../model/cell.ts";
 import { useSettling } from "../question/settling.ts";
@@ -46,7 +46,7 @@ export function LessonPage({ slug }: { readonly slug: string }) {
     <div class="lesson-page">
       <Header />
       {state.kind === "failed" && <LoadError message={state.message} retry={retry} />}
-      {state.kind === "loading" && <Waiting />}
+      {state.kind === "loading" && <LoadingIndicator />}
       {state.kind === "ready" && "problem" in state.value && (
         <LoadError message={state.value.problem} retry={retry}>
           <p>
@@ -96,10 +96,10 @@ interface Props {
 function LessonView({ model, lessons }: Props) {
   const cells = model.cells.value;
   const outline = useMemo(() => computed(() => outlineOf(model.cells.value)), [model]).value;
-  const places = useMemo(() => placesOf(cells), [cells]);
+  const positions = useMemo(() => codeCellPositions(cells), [cells]);
   const firstCells = useFirstCells(model);
   const page = useRef<HTMLElement>(null);
-  usePlace(page, model.slug);
+  useReadingPosition(page, model.slug);
   const exercises = lessons.find(({ slug }) => slug === model.slug)?.exercises;
   const sections = useSections(model, exercises);
   useReading(model, sections);
@@ -122,14 +122,14 @@ function LessonView({ model, lessons }: Props) {
         {!model.isOwn && <TimeLeft sections={sections} />}
         <SavePill saver={model.saver} />
         <span class="pill kernel" data-status={status}>
-          {kernelWords[status]}
+          {kernelLabels[status]}
         </span>
       </Header>
       <FindBar find={find} />
       <CommandList isOpen={isListOpen} />
       <EditNotice edits={model.edits} />
       <p class="visually-hidden" role="status">
-        {model.runner.news.value}
+        {model.runner.announcement.value}
       </p>
       <div class="columns">
         <Contents
@@ -147,7 +147,7 @@ function LessonView({ model, lessons }: Props) {
               key={cell.id}
               cell={cell}
               model={model}
-              place={places.get(cell) ?? 0}
+              position={positions.get(cell) ?? 0}
               headings={outline.get(cell) ?? none}
               isFirst={firstCells.has(cell)}
             />
@@ -171,7 +171,7 @@ function skipToText(event: Event, cells: readonly CellModel[]): void {
 const none: readonly never[] = [];
 
 /** The one-based position of each code cell among the code cells. */
-function placesOf(cells: readonly CellModel[]): ReadonlyMap<CellModel, number> {
+function codeCellPositions(cells: readonly CellModel[]): ReadonlyMap<CellModel, number> {
   const code = cells.filter(({ kind }) => kind === "code");
   return new Map(code.map((cell, index) => [cell, index + 1]));
 }
@@ -202,13 +202,13 @@ function PreviousAndNext({ lessons, slug }: LessonsProps) {
     <nav class="neighbours" aria-label="Previous and next lesson">
       {previous && (
         <Link to={lessonAddress(previous.slug)} class="previous">
-          <small>{say("Previous")}</small>
+          <small>{translate("Previous")}</small>
           {previous.title}
         </Link>
       )}
       {next && (
         <Link to={lessonAddress(next.slug)} class="next">
-          <small>{say("Next")}</small>
+          <small>{translate("Next")}</small>
           {next.title}
         </Link>
       )}
@@ -217,21 +217,21 @@ function PreviousAndNext({ lessons, slug }: LessonsProps) {
 }
 
 /** How long an edit notice stays visible. The edit can still be undone afterwards. */
-const readMs = 10_000;
+const noticeDurationMs = 10_000;
 
 /** A toast that describes the latest cell edit and offers to undo it. */
 function EditNotice({ edits }: { readonly edits: CellEdits }) {
   const notice = edits.notice.value;
   useEffect(() => {
     if (!notice) return undefined;
-    const timer = setTimeout(() => (edits.notice.value = null), readMs);
+    const timer = setTimeout(() => (edits.notice.value = null), noticeDurationMs);
     return () => clearTimeout(timer);
   }, [notice]);
   return (
     <div class="edit-notice" role="status">
       {notice && (
         <p>
-          {notice.words}
+          {notice.message}
           {notice.canUndo && (
             <Button onClick={() => edits.undo()}>
               Undo <kbd>z</kbd>
@@ -243,7 +243,7 @@ function EditNotice({ edits }: { readonly edits: CellEdits }) {
   );
 }
 
-const kernelWords: Record<KernelStatus, string> = {
+const kernelLabels: Record<KernelStatus, string> = {
   connecting: "connecting",
   starting: "kernel starting",
   idle: "kernel ready",
@@ -254,7 +254,7 @@ const kernelWords: Record<KernelStatus, string> = {
   refused: "no connection",
 };
 
-const saveWords: Record<SaveState["kind"], string> = {
+const saveLabels: Record<SaveState["kind"], string> = {
   saved: "saved",
   unsaved: "saving…",
   saving: "saving…",
@@ -267,7 +267,7 @@ function SavePill({ saver }: { readonly saver: Saver }) {
   if (useHost().work.isLostWithPage === true) return null;
   return (
     <span class="pill save" data-state={kind}>
-      {saveWords[kind]}
+      {saveLabels[kind]}
     </span>
   );
 }

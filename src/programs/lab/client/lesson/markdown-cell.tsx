@@ -1,14 +1,14 @@
 import type { VNode } from "preact";
 import { useMemo } from "preact/hooks";
 import type { Heading, Question } from "../../../../notebook/ipynb/browser.ts";
-import { exerciseAt, lessonAt } from "../address.ts";
-import { useEditors } from "../editor/late.ts";
-import { isLearners, isOpenGame, type ProseCellModel, isUnderWay } from "../model/cell.ts";
+import { exerciseSlugIn, lessonSlugIn } from "../address.ts";
+import { useEditors } from "../editor/lazy.ts";
+import { isLearnerCell, isUnplayedGame, type ProseCellModel, isPending } from "../model/cell.ts";
 import { followLink, Button } from "../ui/controls.tsx";
-import { hinglish, say } from "../ui/reading-language.ts";
+import { hinglish, translate } from "../ui/reading-language.ts";
 import { renderProse } from "./prose.ts";
 import { RestoreCellButton, CellActions, type CellProps } from "./cell-actions.tsx";
-import { write } from "./commands.ts";
+import { editCell } from "./commands.ts";
 import { explainTerm, withTerms } from "./terms.ts";
 import { QuestionForm } from "../question/question-form.tsx";
 import { answerTo, commit, openQuestion, settlingCells } from "../question/settling.ts";
@@ -35,7 +35,7 @@ function RenderedText({ cell, model, headings }: Props) {
       aria-label="Text"
       onClick={followCourseLink}
       // A double click edits only the learner's own cells. In the lesson's text it selects a word.
-      onDblClick={(event) => isLearners(cell) && !isOnControl(event) && write(cell)}
+      onDblClick={(event) => isLearnerCell(cell) && !isOnControl(event) && editCell(cell)}
     >
       {cell.question.value ? (
         <QuestionView cell={cell} question={cell.question.value} model={model} />
@@ -64,10 +64,10 @@ interface AfterGameProps extends CellProps<ProseCellModel> {
 /** Collapses the text after a game, which would give away the outcome, until the learner has played or expands it. */
 function AfterGame({ cell, model, isSection, children }: AfterGameProps) {
   const cells = model.cells.value;
-  if (isSection || !isOpenGame(cells[cells.indexOf(cell) - 1])) return children;
+  if (isSection || !isUnplayedGame(cells[cells.indexOf(cell) - 1])) return children;
   return (
     <details class="after-game">
-      <summary>{say("Decide first. Then read what it means.")}</summary>
+      <summary>{translate("Decide first. Then read what it means.")}</summary>
       {children}
     </details>
   );
@@ -87,7 +87,7 @@ function TextEditor({ cell, model }: CellProps<ProseCellModel>) {
           source={cell.source}
           label="Markdown source"
           edit={(text) => model.edit(cell, text)}
-          place={`${model.slug}/${cell.id}`}
+          storageId={`${model.slug}/${cell.id}`}
           isTabStop={false}
         />
       )}
@@ -110,7 +110,7 @@ function isOnControl({ target }: MouseEvent): boolean {
 /** Follows links to lessons and exercises without a page load, so that Back returns to the same position. */
 function followCourseLink(event: MouseEvent): void {
   const page = (event.target as Element).closest("a")?.getAttribute("href")?.replace(/#.*/, "") ?? "";
-  if (lessonAt(page) !== null || exerciseAt(page) !== null) followLink(event);
+  if (lessonSlugIn(page) !== null || exerciseSlugIn(page) !== null) followLink(event);
 }
 
 /** A question: the learner commits to a choice, runs the cells that reveal the answer, and then reads the explanation. */
@@ -124,18 +124,18 @@ function QuestionView({
   const open = openQuestion.value?.cell === cell.id ? openQuestion.value : null;
   const isHeld = open !== null;
   const shown = cell.shownQuestion.value ?? question;
-  const choices = question.choices.map((choice, place) => shown.choices[place] ?? choice);
+  const choices = question.choices.map((choice, index) => shown.choices[index] ?? choice);
   return (
     <QuestionForm
       name={cell.id}
       lang={cell.shown.value === cell.source.value ? undefined : hinglish}
       question={{ ...shown, choices, right: question.right }}
       chosen={question.choices.indexOf(answer?.choice ?? cell.choice.value ?? "")}
-      choose={(place) => {
-        model.choose(cell, question.choices[place]!);
+      choose={(index) => {
+        model.choose(cell, question.choices[index]!);
         if (!open) return;
         commit(model, cell);
-        open.choose(question.choices[place]!);
+        open.choose(question.choices[index]!);
       }}
       isAnswered={answer !== null && !isHeld}
       isSettled={answer?.isSettled === true && !isHeld}
@@ -155,14 +155,16 @@ function QuestionView({
 
 function RunNext({ cell, model }: CellProps<ProseCellModel>) {
   const cells = settlingCells(model.cells.value, cell);
-  const isRunning = cells.some(isUnderWay);
+  const isRunning = cells.some(isPending);
   const run = () => cells.forEach((each) => model.run(each));
   return (
     <p class="do">
       <Button data-next aria-disabled={isRunning} onClick={run}>
-        {cells.length === 1 ? say("Run the next cell") : `Run the next ${cells.length} cells`}
+        {cells.length === 1 ? translate("Run the next cell") : `Run the next ${cells.length} cells`}
       </Button>
-      <span role="status">{isRunning ? "Running…" : say("The output shows whether you are right.")}</span>
+      <span role="status">
+        {isRunning ? "Running…" : translate("The output shows whether you are right.")}
+      </span>
     </p>
   );
 }

@@ -1,16 +1,16 @@
 import { formatCount } from "../../../../text/index.ts";
 import type { LessonModel } from "../model/lesson.ts";
-import { Enter, useHost } from "../ui/loading.tsx";
+import { TokenForm, useHost } from "../ui/loading.tsx";
 import { LostWithPage } from "../ui/work-file.tsx";
 import { Button } from "../ui/controls.tsx";
 import { keptPrefixes } from "../../../../notebook/ipynb/browser.ts";
-import { useEditors } from "../editor/late.ts";
+import { useEditors } from "../editor/lazy.ts";
 import { type CellModel, cellModel, type CodeCellModel } from "../model/cell.ts";
 import { select } from "./focus.ts";
 import type { CellProps, LessonProps } from "./cell-actions.tsx";
 import { useEffect, useState } from "preact/hooks";
 import type { Definition } from "../../host/lessons.ts";
-import { neededCells } from "../../shared/needed-cells.ts";
+import { findDependencies } from "../../shared/needed-cells.ts";
 
 /** The notices above a lesson. Each says what happened, whether any work is affected, and what to do. */
 export function Notices({ model }: LessonProps) {
@@ -59,16 +59,16 @@ function KernelNotice({ model }: LessonProps) {
       return (
         <div class="notice warning">
           {entry ? (
-            <Enter entry={entry} done={() => void runner.reconnect()} />
+            <TokenForm entry={entry} done={() => void runner.reconnect()} />
           ) : (
             <>Your JupyterHub session has expired. Reload this page to log in again. Your changes are safe.</>
           )}
         </div>
       );
     default: {
-      const isNews =
+      const hasLostVariables =
         runner.isReplaced.value && model.cells.value.some((cell) => cell.kind === "code" && cell.isOld.value);
-      return isNews ? (
+      return hasLostVariables ? (
         <div class="notice warning">
           The lab was restarted, so this lesson’s variables have been lost.
           <Button onClick={() => model.bringUpToDate()}>Rerun affected cells</Button>
@@ -80,8 +80,8 @@ function KernelNotice({ model }: LessonProps) {
 
 function SaveNotice({ model }: LessonProps) {
   const state = model.saver.state.value;
-  const isTold = model.runner.status.value === "lost" || model.runner.status.value === "refused";
-  if (state.kind === "failed" && !isTold) {
+  const isAlreadyReported = model.runner.status.value === "lost" || model.runner.status.value === "refused";
+  if (state.kind === "failed" && !isAlreadyReported) {
     return (
       <div class="notice warning">
         Your work could not be saved: {state.message} Your changes are safe in this browser, and saving is
@@ -90,7 +90,7 @@ function SaveNotice({ model }: LessonProps) {
     );
   }
   if (state.kind !== "conflict") return null;
-  const settle = (keep: "mine" | "theirs") => () => reportFailure(model, model.settle(keep));
+  const settle = (keep: "mine" | "theirs") => () => reportFailure(model, model.resolveConflict(keep));
   return (
     <div class="notice warning">
       Another tab or device saved this lesson while you were editing it here, so there are two versions. Which
@@ -139,8 +139,8 @@ export function TextConflict({ cell, model }: CellProps) {
 
 function NewText({ cell, model, newText }: CellProps & { readonly newText: string }) {
   const editors = useEditors(true);
-  const choose = (choice: Parameters<typeof chooseText>[2]) => () => {
-    chooseText(model, cell, choice).catch((error: Error) => (model.message.value = error.message));
+  const choose = (choice: Parameters<typeof resolveConflict>[2]) => () => {
+    resolveConflict(model, cell, choice).catch((error: Error) => (model.message.value = error.message));
     select(cell.id);
   };
   return (
@@ -168,7 +168,7 @@ function NewText({ cell, model, newText }: CellProps & { readonly newText: strin
 
 /** Says how many cells have merge conflicts, and links to the first. */
 function TextConflictNotice({ model }: LessonProps) {
-  const cells = undecidedCells(model);
+  const cells = conflictingCells(model);
   const [first] = cells;
   if (!first) return null;
   return (
@@ -181,11 +181,11 @@ function TextConflictNotice({ model }: LessonProps) {
 }
 
 /** The cells with an unresolved merge conflict. */
-const undecidedCells = (model: LessonModel): readonly CellModel[] =>
+const conflictingCells = (model: LessonModel): readonly CellModel[] =>
   model.cells.value.filter(({ newText }) => newText.value !== null);
 
 /** Resolves a merge conflict. With "both", the cell gets the lesson's text and the learner's moves to a new cell below. */
-async function chooseText(
+async function resolveConflict(
   model: LessonModel,
   cell: CellModel,
   choice: "mine" | "lesson's" | "both",
@@ -242,20 +242,20 @@ function MissingName({ cell, model, name }: CellProps<CodeCellModel> & { readonl
   return (
     <div class="notice plain">
       <span>
-        <code>{name}</code> is defined in {wordsFor(found.place, model)}.
+        <code>{name}</code> is defined in {describeLocation(found.place, model)}.
       </span>
-      <Button onClick={() => putAbove(model, cell, found.cells)}>Insert that cell above this one</Button>
+      <Button onClick={() => insertAbove(model, cell, found.cells)}>Insert that cell above this one</Button>
     </div>
   );
 }
 
-function wordsFor(place: Definition["place"], { slug }: LessonModel): string {
+function describeLocation(place: Definition["place"], { slug }: LessonModel): string {
   if (place.kind === "backup") return `an earlier version of this lesson: ${place.file}`;
   return place.slug === slug ? "another cell of this lesson" : `the lesson ${place.slug}`;
 }
 
 /** Inserts collapsed cells above this one, skipping sources that are already there, and then runs it. */
-function putAbove(model: LessonModel, cell: CodeCellModel, sources: readonly string[]): void {
+function insertAbove(model: LessonModel, cell: CodeCellModel, sources: readonly string[]): void {
   const cells = model.cells.peek();
   const place = cells.indexOf(cell);
   const above = new Set(cells.slice(0, place).map(({ source }) => source.peek()));
@@ -275,16 +275,16 @@ function putAbove(model: LessonModel, cell: CodeCellModel, sources: readonly str
 
 /** Points out a dependency with an unresolved merge conflict, since the cell may need the lesson's version of it. */
 function TextConflictNeeded({ cell, model }: CellProps<CodeCellModel>) {
-  const cells = model.cells.value.filter((one) => one.kind === "code");
-  const texts = cells.map((one) => ({ source: one.source.value, one }));
-  const wanted = texts.filter(({ one }) => one === cell);
-  const first = neededCells(texts, ...wanted).find(({ one }) => one.newText.value !== null);
+  const cells = model.cells.value.filter((candidate) => candidate.kind === "code");
+  const texts = cells.map((candidate) => ({ source: candidate.source.value, candidate }));
+  const wanted = texts.filter(({ candidate }) => candidate === cell);
+  const first = findDependencies(texts, ...wanted).find(({ candidate }) => candidate.newText.value !== null);
   if (first === undefined) return null;
   return (
     <div class="notice plain">
       This cell depends on one that has two versions: yours, and a new one from the lesson. It may need the
       lesson’s version.
-      <Button onClick={() => select(first.one.id)}>Show it</Button>
+      <Button onClick={() => select(first.candidate.id)}>Show it</Button>
     </div>
   );
 }

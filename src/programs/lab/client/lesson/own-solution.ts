@@ -3,41 +3,41 @@ import type { CodeCellModel } from "../model/cell.ts";
 import type { LessonModel } from "../model/lesson.ts";
 import { showInCorner } from "../ui/corner-notice.ts";
 import { navigate } from "../ui/controls.tsx";
-import { placeLeft, type ReadingPlace } from "../ui/place.ts";
+import { storedPosition, type ReadingPosition } from "../ui/place.ts";
 
 /** The solution to run in the next lesson that opens. It is not passed in the URL, because a URL must never run code. */
-let wanted: {
+let pending: {
   readonly lesson: string;
   readonly exercise: string;
   /** The learner's previous reading position in the lesson. */
-  readonly left: ReadingPlace | null;
+  readonly left: ReadingPosition | null;
 } | null = null;
 
 /** Opens a lesson and runs the cells that use the learner's solution to an exercise. */
 export function openInLesson(exercise: string, lesson: string): void {
-  wanted = { lesson, exercise, left: placeLeft(lesson) };
+  pending = { lesson, exercise, left: storedPosition(lesson) };
   navigate(lessonAddress(lesson));
 }
 
 /** Carries out a pending {@link openInLesson} request once the lesson has opened. */
 export function runOwnSolution(model: LessonModel): void {
-  if (wanted?.lesson !== model.slug) return;
-  const { exercise, left } = wanted;
-  wanted = null;
+  if (pending?.lesson !== model.slug) return;
+  const { exercise, left } = pending;
+  pending = null;
   const cells = cellsWith(model, exercise);
   // The fragment makes the page open at this cell.
   history.replaceState(null, "", `#cell:${cells[0]!.id}`);
-  if (left) offerWayBack(left);
+  if (left) offerReturn(left);
   void model.runner.ready.then(() => cells.forEach((cell) => model.run(cell)));
 }
 
 /** Offers to return to the previous reading position. It pushes a history entry, so that Back leads here again. */
-function offerWayBack(place: ReadingPlace): void {
+function offerReturn(position: ReadingPosition): void {
   const path = location.pathname;
   showInCorner("lab:own-solution", "Your solution runs in this lesson.", {
     "Back to where you were": (close) => {
       close();
-      history.pushState({ place }, "", path);
+      history.pushState({ place: position }, "", path);
       dispatchEvent(new PopStateEvent("popstate"));
     },
     "Stay here": (close) => close(),
@@ -60,7 +60,7 @@ function cellsWith(model: LessonModel, exercise: string): readonly CodeCellModel
 }
 
 /** Adds a cell that imports the solution, for lessons that have none. */
-function addedCell(model: LessonModel, exercise: string, place: number): CodeCellModel {
+function addedCell(model: LessonModel, exercise: string, position: number): CodeCellModel {
   const name = `own-${exercise}`.replaceAll(/-(.)/g, (_, letter: string) => letter.toUpperCase());
   const type = "Record<string, (...args: any[]) => any>";
   const text = `import { ownModule } from "paxoslab/study";
@@ -69,5 +69,5 @@ function addedCell(model: LessonModel, exercise: string, place: number): CodeCel
 const ${name} = await ownModule<${type}>("${exercise}");
 console.log(${name}.sentence);
 ${name}.module`;
-  return model.edits.insert("below", model.cells.peek().at(place)!, "code", text) as CodeCellModel;
+  return model.edits.insert("below", model.cells.peek().at(position)!, "code", text) as CodeCellModel;
 }

@@ -14,9 +14,9 @@ export function outlineOf(cells: readonly CellModel[]): Outline {
     if (cell.kind !== "markdown") continue;
     const shown = titlesOf(cell, cell.shown);
     // Slugs come from the English headings, so that links work in every language.
-    const headings = titlesOf(cell, cell.source).map((heading, nth) => ({
+    const headings = titlesOf(cell, cell.source).map((heading, index) => ({
       ...heading,
-      title: shown[nth]?.title ?? heading.title,
+      title: shown[index]?.title ?? heading.title,
       slug: slugFor(heading.title),
     }));
     outline.set(cell, headings);
@@ -26,15 +26,15 @@ export function outlineOf(cells: readonly CellModel[]): Outline {
 
 type Titles = ReturnType<typeof titlesIn>;
 
-const known = new WeakMap<ReadonlySignal<string>, { readonly text: string; readonly titles: Titles }>();
+const titleCache = new WeakMap<ReadonlySignal<string>, { readonly text: string; readonly titles: Titles }>();
 
 function titlesOf({ isEditing }: ProseCellModel, source: ReadonlySignal<string>): Titles {
   // While the cell is being edited, do not subscribe, to avoid parsing on every keystroke.
   const text = isEditing.value ? source.peek() : source.value;
-  const before = known.get(source);
+  const before = titleCache.get(source);
   if (before?.text === text) return before.titles;
   const titles = isHuge(text) ? [] : titlesIn(text);
-  known.set(source, { text, titles });
+  titleCache.set(source, { text, titles });
   return titles;
 }
 

@@ -1,6 +1,6 @@
 import type { ExerciseSummary } from "../../host/lessons.ts";
 import { sectionState, type SectionCell, type SectionState } from "../../shared/progress.ts";
-import { isLearners, type CellModel } from "../model/cell.ts";
+import { isLearnerCell, type CellModel } from "../model/cell.ts";
 import { answerTo } from "../question/settling.ts";
 import type { Outline } from "./prose.ts";
 
@@ -19,20 +19,20 @@ export function sectionsOf(
   const sections: { readonly slug: string | null; readonly cells: CellModel[] }[] = [
     { slug: null, cells: [] },
   ];
-  for (const cell of cells.filter((each) => !isLearners(each))) {
+  for (const cell of cells.filter((each) => !isLearnerCell(each))) {
     const headings = outline.get(cell)?.filter(({ level }) => level <= 2) ?? [];
     for (const { slug } of headings) sections.push({ slug, cells: [] });
     sections.at(-1)?.cells.push(cell);
   }
   return sections
     .filter((section) => section.cells.length > 0)
-    .map((section) => ({ ...section, ...sectionState(section.cells.map(asStudied), exercises) }));
+    .map((section) => ({ ...section, ...sectionState(section.cells.map(toSectionCell), exercises) }));
 }
 
 /** The cells that have been completed, so that they still count while they are being rerun. */
 const doneBefore = new WeakSet<CellModel>();
 
-function asStudied(cell: CellModel): SectionCell {
+function toSectionCell(cell: CellModel): SectionCell {
   const studied = { ...cell, source: cell.source.peek() };
   if (cell.kind === "code") {
     if (cell.run.value.kind === "finished" && !cell.isAutomatic.value) doneBefore.add(cell);

@@ -1,8 +1,8 @@
 import type { Signal } from "@preact/signals";
 import { pluralise } from "../../../../text/index.ts";
-import { say } from "../ui/reading-language.ts";
+import { translate } from "../ui/reading-language.ts";
 import { useRef, useState } from "preact/hooks";
-import { whyOutOfDate } from "../model/staleness.ts";
+import { staleReason } from "../model/staleness.ts";
 import type { LessonModel } from "../model/lesson.ts";
 import { keepFocus, type LessonProps } from "./cell-actions.tsx";
 import type { RefObject } from "preact";
@@ -23,7 +23,7 @@ export function Toolbar({ model, isListOpen }: Props) {
   useToolbarKeys(bar);
   return (
     <div class="toolbar" role="toolbar" aria-label="Run this lesson" data-busy={isBusy} ref={bar}>
-      <Button onClick={() => model.runAll()}>{say("Run all")}</Button>
+      <Button onClick={() => model.runAll()}>{translate("Run all")}</Button>
       <BringUpToDate model={model} />
       {/* A disabled button would lose the focus when the cell ends. */}
       <Button
@@ -33,7 +33,7 @@ export function Toolbar({ model, isListOpen }: Props) {
         onClick={() => isBusy && void runner.interrupt()}
         title="Alt+I, from anywhere"
       >
-        {say("Interrupt")}
+        {translate("Interrupt")}
       </Button>
       <Button onClick={() => void runner.restart()}>
         Restart<span class="spare"> kernel</span>
@@ -91,7 +91,7 @@ function Reset({ model }: LessonProps) {
 
 /** A button that reruns all cells with stale outputs. */
 function BringUpToDate({ model }: LessonProps) {
-  const count = model.cells.value.filter((cell) => cell.kind === "code" && whyOutOfDate(cell)).length;
+  const count = model.cells.value.filter((cell) => cell.kind === "code" && staleReason(cell)).length;
   if (count === 0) return null;
   return (
     <Button onClick={() => model.bringUpToDate()}>
@@ -121,9 +121,9 @@ function useToolbarKeys(toolbar: RefObject<HTMLElement | null>): void {
     };
     const press = (event: KeyboardEvent): void => {
       const all = buttons();
-      const place = all.findIndex((button) => button === event.target);
-      const next = { ArrowRight: place + 1, ArrowLeft: place - 1, Home: 0, End: -1 }[event.key];
-      if (place === -1 || next === undefined) return;
+      const index = all.findIndex((button) => button === event.target);
+      const next = { ArrowRight: index + 1, ArrowLeft: index - 1, Home: 0, End: -1 }[event.key];
+      if (index === -1 || next === undefined) return;
       event.preventDefault();
       // Wrap around at either end.
       all.at(next % all.length)?.focus();

@@ -30,7 +30,7 @@ import { RefusedError } from "../server.ts";
 /** Events that show that the learner is active. */
 const activity = ["pointermove", "keydown", "scroll"] as const;
 /** The interval between keep-alive requests. The kernel's type checker stops after twice this long without a request. */
-const callDelayMs = 20_000;
+const keepAliveMs = 20_000;
 
 /** The client's connection to a lesson's kernel. It survives lost connections and restarts of the kernel or server. */
 export class KernelLink implements Kernel {
@@ -44,15 +44,15 @@ export class KernelLink implements Kernel {
   #closed = false;
   #isLost = false;
   /** The time of the last execution or keep-alive. Null until the first cell runs, as keep-alives are not needed before. */
-  #lastCall: number | null = null;
+  #lastRequestAt: number | null = null;
   /** Counts execution status messages, to detect that a fetched state is already stale. */
-  #executionNews = 0;
+  #statusCount = 0;
 
   /** @param path the notebook path that identifies the lesson's session. */
   constructor(path: string, listener: KernelListener) {
     this.#path = path;
     this.#listener = listener;
-    for (const type of activity) addEventListener(type, this.#keepAwake, { passive: true, capture: true });
+    for (const type of activity) addEventListener(type, this.#keepAlive, { passive: true, capture: true });
   }
 
   get isConnected(): boolean {
@@ -60,7 +60,7 @@ export class KernelLink implements Kernel {
   }
 
   async open(): Promise<void> {
-    this.#say("starting");
+    this.#setStatus("starting");
     const path = this.#path;
     const session = await SessionAPI.startSession(
       // An empty name selects the server's default kernel.
@@ -74,7 +74,7 @@ export class KernelLink implements Kernel {
   /** Sends a cell; what it publishes arrives as events whose parentId is the returned id. */
   execute(code: string, cellId: string): string {
     if (!this.#connection) throw new Error("The kernel is not connected yet.");
-    this.#lastCall = performance.now();
+    this.#lastRequestAt = performance.now();
     const future = this.#connection.requestExecute({ code, allow_stdin: true, stop_on_error: true }, true, {
       cellId,
     });
@@ -95,8 +95,8 @@ export class KernelLink implements Kernel {
   /** The completions at `cursor`, in code units. Our kernel also answers while a cell is running. */
   async complete(code: string, cursor: number): Promise<Completions | null> {
     return this.#complete(async () => {
-      const place = { code, cursor_pos: toCodePoints(code, cursor) };
-      const reply = await this.#connection?.requestComplete(place);
+      const request = { code, cursor_pos: toCodePoints(code, cursor) };
+      const reply = await this.#connection?.requestComplete(request);
       return reply ? completionsOf(reply.content, code) : null;
     });
   }
@@ -104,8 +104,8 @@ export class KernelLink implements Kernel {
   /** The documentation at `cursor`, in code units. */
   async inspect(code: string, cursor: number): Promise<Explanation | null> {
     return this.#inspect(async () => {
-      const place = { code, cursor_pos: toCodePoints(code, cursor), detail_level: 0 as const };
-      const reply = await this.#connection?.requestInspect(place);
+      const request = { code, cursor_pos: toCodePoints(code, cursor), detail_level: 0 as const };
+      const reply = await this.#connection?.requestInspect(request);
       return reply ? explanationOf(reply.content) : null;
     });
   }
@@ -113,8 +113,8 @@ export class KernelLink implements Kernel {
   /** Uses our kernel's extension to `inspect_request`. Other kernels ignore it, and the result is then null. */
   async problems(code: string): Promise<readonly TypeProblem[] | null> {
     return this.#problems(async () => {
-      const place = { code, cursor_pos: 0, detail_level: 0 as const, problems: true };
-      const reply = await this.#connection?.requestInspect(place);
+      const request = { code, cursor_pos: 0, detail_level: 0 as const, problems: true };
+      const reply = await this.#connection?.requestInspect(request);
       return reply ? problemsOf(reply.content, code) : null;
     });
   }
@@ -124,13 +124,13 @@ export class KernelLink implements Kernel {
   }
 
   async reconnect(): Promise<void> {
-    await this.#findAgain();
+    await this.#tryReconnect();
   }
 
   async restart(): Promise<void> {
     const old = this.#connection;
     if (!old) return this.open();
-    this.#say("restarting");
+    this.#setStatus("restarting");
     old.dispose();
     try {
       await KernelAPI.restartKernel(old.id, this.#settings);
@@ -143,30 +143,30 @@ export class KernelLink implements Kernel {
   }
 
   async executions(): Promise<readonly ExecutionSummary[] | null> {
-    return this.#ask("");
+    return this.#fetchExecutions("");
   }
 
   async execution(requestId: string): Promise<ExecutionRecord | null> {
-    return this.#ask(`/${encodeURIComponent(requestId)}`);
+    return this.#fetchExecutions(`/${encodeURIComponent(requestId)}`);
   }
 
   close(): void {
     this.#closed = true;
-    for (const type of activity) removeEventListener(type, this.#keepAwake, { capture: true });
+    for (const type of activity) removeEventListener(type, this.#keepAlive, { capture: true });
     this.#connection?.dispose();
   }
 
   /** Keeps the type checker running while the learner reads, so that their next cell does not wait for it to restart. */
-  readonly #keepAwake = (): void => {
+  readonly #keepAlive = (): void => {
     const now = performance.now();
-    if (this.#lastCall === null || now - this.#lastCall < callDelayMs || !this.isConnected) return;
-    this.#lastCall = now;
+    if (this.#lastRequestAt === null || now - this.#lastRequestAt < keepAliveMs || !this.isConnected) return;
+    this.#lastRequestAt = now;
     const nothing = { code: "", cursor_pos: 0, detail_level: 0 as const, problems: true };
     this.#connection?.requestInspect(nothing).catch(() => undefined);
   };
 
   /** Fetches from the executions API. Returns null if the server refuses the request, as it does for an unknown id. */
-  async #ask<T>(path: string): Promise<T | null> {
+  async #fetchExecutions<T>(path: string): Promise<T | null> {
     if (!this.#connection) return null;
     try {
       return await lab.request("GET", `/lab/api/kernels/${this.#connection.id}/executions${path}`);
@@ -177,11 +177,11 @@ export class KernelLink implements Kernel {
   }
 
   #fail(error: unknown): never {
-    this.#say("dead");
+    this.#setStatus("dead");
     throw statusOf(error) === 401 ? new RefusedError(401, unauthorizedText) : error;
   }
 
-  #say(status: KernelStatus): void {
+  #setStatus(status: KernelStatus): void {
     this.#isLost = status === "lost" || status === "refused";
     this.#listener({ kind: "status", status });
   }
@@ -202,59 +202,59 @@ export class KernelLink implements Kernel {
   }
 
   #onConnected(connection: KernelConnection): void {
-    void this.#learnState(connection);
+    void this.#fetchState(connection);
     this.#listener({ kind: "connected" });
   }
 
   /** Fetches the kernel's state after connecting, because iopub only reports changes. */
-  async #learnState(connection: KernelConnection): Promise<void> {
-    const before = this.#executionNews;
+  async #fetchState(connection: KernelConnection): Promise<void> {
+    const before = this.#statusCount;
     const model = await KernelAPI.getKernelModel(connection.id, this.#settings).catch(() => undefined);
-    const isOutdated = connection !== this.#connection || before !== this.#executionNews;
-    if (model && !isOutdated) this.#say(model.execution_state === "busy" ? "busy" : "idle");
+    const isOutdated = connection !== this.#connection || before !== this.#statusCount;
+    if (model && !isOutdated) this.#setStatus(model.execution_state === "busy" ? "busy" : "idle");
   }
 
   /** Tracks the status of execute requests only, since other requests, such as completions, also report busy and idle. */
   #followExecutions({ header, parent_header: parent, content }: KernelMessage.IIOPubMessage): void {
     if (header.msg_type !== "status" || !("msg_type" in parent)) return;
     if (parent.msg_type !== "execute_request" || !("execution_state" in content)) return;
-    this.#executionNews += 1;
+    this.#statusCount += 1;
     if (content.execution_state === "busy" || content.execution_state === "idle")
-      this.#say(content.execution_state);
+      this.#setStatus(content.execution_state);
   }
 
   #onStatus(connection: KernelConnection, status: string): void {
     if (connection !== this.#connection) return;
     if (status === "dead") {
-      this.#say("dead");
+      this.#setStatus("dead");
       this.#listener({ kind: "died" });
     } else if (status === "starting") {
-      this.#say(status);
+      this.#setStatus(status);
     } else if (status === "autorestarting" || status === "restarting") {
-      this.#say("restarting");
+      this.#setStatus("restarting");
     }
   }
 
   /** Retries every second, because the library's own backoff waits for up to half a minute. */
   #onLost(connection: KernelConnection): void {
     if (connection !== this.#connection || this.#isLost) return;
-    this.#say("lost");
+    this.#setStatus("lost");
     const attempt = async (): Promise<void> => {
       if (connection !== this.#connection || !this.#isLost) return;
-      await this.#findAgain();
+      await this.#tryReconnect();
       setTimeout(() => void attempt(), 1000);
     };
     setTimeout(() => void attempt(), 500);
   }
 
   /** Reconnects if the server is reachable, to a new kernel if the old one is gone. */
-  async #findAgain(): Promise<void> {
+  async #tryReconnect(): Promise<void> {
     const connection = this.#connection;
     if (this.#closed || !connection || connection.isDisposed || this.isConnected) return;
     const answer = await lab.send("GET", `/api/kernels/${connection.id}`).catch(() => null);
     if (connection !== this.#connection || !this.#isLost) return;
-    if (answer === null) this.#say("lost");
-    else if (answer.status === 401) this.#say("refused");
+    if (answer === null) this.#setStatus("lost");
+    else if (answer.status === 401) this.#setStatus("refused");
     else if (answer.status === 404) await this.#replace(connection);
     // The connection may drop again, in which case the next attempt retries.
     else await connection.reconnect().catch(() => undefined);
@@ -266,7 +266,7 @@ export class KernelLink implements Kernel {
       await this.open();
     } catch {
       // The server may have stopped again. The next attempt retries.
-      this.#say("lost");
+      this.#setStatus("lost");
       return;
     }
     gone.dispose();

@@ -1,7 +1,7 @@
 import { labPath } from "../address.ts";
 import { Server } from "../server.ts";
 import type { KernelMessage } from "@jupyterlab/services";
-import type { Completions, Explanation, Proposal, TypeProblem } from "../../host/kernel.ts";
+import type { Completions, Explanation, CompletionCandidate, TypeProblem } from "../../host/kernel.ts";
 
 /** The message for a 401 response. */
 export const unauthorizedText =
@@ -53,7 +53,7 @@ export function completionsOf(
   if (reply.status !== "ok") return null;
   const { matches, cursor_start: start, cursor_end: end, metadata } = reply;
   const described = metadata["_jupyter_types_experimental"];
-  const types = Array.isArray(described) ? (described as readonly Partial<Proposal>[]) : [];
+  const types = Array.isArray(described) ? (described as readonly Partial<CompletionCandidate>[]) : [];
   return {
     proposals: matches.map((text, index) => ({
       text,

@@ -29,12 +29,12 @@ export const localHost: PageHost = {
 };
 
 async function call({ method, path, body: fields, result }: Route, values: unknown[]): Promise<unknown> {
-  const address = path.replaceAll(/:\w+/g, () => encodeURIComponent(values.shift() as string));
+  const url = path.replaceAll(/:\w+/g, () => encodeURIComponent(values.shift() as string));
   const body =
     typeof fields === "object"
       ? Object.fromEntries(fields.map((field, index) => [field, values[index]]))
       : (values[0] as object | undefined);
-  const response = await lab.send(method, `/lab/api/${address}`, { body });
+  const response = await lab.send(method, `/lab/api/${url}`, { body });
   // A save conflict is a normal result, not an error.
   if (response.status === 409) return response.json();
   const answer = await lab.read<Readonly<Record<string, unknown>>>(response);
@@ -73,8 +73,8 @@ function solutionLanguage(slug: string): Language {
 }
 
 async function enter(given: string): Promise<void> {
-  const address = /^https?:\/\/([^/]+)\S*[?&]token=([^&#\s]+)/.exec(given.trim());
-  if (address && address[1] !== location.host)
-    throw new Error(`This link is for a different lab, at ${address[1]}. Open it in a new tab.`);
-  await lab.request("POST", "/lab/api/enter", { body: { token: address?.[2] ?? given.trim() } });
+  const url = /^https?:\/\/([^/]+)\S*[?&]token=([^&#\s]+)/.exec(given.trim());
+  if (url && url[1] !== location.host)
+    throw new Error(`This link is for a different lab, at ${url[1]}. Open it in a new tab.`);
+  await lab.request("POST", "/lab/api/enter", { body: { token: url?.[2] ?? given.trim() } });
 }

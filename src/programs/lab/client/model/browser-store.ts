@@ -7,17 +7,17 @@ import { number, object, safeParse, unknown, type GenericSchema, type InferOutpu
 
 const undoPrefix = "paxoslab:undo:";
 /** The maximum size of stored undo history, in characters: per entry and in total. */
-const most = { inOne: 100_000, inAll: 1_500_000 } as const;
+const undoLimits = { inOne: 100_000, inAll: 1_500_000 } as const;
 
 /** Stores a string, evicting all undo history if necessary. @returns whether it was stored. */
-export function store(key: string, text: string): boolean {
+export function storeString(key: string, text: string): boolean {
   if (tryToStore(key, text)) return true;
-  for (const name of undoNames()) forget(name);
+  for (const name of undoKeys()) removeStored(name);
   return tryToStore(key, text);
 }
 
 /** Stores a value as JSON. @returns whether it was stored. */
-export const keep = (key: string, value: unknown): boolean => store(key, JSON.stringify(value));
+export const keep = (key: string, value: unknown): boolean => storeString(key, JSON.stringify(value));
 
 /** Reads JSON from `localStorage`. Returns null if storage is unavailable, or if the value is missing or invalid. */
 export function kept<T>(key: string, schema: GenericSchema<unknown, T>): T | null {
@@ -30,7 +30,7 @@ export function kept<T>(key: string, schema: GenericSchema<unknown, T>): T | nul
 }
 
 /** Reads a string from `localStorage`. Returns null if it is missing or storage is unavailable. */
-export function keptText(key: string): string | null {
+export function loadString(key: string): string | null {
   try {
     return localStorage.getItem(key);
   } catch {
@@ -38,7 +38,7 @@ export function keptText(key: string): string | null {
   }
 }
 
-export function forget(key: string): void {
+export function removeStored(key: string): void {
   try {
     localStorage.removeItem(key);
   } catch {
@@ -52,27 +52,27 @@ const undoSchema = object({
   state: unknown(),
 });
 
-type KeptUndo = InferOutput<typeof undoSchema>;
+type StoredUndo = InferOutput<typeof undoSchema>;
 
 /** The stored undo history for an id, such as that of a cell's editor, or null if there is none. */
-export const keptUndo = (place: string): unknown => kept(undoPrefix + place, undoSchema)?.state ?? null;
+export const loadUndo = (id: string): unknown => kept(undoPrefix + id, undoSchema)?.state ?? null;
 
 /** Stores undo history under an id, evicting the oldest entries if the total exceeds the limit. */
-export function keepUndo(place: string, state: object): void {
-  const text = JSON.stringify({ at: Date.now(), state } satisfies KeptUndo);
-  const isKept = text.length <= most.inOne && tryToStore(undoPrefix + place, text);
-  if (!isKept) forget(undoPrefix + place);
-  const names = undoNames();
+export function storeUndo(id: string, state: object): void {
+  const text = JSON.stringify({ at: Date.now(), state } satisfies StoredUndo);
+  const isStored = text.length <= undoLimits.inOne && tryToStore(undoPrefix + id, text);
+  if (!isStored) removeStored(undoPrefix + id);
+  const names = undoKeys();
   let size = names.reduce((sum, name) => sum + sizeOf(name), 0);
-  if (size <= most.inAll) return;
-  for (const name of names.toSorted((one, other) => ageOf(one) - ageOf(other))) {
-    if (size <= most.inAll) return;
+  if (size <= undoLimits.inAll) return;
+  for (const name of names.toSorted((one, other) => storedAt(one) - storedAt(other))) {
+    if (size <= undoLimits.inAll) return;
     size -= sizeOf(name);
-    forget(name);
+    removeStored(name);
   }
 }
 
-function undoNames(): readonly string[] {
+function undoKeys(): readonly string[] {
   try {
     return Object.keys(localStorage).filter((name) => name.startsWith(undoPrefix));
   } catch {
@@ -82,7 +82,7 @@ function undoNames(): readonly string[] {
 
 const sizeOf = (name: string): number => localStorage.getItem(name)?.length ?? 0;
 
-const ageOf = (name: string): number => kept(name, undoSchema)?.at ?? 0;
+const storedAt = (name: string): number => kept(name, undoSchema)?.at ?? 0;
 
 function tryToStore(key: string, text: string): boolean {
   try {

@@ -1,5 +1,5 @@
 import { batch, signal, type Signal } from "@preact/signals";
-import { emptyCell, isLearners, isRewritten, newCell, type CellModel } from "./cell.ts";
+import { emptyCell, isLearnerCell, isEdited, newCell, type CellModel } from "./cell.ts";
 
 /** The cell list before an edit, and the previous text of each cell that the edit changed. */
 export interface Snapshot {
@@ -9,12 +9,12 @@ export interface Snapshot {
 
 /** A notice that describes the latest edit. */
 export interface EditNotice {
-  readonly words: string;
+  readonly message: string;
   readonly canUndo: boolean;
 }
 
 /** The maximum number of edits that can be undone. */
-const mostUndone = 100;
+const maxUndoSteps = 100;
 
 /**
  * Structural edits to a lesson (adding, deleting, splitting and merging cells), with undo and redo. The lesson's own
@@ -37,23 +37,23 @@ export class CellEdits {
   insert(side: "above" | "below", cell: CellModel, kind: CellModel["kind"], text = ""): CellModel {
     const added = newCell(kind);
     added.source.value = text;
-    const place = this.#cells.peek().indexOf(cell) + (side === "below" ? 1 : 0);
-    this.#edit([], (cells) => cells.toSpliced(place, 0, added));
+    const index = this.#cells.peek().indexOf(cell) + (side === "below" ? 1 : 0);
+    this.#edit([], (cells) => cells.toSpliced(index, 0, added));
     return added;
   }
 
   /** Deletes a cell. Returns the cell to focus next, or null if the cell cannot be deleted. */
   remove(cell: CellModel): CellModel | null {
-    if (!this.#mayGo(cell, "deleted")) return null;
-    const place = this.#cells.peek().indexOf(cell);
-    this.#edit([], (cells) => cells.toSpliced(place, 1));
-    this.notice.value = { words: "Cell deleted.", canUndo: true };
-    return this.#cells.peek()[place] ?? this.#cells.peek().at(-1) ?? null;
+    if (!this.#mayRemove(cell, "deleted")) return null;
+    const index = this.#cells.peek().indexOf(cell);
+    this.#edit([], (cells) => cells.toSpliced(index, 1));
+    this.notice.value = { message: "Cell deleted.", canUndo: true };
+    return this.#cells.peek()[index] ?? this.#cells.peek().at(-1) ?? null;
   }
 
   copy(cell: CellModel): void {
     this.#copied = { kind: cell.kind, text: cell.source.peek() };
-    this.notice.value = { words: "Cell copied. Press v to paste it.", canUndo: false };
+    this.notice.value = { message: "Cell copied. Press v to paste it.", canUndo: false };
   }
 
   /** Like `remove`, but also copies the cell for `paste`. */
@@ -76,10 +76,10 @@ export class CellEdits {
     const text = cell.source.peek();
     const rest = newCell(cell.kind);
     rest.source.value = text.slice(at).replace(/^\n/, "");
-    const place = this.#cells.peek().indexOf(cell) + 1;
+    const index = this.#cells.peek().indexOf(cell) + 1;
     this.#edit([cell], (cells) => {
       cell.source.value = text.slice(0, at).replace(/\n$/, "");
-      return cells.toSpliced(place, 0, rest);
+      return cells.toSpliced(index, 0, rest);
     });
     return rest;
   }
@@ -89,61 +89,61 @@ export class CellEdits {
     const below = this.#cells.peek()[this.#cells.peek().indexOf(cell) + 1];
     if (!below) return null;
     // If one of the two belongs to the lesson, that one survives.
-    const [kept, gone] = isLearners(below) ? [cell, below] : [below, cell];
-    if (!this.#mayGo(gone, "merged")) return null;
+    const [kept, removed] = isLearnerCell(below) ? [cell, below] : [below, cell];
+    if (!this.#mayRemove(removed, "merged")) return null;
     const text = `${cell.source.peek()}\n${below.source.peek()}`;
     this.#edit([kept], (cells) => {
       kept.source.value = text;
-      return cells.filter((each) => each !== gone);
+      return cells.filter((each) => each !== removed);
     });
-    this.notice.value = { words: "Cells merged.", canUndo: true };
+    this.notice.value = { message: "Cells merged.", canUndo: true };
     return kept;
   }
 
   /** Converts a cell between code and text, and returns the converted cell. */
-  turnInto(kind: CellModel["kind"], cell: CellModel): CellModel {
-    if (cell.kind === kind || !this.#mayGo(cell, "converted to another type")) return cell;
-    const turned = emptyCell(cell.id, kind, cell.source.peek());
-    this.#edit([], (cells) => cells.map((each) => (each === cell ? turned : each)));
-    return turned;
+  convert(kind: CellModel["kind"], cell: CellModel): CellModel {
+    if (cell.kind === kind || !this.#mayRemove(cell, "converted to another type")) return cell;
+    const converted = emptyCell(cell.id, kind, cell.source.peek());
+    this.#edit([], (cells) => cells.map((each) => (each === cell ? converted : each)));
+    return converted;
   }
 
   /** Restores the lesson's original text in one cell, without touching answers or outputs. */
-  putBack(cell: CellModel): void {
+  restore(cell: CellModel): void {
     const text = cell.lessonText.peek();
-    if (text === null) return this.#say("You added this cell, so it has no original to restore.");
+    if (text === null) return this.#notify("You added this cell, so it has no original to restore.");
     if (cell.newText.peek() !== null)
-      return this.#say("This cell has two versions. Choose one of them below the cell.");
-    if (!isRewritten(cell)) return this.#say("This cell has not been changed.");
+      return this.#notify("This cell has two versions. Choose one of them below the cell.");
+    if (!isEdited(cell)) return this.#notify("This cell has not been changed.");
     this.#edit([cell], (cells) => {
       cell.source.value = text;
       return cells;
     });
-    this.notice.value = { words: "Restored the cell’s original text.", canUndo: true };
+    this.notice.value = { message: "Restored the cell’s original text.", canUndo: true };
   }
 
   /** Replaces the cells and their texts as a single undoable edit. */
-  replace(words: string, edit: () => readonly CellModel[]): void {
+  replace(message: string, edit: () => readonly CellModel[]): void {
     this.#edit(this.#cells.peek(), edit);
-    this.notice.value = { words, canUndo: true };
+    this.notice.value = { message, canUndo: true };
   }
 
   undo(): void {
     const before = this.#past.at(-1);
-    if (!before) return this.#say("Nothing to undo. To undo typing, press Ctrl+Z inside the cell.");
+    if (!before) return this.#notify("Nothing to undo. To undo typing, press Ctrl+Z inside the cell.");
     this.#past = this.#past.slice(0, -1);
-    this.#future = [...this.#future, this.#return(before)];
+    this.#future = [...this.#future, this.#restore(before)];
     this.#changed(this.#past);
-    this.#say("Undone. Press Shift+Z to redo.");
+    this.#notify("Undone. Press Shift+Z to redo.");
   }
 
   redo(): void {
     const after = this.#future.at(-1);
-    if (!after) return this.#say("Nothing to redo.");
+    if (!after) return this.#notify("Nothing to redo.");
     this.#future = this.#future.slice(0, -1);
-    this.#past = [...this.#past, this.#return(after)];
+    this.#past = [...this.#past, this.#restore(after)];
     this.#changed(this.#past);
-    this.#say("Redone.");
+    this.#notify("Redone.");
   }
 
   /** Restores the undo stack of an earlier visit. */
@@ -158,13 +158,13 @@ export class CellEdits {
     this.notice.value = null;
   }
 
-  #say(words: string): void {
-    this.notice.value = { words, canUndo: false };
+  #notify(message: string): void {
+    this.notice.value = { message, canUndo: false };
   }
 
-  #mayGo(cell: CellModel, what: string): boolean {
-    if (isLearners(cell)) return true;
-    this.#say(`This cell belongs to the lesson, so it cannot be ${what}. You can change its text.`);
+  #mayRemove(cell: CellModel, verb: string): boolean {
+    if (isLearnerCell(cell)) return true;
+    this.#notify(`This cell belongs to the lesson, so it cannot be ${verb}. You can change its text.`);
     return false;
   }
 
@@ -173,7 +173,7 @@ export class CellEdits {
     const { cells, texts } = this.#snapshot(changing);
     batch(() => (this.#cells.value = edit(cells)));
     const changed = new Map([...texts].filter(([cell, text]) => cell.source.peek() !== text));
-    this.#past = [...this.#past, { cells, texts: changed }].slice(-mostUndone);
+    this.#past = [...this.#past, { cells, texts: changed }].slice(-maxUndoSteps);
     this.#future = [];
     this.notice.value = null;
     this.#changed(this.#past);
@@ -185,7 +185,7 @@ export class CellEdits {
   }
 
   /** Restores a snapshot, and returns one of the state that it replaced. */
-  #return({ cells, texts }: Snapshot): Snapshot {
+  #restore({ cells, texts }: Snapshot): Snapshot {
     const now = this.#snapshot(texts.keys());
     batch(() => {
       for (const [cell, text] of texts) cell.source.value = text;

@@ -64,11 +64,11 @@ export interface CodeCellModel {
   /** A lesson update has replaced the source that produced the outputs. */
   readonly isOutdated: Signal<boolean>;
   /** The fingerprint of the cell and its dependencies when it last ran, or null if unknown. */
-  readonly ranAs: Signal<string | null>;
+  readonly runFingerprint: Signal<string | null>;
   /** The cell or one of its dependencies has been edited since it ran. */
   readonly isChanged: Signal<boolean>;
   /** One of the cell's dependencies threw an error, so some of its declarations may be missing. */
-  readonly needsFailed: Signal<boolean>;
+  readonly dependencyFailed: Signal<boolean>;
   /** A remark about the latest run, shown below the cell. */
   readonly note: Signal<string | null>;
   /** The learner is meant to write this cell's code. */
@@ -78,7 +78,7 @@ export interface CodeCellModel {
   /** Whether the code is expanded. Always true unless the cell `isFolded`. */
   readonly isCodeShown: Signal<boolean>;
   /** The knob values and injected faults that the learner has set since the cell ran, with the resulting outputs. */
-  readonly turned: Signal<Turned | null>;
+  readonly overrides: Signal<CellOverrides | null>;
 }
 
 export type CellModel = ProseCellModel | CodeCellModel;
@@ -101,11 +101,11 @@ export function cellModel(cell: LessonCell): CellModel {
     isAutomatic: signal(false),
     isOld: signal(false),
     isOutdated: signal(false),
-    ranAs: signal(null),
+    runFingerprint: signal(null),
     isChanged: signal(false),
-    needsFailed: signal(false),
+    dependencyFailed: signal(false),
     note: signal(null),
-    turned: signal(null),
+    overrides: signal(null),
     isExercise: cell.isExercise === true,
     isFolded: cell.isFolded === true,
     isCodeShown: signal(cell.isFolded !== true),
@@ -145,7 +145,7 @@ export const lessonTextOf = ({ source, lessonText }: LessonCell): string | null 
   lessonText === undefined ? source : lessonText;
 
 /** Whether the learner has changed the lesson's text in this cell. */
-export const isRewritten = ({ source, lessonText }: CellModel): boolean =>
+export const isEdited = ({ source, lessonText }: CellModel): boolean =>
   lessonText.value !== null && lessonText.value !== source.value;
 
 /** Creates an empty cell for the learner. A text cell starts in edit mode. */
@@ -164,7 +164,7 @@ export function emptyCell(id: string, kind: CellModel["kind"], source = ""): Cel
 }
 
 /** Whether the learner added this cell. */
-export const isLearners = ({ id }: CellModel): boolean => isLearnersId(id);
+export const isLearnerCell = ({ id }: CellModel): boolean => isLearnersId(id);
 
 /** Converts a cell model to the form in which the host stores it. */
 export function cellData(cell: CellModel): LessonCell {
@@ -192,7 +192,7 @@ function resultOf(cell: CodeCellModel): Result {
 }
 
 /** Call this before starting a run, so that the current outputs survive if the run never completes. */
-export function keepResult(cell: CodeCellModel): void {
+export function rememberResult(cell: CodeCellModel): void {
   const { kind } = cell.run.peek();
   if (kind === "finished") cell.earlier.value = resultOf(cell);
   if (kind === "never") cell.earlier.value = null;
@@ -202,7 +202,7 @@ export function keepResult(cell: CodeCellModel): void {
 const played = "played";
 
 /** Whether the cell's stored output is an interactive run that the learner has not played yet. */
-export const isOpenGame = (cell: CellModel | undefined): cell is CodeCellModel =>
+export const isUnplayedGame = (cell: CellModel | undefined): cell is CodeCellModel =>
   cell?.kind === "code" && cell.run.value.kind === "never" && cell.outputs.value.outputs.some(isPlayer);
 
 const isPlayer = (output: Output): boolean =>
@@ -225,7 +225,7 @@ export function showResult(cell: CodeCellModel, { executionCount, outputs, run }
   cell.earlier.value = run?.before ? { executionCount, outputs, run: run.before } : null;
   cell.isAutomatic.value = run?.isAutomatic === true;
   cell.isOutdated.value = run?.isOutdated === true;
-  cell.ranAs.value = run?.fingerprint ?? null;
+  cell.runFingerprint.value = run?.fingerprint ?? null;
 }
 
 function restoredRun(run: SavedRun | null): RunState {
@@ -236,7 +236,7 @@ function restoredRun(run: SavedRun | null): RunState {
 
 function savedRun(cell: CodeCellModel): SavedRun | null {
   const run = cell.run.peek();
-  const fingerprint = cell.ranAs.peek();
+  const fingerprint = cell.runFingerprint.peek();
   const more = {
     ...(cell.isAutomatic.peek() ? { isAutomatic: true as const } : {}),
     ...(fingerprint === null ? {} : { fingerprint }),
@@ -259,7 +259,7 @@ function savedRun(cell: CodeCellModel): SavedRun | null {
 }
 
 /** The state of a cell whose knobs have been changed, or into whose diagrams faults have been injected. */
-export interface Turned {
+export interface CellOverrides {
   readonly knobs: KnobValues;
   /** The injected faults, one list per diagram. */
   readonly changes: readonly (readonly Change[])[];
@@ -270,7 +270,7 @@ export interface Turned {
 }
 
 /** Whether the cell is queued or running. */
-export const isUnderWay = ({ run }: CodeCellModel): boolean =>
+export const isPending = ({ run }: CodeCellModel): boolean =>
   run.value.kind === "queued" || run.value.kind === "running";
 
 export const hasError = ({ outputs }: CodeCellModel): boolean =>

@@ -1,6 +1,6 @@
 import type { RecordedMessage } from "../../host/lessons.ts";
 import { applyMessage, noOutputs, withoutQuestion } from "../outputs/reduce.ts";
-import { keepResult, type CodeCellModel } from "./cell.ts";
+import { rememberResult, type CodeCellModel } from "./cell.ts";
 
 /** The effect of a kernel message: the outputs changed, the cell threw an error, or the execution ended. */
 export type Change = "outputs" | "threw" | "ended";
@@ -13,7 +13,7 @@ export class Execution {
   readonly isForeign: boolean;
   /** The ids of the messages already applied, to drop duplicates after a reconnection. */
   readonly #seen = new Set<string>();
-  #held: RecordedMessage[] | null = null;
+  #buffer: RecordedMessage[] | null = null;
 
   constructor(requestId: string, cell: CodeCellModel, isForeign: boolean) {
     this.requestId = requestId;
@@ -24,12 +24,12 @@ export class Execution {
   /** Clears the cell's outputs and marks it as running. */
   begin(): void {
     const { cell, requestId } = this;
-    keepResult(cell);
+    rememberResult(cell);
     cell.outputs.value = noOutputs;
     cell.executionCount.value = null;
     cell.isOld.value = false;
     cell.isOutdated.value = false;
-    cell.turned.value = null;
+    cell.overrides.value = null;
     cell.run.value = { kind: "running", requestId, startedAt: null };
   }
 
@@ -38,20 +38,20 @@ export class Execution {
    * connections, so they could otherwise be applied out of order.
    */
   hold(): void {
-    this.#held = [];
+    this.#buffer = [];
   }
 
   /** Stops buffering and returns the buffered messages. */
   release(): readonly RecordedMessage[] {
-    const held = this.#held ?? [];
-    this.#held = null;
+    const held = this.#buffer ?? [];
+    this.#buffer = null;
     return held;
   }
 
   /** Buffers the message if buffering is on. @returns whether it was buffered. */
   holdBack(message: RecordedMessage): boolean {
-    this.#held?.push(message);
-    return this.#held !== null;
+    this.#buffer?.push(message);
+    return this.#buffer !== null;
   }
 
   /** Applies a message. @returns null if it changed nothing that needs saving. */

@@ -11,13 +11,13 @@ export type CheckState =
   | { readonly kind: "failed"; readonly message: string };
 
 /** The judge's latest report, and the text that it applies to. */
-export interface Answer {
+export interface JudgedSolution {
   readonly report: CheckResult;
   readonly text: string;
 }
 
 /** The step of a failing run that the learner is viewing. */
-export interface Walk {
+export interface ViewedStep {
   /** The number of steps taken. */
   readonly step: number;
   /** The line of the solution that sent this step's message, or null if unknown. */
@@ -44,15 +44,15 @@ export class ExerciseModel {
   readonly progress: Signal<ExerciseProgress>;
   readonly check = signal<CheckState>({ kind: "none" });
   /** The latest report. It stays visible while the next check runs. */
-  readonly answer = signal<Answer | null>(null);
+  readonly answer = signal<JudgedSolution | null>(null);
   /** The first type error in the current text, or null if none is known. */
   readonly typeError = signal<TypeProblem | null>(null);
   readonly other = signal<ComparedText | null>(null);
-  readonly walk = signal<Walk | null>(null);
+  readonly viewedStep = signal<ViewedStep | null>(null);
   /** The index of the expanded hint. */
   readonly openHint = signal<number | null>(null);
   /** An offset in the text, in code units, to which the editor should move the cursor. */
-  readonly wantedPlace = signal<number | null>(null);
+  readonly requestedOffset = signal<number | null>(null);
   /** A dismissible error message. */
   readonly message = signal<string | null>(null);
   readonly #host: PageHost;
@@ -62,7 +62,7 @@ export class ExerciseModel {
   constructor(host: PageHost, exercise: Exercise) {
     this.#host = host;
     this.exercise = exercise;
-    this.language = this.#notingTypeErrors(host.solutionLanguage(exercise.slug));
+    this.language = this.#trackTypeErrors(host.solutionLanguage(exercise.slug));
     this.progress = signal(exercise.progress);
     this.solution = new SolutionText(host, exercise);
     // Once the text is saved, clear a failure that was caused by not being able to save it.
@@ -72,19 +72,22 @@ export class ExerciseModel {
   }
 
   /** The line to highlight for the current step. Null once the text differs from the one that was judged. */
-  readonly walkedLine = computed<number | null>(() => {
+  readonly highlightedLine = computed<number | null>(() => {
     const isSame = this.answer.value?.text === this.solution.text.value;
-    return isSame ? (this.walk.value?.line ?? null) : null;
+    return isSame ? (this.viewedStep.value?.line ?? null) : null;
   });
 
   /** The next hint to offer: one that fits a failing check, or else the first unopened one. Null if all are open. */
   readonly nextHint = computed<number | null>(() => {
     const { hints } = this.progress.value;
     const report = this.answer.value?.report;
-    const fitting = report?.kind === "judged" ? findingsIn(report.cases).map(({ cause }) => cause.hint) : [];
-    const all = this.exercise.hints.map((_, nth) => nth);
+    const relevant =
+      report?.kind === "judged" ? groupFailures(report.cases).map(({ cause }) => cause.hint) : [];
+    const all = this.exercise.hints.map((_, index) => index);
     return (
-      [...fitting, ...all].find((nth) => nth !== null && all.includes(nth) && !hints.includes(nth)) ?? null
+      [...relevant, ...all].find(
+        (index) => index !== null && all.includes(index) && !hints.includes(index),
+      ) ?? null
     );
   });
 
@@ -102,16 +105,16 @@ export class ExerciseModel {
       void this.language.problems(text);
       const { report, progress } = await this.#host.check(this.exercise.slug, {
         signal,
-        judged: (one) => {
+        judged: (check) => {
           const { kind, cases } = this.check.peek() as CheckState & { readonly kind: "running" };
-          if (!signal.aborted) this.check.value = { kind, cases: [...cases, one] };
+          if (!signal.aborted) this.check.value = { kind, cases: [...cases, check] };
         },
       });
       if (signal.aborted) return;
       const hints = [...new Set([...progress.hints, ...this.progress.peek().hints])];
       this.progress.value = { ...progress, hints };
       this.check.value = { kind: "none" };
-      this.walk.value = null;
+      this.viewedStep.value = null;
       this.openHint.value = null;
       this.answer.value = { report, text };
     } catch (error) {
@@ -119,12 +122,12 @@ export class ExerciseModel {
     }
   }
 
-  showHint(nth: number): void {
+  showHint(index: number): void {
     const before = this.progress.peek();
-    this.openHint.value = nth;
-    if (before.hints.includes(nth)) return;
-    this.progress.value = { ...before, hints: [...before.hints, nth] };
-    this.#try(this.#host.noteHint(this.exercise.slug, nth));
+    this.openHint.value = index;
+    if (before.hints.includes(index)) return;
+    this.progress.value = { ...before, hints: [...before.hints, index] };
+    this.#try(this.#host.noteHint(this.exercise.slug, index));
   }
 
   /** Replaces the solution with the stub or an earlier attempt. */
@@ -134,7 +137,7 @@ export class ExerciseModel {
       await this.solution.replace(text);
       this.check.value = { kind: "none" };
       this.answer.value = null;
-      this.walk.value = null;
+      this.viewedStep.value = null;
       this.other.value = null;
     };
     this.#try(replace());
@@ -153,7 +156,7 @@ export class ExerciseModel {
   }
 
   /** Resolves a conflict with an external edit. */
-  settle(keep: "mine" | "theirs"): void {
+  resolveConflict(keep: "mine" | "theirs"): void {
     this.#try(keep === "mine" ? this.solution.keepMine() : this.solution.takeTheirs());
   }
 
@@ -163,7 +166,7 @@ export class ExerciseModel {
   }
 
   /** Wraps the language service so that the editor's requests for type errors also update `typeError`. */
-  #notingTypeErrors(language: Language): Language {
+  #trackTypeErrors(language: Language): Language {
     let latest: { readonly text: string; readonly answer: ReturnType<Language["problems"]> } | undefined;
     const ask = async (text: string): ReturnType<Language["problems"]> => {
       const problems = await language.problems(text).catch(() => null);
@@ -200,14 +203,14 @@ export interface Finding {
   /** The check that shows the bug best. */
   readonly cause: JudgedCase;
   /** The checks that probably fail for the same reason. */
-  readonly alike: readonly JudgedCase[];
+  readonly related: readonly JudgedCase[];
 }
 
 /** Groups the failing checks by cause. The first group is the one to fix first. */
-export function findingsIn(cases: readonly JudgedCase[]): readonly Finding[] {
+export function groupFailures(cases: readonly JudgedCase[]): readonly Finding[] {
   const failed = cases.filter(({ outcome }) => outcome === "failed");
   const isCause = ({ followsFrom }: JudgedCase): boolean => !failed.some(({ name }) => name === followsFrom);
   return failed
     .filter(isCause)
-    .map((cause) => ({ cause, alike: failed.filter(({ followsFrom }) => followsFrom === cause.name) }));
+    .map((cause) => ({ cause, related: failed.filter(({ followsFrom }) => followsFrom === cause.name) }));
 }

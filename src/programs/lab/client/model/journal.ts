@@ -1,6 +1,6 @@
 import { array, exactOptional, nullable, object, picklist, string, record } from "valibot";
-import { forget, keep, kept, keepUndo, keptUndo } from "./browser-store.ts";
-import { emptyCell, type CellModel, isLearners } from "./cell.ts";
+import { removeStored, keep, kept, storeUndo, loadUndo } from "./browser-store.ts";
+import { emptyCell, type CellModel, isLearnerCell } from "./cell.ts";
 import type { Snapshot } from "./cell-edits.ts";
 
 /**
@@ -45,23 +45,23 @@ export function writeJournal(
 
 export const readJournal = (slug: string): Journal | null => kept(keyOf(slug), schema);
 
-export const dropJournal = (slug: string): void => forget(keyOf(slug));
+export const dropJournal = (slug: string): void => removeStored(keyOf(slug));
 
 export function textOf(cells: readonly CellModel[]): readonly CellText[] {
   return cells.map(({ id, kind, source }) => ({ id, kind, source: source.peek() }));
 }
 
 /** Whether two cell lists differ in their ids, sources or order. */
-export function differs(kept: readonly CellText[], cells: readonly CellText[]): boolean {
-  if (kept.length !== cells.length) return true;
-  return kept.some(({ id, source }, index) => cells[index]?.id !== id || cells[index].source !== source);
+export function differs(stored: readonly CellText[], cells: readonly CellText[]): boolean {
+  if (stored.length !== cells.length) return true;
+  return stored.some(({ id, source }, index) => cells[index]?.id !== id || cells[index].source !== source);
 }
 
 /**
  * Applies a journal's unsaved text to the cells. If the rest of the lesson has changed in the meantime, for example
  * through an update, those changes are preserved.
  */
-export function withUnsaved(current: readonly CellModel[], journal: Journal): readonly CellModel[] {
+export function applyJournal(current: readonly CellModel[], journal: Journal): readonly CellModel[] {
   const unsaved = new Set(journal.unsaved ?? journal.cells.map(({ id }) => id));
   const existing = new Map(current.map((cell) => [cell.id, cell]));
   const take = ({ id, kind, source }: CellText): CellModel => {
@@ -74,72 +74,73 @@ export function withUnsaved(current: readonly CellModel[], journal: Journal): re
   );
   if (isSameLesson) return journal.cells.map(take);
   const cells = [...current];
-  for (const [place, text] of journal.cells.entries()) {
+  for (const [position, text] of journal.cells.entries()) {
     if (!unsaved.has(text.id)) continue;
     const cell = take(text);
     // A cell that the learner added goes after the same cell as before.
-    const before = cells.findIndex(({ id }) => id === journal.cells[place - 1]?.id);
+    const before = cells.findIndex(({ id }) => id === journal.cells[position - 1]?.id);
     if (!existing.has(text.id)) cells.splice(before + 1, 0, cell);
   }
   return cells;
 }
 
 /** A serialised undo stack. It refers to cells by index into `cells`, because converting a cell's type reuses its id. */
-interface KeptEdits {
+interface StoredEdits {
   readonly cells: readonly CellText[];
   /** The cell list after the last edit. */
   readonly now: readonly number[];
-  readonly past: readonly KeptSnapshot[];
+  readonly past: readonly StoredSnapshot[];
 }
 
-interface KeptSnapshot {
+interface StoredSnapshot {
   readonly cells: readonly number[];
   readonly texts: readonly (readonly [cell: number, text: string])[];
 }
 
 /** The maximum number of edits that are stored for the next visit. */
-const mostKept = 20;
+const maxStoredEdits = 20;
 
-const placeOf = (slug: string): string => `${slug}/cells`;
+const undoId = (slug: string): string => `${slug}/cells`;
 
 /** Stores the undo stack, including deleted cells, so that edits can still be undone on a later visit. */
-export function keepEdits(slug: string, now: readonly CellModel[], past: readonly Snapshot[]): void {
+export function storeEdits(slug: string, now: readonly CellModel[], past: readonly Snapshot[]): void {
   const here = new Set(now);
   // Undoing a reset needs more than the cells' text, so stop there. The reset made a full backup.
   const isReset = ({ cells }: Snapshot): boolean =>
-    cells.some((cell) => !isLearners(cell) && !here.has(cell));
-  const latest = past.slice(past.findLastIndex(isReset) + 1).slice(-mostKept);
+    cells.some((cell) => !isLearnerCell(cell) && !here.has(cell));
+  const latest = past.slice(past.findLastIndex(isReset) + 1).slice(-maxStoredEdits);
   const models = [...new Set([...now, ...latest.flatMap(({ cells }) => cells)])];
-  const places = new Map(models.map((cell, place) => [cell, place]));
-  const placesOf = (cells: readonly CellModel[]): readonly number[] => cells.map((cell) => places.get(cell)!);
-  const kept: KeptEdits = {
+  const indexes = new Map(models.map((cell, position) => [cell, position]));
+  const indexesOf = (cells: readonly CellModel[]): readonly number[] =>
+    cells.map((cell) => indexes.get(cell)!);
+  const stored: StoredEdits = {
     cells: textOf(models),
-    now: placesOf(now),
+    now: indexesOf(now),
     past: latest.map(({ cells, texts }) => ({
-      cells: placesOf(cells),
-      texts: [...texts].map(([cell, text]) => [places.get(cell)!, text]),
+      cells: indexesOf(cells),
+      texts: [...texts].map(([cell, text]) => [indexes.get(cell)!, text]),
     })),
   };
-  keepUndo(placeOf(slug), kept);
+  storeUndo(undoId(slug), stored);
 }
 
 /** Loads the stored undo stack. It is empty if the lesson's cells have changed since. */
-export function keptEdits(slug: string, now: readonly CellModel[]): readonly Snapshot[] {
-  const kept = keptUndo(placeOf(slug)) as KeptEdits | null;
+export function loadEdits(slug: string, now: readonly CellModel[]): readonly Snapshot[] {
+  const stored = loadUndo(undoId(slug)) as StoredEdits | null;
   const isSame =
-    kept?.now.length === now.length &&
-    kept.now.every((place, index) => {
-      const [before, cell] = [kept.cells[place], now[index]];
+    stored?.now.length === now.length &&
+    stored.now.every((position, index) => {
+      const [before, cell] = [stored.cells[position], now[index]];
       return before?.id === cell?.id && before?.kind === cell?.kind;
     });
-  if (!kept || !isSame) return [];
-  const here = new Map(kept.now.map((place, index) => [place, now[index]!]));
-  const models = kept.cells.map(
-    ({ id, kind, source }, place) => here.get(place) ?? emptyCell(id, kind, source),
+  if (!stored || !isSame) return [];
+  const here = new Map(stored.now.map((position, index) => [position, now[index]!]));
+  const models = stored.cells.map(
+    ({ id, kind, source }, position) => here.get(position) ?? emptyCell(id, kind, source),
   );
-  return kept.past.map(({ cells, texts }) => ({
-    cells: cells.map((place) => models[place]!),
-    texts: new Map(texts.map(([place, text]) => [models[place]!, text])),
+  return stored.past.map(({ cells, texts }) => ({
+    cells: cells.map((position) => models[position]!),
+    texts: new Map(texts.map(([position, text]) => [models[position]!, text])),
   }));
 }
 
@@ -148,12 +149,12 @@ const choicesSchema = record(string(), string());
 const choicesKey = (slug: string): string => `paxoslab:choices:${slug}`;
 
 /** Stores the selected but uncommitted choices in the browser, since the host only stores committed answers. */
-export function keepChoices(slug: string, cells: readonly CellModel[]): void {
+export function storeChoices(slug: string, cells: readonly CellModel[]): void {
   const chosen = cells.flatMap((cell): [string, string][] => {
     const choice = cell.kind === "code" || cell.answer.peek() !== null ? null : cell.choice.peek();
     return choice === null ? [] : [[cell.id, choice]];
   });
-  if (chosen.length === 0) forget(choicesKey(slug));
+  if (chosen.length === 0) removeStored(choicesKey(slug));
   else keep(choicesKey(slug), Object.fromEntries(chosen));
 }
 

@@ -3,11 +3,11 @@ import type { Change } from "../../../../engine/sim/index.ts";
 import type { CellMessage, CellOutcome, CellRun, RunReply, RunRequest } from "../../host/kernel.ts";
 import type { MimeBundle, Output } from "../../host/lessons.ts";
 import { applyMessage, noOutputs } from "../outputs/reduce.ts";
-import type { CodeCellModel, Turned } from "./cell.ts";
+import type { CodeCellModel, CellOverrides } from "./cell.ts";
 import { type PageWorker, startWorker } from "../in-browser/start-worker.ts";
-import { neededBy } from "./staleness.ts";
+import { dependenciesOf } from "./staleness.ts";
 
-const untouched: Turned = { knobs: {}, changes: [], outputs: null, problem: null };
+const noOverrides: CellOverrides = { knobs: {}, changes: [], outputs: null, problem: null };
 
 /** Reruns cells in a web worker when their knobs (input widgets) change, without involving the kernel. */
 export class KnobRuns {
@@ -20,33 +20,33 @@ export class KnobRuns {
 
   /** Runs the cell and its dependencies in advance, so that the first change of a knob responds immediately. */
   async prepare(cell: CodeCellModel): Promise<void> {
-    if (cell.turned.peek() === null) await this.#run(cell, untouched);
+    if (cell.overrides.peek() === null) await this.#run(cell, noOverrides);
   }
 
   /** Sets a knob. That produces a different simulated run, so the injected faults are cleared. */
   async turn(cell: CodeCellModel, label: string, value: KnobValue): Promise<void> {
-    const before = cell.turned.peek() ?? untouched;
+    const before = cell.overrides.peek() ?? noOverrides;
     await this.#show(cell, { ...before, knobs: { ...before.knobs, [label]: value }, changes: [] });
   }
 
   /** Injects a fault into a simulated run. @param diagram the data of the output that draws the run. */
   async change(cell: CodeCellModel, diagram: MimeBundle, change: Change): Promise<void> {
-    const before = cell.turned.peek() ?? untouched;
+    const before = cell.overrides.peek() ?? noOverrides;
     const shown = (before.outputs ?? cell.outputs.peek().outputs).flatMap(changeableIn);
-    const changes = shown.map((data, place) => {
-      const known = before.changes[place] ?? [];
+    const changes = shown.map((data, index) => {
+      const known = before.changes[index] ?? [];
       return data === diagram ? [...known, change] : known;
     });
     await this.#show(cell, { ...before, changes });
   }
 
-  async #show(cell: CodeCellModel, turned: Turned): Promise<void> {
-    cell.turned.value = turned;
-    const outcome = await this.#run(cell, turned);
-    const current = cell.turned.peek();
+  async #show(cell: CodeCellModel, overrides: CellOverrides): Promise<void> {
+    cell.overrides.value = overrides;
+    const outcome = await this.#run(cell, overrides);
+    const current = cell.overrides.peek();
     // The run was superseded, or the kernel has rerun the cell in the meantime.
     if (outcome === null || current === null) return;
-    cell.turned.value =
+    cell.overrides.value =
       outcome.kind === "failed"
         ? { ...current, problem: outcome.why }
         : { ...current, outputs: outputsOf(outcome.messages), problem: null };
@@ -54,15 +54,15 @@ export class KnobRuns {
 
   /** Returns to the kernel's outputs. */
   reset(cell: CodeCellModel): void {
-    cell.turned.value = null;
+    cell.overrides.value = null;
   }
 
   close(): void {
     this.#runner.close();
   }
 
-  async #run(cell: CodeCellModel, { knobs, changes }: Turned): ReturnType<KnobWorker["run"]> {
-    const earlier = neededBy(this.#cells(), [cell]).map(({ source }) => source.peek());
+  async #run(cell: CodeCellModel, { knobs, changes }: CellOverrides): ReturnType<KnobWorker["run"]> {
+    const earlier = dependenciesOf(this.#cells(), [cell]).map(({ source }) => source.peek());
     return this.#runner.run({ code: cell.source.peek(), earlier, knobs, changes });
   }
 }
@@ -107,49 +107,49 @@ export class KnobWorker {
     return new Promise((done) => {
       this.#next?.done(null);
       this.#next = { run, done };
-      if (this.#current === null) this.#begin();
-      else this.#limit(this.#current.startedAt + timeouts.awaited - performance.now());
+      if (this.#current === null) this.#startNext();
+      else this.#setTimeout(this.#current.startedAt + timeouts.awaited - performance.now());
     });
   }
 
   close(): void {
     this.#next?.done(null);
     this.#next = null;
-    this.#end(null);
+    this.#terminate(null);
   }
 
-  #begin(): void {
+  #startNext(): void {
     const job = this.#next;
     if (job === null) return;
     this.#next = null;
     const id = ++this.#count;
     this.#current = { ...job, id, startedAt: performance.now() };
-    this.#limit(timeouts.alone);
-    this.#worker ??= this.#started();
+    this.#setTimeout(timeouts.alone);
+    this.#worker ??= this.#createWorker();
     this.#worker.postMessage({ ...job.run, id } satisfies RunRequest);
   }
 
-  #started(): PageWorker {
+  #createWorker(): PageWorker {
     const worker = this.#start();
     worker.onmessage = ({ data }: MessageEvent<RunReply>) => {
       if (data.id === this.#current?.id) this.#finish(data.outcome);
     };
     worker.onerror = (event) => {
       const why = event.message || "The worker that runs cells could not be loaded.";
-      this.#end({ kind: "failed", why });
+      this.#terminate({ kind: "failed", why });
     };
     return worker;
   }
 
-  #limit(ms: number): void {
+  #setTimeout(ms: number): void {
     clearTimeout(this.#timer);
     const why = `The cell timed out after ${timeouts.alone / 1000} seconds.`;
-    const stop = () => this.#end(this.#next === null ? { kind: "failed", why } : null);
+    const stop = () => this.#terminate(this.#next === null ? { kind: "failed", why } : null);
     this.#timer = setTimeout(stop, Math.max(0, ms));
   }
 
   /** Terminates the worker, and finishes the current job with this outcome. */
-  #end(outcome: CellOutcome | null): void {
+  #terminate(outcome: CellOutcome | null): void {
     this.#worker?.terminate();
     this.#worker = null;
     this.#finish(outcome);
@@ -160,6 +160,6 @@ export class KnobWorker {
     const job = this.#current;
     this.#current = null;
     job?.done(outcome);
-    this.#begin();
+    this.#startNext();
   }
 }

@@ -3,30 +3,30 @@ import type { PageHost } from "../../host/host.ts";
 import type { Language } from "../../host/kernel.ts";
 import type { Answer, Lesson } from "../../host/lessons.ts";
 import { CellEdits } from "./cell-edits.ts";
-import { cellLanguage, Staleness, whyOutOfDate } from "./staleness.ts";
+import { cellLanguage, Staleness, staleReason } from "./staleness.ts";
 import {
   cellData,
   cellModel,
-  isOpenGame,
+  isUnplayedGame,
   markPlayed,
   type CellModel,
   type CodeCellModel,
   type ProseCellModel,
 } from "./cell.ts";
 import {
-  keepChoices,
+  storeChoices,
   recoverChoices,
   differs,
   dropJournal,
   readJournal,
   textOf,
-  withUnsaved,
+  applyJournal,
   type Journal,
-  keepEdits,
-  keptEdits,
+  storeEdits,
+  loadEdits,
 } from "./journal.ts";
 import { KnobRuns } from "./knob-runs.ts";
-import { recoverResults, cellsOfCopy, takeRuns } from "./results.ts";
+import { recoverResults, adoptCopy, mergeResults } from "./results.ts";
 import { Runner } from "./runner.ts";
 import { Saver } from "./saver.ts";
 import { Tabs } from "./tabs.ts";
@@ -43,11 +43,10 @@ export class LessonModel {
   readonly title: string;
   /** Whether this is one of the user's own notebooks, which have no reset, navigation or time estimate. */
   readonly isOwn: boolean;
-  /** Whether any cell has a Hinglish translation. */
   readonly hasHinglish: boolean;
   readonly cells = signal<readonly CellModel[]>([]);
   readonly edits = new CellEdits(this.cells, (past) => {
-    keepEdits(this.slug, this.cells.peek(), past);
+    storeEdits(this.slug, this.cells.peek(), past);
     this.#textChanged();
   });
   /** Text from an earlier visit that was never saved and is based on a stale revision. */
@@ -62,7 +61,7 @@ export class LessonModel {
   readonly #host: PageHost;
   readonly #closed = new AbortController();
   /** The summary of a lesson update, until it has been shown. */
-  #news: string | null;
+  #updateNotice: string | null;
   readonly #staleness = new Staleness(() => this.codeCells);
 
   constructor(host: PageHost, lesson: Lesson) {
@@ -77,13 +76,13 @@ export class LessonModel {
     this.saver = new Saver(host, lesson, {
       cells,
       saved: (revision) => this.tabs.saved(revision),
-      kept: (backup) => this.#tellKept(backup),
-      savedElsewhere: (current) => takeRuns(cells(), current),
+      kept: (backup) => this.#reportBackup(backup),
+      savedElsewhere: (current) => mergeResults(cells(), current),
     });
     this.runner = new Runner((listener) => host.kernel(lesson.slug, listener), {
       cells,
       changed: () => {
-        this.#staleness.lookSoon();
+        this.#staleness.scheduleUpdate();
         this.saver.changed();
       },
       failed: (message) => (this.message.value = message),
@@ -93,11 +92,11 @@ export class LessonModel {
     this.#recoverText(lesson);
     recoverChoices(this.slug, cells());
     if (recoverResults(this.slug, cells(), lesson.cells)) this.saver.changed();
-    this.edits.remember(keptEdits(this.slug, cells()));
-    this.#news = lesson.news ?? null;
+    this.edits.remember(loadEdits(this.slug, cells()));
+    this.#updateNotice = lesson.news ?? null;
     // The stored copy is still based on the earlier version, so save the merged one.
     if (lesson.lessonChanged) this.saver.changed();
-    this.#staleness.lookSoon();
+    this.#staleness.scheduleUpdate();
     this.runner.kernel.open().catch((error: Error) => {
       this.message.value = `The kernel could not be started: ${error.message}`;
     });
@@ -117,19 +116,19 @@ export class LessonModel {
     this.#runAutomatically(missing);
     cell.isAutomatic.value = false;
     this.runner.run([cell]);
-    if (missing.length > 0) cell.note.value = whatRunsFirst(missing.length);
+    if (missing.length > 0) cell.note.value = describeDependencyRuns(missing.length);
   }
 
   runAll(): void {
-    this.#staleness.look();
+    this.#staleness.update();
     this.#runAutomatically(this.codeCells);
   }
 
   /** Reruns the cells with stale outputs, and their dependencies. */
   bringUpToDate(): void {
-    this.#staleness.look();
-    const old = this.codeCells.filter((cell) => whyOutOfDate(cell) !== null);
-    const wanted = new Set([...old, ...this.#staleness.missingFor(...old)]);
+    this.#staleness.update();
+    const stale = this.codeCells.filter((cell) => staleReason(cell) !== null);
+    const wanted = new Set([...stale, ...this.#staleness.missingFor(...stale)]);
     this.#runAutomatically(this.codeCells.filter((cell) => wanted.has(cell)));
   }
 
@@ -139,16 +138,15 @@ export class LessonModel {
     this.runner.run(cells);
   }
 
-  /** Records the learner's answer to a question. */
   answer(cell: ProseCellModel, answer: Answer): void {
     cell.answer.value = answer;
-    keepChoices(this.slug, this.cells.peek());
+    storeChoices(this.slug, this.cells.peek());
     this.saver.changed();
   }
 
   /** Records that the learner has made a move in the cell's game. */
   play(cell: CodeCellModel): void {
-    if (!isOpenGame(cell)) return;
+    if (!isUnplayedGame(cell)) return;
     markPlayed(cell);
     this.saver.changed();
   }
@@ -156,7 +154,7 @@ export class LessonModel {
   /** Selects a choice without committing to it. */
   choose(cell: ProseCellModel, choice: string): void {
     cell.choice.value = choice;
-    keepChoices(this.slug, this.cells.peek());
+    storeChoices(this.slug, this.cells.peek());
   }
 
   /** Marks the section that starts at this cell as read. That alone does not create a working copy. */
@@ -177,10 +175,7 @@ export class LessonModel {
     this.#textChanged();
   }
 
-  /**
-   * Restores the original lesson and restarts the kernel. The learner's version is backed up, and the reset can be
-   * undone.
-   */
+  /** Restores the original lesson on a fresh kernel. The learner's version is backed up, and this can be undone. */
   async reset(): Promise<void> {
     await this.saver.save();
     // The host backs up only what it has stored, so back up unsaved cells separately.
@@ -190,14 +185,14 @@ export class LessonModel {
     const restarted = this.runner.restart();
     this.edits.replace("The lesson has been reset.", () => lesson.cells.map(cellModel));
     this.saver.adopt(lesson);
-    keepChoices(this.slug, this.cells.peek());
+    storeChoices(this.slug, this.cells.peek());
     const kept = unsaved ?? backup;
     if (kept !== null) this.message.value = `Your version was backed up to ${kept}.`;
     await restarted;
   }
 
   /** Resolves a conflict with another tab's save. The discarded version is backed up. */
-  async settle(keep: "mine" | "theirs"): Promise<void> {
+  async resolveConflict(keep: "mine" | "theirs"): Promise<void> {
     const state = this.saver.state.peek();
     if (state.kind !== "conflict") return;
     const { current } = state;
@@ -208,7 +203,7 @@ export class LessonModel {
     this.message.value = `${isMine ? "The other version" : "Your version"} was backed up to ${backup}.`;
     if (isMine) return this.saver.keepMine();
     const words = `Switched to the other version. Yours was backed up to ${backup}.`;
-    this.edits.replace(words, () => cellsOfCopy(this.cells.peek(), current));
+    this.edits.replace(words, () => adoptCopy(this.cells.peek(), current));
     this.saver.adopt(current);
   }
 
@@ -220,7 +215,7 @@ export class LessonModel {
     if (this.unsavedText.peek() !== unsavedText) return;
     this.unsavedText.value = null;
     this.edits.replace("Restored your unsaved changes.", () =>
-      withUnsaved(this.cells.peek(), unsavedText.journal),
+      applyJournal(this.cells.peek(), unsavedText.journal),
     );
     this.message.value = `The previous version was backed up to ${backup}.`;
   }
@@ -235,7 +230,7 @@ export class LessonModel {
   }
 
   #textChanged(): void {
-    this.#staleness.lookSoon();
+    this.#staleness.scheduleUpdate();
     this.saver.textChanged();
   }
 
@@ -246,14 +241,14 @@ export class LessonModel {
     else if (journal.revision === lesson.revision) {
       // The previous page sent this text as it unloaded, and that request may still arrive.
       this.saver.mayHaveSent(journal.cells);
-      this.cells.value = withUnsaved(this.cells.peek(), journal);
+      this.cells.value = applyJournal(this.cells.peek(), journal);
       this.saver.textChanged();
     } else void this.#backUpUnsavedText(journal, lesson);
   }
 
   /** Backs up a stale journal immediately, because the next keystroke overwrites it. */
   async #backUpUnsavedText(journal: Journal, lesson: Lesson): Promise<void> {
-    const cells = withUnsaved(lesson.cells.map(cellModel), journal).map(cellData);
+    const cells = applyJournal(lesson.cells.map(cellModel), journal).map(cellData);
     try {
       const backup = await this.#host.keepCells(this.slug, cells);
       this.unsavedText.value = { journal, backup };
@@ -275,9 +270,11 @@ export class LessonModel {
     }
   }
 
-  #tellKept(backup: string): void {
-    this.message.value = [this.#news, `Your old copy was backed up to ${backup}.`].filter(Boolean).join(" ");
-    this.#news = null;
+  #reportBackup(backup: string): void {
+    this.message.value = [this.#updateNotice, `Your old copy was backed up to ${backup}.`]
+      .filter(Boolean)
+      .join(" ");
+    this.#updateNotice = null;
   }
 
   /** Loads what another tab has saved, unless this tab has unsaved changes. */
@@ -286,17 +283,17 @@ export class LessonModel {
     const lesson = await this.#host.lesson(this.slug);
     if (this.saver.isDirty) return;
     const current = this.cells.peek();
-    const cells = cellsOfCopy(current, lesson);
+    const cells = adoptCopy(current, lesson);
     if (cells.length !== current.length || cells.some((cell, index) => cell !== current[index])) {
       this.cells.value = cells;
       this.edits.forget();
     }
-    this.#staleness.lookSoon();
+    this.#staleness.scheduleUpdate();
     this.saver.adopt(lesson);
   }
 }
 
-const whatRunsFirst = (count: number): string =>
+const describeDependencyRuns = (count: number): string =>
   count === 1
     ? "Ran an earlier cell that this one depends on."
     : `Ran ${count} earlier cells that this one depends on.`;

@@ -1,13 +1,13 @@
 import type { LessonCell, ProseCell, Lesson } from "../../host/lessons.ts";
 import { array, custom, nullable, object, string } from "valibot";
-import { forget, kept, store } from "./browser-store.ts";
+import { removeStored, kept, storeString } from "./browser-store.ts";
 import { cellData, showResult, type CellModel, cellModel, lessonTextOf } from "./cell.ts";
 
 /**
  * A cell's outputs or answer, kept in `localStorage` until the host has saved it, so that it survives a reload right
  * after the cell has run.
  */
-interface KeptResult {
+interface StoredResult {
   readonly cell: LessonCell;
   /** The request id of the run that the host had stored at the time, or null if there was none. */
   readonly runBefore: string | null;
@@ -18,7 +18,7 @@ const isCell = (value: unknown): boolean =>
 const schema = array(object({ cell: custom<LessonCell>(isCell), runBefore: nullable(string()) }));
 
 /** The maximum total size. Results that do not fit, such as large figures, are only saved by the host. */
-const most = 2_000_000;
+const maxStoredCharacters = 2_000_000;
 
 const keyOf = (slug: string): string => `paxoslab:results:${slug}`;
 
@@ -29,17 +29,17 @@ export function writeResults(slug: string, cells: readonly CellModel[], saved: r
   let size = 0;
   for (const model of cells) {
     const [cell, had] = [cellData(model), before.get(model.id)];
-    if (!hasNews(cell, had)) continue;
-    const text = JSON.stringify({ cell, runBefore: runOf(had) } satisfies KeptResult);
-    if (size + text.length > most) continue;
+    if (!hasUnsavedResult(cell, had)) continue;
+    const text = JSON.stringify({ cell, runBefore: runOf(had) } satisfies StoredResult);
+    if (size + text.length > maxStoredCharacters) continue;
     size += text.length;
     texts.push(text);
   }
   if (texts.length === 0) dropResults(slug);
-  else store(keyOf(slug), `[${texts.join()}]`);
+  else storeString(keyOf(slug), `[${texts.join()}]`);
 }
 
-export const dropResults = (slug: string): void => forget(keyOf(slug));
+export const dropResults = (slug: string): void => removeStored(keyOf(slug));
 
 /**
  * Restores stored results, except for cells that have since been run or answered elsewhere.
@@ -52,17 +52,17 @@ export function recoverResults(
   cells: readonly CellModel[],
   saved: readonly LessonCell[],
 ): boolean {
-  const results: readonly KeptResult[] = kept(keyOf(slug), schema) ?? [];
+  const results: readonly StoredResult[] = kept(keyOf(slug), schema) ?? [];
   const now = new Map(saved.map((cell) => [cell.id, cell]));
   const models = new Map(cells.map((cell) => [cell.id, cell]));
   let hasAny = false;
   for (const { cell, runBefore } of results) {
     const [model, has] = [models.get(cell.id), now.get(cell.id)];
-    if (!hasNews(cell, has)) continue;
+    if (!hasUnsavedResult(cell, has)) continue;
     if (model?.kind === "code" && cell.kind === "code") {
       if (runOf(has) !== runBefore && runOf(has) !== runOf(cell)) continue;
       showResult(model, cell);
-    } else if (model && model.kind !== "code" && cell.kind !== "code") addStudied(model, cell);
+    } else if (model && model.kind !== "code" && cell.kind !== "code") mergeStudyState(model, cell);
     hasAny = true;
   }
   if (!hasAny) dropResults(slug);
@@ -70,7 +70,7 @@ export function recoverResults(
 }
 
 /** Merges in an answer or read mark from another copy. A question is answered only once, so an existing choice stays. */
-function addStudied(
+function mergeStudyState(
   model: Exclude<CellModel, { readonly kind: "code" }>,
   { answer, isRead }: ProseCell,
 ): void {
@@ -84,7 +84,7 @@ const runOf = (cell: LessonCell | undefined): string | null =>
   (cell?.kind === "code" && cell.run?.requestId) || null;
 
 /** Whether the cell has been run, answered or read since it was last saved. */
-function hasNews(cell: LessonCell, saved: LessonCell | undefined): boolean {
+function hasUnsavedResult(cell: LessonCell, saved: LessonCell | undefined): boolean {
   if (cell.kind !== "code") {
     const had = saved && saved.kind !== "code" ? saved : undefined;
     return cell.answer?.isSettled !== had?.answer?.isSettled || cell.isRead !== had?.isRead;
@@ -102,8 +102,8 @@ function hasNews(cell: LessonCell, saved: LessonCell | undefined): boolean {
  *
  * @returns the models of all cells, in that copy's order.
  */
-export function cellsOfCopy(here: readonly CellModel[], copy: Lesson): readonly CellModel[] {
-  const mine = new Map(here.map((cell) => [cell.id, cell]));
+export function adoptCopy(models: readonly CellModel[], copy: Lesson): readonly CellModel[] {
+  const mine = new Map(models.map((cell) => [cell.id, cell]));
   return copy.cells.map((theirs) => {
     const cell = mine.get(theirs.id);
     if (!cell || cell.kind !== theirs.kind) return cellModel(theirs);
@@ -121,12 +121,12 @@ export function cellsOfCopy(here: readonly CellModel[], copy: Lesson): readonly 
 }
 
 /** Merges newer outputs and answers from another copy, leaving the cells' text unchanged. */
-export function takeRuns(here: readonly CellModel[], copy: Lesson): void {
+export function mergeResults(models: readonly CellModel[], copy: Lesson): void {
   const theirs = new Map(copy.cells.map((cell) => [cell.id, cell]));
-  for (const cell of here) {
+  for (const cell of models) {
     const other = theirs.get(cell.id);
     if (cell.kind !== "code") {
-      if (other && other.kind !== "code") addStudied(cell, other);
+      if (other && other.kind !== "code") mergeStudyState(cell, other);
       continue;
     }
     if (other?.kind !== "code" || cell.run.peek().kind === "running") continue;

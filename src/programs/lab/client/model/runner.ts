@@ -13,13 +13,13 @@ import type { Kernel, KernelEvent, KernelListener, KernelStatus } from "../../ho
 import type { ExecutionSummary } from "../../host/lessons.ts";
 import { applyMessage, updateDisplay, withoutQuestion, type Question } from "../outputs/reduce.ts";
 import {
-  keepResult,
+  rememberResult,
   showResult,
   type CellModel,
   type CodeCellModel,
   type RunState,
   hasError,
-  isUnderWay,
+  isPending,
 } from "./cell.ts";
 import { Execution, type Change } from "./execution.ts";
 
@@ -32,7 +32,7 @@ export interface RunnerOptions {
   readonly fingerprint: (cell: CodeCellModel) => string | null;
 }
 
-interface Waiting {
+interface QueuedCell {
   readonly cell: CodeCellModel;
   readonly code: string;
   readonly fingerprint: string | null;
@@ -46,41 +46,42 @@ export class Runner {
   /** Whether a server restart has replaced the kernel, and no cell has run since. */
   readonly isReplaced = signal(false);
   /** A progress announcement for screen readers. */
-  readonly news = signal("");
+  readonly announcement = signal("");
   /** Resolves once the page has caught up with the kernel's executions. */
   readonly ready: Promise<void>;
-  #isReady = (): void => undefined;
+  #resolveReady = (): void => undefined;
   readonly #options: RunnerOptions;
   readonly #executions = new Map<string, Execution>();
-  #queue: readonly Waiting[] = [];
+  #queue: readonly QueuedCell[] = [];
   #current: string | null = null;
 
   constructor(kernelFor: (listener: KernelListener) => Kernel, options: RunnerOptions) {
     this.#options = options;
-    this.ready = new Promise((resolve) => (this.#isReady = resolve));
-    const hear = inFrames<KernelEvent>((events) => batch(() => events.forEach((event) => this.#hear(event))));
-    this.kernel = kernelFor((news) => {
-      if (news.kind === "status") this.status.value = news.status;
-      else if (news.kind === "published") hear(news.event);
-      else if (news.kind === "connected") void this.#catchUp(false);
-      else this.#abandon(news.kind === "died" ? "the kernel died" : "the lab was restarted");
-      if (news.kind === "replaced") this.isReplaced.value = true;
+    this.ready = new Promise((resolve) => (this.#resolveReady = resolve));
+    const onMessage = batchPerFrame<KernelEvent>((events) =>
+      batch(() => events.forEach((event) => this.#onMessage(event))),
+    );
+    this.kernel = kernelFor((notification) => {
+      if (notification.kind === "status") this.status.value = notification.status;
+      else if (notification.kind === "published") onMessage(notification.event);
+      else if (notification.kind === "connected") void this.#catchUp(false);
+      else this.#abandon(notification.kind === "died" ? "the kernel died" : "the lab was restarted");
+      if (notification.kind === "replaced") this.isReplaced.value = true;
     });
   }
 
   /** Queues cells in the order given. A cell that fails, an interrupt or a restart empties the queue. */
   run(cells: readonly CodeCellModel[]): void {
-    const idle = cells.filter((cell) => !isUnderWay(cell));
-    // Running any cell dismisses the notice, because its dependencies are rerun first.
+    const idle = cells.filter((cell) => !isPending(cell));
     if (idle.length > 0) this.isReplaced.value = false;
-    const waiting = idle.map((cell): Waiting => {
+    const waiting = idle.map((cell): QueuedCell => {
       const fingerprint = this.#options.fingerprint(cell);
       return { cell, code: cell.source.peek(), fingerprint, before: cell.run.peek() };
     });
     this.#queue = [...this.#queue, ...waiting];
     batch(() => {
       for (const cell of idle) {
-        keepResult(cell);
+        rememberResult(cell);
         cell.run.value = { kind: "queued" };
         cell.note.value = null;
       }
@@ -131,15 +132,15 @@ export class Runner {
     const execution = new Execution(requestId, cell, false);
     this.#executions.set(requestId, execution);
     execution.begin();
-    cell.ranAs.value = fingerprint;
-    this.news.value = `Running ${this.#nameOf(cell)}.`;
+    cell.runFingerprint.value = fingerprint;
+    this.announcement.value = `Running ${this.#nameOf(cell)}.`;
     this.#options.changed();
   }
 
-  #hear(event: KernelEvent): void {
+  #onMessage(event: KernelEvent): void {
     const execution = this.#executions.get(event.parentId);
     if (event.type === "update_display_data") this.#updateDisplays(event);
-    else if (execution) this.#follow(execution, execution.show(event));
+    else if (execution) this.#onChange(execution, execution.show(event));
     // Another client, such as a second tab, has started a cell on this kernel.
     else if (event.type === "execute_input") void this.#catchUp(true);
   }
@@ -153,13 +154,13 @@ export class Runner {
     this.#options.changed();
   }
 
-  #follow({ requestId, cell, isForeign }: Execution, change: Change | null): void {
+  #onChange({ requestId, cell, isForeign }: Execution, change: Change | null): void {
     if (change !== null && !isForeign) this.#options.changed();
     if (this.#current !== requestId) return;
     // A failure cancels the cells queued so far, but not those that the learner queues afterwards.
     if (change === "threw") this.#emptyQueue(`${this.#nameOf(cell)} failed`);
     if (change !== "ended") return;
-    this.news.value = `${hasError(cell) ? "Error in" : "Finished"} ${this.#nameOf(cell)}.`;
+    this.announcement.value = `${hasError(cell) ? "Error in" : "Finished"} ${this.#nameOf(cell)}.`;
     this.#current = null;
     this.#next();
   }
@@ -171,19 +172,18 @@ export class Runner {
       // The kernel is gone, which it reports through a separate event.
       if (summaries === null) return;
       for (const summary of summaries) await this.#replay(summary, isForeign);
-      batch(() => this.#correct(summaries));
+      batch(() => this.#reconcile(summaries));
     } catch (error) {
       this.#options.failed((error as Error).message);
     }
-    this.#isReady();
+    this.#resolveReady();
     this.#next();
   }
 
-  /** Replays an execution from its start. */
   async #replay(summary: ExecutionSummary, isForeign: boolean): Promise<void> {
     const { cellId, requestId } = summary;
     const cell = this.#options.cells().find(({ id }) => id === cellId);
-    if (cell?.kind !== "code" || !this.#isNews(cell, summary, isForeign)) return;
+    if (cell?.kind !== "code" || !this.#hasUnseenMessages(cell, summary, isForeign)) return;
     const execution = new Execution(requestId, cell, isForeign);
     this.#executions.set(requestId, execution);
     execution.hold();
@@ -195,15 +195,20 @@ export class Runner {
       const run = cell.run.peek();
       const isKnown = run.kind === "running" && run.requestId === requestId;
       execution.begin();
-      if (!isKnown) cell.ranAs.value = null;
-      for (const message of [...record.messages, ...held]) this.#follow(execution, execution.show(message));
+      if (!isKnown) cell.runFingerprint.value = null;
+      for (const message of [...record.messages, ...held]) this.#onChange(execution, execution.show(message));
       // If the kernel died during the execution, the record has no final "idle" message.
-      if (record.finished && cell.run.peek().kind === "running") this.#follow(execution, execution.end(null));
+      if (record.finished && cell.run.peek().kind === "running")
+        this.#onChange(execution, execution.end(null));
     });
   }
 
   /** Whether the execution has messages that its cell does not show yet. */
-  #isNews(cell: CodeCellModel, { requestId, finished }: ExecutionSummary, isForeign: boolean): boolean {
+  #hasUnseenMessages(
+    cell: CodeCellModel,
+    { requestId, finished }: ExecutionSummary,
+    isForeign: boolean,
+  ): boolean {
     const run = cell.run.peek();
     if (run.kind === "never") return true;
     if (run.kind === "queued") return false;
@@ -212,15 +217,15 @@ export class Runner {
     return !(run.kind === "running" && this.#executions.has(run.requestId));
   }
 
-  #correct(summaries: readonly ExecutionSummary[]): void {
+  #reconcile(summaries: readonly ExecutionSummary[]): void {
     const known = new Map(summaries.map((summary) => [summary.requestId, summary]));
     for (const cell of this.#options.cells()) {
       if (cell.kind !== "code") continue;
       const before = cell.run.peek();
       if (before.kind === "running" && !known.has(before.requestId)) {
         // Our own request may still be in flight. Any other unknown run will never finish.
-        const isOnItsWay = before.requestId === this.#current && this.#executions.has(before.requestId);
-        if (!isOnItsWay) giveUp(cell);
+        const isInFlight = before.requestId === this.#current && this.#executions.has(before.requestId);
+        if (!isInFlight) abandonRun(cell);
       }
       const run = cell.run.peek();
       // Outputs outlive their kernel, so flag those whose variables are gone.
@@ -266,7 +271,7 @@ export class Runner {
 }
 
 /** Abandons a run that will never finish, and restores the previous result if there is one. */
-function giveUp(cell: CodeCellModel): void {
+function abandonRun(cell: CodeCellModel): void {
   const earlier = cell.earlier.peek();
   if (earlier) showResult(cell, earlier);
   else cell.run.value = { kind: "never" };
@@ -276,7 +281,7 @@ function giveUp(cell: CodeCellModel): void {
 }
 
 /** Batches items per animation frame, so that a flood of messages causes only one redraw per frame. */
-function inFrames<T>(handle: (items: readonly T[]) => void): (item: T) => void {
+function batchPerFrame<T>(handle: (items: readonly T[]) => void): (item: T) => void {
   let waiting: T[] = [];
   const flush = () => {
     if (waiting.length === 0) return;

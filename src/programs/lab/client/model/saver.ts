@@ -30,9 +30,9 @@ const retryAfterMs = 2500;
  * time.
  */
 const busyShare = 0.05;
-const longestPauseMs = 10_000;
+const maxDelayMs = 10_000;
 /** The maximum number of unacknowledged saves to remember. */
-const mostUnanswered = 8;
+const maxUnacknowledged = 8;
 
 export interface SaverOptions {
   readonly cells: () => readonly CellModel[];
@@ -53,14 +53,14 @@ export class Saver {
   /** The cells as last loaded from the host or saved to it. */
   #base: readonly LessonCell[];
   /** The texts of unacknowledged saves, oldest first. The host may have stored any of them. */
-  #unanswered: readonly (readonly CellText[])[] = [];
+  #unacknowledged: readonly (readonly CellText[])[] = [];
   /** Counts changes, to detect those made while a save is in flight. */
   #changes = 0;
   #timer: ReturnType<typeof setTimeout> | undefined;
   #journalTimer: ReturnType<typeof setTimeout> | undefined;
   #isStopped = false;
   /** The debounce delay, in milliseconds. */
-  #pause = saveAfterMs;
+  #delayMs = saveAfterMs;
 
   constructor(host: PageHost, lesson: Lesson, options: SaverOptions) {
     this.#host = host;
@@ -75,7 +75,7 @@ export class Saver {
   }
 
   mayHaveSent(text: readonly CellText[]): void {
-    this.#unanswered = [...this.#unanswered, text].slice(-mostUnanswered);
+    this.#unacknowledged = [...this.#unacknowledged, text].slice(-maxUnacknowledged);
   }
 
   textChanged(): void {
@@ -87,7 +87,7 @@ export class Saver {
     this.#changes++;
     if (this.state.peek().kind === "conflict" || this.#isStopped) return;
     if (this.state.peek().kind === "saved") this.state.value = { kind: "unsaved" };
-    this.#timer ??= setTimeout(() => void this.save(), this.#pause);
+    this.#timer ??= setTimeout(() => void this.save(), this.#delayMs);
   }
 
   writeJournal(): void {
@@ -113,24 +113,24 @@ export class Saver {
     const models = this.#options.cells();
     const text = textOf(models);
     try {
-      const begun = performance.now();
+      const startedAt = performance.now();
       const cells = models.map(cellData);
       const answer = this.#host.saveLesson(this.#slug, { revision: this.revision, cells });
-      const busy = performance.now() - begun;
-      this.#pause = Math.min(longestPauseMs, Math.max(saveAfterMs, busy / busyShare));
+      const busy = performance.now() - startedAt;
+      this.#delayMs = Math.min(maxDelayMs, Math.max(saveAfterMs, busy / busyShare));
       const outcome = await answer;
       if (outcome.kind === "conflict") {
-        await this.#settle(outcome.current);
+        await this.#handleConflict(outcome.current);
         return;
       }
-      this.#unanswered = [];
+      this.#unacknowledged = [];
       this.#base = cells;
       this.revision = outcome.revision;
       this.#options.saved(outcome.revision);
       if (outcome.backup !== null) this.#options.kept(outcome.backup);
       this.state.value = { kind: changes === this.#changes ? "saved" : "unsaved" };
-      if (changes === this.#changes) this.#dropKept();
-      else this.#timer = setTimeout(() => void this.save(), this.#pause);
+      if (changes === this.#changes) this.#clearJournal();
+      else this.#timer = setTimeout(() => void this.save(), this.#delayMs);
     } catch (error) {
       this.mayHaveSent(text);
       this.state.value = { kind: "failed", message: (error as Error).message };
@@ -139,9 +139,9 @@ export class Saver {
   }
 
   /** Handles a rejected save. It is only a real conflict if the stored text is unknown to this page. */
-  async #settle(current: Lesson): Promise<void> {
-    const known = [this.#base, ...this.#unanswered];
-    this.#unanswered = [];
+  async #handleConflict(current: Lesson): Promise<void> {
+    const known = [this.#base, ...this.#unacknowledged];
+    this.#unacknowledged = [];
     this.state.value = { kind: "conflict", current };
     if (known.every((text) => differs(text, current.cells))) return;
     this.#options.savedElsewhere(current);
@@ -167,7 +167,7 @@ export class Saver {
     this.revision = revision;
     this.#base = cells;
     this.state.value = { kind: "saved" };
-    this.#dropKept();
+    this.#clearJournal();
   }
 
   stop(): void {
@@ -175,7 +175,7 @@ export class Saver {
     this.#isStopped = true;
   }
 
-  #dropKept(): void {
+  #clearJournal(): void {
     dropJournal(this.#slug);
     dropResults(this.#slug);
   }

@@ -1,6 +1,6 @@
 import { signal } from "@preact/signals";
 import { nullable, object, string } from "valibot";
-import { forget, keep, kept } from "./browser-store.ts";
+import { removeStored, keep, kept } from "./browser-store.ts";
 import type { Attempt, Exercise, Solution } from "../../host/exercises.ts";
 import type { PageHost } from "../../host/host.ts";
 import type { SaveState } from "./saver.ts";
@@ -62,7 +62,7 @@ export class SolutionText {
   }
 
   /** Polls the host for external edits. */
-  async look(): Promise<void> {
+  async poll(): Promise<void> {
     if (this.#saving) return;
     const current = await this.#host.solution(this.#slug);
     // A save may have started in the meantime, and its response will be more recent.
@@ -110,7 +110,7 @@ export class SolutionText {
   #recover(solution: Solution): void {
     const draft = kept(this.#draftKey, draftSchema);
     if (draft === null) return;
-    if (draft.text === solution.text) return forget(this.#draftKey);
+    if (draft.text === solution.text) return removeStored(this.#draftKey);
     this.text.value = draft.text;
     if (draft.revision === solution.revision) {
       this.state.value = { kind: "unsaved" };
@@ -146,6 +146,6 @@ export class SolutionText {
     this.#revision = revision;
     this.text.value = text;
     this.state.value = { kind: "saved" };
-    forget(this.#draftKey);
+    removeStored(this.#draftKey);
   }
 }

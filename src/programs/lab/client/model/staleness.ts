@@ -1,9 +1,9 @@
 import { isPlayed, type CodeCellModel, hasError } from "./cell.ts";
-import { fingerprints, neededCells, replacedCells } from "../../shared/needed-cells.ts";
+import { fingerprints, findDependencies, findOverwritten } from "../../shared/needed-cells.ts";
 import type { Language } from "../../host/kernel.ts";
 
 /** Delays the analysis, so that it does not slow down typing. */
-const lookAfterMs = 250;
+const updateAfterMs = 250;
 
 /** Tracks which outputs are stale, and which dependencies have to run before a cell can. */
 export class Staleness {
@@ -16,29 +16,29 @@ export class Staleness {
   }
 
   /** Schedules an update. Call this when a cell's source or run state has changed. */
-  lookSoon(): void {
+  scheduleUpdate(): void {
     this.#timer ??= setTimeout(() => {
       this.stop();
       // Nothing can be stale until a cell has run.
-      if (this.#cells().some(({ run }) => run.peek().kind === "finished")) this.look();
-    }, lookAfterMs);
+      if (this.#cells().some(({ run }) => run.peek().kind === "finished")) this.update();
+    }, updateAfterMs);
   }
 
-  look(): void {
+  update(): void {
     this.stop();
     const cells = this.#cells();
-    const prints = fingerprints(cells.map(textOf));
-    this.#fingerprints = new Map(cells.map((cell, place) => [cell, prints[place] ?? ""]));
-    for (const [cell, print] of this.#fingerprints) {
-      const ranAs = cell.ranAs.peek();
+    const hashes = fingerprints(cells.map(textOf));
+    this.#fingerprints = new Map(cells.map((cell, index) => [cell, hashes[index] ?? ""]));
+    for (const [cell, hash] of this.#fingerprints) {
+      const ranAs = cell.runFingerprint.peek();
       const hasRun = cell.run.peek().kind === "finished";
-      cell.isChanged.value = hasRun && ranAs !== null && ranAs !== print;
+      cell.isChanged.value = hasRun && ranAs !== null && ranAs !== hash;
     }
     const failed = new Set(cells.filter((cell) => cell.run.peek().kind === "finished" && hasError(cell)));
     const texts = cells.map((cell) => ({ ...textOf(cell), cell }));
     for (const text of texts)
-      text.cell.needsFailed.value =
-        failed.size > 0 && neededCells(texts, text).some(({ cell }) => failed.has(cell));
+      text.cell.dependencyFailed.value =
+        failed.size > 0 && findDependencies(texts, text).some(({ cell }) => failed.has(cell));
   }
 
   stop(): void {
@@ -60,8 +60,8 @@ export class Staleness {
       const count = hasRunHere(cell) ? cell.executionCount.peek() : null;
       return { ...textOf(cell), count, cell };
     });
-    const users = runs.filter(({ cell }) => wanted.includes(cell) || needed.includes(cell));
-    const replaced = new Set(replacedCells(runs, users).map(({ cell }) => cell));
+    const dependents = runs.filter(({ cell }) => wanted.includes(cell) || needed.includes(cell));
+    const replaced = new Set(findOverwritten(runs, dependents).map(({ cell }) => cell));
     return needed.filter((cell) => !hasRunHere(cell) || cell.isChanged.peek() || replaced.has(cell));
   }
 
@@ -73,24 +73,26 @@ export class Staleness {
   }
 
   #neededFor(wanted: readonly CodeCellModel[]): readonly CodeCellModel[] {
-    this.look();
-    return neededBy(this.#cells(), wanted);
+    this.update();
+    return dependenciesOf(this.#cells(), wanted);
   }
 }
 
 /** The transitive dependencies of the wanted cells, in lesson order. */
-export function neededBy(
+export function dependenciesOf(
   cells: readonly CodeCellModel[],
   wanted: readonly CodeCellModel[],
 ): readonly CodeCellModel[] {
   const texts = cells.map((cell) => ({ ...textOf(cell), cell }));
-  return neededCells(texts, ...texts.filter(({ cell }) => wanted.includes(cell))).map(({ cell }) => cell);
+  return findDependencies(texts, ...texts.filter(({ cell }) => wanted.includes(cell))).map(
+    ({ cell }) => cell,
+  );
 }
 
 const textOf = ({ source }: CodeCellModel) => ({ source: source.peek() });
 
 /** Why the cell's outputs are stale, as a phrase for display. Null if they are current or the cell has not run. */
-export function whyOutOfDate(cell: CodeCellModel): string | null {
+export function staleReason(cell: CodeCellModel): string | null {
   const { isChanged, isOld, isOutdated, run } = cell;
   if (run.value.kind !== "finished" || isPlayed(cell)) return null;
   if (isOutdated.value) return "the lesson has updated this cell";
@@ -107,30 +109,35 @@ const hasRunHere = ({ run, isOld }: CodeCellModel): boolean => run.peek().kind !
  *
  * @param pendingSources returns the code of those dependencies.
  */
-export function cellLanguage(kernel: Language, unknown: () => readonly string[]): Language {
-  const inFront = (code: string): string => {
-    const texts = unknown();
+export function cellLanguage(kernel: Language, pendingSources: () => readonly string[]): Language {
+  const prefixFor = (code: string): string => {
+    const texts = pendingSources();
     // Nothing can be prepended to a cell that starts with a magic (`%`) or a shell command (`!`).
     return texts.length === 0 || /^\s*[%!]/.test(code) ? "" : `${texts.join("\n;")}\n;`;
   };
   return {
     complete: async (code, cursor) => {
-      const front = inFront(code);
-      const found = await kernel.complete(front + code, front.length + cursor);
-      return found && { ...found, start: found.start - front.length, end: found.end - front.length };
+      const prefix = prefixFor(code);
+      const found = await kernel.complete(prefix + code, prefix.length + cursor);
+      return found && { ...found, start: found.start - prefix.length, end: found.end - prefix.length };
     },
     inspect: async (code, cursor) => {
-      const front = inFront(code);
-      return kernel.inspect(front + code, front.length + cursor);
+      const prefix = prefixFor(code);
+      return kernel.inspect(prefix + code, prefix.length + cursor);
     },
     problems: async (code) => {
-      const front = inFront(code);
-      const found = await kernel.problems(front + code);
+      const prefix = prefixFor(code);
+      const found = await kernel.problems(prefix + code);
       return (
         found
-          ?.filter(({ from, message }) => from >= front.length && !(front !== "" && isRedeclaration(message)))
-          .map(({ from, to, message }) => ({ from: from - front.length, to: to - front.length, message })) ??
-        null
+          ?.filter(
+            ({ from, message }) => from >= prefix.length && !(prefix !== "" && isRedeclaration(message)),
+          )
+          .map(({ from, to, message }) => ({
+            from: from - prefix.length,
+            to: to - prefix.length,
+            message,
+          })) ?? null
       );
     },
   };

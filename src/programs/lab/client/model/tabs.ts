@@ -8,11 +8,11 @@ type TabMessage =
 const channelOf = (slug: string): BroadcastChannel => new BroadcastChannel(`paxoslab:${slug}`);
 
 /** Incremented whenever work is imported or reset, so that views of the learner's progress reload. */
-export const arrivals = signal(0);
+export const workVersion = signal(0);
 
 /** Notifies this page, and any tabs that show the affected lessons, that these files have been imported. */
 export function announceArrival(paths: Iterable<string>): void {
-  arrivals.value += 1;
+  workVersion.value += 1;
   for (const path of paths) {
     const slug = /^lessons\/(.+)\.ipynb$/.exec(path)?.[1];
     if (slug === undefined) continue;
@@ -36,20 +36,20 @@ export class Tabs {
       if (message.kind === "brought") return otherSaved();
       if (message.kind === "bye") return this.#forget(message.tab);
       this.others.value = new Set([...this.others.peek(), message.tab]);
-      if (message.kind === "hello") this.#tell({ kind: "here", tab: this.#me });
+      if (message.kind === "hello") this.#broadcast({ kind: "here", tab: this.#me });
       if (message.kind === "saved") otherSaved(message.revision);
     });
     addEventListener("pagehide", this.close);
-    this.#tell({ kind: "hello", tab: this.#me });
+    this.#broadcast({ kind: "hello", tab: this.#me });
   }
 
   saved(revision: string): void {
-    this.#tell({ kind: "saved", tab: this.#me, revision });
+    this.#broadcast({ kind: "saved", tab: this.#me, revision });
   }
 
   readonly close = (): void => {
     removeEventListener("pagehide", this.close);
-    this.#tell({ kind: "bye", tab: this.#me });
+    this.#broadcast({ kind: "bye", tab: this.#me });
     this.#channel.close();
   };
 
@@ -57,7 +57,7 @@ export class Tabs {
     this.others.value = new Set([...this.others.peek()].filter((other) => other !== tab));
   }
 
-  #tell(message: TabMessage): void {
+  #broadcast(message: TabMessage): void {
     this.#channel.postMessage(message);
   }
 }

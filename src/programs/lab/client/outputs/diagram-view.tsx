@@ -30,11 +30,11 @@ export function DiagramView({ data }: { readonly data: MimeBundle }) {
   const width = useWidth(host);
   const fit = fitOf(html, width, narrow !== undefined);
   const source = fit === "narrow" ? narrow! : html;
-  const drawing = useMemo(() => drawingIn(source), [source]);
+  const drawing = useMemo(() => sanitisedSvg(source), [source]);
   useLayoutEffect(() => {
     if (!host.current || width === 0) return;
     live.current ??= new LiveDiagram(host.current, [sheet]);
-    const change = isChangeable && changeRun ? (one: Change) => changeRun(data, one) : null;
+    const change = isChangeable && changeRun ? (fault: Change) => changeRun(data, fault) : null;
     drawing?.setAttribute("class", `paxoslab-st ${fit}`);
     live.current.show(drawing, change);
   }, [data, drawing, changeRun, fit, width === 0]);
@@ -58,12 +58,12 @@ export function DiagramView({ data }: { readonly data: MimeBundle }) {
 const touch = matchMedia("(pointer: coarse)").matches ? "Tap" : "Click";
 
 /** The smallest scale at which a diagram's labels are still legible. */
-const smallest = 0.85;
+const minScale = 0.85;
 
 /** Whether a diagram fits the available width, needs its narrow variant, or has to scroll. */
-function fitOf(html: string, room: number, hasNarrow: boolean): "fits" | "narrow" | "scrolls" {
+function fitOf(html: string, availableWidth: number, hasNarrow: boolean): "fits" | "narrow" | "scrolls" {
   const width = Number(/<svg[^>]* width="([\d.]+)"/.exec(html)?.[1] ?? 0);
-  if (room >= smallest * width) return "fits";
+  if (availableWidth >= minScale * width) return "fits";
   return hasNarrow ? "narrow" : "scrolls";
 }
 
@@ -111,7 +111,7 @@ const svg = "http://www.w3.org/2000/svg";
  * Extracts the SVG from a diagram's HTML and sanitises it against the allowlist, since it may come from an untrusted
  * notebook. This takes a tenth of the time of a general sanitiser, which is fast enough to follow a slider.
  */
-function drawingIn(html: string): SVGElement | null {
+function sanitisedSvg(html: string): SVGElement | null {
   // A template's content is inert: it runs no scripts and loads nothing.
   const template = document.createElement("template");
   const end = html.lastIndexOf("</svg>") + "</svg>".length;

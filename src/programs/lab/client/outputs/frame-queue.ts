@@ -35,7 +35,7 @@ export class FrameQueue {
   leave(frame: QueuedFrame): void {
     this.#queue = this.#queue.filter((each) => each !== frame);
     this.#running.delete(frame);
-    if (this.#current === frame) this.#pass();
+    if (this.#current === frame) this.#advance();
   }
 
   /** Call this when the frame has loaded and its scripts are about to run. */
@@ -47,10 +47,10 @@ export class FrameQueue {
   shown(frame: QueuedFrame): void {
     if (this.#current !== frame) return;
     this.#running.add(frame);
-    this.#pass();
+    this.#advance();
   }
 
-  #pass(): void {
+  #advance(): void {
     clearTimeout(this.#timer);
     this.#current = null;
     this.#next();
@@ -62,19 +62,19 @@ export class FrameQueue {
     this.#queue = rest;
     this.#current = first;
     this.#hasLoaded = false;
-    this.#timer = setTimeout(() => this.#free(first), loadTimeoutMs);
+    this.#timer = setTimeout(() => this.#onTimeout(first), loadTimeoutMs);
     first.start();
   }
 
-  #free(late: QueuedFrame): void {
+  #onTimeout(timedOut: QueuedFrame): void {
     const others = [...this.#running];
     this.#running.clear();
     // If the frame never even loaded, an earlier one is blocking the process. We cannot tell which, so stop them all.
     const wasBlocked = !this.#hasLoaded && others.length > 0;
-    const [stopped, again] = wasBlocked ? [others, [late]] : [[late], others];
-    for (const frame of again) frame.pause();
+    const [stopped, restarted] = wasBlocked ? [others, [timedOut]] : [[timedOut], others];
+    for (const frame of restarted) frame.pause();
     for (const frame of stopped) frame.stop();
-    this.#queue = [...again, ...this.#queue];
-    this.#timer = setTimeout(() => this.#pass(), processExitMs);
+    this.#queue = [...restarted, ...this.#queue];
+    this.#timer = setTimeout(() => this.#advance(), processExitMs);
   }
 }

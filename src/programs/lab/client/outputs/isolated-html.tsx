@@ -2,7 +2,7 @@ import { useLayoutEffect, useMemo, useRef, useEffect, useState } from "preact/ho
 import { type Playback, judgedStyle, runsStyle, verdictStyle } from "../../../../course/figures/index.ts";
 import { mountPlayer } from "../player/mount.tsx";
 import { sanitize } from "./sanitize.ts";
-import { frameAddress } from "../address.ts";
+import { frameUrl } from "../address.ts";
 import { useIsNear } from "../ui/hooks.ts";
 import { FrameQueue } from "./frame-queue.ts";
 import { Button } from "../ui/controls.tsx";
@@ -122,7 +122,7 @@ function Frame({ html, loaded, shown }: FrameProps) {
   const show = () => frame.current?.contentWindow?.postMessage({ html }, "*");
   // A layout effect adds the listener before the frame can load, so that its "ready" message is not missed.
   useLayoutEffect(() => {
-    const hear = (event: MessageEvent<FrameMessage>) => {
+    const onMessage = (event: MessageEvent<FrameMessage>) => {
       const target = frame.current?.contentWindow;
       if (!target || event.source !== target) return;
       if (event.data.ready) {
@@ -133,14 +133,14 @@ function Frame({ html, loaded, shown }: FrameProps) {
       shown();
       setHeight(Math.min(Math.ceil(event.data.height), 4000));
     };
-    addEventListener("message", hear);
-    return () => removeEventListener("message", hear);
+    addEventListener("message", onMessage);
+    return () => removeEventListener("message", onMessage);
   }, []);
   return (
     <iframe
       ref={frame}
       class="framed"
-      src={frameAddress}
+      src={frameUrl}
       onLoad={show}
       sandbox="allow-scripts"
       title="Output drawn by the cell"

@@ -11,10 +11,10 @@ export class LiveDiagram {
   readonly #drawing = document.createElement("div");
   readonly #tip = document.createElement("div");
   #change: ((change: Change) => void) | null = null;
-  #lit: Target | null = null;
+  #highlighted: Target | null = null;
   /** The indexes of the message and the node selected by keyboard, or -1 for none. */
   #message = -1;
-  #ward = -1;
+  #node = -1;
 
   constructor(host: HTMLElement, sheets: CSSStyleSheet[]) {
     const root = host.attachShadow({ mode: "open" });
@@ -38,7 +38,7 @@ export class LiveDiagram {
       const { clientX, clientY } = event;
       // Touch screens have no hover, so in a read-only diagram a tap shows the tooltip.
       if (this.#change === null) this.#show(targetOf(event), clientX, clientY);
-      else this.#act(nearest([...this.#messages, ...this.#wards], clientX, clientY), clientX, clientY);
+      else this.#act(nearest([...this.#messages, ...this.#nodes], clientX, clientY), clientX, clientY);
     });
     this.#frame.addEventListener("keydown", (event) => this.#press(event));
   }
@@ -67,31 +67,31 @@ export class LiveDiagram {
     return [...this.#drawing.querySelectorAll<Target>("g.m[data-tip]")];
   }
 
-  get #wards(): readonly Target[] {
+  get #nodes(): readonly Target[] {
     return [...this.#drawing.querySelectorAll<Target>(".ward")];
   }
 
   /** The element selected by keyboard. */
   get #chosen(): Target | undefined {
-    return this.#ward === -1 ? this.#messages[this.#message] : this.#wards[this.#ward];
+    return this.#node === -1 ? this.#messages[this.#message] : this.#nodes[this.#node];
   }
 
   #press(event: KeyboardEvent): void {
     switch (event.key) {
       case "ArrowRight":
       case "ArrowLeft":
-        this.#message = turned(this.#message, event.key === "ArrowRight" ? 1 : -1, this.#messages.length);
-        this.#ward = -1;
+        this.#message = cycleIndex(this.#message, event.key === "ArrowRight" ? 1 : -1, this.#messages.length);
+        this.#node = -1;
         this.#showAt(this.#chosen);
         break;
       case "ArrowDown":
       case "ArrowUp":
-        this.#ward = turned(this.#ward, event.key === "ArrowDown" ? 1 : -1, this.#wards.length);
+        this.#node = cycleIndex(this.#node, event.key === "ArrowDown" ? 1 : -1, this.#nodes.length);
         this.#showAt(this.#chosen);
         break;
       case "Enter":
       case " ":
-        this.#act(this.#chosen ?? null, ...this.#keyPlace());
+        this.#act(this.#chosen ?? null, ...this.#keyboardPoint());
         break;
       case "Escape":
         this.#hide();
@@ -104,8 +104,8 @@ export class LiveDiagram {
   }
 
   /** The position for a keyboard action, chosen so that a node crashes when the last selected message is sent. */
-  #keyPlace(): [clientX: number, clientY: number] {
-    const box = (this.#messages[this.#message] ?? this.#wards[0])?.getBoundingClientRect();
+  #keyboardPoint(): [clientX: number, clientY: number] {
+    const box = (this.#messages[this.#message] ?? this.#nodes[0])?.getBoundingClientRect();
     return [(box?.left ?? 0) + 1, (box?.top ?? 0) + 1];
   }
 
@@ -137,9 +137,9 @@ export class LiveDiagram {
 
   #show(target: Target | null, clientX: number, clientY: number): void {
     if (target === null) return this.#hide();
-    if (this.#lit !== target) {
-      this.#lit?.classList.remove("lit");
-      this.#lit = target;
+    if (this.#highlighted !== target) {
+      this.#highlighted?.classList.remove("lit");
+      this.#highlighted = target;
       target.classList.add("lit");
       const svg = this.#drawing.querySelector("svg");
       svg?.classList.toggle("focus", target.classList.contains("m"));
@@ -159,9 +159,9 @@ export class LiveDiagram {
   }
 
   #hide(): void {
-    this.#lit?.classList.remove("lit");
+    this.#highlighted?.classList.remove("lit");
     this.#drawing.querySelector("svg")?.classList.remove("focus");
-    this.#lit = null;
+    this.#highlighted = null;
     this.#tip.hidden = true;
   }
 }
@@ -170,14 +170,14 @@ const targetOf = (event: Event): Target | null =>
   (event.target as Element).closest<Target>("[data-tip], [data-node]");
 
 /** A click within this many pixels of a line hits it. That is half the size of a touch target. */
-const reach = 13;
+const hitRadius = 13;
 
 /** The target whose line is nearest to a point in the viewport, or null if none is within the hit radius. */
 function nearest(targets: readonly Target[], clientX: number, clientY: number): Target | null {
-  let [found, least]: [Target | null, number] = [null, reach];
+  let [found, minDistance]: [Target | null, number] = [null, hitRadius];
   for (const target of targets) {
     const distance = distanceTo(target, clientX, clientY);
-    if (distance < least) [found, least] = [target, distance];
+    if (distance < minDistance) [found, minDistance] = [target, distance];
   }
   return found;
 }
@@ -185,7 +185,10 @@ function nearest(targets: readonly Target[], clientX: number, clientY: number): 
 function distanceTo(target: Target, clientX: number, clientY: number): number {
   const { left, right, top, bottom } = target.getBoundingClientRect();
   const isFar =
-    clientX < left - reach || clientX > right + reach || clientY < top - reach || clientY > bottom + reach;
+    clientX < left - hitRadius ||
+    clientX > right + hitRadius ||
+    clientY < top - hitRadius ||
+    clientY > bottom + hitRadius;
   const line = target.querySelector<SVGGeometryElement>(".hit");
   const matrix = line?.getScreenCTM();
   if (isFar || !line || !matrix) return Infinity;
@@ -196,12 +199,12 @@ function distanceTo(target: Target, clientX: number, clientY: number): number {
   return Math.min(...points.map((point) => Math.hypot(point.x - x, point.y - y)));
 }
 
-const turned = (at: number, step: number, count: number): number =>
+const cycleIndex = (at: number, step: number, count: number): number =>
   at === -1 && step === -1 ? count - 1 : (at + step + count) % count;
 
-function row(words: string): HTMLElement {
+function row(text: string): HTMLElement {
   const line = document.createElement("div");
-  line.textContent = words;
+  line.textContent = text;
   return line;
 }
 

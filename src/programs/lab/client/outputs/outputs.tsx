@@ -14,7 +14,7 @@ import Anser from "anser";
 import { Button } from "../ui/controls.tsx";
 
 /** Only this many of the latest outputs are rendered until the reader asks for all. */
-const drawnAtFirst = 60;
+const initialOutputCount = 60;
 
 /** A cell's outputs, in order. */
 export function Outputs({
@@ -28,7 +28,7 @@ export function Outputs({
   const outputs = state.value.outputs.filter((output) => knobOf(output) === null);
   const [isWhole, setIsWhole] = useState(false);
   if (outputs.length === 0) return null;
-  const hidden = isWhole ? 0 : Math.max(0, outputs.length - drawnAtFirst);
+  const hidden = isWhole ? 0 : Math.max(0, outputs.length - initialOutputCount);
   return (
     <div class="outputs" role="group" aria-label={label}>
       {hidden > 0 && (

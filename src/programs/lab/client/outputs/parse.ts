@@ -91,33 +91,33 @@ export function tracebackParts(traceback: string, name: string): readonly Traceb
 }
 
 /** In pixels: the approximate width of a character, and the gap between two labels. */
-const [sign, space] = [8, 6];
+const [characterWidth, space] = [8, 6];
 
 /**
  * Blanks the tick labels that would overlap, which Plotly would otherwise rotate, on an axis with explicit ticks (1, 2,
  * 4, 8 …). The first and last labels and all grid lines are kept.
  */
-export function withRoomForLabels(axis: Partial<LayoutAxis>, width: number): Partial<LayoutAxis> {
+export function hideOverlappingTicks(axis: Partial<LayoutAxis>, width: number): Partial<LayoutAxis> {
   const { type, tickvals, ticktext } = axis;
   if (type === "category" || !isNumbers(tickvals) || !Array.isArray(ticktext)) return axis;
-  const places = tickvals.map((value) => (type === "log" ? Math.log(value) : value));
-  const [least, most] = [Math.min(...places), Math.max(...places)];
-  const labels = places
-    .map((place, nth) => {
-      const middle = ((place - least) / (most - least || 1)) * width;
-      const half = (String(ticktext[nth]).length * sign + space) / 2;
-      return { nth, from: middle - half, to: middle + half };
+  const positions = tickvals.map((value) => (type === "log" ? Math.log(value) : value));
+  const [min, max] = [Math.min(...positions), Math.max(...positions)];
+  const labels = positions
+    .map((position, index) => {
+      const middle = ((position - min) / (max - min || 1)) * width;
+      const half = (String(ticktext[index]).length * characterWidth + space) / 2;
+      return { nth: index, from: middle - half, to: middle + half };
     })
     .toSorted((a, b) => a.from - b.from);
   const last = labels.pop();
   const kept = new Set([last?.nth]);
   let free = -Infinity;
-  for (const { nth, from, to } of labels) {
+  for (const { nth: index, from, to } of labels) {
     if (from < free || to > last!.from) continue;
-    kept.add(nth);
+    kept.add(index);
     free = to;
   }
-  return { ...axis, ticktext: ticktext.map((text: string, nth) => (kept.has(nth) ? text : "")) };
+  return { ...axis, ticktext: ticktext.map((text: string, index) => (kept.has(index) ? text : "")) };
 }
 
 const isNumbers = (values: unknown): values is readonly number[] =>

@@ -4,7 +4,7 @@ import plotlyAddress from "plotly.js-cartesian-dist-min/plotly-cartesian.min.js?
 import { useEffect, useRef, useState } from "preact/hooks";
 import { useMedia, NearViewport, whenLongIdle } from "../ui/hooks.ts";
 import { withTitleObjects } from "../../../../notebook/kernel/worker/display/browser.ts";
-import { withRoomForLabels } from "./parse.ts";
+import { hideOverlappingTicks } from "./parse.ts";
 
 interface Figure {
   readonly data?: Data[];
@@ -27,7 +27,7 @@ export function PlotlyFigure({ figure }: { readonly figure: unknown }) {
       ...config,
       responsive: true,
       displaylogo: false,
-      ...(isTouched && { displayModeBar: false }),
+      ...(isTouchScreen && { displayModeBar: false }),
     };
     const draw = async () => {
       // Loading Plotly and drawing a chart each block the page for about 200 ms, or longer on a slow machine.
@@ -38,7 +38,10 @@ export function PlotlyFigure({ figure }: { readonly figure: unknown }) {
       const own = withTitleObjects(structuredClone({ data, layout }));
       isDrawn.current = true;
       const { xaxis = {} } = own.layout;
-      const fitted = { ...own.layout, xaxis: withRoomForLabels(xaxis, element.clientWidth - besidePlot) };
+      const fitted = {
+        ...own.layout,
+        xaxis: hideOverlappingTicks(xaxis, element.clientWidth - plotMarginPx),
+      };
       await plotly.react(element, own.data, themed(fitted, isDark), settings);
     };
     draw().then(
@@ -46,7 +49,7 @@ export function PlotlyFigure({ figure }: { readonly figure: unknown }) {
       (error: Error) => setProblem(error.message),
     );
   }, [figure, isDark, isNarrow]);
-  useEffect(() => () => void (isDrawn.current && host.current && forget(host.current)), []);
+  useEffect(() => () => void (isDrawn.current && host.current && purge(host.current)), []);
   return (
     <>
       {problem !== null && <div class="plain">The figure could not be drawn: {problem}</div>}
@@ -61,10 +64,10 @@ export function PlotlyFigure({ figure }: { readonly figure: unknown }) {
 }
 
 /** The typical width of the y-axis labels and the margins, in pixels. */
-const besidePlot = 95;
+const plotMarginPx = 95;
 
 /** On touch screens, dragging on a figure should scroll the page. */
-const isTouched = matchMedia("(pointer: coarse)").matches;
+const isTouchScreen = matchMedia("(pointer: coarse)").matches;
 
 /** Draw figures within 300 pixels of the viewport, so that they are ready when they scroll into view. */
 const nearViewport = new NearViewport(300, 300);
@@ -85,7 +88,7 @@ async function loadPlotly(): Promise<typeof Plotly> {
   return Reflect.get(globalThis, "Plotly");
 }
 
-async function forget(element: HTMLElement): Promise<void> {
+async function purge(element: HTMLElement): Promise<void> {
   (await loadPlotly()).purge(element);
 }
 
@@ -115,7 +118,7 @@ function themed(layout: Partial<Layout>, isDark: boolean): Partial<Layout> {
     colorway: isDark ? colorway.dark : colorway.light,
     hoverlabel: { bgcolor: isDark ? "#1d272d" : "#ffffff", bordercolor: grid, font: { color: ink } },
     autosize: true,
-    ...(isTouched && { dragmode: false }),
+    ...(isTouchScreen && { dragmode: false }),
   };
   const axes = Object.keys({ xaxis: 0, yaxis: 0, ...layout }).filter((key) => /^[xy]axis\d*$/.test(key));
   const withAxes = { ...page, ...Object.fromEntries(axes.map((key) => [key, axis])) };

@@ -5,7 +5,7 @@ import {
   classesIn,
   sanitizeAttribute,
 } from "../../../../notebook/ipynb/browser.ts";
-import { addressOfExercise, addressOfNotebook, lessonAt, picturesAddress } from "../address.ts";
+import { resolveExerciseLink, resolveNotebookLink, lessonSlugIn, imagesUrl } from "../address.ts";
 
 /** Sanitised HTML. `isWhole` is false if sanitising changed its appearance. */
 export interface Sanitized {
@@ -20,9 +20,9 @@ export interface Sanitized {
  *
  * @param destination `apart` means a shadow root, where class names cannot collide with the page's.
  */
-export function sanitize(html: string, place: "in the page" | "apart" = "in the page"): Sanitized {
+export function sanitize(html: string, destination: "in the page" | "apart" = "in the page"): Sanitized {
   isWhole = true;
-  isApart = place === "apart";
+  isInShadowRoot = destination === "apart";
   return { html: purifier.sanitize(html, config), isWhole };
 }
 
@@ -45,7 +45,7 @@ const purifier = DOMPurify(window);
 
 /** State shared with the hooks during one call of `sanitize`. */
 let isWhole = true;
-let isApart = false;
+let isInShadowRoot = false;
 
 purifier.addHook("uponSanitizeElement", (_, { tagName, allowedTags }) => {
   if (!allowedTags[tagName] && !["body", "#comment", forcesBody].includes(tagName)) isWhole = false;
@@ -59,11 +59,11 @@ purifier.addHook("uponSanitizeAttribute", (element, attribute) => {
   attribute.attrValue = value ?? "";
 });
 
-const pictures = new URL(picturesAddress, location.href);
+const pictures = new URL(imagesUrl, location.href);
 
 /** The query that tells the server which folder holds the image. The slugs of the user's own notebooks start with `~`. */
 function ownNotebookQuery(): string {
-  const slug = lessonAt(location.pathname);
+  const slug = lessonSlugIn(location.pathname);
   return slug?.startsWith("~") ? `?beside=${encodeURIComponent(slug)}` : "";
 }
 
@@ -76,9 +76,9 @@ purifier.addHook("afterSanitizeAttributes", (element) => {
     element.setAttribute("src", new URL(src, pictures).pathname + ownNotebookQuery());
   const href = element.tagName === "A" ? element.getAttribute("href") : null;
   if (href === null || href.startsWith("#")) return;
-  const place = addressOfNotebook(href) ?? addressOfExercise(href);
-  if (place !== null) {
-    element.setAttribute("href", place);
+  const destination = resolveNotebookLink(href) ?? resolveExerciseLink(href);
+  if (destination !== null) {
+    element.setAttribute("href", destination);
   } else {
     element.setAttribute("target", "_blank");
     element.setAttribute("rel", "noopener noreferrer");
@@ -87,7 +87,7 @@ purifier.addHook("afterSanitizeAttributes", (element) => {
 
 /** Whether the page's style sheets or its libraries use this class, in which case a notebook must not. */
 function isOwnClass(name: string): boolean {
-  if (isApart) return false;
+  if (isInShadowRoot) return false;
   if (document.styleSheets.length !== sheetsRead) {
     sheetsRead = document.styleSheets.length;
     ownClasses = classesIn([...document.styleSheets].flatMap(selectorsOf).join("\n"));

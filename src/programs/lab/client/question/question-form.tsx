@@ -1,5 +1,5 @@
 import type { ComponentChildren } from "preact";
-import { say } from "../ui/reading-language.ts";
+import { translate } from "../ui/reading-language.ts";
 import { useEffect, useRef } from "preact/hooks";
 import type { Question } from "../../../../notebook/ipynb/browser.ts";
 import { renderLine, renderProse } from "../lesson/prose.ts";
@@ -39,14 +39,14 @@ export function QuestionForm(props: Props) {
       <fieldset lang={lang}>
         <legend dangerouslySetInnerHTML={{ __html: renderProse(question.text, []) }} />
         <div class="choices">
-          {question.choices.map((choice, place) => (
+          {question.choices.map((choice, index) => (
             <Choice
-              key={place}
+              key={index}
               group={name}
               html={renderLine(choice)}
-              isChosen={place === chosen}
-              isRight={isSettled ? place === question.right : null}
-              choose={isAnswered ? null : () => choose(place)}
+              isChosen={index === chosen}
+              isRight={isSettled ? index === question.right : null}
+              choose={isAnswered ? null : () => choose(index)}
             />
           ))}
         </div>
@@ -54,7 +54,7 @@ export function QuestionForm(props: Props) {
       {!isAnswered && commit && (
         <p class="do">
           <Button type="submit" disabled={chosen === -1}>
-            {say("Commit to this answer")}
+            {translate("Commit to this answer")}
           </Button>
         </p>
       )}

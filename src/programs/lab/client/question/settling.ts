@@ -2,13 +2,13 @@ import { effect, signal, untracked } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import { titlesIn } from "../../../../notebook/ipynb/browser.ts";
 import type { Answer } from "../../host/lessons.ts";
-import { dayOf } from "../../shared/recall-memory.ts";
+import { dayOf } from "../../shared/review-history.ts";
 import {
-  isLearners,
+  isLearnerCell,
   type CellModel,
   type CodeCellModel,
   type ProseCellModel,
-  isUnderWay,
+  isPending,
   hasError,
 } from "../model/cell.ts";
 import type { LessonModel } from "../model/lesson.ts";
@@ -21,7 +21,7 @@ export function answerTo({ answer, question }: ProseCellModel): Answer | null {
 
 /** The cells that reveal a question's answer: the next consecutive code cells within its section. */
 export function settlingCells(cells: readonly CellModel[], asking: ProseCellModel): readonly CodeCellModel[] {
-  const after = cells.slice(cells.indexOf(asking) + 1).filter((cell) => !isLearners(cell));
+  const after = cells.slice(cells.indexOf(asking) + 1).filter((cell) => !isLearnerCell(cell));
   const settling: CodeCellModel[] = [];
   for (const cell of after) {
     if (cell.kind === "code") settling.push(cell);
@@ -53,12 +53,12 @@ export function settleAnswers(model: Asked): () => void {
     const cells = model.cells.value;
     for (const cell of cells) {
       if (cell.kind === "code" || cell.question.value === null) continue;
-      const isRunning = settlingCells(cells, cell).some(isUnderWay);
-      const hasTurned = isRunning !== running.has(cell);
+      const isRunning = settlingCells(cells, cell).some(isPending);
+      const hasToggled = isRunning !== running.has(cell);
       if (isRunning) running.add(cell);
       else running.delete(cell);
       // Selecting a choice does not trigger this effect, so it can be changed until a run starts or ends.
-      if (hasTurned && untracked(() => answerTo(cell)) === null) commit(model, cell);
+      if (hasToggled && untracked(() => answerTo(cell)) === null) commit(model, cell);
     }
   };
   const explain = (): void => {

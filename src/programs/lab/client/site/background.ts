@@ -33,7 +33,7 @@ export async function computing<T>(check: () => Promise<T>): Promise<T> {
 /** If no cell has run within this time, assume that the learner is reading and start the background downloads. */
 const readingMs = 5_000;
 /** The longest time that a slow cell may delay the background downloads. */
-const longestMs = 10_000;
+const maxDelayMs = 10_000;
 /** The time allowed for rendering a result. */
 const drawingMs = 500;
 
@@ -47,20 +47,20 @@ function resolveAfter(ms: number): void {
   clearTimeout(timer);
   timer = setTimeout(() => whenIdle(resolve), ms);
 }
-resolveAfter(longestMs);
+resolveAfter(maxDelayMs);
 
 /** Wraps a kernel listener to count the kernel as foreground work while it is busy, and to resolve `firstResult`. */
 export function watchKernel(listener: KernelListener): KernelListener {
   let [isBusy, hasBegun] = [false, false];
-  return (news) => {
-    if (news.kind === "status") {
-      if (isBusy !== (news.status === "busy")) busyCount.value += isBusy ? -1 : 1;
-      isBusy = news.status === "busy";
-      if (isBusy) resolveAfter(longestMs);
-      if (news.status === "idle") resolveAfter(hasBegun ? drawingMs : readingMs);
+  return (notification) => {
+    if (notification.kind === "status") {
+      if (isBusy !== (notification.status === "busy")) busyCount.value += isBusy ? -1 : 1;
+      isBusy = notification.status === "busy";
+      if (isBusy) resolveAfter(maxDelayMs);
+      if (notification.status === "idle") resolveAfter(hasBegun ? drawingMs : readingMs);
       hasBegun ||= isBusy;
     }
-    listener(news);
+    listener(notification);
   };
 }
 
@@ -72,11 +72,11 @@ export function registerServiceWorker(): void {
   if (!("serviceWorker" in navigator)) return;
   const { serviceWorker } = navigator;
   const hadVersion = serviceWorker.controller !== null;
-  const keep = async (): Promise<void> => {
+  const register = async (): Promise<void> => {
     // On the first visit, leave the bandwidth to the first cell. On later visits, all files are cached.
     if (!hadVersion) await firstResult.then(whenNotComputing);
-    const address = `${homeAddress}service-worker.js`;
-    const registration = await serviceWorker.register(address, { scope: homeAddress }).catch(() => null);
+    const url = `${homeAddress}service-worker.js`;
+    const registration = await serviceWorker.register(url, { scope: homeAddress }).catch(() => null);
     if (!registration) return;
     pauseCachingWhileBusy(registration);
     const offer = (): void => {
@@ -88,7 +88,7 @@ export function registerServiceWorker(): void {
     follow();
     registration.addEventListener("updatefound", follow);
   };
-  void keep();
+  void register();
 }
 
 /** A pause request expires quickly, in case the tab is closed, so it has to be repeated. */
@@ -98,9 +98,9 @@ const repeatMs = 1_000;
 function pauseCachingWhileBusy(registration: ServiceWorkerRegistration): void {
   effect(() => {
     if (!isComputing.value) return;
-    const tell = (): void => registration.installing?.postMessage("wait");
-    tell();
-    const timer = setInterval(tell, repeatMs);
+    const requestPause = (): void => registration.installing?.postMessage("wait");
+    requestPause();
+    const timer = setInterval(requestPause, repeatMs);
     return () => clearInterval(timer);
   });
 }

@@ -1,6 +1,6 @@
 import { notFoundMessage } from "../../../../text/index.ts";
 import type { PageHost } from "../../host/host.ts";
-import { digestOf } from "../../shared/copy.ts";
+import { notebookDigest } from "../../shared/merge.ts";
 import { backupFile, isBackupOf } from "../../shared/work-file.ts";
 import { lessonNamed } from "../../shared/former-names.ts";
 import {
@@ -14,7 +14,7 @@ import {
   changeFile,
   readFile,
   readFolder,
-  storesNothing,
+  isStorageBlocked,
   lessonFile,
   siteFile,
   solutionFile,
@@ -27,9 +27,9 @@ import {
   type Lessons,
   WorkingCopies,
 } from "../../shared/working-copies.ts";
-import { type StudiedLesson, recallOn, studied } from "../../shared/recall.ts";
-import { exercisesOf, type Written } from "../../shared/solutions.ts";
-import { memoryFile, memoryIn, memoryText, noted } from "../../shared/recall-memory.ts";
+import { type StudiedLesson, planReview, studiedLesson } from "../../shared/recall.ts";
+import { exercisesOf, type EditTimes } from "../../shared/solutions.ts";
+import { historyFile, historyOrEmpty, serialiseHistory, recordEvent } from "../../shared/review-history.ts";
 
 const lessonsOfSite: Lessons = {
   list: async () => (await siteIndex()).lessons,
@@ -71,7 +71,7 @@ export const lessons = {
 
   async course() {
     const index = await siteIndex();
-    const [solved, written] = [await readProgress(), await writtenHere(index)];
+    const [solved, written] = [await readProgress(), await readEditTimes(index)];
     const exercisesIn = (lesson: string) => exercisesOf(lesson, index.exercises, solved, written);
     return {
       lessons: await Promise.all(
@@ -79,7 +79,7 @@ export const lessons = {
       ),
       exercises: exercisesIn(""),
 
-      workFolder: storesNothing() ? "this page only" : "this browser",
+      workFolder: isStorageBlocked() ? "this page only" : "this browser",
     };
   },
 
@@ -89,25 +89,25 @@ export const lessons = {
     // A first-time visitor has nothing to review, so skip loading the questions.
     if ((await readFolder("lessons/")).size === 0) return { questions: [], next: null };
     const all = JSON.parse(await requireFile(oldQuestionsFile)) as StudiedLesson["questions"];
-    const begun: StudiedLesson[] = [];
+    const started: StudiedLesson[] = [];
     for (const lesson of (await siteIndex()).lessons) {
       const questions = all.filter((question) => question.lesson === lesson.slug);
       // Skip a damaged copy: the lesson list reports it.
       const copy = questions.length > 0 && (await copies.workIn(lesson).catch(() => null));
-      if (copy) begun.push(studied(lesson, questions, copy));
+      if (copy) started.push(studiedLesson(lesson, questions, copy));
     }
-    return recallOn(today, begun, memoryIn((await readFile(memoryFile))?.text));
+    return planReview(today, started, historyOrEmpty((await readFile(historyFile))?.text));
   },
 
   noteRecall: async (note) =>
-    changeFile(memoryFile, (before) => ({
-      write: { [memoryFile]: memoryText(noted(memoryIn(before), note)) },
+    changeFile(historyFile, (before) => ({
+      write: { [historyFile]: serialiseHistory(recordEvent(historyOrEmpty(before), note)) },
       result: undefined,
     })),
 } satisfies Partial<PageHost>;
 
 /** The modification times of the solutions that the learner has edited, whether or not they have been judged. */
-async function writtenHere({ exercises }: SiteIndex): Promise<Written> {
+async function readEditTimes({ exercises }: SiteIndex): Promise<EditTimes> {
   const files = await readFolder("exercises/");
   const found = exercises.map(async ({ slug }): Promise<readonly [string, string][]> => {
     const file = files.get(solutionFile(slug));
@@ -129,7 +129,7 @@ let index: Promise<SiteIndex> | undefined;
 
 /** The site's list of lessons and exercises, fetched once per visit. */
 export async function siteIndex(): Promise<SiteIndex> {
-  index ??= requireFile("course.json").then((text) => parsedFile(text, "course.json") as SiteIndex);
+  index ??= requireFile("course.json").then((text) => parseSiteJson(text, "course.json") as SiteIndex);
   index.catch(() => (index = undefined));
   return index;
 }
@@ -141,7 +141,7 @@ export async function requireFile(path: string): Promise<string> {
 }
 
 /** @throws Error that names the file if it is not valid JSON, as after an incomplete upload. */
-export function parsedFile(text: string, path: string): unknown {
+export function parseSiteJson(text: string, path: string): unknown {
   try {
     return JSON.parse(text) as unknown;
   } catch (cause) {
@@ -166,7 +166,7 @@ async function courseLesson(name: string): Promise<SiteLesson> {
   ]);
   const notebook = parseNotebook(text, `${slug}.ipynb`);
 
-  const lesson = { slug, title: listed?.title ?? slug, notebook, digest: digestOf(notebook), hinglish };
+  const lesson = { slug, title: listed?.title ?? slug, notebook, digest: notebookDigest(notebook), hinglish };
   opened.set(slug, lesson);
   return lesson;
 }

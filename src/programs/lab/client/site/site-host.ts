@@ -1,7 +1,7 @@
 import type { PageHost, WorkFiles } from "../../host/host.ts";
 import { BrowserKernel } from "../in-browser/kernel/browser-kernel.ts";
 import { whenNotComputing, computing, firstResult, watchKernel } from "./background.ts";
-import { lessons, parsedFile, requireFile, siteIndex, stubOf } from "./lessons.ts";
+import { lessons, parseSiteJson, requireFile, siteIndex, stubOf } from "./lessons.ts";
 import type { Exercise } from "../../host/exercises.ts";
 import { afterAttempt, withHint } from "../../../study/progress-record.ts";
 import type { PackedExercise } from "../../../../course/judge/catalogue.ts";
@@ -10,17 +10,17 @@ import type { CaseResult } from "../../../../course/judge/verdict.ts";
 import { checkText } from "../in-browser/check-text.ts";
 import {
   filesInBrowser,
-  noteProgress,
+  updateProgress,
   readProgress,
   changeFolder,
-  mayBeDeleted,
+  mayBeEvicted,
   readFolder,
-  storesNothing,
-  whenDeleted,
+  isStorageBlocked,
+  evictionWarning,
 } from "../in-browser/storage.ts";
-import { Solutions, shownProgress } from "../../shared/solutions.ts";
+import { Solutions, progressForClient } from "../../shared/solutions.ts";
 import { BrowserTypes } from "../in-browser/types/browser-types.ts";
-import { damagedIn, openWorkFile, workFile } from "../../shared/work-file.ts";
+import { findDamaged, openWorkFile, workFile } from "../../shared/work-file.ts";
 import { startWorker } from "../in-browser/start-worker.ts";
 
 /** What `paxoslab site` writes into `exercise.json`. */
@@ -39,11 +39,11 @@ const exercises = {
     ]);
     return {
       ...entry,
-      ...(parsedFile(text, `exercises/${slug}/exercise.json`) as ExerciseText),
+      ...(parseSiteJson(text, `exercises/${slug}/exercise.json`) as ExerciseText),
       stub,
       solution,
       attempts: await solutions.attempts(slug),
-      progress: shownProgress(progress.exercises[slug]),
+      progress: progressForClient(progress.exercises[slug]),
     };
   },
 
@@ -66,21 +66,21 @@ const exercises = {
     const options = { judged: (result: CaseResult) => judged(judgedCase(result)), signal, packed };
     const checked = await computing(async () => checkText(slug, text, () => startWorker("judge"), options));
     const isAttempt = checked.kind === "judged" && text !== (await stubOf(slug));
-    const progress = await noteProgress(slug, (before) =>
+    const progress = await updateProgress(slug, (before) =>
       isAttempt ? afterAttempt(before, checked.verdict, new Date()) : before,
     );
-    return { report: reportOf(checked), progress: shownProgress(progress) };
+    return { report: reportOf(checked), progress: progressForClient(progress) };
   },
 
   async reference(slug) {
     const text = await requireFile(`exercises/${slug}/reference.ts`);
-    if (text === "") throw new Error(`This course hides the reference solution to ${slug}.`);
-    await noteProgress(slug, (before) => ({ ...before, solutionShown: true }));
+    if (text === "") throw new Error(`This course does not show the solution of ${slug}.`);
+    await updateProgress(slug, (before) => ({ ...before, solutionShown: true }));
     return text;
   },
 
   async noteHint(slug, nth) {
-    await noteProgress(slug, (before) => withHint(before, nth));
+    await updateProgress(slug, (before) => withHint(before, nth));
   },
 
   solutionLanguage: () => types.language(),
@@ -98,7 +98,7 @@ const solutions = new Solutions(filesInBrowser(stubOf));
 const work: WorkFiles = {
   async save() {
     const files = new Map([...(await readFolder())].map(([path, { text }]) => [path, text]));
-    return { text: workFile(files), problems: damagedIn(files) };
+    return { text: workFile(files), problems: findDamaged(files) };
   },
   async open(text) {
     return changeFolder((here) => {
@@ -107,8 +107,9 @@ const work: WorkFiles = {
       return { write, result: { changed: [...written.keys()], problems } };
     });
   },
-  isLostWithPage: storesNothing(),
-  risk: async () => (!storesNothing() && (await mayBeDeleted()) ? whenDeleted(navigator.userAgent) : null),
+  isLostWithPage: isStorageBlocked(),
+  risk: async () =>
+    !isStorageBlocked() && (await mayBeEvicted()) ? evictionWarning(navigator.userAgent) : null,
 };
 
 /** All editors share one compiler, which is the page's largest download. */

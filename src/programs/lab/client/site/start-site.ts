@@ -1,5 +1,5 @@
-import { lessonAt } from "../address.ts";
-import { keepPlaceIn } from "../ui/place.ts";
+import { lessonSlugIn } from "../address.ts";
+import { trackPositionIn } from "../ui/place.ts";
 import type { PageHost } from "../../host/host.ts";
 import { start, type Gate } from "../start.tsx";
 import { registerServiceWorker } from "./background.ts";
@@ -25,9 +25,9 @@ export function startSite(host: PageHost, gate?: Gate): void {
 function replaceStaticText(): void {
   const [page, text] = ["lab:page", "lab:text"].map((id) => document.getElementById(id));
   if (!page || !text) return;
-  const slug = lessonAt(location.pathname);
-  const leaveText = slug === null ? undefined : keepPlaceIn(text, slug);
-  const look = (): void => {
+  const slug = lessonSlugIn(location.pathname);
+  const leaveText = slug === null ? undefined : trackPositionIn(text, slug);
+  const swapIfReady = (): void => {
     if (page.querySelector(".trouble") !== null) {
       // The app failed to load, so show its error and leave the prerendered text readable.
       page.hidden = false;
@@ -41,8 +41,8 @@ function replaceStaticText(): void {
     page.hidden = false;
     if (scrollY > 0 && window.scrollY === 0) scrollTo(0, scrollY);
   };
-  const watcher = new MutationObserver(look);
+  const watcher = new MutationObserver(swapIfReady);
   page.hidden = true;
   watcher.observe(page, { childList: true, subtree: true });
-  look();
+  swapIfReady();
 }

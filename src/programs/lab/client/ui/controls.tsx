@@ -54,19 +54,19 @@ export function keepClicks(): void {
     [x, y] = [event.clientX, event.clientY];
   };
   const click = (event: MouseEvent): void => {
-    const meant = pressed;
+    const intended = pressed;
     pressed = null;
     // Clicks from the keyboard or from scripts have no preceding press.
-    if (!meant || !event.isTrusted || event.detail === 0) return;
+    if (!intended || !event.isTrusted || event.detail === 0) return;
     const hasMoved = Math.hypot(event.clientX - x, event.clientY - y) > jitterPx;
-    if (hasMoved || meant.contains(event.target as Node)) return;
+    if (hasMoved || intended.contains(event.target as Node)) return;
     // A link is still worth following if a render has just replaced it, but other detached controls are not.
-    if (!meant.isConnected && !(meant instanceof HTMLAnchorElement)) return;
+    if (!intended.isConnected && !(intended instanceof HTMLAnchorElement)) return;
     event.preventDefault();
     event.stopImmediatePropagation();
     const { ctrlKey, metaKey, shiftKey, altKey } = event;
     const keys = { ctrlKey, metaKey, shiftKey, altKey };
-    meant.dispatchEvent(new MouseEvent("click", { bubbles: true, cancelable: true, detail: 1, ...keys }));
+    intended.dispatchEvent(new MouseEvent("click", { bubbles: true, cancelable: true, detail: 1, ...keys }));
   };
   addEventListener("pointerdown", press, { capture: true, passive: true });
   addEventListener("click", click, { capture: true });
@@ -77,10 +77,10 @@ const controlAt = (target: EventTarget | null): HTMLElement | null =>
 
 /** Saves `content` as a browser download. */
 export function download(content: Blob, fileName: string): void {
-  const address = URL.createObjectURL(content);
+  const url = URL.createObjectURL(content);
   const link = document.createElement("a");
-  link.href = address;
+  link.href = url;
   link.download = fileName;
   link.click();
-  setTimeout(() => URL.revokeObjectURL(address), 60_000);
+  setTimeout(() => URL.revokeObjectURL(url), 60_000);
 }

@@ -2,7 +2,7 @@ import type { ComponentChildren } from "preact";
 import { exerciseAddress, homeAddress } from "../address.ts";
 import { Link, Button } from "./controls.tsx";
 import type { ExerciseSummary } from "../../host/lessons.ts";
-import { hinglish, readIn, readingLanguage, type ReadingLanguage } from "./reading-language.ts";
+import { hinglish, setReadingLanguage, readingLanguage, type ReadingLanguage } from "./reading-language.ts";
 
 /** The header of every page: the logo, followed by route-specific content. */
 export function Header({ children }: { readonly children?: ComponentChildren }) {
@@ -40,8 +40,8 @@ export function Exercises({ exercises }: { readonly exercises: readonly Exercise
       {exercises.map(({ slug, title, state }) => (
         <li key={slug} class={state}>
           <Link to={exerciseAddress(slug)}>
-            <span aria-hidden="true">{signs[state]}</span> {title}
-            <span class="visually-hidden">, an exercise: {words[state]}</span>
+            <span aria-hidden="true">{stateIcons[state]}</span> {title}
+            <span class="visually-hidden">, an exercise: {stateLabels[state]}</span>
           </Link>
         </li>
       ))}
@@ -49,8 +49,8 @@ export function Exercises({ exercises }: { readonly exercises: readonly Exercise
   );
 }
 
-const signs = { untouched: "○", tried: "◐", passed: "✓" } as const;
-const words = { untouched: "not started", tried: "in progress", passed: "passed" } as const;
+const stateIcons = { untouched: "○", tried: "◐", passed: "✓" } as const;
+const stateLabels = { untouched: "not started", tried: "in progress", passed: "passed" } as const;
 
 const names: Readonly<Record<ReadingLanguage, string>> = { english: "English", hinglish: "Hinglish" };
 
@@ -65,7 +65,7 @@ export function LanguageSwitch({ corrections }: { readonly corrections: string }
             key={language}
             class="quiet"
             aria-pressed={language === chosen}
-            onClick={() => readIn(language)}
+            onClick={() => setReadingLanguage(language)}
           >
             {names[language]}
           </Button>

@@ -1,14 +1,14 @@
 import type { RefObject } from "preact";
 import { useEffect, useState, useMemo } from "preact/hooks";
 
-type Follow = (isNear: boolean) => void;
+type NearListener = (isNear: boolean) => void;
 
 /**
  * Tracks which elements are near the viewport. Its IntersectionObservers are shared, since a notebook may have
  * thousands of cells.
  */
 export class NearViewport {
-  readonly #followers = new WeakMap<Element, Follow>();
+  readonly #listeners = new WeakMap<Element, NearListener>();
   readonly #distances: readonly [near: number, far: number];
   #observers: readonly IntersectionObserver[] | undefined;
 
@@ -20,8 +20,8 @@ export class NearViewport {
     this.#distances = [near, far];
   }
 
-  follow(element: Element, follow: Follow): () => void {
-    this.#followers.set(element, follow);
+  follow(element: Element, follow: NearListener): () => void {
+    this.#listeners.set(element, follow);
     const observers = (this.#observers ??= this.#observe());
     for (const observer of observers) observer.observe(element);
     return () => {
@@ -36,13 +36,13 @@ export class NearViewport {
   }
 
   /** An observer for elements that come within `distance` of the viewport or leave that range. */
-  #observer(distance: number, isNews: (isInside: boolean) => boolean): IntersectionObserver {
-    const hear = (entries: readonly IntersectionObserverEntry[]) => {
+  #observer(distance: number, shouldNotify: (isInside: boolean) => boolean): IntersectionObserver {
+    const onIntersection = (entries: readonly IntersectionObserverEntry[]) => {
       for (const { target, isIntersecting } of entries) {
-        if (isNews(isIntersecting)) this.#followers.get(target)?.(isIntersecting);
+        if (shouldNotify(isIntersecting)) this.#listeners.get(target)?.(isIntersecting);
       }
     };
-    return new IntersectionObserver(hear, { rootMargin: `${distance}px 0px` });
+    return new IntersectionObserver(onIntersection, { rootMargin: `${distance}px 0px` });
   }
 }
 
@@ -53,11 +53,11 @@ const nearViewport = new NearViewport(1_200, 12_000);
  *
  * @param isEnabled if false, the last result is kept and the element is not observed, which saves time on every frame.
  */
-export function useIsNear(place: RefObject<HTMLElement | null>, isOfInterest = true): boolean {
+export function useIsNear(element: RefObject<HTMLElement | null>, isEnabled = true): boolean {
   const [isNear, setIsNear] = useState(false);
   useEffect(
-    () => (isOfInterest && place.current ? nearViewport.follow(place.current, setIsNear) : undefined),
-    [isOfInterest],
+    () => (isEnabled && element.current ? nearViewport.follow(element.current, setIsNear) : undefined),
+    [isEnabled],
   );
   return isNear;
 }
@@ -74,12 +74,12 @@ export function useListeners(listen: (signal: AbortSignal) => void, inputs: read
 /** Whether a media query matches. It updates when, for example, the reader rotates a tablet or switches to dark mode. */
 export function useMedia(query: string): boolean {
   const media = useMemo(() => matchMedia(query), [query]);
-  const [holds, setHolds] = useState(media.matches);
+  const [matches, setMatches] = useState(media.matches);
   useListeners(
-    (signal) => media.addEventListener("change", () => setHolds(media.matches), { signal }),
+    (signal) => media.addEventListener("change", () => setMatches(media.matches), { signal }),
     [media],
   );
-  return holds;
+  return matches;
 }
 
 /** The longest wait for an idle period before the next task runs anyway. */
@@ -88,61 +88,61 @@ const timeoutMs = 1_000;
 const presses = ["keydown", "pointerdown"] as const;
 
 /** Runs tasks one at a time when the browser is idle, so that the page stays responsive between them. */
-class IdleTime {
-  readonly #restMs: number;
+class IdleQueue {
+  readonly #quietMs: number;
   readonly #waiting = new Set<() => void>();
-  #isPlanned = false;
+  #isScheduled = false;
   #lastPressAt = -Infinity;
 
   /** @param quietMs no task starts within this time after a keystroke or click. */
-  constructor(restMs: number) {
-    this.#restMs = restMs;
+  constructor(quietMs: number) {
+    this.#quietMs = quietMs;
   }
 
   /** Queues a task, and returns a function that cancels it. */
-  readonly use = (act: () => void): (() => void) => {
-    this.#waiting.add(act);
-    if (!this.#isPlanned) {
-      this.#isPlanned = true;
+  readonly use = (task: () => void): (() => void) => {
+    this.#waiting.add(task);
+    if (!this.#isScheduled) {
+      this.#isScheduled = true;
       for (const press of presses) addEventListener(press, this.#notePress, { capture: true, passive: true });
-      this.#plan();
+      this.#schedule();
     }
-    return () => this.#waiting.delete(act);
+    return () => this.#waiting.delete(task);
   };
 
   readonly #notePress = (): void => {
     this.#lastPressAt = performance.now();
   };
 
-  readonly #plan = (): void => {
+  readonly #schedule = (): void => {
     // Safari has no idle callbacks.
     if (typeof requestIdleCallback === "function") requestIdleCallback(this.#next, { timeout: timeoutMs });
     else setTimeout(this.#next, 20);
   };
 
   readonly #next = (): void => {
-    const rest = this.#lastPressAt + this.#restMs - performance.now();
+    const rest = this.#lastPressAt + this.#quietMs - performance.now();
     if (rest > 0) {
-      setTimeout(this.#plan, rest);
+      setTimeout(this.#schedule, rest);
       return;
     }
-    const [act] = this.#waiting;
-    act?.();
-    if (act) this.#waiting.delete(act);
-    if (this.#waiting.size > 0) return this.#plan();
-    this.#isPlanned = false;
+    const [task] = this.#waiting;
+    task?.();
+    if (task) this.#waiting.delete(task);
+    if (this.#waiting.size > 0) return this.#schedule();
+    this.#isScheduled = false;
     for (const press of presses) removeEventListener(press, this.#notePress, { capture: true });
   };
 }
 
 /** Schedules a task of a few milliseconds, such as rendering a cell. */
-export const whenIdle = new IdleTime(500).use;
+export const whenIdle = new IdleQueue(500).use;
 
 /**
  * Schedules a task long enough to disturb typing, such as loading a large library. A 500 ms pause is too common for
  * that.
  */
-export const whenLongIdle = new IdleTime(4_000).use;
+export const whenLongIdle = new IdleQueue(4_000).use;
 
 /** Becomes true once the idle queue reaches this component. */
 export function useIdle(isWanted: boolean): boolean {

@@ -3,7 +3,7 @@ import { showInCorner } from "./corner-notice.ts";
 import { homeAddress } from "../address.ts";
 import { Link, Button } from "./controls.tsx";
 import { createContext, type ComponentChildren } from "preact";
-import type { PageHost, Entry } from "../../host/host.ts";
+import type { PageHost, TokenLogin } from "../../host/host.ts";
 import { Header } from "./header.tsx";
 
 /** The delay before showing a loading message. Most pages load sooner. */
@@ -12,10 +12,10 @@ const shortMs = 700;
 const longMs = 10_000;
 
 /** Navigating away aborts pending requests, so errors are delayed by this long to avoid flashing them on the way out. */
-const goneAfterMs = 1_000;
+const errorDelayMs = 1_000;
 
 /** The placeholder for a page that is loading. */
-export function Waiting() {
+export function LoadingIndicator() {
   const [passedMs, setPassedMs] = useState(0);
   useEffect(() => {
     const timers = [shortMs, longMs].map((ms) => setTimeout(() => setPassedMs(ms), ms));
@@ -27,13 +27,13 @@ export function Waiting() {
       <p role="status">
         {passedMs < longMs ? "Loading …" : "This is taking longer than expected. Your work is safe."}
       </p>
-      {passedMs === longMs && <Button onClick={() => void loadAgain()}>Try again</Button>}
+      {passedMs === longMs && <Button onClick={() => void reloadIfReachable()}>Try again</Button>}
     </div>
   );
 }
 
 /** A page that has nothing to show yet, or only an error. */
-export const BarePage = ({ children = <Waiting /> }: { readonly children?: ComponentChildren }) => (
+export const BarePage = ({ children = <LoadingIndicator /> }: { readonly children?: ComponentChildren }) => (
   <div>
     <Header />
     {children}
@@ -42,31 +42,31 @@ export const BarePage = ({ children = <Waiting /> }: { readonly children?: Compo
 
 /** Shows a notice with a retry button whenever a lazily loaded chunk fails to load. */
 export function reportMissingChunks(): void {
-  const tell = (): void =>
+  const showNotice = (): void =>
     showInCorner(
       "lab:missing-part",
       "Part of this page could not be loaded, so some features may not work. Your work is safe.",
       {
         "Try again": async () => {
-          await loadAgain();
+          await reloadIfReachable();
           return "The server is still not responding. Check your network connection.";
         },
         Later: (close) => close(),
       },
     );
-  addEventListener("vite:preloadError", () => void setTimeout(tell, goneAfterMs));
+  addEventListener("vite:preloadError", () => void setTimeout(showNotice, errorDelayMs));
 }
 
 /**
  * Reloads the page if the server is reachable, and otherwise keeps the current one. A full reload is needed because
  * Firefox caches failed imports, and because a new release has different chunks.
  */
-export async function loadAgain(): Promise<void> {
-  const isThere = await fetch(location.href, { cache: "no-store" }).then(
+export async function reloadIfReachable(): Promise<void> {
+  const isReachable = await fetch(location.href, { cache: "no-store" }).then(
     ({ ok }) => ok,
     () => false,
   );
-  if (isThere) location.reload();
+  if (isReachable) location.reload();
 }
 
 interface LoadErrorProps {
@@ -83,7 +83,7 @@ export function LoadError({ message, retry, children }: LoadErrorProps) {
     return (
       <main class="trouble">
         <h1>The lab needs its token</h1>
-        <Enter entry={entry} done={retry} />
+        <TokenForm entry={entry} done={retry} />
       </main>
     );
   }
@@ -124,7 +124,7 @@ export function useLoaded<T>(
     };
     load().then(
       (value) => show({ kind: "ready", value }),
-      ({ message }: Error) => void setTimeout(() => show({ kind: "failed", message }), goneAfterMs),
+      ({ message }: Error) => void setTimeout(() => show({ kind: "failed", message }), errorDelayMs),
     );
     return () => {
       isCurrent = false;
@@ -150,12 +150,12 @@ export function useHost(): PageHost {
 }
 
 interface Props {
-  readonly entry: Entry;
+  readonly entry: TokenLogin;
   readonly done: () => void;
 }
 
 /** The form in which an unauthenticated browser enters the token. */
-export function Enter({ entry, done }: Props) {
+export function TokenForm({ entry, done }: Props) {
   const [problem, setProblem] = useState("");
   const enter = async (event: SubmitEvent) => {
     event.preventDefault();

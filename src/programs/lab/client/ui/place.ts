@@ -8,7 +8,7 @@ import type { Place } from "../../host/room.ts";
 import { useListeners } from "./hooks.ts";
 
 /** A scroll position relative to a cell, which stays valid while the page grows during rendering. */
-export interface ReadingPlace {
+export interface ReadingPosition {
   /** The cell's `data-cell`, or null for a position relative to the top of the page. */
   readonly cell: string | null;
   /** The distance below the top of the cell, in pixels. */
@@ -17,42 +17,42 @@ export interface ReadingPlace {
 
 /** Where a page opens: at a saved reading position, or at the section named in its URL. */
 type Opening =
-  | { readonly kind: "place"; readonly place: ReadingPlace }
+  | { readonly kind: "place"; readonly place: ReadingPosition }
   | { readonly kind: "section"; readonly name: string };
 
 const keyOf = (name: string): string => `paxoslab:place:${name}`;
 
-const placeSchema = object({ cell: nullable(string()), below: number() });
+const positionSchema = object({ cell: nullable(string()), below: number() });
 
 /**
  * Picks the initial position: the one in the history entry, or else the URL's fragment, or else that of the last visit.
  *
  * @param name the page's key for the position of the last visit, or null to ignore that position.
  */
-export function openingOf(name: string | null): Opening | null {
-  const place = (history.state as { readonly place?: ReadingPlace } | null)?.place;
-  if (place) return { kind: "place", place };
+export function initialPosition(name: string | null): Opening | null {
+  const position = (history.state as { readonly place?: ReadingPosition } | null)?.place;
+  if (position) return { kind: "place", place: position };
   const section = sectionAt(location.hash);
   if (section !== null) return { kind: "section", name: section };
-  const left = name === null ? null : placeLeft(name);
+  const left = name === null ? null : storedPosition(name);
   return left === null ? null : { kind: "place", place: left };
 }
 
 /** The reading position stored for a page, or null if there is none. */
-export const placeLeft = (name: string): ReadingPlace | null => kept(keyOf(name), placeSchema);
+export const storedPosition = (name: string): ReadingPosition | null => kept(keyOf(name), positionSchema);
 
 /** A page counts as fully rendered once its height has been stable for this long. */
 const settledAfterMs = 5_000;
 /** The position is saved after this long without scrolling. */
-const restedAfterMs = 150;
+const saveAfterMs = 150;
 
-let arrivedAt: number | null = null;
+let restoredY: number | null = null;
 
 /** Whether the current scroll position was set by this module rather than by the reader. */
-const hasArrived = (): boolean => scrollY === arrivedAt;
+const isRestoredPosition = (): boolean => scrollY === restoredY;
 
 /** Saves and restores the reading position: in the tab's history for Back, Forward and reload, and in `localStorage`. */
-class PlaceKeeper {
+class PositionTracker {
   readonly #page: HTMLElement;
   readonly #name: string | null;
   readonly #path = location.pathname;
@@ -80,7 +80,7 @@ class PlaceKeeper {
 
   #open(name: string | null): void {
     clearTimeout(this.#timer);
-    const opening = openingOf(name);
+    const opening = initialPosition(name);
     if (opening === null) return;
     this.#hold(() => (opening.kind === "place" ? topOf(opening.place) : topOfSection(opening.name)));
   }
@@ -92,14 +92,14 @@ class PlaceKeeper {
       const top = find();
       if (top === null) return;
       scrollTo({ top, behavior: "instant" });
-      arrivedAt = scrollY;
+      restoredY = scrollY;
       // The position assumes that the top bars are visible.
       delete document.documentElement.dataset["bars"];
     };
     const held = new AbortController();
     let timer: ReturnType<typeof setTimeout> | undefined;
     const release = (): void => {
-      arrivedAt = null;
+      restoredY = null;
       observer.disconnect();
       clearTimeout(timer);
       held.abort();
@@ -120,10 +120,10 @@ class PlaceKeeper {
     this.#timer = setTimeout(() => {
       // Ignore scrolling caused by this class or by navigation to another page.
       if (this.#release || location.pathname !== this.#path) return;
-      const place = placeNow(this.#page);
-      history.replaceState({ ...(history.state as object | null), place }, "");
-      if (this.#name !== null) keep(keyOf(this.#name), place);
-    }, restedAfterMs);
+      const position = currentPosition(this.#page);
+      history.replaceState({ ...(history.state as object | null), place: position }, "");
+      if (this.#name !== null) keep(keyOf(this.#name), position);
+    }, saveAfterMs);
   }
 }
 
@@ -132,8 +132,8 @@ class PlaceKeeper {
  * propagation.
  */
 export function onUserInput(act: () => void, signal: AbortSignal): void {
-  for (const hand of ["wheel", "touchstart", "pointerdown", "keydown"])
-    addEventListener(hand, act, { signal, passive: true, capture: true });
+  for (const eventType of ["wheel", "touchstart", "pointerdown", "keydown"])
+    addEventListener(eventType, act, { signal, passive: true, capture: true });
 }
 
 /** The height of the sticky bars, in pixels. Link targets are scrolled to just below them. */
@@ -141,7 +141,7 @@ export const headerHeight = (): number =>
   parseFloat(getComputedStyle(document.documentElement).scrollPaddingTop) || 0;
 
 /** The current reading position. */
-function placeNow(page: HTMLElement): ReadingPlace {
+function currentPosition(page: HTMLElement): ReadingPosition {
   const edge = headerHeight();
   for (const part of page.querySelectorAll<HTMLElement>("[data-cell]")) {
     const { top, bottom } = part.getBoundingClientRect();
@@ -153,7 +153,7 @@ function placeNow(page: HTMLElement): ReadingPlace {
   return { cell: null, below: Math.round(scrollY) };
 }
 
-function topOf({ cell, below }: ReadingPlace): number | null {
+function topOf({ cell, below }: ReadingPosition): number | null {
   if (cell === null) return below;
   const part = document.querySelector(`[data-cell="${CSS.escape(cell)}"]`);
   return part && part.getBoundingClientRect().top + scrollY - headerHeight() + below;
@@ -171,18 +171,19 @@ function topOfSection(name: string): number | null {
  *
  * @returns a function to call when the text is removed.
  */
-export function keepPlaceIn(text: HTMLElement, name: string): () => void {
-  if (scrollY > 0) history.replaceState({ ...(history.state as object | null), place: placeNow(text) }, "");
-  const keeper = new PlaceKeeper(text, name);
+export function trackPositionIn(text: HTMLElement, name: string): () => void {
+  if (scrollY > 0)
+    history.replaceState({ ...(history.state as object | null), place: currentPosition(text) }, "");
+  const keeper = new PositionTracker(text, name);
   return () => keeper.stop();
 }
 
 /** Restores and tracks the reading position. @param name the key for the next visit, or null to start at the top then. */
-export function usePlace(page: RefObject<HTMLElement | null>, name: string | null): void {
+export function useReadingPosition(page: RefObject<HTMLElement | null>, name: string | null): void {
   // A layout effect scrolls before the first paint, so the page does not visibly jump.
   useLayoutEffect(() => {
     if (!page.current) return;
-    const keeper = new PlaceKeeper(page.current, name);
+    const keeper = new PositionTracker(page.current, name);
     return () => keeper.stop();
   }, [name]);
 }
@@ -191,7 +192,7 @@ export function usePlace(page: RefObject<HTMLElement | null>, name: string | nul
 export const currentPlace = signal<Place | null>(null);
 
 /** How many pixels the reader has to scroll in one direction before the top bars react. */
-const enough = 12;
+const scrollThresholdPx = 12;
 
 /**
  * Hides the top bars while the reader scrolls down, and shows them on the way up. It sets `data-bars` on the root
@@ -200,22 +201,23 @@ const enough = 12;
 export function useAutoHidingBars(): void {
   useListeners((signal) => {
     const root = document.documentElement;
-    let turn = scrollY;
-    const look = () => {
-      if (hasArrived()) {
-        turn = scrollY;
+    let reversedAt = scrollY;
+    const onScroll = () => {
+      if (isRestoredPosition()) {
+        reversedAt = scrollY;
         return;
       }
       const isAside = root.dataset["bars"] === "aside";
       // The position at which the scroll direction last reversed.
-      turn = isAside ? Math.max(turn, scrollY) : Math.min(turn, scrollY);
-      if (isAside && (turn - scrollY > enough || scrollY < enough)) delete root.dataset["bars"];
-      else if (!isAside && scrollY - turn > enough && scrollY > innerHeight / 4)
+      reversedAt = isAside ? Math.max(reversedAt, scrollY) : Math.min(reversedAt, scrollY);
+      if (isAside && (reversedAt - scrollY > scrollThresholdPx || scrollY < scrollThresholdPx))
+        delete root.dataset["bars"];
+      else if (!isAside && scrollY - reversedAt > scrollThresholdPx && scrollY > innerHeight / 4)
         root.dataset["bars"] = "aside";
       else return;
-      turn = scrollY;
+      reversedAt = scrollY;
     };
-    addEventListener("scroll", look, { passive: true, signal });
+    addEventListener("scroll", onScroll, { passive: true, signal });
     signal.addEventListener("abort", () => delete root.dataset["bars"]);
   }, []);
 }

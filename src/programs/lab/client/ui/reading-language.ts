@@ -1,6 +1,6 @@
 import { signal } from "@preact/signals";
 import { h, type ComponentChild } from "preact";
-import { keptText, store } from "../model/browser-store.ts";
+import { loadString, storeString } from "../model/browser-store.ts";
 
 /** The language in which lessons are shown. Text without a translation stays in English. */
 export type ReadingLanguage = "english" | "hinglish";
@@ -10,12 +10,14 @@ export const hinglish = "hi-Latn";
 
 const key = "paxoslab:reading-language";
 
-export const readingLanguage = signal<ReadingLanguage>(keptText(key) === "hinglish" ? "hinglish" : "english");
+export const readingLanguage = signal<ReadingLanguage>(
+  loadString(key) === "hinglish" ? "hinglish" : "english",
+);
 
-export function readIn(language: ReadingLanguage): void {
+export function setReadingLanguage(language: ReadingLanguage): void {
   readingLanguage.value = language;
   // If storage is unavailable, the choice lasts only for this visit.
-  store(key, language);
+  storeString(key, language);
 }
 
 const inHinglish = {
@@ -33,5 +35,5 @@ const inHinglish = {
 };
 
 /** Translates a UI string into the reading language. */
-export const say = (words: keyof typeof inHinglish): ComponentChild =>
-  readingLanguage.value === "hinglish" ? h("span", { lang: hinglish }, inHinglish[words]) : words;
+export const translate = (text: keyof typeof inHinglish): ComponentChild =>
+  readingLanguage.value === "hinglish" ? h("span", { lang: hinglish }, inHinglish[text]) : text;

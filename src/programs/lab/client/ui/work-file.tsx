@@ -9,9 +9,9 @@ import { Button, download } from "./controls.tsx";
 import type { WorkFiles } from "../../host/host.ts";
 
 /** The key includes the base URL, since several sites may share an origin. */
-const savedName = `paxoslab:saved-to-file:${homeAddress}`;
+const savedAtKey = `paxoslab:saved-to-file:${homeAddress}`;
 
-interface News {
+interface Status {
   readonly sentence: string;
   /** One message for each file that could not be exported or imported. */
   readonly problems: readonly string[];
@@ -20,17 +20,17 @@ interface News {
 /** The buttons that export all work to a file and import it, to move it between devices, sites and the local lab. */
 export function WorkFile() {
   const { work } = useHost();
-  const [{ sentence, problems }, setNews] = useState<News>({ sentence: "", problems: [] });
-  const attempt = async (task: () => Promise<News>) => {
-    setNews(await task().catch((error: Error) => ({ sentence: error.message, problems: [] })));
+  const [{ sentence, problems }, setStatus] = useState<Status>({ sentence: "", problems: [] });
+  const attempt = async (task: () => Promise<Status>) => {
+    setStatus(await task().catch((error: Error) => ({ sentence: error.message, problems: [] })));
   };
-  const save = async (): Promise<News> => {
+  const save = async (): Promise<Status> => {
     const problems = await saveToFile(work);
-    keep(savedName, new Date().toISOString());
-    const but = problems.length === 0 ? "" : " These parts are damaged:";
-    return { sentence: `Saved all your work to ${workFileName}.${but}`, problems };
+    keep(savedAtKey, new Date().toISOString());
+    const problemsIntro = problems.length === 0 ? "" : " These parts are damaged:";
+    return { sentence: `Saved all your work to ${workFileName}.${problemsIntro}`, problems };
   };
-  const open = async (input: HTMLInputElement): Promise<News> => {
+  const open = async (input: HTMLInputElement): Promise<Status> => {
     const file = input.files?.[0];
     input.value = "";
     if (file === undefined) return { sentence: "", problems: [] };
@@ -39,7 +39,7 @@ export function WorkFile() {
     requireJsonLimits(file.name, text, fileLimits.workFileInPage);
     const { changed, problems } = await work.open(text);
     if (changed.length > 0) announceArrival(changed);
-    return { sentence: whatCame(changed.length, problems.length), problems };
+    return { sentence: describeImport(changed.length, problems.length), problems };
   };
   return (
     <div class="work-file">
@@ -65,26 +65,29 @@ export function WorkFile() {
           </ul>
         )}
       </div>
-      <Risk key={sentence} />
+      <EvictionWarning key={sentence} />
     </div>
   );
 }
 
-function whatCame(changed: number, problems: number): string {
-  const but = problems === 0 ? "" : " These parts of the file could not be imported:";
-  if (changed > 0) return `Your work has been imported. Anything that it replaced was backed up.${but}`;
-  return problems === 0 ? "You already have everything in this file." : `Nothing was imported.${but}`;
+function describeImport(changed: number, problems: number): string {
+  const problemsIntro = problems === 0 ? "" : " These parts of the file could not be imported:";
+  if (changed > 0)
+    return `Your work has been imported. Anything that it replaced was backed up.${problemsIntro}`;
+  return problems === 0
+    ? "You already have everything in this file."
+    : `Nothing was imported.${problemsIntro}`;
 }
 
 /** Warns that the browser may evict the stored work, if that applies. */
-function Risk() {
+function EvictionWarning() {
   const { work } = useHost();
   const [risk, setRisk] = useState<string | null>(null);
   useEffect(() => {
     void work.risk?.().then(setRisk);
   }, [work]);
   if (risk === null) return null;
-  const savedAt = kept(savedName, nullable(string()));
+  const savedAt = kept(savedAtKey, nullable(string()));
   return (
     <p class="risk">
       {risk}{" "}

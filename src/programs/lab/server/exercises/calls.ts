@@ -20,9 +20,9 @@ import {
   type CheckOptions,
   type PreparedChecker,
 } from "../../../study/index.ts";
-import { withHint, type ExerciseProgress as Known } from "../../../study/progress-record.ts";
+import { withHint, type ExerciseProgress as ProgressRecord } from "../../../study/progress-record.ts";
 import { isSolutionHidden } from "../../../study/stubs.ts";
-import { Solutions, shownProgress } from "../../shared/solutions.ts";
+import { Solutions, progressForClient } from "../../shared/solutions.ts";
 import type { Calls } from "../../host/calls.ts";
 import type { CheckLine, ExerciseProgress, CheckResult } from "../../host/exercises.ts";
 import { judgedCase, reportOf } from "../../host/report.ts";
@@ -30,22 +30,25 @@ import { notFound, HttpError } from "../http.ts";
 import { SolutionTypes } from "./solution-types.ts";
 import { readTask } from "./task.ts";
 import type { Language } from "../../host/kernel.ts";
-import { type WorkFolders, filesIn } from "../work-folder.ts";
+import { type WorkFolders, solutionFilesOnDisk } from "../work-folder.ts";
 
 /** Updates an exercise's progress record and returns the client's view of it. */
-type Note = (slug: string, change: (before: Known) => Known) => Promise<ExerciseProgress>;
+type UpdateProgress = (
+  slug: string,
+  change: (before: ProgressRecord) => ProgressRecord,
+) => Promise<ExerciseProgress>;
 
 /** Implements the calls for exercises: storing solutions, judging them, and the language service. */
 export function exerciseCalls(app: FastifyInstance, { exercises, work }: WorkFolders) {
-  const solutions = new Solutions(filesIn(exercises));
+  const solutions = new Solutions(solutionFilesOnDisk(exercises));
   const checkers = new Checkers();
   const progressFile = join(work, "progress.json");
   app.addHook("preClose", async () => checkers.close());
 
-  const note: Note = async (slug, change) =>
-    shownProgress((await noteProgress(slug, change, progressFile)).exercises[slug]);
+  const updateProgress: UpdateProgress = async (slug, change) =>
+    progressForClient((await noteProgress(slug, change, progressFile)).exercises[slug]);
 
-  addCheckRoute(app, exercises, checkers, note);
+  addCheckRoute(app, exercises, checkers, updateProgress);
   return {
     async exercise(name) {
       const { slug, title, minutes, lesson } = entryOf(name);
@@ -62,7 +65,7 @@ export function exerciseCalls(app: FastifyInstance, { exercises, work }: WorkFol
         isReferenceHidden: isSolutionHidden(slug),
         solution: await solutions.read(slug),
         attempts: await solutions.attempts(slug),
-        progress: shownProgress((await readProgress(progressFile)).exercises[slug]),
+        progress: progressForClient((await readProgress(progressFile)).exercises[slug]),
       };
     },
     solution: async (slug) => solutions.read(entryOf(slug).slug),
@@ -75,44 +78,49 @@ export function exerciseCalls(app: FastifyInstance, { exercises, work }: WorkFol
     },
     async reference(slug) {
       if (isSolutionHidden(entryOf(slug).slug))
-        throw new HttpError(403, `This course hides the reference solution to ${slug}.`);
-      await note(slug, (before) => ({ ...before, solutionShown: true }));
+        throw new HttpError(403, `This course does not show the solution of ${slug}.`);
+      await updateProgress(slug, (before) => ({ ...before, solutionShown: true }));
       return solutionText(slug);
     },
     async noteHint(slug, nth) {
-      await note(entryOf(slug).slug, (before) => withHint(before, nth));
+      await updateProgress(entryOf(slug).slug, (before) => withHint(before, nth));
     },
     ...compilerCalls(app, exercises),
   } satisfies Partial<Calls>;
 }
 
 /** Adds the route that judges a solution. It streams NDJSON: one line per check, then one with the full report. */
-function addCheckRoute(app: FastifyInstance, exercises: string, checkers: Checkers, note: Note): void {
+function addCheckRoute(
+  app: FastifyInstance,
+  exercises: string,
+  checkers: Checkers,
+  updateProgress: UpdateProgress,
+): void {
   app.post<{ Params: { readonly slug: string } }>(
     "/lab/api/exercises/:slug/check",
     async ({ params }, reply) => {
       const { slug } = entryOf(params.slug);
-      const answer = new PassThrough();
-      const tell = (line: CheckLine): void => void answer.write(`${JSON.stringify(line)}\n`);
-      const left = new AbortController();
-      answer.once("close", () => left.abort());
+      const stream = new PassThrough();
+      const writeLine = (line: CheckLine): void => void stream.write(`${JSON.stringify(line)}\n`);
+      const disconnected = new AbortController();
+      stream.once("close", () => disconnected.abort());
       const check = async (): Promise<void> => {
         await layOut(slug, exercises);
         const file = solutionFile(slug, exercises);
         const report = await checkers.check(slug, file, {
-          judged: (result) => tell({ kind: "case", one: judgedCase(result) }),
-          signal: left.signal,
+          judged: (result) => writeLine({ kind: "case", one: judgedCase(result) }),
+          signal: disconnected.signal,
         });
-        if (left.signal.aborted) return;
+        if (disconnected.signal.aborted) return;
         const isAttempt = report.kind === "judged" && !(await isUntouched(slug, file));
-        const progress = await note(slug, (before) =>
+        const progress = await updateProgress(slug, (before) =>
           isAttempt ? afterAttempt(before, report, new Date()) : before,
         );
-        tell({ kind: "end", report, progress });
-        answer.end();
+        writeLine({ kind: "end", report, progress });
+        stream.end();
       };
-      check().catch((error: Error) => answer.destroy(error));
-      return reply.type("application/x-ndjson").send(answer);
+      check().catch((error: Error) => stream.destroy(error));
+      return reply.type("application/x-ndjson").send(stream);
     },
   );
 }
@@ -121,10 +129,10 @@ function compilerCalls(app: FastifyInstance, exercises: string): Pick<Calls, key
   const types = new SolutionTypes((problem) => app.log.warn(problem));
   app.addHook("preClose", async () => types.close());
   const hasTypes = initialTypesMode(process.env, () => undefined) !== "off";
-  const ask = async <T>(slug: string, question: (folder: string) => Promise<T>): Promise<T | null> => {
+  const ask = async <T>(slug: string, query: (folder: string) => Promise<T>): Promise<T | null> => {
     const own = dirname(solutionFile(entryOf(slug).slug, exercises));
     // Resolve imports from the solution's folder, or from the stub's if the solution does not exist yet.
-    return hasTypes ? question(existsSync(own) ? own : handedOut(slug)) : null;
+    return hasTypes ? query(existsSync(own) ? own : handedOut(slug)) : null;
   };
   return {
     complete: async (slug, text, cursor) => ask(slug, async (folder) => types.complete(folder, text, cursor)),

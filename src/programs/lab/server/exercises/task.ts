@@ -6,7 +6,7 @@ import type { Task } from "../../host/exercises.ts";
 import { handedOut, hintsIn } from "../../../study/stubs.ts";
 
 /** Splits an exercise's README into introduction, contract and hints, dropping the title and the shell commands. */
-export function taskIn(readme: string): Task {
+export function parseTask(readme: string): Task {
   const text = readme
     .replace(/^# .*\n/, "")
     .replace(/^## Hints$[^]*/m, "")
@@ -25,5 +25,5 @@ export async function readTask(slug: string): Promise<Task & { readonly hinglish
   const readme = await readText(join(handedOut(slug), "README.md"));
   const file = join(packageRoot, "notebooks/hinglish/exercises", `${slug}.md`);
   const hinglish = translated(await readTranslationFile(file), "task", readme);
-  return { ...taskIn(readme), ...(hinglish !== undefined && { hinglish: taskIn(hinglish) }) };
+  return { ...parseTask(readme), ...(hinglish !== undefined && { hinglish: parseTask(hinglish) }) };
 }

@@ -17,7 +17,7 @@ export class Hub {
   readonly #settings: HubSettings;
   readonly #server: oauth.AuthorizationServer;
   /** Caches valid tokens only. */
-  readonly #known = new Map<string, { readonly user: HubUser; readonly until: number }>();
+  readonly #cache = new Map<string, { readonly user: HubUser; readonly until: number }>();
 
   constructor(settings: HubSettings) {
     this.#settings = settings;
@@ -28,7 +28,7 @@ export class Hub {
    * The OAuth authorisation URL. The Hub passes `state` back to the callback.
    * @param challenge the PKCE challenge: the hash of the verifier later given to `exchangeCode`.
    */
-  loginAddress(state: string, challenge: string): string {
+  loginUrl(state: string, challenge: string): string {
     const { clientId, callback, login } = this.#settings;
     const query = new URLSearchParams({
       client_id: clientId,
@@ -42,7 +42,7 @@ export class Hub {
   }
 
   /** Exchanges the callback's authorisation code for a token. @throws Error if the response does not match `state`. */
-  async tokenFor(answer: URLSearchParams, state: string, verifier: string): Promise<string> {
+  async exchangeCode(answer: URLSearchParams, state: string, verifier: string): Promise<string> {
     const { clientId, token, callback } = this.#settings;
     const client: oauth.Client = { client_id: clientId };
     const response = await oauth.authorizationCodeGrantRequest(
@@ -60,31 +60,31 @@ export class Hub {
   }
 
   /** The user who owns this token, or null if the Hub rejects it. */
-  async userWith(token: string): Promise<HubUser | null> {
-    const known = this.#known.get(token);
+  async findUser(token: string): Promise<HubUser | null> {
+    const known = this.#cache.get(token);
     if (known && known.until > performance.now()) return known.user;
-    this.#known.delete(token);
-    const response = await ask(`${this.#settings.api}/user`, {
+    this.#cache.delete(token);
+    const response = await fetchFromHub(`${this.#settings.api}/user`, {
       headers: { authorization: `token ${token}` },
     });
     if (response.status === 401 || response.status === 403) return null;
     checkStatus(response);
     const user = (await response.json()) as HubUser;
-    this.#known.set(token, { user, until: performance.now() + cacheMs });
+    this.#cache.set(token, { user, until: performance.now() + cacheMs });
     return user;
   }
 
   /** Whether the user may access this server: its owner, or anybody else with an access scope, such as an administrator. */
-  mayEnter({ scopes }: HubUser): boolean {
+  hasAccess({ scopes }: HubUser): boolean {
     // An unfiltered scope such as `access:servers` includes filtered ones such as `access:servers!user=asha`.
     return this.#settings.scopes.some((one) => scopes.includes(one) || scopes.includes(one.split("!")[0]!));
   }
 
   /** Reports activity, so that the Hub does not cull this server as idle. @throws Error if the request fails. */
   async reportActivity(at: Date): Promise<void> {
-    const { activityAddress, serverName, token } = this.#settings;
+    const { activityUrl: activityAddress, serverName, token } = this.#settings;
     const moment = { last_activity: at.toISOString() };
-    const response = await ask(activityAddress, {
+    const response = await fetchFromHub(activityAddress, {
       method: "POST",
       headers: { authorization: `token ${token}`, "content-type": "application/json" },
       body: JSON.stringify({ servers: { [serverName]: moment }, ...moment }),
@@ -94,19 +94,19 @@ export class Hub {
 
   /** @throws Error if the Hub is unreachable. */
   async version(): Promise<string> {
-    const response = await ask(`${this.#settings.api}/`);
+    const response = await fetchFromHub(`${this.#settings.api}/`);
     checkStatus(response);
     return ((await response.json()) as { readonly version: string }).version;
   }
 }
 
 /** Like `fetch` with a timeout, but its error names the URL and the cause instead of just "fetch failed". */
-async function ask(address: string, request: RequestInit = {}): Promise<Response> {
+async function fetchFromHub(url: string, request: RequestInit = {}): Promise<Response> {
   try {
-    return await fetch(address, { ...request, signal: AbortSignal.timeout(timeoutMs) });
+    return await fetch(url, { ...request, signal: AbortSignal.timeout(timeoutMs) });
   } catch (error) {
     const { message, cause } = error as Error & { readonly cause?: NodeJS.ErrnoException };
-    throw new Error(`Cannot reach JupyterHub at ${address} (${cause?.code ?? message}).`, {
+    throw new Error(`Cannot reach JupyterHub at ${url} (${cause?.code ?? message}).`, {
       cause: error,
     });
   }
@@ -127,7 +127,7 @@ export interface HubSettings {
   readonly port: number;
   /** The Hub's API URL, as seen from this server. */
   readonly api: string;
-  readonly activityAddress: string;
+  readonly activityUrl: string;
   readonly token: string;
   readonly clientId: string;
   /** The OAuth redirect URI. */
@@ -156,9 +156,9 @@ export function hubSettings(environment: Environment): HubSettings {
     user: read("USER"),
     serverName: read("SERVER_NAME"),
     prefix: read("SERVICE_PREFIX"),
-    ...listenAt(read("SERVICE_URL")),
+    ...parseServiceUrl(read("SERVICE_URL")),
     api,
-    activityAddress: read("ACTIVITY_URL"),
+    activityUrl: read("ACTIVITY_URL"),
     token: read("API_TOKEN"),
     clientId: read("CLIENT_ID"),
     callback: read("OAUTH_CALLBACK_URL"),
@@ -172,11 +172,11 @@ export function hubSettings(environment: Environment): HubSettings {
 }
 
 /** Parses the service URL. An empty host (`http://:8888/…`) means all interfaces, and IPv6 brackets may be missing. */
-function listenAt(address: string): Pick<HubSettings, "host" | "port"> {
-  const [, host = "", port] = /^http:\/\/\[?([^/]*?)\]?:(\d+)(?:\/|$)/.exec(address) ?? [];
+function parseServiceUrl(url: string): Pick<HubSettings, "host" | "port"> {
+  const [, host = "", port] = /^http:\/\/\[?([^/]*?)\]?:(\d+)(?:\/|$)/.exec(url) ?? [];
   if (port === undefined) {
     throw new LabStartError(
-      `The lab cannot listen at JUPYTERHUB_SERVICE_URL=${address}: it needs http and a port. ` +
+      `The lab cannot listen at JUPYTERHUB_SERVICE_URL=${url}: it needs http and a port. ` +
         "Encryption between the Hub and its servers (internal_ssl) is not supported.",
     );
   }

@@ -46,15 +46,15 @@ function reportActivity(app: FastifyInstance, hub: Hub, registry: KernelRegistry
       .list()
       .map(({ model }) => new Date(model.last_activity))
       .reduce((one, other) => (one > other ? one : other), lastReported);
-    let pause = intervalMs;
+    let delayMs = intervalMs;
     try {
       if (latest > lastReported) await hub.reportActivity(latest);
       lastReported = latest;
     } catch (error) {
       app.log.error(error, "Could not report activity to JupyterHub");
-      pause = Math.min(retryMs, intervalMs);
+      delayMs = Math.min(retryMs, intervalMs);
     }
-    timer = setTimeout(() => void report(), pause).unref();
+    timer = setTimeout(() => void report(), delayMs).unref();
   };
   app.addHook("onReady", async () => {
     timer = setTimeout(() => void report(), intervalMs).unref();
@@ -66,7 +66,7 @@ function reportActivity(app: FastifyInstance, hub: Hub, registry: KernelRegistry
  * The backoff between attempts to reach the Hub. By default (`http_timeout`), the Hub gives up on a server that has not
  * started within 30 seconds.
  */
-const usualPauses = [1_000, 2_000, 4_000, 8_000];
+const defaultBackoffMs = [1_000, 2_000, 4_000, 8_000];
 
 /**
  * Fetches the Hub's version, with retries, because a container's network may come up after its processes do.
@@ -75,27 +75,27 @@ const usualPauses = [1_000, 2_000, 4_000, 8_000];
 export async function reachHub(
   hub: Pick<Hub, "version">,
   log: Pick<FastifyBaseLogger, "error">,
-  pauses: readonly number[] = usualPauses,
+  backoffMs: readonly number[] = defaultBackoffMs,
 ): Promise<string> {
   for (let attempt = 1; ; attempt++) {
     try {
       return await hub.version();
     } catch (cause) {
-      const [{ message }, pause] = [cause as Error, pauses[attempt - 1]];
-      if (pause === undefined) {
+      const [{ message }, delayMs] = [cause as Error, backoffMs[attempt - 1]];
+      if (delayMs === undefined) {
         const advice = "this server must be able to reach the Hub at JUPYTERHUB_API_URL";
         throw new LabStartError(`${message} Gave up after ${formatCount(attempt, "attempt")}: ${advice}.`, {
           cause,
         });
       }
-      log.error(`${message} Retrying in ${pause / 1_000} s.`);
-      await sleep(pause);
+      log.error(`${message} Retrying in ${delayMs / 1_000} s.`);
+      await sleep(delayMs);
     }
   }
 }
 
 /** How long a login may take before it has to be restarted. */
-const longestLogin = 600;
+const loginTimeoutSeconds = 600;
 
 /**
  * Delegates authentication to JupyterHub. A browser logs in through OAuth and keeps the resulting token in a cookie,
@@ -127,21 +127,21 @@ export function admitHubUsers(app: FastifyInstance, hub: Hub, settings: HubSetti
     const challenge = await calculatePKCECodeChallenge(verifier);
     const state = `${challenge}.${Buffer.from(request.url).toString("base64url")}`;
     return reply
-      .header("set-cookie", cookie(request, cookies.login, verifier, longestLogin))
-      .redirect(hub.loginAddress(state, challenge));
+      .header("set-cookie", cookie(request, cookies.login, verifier, loginTimeoutSeconds))
+      .redirect(hub.loginUrl(state, challenge));
   };
 
   app.addHook("onRequest", async (request, reply) => {
     const { public: isPublic = false, page = false } = request.routeOptions.config;
     if (isPublic || request.is404) return;
     const sent = sentToken(request);
-    const kept = page || isFromThisHost(request) ? cookiesOf(request)[cookies.token] : undefined;
-    const token = sent ?? kept;
-    const user = token === undefined ? null : await hub.userWith(token);
+    const fromCookie = page || isFromThisHost(request) ? cookiesOf(request)[cookies.token] : undefined;
+    const token = sent ?? fromCookie;
+    const user = token === undefined ? null : await hub.findUser(token);
     if (user === null && page) return logIn(request, reply);
     if (user === null)
       throw new HttpError(401, "Authentication required: log in to JupyterHub, or send a JupyterHub token.");
-    if (!hub.mayEnter(user)) throw new HttpError(403, `This server belongs to ${settings.user}.`);
+    if (!hub.hasAccess(user)) throw new HttpError(403, `This server belongs to ${settings.user}.`);
   });
 
   app.get("/oauth_callback", { config: { public: true } }, async (request, reply) => {
@@ -151,7 +151,7 @@ export function admitHubUsers(app: FastifyInstance, hub: Hub, settings: HubSetti
     const verifier = verifierOf(request);
     if (verifier === undefined || !sameSecret(await calculatePKCECodeChallenge(verifier), challenge))
       throw new HttpError(403, `This login has expired: open ${prefix} again.`);
-    const token = await hub.tokenFor(answer, state, verifier).catch((cause: unknown) => {
+    const token = await hub.exchangeCode(answer, state, verifier).catch((cause: unknown) => {
       throw new HttpError(403, `JupyterHub did not complete the login: ${(cause as Error).message}`);
     });
     // Use only the path and query, to prevent an open redirect.

@@ -129,11 +129,11 @@ export class SharedKernel {
     if (this.#kernel) return this.#kernel.send(channel, request);
     const { info, start } = this.#onDemand!;
     if (request.header.msg_type === "kernel_info_request") {
-      const say = (on: Channel, type: string, content: JsonObject): void =>
+      const publish = (on: Channel, type: string, content: JsonObject): void =>
         this.#onMessage(on, newMessage(type, this.#session, content, request));
-      say("iopub", "status", { execution_state: "busy" });
-      say(channel, "kernel_info_reply", info);
-      return say("iopub", "status", { execution_state: "idle" });
+      publish("iopub", "status", { execution_state: "busy" });
+      publish(channel, "kernel_info_reply", info);
+      return publish("iopub", "status", { execution_state: "idle" });
     }
     this.#queuedRequests.push([channel, request]);
     this.#starting ??= start()

@@ -13,7 +13,7 @@ export const compactProtocol = "v1.kernel.websocket.jupyter.org";
 const maxPayload = 32 * 1024 * 1024;
 
 /** A client with more than this many bytes buffered is assumed to have stopped reading, and is disconnected. */
-const maxWaiting = 256 * 1024 * 1024;
+const maxBufferedBytes = 256 * 1024 * 1024;
 
 /** `/api/kernels/<id>/channels`: a kernel's four channels over one WebSocket. */
 export async function addChannels(app: FastifyInstance, registry: KernelRegistry): Promise<void> {
@@ -39,7 +39,7 @@ export async function addChannels(app: FastifyInstance, registry: KernelRegistry
 function connect(socket: WebSocket, kernel: SharedKernel): void {
   const client: KernelClient = (channel, message) => {
     if (socket.readyState !== socket.OPEN) return;
-    if (socket.bufferedAmount > maxWaiting)
+    if (socket.bufferedAmount > maxBufferedBytes)
       socket.close(1013, "The client is reading too slowly; reconnect.");
     else socket.send(toFrame(channel, message, socket.protocol));
   };
@@ -83,7 +83,7 @@ export function fromFrame(frame: Buffer, protocol: string, isBinary = false): Ch
     if (protocol === compactProtocol) return fromCompact(frame);
     const [json, ...buffers] = isBinary ? splitAtShortOffsets(frame) : [frame];
     const { channel, ...message } = JSON.parse(String(json)) as Message & { channel?: string };
-    return addressed(channel, { ...message, buffers });
+    return validateMessage(channel, { ...message, buffers });
   } catch (cause) {
     throw new HttpError(400, `This is not a Jupyter message: ${(cause as Error).message}`);
   }
@@ -92,7 +92,7 @@ export function fromFrame(frame: Buffer, protocol: string, isBinary = false): Ch
 function fromCompact(frame: Buffer): ChannelMessage {
   const [channel, header, parent, metadata, content, ...buffers] = splitAtOffsets(frame);
   const json = (part: Buffer | undefined): unknown => JSON.parse((part ?? Buffer.alloc(0)).toString());
-  return addressed(channel?.toString(), {
+  return validateMessage(channel?.toString(), {
     header: json(header),
     parent_header: json(parent),
     metadata: json(metadata),
@@ -101,7 +101,7 @@ function fromCompact(frame: Buffer): ChannelMessage {
   } as Message);
 }
 
-function addressed(channel: string | undefined, message: Partial<Message>): ChannelMessage {
+function validateMessage(channel: string | undefined, message: Partial<Message>): ChannelMessage {
   if (channel !== "shell" && channel !== "control" && channel !== "stdin") {
     throw new TypeError(`its channel is ${channel}, not shell, control or stdin`);
   }

@@ -9,7 +9,7 @@ import type { KernelRegistry } from "../kernels/registry.ts";
 import type { Sessions } from "../kernels/routes.ts";
 import { HttpError } from "../http.ts";
 import type { Catalogue, ListedLesson } from "./catalogue.ts";
-import { taskIn } from "../exercises/task.ts";
+import { parseTask } from "../exercises/task.ts";
 import {
   readText,
   makeFolder,
@@ -24,16 +24,16 @@ import { packageRoot } from "../../../study/package-root.ts";
 import { searchIndex } from "../../front/search-index.ts";
 import {
   isDay,
-  memoryFile,
-  memoryText,
-  noMemory,
-  noted,
-  parseMemory,
-  type Memory,
-} from "../../shared/recall-memory.ts";
-import { oldQuestions, recallOn, type StudiedLesson, studied } from "../../shared/recall.ts";
+  historyFile,
+  serialiseHistory,
+  emptyHistory,
+  recordEvent,
+  parseHistory,
+  type ReviewHistory,
+} from "../../shared/review-history.ts";
+import { oldQuestions, planReview, type StudiedLesson, studiedLesson } from "../../shared/recall.ts";
 import type { CopiesOnDisk } from "../work-folder.ts";
-import { writtenIn } from "../work-folder.ts";
+import { readEditTimes } from "../work-folder.ts";
 import type { WorkingCopies } from "../../shared/working-copies.ts";
 import { exercisesOf } from "../../shared/solutions.ts";
 
@@ -58,8 +58,8 @@ export function lessonCalls(parts: CourseParts) {
     sessions,
   } = parts;
   return {
-    course: async () => courseIn(parts),
-    searchIndex: searchIndexOf(catalogue),
+    course: async () => listCourse(parts),
+    searchIndex: cachedSearchIndex(catalogue),
     async lesson(slug) {
       const lesson = await (notebooks.has(slug) ? notebooks.read(slug) : calls.lesson(slug));
       if (lesson.cells.length > maxCellsInPage)
@@ -80,9 +80,9 @@ export function lessonCalls(parts: CourseParts) {
 }
 
 /** Lists the course. A lesson that cannot be opened is listed with its error. */
-async function courseIn({ catalogue, disk, copies, exercises: folder }: CourseParts): Promise<Course> {
+async function listCourse({ catalogue, disk, copies, exercises: folder }: CourseParts): Promise<Course> {
   const solved = await readProgress(join(disk.folder, "progress.json"));
-  const written = await writtenIn(folder);
+  const written = await readEditTimes(folder);
   const lessons = (await catalogue.list()).map(async (lesson) => {
     const exercises = exercisesOf(lesson.slug, allExercises, solved, written);
     if (!("problem" in lesson)) return copies.summary(lesson, exercises);
@@ -97,36 +97,36 @@ async function courseIn({ catalogue, disk, copies, exercises: folder }: CoursePa
 }
 
 function tooManyCells(file: string, count: number): HttpError {
-  const inWords = (cells: number): string => cells.toLocaleString("en");
+  const format = (cells: number): string => cells.toLocaleString("en");
   return new HttpError(
     413,
-    `${file} has ${inWords(count)} cells, but the lab can show at most ${inWords(maxCellsInPage)}. ` +
+    `${file} has ${format(count)} cells, but the lab can show at most ${format(maxCellsInPage)}. ` +
       "Split the notebook, or run it with `paxoslab run`.",
   );
 }
 
 /** Returns a function that builds the search index on first use, and rebuilds it after a lesson has changed. */
-function searchIndexOf(catalogue: Catalogue): () => Promise<string> {
-  let made: { readonly version: string; readonly text: Promise<string> } | null = null;
+function cachedSearchIndex(catalogue: Catalogue): () => Promise<string> {
+  let cached: { readonly version: string; readonly text: Promise<string> } | null = null;
   return async () => {
     const lessons = (await catalogue.list()).filter(
       (lesson): lesson is ListedLesson => "digest" in lesson && !lesson.isLarge,
     );
     const version = lessons.map(({ slug, digest }) => `${slug} ${digest}`).join("\n");
-    if (made?.version !== version) made = { version, text: indexOf(catalogue, lessons) };
+    if (cached?.version !== version) cached = { version, text: buildIndex(catalogue, lessons) };
     // Do not cache a failure: the file may be readable next time.
-    made.text.catch(() => (made = null));
-    return made.text;
+    cached.text.catch(() => (cached = null));
+    return cached.text;
   };
 }
 
-async function indexOf(catalogue: Catalogue, listed: readonly ListedLesson[]): Promise<string> {
+async function buildIndex(catalogue: Catalogue, listed: readonly ListedLesson[]): Promise<string> {
   const lessons = await Promise.all(listed.map(async ({ slug }) => catalogue.read(slug)));
   const names = new Set(["", ...listed.map(({ slug }) => slug)]);
   const exercises = allExercises
     .filter(({ lesson }) => names.has(lesson))
     .map(async ({ slug, title, task }) => {
-      const { introduction } = taskIn(await readText(join(handedOut(slug), "README.md")));
+      const { introduction } = parseTask(await readText(join(handedOut(slug), "README.md")));
       return { slug, title, task, introduction };
     });
   const glossary = await readText(join(packageRoot, "docs", "glossary.md"));
@@ -135,7 +135,7 @@ async function indexOf(catalogue: Catalogue, listed: readonly ListedLesson[]): P
 
 /** Implements the calls for review questions. The review history is a file in the work folder. */
 function recallCalls({ catalogue, disk, copies }: CourseParts): Pick<Calls, "recall" | "noteRecall"> {
-  const file = join(disk.folder, memoryFile);
+  const file = join(disk.folder, historyFile);
   const writing = new SerialQueue();
   return {
     async recall(day) {
@@ -146,29 +146,31 @@ function recallCalls({ catalogue, disk, copies }: CourseParts): Pick<Calls, "rec
         // Skip a damaged copy: the lesson list reports it.
         const copy = await copies.workIn(lesson).catch(() => null);
         if (copy)
-          lessons.push(studied(lesson, oldQuestions(lesson, await catalogue.hinglishOf(lesson.slug)), copy));
+          lessons.push(
+            studiedLesson(lesson, oldQuestions(lesson, await catalogue.hinglishOf(lesson.slug)), copy),
+          );
       }
-      return recallOn(day, lessons, await readMemory(file));
+      return planReview(day, lessons, await readHistory(file));
     },
     noteRecall: async (note) =>
       writing.run(async () => {
-        const memory = noted(await readMemory(file), note);
+        const history = recordEvent(await readHistory(file), note);
         makeFolder(disk.folder);
-        await writeAtomically(file, memoryText(memory));
+        await writeAtomically(file, serialiseHistory(history));
       }),
   };
 }
 
 /** Reads the review history. An unreadable file is renamed, which only resets the intervals: answers are in the lessons. */
-async function readMemory(file: string): Promise<Memory> {
-  if (!existsSync(file)) return noMemory;
-  const memory = await readText(file).then(parseMemory, (error: unknown) =>
+async function readHistory(file: string): Promise<ReviewHistory> {
+  if (!existsSync(file)) return emptyHistory;
+  const history = await readText(file).then(parseHistory, (error: unknown) =>
     error instanceof LimitError ? error : null,
   );
-  if (memory !== null && !(memory instanceof LimitError)) return memory;
+  if (history !== null && !(history instanceof LimitError)) return history;
   await moveFile(file, `${file}.unreadable`);
   process.emitWarning(
-    `${file} could not be read${memory ? ` (${memory.reason})` : ""}, so it was renamed to ${file}.unreadable. The review schedule starts again.`,
+    `${file} could not be read${history ? ` (${history.reason})` : ""}, so it was renamed to ${file}.unreadable. The review schedule starts again.`,
   );
-  return noMemory;
+  return emptyHistory;
 }

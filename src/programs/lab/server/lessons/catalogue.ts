@@ -10,11 +10,11 @@ import {
   type Translation,
 } from "../../../../notebook/ipynb/index.ts";
 import { notFound, HttpError } from "../http.ts";
-import { digestOf } from "../../shared/copy.ts";
+import { notebookDigest } from "../../shared/merge.ts";
 import { describeLesson, plainTitle, type Description } from "../../shared/course-texts.ts";
 import { lessonNamed } from "../../shared/former-names.ts";
 import { originsOf } from "../../shared/moved.ts";
-import { lastingQuestions, type LastingQuestion } from "../../shared/recall.ts";
+import { reviewableQuestions, type ReviewableQuestion } from "../../shared/recall.ts";
 
 /** The metadata of a lesson, without its cells. */
 export interface ListedLesson extends Omit<Description, "minutes"> {
@@ -27,7 +27,7 @@ export interface ListedLesson extends Omit<Description, "minutes"> {
   /** The slugs of the lessons that this one took sections from. */
   readonly origins: readonly string[];
   /** The questions that are eligible for review. */
-  readonly lasting: readonly LastingQuestion[];
+  readonly lasting: readonly ReviewableQuestion[];
   /** The file is too large to parse for the list, so only its title is known. */
   readonly isLarge?: true;
 }
@@ -43,9 +43,9 @@ export interface BrokenLesson {
   readonly problem: string;
 }
 
-const ending = ".ipynb";
+const extension = ".ipynb";
 /** Parsing a larger notebook would block the start page, and every other request, for a second or more. */
-const largestListed = 5_000_000;
+const maxListedBytes = 5_000_000;
 
 /** The notebooks in a folder. Those whose names start with a number come first, in order, then the others by name. */
 export class Catalogue {
@@ -82,7 +82,7 @@ export class Catalogue {
   }
 
   fileOf(slug: string): string {
-    return join(this.folder, `${slug}${ending}`);
+    return join(this.folder, `${slug}${extension}`);
   }
 
   /** Returns an empty translation if the file is missing or unreadable, so that the lesson appears in English. */
@@ -95,8 +95,8 @@ export class Catalogue {
       throw new HttpError(500, `The lessons folder cannot be read: ${cause.message}`);
     });
     return names
-      .filter((name) => name.endsWith(ending) && !name.startsWith("."))
-      .map((name) => name.slice(0, -ending.length))
+      .filter((name) => name.endsWith(extension) && !name.startsWith("."))
+      .map((name) => name.slice(0, -extension.length))
       .sort(byNumberThenName);
   }
 
@@ -106,7 +106,7 @@ export class Catalogue {
       const known = this.#listed.get(slug);
       if (known?.stamp === stamp) return known.lesson;
       const { size } = await stat(this.fileOf(slug));
-      if (size > largestListed) return await this.#readTitleOnly(slug, size, stamp);
+      if (size > maxListedBytes) return await this.#readTitleOnly(slug, size, stamp);
       const { notebook: _, ...lesson } = await this.#read(slug);
       this.#listed.set(slug, { stamp, lesson });
       return lesson;
@@ -133,9 +133,9 @@ export class Catalogue {
       slug,
 
       notebook,
-      digest: digestOf(notebook),
+      digest: notebookDigest(notebook),
       origins: originsOf(slug, notebook),
-      lasting: lastingQuestions(notebook),
+      lasting: reviewableQuestions(notebook),
       ...describeLesson(notebook, slug),
     };
   }

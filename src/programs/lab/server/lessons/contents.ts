@@ -75,13 +75,12 @@ export function addContentsRoutes(
     async ({ params, body }) => {
       const lesson = await lessonAt(params["*"]);
       if (body?.type !== "notebook") throw new HttpError(400, "Only notebooks can be saved here.");
-      // Jupyter clients detect conflicts themselves, by modification time. An open lab page sees this as another tab's
-      // save.
+      // Jupyter clients detect conflicts by modification time. An open lab page sees this as another tab's save.
       const { revision = null, undecided } = (await copies.open(lesson)) ?? {};
       const { kind } = await copies.save(
         lesson,
         revision,
-        lessonCells(notebookIn(body, params["*"]), undecided),
+        lessonCells(parseBody(body, params["*"]), undecided),
       );
       if (kind === "conflict")
         throw new HttpError(409, "This lesson was saved from another tab at the same moment: save again.");
@@ -116,7 +115,7 @@ function refuseOtherChanges(app: FastifyInstance): void {
 function escapedName(name: string): string {
   return encodeURIComponent(name).replaceAll(
     /['()*]/g,
-    (sign) => `%${sign.charCodeAt(0).toString(16).toUpperCase()}`,
+    (character) => `%${character.charCodeAt(0).toString(16).toUpperCase()}`,
   );
 }
 
@@ -127,7 +126,7 @@ function refuse(): never {
   );
 }
 
-function notebookIn({ content }: SaveBody, path: string): Notebook {
+function parseBody({ content }: SaveBody, path: string): Notebook {
   if (isDeeperThan(maxJsonDepth, content)) throw new HttpError(400, tooDeep(path).message);
   try {
     return parseNotebook(JSON.stringify(content ?? null), path);

@@ -23,14 +23,14 @@ import type { Calls } from "../../host/calls.ts";
 import type { SaveOutcome } from "../../host/host.ts";
 import type { Lesson, LessonCell, SaveRequest } from "../../host/lessons.ts";
 import { lessonCells, withCells } from "../../shared/cells.ts";
-import { digestOf } from "../../shared/copy.ts";
-import { notFound, HttpError } from "../http.ts";
+import { notebookDigest } from "../../shared/merge.ts";
+import { HttpError } from "../http.ts";
 import { readForPage, fileStamp } from "./catalogue.ts";
 import type { CopiesOnDisk } from "../work-folder.ts";
 
-const ending = ".ipynb";
+const extension = ".ipynb";
 /** The maximum numbers of recent notebooks on the start page and of path completions. */
-const [mostRecent, mostCompletions] = [12, 200];
+const [maxRecent, maxCompletions] = [12, 200];
 
 /**
  * The user's own notebooks, which may be in any folder and are saved in place. Reads and writes go through slugs, which
@@ -56,20 +56,20 @@ export class OwnNotebooks {
         .filter(([, path]) => existsSync(path))
         .map(([slug, path]) => ({ slug, path }))
         .toReversed()
-        .slice(0, mostRecent),
+        .slice(0, maxRecent),
     completePath,
     openNotebook: async (typed) => {
       const path = notebookPath(typed);
       if (!existsSync(path)) throw new HttpError(404, notFoundMessage("File", path));
       const real = await realpath(path);
       // A lesson's file, or its working copy, opens as that lesson, so that the original is never overwritten.
-      if (await this.#isOfCourse(dirname(real))) return basename(real, ending);
+      if (await this.#isCourseFolder(dirname(real))) return basename(real, extension);
       await readOwn(real);
       return this.#remember(real);
     },
     createNotebook: async (typed) => {
       const path = notebookPath(typed);
-      if (await this.#isOfCourse(dirname(path)))
+      if (await this.#isCourseFolder(dirname(path)))
         throw new HttpError(
           400,
           `${dirname(path)} holds the lessons or your copies of them: choose another folder.`,
@@ -99,7 +99,7 @@ export class OwnNotebooks {
       const path = this.#paths.get(slug)!;
       const current = await readOwn(path);
       const next = withPageCells(current, cells);
-      const [before, after] = [digestOf(current), digestOf(next)];
+      const [before, after] = [notebookDigest(current), notebookDigest(next)];
       if (before !== after) {
         if (before !== revision) return { kind: "conflict", current: this.#model(slug, current) };
         await writeNotebook(path, next);
@@ -117,7 +117,7 @@ export class OwnNotebooks {
     return join(this.#work.folder, "own-notebooks.json");
   }
 
-  async #isOfCourse(folder: string): Promise<boolean> {
+  async #isCourseFolder(folder: string): Promise<boolean> {
     const real = async (path: string): Promise<string> => (existsSync(path) ? realpath(path) : path);
     return [await real(this.#lessons), await real(this.#work.folder)].includes(await real(folder));
   }
@@ -142,7 +142,7 @@ export class OwnNotebooks {
       title: basename(file),
 
       cells: lessonCells(notebook).map((cell) => ({ ...cell, id: pageId(cell.id), lessonText: null })),
-      revision: digestOf(notebook),
+      revision: notebookDigest(notebook),
       lessonChanged: false,
     };
   }
@@ -150,7 +150,7 @@ export class OwnNotebooks {
 
 /** The slug starts with `~` and a hash of the path, so that it cannot be mistaken for a numbered lesson. */
 const slugOf = (path: string): string =>
-  `~${textDigest(path).slice(0, 10)}-${basename(path, ending).slice(0, 40).toWellFormed()}`;
+  `~${textDigest(path).slice(0, 10)}-${basename(path, extension).slice(0, 40).toWellFormed()}`;
 
 /** The client only lets users delete cells with a learner's id, so every cell of their own notebook is given one. */
 const pageId = (id: string): string => (isLearnersId(id) ? id : learnerPrefix + textDigest(id).slice(0, 16));
@@ -170,7 +170,7 @@ function notebookPath(typed: string): string {
   const path = typed.trim().replace(/^"(.*)"$/, "$1");
   if (/(?:^|[\\/])(?:\.{0,2}|~)$/.test(path) || path.includes("\0"))
     throw new HttpError(400, "The path must end with a notebook's name, such as sales.ipynb.");
-  return absolute(path.endsWith(ending) ? path : path + ending);
+  return absolute(path.endsWith(extension) ? path : path + extension);
 }
 
 async function completePath(typed: string): Promise<readonly string[]> {
@@ -181,15 +181,18 @@ async function completePath(typed: string): Promise<readonly string[]> {
     .filter(
       ({ name }) => name.toLowerCase().startsWith(start.toLowerCase()) && !/^\.|^node_modules$/.test(name),
     )
-    .filter((entry) => entry.isDirectory() || entry.name.endsWith(ending))
+    .filter((entry) => entry.isDirectory() || entry.name.endsWith(extension))
     .map((entry) => folder + entry.name + (entry.isDirectory() ? sep : ""))
-    .slice(0, mostCompletions);
+    .slice(0, maxCompletions);
 }
 
 async function readOwn(path: string): Promise<Notebook> {
   if (!existsSync(path)) throw new HttpError(404, notFoundMessage("File", path));
-  if (!path.endsWith(ending))
-    throw new HttpError(400, `${path} does not have the extension ${ending}, so the lab will not open it.`);
+  if (!path.endsWith(extension))
+    throw new HttpError(
+      400,
+      `${path} does not have the extension ${extension}, so the lab will not open it.`,
+    );
   await fileStamp(path);
   const notebook = await readForPage(path);
   const language = (notebook.metadata["kernelspec"] as { readonly language?: unknown } | undefined)?.language;

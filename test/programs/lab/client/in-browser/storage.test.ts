@@ -5,14 +5,14 @@ import {
   changeFolder,
   readFile,
   readFolder,
-  storesNothing,
+  isStorageBlocked,
 } from "../../../../../src/programs/lab/client/in-browser/storage.ts";
 
 test("where the browser stores nothing, work lasts as long as the page", async () => {
   await blockBrowserStorage();
   // A browser that blocks cookies throws.
   Object.defineProperty(globalThis, "localStorage", { configurable: true, get: () => expect.unreachable() });
-  expect(storesNothing()).toBe(true);
+  expect(isStorageBlocked()).toBe(true);
   await changeFile("exercises/ballots/ballots.ts", () => ({
     write: { "exercises/ballots/ballots.ts": "// mine", "progress.json": "{}" },
     result: null,

@@ -1,16 +1,16 @@
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import {
-  joinedMemory,
-  memoryIn,
-  memoryText,
-  noMemory,
-  type Memory,
-} from "../../../../../src/programs/lab/shared/recall-memory.ts";
+  mergeHistories,
+  historyOrEmpty,
+  serialiseHistory,
+  emptyHistory,
+  type ReviewHistory,
+} from "../../../../../src/programs/lab/shared/review-history.ts";
 import { takeIn } from "../../../../../src/programs/lab/shared/work-file.ts";
 
 const day = fc.integer({ min: 1, max: 28 }).map((date) => `2026-07-${String(date).padStart(2, "0")}`);
-const memories: fc.Arbitrary<Memory> = fc.record({
+const memories: fc.Arbitrary<ReviewHistory> = fc.record({
   version: fc.constant(1 as const),
   putAwayOn: fc.option(day),
   questions: fc.dictionary(fc.constantFrom("01/a", "01/b", "02/a"), fc.record({ box: fc.nat(6), on: day }), {
@@ -21,33 +21,33 @@ const memories: fc.Arbitrary<Memory> = fc.record({
 it("what is written can be read", () => {
   fc.assert(
     fc.property(memories, (memory) => {
-      expect(memoryIn(memoryText(memory))).toEqual(memory);
+      expect(historyOrEmpty(serialiseHistory(memory))).toEqual(memory);
     }),
   );
 });
 
 it("a damaged file knows nothing, and is no error", () => {
   for (const text of ["", "{", "null", '{"version":2}', '{"version":1,"questions":{"a":{"box":-1}}}'])
-    expect(memoryIn(text)).toEqual(noMemory);
+    expect(historyOrEmpty(text)).toEqual(emptyHistory);
 });
 
 it("of two memories, the later answer to each question counts", () => {
-  const one: Memory = {
+  const one: ReviewHistory = {
     version: 1,
     putAwayOn: null,
     questions: { "01/a": { box: 5, on: "2026-07-01" }, "01/b": { box: 2, on: "2026-07-09" } },
   };
-  const other: Memory = {
+  const other: ReviewHistory = {
     version: 1,
     putAwayOn: "2026-07-08",
     questions: { "01/a": { box: 0, on: "2026-07-08" }, "02/a": { box: 1, on: "2026-07-02" } },
   };
   const written = takeIn(
-    new Map([["recall.json", memoryText(one)]]),
-    new Map([["recall.json", memoryText(other)]]),
+    new Map([["recall.json", serialiseHistory(one)]]),
+    new Map([["recall.json", serialiseHistory(other)]]),
     new Date(0),
   );
-  expect(memoryIn(written.get("recall.json"))).toEqual({
+  expect(historyOrEmpty(written.get("recall.json"))).toEqual({
     version: 1,
     putAwayOn: "2026-07-08",
     questions: {
@@ -61,9 +61,9 @@ it("of two memories, the later answer to each question counts", () => {
 it("joins in any order, and twice as well as once", () => {
   fc.assert(
     fc.property(memories, memories, memories, (a, b, c) => {
-      expect(joinedMemory(a, b)).toEqual(joinedMemory(b, a));
-      expect(joinedMemory(joinedMemory(a, b), c)).toEqual(joinedMemory(a, joinedMemory(b, c)));
-      expect(joinedMemory(a, a)).toEqual(a);
+      expect(mergeHistories(a, b)).toEqual(mergeHistories(b, a));
+      expect(mergeHistories(mergeHistories(a, b), c)).toEqual(mergeHistories(a, mergeHistories(b, c)));
+      expect(mergeHistories(a, a)).toEqual(a);
     }),
   );
 });

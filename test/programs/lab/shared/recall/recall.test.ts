@@ -1,18 +1,18 @@
 import * as fc from "fast-check";
 import { describe, expect, it, test } from "vitest";
-import type { Day, OldQuestion } from "../../../../../src/programs/lab/host/lessons.ts";
+import type { Day, ReviewQuestion } from "../../../../../src/programs/lab/host/lessons.ts";
 import {
   afterAnswer,
-  distances,
+  intervalDays,
   dueOn,
   dayAfter,
   dayOf,
   daysBetween,
-  noMemory,
-  noted,
-  type Memory,
-} from "../../../../../src/programs/lab/shared/recall-memory.ts";
-import { mostADay, recallOn, type StudiedLesson } from "../../../../../src/programs/lab/shared/recall.ts";
+  emptyHistory,
+  recordEvent,
+  type ReviewHistory,
+} from "../../../../../src/programs/lab/shared/review-history.ts";
+import { maxPerDay, planReview, type StudiedLesson } from "../../../../../src/programs/lab/shared/recall.ts";
 
 const firstDay: Day = "2026-07-01";
 const days = fc.integer({ min: 0, max: 4000 }).map((after) => dayAfter(firstDay, after));
@@ -36,7 +36,7 @@ describe("a day", () => {
 });
 
 describe("a question", () => {
-  const boxed = fc.record({ box: fc.nat(distances.length - 1), on: days });
+  const boxed = fc.record({ box: fc.nat(intervalDays.length - 1), on: days });
 
   it("comes back later after each right answer, and tomorrow after a wrong one", () => {
     fc.assert(
@@ -45,7 +45,7 @@ describe("a question", () => {
         const [right, wrong] = [true, false].map((isRight) => afterAnswer(before, isRight, today));
         const distance = daysBetween(before.on, today);
         expect(daysBetween(today, dueOn(right!))).toBeGreaterThan(
-          distance === distances.at(-1) ? 0 : distance,
+          distance === intervalDays.at(-1) ? 0 : distance,
         );
         expect(dueOn(wrong!)).toBe(dayAfter(today, 1));
       }),
@@ -76,50 +76,53 @@ const lessons = fc
   .array(fc.tuple(fc.integer({ min: 1, max: 6 }), fc.nat(60)), { maxLength: 8 })
   .map((all) => all.map(([count, age], nth) => lesson(`lesson ${nth}`, count, dayAfter(today, -age))));
 
-const names = (questions: readonly OldQuestion[]): readonly string[] => questions.map(({ name }) => name);
+const names = (questions: readonly ReviewQuestion[]): readonly string[] => questions.map(({ name }) => name);
 
 describe("an evening", () => {
   it("asks nothing on the day of the lesson, and something on the next", () => {
     const studied = [lesson("duels", 2, firstDay)];
-    const { questions, next } = recallOn(firstDay, studied, noMemory);
+    const { questions, next } = planReview(firstDay, studied, emptyHistory);
     expect(questions).toEqual([]);
     expect(next).toEqual({ day: "2026-07-02", titles: ["duels", "duels"] });
-    expect(names(recallOn("2026-07-02", studied, noMemory).questions)).toEqual(["duels/q0", "duels/q1"]);
+    expect(names(planReview("2026-07-02", studied, emptyHistory).questions)).toEqual([
+      "duels/q0",
+      "duels/q1",
+    ]);
   });
 
   it("never has many questions, and takes them from as many lessons as it can", () => {
     fc.assert(
       fc.property(lessons, (studied) => {
-        const { questions } = recallOn(today, studied, noMemory);
+        const { questions } = planReview(today, studied, emptyHistory);
         const due = studied.filter(({ answers }) => [...answers.values()][0]!.settledOn! < today);
         const all = due.reduce((sum, one) => sum + one.questions.length, 0);
-        expect(questions).toHaveLength(Math.min(mostADay, all));
-        expect(new Set(questions.map((one) => one.lesson)).size).toBe(Math.min(mostADay, due.length));
+        expect(questions).toHaveLength(Math.min(maxPerDay, all));
+        expect(new Set(questions.map((one) => one.lesson)).size).toBe(Math.min(maxPerDay, due.length));
       }),
     );
   });
 
   it("begins with what has waited longest", () => {
     const studied = [lesson("new", 3, "2026-07-20"), lesson("old", 1, "2026-07-02")];
-    const { questions } = recallOn("2026-08-20", studied, noMemory);
+    const { questions } = planReview("2026-08-20", studied, emptyHistory);
     expect(names(questions)).toEqual(["old/q0", "new/q0", "new/q1", "new/q2"]);
   });
 
   it("goes on after a reload with what is left, and is over when all is answered or put away", () => {
     fc.assert(
       fc.property(lessons, fc.array(fc.boolean()), (studied, answers) => {
-        const { questions } = recallOn(today, studied, noMemory);
-        let memory: Memory = noMemory;
+        const { questions } = planReview(today, studied, emptyHistory);
+        let memory: ReviewHistory = emptyHistory;
         for (const [nth, { name }] of questions.entries()) {
           const isRight = answers[nth] ?? true;
-          memory = noted(memory, { kind: "answered", day: today, name, isRight });
-          const left = recallOn(today, studied, memory).questions;
+          memory = recordEvent(memory, { kind: "answered", day: today, name, isRight });
+          const left = planReview(today, studied, memory).questions;
           expect(left).toHaveLength(questions.length - nth - 1);
           expect(names(left)).not.toContain(name);
         }
-        const putAway = noted(noMemory, { kind: "put away", day: today });
-        expect(recallOn(today, studied, putAway).questions).toEqual([]);
-        expect(recallOn(dayAfter(today, 1), studied, putAway).questions.length).toBeGreaterThanOrEqual(
+        const putAway = recordEvent(emptyHistory, { kind: "put away", day: today });
+        expect(planReview(today, studied, putAway).questions).toEqual([]);
+        expect(planReview(dayAfter(today, 1), studied, putAway).questions.length).toBeGreaterThanOrEqual(
           questions.length,
         );
       }),
@@ -129,15 +132,17 @@ describe("an evening", () => {
   it("names the next day on which something comes back", () => {
     fc.assert(
       fc.property(lessons, (studied) => {
-        let memory = noMemory;
-        for (const { name } of recallOn(today, studied, memory).questions)
-          memory = noted(memory, { kind: "answered", day: today, name, isRight: true });
-        const { next } = recallOn(today, studied, memory);
+        let memory = emptyHistory;
+        for (const { name } of planReview(today, studied, memory).questions)
+          memory = recordEvent(memory, { kind: "answered", day: today, name, isRight: true });
+        const { next } = planReview(today, studied, memory);
         expect(next === null).toBe(studied.length === 0);
         if (next === null) return;
         for (let day = dayAfter(today, 1); day < next.day; day = dayAfter(day, 1))
-          expect(recallOn(day, studied, memory).questions).toEqual([]);
-        expect(recallOn(next.day, studied, memory).questions.map(({ title }) => title)).toEqual(next.titles);
+          expect(planReview(day, studied, memory).questions).toEqual([]);
+        expect(planReview(next.day, studied, memory).questions.map(({ title }) => title)).toEqual(
+          next.titles,
+        );
       }),
     );
   });
@@ -145,17 +150,17 @@ describe("an evening", () => {
 
 test("all questions of a course are known after some months, with a few minutes each evening", () => {
   const studied = Array.from({ length: 23 }, (_, nth) => lesson(`${nth}`, 3, dayAfter(firstDay, 3 * nth)));
-  let memory = noMemory;
+  let memory = emptyHistory;
   const asked: number[] = [];
   for (let after = 0; after < 365; after++) {
     const today = dayAfter(firstDay, after);
     const begun = studied.filter((_, nth) => 3 * nth <= after);
-    const { questions } = recallOn(today, begun, memory);
+    const { questions } = planReview(today, begun, memory);
     asked.push(questions.length);
     for (const { name } of questions)
-      memory = noted(memory, { kind: "answered", day: today, name, isRight: true });
+      memory = recordEvent(memory, { kind: "answered", day: today, name, isRight: true });
   }
-  expect(Math.max(...asked)).toBeLessThanOrEqual(mostADay);
+  expect(Math.max(...asked)).toBeLessThanOrEqual(maxPerDay);
   expect(Math.min(...Object.values(memory.questions).map(({ box }) => box))).toBeGreaterThanOrEqual(4);
   expect(asked.slice(-90).filter((count) => count === 0).length).toBeGreaterThan(30);
 });
@@ -169,23 +174,33 @@ describe("what the course or a clock has changed", () => {
       ...studied,
       answers: new Map([["q0", { choice: "Bandra", isSettled: true, ...answer }]]),
     });
-    expect(recallOn(later, [with_({ choice: "Worli" })], noMemory).questions).toEqual([]);
-    expect(recallOn(later, [with_({ isSettled: false })], noMemory).questions).toEqual([]);
+    expect(planReview(later, [with_({ choice: "Worli" })], emptyHistory).questions).toEqual([]);
+    expect(planReview(later, [with_({ isSettled: false })], emptyHistory).questions).toEqual([]);
     // Answers of earlier versions of the page have no day.
-    expect(recallOn(later, [with_({})], noMemory).questions).toHaveLength(1);
+    expect(planReview(later, [with_({})], emptyHistory).questions).toHaveLength(1);
   });
 
   it("knows a question whose section was in another lesson", () => {
-    const memory = noted(noMemory, { kind: "answered", day: "2026-08-31", name: "rivals/q0", isRight: true });
+    const memory = recordEvent(emptyHistory, {
+      kind: "answered",
+      day: "2026-08-31",
+      name: "rivals/q0",
+      isRight: true,
+    });
     const moved = { ...studied, names: ["duels", "rivals"] };
-    expect(recallOn(later, [moved], memory).questions).toEqual([]);
-    expect(names(recallOn("2026-09-03", [moved], memory).questions)).toEqual(["rivals/q0"]);
+    expect(planReview(later, [moved], memory).questions).toEqual([]);
+    expect(names(planReview("2026-09-03", [moved], memory).questions)).toEqual(["rivals/q0"]);
   });
 
   it("asks again what was answered in the future", () => {
-    const memory = noted(noMemory, { kind: "answered", day: "2031-01-01", name: "duels/q0", isRight: true });
-    expect(recallOn(later, [studied], memory).questions).toHaveLength(1);
-    const now = noted(memory, { kind: "answered", day: later, name: "duels/q0", isRight: true });
-    expect(recallOn(later, [studied], now).questions).toEqual([]);
+    const memory = recordEvent(emptyHistory, {
+      kind: "answered",
+      day: "2031-01-01",
+      name: "duels/q0",
+      isRight: true,
+    });
+    expect(planReview(later, [studied], memory).questions).toHaveLength(1);
+    const now = recordEvent(memory, { kind: "answered", day: later, name: "duels/q0", isRight: true });
+    expect(planReview(later, [studied], now).questions).toEqual([]);
   });
 });

@@ -6,16 +6,16 @@ import {
 import { Executions } from "../../../shared/executions.ts";
 import type { Kernel, KernelListener, Language } from "../../../host/kernel.ts";
 import type { ExecutionRecord, ExecutionSummary, RecordedMessage } from "../../../host/lessons.ts";
-import { neededCells } from "../../../shared/needed-cells.ts";
+import { findDependencies } from "../../../shared/needed-cells.ts";
 import type { CellText } from "./cell-process.ts";
 import { CellOutputs } from "../../../../../notebook/kernel/host/cell-outputs.ts";
 import type { PageWorker } from "../start-worker.ts";
 
 /** A cell that has run successfully. */
-interface Ran {
+interface HistoryEntry {
   readonly source: string;
   /** Whether its variables exist in the current worker. */
-  isThere: boolean;
+  isLoaded: boolean;
 }
 
 /** A request to run a cell. `execution` is null for a silent rerun that only restores variables. */
@@ -37,10 +37,10 @@ export class BrowserKernel implements Kernel {
   /** Null after a failure until the next cell runs, so that a worker that cannot load is not restarted in a loop. */
   #worker: PageWorker | null = null;
   /** The cells that have run without an error, oldest first. */
-  #history: readonly Ran[] = [];
+  #history: readonly HistoryEntry[] = [];
   /** The execution of each run id. Entries are kept, because a timer may print after its cell has finished. */
   readonly #executionOf = new Map<number, string>();
-  #waiting: readonly Run[] = [];
+  #queue: readonly Run[] = [];
   #current: Run | null = null;
   #count = 0;
   #ids = 0;
@@ -62,7 +62,7 @@ export class BrowserKernel implements Kernel {
 
   async open(): Promise<void> {
     this.#isOpen = true;
-    this.#begin();
+    this.#startWorker();
     this.#listener({ kind: "status", status: "idle" });
     this.#listener({ kind: "connected" });
   }
@@ -75,9 +75,9 @@ export class BrowserKernel implements Kernel {
     const content = { code, execution_count: this.#count };
     // Defer the events until the caller has received the request id.
     queueMicrotask(() => {
-      this.#tell(requestId, "status", { execution_state: "busy" });
-      this.#tell(requestId, "execute_input", content);
-      this.#waiting = [...this.#waiting, run];
+      this.#emit(requestId, "status", { execution_state: "busy" });
+      this.#emit(requestId, "execute_input", content);
+      this.#queue = [...this.#queue, run];
       this.#next();
     });
     return requestId;
@@ -89,14 +89,14 @@ export class BrowserKernel implements Kernel {
   async interrupt(): Promise<void> {
     if (this.#current === null) return;
     this.#abort(interrupted);
-    this.#begin();
+    this.#startWorker();
   }
 
   async reconnect(): Promise<void> {}
 
   async restart(): Promise<void> {
     this.#listener({ kind: "status", status: "restarting" });
-    this.#end();
+    this.#stopWorker();
     this.#history = [];
     this.#executions.forget();
     this.#count = 0;
@@ -111,20 +111,20 @@ export class BrowserKernel implements Kernel {
     return this.#executions.get(requestId) ?? null;
   }
 
-  readonly complete: Language["complete"] = async (...place) => this.#language.complete(...place);
-  readonly inspect: Language["inspect"] = async (...place) => this.#language.inspect(...place);
+  readonly complete: Language["complete"] = async (...args) => this.#language.complete(...args);
+  readonly inspect: Language["inspect"] = async (...args) => this.#language.inspect(...args);
   readonly problems: Language["problems"] = async (code) => this.#language.problems(code);
 
   close(): void {
     this.#isOpen = false;
     // Terminating the worker also ends the running cell.
     if (this.#current) this.#listener({ kind: "status", status: "idle" });
-    this.#end();
+    this.#stopWorker();
   }
 
-  #begin(): PageWorker {
+  #startWorker(): PageWorker {
     const worker = this.#start();
-    worker.onmessage = ({ data }: MessageEvent<FromWorker>) => this.#hear(data);
+    worker.onmessage = ({ data }: MessageEvent<FromWorker>) => this.#onMessage(data);
     worker.onerror = (event) => {
       const why = event.message || "its script could not be loaded";
       const sentence = `The worker that runs cells has stopped: ${why}. The next cell that you run restores the variables it needs.`;
@@ -134,20 +134,20 @@ export class BrowserKernel implements Kernel {
     return worker;
   }
 
-  #end(): void {
+  #stopWorker(): void {
     this.#events.flush();
     this.#worker?.terminate();
     this.#worker = null;
-    this.#waiting = [];
+    this.#queue = [];
     this.#current = null;
     this.#events.markLost();
-    for (const ran of this.#history) ran.isThere = false;
+    for (const entry of this.#history) entry.isLoaded = false;
   }
 
   /** Terminates the worker, and fails the running and queued cells with this error. */
   #abort(error: CellError): void {
-    const lost = [this.#current, ...this.#waiting];
-    this.#end();
+    const lost = [this.#current, ...this.#queue];
+    this.#stopWorker();
     for (const run of lost) if (run?.execution) this.#fail(run.execution, error);
     this.#listener({ kind: "status", status: "idle" });
   }
@@ -159,35 +159,35 @@ export class BrowserKernel implements Kernel {
   }
 
   #next(): void {
-    const [first, ...rest] = this.#waiting;
+    const [first, ...rest] = this.#queue;
     if (!first || this.#current || !this.#isOpen) return;
     const missing = first.execution ? this.#missingFor(first) : [];
     if (missing.length > 0) {
-      for (const ran of missing) ran.isThere = true;
+      for (const entry of missing) entry.isLoaded = true;
       const again = missing.map(({ source }) => this.#newRun(source, "an earlier cell", null));
-      this.#waiting = [...again, ...this.#waiting];
+      this.#queue = [...again, ...this.#queue];
       return this.#next();
     }
-    this.#waiting = rest;
+    this.#queue = rest;
     this.#current = first;
     this.#listener({ kind: "status", status: "busy" });
     const { id, label, source } = first;
-    const worker = this.#worker ?? this.#begin();
+    const worker = this.#worker ?? this.#startWorker();
     worker.postMessage({ id, label, source } satisfies CellText);
   }
 
   /** The cell's dependencies whose variables were lost with an earlier worker. */
-  #missingFor({ source }: Run): readonly Ran[] {
-    const wanted: Ran = { source, isThere: true };
-    return neededCells([...this.#history, wanted], wanted).filter(({ isThere }) => !isThere);
+  #missingFor({ source }: Run): readonly HistoryEntry[] {
+    const wanted: HistoryEntry = { source, isLoaded: true };
+    return findDependencies([...this.#history, wanted], wanted).filter(({ isLoaded: isThere }) => !isThere);
   }
 
   #remember(source: string): void {
-    const others = this.#history.filter((ran) => ran.source !== source);
-    this.#history = [...others, { source, isThere: true }];
+    const others = this.#history.filter((entry) => entry.source !== source);
+    this.#history = [...others, { source, isLoaded: true }];
   }
 
-  #hear(message: FromWorker): void {
+  #onMessage(message: FromWorker): void {
     if (message.kind !== "done") return this.#events.onMessage(message);
     this.#events.flush();
     const run = this.#current;
@@ -199,7 +199,7 @@ export class BrowserKernel implements Kernel {
       if (outcome.kind === "error") return this.#fail(run.execution, outcome.error);
       if (outcome.value) {
         const { data, metadata } = outcome.value;
-        this.#tell(run.execution, "execute_result", { execution_count: this.#count, data, metadata });
+        this.#emit(run.execution, "execute_result", { execution_count: this.#count, data, metadata });
       }
       this.#finish(run.execution);
     }
@@ -207,24 +207,24 @@ export class BrowserKernel implements Kernel {
   }
 
   #fail(execution: string, error: CellError): void {
-    this.#tell(execution, "error", { ...error });
+    this.#emit(execution, "error", { ...error });
     this.#finish(execution);
     this.#next();
   }
 
   #finish(execution: string): void {
-    if (this.#current === null && this.#waiting.length === 0)
+    if (this.#current === null && this.#queue.length === 0)
       this.#listener({ kind: "status", status: "idle" });
-    this.#tell(execution, "status", { execution_state: "idle" });
+    this.#emit(execution, "status", { execution_state: "idle" });
   }
 
   /** Publishes an output under the execution that produced it, even if that has already finished. */
   #publish(cellId: number, type: string, content: RecordedMessage["content"]): void {
     const execution = this.#executionOf.get(cellId);
-    if (execution) this.#tell(execution, type, content);
+    if (execution) this.#emit(execution, type, content);
   }
 
-  #tell(execution: string, type: string, content: RecordedMessage["content"]): void {
+  #emit(execution: string, type: string, content: RecordedMessage["content"]): void {
     const message = { id: `message-${++this.#ids}`, type, content, date: new Date().toISOString() };
     this.#executions.add(execution, message);
     this.#listener({ kind: "published", event: { ...message, parentId: execution } });

@@ -61,7 +61,7 @@ export class CellProcess {
     this.#import = importModule;
     const emit = (bundle: MimeBundle, isUpdate: boolean): void =>
       send({ kind: "display", cellId: currentCell(), bundle, isUpdate });
-    this.#displays = new Displays({ emit, fail: (error) => this.#tellRenderError(error) });
+    this.#displays = new Displays({ emit, fail: (error) => this.#reportRenderError(error) });
     this.#bars = new ProgressBars((shown) => send({ kind: "bars", ...shown }));
     installStackTraces();
     this.#installConsole();
@@ -89,7 +89,7 @@ export class CellProcess {
       const value = await run().finally(async () => scope.resources.dispose());
       await this.#displays.whenShown(id);
       const shown = value === undefined ? undefined : await renderSettled(value);
-      if (shown?.failure) this.#tellRenderError(shown.failure.error);
+      if (shown?.failure) this.#reportRenderError(shown.failure.error);
       return { kind: "ok", expressions: {}, ...(shown?.bundle && { value: shown.bundle }) };
     } catch (error) {
       if (error instanceof CellSyntaxError) return { kind: "error", error: syntaxError(error, label) };
@@ -104,7 +104,7 @@ export class CellProcess {
     const known = this.#compiled.get(source);
     if (known) return known;
     const { code, maps } = globalScript(transpile(source));
-    this.#fetchCourse(code);
+    this.#prefetchImports(code);
     const name = scriptName({ id });
     // oxlint-disable-next-line no-eval -- running code is its purpose; cells see the global scope, and nothing of this module.
     const run = (0, eval)(`${code}\n//# sourceURL=${name}`) as Compiled["run"];
@@ -114,7 +114,7 @@ export class CellProcess {
   }
 
   /** Prefetches the course's modules in parallel, since the cell awaits its imports one at a time. */
-  #fetchCourse(code: string): void {
+  #prefetchImports(code: string): void {
     for (const [, specifier = ""] of code.matchAll(/\.import\("(paxoslab[^"]*)"\)/g)) {
       // The cell's own import reports the error.
       this.#import(specifier).catch(() => undefined);
@@ -125,7 +125,7 @@ export class CellProcess {
     this.#send({ kind: "output", cellId: currentCell(), stream, text });
   }
 
-  #tellRenderError(error: unknown): void {
+  #reportRenderError(error: unknown): void {
     const problem = describeError(error).traceback.join("\n");
     this.#print("stderr", `The value's display method failed.\n${problem}\n`);
   }
@@ -157,7 +157,7 @@ export class CellProcess {
   }
 
   #installGlobals(): void {
-    const unasked = (): never => {
+    const rejectInput = (): never => {
       throw new Error(
         "prompt() and confirm() are not available in the browser. Run the lab locally with: npx paxoslab",
       );
@@ -166,8 +166,8 @@ export class CellProcess {
       ...templates,
       display: this.#displays.display,
       progress: progressWith(this.#bars),
-      prompt: unasked,
-      confirm: unasked,
+      prompt: rejectInput,
+      confirm: rejectInput,
       clearOutput: ({ wait = false } = {}) => this.#send({ kind: "clear", cellId: currentCell(), wait }),
     };
     for (const [name, value] of Object.entries(globals)) define(name, value);

@@ -11,9 +11,9 @@ function convertStack(this: Error): Error {
   if (converted.has(this)) return this;
   converted.add(this);
   const sites = (this.stack ?? "").split("\n").flatMap((frame) => {
-    const [, name, place] = /^([^@]*)@(.*)$/.exec(frame) ?? [];
+    const [, name, position] = /^([^@]*)@(.*)$/.exec(frame) ?? [];
     // Safari gives no location for evaluated code, which includes all cells.
-    return (name && place ? `${name} (${place})` : name || place) || [];
+    return (name && position ? `${name} (${position})` : name || position) || [];
   });
   // The kernel's hook maps frames to the source of cells. Where it is not installed, frames would mean nothing.
   const stack: unknown =

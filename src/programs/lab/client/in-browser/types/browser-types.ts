@@ -5,7 +5,7 @@ import type { PageWorker } from "../start-worker.ts";
 /** A client for the in-browser TypeScript compiler, which runs in a worker that starts on the first request. */
 export class BrowserTypes {
   readonly #start: () => PageWorker;
-  readonly #waiting = new Map<number, (answer: unknown) => void>();
+  readonly #pending = new Map<number, (answer: unknown) => void>();
   readonly #whenNotComputing: () => Promise<void>;
   #worker: PageWorker | null = null;
   #isAllowed = false;
@@ -24,7 +24,7 @@ export class BrowserTypes {
   /** @param earlier returns the sources of the cells whose declarations are in scope. */
   language(earlier: () => readonly string[] = () => []): Language {
     const ask = async <T>(about: keyof Language, code: string, cursor = 0): Promise<T | null> =>
-      this.#ask({ about, code, cursor, earlier: earlier() }) as Promise<T | null>;
+      this.#send({ about, code, cursor, earlier: earlier() }) as Promise<T | null>;
     return {
       complete: async (code, cursor) => ask("complete", code, cursor),
       inspect: async (code, cursor) => ask("inspect", code, cursor),
@@ -32,29 +32,29 @@ export class BrowserTypes {
     };
   }
 
-  async #ask(question: Omit<TypeRequest, "id">): Promise<unknown> {
+  async #send(request: Omit<TypeRequest, "id">): Promise<unknown> {
     if (!this.#isAllowed) return null;
     if (!this.#worker) await this.#whenNotComputing();
-    const worker = (this.#worker ??= this.#begin());
+    const worker = (this.#worker ??= this.#startWorker());
     const id = ++this.#ids;
     return new Promise((resolve) => {
-      this.#waiting.set(id, resolve);
-      worker.postMessage({ ...question, id } satisfies TypeRequest);
+      this.#pending.set(id, resolve);
+      worker.postMessage({ ...request, id } satisfies TypeRequest);
     });
   }
 
-  #begin(): PageWorker {
+  #startWorker(): PageWorker {
     const worker = this.#start();
     worker.onmessage = ({ data: { id, answer } }: MessageEvent<TypeReply>) => {
-      this.#waiting.get(id)?.(answer);
-      this.#waiting.delete(id);
+      this.#pending.get(id)?.(answer);
+      this.#pending.delete(id);
     };
     // Editing works without the compiler, and the next request starts a new worker.
     worker.onerror = () => {
       worker.terminate();
       this.#worker = null;
-      for (const resolve of this.#waiting.values()) resolve(null);
-      this.#waiting.clear();
+      for (const resolve of this.#pending.values()) resolve(null);
+      this.#pending.clear();
     };
     return worker;
   }

@@ -21,14 +21,16 @@ export function cellFiles({ code, earlier, solutions = new Map() }: CodeInProgre
   const files = new Map(Array.from(solutions, ([path, text]) => [`/cells/${path}`, text]));
   const known = new Map<string, { readonly kind: NameKind; readonly file: string }>();
   const write = (file: string, source: string): ReadonlyMap<string, NameKind> => {
-    const own = namesIn(ts.createSourceFile(file, source, ts.ScriptTarget.ESNext));
-    const front = [...known].filter(([name]) => !own.has(name)).map(([name, one]) => declaration(name, one));
+    const own = declaredNames(ts.createSourceFile(file, source, ts.ScriptTarget.ESNext));
+    const preamble = [...known]
+      .filter(([name]) => !own.has(name))
+      .map(([name, one]) => declaration(name, one));
     const exported = `export { ${[...own.keys()].filter((name) => !isExported(source, name)).join(", ")} };`;
-    files.set(file, `${front.join(" ")}\n${source}\n;${exported}`);
+    files.set(file, `${preamble.join(" ")}\n${source}\n;${exported}`);
     return own;
   };
-  for (const [place, source] of earlier.entries()) {
-    const file = `/cells/${place}.ts`;
+  for (const [index, source] of earlier.entries()) {
+    const file = `/cells/${index}.ts`;
     for (const [name, kind] of write(file, source)) known.set(name, { kind, file });
   }
   write(draft, code);
@@ -57,7 +59,7 @@ const isExported = (source: string, name: string): boolean =>
 type NameKind = "variable" | "constant" | "other";
 
 /** The names that a text declares at its top level. */
-function namesIn({ statements }: ts.SourceFile): ReadonlyMap<string, NameKind> {
+function declaredNames({ statements }: ts.SourceFile): ReadonlyMap<string, NameKind> {
   const names = new Map<string, NameKind>();
   for (const statement of statements) {
     if (ts.isVariableStatement(statement)) {

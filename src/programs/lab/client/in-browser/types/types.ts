@@ -9,25 +9,25 @@ import {
   type CellFiles,
 } from "./cell-files.ts";
 import ts from "typescript-5";
-import type { Completions, Explanation, Proposal, TypeProblem } from "../../../host/kernel.ts";
+import type { Completions, Explanation, CompletionCandidate, TypeProblem } from "../../../host/kernel.ts";
 
 /** The worker role that provides the language service: TypeScript itself, with the course's type declarations. */
 const compiler = siteFile(declarationsFile).then(
   (text) => new Compiler(new Map(Object.entries(JSON.parse(text ?? "{}") as Record<string, string>))),
 );
 
-export const receive = (question: TypeRequest): void =>
-  void answerTo(question).then((answer) => postMessage({ id: question.id, answer } satisfies TypeReply));
+export const receive = (request: TypeRequest): void =>
+  void handleRequest(request).then((answer) => postMessage({ id: request.id, answer } satisfies TypeReply));
 
-async function answerTo({ about, cursor, code, earlier }: TypeRequest): Promise<unknown> {
-  const written = { code, earlier, solutions: await solutionsIn([...earlier, code]) };
+async function handleRequest({ about, cursor, code, earlier }: TypeRequest): Promise<unknown> {
+  const input = { code, earlier, solutions: await solutionsIn([...earlier, code]) };
   switch (about) {
     case "complete":
-      return completions(await compiler, written, cursor);
+      return completions(await compiler, input, cursor);
     case "inspect":
-      return explanation(await compiler, written, cursor);
+      return explanation(await compiler, input, cursor);
     case "problems":
-      return problems(await compiler, written);
+      return problems(await compiler, input);
   }
 }
 
@@ -42,42 +42,42 @@ async function solutionsIn(sources: readonly string[]): Promise<ReadonlyMap<stri
 }
 
 /** Only lists up to this length get signatures, since each one needs a separate lookup. */
-const signaturesAtMost = 6;
+const maxSignatures = 6;
 
 /** Whether a diagnostic is about an implicit `any`. As in the kernel, these are allowed in notebooks. */
-const isAccepted = (code: number): boolean => code === 2683 || (code >= 7005 && code <= 7034);
+const isImplicitAny = (code: number): boolean => code === 2683 || (code >= 7005 && code <= 7034);
 
-function problems(compiler: Compiler, written: CodeInProgress): readonly TypeProblem[] {
-  const { start, names } = compiler.open(written);
+function problems(compiler: Compiler, input: CodeInProgress): readonly TypeProblem[] {
+  const { start, names } = compiler.open(input);
   const { service } = compiler;
   const found = [...service.getSyntacticDiagnostics(draft), ...service.getSemanticDiagnostics(draft)];
   return found.flatMap(({ category, code, start: at = 0, length = 0, messageText }) => {
     const from = at - start;
-    if (category !== ts.DiagnosticCategory.Error || isAccepted(code)) return [];
-    if (from < 0 || from > written.code.length) return [];
-    const to = Math.min(from + length, written.code.length);
+    if (category !== ts.DiagnosticCategory.Error || isImplicitAny(code)) return [];
+    if (from < 0 || from > input.code.length) return [];
+    const to = Math.min(from + length, input.code.length);
     const message = ts.flattenDiagnosticMessageText(messageText, "\n");
     // The compiler sees constants from earlier cells as imports, so correct its wording.
-    const isConstant = names.get(written.code.slice(from, to)) === "constant";
+    const isConstant = names.get(input.code.slice(from, to)) === "constant";
     return [{ from, to, message: isConstant ? message.replace(/an import\.$/, "a constant.") : message }];
   });
 }
 
-function completions(compiler: Compiler, written: CodeInProgress, cursor: number): Completions | null {
-  const { start } = compiler.open(written);
-  const word = /#?[\p{ID_Continue}$]*$/u.exec(written.code.slice(0, cursor))?.[0] ?? "";
+function completions(compiler: Compiler, input: CodeInProgress, cursor: number): Completions | null {
+  const { start } = compiler.open(input);
+  const word = /#?[\p{ID_Continue}$]*$/u.exec(input.code.slice(0, cursor))?.[0] ?? "";
   const found = compiler.service.getCompletionsAtPosition(draft, start + cursor, {});
-  const fitting = (found?.entries ?? [])
+  const matching = (found?.entries ?? [])
     .filter(({ name }) => name.toLowerCase().startsWith(word.toLowerCase()))
     .toSorted((a, b) => a.sortText.localeCompare(b.sortText) || a.name.localeCompare(b.name));
-  if (fitting.length === 0) return null;
-  const proposals = fitting.map(({ name, kind, insertText = name }): Proposal => {
+  if (matching.length === 0) return null;
+  const proposals = matching.map(({ name, kind, insertText = name }): CompletionCandidate => {
     const signature =
-      fitting.length > signaturesAtMost ? undefined : declarationOf(compiler, start + cursor, name);
+      matching.length > maxSignatures ? undefined : declarationOf(compiler, start + cursor, name);
     return { text: insertText, type: kinds[kind] ?? kind, signature };
   });
   // After a nullable value, a completion also replaces the dot with `?.`.
-  const from = fitting[0]?.replacementSpan?.start ?? start + cursor - word.length;
+  const from = matching[0]?.replacementSpan?.start ?? start + cursor - word.length;
   return { proposals, start: from - start, end: cursor };
 }
 
@@ -98,8 +98,8 @@ const kinds: Readonly<Record<string, string>> = {
   type: "type-parameter",
 };
 
-function explanation(compiler: Compiler, written: CodeInProgress, cursor: number): Explanation | null {
-  const { start } = compiler.open(written);
+function explanation(compiler: Compiler, input: CodeInProgress, cursor: number): Explanation | null {
+  const { start } = compiler.open(input);
   const call = callAround(compiler, start + cursor);
   const symbol = nameAt(compiler, start + cursor) ?? nameAt(compiler, start + Math.max(0, cursor - 1));
   const whole = [call, symbol].filter((part) => part !== undefined).join("\n\n");
@@ -179,8 +179,8 @@ class Compiler {
   }
 
   /** Updates the virtual files to match the code being edited. */
-  open(written: CodeInProgress): CellFiles {
-    this.#cells = cellFiles(written);
+  open(input: CodeInProgress): CellFiles {
+    this.#cells = cellFiles(input);
     for (const [path, text] of this.#cells.files) {
       const before = this.#snapshots.get(path);
       if (before?.text !== text) this.#snapshots.set(path, { text, version: (before?.version ?? 0) + 1 });

@@ -28,35 +28,35 @@ import {
 } from "../../../notebook/ipynb/browser.ts";
 import type { LessonCell, SaveRequest } from "../host/lessons.ts";
 import {
-  isLearned,
-  learnersNotes,
+  wasRunManually,
+  learnerState,
   lessonCells,
   ourMetadata,
   withCells,
-  withOurs,
-  type NamedCell,
+  withOurMetadata,
+  type IdentifiedCell,
 } from "./cells.ts";
 import {
-  courseTextsOf,
-  digestsOf,
-  notedTexts,
-  noteOf,
-  type CourseTexts,
+  readMergeBase,
+  cellDigests,
+  recordedDigests,
+  mergeBaseMetadata,
+  type MergeBase,
   type LessonVersion,
 } from "./course-texts.ts";
-import { withNeeded } from "./kept-cells.ts";
+import { restoreDependencies } from "./restore-dependencies.ts";
 import {
-  arrivals,
-  cellsBefore,
-  departures,
-  isStudied,
-  leaving,
-  settling,
-  withArrived,
+  findIncomingCells,
+  cellsWithArchived,
+  findOutgoingCells,
+  hasActivity,
+  archiveMetadata,
+  settledMetadata,
+  insertImported,
   type Origin,
-  type Neighbours,
+  type RelatedLessons,
 } from "./moved.ts";
-import { newsIn } from "./update-notice.ts";
+import { describeUpdate } from "./update-notice.ts";
 
 /** A learner's copy of a lesson, as stored. */
 export interface WorkingCopy {
@@ -75,14 +75,14 @@ export interface OpenedCopy extends WorkingCopy {
 }
 
 /** A hash of the notebook's contents, used as the revision of a copy and as the version of a lesson. */
-export function digestOf(notebook: Notebook): string {
+export function notebookDigest(notebook: Notebook): string {
   return textDigest(serializeNotebook(notebook)).slice(0, 16);
 }
 
 export function workingCopy(notebook: Notebook, lesson: Pick<LessonVersion, "digest">): WorkingCopy {
   const base = ourMetadata(notebook.metadata)["lesson"];
   const lessonChanged = base !== undefined && base !== lesson.digest;
-  return { notebook, revision: digestOf(notebook), lessonChanged };
+  return { notebook, revision: notebookDigest(notebook), lessonChanged };
 }
 
 /**
@@ -92,57 +92,68 @@ export function workingCopy(notebook: Notebook, lesson: Pick<LessonVersion, "dig
 export function openCopy(
   copy: WorkingCopy | null,
   lesson: LessonVersion,
-  { origins, heirs }: Neighbours = { origins: [], heirs: [] },
+  { origins, targets }: RelatedLessons = { origins: [], targets: [] },
 ): OpenedCopy | null {
-  const own = copy?.notebook ?? begun(lesson);
-  const before = courseTextsOf(own, lesson);
+  const own = copy?.notebook ?? freshCopy(lesson);
+  const before = readMergeBase(own, lesson);
   if (before === null) return copy && { ...copy, undecided: new Map() };
-  const came = arrivals(copy && own, lesson, origins);
-  if (came === null && copy === null) return null;
-  const gone = departures({ slug: "", copy: own, lesson }, heirs);
-  const stays = withIds(own.cells).filter(({ id }) => !gone.has(id));
-  const texts: CourseTexts = {
-    had: (id, source) => (came?.textsOf(id) ?? before).had(id, source),
+  const incoming = findIncomingCells(copy && own, lesson, origins);
+  if (incoming === null && copy === null) return null;
+  const outgoing = findOutgoingCells({ slug: "", copy: own, lesson }, targets);
+  const remaining = withIds(own.cells).filter(({ id }) => !outgoing.has(id));
+  const texts: MergeBase = {
+    isOriginal: (id, source) => (incoming?.baseOf(id) ?? before).isOriginal(id, source),
   };
-  const cells = withArrived(stays, came?.arrived ?? []);
+  const cells = insertImported(remaining, incoming?.imported ?? []);
   const merged = mergeLesson({ ...own, cells }, lesson.notebook, texts);
   const { undecided } = merged;
-  if (copy !== null && !copy.lessonChanged && came === null) return { ...copy, undecided };
-  const all = withNeeded(merged.cells, [...origins.map((one) => one.copy), own].flatMap(cellsBefore), lesson);
+  if (copy !== null && !copy.lessonChanged && incoming === null) return { ...copy, undecided };
+  const all = restoreDependencies(
+    merged.cells,
+    [...origins.map((origin) => origin.copy), own].flatMap(cellsWithArchived),
+    lesson,
+  );
   // When sections move out, the unedited cells are archived too, since the cells that move may depend on them.
-  const goes = (cell: NamedCell): boolean =>
-    gone.has(cell.id) || (before.had(cell.id, cell.source) && (gone.size > 0 || isStudied(cell)));
+  const isLeaving = (cell: IdentifiedCell): boolean =>
+    outgoing.has(cell.id) ||
+    (before.isOriginal(cell.id, cell.source) && (outgoing.size > 0 || hasActivity(cell)));
   const notes = {
-    ...leaving(own, lesson.notebook, goes),
-    ...settling(own, origins, came?.arrived),
-    courseTexts: digestsOf(all.filter((cell) => !merged.cells.includes(cell))),
+    ...archiveMetadata(own, lesson.notebook, isLeaving),
+    ...settledMetadata(own, origins, incoming?.imported),
+    courseTexts: cellDigests(all.filter((cell) => !merged.cells.includes(cell))),
   };
-  const notebook = noting(lesson, withNotes({ ...own, cells: all }, notes), undecided);
-  const news = newsIn({ before: cells, after: all, gone, heirs });
-  return { notebook, undecided, revision: digestOf(notebook), lessonChanged: true, news };
+  const notebook = withMergeBase(lesson, withLabFields({ ...own, cells: all }, notes), undecided);
+  const updateNotice = describeUpdate({ before: cells, after: all, gone: outgoing, targets });
+  return {
+    notebook,
+    undecided,
+    revision: notebookDigest(notebook),
+    lessonChanged: true,
+    news: updateNotice,
+  };
 }
 
 /**
  * The working copy that results from resetting a lesson, or null if none is needed. A lesson that has exchanged
  * sections with others needs one to record the migration, or else the discarded work would be imported again.
  */
-export function copyAfresh(
+export function copyAfterReset(
   before: OpenedCopy | null,
   lesson: LessonVersion,
   origins: readonly Origin[],
 ): OpenedCopy | null {
-  const isOfCourse = ({ id }: NamedCell): boolean => !isLearnersId(id);
-  const left = before === null ? {} : leaving(before.notebook, lesson.notebook, isOfCourse);
+  const isLessonCell = ({ id }: IdentifiedCell): boolean => !isLearnersId(id);
+  const left = before === null ? {} : archiveMetadata(before.notebook, lesson.notebook, isLessonCell);
   if (origins.length === 0 && left.left === undefined) return null;
-  const notes = { ...left, ...settling(before?.notebook ?? lesson.notebook, origins) };
-  const notebook = withNotes(begun(lesson), notes);
+  const notes = { ...left, ...settledMetadata(before?.notebook ?? lesson.notebook, origins) };
+  const notebook = withLabFields(freshCopy(lesson), notes);
   return { ...workingCopy(notebook, lesson), undecided: new Map() };
 }
 
 /** A working copy without any work in it. */
-const begun = (lesson: LessonVersion): Notebook => noting(lesson, lesson.notebook, new Map());
+const freshCopy = (lesson: LessonVersion): Notebook => withMergeBase(lesson, lesson.notebook, new Map());
 
-const withNotes = (notebook: Notebook, notes: object): Notebook => ({
+const withLabFields = (notebook: Notebook, notes: object): Notebook => ({
   ...notebook,
   metadata: { ...notebook.metadata, paxoslab: { ...ourMetadata(notebook.metadata), ...notes } },
 });
@@ -158,19 +169,19 @@ export function savedCopy(
     cells.flatMap(({ id, newText }) => (newText === undefined ? [] : [[id, newText]])),
   );
   const before = current?.notebook ?? lesson.notebook;
-  const saved = noting(lesson, withCells(before, cells), undecided);
-  const isSameWork = workIn(lessonCells(before)) === workIn(cells);
-  return isSameWork ? saved : withNotes(saved, { workedAt: now.toISOString() });
+  const saved = withMergeBase(lesson, withCells(before, cells), undecided);
+  const isSameWork = summariseWork(lessonCells(before)) === summariseWork(cells);
+  return isSameWork ? saved : withLabFields(saved, { workedAt: now.toISOString() });
 }
 
 /**
  * A comparable summary of what the learner has written, answered and run individually. Reading and “Run all” do not
  * count.
  */
-const workIn = (cells: readonly LessonCell[]): string =>
+const summariseWork = (cells: readonly LessonCell[]): string =>
   JSON.stringify(
     cells.map((cell) => {
-      const result = cell.kind === "code" ? isLearned(cell) && cell.run?.requestId : cell.answer;
+      const result = cell.kind === "code" ? wasRunManually(cell) && cell.run?.requestId : cell.answer;
       return [cell.id, cell.source, result];
     }),
   );
@@ -189,7 +200,7 @@ interface SavePlan {
 /** Optimistic concurrency control: a save succeeds only if it is based on the copy's current revision. */
 export function planSave(current: OpenedCopy | null, lesson: LessonVersion, save: SaveRequest): SavePlan {
   const notebook = savedCopy(current, lesson, save.cells, new Date());
-  const saved = { notebook, revision: digestOf(notebook) };
+  const saved = { notebook, revision: notebookDigest(notebook) };
   if (current?.revision === saved.revision && !current.lessonChanged) return { kind: "stored", ...saved };
   if ((current?.revision ?? null) !== save.revision) return { kind: "conflict", ...saved };
   return {
@@ -210,71 +221,75 @@ function replacesText(
 }
 
 /** Records this version of the lesson in the notebook's metadata as the base for the next merge. */
-function noting(lesson: LessonVersion, notebook: Notebook, undecided: ReadonlyMap<string, string>): Notebook {
-  const ours = {
+function withMergeBase(
+  lesson: LessonVersion,
+  notebook: Notebook,
+  undecided: ReadonlyMap<string, string>,
+): Notebook {
+  const labEntry = {
     ...ourMetadata(notebook.metadata),
     ...ourMetadata(lesson.notebook.metadata),
-    ...noteOf(lesson, new Set(undecided.keys()), notedTexts(notebook)),
+    ...mergeBaseMetadata(lesson, new Set(undecided.keys()), recordedDigests(notebook)),
   };
-  return { ...notebook, metadata: { ...notebook.metadata, paxoslab: ours } };
+  return { ...notebook, metadata: { ...notebook.metadata, paxoslab: labEntry } };
 }
 
 interface Merged {
-  readonly cells: readonly NamedCell[];
+  readonly cells: readonly IdentifiedCell[];
   /** The lesson's new source for each conflicting cell, by id. The cell itself keeps the learner's source. */
   readonly undecided: ReadonlyMap<string, string>;
 }
 
 /** The three-way merge described at the top of this file. */
-function mergeLesson(copy: Notebook, lesson: Notebook, before: CourseTexts): Merged {
+function mergeLesson(copy: Notebook, lesson: Notebook, before: MergeBase): Merged {
   const copied = withIds(copy.cells);
   const mine = new Map(copied.map((cell) => [cell.id, cell]));
   const undecided = new Map<string, string>();
-  const merged: NamedCell[] = [];
+  const merged: IdentifiedCell[] = [];
   for (const theirs of withIds(lesson.cells)) {
     const { id, source } = theirs;
     const own = mine.get(id);
     // A cell that the learner deleted stays deleted unless the course has changed it.
-    if (own === undefined && before.had(id, source)) continue;
-    const isTheirs = own === undefined || own.cell_type !== theirs.cell_type;
-    merged.push(isTheirs ? theirs : mergeCell(own, theirs, before));
-    const isUndecided = merged.at(-1)!.source !== source && !before.had(id, source);
-    if (isUndecided) undecided.set(id, source);
+    if (own === undefined && before.isOriginal(id, source)) continue;
+    const useTheirs = own === undefined || own.cell_type !== theirs.cell_type;
+    merged.push(useTheirs ? theirs : mergeCell(own, theirs, before));
+    const isConflict = merged.at(-1)!.source !== source && !before.isOriginal(id, source);
+    if (isConflict) undecided.set(id, source);
   }
-  return { cells: withOwnCells(merged, copied, before), undecided };
+  return { cells: reinsertLearnerCells(merged, copied, before), undecided };
 }
 
-function mergeCell(own: NamedCell, theirs: NamedCell, before: CourseTexts): NamedCell {
+function mergeCell(own: IdentifiedCell, theirs: IdentifiedCell, before: MergeBase): IdentifiedCell {
   const { source } = theirs;
-  const isTheirs = own.source === source || before.had(own.id, own.source);
-  const notes = learnersNotes(own);
-  const metadata = withOurs(
+  const useTheirs = own.source === source || before.isOriginal(own.id, own.source);
+  const notes = learnerState(own);
+  const metadata = withOurMetadata(
     { ...own.metadata, ...theirs.metadata },
     { ...ourMetadata(theirs.metadata), ...notes },
   );
   // A cell that the learner has never run shows the lesson's stored outputs.
-  if (isTheirs && notes.run === undefined) return { ...theirs, metadata };
-  if (own.source === source || !isTheirs) return { ...own, metadata };
+  if (useTheirs && notes.run === undefined) return { ...theirs, metadata };
+  if (own.source === source || !useTheirs) return { ...own, metadata };
   const run = { ...notes.run, isOutdated: true };
-  return { ...own, source, metadata: withOurs(metadata, { ...ourMetadata(metadata), run }) };
+  return { ...own, source, metadata: withOurMetadata(metadata, { ...ourMetadata(metadata), run }) };
 }
 
 /** Reinserts the learner's cells that the lesson lacks, each after the same lesson cell as before. */
-function withOwnCells(
-  merged: readonly NamedCell[],
-  copied: readonly NamedCell[],
-  before: CourseTexts,
-): readonly NamedCell[] {
+function reinsertLearnerCells(
+  merged: readonly IdentifiedCell[],
+  copied: readonly IdentifiedCell[],
+  before: MergeBase,
+): readonly IdentifiedCell[] {
   const types = new Map(merged.map(({ id, cell_type: type }) => [id, type]));
   const followers = new Map<string, Cell[]>();
-  let place = "";
+  let anchorId = "";
   for (const cell of copied) {
     const { id, source, cell_type: type, ...rest } = cell;
-    if (types.get(id) === type) place = id;
-    else if (!before.had(id, source)) {
+    if (types.get(id) === type) anchorId = id;
+    else if (!before.isOriginal(id, source)) {
       // If the course changed the cell's type, the learner's version is kept as a separate cell with a new id.
       const own = types.has(id) ? ({ ...rest, source, cell_type: type } as Cell) : cell;
-      followers.set(place, [...(followers.get(place) ?? []), own]);
+      followers.set(anchorId, [...(followers.get(anchorId) ?? []), own]);
     }
   }
   const after = (id: string): readonly Cell[] => followers.get(id) ?? [];

@@ -8,10 +8,10 @@ type Editors = typeof editor;
 export const editors = signal<Editors | null>(null);
 
 let loading: Promise<void> | undefined;
-let quiet: Promise<void> = Promise.resolve();
+let mayLoad: Promise<void> = Promise.resolve();
 
 /** Postpones background loading, so that more urgent downloads come first on a slow connection. */
-export const deferEditorsUntil = (moment: Promise<void>): void => void (quiet = moment);
+export const deferEditorsUntil = (moment: Promise<void>): void => void (mayLoad = moment);
 
 export async function loadEditors(): Promise<void> {
   loading ??= import("./editor.tsx").then((loaded) => void (editors.value = loaded));
@@ -25,6 +25,6 @@ export async function loadEditors(): Promise<void> {
  * @param isUrgent whether to load it now, because the user is about to edit or needs it to read.
  */
 export function useEditors(isUrgent: boolean): Editors | null {
-  useEffect(() => void (isUrgent ? loadEditors() : quiet.then(loadEditors)), [isUrgent]);
+  useEffect(() => void (isUrgent ? loadEditors() : mayLoad.then(loadEditors)), [isUrgent]);
   return editors.value;
 }

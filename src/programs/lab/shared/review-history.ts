@@ -4,15 +4,15 @@ import * as v from "valibot";
 import type { RecallNote, Day } from "../host/lessons.ts";
 
 /** A study day starts at 4 a.m., so that a session that runs past midnight counts as one day. */
-const firstHour = 4;
+const dayStartHour = 4;
 
 /** The study day that contains this moment, in local time. */
 export function dayOf(now: Date): Day {
-  const date = now.getDate() - (now.getHours() < firstHour ? 1 : 0);
-  return textOf(Date.UTC(now.getFullYear(), now.getMonth(), date));
+  const date = now.getDate() - (now.getHours() < dayStartHour ? 1 : 0);
+  return formatDay(Date.UTC(now.getFullYear(), now.getMonth(), date));
 }
 
-export const dayAfter = (day: Day, days: number): Day => textOf(Date.parse(day) + days * dayMs);
+export const dayAfter = (day: Day, days: number): Day => formatDay(Date.parse(day) + days * dayMs);
 
 export const daysBetween = (from: Day, to: Day): number => (Date.parse(to) - Date.parse(from)) / dayMs;
 
@@ -22,7 +22,7 @@ export const isDay = (text: string): boolean =>
 
 const dayMs = 86_400_000;
 
-const textOf = (time: number): Day => new Date(time).toISOString().slice(0, 10);
+const formatDay = (time: number): Day => new Date(time).toISOString().slice(0, 10);
 
 const day = v.pipe(v.string(), v.check(isDay));
 
@@ -35,14 +35,14 @@ const schema = v.object({
 });
 
 /** The review history, stored as `recall.json` with the learner's work. */
-export type Memory = v.InferOutput<typeof schema>;
+export type ReviewHistory = v.InferOutput<typeof schema>;
 
-export const memoryFile = "recall.json";
+export const historyFile = "recall.json";
 
-export const noMemory: Memory = { version: 1, putAwayOn: null, questions: {} };
+export const emptyHistory: ReviewHistory = { version: 1, putAwayOn: null, questions: {} };
 
 /** Returns null if the text is not a valid history, or is in a newer format. */
-export function parseMemory(text: string): Memory | null {
+export function parseHistory(text: string): ReviewHistory | null {
   try {
     return v.parse(schema, JSON.parse(text));
   } catch {
@@ -54,24 +54,24 @@ export function parseMemory(text: string): Memory | null {
  * Treats a missing or damaged file as empty. That only resets the intervals, since the answers are stored in the
  * lessons.
  */
-export const memoryIn = (text: string | null | undefined): Memory =>
-  (text ? parseMemory(text) : null) ?? noMemory;
+export const historyOrEmpty = (text: string | null | undefined): ReviewHistory =>
+  (text ? parseHistory(text) : null) ?? emptyHistory;
 
-export const memoryText = (memory: Memory): string => `${JSON.stringify(memory, null, 2)}\n`;
+export const serialiseHistory = (history: ReviewHistory): string => `${JSON.stringify(history, null, 2)}\n`;
 
 /** Applies an answer or a dismissal to the history. */
-export function noted(memory: Memory, note: RecallNote): Memory {
-  if (note.kind === "put away") return { ...memory, putAwayOn: note.day };
-  const boxed = afterAnswer(memory.questions[note.name], note.isRight, note.day);
-  return { ...memory, questions: { ...memory.questions, [note.name]: boxed } };
+export function recordEvent(history: ReviewHistory, note: RecallNote): ReviewHistory {
+  if (note.kind === "put away") return { ...history, putAwayOn: note.day };
+  const state = afterAnswer(history.questions[note.name], note.isRight, note.day);
+  return { ...history, questions: { ...history.questions, [note.name]: state } };
 }
 
 /** Merges the histories of two devices. For each question, the later answer wins. */
-export function joinedMemory(one: Memory, other: Memory): Memory {
+export function mergeHistories(one: ReviewHistory, other: ReviewHistory): ReviewHistory {
   const questions = { ...one.questions };
-  for (const [name, boxed] of Object.entries(other.questions)) {
+  for (const [name, state] of Object.entries(other.questions)) {
     const own = questions[name];
-    questions[name] = own === undefined ? boxed : later(own, boxed);
+    questions[name] = own === undefined ? state : later(own, state);
   }
   const [putAwayOn = null] = [one.putAwayOn, other.putAwayOn]
     .filter((on) => on !== null)
@@ -80,12 +80,12 @@ export function joinedMemory(one: Memory, other: Memory): Memory {
   return { version: 1, putAwayOn, questions };
 }
 
-/** {@link joinedMemory} for the contents of two history files. */
-export const joinedTexts = (one: string | undefined, other: string): string =>
-  memoryText(joinedMemory(memoryIn(one), memoryIn(other)));
+/** {@link mergeHistories} for the contents of two history files. */
+export const mergeHistoryFiles = (one: string | undefined, other: string): string =>
+  serialiseHistory(mergeHistories(historyOrEmpty(one), historyOrEmpty(other)));
 
 /** The state with the later answer. On the same day, the lower box wins, so that the question returns sooner. */
-export function later(one: Boxed, other: Boxed): Boxed {
+export function later(one: ReviewState, other: ReviewState): ReviewState {
   if (one.on !== other.on) return one.on > other.on ? one : other;
   return one.box < other.box ? one : other;
 }
@@ -94,23 +94,23 @@ export function later(one: Boxed, other: Boxed): Boxed {
  * The review interval of each Leitner box, in days since the last answer. A correct answer moves a question to the next
  * box, and a wrong one moves it back to the first.
  */
-export const distances = [1, 3, 7, 16, 35, 80, 180] as const;
+export const intervalDays = [1, 3, 7, 16, 35, 80, 180] as const;
 
 /** The review state of one question. */
-export interface Boxed {
+export interface ReviewState {
   /** The zero-based Leitner box. */
   readonly box: number;
   /** The day of the last answer. */
   readonly on: Day;
 }
 
-const lastBox = distances.length - 1;
+const lastBox = intervalDays.length - 1;
 
 /** The day on which a question is next due. */
-export const dueOn = ({ box, on }: Boxed): Day => dayAfter(on, distances[Math.min(box, lastBox)]!);
+export const dueOn = ({ box, on }: ReviewState): Day => dayAfter(on, intervalDays[Math.min(box, lastBox)]!);
 
 /** The state after an answer. Only the first answer of a day counts, since another tab may show the same question. */
-export function afterAnswer(before: Boxed | undefined, isRight: boolean, today: Day): Boxed {
+export function afterAnswer(before: ReviewState | undefined, isRight: boolean, today: Day): ReviewState {
   if (before?.on === today) return before;
   return { box: isRight ? Math.min((before?.box ?? 0) + 1, lastBox) : 0, on: today };
 }

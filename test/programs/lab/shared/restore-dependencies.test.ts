@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { Cell } from "../../../../src/notebook/ipynb/types.ts";
-import { withNeeded } from "../../../../src/programs/lab/shared/kept-cells.ts";
+import { restoreDependencies } from "../../../../src/programs/lab/shared/restore-dependencies.ts";
 
 type NamedCell = Cell & { readonly id: string };
 
@@ -17,7 +17,7 @@ function kept(
   { lesson, before }: Readonly<Record<"lesson" | "before", readonly string[]>>,
 ): readonly string[] {
   const notebook = { nbformat: 4 as const, nbformat_minor: 5, metadata: {}, cells: cells(...lesson) };
-  const all = withNeeded(cells(...copy), cells(...before), { notebook, digest: "" });
+  const all = restoreDependencies(cells(...copy), cells(...before), { notebook, digest: "" });
   return all.map(({ id, source }) => `${id}: ${source}`);
 }
 

@@ -2,7 +2,7 @@ import { history, undo } from "@codemirror/commands";
 import type { EditorState } from "@codemirror/state";
 import { signal } from "@preact/signals";
 import { beforeEach, expect, test, vi } from "vitest";
-import { KeptStates } from "../../../../src/programs/lab/client/editor/kept-states.ts";
+import { EditorStateStore } from "../../../../src/programs/lab/client/editor/state-store.ts";
 import { openBrowserStorage } from "./browser-storage.ts";
 
 beforeEach(() => {
@@ -13,7 +13,7 @@ beforeEach(() => {
 
 /** Writes over the text of a cell, and leaves the page. */
 function ruin(text: string, ruined: string): void {
-  const states = new KeptStates(signal(text), "00/votes");
+  const states = new EditorStateStore(signal(text), "00/votes");
   const { state } = states.begin(history()).update({ changes: { from: 0, to: text.length, insert: ruined } });
   states.changed(state);
   states.leave(state);
@@ -21,7 +21,7 @@ function ruin(text: string, ruined: string): void {
 
 /** What Ctrl+Z makes of the text when the page is opened again. */
 function undone(text: string, place: string): string {
-  let state: EditorState = new KeptStates(signal(text), place).begin(history());
+  let state: EditorState = new EditorStateStore(signal(text), place).begin(history());
   undo({ state, dispatch: (transaction) => (state = transaction.state) });
   return state.doc.toString();
 }

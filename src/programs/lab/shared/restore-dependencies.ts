@@ -19,24 +19,24 @@
 
 import { isKeptId, keptPrefixes, withIds, type CodeCell } from "../../../notebook/ipynb/browser.ts";
 import type { LessonVersion } from "./course-texts.ts";
-import { isAlike } from "./moved.ts";
+import { isSimilar } from "./moved.ts";
 import { namesIn, type Names } from "./needed-cells.ts";
-import type { NamedCell } from "./cells.ts";
+import type { IdentifiedCell } from "./cells.ts";
 
 /** A cell with the names that it declares and uses. A text cell has none. */
-interface Place {
-  readonly cell: NamedCell;
+interface AnalysedCell {
+  readonly cell: IdentifiedCell;
   readonly names: Names;
   /** Whether the cell's source equals that in the current lesson. */
-  readonly isLessons: boolean;
+  readonly isFromLesson: boolean;
 }
 
 const noNames: Names = { declared: new Map(), used: new Set() };
 
-const placeOf = (cell: NamedCell, isLessons: boolean): Place => ({
+const analyse = (cell: IdentifiedCell, isLessons: boolean): AnalysedCell => ({
   cell,
   names: cell.cell_type === "code" ? namesIn(cell.source) : noNames,
-  isLessons,
+  isFromLesson: isLessons,
 });
 
 /**
@@ -45,70 +45,79 @@ const placeOf = (cell: NamedCell, isLessons: boolean): Place => ({
  * @param cells the result of the merge.
  * @param before the learner's cells before the merge, in order.
  */
-export function withNeeded(
-  cells: readonly NamedCell[],
-  before: readonly NamedCell[],
+export function restoreDependencies(
+  cells: readonly IdentifiedCell[],
+  before: readonly IdentifiedCell[],
   { notebook }: LessonVersion,
-): readonly NamedCell[] {
-  const lesson = withIds(notebook.cells).map((cell) => placeOf(cell, true));
-  const today = new Map(lesson.map(({ cell }) => [cell.id, cell.source]));
-  const places = cells.map((cell) => placeOf(cell, today.get(cell.id) === cell.source));
-  const keeper = new DependencyKeeper(places, before, lesson);
-  for (const place of places) if (place.isLessons) keeper.keepForLesson(place);
-  for (const place of places) if (!place.isLessons) keeper.keepForLearner(place);
+): readonly IdentifiedCell[] {
+  const lesson = withIds(notebook.cells).map((cell) => analyse(cell, true));
+  const current = new Map(lesson.map(({ cell }) => [cell.id, cell.source]));
+  const entries = cells.map((cell) => analyse(cell, current.get(cell.id) === cell.source));
+  const keeper = new DependencyKeeper(entries, before, lesson);
+  for (const entry of entries) if (entry.isFromLesson) keeper.keepForLesson(entry);
+  for (const entry of entries) if (!entry.isFromLesson) keeper.keepForLearner(entry);
   return keeper.cells();
 }
 
 /** Two declarations of a name count as the same definition if their word overlap is at least this (see `isSimilar`). */
-const leastShared = 0.6;
+const minSimilarity = 0.6;
 
 class DependencyKeeper {
-  readonly #before: readonly Place[];
-  readonly #lesson: readonly Place[];
-  #places: readonly Place[];
-  readonly #kept = new Map<Place, Place>();
+  readonly #before: readonly AnalysedCell[];
+  readonly #lesson: readonly AnalysedCell[];
+  #entries: readonly AnalysedCell[];
+  readonly #kept = new Map<AnalysedCell, AnalysedCell>();
   readonly #imports = new Map<string, string>();
   /** The old cells on the current recursion path. Guards against cyclic dependencies. */
-  readonly #begun = new Set<Place>();
+  readonly #visiting = new Set<AnalysedCell>();
 
-  constructor(places: readonly Place[], before: readonly NamedCell[], lesson: readonly Place[]) {
-    this.#places = places;
-    this.#before = before.map((cell) => placeOf(cell, false));
+  constructor(
+    entries: readonly AnalysedCell[],
+    before: readonly IdentifiedCell[],
+    lesson: readonly AnalysedCell[],
+  ) {
+    this.#entries = entries;
+    this.#before = before.map((cell) => analyse(cell, false));
     this.#lesson = lesson;
   }
 
-  cells(): readonly NamedCell[] {
-    const cells = this.#places.map(({ cell }) => cell);
+  cells(): readonly IdentifiedCell[] {
+    const cells = this.#entries.map(({ cell }) => cell);
     if (this.#imports.size === 0) return cells;
     const first = cells.findIndex(({ cell_type: type }) => type === "code");
     const statements = [...this.#imports.values()].join("\n");
-    return cells.toSpliced(first, 0, this.#folded(keptPrefixes.earlier, "imports", statements));
+    return cells.toSpliced(first, 0, this.#collapsedCell(keptPrefixes.earlier, "imports", statements));
   }
 
   /** Inserts the lesson's version of each cell that this lesson cell depends on but the merged cells lack. */
-  keepForLesson(place: Place, id = place.cell.id): void {
+  keepForLesson(entry: AnalysedCell, id = entry.cell.id): void {
     const inLesson = this.#lesson.findIndex(({ cell }) => cell.id === id);
-    for (const name of this.#missingIn(place)) {
-      const source = lastOf(this.#lesson, name, inLesson);
+    for (const name of this.#missingNames(entry)) {
+      const source = lastDeclaring(this.#lesson, name, inLesson);
       if (source === undefined || this.#kept.has(source)) continue;
       const { cell, names } = source;
-      const kept = { cell: this.#folded(keptPrefixes.lesson, cell.id, cell.source), names, isLessons: true };
+      const kept = {
+        cell: this.#collapsedCell(keptPrefixes.lesson, cell.id, cell.source),
+        names,
+        isFromLesson: true,
+      };
       this.#kept.set(source, kept);
-      const above = this.#places.findIndex((one) => one.cell.id === cell.id);
-      this.#insert(kept, above === -1 ? this.#places.indexOf(place) : above);
+      const above = this.#entries.findIndex((candidate) => candidate.cell.id === cell.id);
+      this.#insert(kept, above === -1 ? this.#entries.indexOf(entry) : above);
       this.keepForLesson(kept, cell.id);
     }
   }
 
-  keepForLearner(place: Place, old = this.#oldPlaceOf(place.cell)): void {
-    for (const name of place.names.used) {
-      if (place.names.declared.has(name) || this.#imports.has(name)) continue;
+  keepForLearner(entry: AnalysedCell, oldIndex = this.#oldIndexOf(entry.cell)): void {
+    for (const name of entry.names.used) {
+      if (entry.names.declared.has(name) || this.#imports.has(name)) continue;
       // Fall back to any old cell, since the cells may have been reordered.
-      const source = lastOf(this.#before, name, old) ?? lastOf(this.#before, name);
-      if (source === undefined || this.#begun.has(source) || this.#isThere(name, place, source)) continue;
+      const source = lastDeclaring(this.#before, name, oldIndex) ?? lastDeclaring(this.#before, name);
+      if (source === undefined || this.#visiting.has(source) || this.#isAvailable(name, entry, source))
+        continue;
       const statement = source.names.declared.get(name)!;
       if (isImport(statement)) this.#imports.set(name, statement);
-      else this.#keepAbove(place, source);
+      else this.#keepAbove(entry, source);
     }
   }
 
@@ -116,64 +125,72 @@ class DependencyKeeper {
    * Whether retaining `source` is pointless: either the name still has its old meaning at this cell, or the lesson
    * needs its new meaning, which would shadow the retained one anyway.
    */
-  #isThere(name: string, place: Place, source: Place): boolean {
-    const at = this.#places.indexOf(place);
-    const here = lastOf(this.#places, name, at);
+  #isAvailable(name: string, entry: AnalysedCell, source: AnalysedCell): boolean {
+    const at = this.#entries.indexOf(entry);
+    const here = lastDeclaring(this.#entries, name, at);
     if (here === undefined) return false;
-    const [today, before] = [here, source].map(({ names }) => names.declared.get(name)!);
-    const isSame = !here.isLessons || isImport(before!) || isAlike(today!, before!, leastShared);
-    return isSame || this.#roomFor(source.names, at) < at;
+    const [current, before] = [here, source].map(({ names }) => names.declared.get(name)!);
+    const isSame = !here.isFromLesson || isImport(before!) || isSimilar(current!, before!, minSimilarity);
+    return isSame || this.#insertionIndex(source.names, at) < at;
   }
 
-  #keepAbove(place: Place, source: Place): void {
-    const at = this.#places.indexOf(place);
+  #keepAbove(entry: AnalysedCell, source: AnalysedCell): void {
+    const at = this.#entries.indexOf(entry);
     // The dependency was already inserted further down for another cell, so move it up.
     const known = this.#kept.get(source);
-    if (known && this.#places.indexOf(known) > at) this.#places = this.#places.filter((one) => one !== known);
+    if (known && this.#entries.indexOf(known) > at)
+      this.#entries = this.#entries.filter((candidate) => candidate !== known);
     const { cell, names } = source;
-    const kept = { cell: this.#folded(keptPrefixes.earlier, cell.id, cell.source), names, isLessons: false };
+    const kept = {
+      cell: this.#collapsedCell(keptPrefixes.earlier, cell.id, cell.source),
+      names,
+      isFromLesson: false,
+    };
     this.#kept.set(source, kept);
-    this.#insert(kept, this.#roomFor(names, at));
-    this.#begun.add(source);
+    this.#insert(kept, this.#insertionIndex(names, at));
+    this.#visiting.add(source);
     this.keepForLearner(kept, this.#before.indexOf(source));
-    this.#begun.delete(source);
+    this.#visiting.delete(source);
   }
 
-  #insert(place: Place, at: number): void {
-    this.#places = this.#places.toSpliced(at, 0, place);
+  #insert(entry: AnalysedCell, at: number): void {
+    this.#entries = this.#entries.toSpliced(at, 0, entry);
   }
 
-  #missingIn(place: Place): readonly string[] {
-    const { declared, used } = place.names;
-    const at = this.#places.indexOf(place);
+  #missingNames(entry: AnalysedCell): readonly string[] {
+    const { declared, used } = entry.names;
+    const at = this.#entries.indexOf(entry);
     const isKnown = (name: string): boolean =>
-      declared.has(name) || this.#imports.has(name) || lastOf(this.#places, name, at) !== undefined;
+      declared.has(name) || this.#imports.has(name) || lastDeclaring(this.#entries, name, at) !== undefined;
     return [...used].filter((name) => !isKnown(name));
   }
 
-  #oldPlaceOf({ id, source }: NamedCell): number {
+  #oldIndexOf({ id, source }: IdentifiedCell): number {
     const same = this.#before.findLastIndex(({ cell }) => cell.id === id && cell.source === source);
     return same === -1 ? this.#before.findLastIndex(({ cell }) => cell.id === id) : same;
   }
 
   /** The largest index, at most `maxIndex`, at which `names` shadow nothing that a later lesson cell uses. */
-  #roomFor(names: Names, lowest: number): number {
+  #insertionIndex(names: Names, maxIndex: number): number {
     const replaced = [...names.declared].map(([name, statement]) => {
-      const above = lastOf(this.#places, name, lowest);
-      const next = this.#places
-        .slice(lowest)
-        .find((one) => one.names.declared.has(name) || (one.isLessons && one.names.used.has(name)));
+      const above = lastDeclaring(this.#entries, name, maxIndex);
+      const next = this.#entries
+        .slice(maxIndex)
+        .find(
+          (candidate) =>
+            candidate.names.declared.has(name) || (candidate.isFromLesson && candidate.names.used.has(name)),
+        );
       const other = above?.names.declared.get(name) ?? "";
       const isSame = statement === other || (isImport(statement) && isImport(other));
       const isFree = !above || isSame || !next || next.names.declared.has(name);
-      return isFree ? lowest : this.#places.indexOf(above);
+      return isFree ? maxIndex : this.#entries.indexOf(above);
     });
-    const place = Math.min(lowest, ...replaced);
-    return place === lowest ? place : this.#roomFor(names, place);
+    const entry = Math.min(maxIndex, ...replaced);
+    return entry === maxIndex ? entry : this.#insertionIndex(names, entry);
   }
 
-  #folded(prefix: string, name: string, source: string): CodeCell & { readonly id: string } {
-    const taken = new Set(this.#places.map(({ cell }) => cell.id));
+  #collapsedCell(prefix: string, name: string, source: string): CodeCell & { readonly id: string } {
+    const taken = new Set(this.#entries.map(({ cell }) => cell.id));
     const base = isKeptId(name) ? name : `${prefix}${name}`.slice(0, 60);
     let id = base;
     for (let copy = 2; taken.has(id); copy += 1) id = `${base}-${copy}`;
@@ -185,5 +202,8 @@ class DependencyKeeper {
 const isImport = (statement: string): boolean => statement.startsWith("import ");
 
 /** The last cell that declares the name, among those before index `end`. */
-const lastOf = (places: readonly Place[], name: string, below = places.length): Place | undefined =>
-  places.slice(0, below).findLast(({ names }) => names.declared.has(name));
+const lastDeclaring = (
+  entries: readonly AnalysedCell[],
+  name: string,
+  end = entries.length,
+): AnalysedCell | undefined => entries.slice(0, end).findLast(({ names }) => names.declared.has(name));

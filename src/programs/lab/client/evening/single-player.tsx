@@ -25,9 +25,9 @@ import { Header } from "../ui/header.tsx";
 import { homeAddress } from "../address.ts";
 import { RunReview, Board, Controls, Phone } from "./parts.tsx";
 
-const keptName = `paxoslab:evening:${homeAddress}`;
+const storageKey = `paxoslab:evening:${homeAddress}`;
 
-const fresh = ({ kind, wards }: Pick<EveningSetup, "kind" | "wards">): Evening =>
+const newGame = ({ kind, wards }: Pick<EveningSetup, "kind" | "wards">): Evening =>
   new Evening({ kind, wards, people: 1, seed: crypto.getRandomValues(new Uint32Array(1))[0]! });
 
 interface Shown {
@@ -36,10 +36,10 @@ interface Shown {
   readonly problem?: string;
 }
 
-function keptEvening(): Shown {
-  const saved = kept(keptName, unknown());
+function loadLastGame(): Shown {
+  const saved = kept(storageKey, unknown());
   // With three nodes, the player's replies are enough to decide the outcome.
-  const first = fresh({ kind: "free", wards: 3 });
+  const first = newGame({ kind: "free", wards: 3 });
   try {
     return { evening: saved === null ? first : openEvening(saved) };
   } catch (error) {
@@ -47,7 +47,7 @@ function keptEvening(): Shown {
   }
 }
 
-async function eveningIn(file: File): Promise<Evening> {
+async function readGameFile(file: File): Promise<Evening> {
   requireSize(file.name, file.size, fileLimits.evening);
   const text = await file.text();
   requireJsonLimits(file.name, text, fileLimits.evening);
@@ -61,23 +61,23 @@ function problemWith(name: string, error: unknown): string {
   return `${name} cannot be opened: ${reason}.`;
 }
 
-export function EveningPage() {
+export function GamePage() {
   // A game is mutable, so a new wrapper object is what triggers a render.
-  const [{ evening, problem }, setShown] = useState(keptEvening);
+  const [{ evening: game, problem }, setShown] = useState(loadLastGame);
   useEffect(() => {
     document.title = "Be a ward · Paxos Lab";
   }, []);
   const show = (next: Evening): void => {
-    keep(keptName, { ...next.saved, paxoslab: version });
+    keep(storageKey, { ...next.saved, paxoslab: version });
     setShown({ evening: next });
   };
   const take = (move: EveningMove): void => {
-    evening.take(move);
+    game.take(move);
     // There is only one player, so reveal the result as soon as they have guessed it.
-    if (evening.beliefs.size > 0) evening.take({ kind: "tell" });
-    show(evening);
+    if (game.beliefs.size > 0) game.take({ kind: "tell" });
+    show(game);
   };
-  const board = boardView(evening, "projector");
+  const board = boardView(game, "projector");
   return (
     <div>
       <Header />
@@ -87,21 +87,21 @@ export function EveningPage() {
           Reply to the messages that you receive, while the computer plays the other wards. When no more
           messages arrive, end the game.
         </p>
-        <Choice
-          setup={evening.setup}
+        <GamePicker
+          setup={game.setup}
           problem={problem}
           show={show}
-          fail={(why) => setShown({ evening, problem: why })}
+          fail={(why) => setShown({ evening: game, problem: why })}
         />
         <div class="halves">
-          {evening.people === 1 && (
-            <Phone view={wardView(evening, 0)} reply={(reply) => take({ kind: "reply", seat: 0, reply })} />
+          {game.people === 1 && (
+            <Phone view={wardView(game, 0)} reply={(reply) => take({ kind: "reply", seat: 0, reply })} />
           )}
           <div>
             <Board view={board} />
             <Controls
               view={board}
-              press={(kind) => (kind === "begin" ? show(fresh(evening.setup)) : take({ kind }))}
+              press={(kind) => (kind === "begin" ? show(newGame(game.setup)) : take({ kind }))}
             />
           </div>
         </div>
@@ -119,17 +119,21 @@ interface ChoiceProps {
 }
 
 /** The controls for starting a new game or opening a saved one. */
-function Choice({ setup, problem, show, fail }: ChoiceProps) {
+function GamePicker({ setup, problem, show, fail }: ChoiceProps) {
   const open = async (input: HTMLInputElement): Promise<void> => {
     const [file] = input.files ?? [];
     if (file === undefined) return;
-    await eveningIn(file).then(show, (error: unknown) => fail(problemWith(file.name, error)));
+    await readGameFile(file).then(show, (error: unknown) => fail(problemWith(file.name, error)));
     input.value = "";
   };
   return (
     <div class="choice">
       {eveningKinds.map((kind, nth) => (
-        <Button key={kind} aria-pressed={kind === setup.kind} onClick={() => show(fresh({ ...setup, kind }))}>
+        <Button
+          key={kind}
+          aria-pressed={kind === setup.kind}
+          onClick={() => show(newGame({ ...setup, kind }))}
+        >
           {nth + 1} · {scripts[kind].title}
         </Button>
       ))}
@@ -137,7 +141,7 @@ function Choice({ setup, problem, show, fail }: ChoiceProps) {
         class="button"
         aria-label="Number of wards"
         value={setup.wards}
-        onChange={({ currentTarget }) => show(fresh({ ...setup, wards: Number(currentTarget.value) }))}
+        onChange={({ currentTarget }) => show(newGame({ ...setup, wards: Number(currentTarget.value) }))}
       >
         {[...new Set([3, 5, 31, 227, setup.wards])].map((wards) => (
           <option key={wards} value={wards}>

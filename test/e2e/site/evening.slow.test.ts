@@ -25,7 +25,7 @@ describe("an evening alone", needs(whyNoBrowser), () => {
       if (pictures)
         await page.screenshot({ path: join(pictures, `alone-${host}-${name}.png`), fullPage: true });
     };
-    await page.locator("#lab\\:page").getByRole("link", { name: "Be a ward yourself" }).click();
+    await page.locator("#lab\\:page").getByRole("link", { name: "Play a node yourself" }).click();
     await press("Three rules", "Promise: I have not voted", "Vote for it");
     await page.reload();
     await page.getByText("drains at 1:0").waitFor();
@@ -39,7 +39,7 @@ describe("an evening alone", needs(whyNoBrowser), () => {
     );
     await page.getByText("Check each step").click();
     expect(await page.locator("details li").innerText()).toMatch(/nothing accepted yet.*keeps to the rules/);
-    await page.getByLabel("All wards").getByText("Two plans are decided").waitFor();
+    await page.getByLabel("All nodes").getByText("Two plans are decided").waitFor();
     await look("told");
 
     // Two files of one evening have the same seed and kind.
@@ -71,8 +71,8 @@ describe("an evening alone", needs(whyNoBrowser), () => {
       buffer: Buffer.from(JSON.stringify(endless)),
     });
     await page.getByText(/long\.json cannot be opened.*150,000/).waitFor();
-    await page.getByLabel("Number of wards").selectOption("227");
-    await page.getByText("114 of 227 wards decide").waitFor();
+    await page.getByLabel("Number of nodes").selectOption("227");
+    await page.getByText("114 of 227 nodes are a majority").waitFor();
     await look("many");
   });
 });

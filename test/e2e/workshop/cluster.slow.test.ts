@@ -69,13 +69,13 @@ describe("three evenings with thirty pages, and a server that is killed", needs(
     step++;
     plansChosen = Promise.withResolvers();
     await press(/^Next/);
-    for (const page of [phone, laptop]) await page.getByText("You will be assigned a ward").waitFor();
+    for (const page of [phone, laptop]) await page.getByText("You will be assigned a node").waitFor();
     await expect.poll(() => others.every((one) => one.step === step), patience).toBe(true);
     await projector.getByText("There is money for one plan").waitFor();
     await look("waiting");
     await press("Start the game");
     await phone.locator("[data-call]").waitFor();
-    await projector.getByText("28 people · 29 wards · majority 15").waitFor();
+    await projector.getByText("28 players · 29 nodes · majority 15").waitFor();
     await look("called");
   }
 
@@ -105,7 +105,7 @@ describe("three evenings with thirty pages, and a server that is killed", needs(
   async function end(verdict: string): Promise<void> {
     await press("End the evening");
     await press("I cannot know", laptop);
-    await projector.getByText("27 of 28 have said").waitFor();
+    await projector.getByText("27 of 28 have guessed").waitFor();
     await look("asked");
     await press("One plan", phone);
     for (const page of [phone, projector]) expect(await page.getByText(verdict).count()).toBe(0);
@@ -158,7 +158,7 @@ describe("three evenings with thirty pages, and a server that is killed", needs(
     room = await startRoom(folder, room.port);
     await phone.reload();
     await phone.getByText(`You are ${name}`).waitFor();
-    expect(await phone.getByLabel("Your notebook").innerText()).toMatch(/promised\s+1:\d+/);
+    expect(await phone.getByLabel("Your disk").innerText()).toMatch(/promised\s+1:\d+/);
     await press("Mend lines");
     await press("Callers try again");
     await playUntil(1);

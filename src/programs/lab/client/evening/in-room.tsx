@@ -86,7 +86,7 @@ export function WardPage({ step, roomKey: key }: Props) {
         <Phone view={view} reply={(reply) => void send(reply)} isBusy={isBusy} />
       ) : (
         <p role="status">
-          You will be assigned a ward when the instructor starts the game. Keep this page open.
+          You will be assigned a node when the instructor starts the game. Keep this page open.
         </p>
       )}
       {!view && <Rules kind={kind} />}
@@ -102,7 +102,7 @@ export function EveningOnProjector({ step, roomKey, title }: Props & { readonly 
   return (
     <main class="evening">
       <h1>{title}</h1>
-      {!view && <p>Each phone is a ward. Open the address above, and keep the page open.</p>}
+      {!view && <p>Each phone plays one node. Open the address above, and keep the page open.</p>}
       {update && !view && <Rules kind={update.kind} />}
       {view && <Board view={view} />}
       {view?.result && <RunReview run={view.result.run} />}
@@ -118,7 +118,7 @@ export function EveningPanel({ step, roomKey: key }: Props) {
     void room.request<{ readonly counts: boolean }>("POST", path, { key, body: { kind } }).then(
       ({ counts }) =>
         setProblem(
-          counts ? "" : "That had no effect: it was already done, or no ward is left to apply it to.",
+          counts ? "" : "That had no effect: it was already done, or no node is left to apply it to.",
         ),
       (error: unknown) => setProblem((error as Error).message),
     );
@@ -137,7 +137,7 @@ export function EveningPanel({ step, roomKey: key }: Props) {
           <Button class="strong" onClick={() => press("begin")}>
             Start the game
           </Button>
-          Each connected participant is assigned a ward. Only you can see the votes until the game ends.
+          Each connected participant is assigned a node. Only you can see the votes until the game ends.
         </div>
       )}
       {problem !== "" && <p role="alert">{problem}</p>}

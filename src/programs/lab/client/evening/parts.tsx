@@ -29,14 +29,14 @@ interface PhoneProps {
 /** The player's view of one node: its state and the message that it has to answer. */
 export function Phone({ view, reply, isBusy = false }: PhoneProps) {
   return (
-    <section class="phone" aria-label="Your ward">
+    <section class="phone" aria-label="Your node">
       <header>
         <h2>You are {view.name}</h2>
         <span class="soft">
-          {view.majority} of {view.wards} wards decide
+          {view.majority} of {view.wards} nodes are a majority
         </span>
       </header>
-      <dl class="notebook" aria-label="Your notebook">
+      <dl class="notebook" aria-label="Your disk">
         {view.notebook.map(([name, value]) => (
           <div key={name}>
             <dt>{name}</dt>
@@ -105,18 +105,18 @@ function Turn({ view, reply, isBusy }: Required<PhoneProps>) {
       )}
       {!call && phase === "playing" && (
         <p class="soft">
-          {view.isDown ? "Your ward has no power. Its notebook is safe." : "No messages are waiting."}
+          {view.isDown ? "Your node has crashed. Its disk is intact." : "No messages are waiting."}
         </p>
       )}
       {isAsked && (
         <div class="call">
           <p>
-            <strong>Is a plan decided?</strong> What do you believe?
+            <strong>Is a plan decided?</strong> What is your guess?
           </p>
           {beliefs.map((one) => button(one, { kind: "believe", belief: one }))}
         </div>
       )}
-      {belief !== null && <p class="soft">You said: {belief}.</p>}
+      {belief !== null && <p class="soft">Your guess: {belief}.</p>}
       {result && <Verdict ending={result.ending} />}
     </div>
   );
@@ -132,11 +132,11 @@ const Verdict = ({ ending }: { readonly ending: Ending }) => (
 export function Board({ view }: { readonly view: BoardView }) {
   const { wards, majority, people, phase, result } = view;
   return (
-    <section class="evening-board" aria-label="All wards">
+    <section class="evening-board" aria-label="All nodes">
       <p class="soft">
-        {formatCount(people, "player")} · {wards.length} wards · majority {majority}
+        {formatCount(people, "player")} · {wards.length} nodes · majority {majority}
         {view.isLossy && <strong class="fault"> · every third message is lost</strong>}
-        {view.isFlooded && <strong class="fault"> · flood: the network is partitioned</strong>}
+        {view.isFlooded && <strong class="fault"> · the network is partitioned</strong>}
       </p>
       <div class="city" data-flooded={view.isFlooded} data-many={wards.length > 48}>
         <Dots wards={wards.slice(0, majority)} />
@@ -145,13 +145,13 @@ export function Board({ view }: { readonly view: BoardView }) {
       <div role="status">
         {phase === "playing" && (
           <p class="soft">
-            Messages answered: {view.answered}. A ring marks a ward with a message waiting, and a square one
-            that the computer plays.
+            Messages answered: {view.answered}. A ring marks a node with a message waiting, and a square marks
+            a bot.
           </p>
         )}
         {phase === "asking" && (
           <p class="verdict">
-            Is a plan decided? {view.believers} of {people} have said what they believe.
+            Is a plan decided? {view.believers} of {people} have guessed.
           </p>
         )}
         {result && <Verdict ending={result.ending} />}
@@ -194,7 +194,7 @@ function Bars({
       ))}
       {said.length > 0 && people > 1 && (
         <div class="soft">
-          The room believed: {said.map(([one, count]) => `${count} × “${one}”`).join(" · ")}
+          The room guessed: {said.map(([one, count]) => `${count} × “${one}”`).join(" · ")}
         </div>
       )}
     </div>

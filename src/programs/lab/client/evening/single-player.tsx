@@ -65,7 +65,7 @@ export function GamePage() {
   // A game is mutable, so a new wrapper object is what triggers a render.
   const [{ evening: game, problem }, setShown] = useState(loadLastGame);
   useEffect(() => {
-    document.title = "Be a ward · Paxos Lab";
+    document.title = "Play a node · Paxos Lab";
   }, []);
   const show = (next: Evening): void => {
     keep(storageKey, { ...next.saved, paxoslab: version });
@@ -82,10 +82,10 @@ export function GamePage() {
     <div>
       <Header />
       <main class="evening alone">
-        <h1>Be a ward</h1>
+        <h1>Play a node</h1>
         <p>
-          Reply to the messages that you receive, while the computer plays the other wards. When no more
-          messages arrive, end the game.
+          Reply to the messages that you receive, while bots play the other nodes. When no more messages
+          arrive, end the game.
         </p>
         <GamePicker
           setup={game.setup}
@@ -139,13 +139,13 @@ function GamePicker({ setup, problem, show, fail }: ChoiceProps) {
       ))}
       <select
         class="button"
-        aria-label="Number of wards"
+        aria-label="Number of nodes"
         value={setup.wards}
         onChange={({ currentTarget }) => show(newGame({ ...setup, wards: Number(currentTarget.value) }))}
       >
         {[...new Set([3, 5, 31, 227, setup.wards])].map((wards) => (
           <option key={wards} value={wards}>
-            {wards} wards
+            {wards} nodes
           </option>
         ))}
       </select>

@@ -1,4 +1,4 @@
-import { compareClass, type Authored } from "../../src/programs/grader/class/similarity.ts";
+import { compareClass, type AuthoredProgram } from "../../src/programs/grader/class/similarity.ts";
 import { givenTexts } from "../../src/programs/study/stubs.ts";
 import { createRandom } from "../../src/protocols/core/index.ts";
 import { honestSolutions } from "../../test/programs/grader/similarity/programs.ts";
@@ -7,7 +7,7 @@ import { formatSeconds, secondsFor } from "../measure.ts";
 const given = givenTexts("acceptor");
 
 /** Each student has the usual solution and a dozen functions of their own. Every tenth has copied from the one before. */
-function classOf(size: number): readonly Authored[] {
+function classOf(size: number): readonly AuthoredProgram[] {
   const random = createRandom(1, "programs");
   const usual = given.solution.replaceAll(/\/\*[^]*?\*\/|\/\/.*/g, "");
   const ownFunction = (_: unknown, nth: number): string =>

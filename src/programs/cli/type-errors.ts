@@ -25,10 +25,7 @@ export interface TypeOptions {
 }
 
 /** Like {@link typeErrorsIn}, but prints a note and returns no errors if the compiler cannot be run. */
-export async function knownTypeErrors(
-  path: string,
-  options?: TypeOptions,
-): Promise<readonly TypeDiagnostic[]> {
+export async function tryTypeCheck(path: string, options?: TypeOptions): Promise<readonly TypeDiagnostic[]> {
   try {
     return await typeErrorsIn(path, options);
   } catch (error) {
@@ -54,7 +51,7 @@ export async function typeErrorsIn(
       join(folder, "tsconfig.json"),
       JSON.stringify({ compilerOptions: options, files: [file] }),
     );
-    return errorsIn(await outputOf(findCompiler(), ["-p", folder, "--pretty", "false"]));
+    return parseDiagnostics(await outputOf(findCompiler(), ["-p", folder, "--pretty", "false"]));
   } finally {
     await rm(folder, { recursive: true, force: true });
   }
@@ -102,7 +99,7 @@ async function outputOf(command: string, args: readonly string[]): Promise<strin
 }
 
 /** The compiler prints an error as `lock.ts(3,5): error TS2322: …`, and its causes in indented lines below. */
-function errorsIn(output: string): readonly TypeDiagnostic[] {
+function parseDiagnostics(output: string): readonly TypeDiagnostic[] {
   return output.split(/\r?\n(?=\S)/).flatMap((text) => {
     const [, file, line, column, code, message = ""] =
       /^(.+?)\((\d+),(\d+)\): error TS(\d+): ([^]*)$/.exec(text.trimEnd()) ?? [];

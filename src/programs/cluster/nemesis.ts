@@ -118,7 +118,7 @@ const messageDelay = 80;
 /**
  * After this many milliseconds without a response, assume that no more will come. It is generous, for busy machines.
  */
-const silence = 1_500;
+const quietPeriodMs = 1_500;
 
 export interface NemesisOptions {
   readonly faults: Iterable<PlannedFault>;
@@ -189,7 +189,7 @@ async function failPower(
   const others = nodes.filter((node) => node !== leader);
   const order = stalls === "majority without the leader" ? [...others, leader] : [leader, ...others];
   const early = order.slice(0, majoritySize(nodes.length));
-  await stall(target, stalls === "leader" ? [leader] : early, silence, options);
+  await stall(target, stalls === "leader" ? [leader] : early, quietPeriodMs, options);
   current.strike(target.hasUnsynced?.() ?? false);
   await target.kill(nodes);
   await sleep(duration, undefined, { signal });
@@ -206,12 +206,12 @@ async function failPower(
 async function stall(
   target: Target,
   nodes: readonly NodeId[],
-  silence: number,
+  quietPeriodMs: number,
   { answered }: Pick<NemesisOptions, "answered">,
 ): Promise<void> {
   if (target.stallDisks === undefined) return;
   target.stallDisks(nodes);
-  for (let more = 0; more < 20 && (await answered(silence)); more++);
+  for (let more = 0; more < 20 && (await answered(quietPeriodMs)); more++);
 }
 
 async function beginFault(target: Target, { kind, nodes, duration }: PlannedFault): Promise<void> {

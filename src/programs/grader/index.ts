@@ -1,7 +1,7 @@
 /** Judges untrusted submissions in a sandbox, so that they can neither deceive the judge nor access anything else. */
 export { comparedWith } from "./class/compare.ts";
 export { oneLine } from "../../course/judge/sentences.ts";
-export { gradeClass, studentsIn, type ClassOptions } from "./class/grade-class.ts";
+export { gradeClass, listStudents, type ClassOptions } from "./class/grade-class.ts";
 export {
   isMarked,
   marksOf,
@@ -14,15 +14,21 @@ export {
 export { attemptsOf } from "./class/attempts.ts";
 export { withDisplayNames } from "./class/members.ts";
 export { changedSince } from "./class/unjudged.ts";
-export { withRoster, type Rostered } from "./class/with-roster.ts";
-export { ownTimes } from "./class/work.ts";
+export { withRoster, type RosteredReport } from "./class/with-roster.ts";
+export { correctionsFile } from "./class/work.ts";
 export { mergeReports } from "./class/people.ts";
 export { memberOf, readRoster, type Member } from "./class/roster.ts";
 export { parseReport, type ClassReport, type Grade, type Result } from "./class/schema.ts";
 export { isProtectedSeed, randomClassSeed } from "./class/seeds.ts";
 export { VerdictFile, VerdictsNotWritten } from "./class/verdict-file.ts";
 export { addExercises } from "./course/own-exercises.ts";
-export { type Course, type Homework, exercisesIn, hiddenSolutionsIn, readCourse } from "./course/course.ts";
+export {
+  type Course,
+  type Homework,
+  parseExerciseFolders,
+  parseHiddenSolutions,
+  readCourse,
+} from "./course/course.ts";
 export { Semester, type GradedHomework } from "./course/semester.ts";
 export { doubtsAboutClass } from "./course/class-doubts.ts";
 export { doubtsAboutWithdrawn, type Doubt } from "./course/doubts.ts";

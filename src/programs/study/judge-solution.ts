@@ -16,7 +16,7 @@ import {
 } from "../../course/judge/index.ts";
 import { playbackOf } from "../../course/player/index.ts";
 import { milliseconds } from "../../protocols/core/index.ts";
-import { answering, compileErrorReply, type Answering, type Loader } from "../grader/inside/answering.ts";
+import { answering, compileErrorReply, type Responder, type Loader } from "../grader/inside/answering.ts";
 import { purify } from "../grader/inside/purity.ts";
 import { withQuestionLimit, parseAnswer } from "../grader/judging/answers.ts";
 import { defaultLimits } from "../grader/limits.ts";
@@ -164,7 +164,7 @@ async function directSubject(script: string, port: AnyPort, load: LoadModule): P
   silent ??= purified();
   globalThis.console = console;
 
-  const loaded = (): Answering => {
+  const loaded = (): Responder => {
     let loader: Loader;
     try {
       loader = evaluate(`${script}\n//# sourceURL=/${file}`) as Loader;

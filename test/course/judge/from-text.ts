@@ -12,7 +12,7 @@ import {
   type Subject,
   type Verdict,
 } from "../../../src/course/judge/index.ts";
-import { answering, type Answering, type Loader } from "../../../src/programs/grader/inside/answering.ts";
+import { answering, type Responder, type Loader } from "../../../src/programs/grader/inside/answering.ts";
 import { parseAnswer, withQuestionLimit } from "../../../src/programs/grader/judging/answers.ts";
 import { defaultLimits } from "../../../src/programs/grader/limits.ts";
 import { prepareSubmission } from "../../../src/programs/grader/prepare/read.ts";
@@ -30,7 +30,7 @@ export async function judgedText(
   const { script, outside } = prepared;
   const open = await openerOf(port, script);
   // The first question loads the module, so that a failure to load becomes a part of the verdict.
-  let current: Answering | null = null;
+  let current: Responder | null = null;
   const subject: Subject = {
     ask: (question) =>
       parseAnswer((current ??= open()).ask(JSON.stringify(question)), question.call, defaultLimits.answer),
@@ -39,7 +39,7 @@ export async function judgedText(
   return judge(exercise, withQuestionLimit(subject, defaultLimits), { ...options, outside });
 }
 
-async function openerOf(port: AnyPort, script: string): Promise<() => Answering> {
+async function openerOf(port: AnyPort, script: string): Promise<() => Responder> {
   const modules = Object.keys(allowedImports(port)).map(async (name) => {
     const file = sourceOf(name);
     return [name, (await import(pathToFileURL(file).href)) as object] as const;

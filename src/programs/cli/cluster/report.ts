@@ -22,7 +22,7 @@ export function verdictText(run: ClusterRun, stronger: string, unchecked: readon
   const { description, nodes, faults, verdict } = run;
   const lines = [
     `${formatCount(nodes, "node")} ran ${description}. ${summaryOf(run)}`,
-    ...faults.map((fault) => `  ${seconds(fault.from).padStart(8)}  ${faultText(fault)}`),
+    ...faults.map((fault) => `  ${formatTimestamp(fault.from).padStart(8)}  ${faultText(fault)}`),
     "",
     headline(run),
     ...(verdict.kind === "linearizable" ? coverageText(run, stronger) : []),
@@ -41,7 +41,7 @@ function uncheckedLines(names: readonly string[]): readonly string[] {
 
 function faultText({ description, from, to, inFlight, hitsUnsynced }: Fault): string {
   const open = inFlight === 0 ? "" : `; ${formatCount(inFlight, "command")} in flight`;
-  return `${description}, for ${time(to - from)}${open}${hitsUnsynced ? ", writes not yet on disk" : ""}`;
+  return `${description}, for ${formatSpan(to - from)}${open}${hitsUnsynced ? ", writes not yet on disk" : ""}`;
 }
 
 export function headline(run: ClusterRun): string {
@@ -131,9 +131,9 @@ function violationLines(run: ClusterRun): readonly string[] {
     const call = calls[index]!;
     const { client, operation, invokedAt, returnedAt } = call;
     const observed = call.returnedAt === null ? null : call;
-    const until = returnedAt === null ? "no response" : seconds(returnedAt / 1_000);
+    const until = returnedAt === null ? "no response" : formatTimestamp(returnedAt / 1_000);
     const description = describeOperation(specification, operation, observed);
-    return `  ${seconds(invokedAt / 1_000).padStart(8)} to ${until.padEnd(11)} client ${client}: ${description}`;
+    return `  ${formatTimestamp(invokedAt / 1_000).padStart(8)} to ${until.padEnd(11)} client ${client}: ${description}`;
   };
   const violationAt = calls[blamed]!.returnedAt! / 1_000;
   const earlier = lostIndexes.length === 0 ? shownCalls(run) : lostIndexes;
@@ -164,7 +164,9 @@ function violationLines(run: ClusterRun): readonly string[] {
           lostIndexes.length === 0
             ? "The last faults before the invalid result:"
             : "The faults that followed:",
-          ...relevantFaults.map(({ description, from }) => `  ${seconds(from).padStart(8)}  ${description}`),
+          ...relevantFaults.map(
+            ({ description, from }) => `  ${formatTimestamp(from).padStart(8)}  ${description}`,
+          ),
         ]),
     "No sequential order of the calls explains this result:",
     line(blamed),
@@ -210,8 +212,8 @@ function recordOf(run: ClusterRun): ClusterRecord {
 }
 
 /** Formats a time in milliseconds since the start of the run, on the clock that faults and calls share. */
-const seconds = (moment: number): string => `${(moment / 1_000).toFixed(2)} s`;
-const time = (span: number): string => formatDuration(milliseconds(Math.round(span)));
+const formatTimestamp = (moment: number): string => `${(moment / 1_000).toFixed(2)} s`;
+const formatSpan = (span: number): string => formatDuration(milliseconds(Math.round(span)));
 
 /** Renders the run as a self-contained page with the faults, the throughput, the verdict and any conflicting calls. */
 export async function reportHtml(run: ClusterRun, unchecked: readonly string[] = []): Promise<string> {

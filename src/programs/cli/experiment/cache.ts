@@ -149,7 +149,7 @@ function* partsOf(file: string, seen: Set<string>): Generator<string | Buffer> {
   const source = withUnixLineEnds(bytes.toString());
   yield source;
   if (file.endsWith(".json")) return;
-  for (const specifier of specifiersIn(file, source)) {
+  for (const specifier of importedSpecifiers(file, source)) {
     const found = resolveImport(specifier, file);
     if (typeof found === "string") yield* partsOf(found, seen);
     else if (found !== null) yield `${found.name}@${found.version}`;
@@ -157,7 +157,7 @@ function* partsOf(file: string, seen: Set<string>): Generator<string | Buffer> {
 }
 
 /** The specifiers that a module imports at run time, excluding type-only imports. */
-function specifiersIn(file: string, source: string): readonly string[] {
+function importedSpecifiers(file: string, source: string): readonly string[] {
   const { module } = parseSync(file, source);
   const { staticImports, staticExports } = module;
   const reexported = staticExports

@@ -108,10 +108,10 @@ export async function readSweep(name: string): Promise<NamedSweep> {
 export function formatEstimate(estimate: Estimate | null): string {
   if (estimate === null) return "";
   const { value, low, high } = estimate;
-  return `${formatNumber(value)} [${end(low)}, ${end(high)}]`;
+  return `${formatNumber(value)} [${formatBound(low)}, ${formatBound(high)}]`;
 }
 
-const end = (bound: number | null): string => (bound === null ? "?" : formatNumber(bound));
+const formatBound = (bound: number | null): string => (bound === null ? "?" : formatNumber(bound));
 
 /** Rounds to four significant digits, which is enough for a table. The saved result keeps full precision. */
 export function formatNumber(value: number): string {

@@ -28,7 +28,7 @@ export interface OutputFlags {
 /**
  * Prints the summary tables and writes the requested files. With `--format` but no `--out`, prints only that format.
  */
-export async function output(
+export async function writeResults(
   sweep: Sweep,
   { format, out, figure, units }: OutputFlags,
   comparison: ComparisonReport | null = null,
@@ -43,7 +43,7 @@ export async function output(
     if (comparison?.note !== undefined) tables.push(comparison.note);
     process.stdout.write([summaryText(sweep), ...tables.map((table) => `${table}\n`)].join("\n"));
   }
-  if (figure !== undefined) await write(figure, await page(sweep, comparison));
+  if (figure !== undefined) await write(figure, await renderPage(sweep, comparison));
 }
 
 const write = (file: string, text: string): Promise<void> =>
@@ -93,7 +93,7 @@ export async function asCliError<T>(work: () => Promise<T>): Promise<T> {
 }
 
 /** Renders a sweep as a self-contained page with its question, its figure and its tables. */
-export async function page(sweep: Sweep, comparison: ComparisonReport | null = null): Promise<string> {
+export async function renderPage(sweep: Sweep, comparison: ComparisonReport | null = null): Promise<string> {
   const figure = drawableFigure(sweep);
   const cells = [
     markdownCell(`# ${sweep.question}`),

@@ -24,7 +24,7 @@ import {
   type ComparisonReport,
 } from "./comparison.ts";
 import { load } from "./load.ts";
-import { asCliError, output, requireOutput, printFailures, type OutputFlags } from "./output.ts";
+import { asCliError, writeResults, requireOutput, printFailures, type OutputFlags } from "./output.ts";
 import { resolvePrecision, mainMeasure, runUntilPrecise, type PrecisionOption } from "./precise.ts";
 import { runSweep, type Progress, type SweepTask, type SweepResult } from "./sweep.ts";
 
@@ -60,7 +60,7 @@ export async function runExperiment(nameOrPath: string | undefined, flags: Exper
         );
   const { sweep, wasInterrupted, note } = result;
   const comparison = await asCliError(async () => comparisonOf(sweep));
-  await output(sweep, flags, comparison);
+  await writeResults(sweep, flags, comparison);
   printFailures(sweep, nameOrPath);
   if (comparison !== null && comparesDesigns && precision === null)
     process.stderr.write(seedsNeededText(sweep, comparison, mainMeasure(sweep)));
@@ -185,7 +185,7 @@ export async function mergeFiles(files: readonly string[], flags: OutputFlags): 
   await requireOutput(flags);
   const shards = await Promise.all((await expandPatterns(files)).map(readSweep));
   const sweep = await asCliError(async () => mergeShards(shards));
-  await output(sweep, flags);
+  await writeResults(sweep, flags);
   printFailures(sweep, sweep.experiment);
   return exitCodeOf(sweep);
 }

@@ -12,8 +12,8 @@ import {
 } from "../../../notebook/files/index.ts";
 import {
   addExercises,
-  exercisesIn,
-  hiddenSolutionsIn,
+  parseExerciseFolders,
+  parseHiddenSolutions,
   mergeReports,
   oneLine,
   readCourse,
@@ -23,7 +23,7 @@ import {
   type ClassReport,
   type Course,
   type Member,
-  type Rostered,
+  type RosteredReport,
 } from "../../grader/index.ts";
 import { hideSolutions } from "../../study/stubs.ts";
 import { cannotBeRead, CliError } from "../errors.ts";
@@ -38,11 +38,11 @@ export const fileError = (message: string, cause?: unknown): CliError =>
 /** Reads the `--course` file and registers its custom exercises alongside the built-in ones. */
 export async function loadCourse(file: string): Promise<Course> {
   const text = await readUserFile(file, (text) => text, fileLimits.course);
-  const folders = orFileError(() => exercisesIn(text, file));
+  const folders = orFileError(() => parseExerciseFolders(text, file));
   await addExercises(folders, file).catch(asFileError);
   for (const folder of folders) await warnOfCopiedExample(resolve(dirname(file), folder));
   const course = orFileError(() => readCourse(text, file));
-  hideSolutions(orFileError(() => hiddenSolutionsIn(text, file)));
+  hideSolutions(orFileError(() => parseHiddenSolutions(text, file)));
   // The course's weights refer to checks by name, so these exercises have to be loaded.
   await Promise.all([...course.weights.keys()].map(loadExercise));
   return course;
@@ -80,7 +80,11 @@ export function rejectUnknownStudents(
 }
 
 /** Applies the course's rules to a report, and warns about manual adjustments that do not apply to it. */
-export function withCourseRules(report: ClassReport, course: Course, rostered: Rostered | null): ClassReport {
+export function withCourseRules(
+  report: ClassReport,
+  course: Course,
+  rostered: RosteredReport | null,
+): ClassReport {
   if (rostered === null && course.owners.length > 0)
     warn(`"owners" in ${course.file} has no effect without --roster.`);
   const elsewhere = course.adjust.filter(({ exercise }) => !report.exercises.includes(exercise));
@@ -138,7 +142,7 @@ export function withWholeRoster(
   report: ClassReport,
   members: readonly Member[],
   course: Course | null = null,
-): Rostered {
+): RosteredReport {
   const rostered = orFileError(() => withRoster(report, members, course?.owners));
   const names = rostered.notOnRoster.map((name) => oneLine(name)).join("; ");
   if (names !== "") warn(`graded, although not on the roster: ${names}.`);

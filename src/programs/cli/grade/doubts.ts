@@ -10,7 +10,7 @@ import {
   type ClassReport,
   type Course,
   type Doubt,
-  type Rostered,
+  type RosteredReport,
 } from "../../grader/index.ts";
 import { gradeExitCode } from "../exit-codes.ts";
 import { warn } from "./course.ts";
@@ -21,7 +21,7 @@ interface Run {
   readonly report: ClassReport;
   /** With the roster and the course applied. */
   readonly marked: ClassReport;
-  readonly rostered: Rostered | null;
+  readonly rostered: RosteredReport | null;
   readonly course: Course | null;
   /** The report of `--compare`. */
   readonly earlier: ClassReport | null;

@@ -21,7 +21,7 @@ export async function forget(folder: string, isConfirmed: boolean): Promise<void
     if (error instanceof CliError || error instanceof LimitError) throw error;
     throw cannotBeRead((error as NodeJS.ErrnoException).path ?? folder, error, gradeExitCode.file);
   });
-  const names = await namesIn(items);
+  const names = await collectNames(items);
   const remaining = names.length === 0 ? null : await searchNames(folder, names, changesOf(items));
   for (const item of items) {
     if (isConfirmed) await remove(item, folder);
@@ -74,7 +74,7 @@ const changesOf = (items: readonly PersonalData[]): ReadonlyMap<string, string |
 /**
  * Collects names and email addresses, without platform IDs. Reports add the students who have since left the roster.
  */
-async function namesIn(items: readonly PersonalData[]): Promise<readonly string[]> {
+async function collectNames(items: readonly PersonalData[]): Promise<readonly string[]> {
   const found: (readonly (string | undefined)[])[] = [];
   for (const { roster, reports = [], students = [] } of items) {
     const members = roster === undefined ? [] : await loadRoster(roster).catch(skipDamagedFile);

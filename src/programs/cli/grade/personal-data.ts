@@ -43,14 +43,14 @@ async function walk(
   taken: Set<string>,
 ): Promise<readonly PersonalData[]> {
   const course = await courseFileAt(semesterPaths(folder).course);
-  const homework = course === null ? [] : homeworkIn(course.fields);
+  const homework = course === null ? [] : homeworkNames(course.fields);
   const hasReports = !isInSemester && homework.length === 0;
   const items = [
     ...(await semesterFiles(folder, homework)),
     ...(course === null ? [] : personalEntries(course)),
     ...(await copyInBundle(folder)),
-    ...(await roomIn(folder)),
-    ...(hasReports ? entryFor(folder, "HTML grade reports", await pagesIn(folder)) : []),
+    ...(await findRoom(folder)),
+    ...(hasReports ? entryFor(folder, "HTML grade reports", await findReportPages(folder)) : []),
   ];
   for (const path of items.flatMap(({ paths }) => paths)) taken.add(path);
   for (const entry of await readdir(folder, { withFileTypes: true })) {
@@ -98,10 +98,10 @@ async function semesterFiles(folder: string, homework: readonly string[]): Promi
   );
   const written = graded.map(async (name) => [
     ...filesOfHomework.map((file) => join(grades, name, file)),
-    ...(await pagesIn(join(grades, name, "pages"))),
+    ...(await findReportPages(join(grades, name, "pages"))),
   ]);
   const totals = isFolder(grades)
-    ? [join(grades, "total.csv"), ...(await pagesIn(join(grades, "total")))]
+    ? [join(grades, "total.csv"), ...(await findReportPages(join(grades, "total")))]
     : [];
   const files = [...(await Promise.all(written)).flat(), ...totals].filter(isFile);
   const downloads = (isFolder(submissions) ? await readdir(submissions) : [])
@@ -116,7 +116,7 @@ async function semesterFiles(folder: string, homework: readonly string[]): Promi
 }
 
 /** The index page of an HTML report, and the student pages that it links to. */
-async function pagesIn(folder: string): Promise<readonly string[]> {
+async function findReportPages(folder: string): Promise<readonly string[]> {
   const index = join(folder, "index.html");
   if (!isFolder(folder) || !isFile(index) || !(await headOf(index)).includes("<title>Grades</title>"))
     return [];
@@ -142,7 +142,7 @@ async function courseFileAt(path: string): Promise<CourseFile | null> {
 }
 
 /** Empty for a `course.yaml` of another program, even if that has a key `homework`. */
-function homeworkIn({ homework }: Fields): readonly string[] {
+function homeworkNames({ homework }: Fields): readonly string[] {
   const entries = isFields(homework) ? Object.entries(homework) : [];
   return entries.every(([, value]) => isFields(value) && "exercises" in value)
     ? entries.map(([name]) => name)
@@ -150,14 +150,14 @@ function homeworkIn({ homework }: Fields): readonly string[] {
 }
 
 /** The students that the entries of a list name. An entry of `owners` may name several, or "nobody". */
-const studentsIn = (value: unknown): readonly string[] =>
+const studentNames = (value: unknown): readonly string[] =>
   (Array.isArray(value) ? value : [])
     .filter(isFields)
     .flatMap((entry) => [entry["student"], entry["submission"]].flat())
     .filter((name): name is string => typeof name === "string" && name !== "nobody");
 
 const personalKeys = (fields: Fields): readonly string[] =>
-  ["extensions", "excused", "adjust", "owners"].filter((key) => studentsIn(fields[key]).length > 0);
+  ["extensions", "excused", "adjust", "owners"].filter((key) => studentNames(fields[key]).length > 0);
 
 /**
  * The course file is kept for the next semester, with the instructor's comments. Only its personal entries are removed.
@@ -167,7 +167,7 @@ function personalEntries({ path, document, fields }: CourseFile): readonly Perso
   if (keys.length === 0) return [];
   for (const key of keys) document.delete(key);
   const replacement = document.toString({ lineWidth: 0 });
-  const students = keys.flatMap((key) => studentsIn(fields[key]));
+  const students = keys.flatMap((key) => studentNames(fields[key]));
   return [{ location: path, description: `only its ${keys.join(", ")}`, paths: [], replacement, students }];
 }
 
@@ -180,14 +180,14 @@ async function copyInBundle(repository: string): Promise<readonly PersonalData[]
   const shared = Object.fromEntries(Object.entries(copy.fields).filter(([key]) => !keys.includes(key)));
   const replacement = stringify(shared, { schema: "failsafe", lineWidth: 0 });
   if (replacement === copy.text) return [];
-  const students = keys.flatMap((key) => studentsIn(copy.fields[key]));
+  const students = keys.flatMap((key) => studentNames(copy.fields[key]));
   return [
     { location: path, description: "only its comments and students", paths: [], replacement, students },
   ];
 }
 
 /** Until the first checkpoint, SQLite has the definitions of the tables only in its write-ahead log. */
-async function roomIn(folder: string): Promise<readonly PersonalData[]> {
+async function findRoom(folder: string): Promise<readonly PersonalData[]> {
   const room = join(folder, "room.sqlite");
   const files = [room, `${room}-wal`, `${room}-shm`].filter(isFile);
   const heads = await Promise.all(files.map(headOf));

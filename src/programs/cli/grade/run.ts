@@ -16,7 +16,7 @@ import {
   pointsText,
   randomClassSeed,
   strongestIsolation,
-  studentsIn,
+  listStudents,
   withoutUnsubmitted,
   VerdictFile,
   type Member,
@@ -63,7 +63,7 @@ export async function grade(paths: readonly string[], flags: GradeFlags): Promis
   const members = flags.roster === undefined ? null : await loadRoster(flags.roster);
   const earlier = flags.compare === undefined ? null : await readReports([flags.compare]);
   const wanted = { slugs: exercises, isSingle: isSingle(flags) };
-  const students = flags.from === true ? [] : await studentsIn(paths, wanted).catch(asMissingPath);
+  const students = flags.from === true ? [] : await listStudents(paths, wanted).catch(asMissingPath);
   if (course !== null && flags.from !== true) rejectUnknownStudents(course, students, members ?? []);
   // A single submission is quick to judge again, so it needs no verdict file.
   const verdicts = students.flat().length > 1 ? verdictPathFor(paths, flags) : null;

@@ -6,7 +6,7 @@ import { notFoundMessage } from "../../../text/index.ts";
 import { parseTimestamp } from "../../grader/course/times.ts";
 import {
   changedSince,
-  ownTimes,
+  correctionsFile,
   parseReport,
   problemsToReview,
   type ClassReport,
@@ -118,13 +118,13 @@ export async function withChanges(
 }
 
 /** Everything that could make the points of a graded homework wrong. */
-export function doubtsIn(
+export function findDoubts(
   semester: Semester,
   homework: GradedHomework,
   semesterFolder: SemesterFolder,
 ): readonly Doubt[] {
   const { course, roster } = semesterFolder.paths;
-  const times = join(filesOf(homework, semesterFolder).submissions, ownTimes);
+  const times = join(filesOf(homework, semesterFolder).submissions, correctionsFile);
   const doubts = semester.doubtsAbout(homework, { course, roster, homework: { name: homework.name, times } });
   const { changed: lines = [], report } = homework;
   const text = `These submissions were added, changed or removed after the homework was judged. ${gradeAdvice(homework)}:`;

@@ -26,7 +26,7 @@ import { writeReport, write, type GradeFlags } from "./deliver.ts";
 import { exitCodeOf } from "./doubts.ts";
 import { differencesText, gradeSubmissions } from "./run.ts";
 import {
-  doubtsIn,
+  findDoubts,
   doubtsInUngraded,
   filesOf,
   isTable,
@@ -100,15 +100,15 @@ async function judge(
 }
 
 /** A homework together with its grades from the previous run. */
-type Stored = GradedHomework & { readonly earlier: ClassReport | null };
+type StoredHomework = GradedHomework & { readonly earlier: ClassReport | null };
 
 /** Null if judging was interrupted. @param fresh the homework to judge. */
-async function gradedIn(
+async function loadGradedHomework(
   semesterFolder: SemesterFolder,
   flags: SemesterFlags,
   fresh: string | null,
-): Promise<readonly Stored[] | null> {
-  const graded: Stored[] = [];
+): Promise<readonly StoredHomework[] | null> {
+  const graded: StoredHomework[] = [];
   for (const homework of semesterFolder.course.homework) {
     const files = filesOf(homework, semesterFolder);
     const isFresh = homework.name === fresh;
@@ -141,7 +141,7 @@ async function update(
   fresh: string | null,
 ): Promise<number> {
   const { paths, course, roster } = semesterFolder;
-  const graded = await gradedIn(semesterFolder, flags, fresh);
+  const graded = await loadGradedHomework(semesterFolder, flags, fresh);
   if (graded === null) return gradeExitCode.interrupted;
   const semester = orFileError(() => new Semester(graded, course, roster));
   const doubts: Doubt[] = [];
@@ -149,7 +149,7 @@ async function update(
     void doubts.push(...items.map((doubt) => ({ ...doubt, text: `${name}: ${doubt.text}` })));
   for (const homework of graded) {
     const isAsked = fresh === null || fresh === homework.name;
-    const found = doubtsIn(semester, homework, semesterFolder);
+    const found = findDoubts(semester, homework, semesterFolder);
     if (isAsked) list(homework, found);
     else if (found.length > 0)
       warn(`${homework.name} still has items to review, which paxoslab semester total lists.`);
@@ -180,7 +180,7 @@ async function update(
 /** @returns the changes that an upload cannot express. */
 async function writeHomework(
   semester: Semester,
-  homework: Stored,
+  homework: StoredHomework,
   folder: string,
   { isAsked, isQuiet }: { readonly isAsked: boolean; readonly isQuiet: boolean },
 ): Promise<readonly Doubt[]> {

@@ -202,7 +202,7 @@ function countTokens(text: string): number {
  * Returns the specification of the file's `linearizability` property if it exports a model, and otherwise its default
  * export.
  */
-async function specificationIn(file: string): Promise<unknown> {
+async function importSpecification(file: string): Promise<unknown> {
   const module = await importFile(file);
   const { properties } = { ...module, ...Object(module["default"]) } as { readonly properties?: unknown };
   return (
@@ -218,7 +218,7 @@ async function specificationIn(file: string): Promise<unknown> {
 export async function loadSpecification(file: string): Promise<AnySpecification> {
   const specError = (problem: string, cause?: unknown): CliError =>
     new CliError(`${file}: ${problem}`, historyExitCode.file, { cause });
-  const exported = await specificationIn(file).catch((error: unknown) => {
+  const exported = await importSpecification(file).catch((error: unknown) => {
     throw error instanceof FileError
       ? new CliError(error.message, historyExitCode.file, { cause: error })
       : error;

@@ -20,7 +20,7 @@ import { stricterTaskNotice, untouched } from "../../study/progress-record.ts";
 import { badUsage, CliError } from "../errors.ts";
 import { checkExitCode } from "../exit-codes.ts";
 import { loadCourse, warn } from "../grade/course.ts";
-import { knownTypeErrors, typeErrorsText } from "../type-errors.ts";
+import { tryTypeCheck, typeErrorsText } from "../type-errors.ts";
 import { shownPath } from "../../study/folders.ts";
 import { notFoundMessage } from "../../../text/index.ts";
 
@@ -94,7 +94,7 @@ async function checkSolution({ slug, file, text }: Solution, seed: number): Prom
 
 /** Formats the file's type errors, which explain a failure better than its run-time symptoms do. Empty if there are none. */
 export async function typeErrorsFirst(file: string): Promise<string> {
-  const errors = await knownTypeErrors(file, { maySketch: false });
+  const errors = await tryTypeCheck(file, { maySketch: false });
   if (errors.length === 0) return "";
   const heading = errors.length === 1 ? "Fix the type error first." : "Fix the type errors first.";
   return `${await typeErrorsText(errors, heading)}\n`;

@@ -26,7 +26,7 @@ import {
 import { formatCount } from "../../../text/index.ts";
 import { badUsage, CliError } from "../errors.ts";
 import { runExitCode } from "../exit-codes.ts";
-import { type RunFlags, planTargets, type Job, sourcesIn } from "./targets.ts";
+import { type RunFlags, planTargets, type Job, resolveNotebooks } from "./targets.ts";
 
 /**
  * Runs each notebook in its own kernel, writes the requested files, and reports the results.
@@ -35,7 +35,7 @@ import { type RunFlags, planTargets, type Job, sourcesIn } from "./targets.ts";
  * @throws CliError when nothing was run.
  */
 export async function runFiles(files: readonly string[], flags: RunFlags): Promise<number> {
-  const jobs = await planTargets(await sourcesIn(files, flags), flags);
+  const jobs = await planTargets(await resolveNotebooks(files, flags), flags);
   const kernel = await kernelNamed(flags.kernel);
   if (flags.parameter && !/^(type|java)script$/i.test(kernel.language)) {
     const message = `--parameter sets variables in TypeScript and JavaScript; the kernel ${kernel.name} runs ${kernel.language}.`;

@@ -39,7 +39,7 @@ export async function planTargets(files: readonly string[], flags: RunFlags): Pr
   }
   const sources = [...new Map(files.map((file) => [resolve(file), file])).values()];
   const jobs = sources.map((source) => jobFor(source, flags));
-  await refuseOverwriting(jobs, flags);
+  await rejectOverwriting(jobs, flags);
   if (flags.out !== undefined) await requireFolder(flags.out);
   return jobs;
 }
@@ -63,7 +63,7 @@ function jobFor(source: string, flags: RunFlags): Job {
   return { source, notebook, page: join(folder, `${basename(source, ".ipynb")}.html`) };
 }
 
-async function refuseOverwriting(jobs: readonly Job[], { inPlace }: RunFlags): Promise<void> {
+async function rejectOverwriting(jobs: readonly Job[], { inPlace }: RunFlags): Promise<void> {
   const sources = new Map<string, string>();
   for (const { source } of jobs) sources.set(await realPathOf(source), source);
   const targets = new Map<string, string>();
@@ -97,7 +97,7 @@ async function realPathOf(path: string): Promise<string> {
 }
 
 /** The notebooks to run: expands patterns and folders. */
-export async function sourcesIn(
+export async function resolveNotebooks(
   paths: readonly string[],
   { inPlace }: Pick<RunFlags, "inPlace"> = {},
 ): Promise<readonly string[]> {

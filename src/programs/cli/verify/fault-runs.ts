@@ -41,7 +41,7 @@ interface FaultRunOptions {
   /** Polled before each step. */
   readonly shouldStop?: () => boolean;
   /** Called before each run with its seed. */
-  readonly onStorm: (seed: number) => void;
+  readonly onRunStart: (seed: number) => void;
 }
 
 /** The step limit for protocols that never become quiescent while clients are still waiting. */
@@ -60,7 +60,7 @@ export async function simulateFaultRuns(
   options: FaultRunOptions,
 ): Promise<Verdict> {
   const test = customTest ?? testOf(guardedModel(model));
-  const { runs, seed, onProgress, onStorm } = options;
+  const { runs, seed, onProgress, onRunStart } = options;
   const { nodes } = test.storms;
   const sightings = new StormSightings(test.sometimes);
   const activity = customTest === undefined ? new StormActivity(model) : null;
@@ -103,7 +103,7 @@ export async function simulateFaultRuns(
   });
   for (let done = 0, since = performance.now(); ;) {
     const current = seed + sightings.counts.storms;
-    onStorm(current);
+    onRunStart(current);
     const next = (): ReturnType<typeof search.next> | undefined =>
       unlessInterrupted(() => search.next(), shouldStop);
     const step = withStepFaultTrace(
@@ -140,7 +140,7 @@ interface GuardedTest extends AnyStormTest {
     Pick<Partial<GuardedProperty<Vocabulary>>, "gap">)[];
 }
 
-interface Observed extends SightingCounts {
+interface RunStatistics extends SightingCounts {
   readonly steps: number;
   /** The timers that were set and never fired. */
   readonly silent: readonly string[];
@@ -150,7 +150,7 @@ interface Observed extends SightingCounts {
 
 function passingVerdict(
   test: GuardedTest,
-  seen: Observed,
+  seen: RunStatistics,
   { runs: requested, seed }: FaultRunOptions,
   model: AnyModel,
 ): Verdict {

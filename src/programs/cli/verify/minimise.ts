@@ -9,7 +9,7 @@ import {
 import type { Vocabulary } from "../../../protocols/core/index.ts";
 
 /** The limits that remain after a search or walks, for the minimisation that follows. */
-export interface Remaining {
+export interface RemainingLimits {
   readonly shouldStop: () => boolean;
   readonly megabytes?: number;
 }
@@ -18,7 +18,7 @@ export interface Remaining {
 export function minimiseResult(
   model: AnyModel,
   found: VerificationResult<Vocabulary>,
-  { shouldStop, megabytes }: Remaining,
+  { shouldStop, megabytes }: RemainingLimits,
   notify: (text: string) => void,
 ): VerificationResult<Vocabulary> {
   const { report, seconds } = found;

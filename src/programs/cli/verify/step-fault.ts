@@ -32,26 +32,26 @@ interface Options {
  * Calls `play`, which executes the first of these fault runs. If a step breaks its contract, the shrunk run that leads
  * to it is added to the error.
  */
-export function withStepFaultTrace<T>(storms: Swarm<Vocabulary>, options: Options, play: () => T): T {
+export function withStepFaultTrace<T>(plan: Swarm<Vocabulary>, options: Options, play: () => T): T {
   try {
     return play();
   } catch (error) {
-    throw error instanceof StepFault ? addShrunkRun(error, storms, options) : error;
+    throw error instanceof StepFault ? addShrunkRun(error, plan, options) : error;
   }
 }
 
 function addShrunkRun(
   fault: StepFault,
-  storms: Swarm<Vocabulary>,
+  plan: Swarm<Vocabulary>,
   { phrases, shouldStop }: Options,
 ): StepFault {
   const shouldStopShrinking = stopCondition({ seconds: shorteningSeconds, shouldStop });
   let latest = fault;
   const protocol: Protocol<Vocabulary> = {
-    ...storms.protocol,
+    ...plan.protocol,
     step(state, input, context) {
       try {
-        return storms.protocol.step(state, input, context);
+        return plan.protocol.step(state, input, context);
       } catch (error) {
         if (!(error instanceof StepFault)) throw error;
         latest = error;
@@ -60,9 +60,9 @@ function addShrunkRun(
     },
   };
   const { failure } = muted(() =>
-    swarm({ ...storms, protocol, properties: [noFault], stepInvariants: [], runs: 1, shouldStopShrinking }),
+    swarm({ ...plan, protocol, properties: [noFault], stepInvariants: [], runs: 1, shouldStopShrinking }),
   );
-  const again = ["", `To reproduce it, run the same command with --random 1 --seed ${storms.from}.`];
+  const again = ["", `To reproduce it, run the same command with --random 1 --seed ${plan.from}.`];
   // A step that is not deterministic may not fail a second time.
   if (failure === null) return fault.withLines(again);
   const { trace } = failure.run;

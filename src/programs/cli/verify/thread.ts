@@ -59,12 +59,12 @@ import {
   walksJson,
   writeSearch,
 } from "./formats.ts";
-import { minimiseResult, type Remaining } from "./minimise.ts";
+import { minimiseResult, type RemainingLimits } from "./minimise.ts";
 import { replay } from "./replay.ts";
 import { simulateFaultRuns } from "./fault-runs.ts";
 
 /** A built-in model, or one loaded from a file. */
-type Loaded = Subject & Partial<Omit<Awaited<ReturnType<typeof loadModel>>, "model">>;
+type LoadedSubject = Subject & Partial<Omit<Awaited<ReturnType<typeof loadModel>>, "model">>;
 
 const { task, call: buffer } = workerData as { readonly task: Task; readonly call: SharedArrayBuffer };
 const call = new CurrentCall(buffer);
@@ -114,9 +114,9 @@ async function runTask(method: Method): Promise<TaskResult<Method["kind"]>> {
   };
 }
 
-async function load(): Promise<Loaded> {
+async function load(): Promise<LoadedSubject> {
   const { subject } = task;
-  const loaded: Loaded =
+  const loaded: LoadedSubject =
     subject.kind === "file"
       ? { kind: "protocol", ...(await loadModel(subject.path)) }
       : subjectNamed(subject.name, subject.settings);
@@ -129,13 +129,13 @@ async function load(): Promise<Loaded> {
   };
 }
 
-function modelOf(subject: Loaded, flag: string): AnyModel {
+function modelOf(subject: LoadedSubject, flag: string): AnyModel {
   if (subject.kind === "protocol") return subject.model;
   throw badUsage(`A specification has no nodes and can only be searched. Remove ${flag}.`);
 }
 
 async function judge(
-  subject: Loaded,
+  subject: LoadedSubject,
   method: Exclude<Method, { kind: "explore" | "share of walks" }>,
 ): Promise<Verdict> {
   switch (method.kind) {
@@ -152,8 +152,8 @@ async function judge(
         ...method,
         signal,
         shouldStop,
-        onProgress: (storms) => sendLine(formatCount(storms, "fault run")),
-        onStorm: (seed) => call.beginFaultRun(seed),
+        onProgress: (runs) => sendLine(formatCount(runs, "fault run")),
+        onRunStart: (seed) => call.beginFaultRun(seed),
       });
     case "replay":
       return replay(modelOf(subject, "--replay"), method.recording);
@@ -161,7 +161,7 @@ async function judge(
 }
 
 async function runSearch(
-  subject: Loaded,
+  subject: LoadedSubject,
   { threads, resume, saveSearch, ...method }: Extract<Method, { kind: "search" }>,
 ): Promise<Verdict> {
   const options: VerifyOptions<Vocabulary> = {
@@ -202,7 +202,7 @@ function progressLine(progress: Progress): string {
 }
 
 async function runWalks(
-  subject: Loaded,
+  subject: LoadedSubject,
   { threads, plan }: Extract<Method, { kind: "walk" }>,
 ): Promise<Verdict> {
   const model = modelOf(subject, "--walk");
@@ -244,10 +244,10 @@ const walkerBesideSearch: Walker<Vocabulary> = async (plan) =>
   });
 
 function verdictOf(
-  { form }: Loaded,
+  { form }: LoadedSubject,
   model: AnyModel,
   result: VerificationResult<Vocabulary>,
-  remaining: Remaining,
+  remaining: RemainingLimits,
 ): Verdict {
   const follow = <T>(work: () => T): T => interruptWhen(remaining.shouldStop, () => muted(work));
   const found = task.minimise ? follow(() => minimiseResult(model, result, remaining, notify)) : result;

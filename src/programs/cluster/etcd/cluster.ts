@@ -255,18 +255,18 @@ interface Request {
 }
 
 function requestFor(command: KeyValueOperation, reads: ReadKind): Request {
-  const key = encoded(command.key);
+  const key = toBase64(command.key);
   switch (command.kind) {
     case "get":
       return {
         path: "/v3/kv/range",
         body: { key, serializable: reads === "serializable" },
-        resultOf: ({ kvs }) => (kvs === undefined ? null : decoded(kvs[0]?.value ?? "")),
+        resultOf: ({ kvs }) => (kvs === undefined ? null : fromBase64(kvs[0]?.value ?? "")),
       };
     case "put":
       return {
         path: "/v3/kv/put",
-        body: { key, value: encoded(command.value) },
+        body: { key, value: toBase64(command.value) },
         resultOf: () => "ok",
       };
     case "cas": {
@@ -274,8 +274,8 @@ function requestFor(command: KeyValueOperation, reads: ReadKind): Request {
       const compare =
         expected === null
           ? { key, target: "CREATE", create_revision: "0" }
-          : { key, target: "VALUE", value: encoded(expected) };
-      const success = [{ request_put: { key, value: encoded(value) } }];
+          : { key, target: "VALUE", value: toBase64(expected) };
+      const success = [{ request_put: { key, value: toBase64(value) } }];
       return {
         path: "/v3/kv/txn",
         body: { compare: [compare], success },
@@ -288,5 +288,5 @@ function requestFor(command: KeyValueOperation, reads: ReadKind): Request {
   }
 }
 
-const encoded = (text: string): string => Buffer.from(text).toString("base64");
-const decoded = (text: string): string => Buffer.from(text, "base64").toString();
+const toBase64 = (text: string): string => Buffer.from(text).toString("base64");
+const fromBase64 = (text: string): string => Buffer.from(text, "base64").toString();

@@ -78,16 +78,19 @@ async function fromFile(path: string, setup: ClusterSetup): Promise<LoadedProtoc
   const exported = module["protocol"] ?? module["default"];
   const model = isProtocol(exported) && !hasModel(module) ? null : modelOf(module, path);
   if (isProtocol(exported) && (model === null || takesAnyCommand(model)))
-    return { ...withDescription(exported, path), unchecked: model === null ? [] : uncheckedIn(model) };
+    return {
+      ...withDescription(exported, path),
+      unchecked: model === null ? [] : uncheckedProperties(model),
+    };
   const servers = serversOf(model!, path);
-  return { ...withDescription(servers.protocol, path), servers, unchecked: uncheckedIn(model!) };
+  return { ...withDescription(servers.protocol, path), servers, unchecked: uncheckedProperties(model!) };
 }
 
 /**
  * The properties that are not checked: a cluster sees only the clients' calls, which the first `linearizability`
  * checks.
  */
-function uncheckedIn(model: Model<Vocabulary>): readonly string[] {
+function uncheckedProperties(model: Model<Vocabulary>): readonly string[] {
   const { properties = [], stepInvariants = [], eventually = [], sometimes = [] } = model;
   const judged = properties.find(judgesCalls);
   const others = properties.filter((property) => property !== judged);

@@ -11,7 +11,7 @@ import type { Isolation } from "../isolation.ts";
 import type { Member } from "./roster.ts";
 import { SandboxError } from "../judging/answers.ts";
 import { doubtAbout, inOwnFile } from "./own-file.ts";
-import { unifyNames, type Joined } from "./people.ts";
+import { unifyNames, type JoinedGrades } from "./people.ts";
 import { maxPoints, ofSubmittedExercises, withMissing } from "./grades.ts";
 import { likenessFields, type ExerciseTexts } from "./likeness.ts";
 import type { Attempt, ClassReport, Grade, Result } from "./schema.ts";
@@ -87,7 +87,7 @@ function joinSources(
   all: readonly { readonly source: string; readonly student: string; readonly grades: readonly Grade[] }[],
   members: readonly Member[],
   isPart: boolean,
-): Joined {
+): JoinedGrades {
   // In a shard, names are joined only at the merge, because other shards may have the rest of a student's work.
   if (isPart) return { grades: all.flatMap(({ grades }) => grades), notes: [] };
   // Sort, because the order of completion depends on the machine and the report must not.
@@ -109,7 +109,7 @@ const locationKey = ({ parts }: StudentSubmission): string =>
   JSON.stringify(parts.map(({ path, within }) => [path, within]));
 
 /** The students with a submission, by their names in reports: a list for each folder or archive. @throws NoSuchPath */
-export async function studentsIn(
+export async function listStudents(
   paths: readonly string[],
   wanted: IntakeOptions,
 ): Promise<readonly (readonly string[])[]> {

@@ -180,7 +180,7 @@ export const roundPoints = (points: number): number => Math.round(points * 100) 
  */
 export const changesText = (grade: Grade): string =>
   marksOf(grade)
-    .changes.map(({ points, because }) => `${signed(points)} (${because})`)
+    .changes.map(({ points, because }) => `${formatSigned(points)} (${because})`)
     .join(", ");
 
 /** Explains the final points; null if they are the judge's. */
@@ -196,7 +196,7 @@ export function marksText(grade: Grade): string | null {
   return `Judged: ${basis} of ${grade.of}${cap}${scaled}.${changes === "" ? "" : ` Changed: ${changes}.`} Points: ${points} of ${of}.`;
 }
 
-const signed = (points: number): string => {
+const formatSigned = (points: number): string => {
   if (points === 0) return "0";
   return points < 0 ? `−${-points}` : `+${points}`;
 };

@@ -34,7 +34,7 @@ export interface Decision {
   readonly students: readonly string[];
 }
 
-/** What was handed in for one homework under one name. */
+/** Everything that was submitted for one homework under one name, with its match on the roster. */
 export interface Account {
   readonly student: string;
   /** With the email address from the platform's table, if that has one. */
@@ -64,7 +64,7 @@ export interface Sources {
  *
  * @throws RangeError if a decision names a student who is not on the roster.
  */
-export function accountsIn(
+export function matchSubmissions(
   submissions: Iterable<readonly [student: string, grades: readonly Grade[]]>,
   sources: Sources,
 ): readonly Account[] {

@@ -80,7 +80,7 @@ interface Submitter {
 }
 
 /** The grades of one or more assignments, with notes for the instructor. */
-export interface Joined {
+export interface JoinedGrades {
   readonly grades: readonly Grade[];
   readonly notes: readonly string[];
 }
@@ -92,14 +92,14 @@ export interface Joined {
  *
  * @param parts separately produced grades. Parts that share an exercise belong to the same assignment.
  */
-export function unifyNames(parts: readonly (readonly Grade[])[], roster: readonly Member[]): Joined {
+export function unifyNames(parts: readonly (readonly Grade[])[], roster: readonly Member[]): JoinedGrades {
   // Numbers without names belong to one assignment.
   const members = roster.filter(({ student, number }) => student !== number);
   const directory = new Directory(members);
-  const homework = homeworkIn(parts);
+  const homework = groupByHomework(parts);
   const areApart = homework.length > 1;
   const all = (areApart ? homework : parts).flatMap((assignment, index) =>
-    submittersIn(assignment, index, directory),
+    listSubmitters(assignment, index, directory),
   );
   const byName = Map.groupBy(all, ({ name }) => normalizedName(name));
   if (!areApart)
@@ -118,7 +118,7 @@ export function unifyNames(parts: readonly (readonly Grade[])[], roster: readonl
   return { grades, notes: describeGuesses(people) };
 }
 
-function homeworkIn(parts: readonly (readonly Grade[])[]): readonly (readonly Grade[])[] {
+function groupByHomework(parts: readonly (readonly Grade[])[]): readonly (readonly Grade[])[] {
   let found: readonly (readonly Grade[])[] = [];
   for (const grades of parts) {
     const exercises = new Set(grades.map(({ exercise }) => exercise));
@@ -130,7 +130,7 @@ function homeworkIn(parts: readonly (readonly Grade[])[]): readonly (readonly Gr
   return found;
 }
 
-function submittersIn(grades: readonly Grade[], homework: number, roster: Directory): readonly Submitter[] {
+function listSubmitters(grades: readonly Grade[], homework: number, roster: Directory): readonly Submitter[] {
   const short = shortNames(grades);
   return [...Map.groupBy(grades, ({ student }) => student)].map(([student, own]) => {
     const email = own.find((grade) => grade.email !== undefined)?.email;

@@ -94,7 +94,7 @@ function rowsOf(text: string): readonly (readonly string[])[] {
       (delimiter) => Papa.parse<string[]>(table, { delimiter, newline: "\n", skipEmptyLines: "greedy" }).data,
     )
     .map((rows) => rows.map((row) => row.map(plainCell)))
-    .reduce((best, rows) => (score(rows) > score(best) ? rows : best));
+    .reduce((best, rows) => (delimiterScore(rows) > delimiterScore(best) ? rows : best));
 }
 
 /** Spreadsheets write `="0047"` to keep the zeros. */
@@ -105,7 +105,7 @@ const plainCell = (cell: string): string =>
     .replace(/^="(.*)"$/, "$1");
 
 /** The right delimiter gives the most columns with known names; without a header, the most columns. */
-function score(rows: readonly (readonly string[])[]): number {
+function delimiterScore(rows: readonly (readonly string[])[]): number {
   const known = rows
     .slice(0, maxHeaderRow)
     .map(rolesOf)
@@ -151,7 +151,7 @@ function inZoneOf(title: string, time: string): string {
 }
 
 /** "100,00" has a decimal comma. */
-const pointsIn = (text: string): number => Number(text.replace(/,(?=\d{1,2}$)/, "."));
+const parsePoints = (text: string): number => Number(text.replace(/,(?=\d{1,2}$)/, "."));
 
 export function memberOf({
   name = "",
@@ -192,7 +192,7 @@ export function memberOf({
     ...(account !== "" && { account: account.toLowerCase() }),
     // Moodle has a dash for students without a submission.
     ...(/\d/.test(time) && { handedInAt: time }),
-    ...(pointsIn(maximum) > 0 && { maximum: pointsIn(maximum) }),
+    ...(parsePoints(maximum) > 0 && { maximum: parsePoints(maximum) }),
     ...((participant !== "" || maximum !== "") && digits !== null && { isOfMoodle: true }),
     ...(unreadTimes.length > 0 && { unreadTimes }),
   };

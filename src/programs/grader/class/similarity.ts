@@ -29,13 +29,13 @@ const minExpressionsOfSameText = 12;
 /** The minimum number of words in the comments and messages that two programs share. */
 const minWords = 8;
 
-export interface Authored {
+export interface AuthoredProgram {
   readonly author: string;
   readonly text: string;
 }
 
 /** One program in a comparison, without the parts that came from the stub or the task. */
-export interface Side extends Authored, Program {
+export interface Side extends AuthoredProgram, Program {
   /** Equal for programs with the same expressions. They count as one, so that copying does not make an expression common. */
   readonly family: string;
 }
@@ -59,7 +59,10 @@ export interface Comparison {
 
 export const publishedAuthor = "the published solution";
 
-export function compareClass(programs: readonly Authored[], given: ReturnType<ExerciseTexts>): Comparison {
+export function compareClass(
+  programs: readonly AuthoredProgram[],
+  given: ReturnType<ExerciseTexts>,
+): Comparison {
   const sideOf = sideReader(given);
   const published = sideOf({ author: publishedAuthor, text: given.solution });
   const sides = programs.map(sideOf);
@@ -79,14 +82,15 @@ export function compareClass(programs: readonly Authored[], given: ReturnType<Ex
   return {
     pairs: [...new Set(best.values())].sort(strongestFirst),
     isSmallClass,
-    tooPlain: sides.filter((side) => rareIn(side, amongClassmates).length < amongClassmates.minRare).length,
+    tooPlain: sides.filter((side) => rareExpressions(side, amongClassmates).length < amongClassmates.minRare)
+      .length,
   };
 }
 
 const strongestFirst = (a: Pair, b: Pair): number =>
   Number(b.isSameText) - Number(a.isSameText) || b.rare.length - a.rare.length || b.words - a.words;
 
-function sideReader({ stub, task = "" }: ReturnType<ExerciseTexts>): (program: Authored) => Side {
+function sideReader({ stub, task = "" }: ReturnType<ExerciseTexts>): (program: AuthoredProgram) => Side {
   const givenExpressions = readProgram(stub).expressions;
   const givenWords = wordsIn(`${stub} ${task}`).toLowerCase();
   return ({ author, text }) => {
@@ -134,7 +138,9 @@ function rulesFor(
   const limit = Math.min(10, Math.max(3, Math.sqrt(families.length)));
   // In a large class, the most obvious solution is written several times, with other names and layout.
   const isDistinctive = (side: Side): boolean =>
-    isSmallClass ? sides.length < 2 * minDifferentPrograms : rareIn(side, amongClassmates).length > 0;
+    isSmallClass
+      ? sides.length < 2 * minDifferentPrograms
+      : rareExpressions(side, amongClassmates).length > 0;
   const amongClassmates: Rule = {
     isRare: (expression) => isSmallClass || expressions.get(expression)! <= limit,
     isRarePhrase: (phrase) => phrases.get(phrase)! <= limit,
@@ -164,7 +170,7 @@ const exactText = ({ text }: Side): string =>
     .replace(/\n\/\/.*$/, "")
     .trim();
 
-const rareIn = ({ expressions }: Side, { isRare }: Rule): readonly string[] =>
+const rareExpressions = ({ expressions }: Side, { isRare }: Rule): readonly string[] =>
   [...expressions.keys()].filter(isRare);
 
 /** Null if the programs are not similar. */
@@ -185,7 +191,7 @@ function pairOf(first: Side, other: Side, rule: Rule): Pair | null {
   const isSimilar =
     isMost(shared.length, ({ expressions }) => expressions.size) &&
     (words >= minWords ||
-      (rare.length >= rule.minRare && isMost(rare.length, (side) => rareIn(side, rule).length)));
+      (rare.length >= rule.minRare && isMost(rare.length, (side) => rareExpressions(side, rule).length)));
   return isSameText || isSimilar ? { sides: [first, other], isSameText, rare, words } : null;
 }
 
@@ -194,7 +200,7 @@ function* candidatesAmong(sides: readonly Side[], rule: Rule): Generator<readonl
   yield* linkGroups(groupsOf(sides, rule.identityOf), () => [], 1);
   yield* linkGroups(
     groupsOf(sides, ({ family }) => family),
-    (side) => rareIn(side, rule),
+    (side) => rareExpressions(side, rule),
     rule.minRare,
   );
   yield* linkGroups(groupsOf(sides, variantOf), ({ phrases }) => [...phrases].filter(rule.isRarePhrase), 1);

@@ -3,7 +3,7 @@ import { isHandedIn } from "./attempts.ts";
 import { byStudent, withMissing } from "./grades.ts";
 import { Directory } from "./matching.ts";
 import {
-  accountsIn,
+  matchSubmissions,
   hasForeignNumber,
   isHeldBack,
   withoutConflicts,
@@ -12,9 +12,9 @@ import {
 } from "./owners.ts";
 import { nameOf, type Member } from "./roster.ts";
 import type { ClassReport, Grade } from "./schema.ts";
-import { collectWork, gradesOf, type Collected, type Work } from "./work.ts";
+import { collectWork, gradesOf, type CollectedWork, type Work } from "./work.ts";
 
-export interface Rostered extends Collected {
+export interface RosteredReport extends CollectedWork {
   readonly report: ClassReport;
   readonly roster: Directory;
   /** The name of each member's rows in the report. */
@@ -32,11 +32,11 @@ export function withRoster(
   report: ClassReport,
   members: readonly Member[],
   decisions: readonly Decision[] = [],
-): Rostered {
+): RosteredReport {
   const roster = new Directory(members);
   const isJoined = spansAssignments(report);
   const accounts = withoutConflicts(
-    accountsIn(byStudent(report.grades), { roster, decisions, isJoined }),
+    matchSubmissions(byStudent(report.grades), { roster, decisions, isJoined }),
     roster,
   );
   // A roster's times apply to only one assignment.

@@ -8,7 +8,7 @@ import type { Member } from "./roster.ts";
 import type { Attempt, Grade } from "./schema.ts";
 
 /** The spreadsheet in which an instructor corrects times. It overrides all other sources. */
-export const ownTimes = "times.csv";
+export const correctionsFile = "times.csv";
 
 /** Stands for the time of a file that Canvas has not marked as late. */
 export const onTimeInCanvas = "on time according to Canvas";
@@ -29,13 +29,13 @@ export interface Work {
   readonly withoutFile: readonly Member[];
   /** Conflicting times for the same submission. The last one counts. */
   readonly rivalTimes: readonly (readonly string[])[];
-  /** The number of the student's rows in {@link ownTimes}. */
+  /** The number of the student's rows in {@link correctionsFile}. */
   readonly corrections: number;
   /** A row that could refer to any of several submissions. */
   readonly unplaced?: Member;
 }
 
-export interface Collected {
+export interface CollectedWork {
   readonly accounts: readonly Account[];
   /** For each member of the roster, in its order. */
   readonly work: readonly Work[];
@@ -59,7 +59,7 @@ export function collectWork(
   accounts: readonly Account[],
   tables: readonly Member[],
   roster: Directory,
-): Collected {
+): CollectedWork {
   const accountsOf = byMember(accounts, ({ match }) => match.members);
   const linked = new Map(accounts.flatMap((account) => account.rows.map((row) => [row, account])));
   const members = new Set(roster.members);
@@ -89,7 +89,7 @@ export function collectWork(
     work,
     unmatched: accounts
       .filter((account) => isSubmitted(account) && account.match.members.length === 0)
-      .map((account) => timed(entryOf(account), account.rows.findLast(hasTime))),
+      .map((account) => withTime(entryOf(account), account.rows.findLast(hasTime))),
     strayRows: tables.filter((row) => hasTime(row) && ownersOf(row).length === 0 && isStray(row)),
   };
 }
@@ -110,8 +110,8 @@ function workOf(
 ): Work {
   const submitted = accounts.filter(isSubmitted);
   const worksheetOf = (account: Account): readonly Member[] => (isOfMoodle(account) ? worksheet : []);
-  const entries = submitted.map((account) => timed(entryOf(account), worksheetOf(account).at(-1)));
-  const corrections = rows.filter(({ table }) => table === ownTimes);
+  const entries = submitted.map((account) => withTime(entryOf(account), worksheetOf(account).at(-1)));
+  const corrections = rows.filter(({ table }) => table === correctionsFile);
   const row = corrections.at(-1) ?? rows.at(-1);
   const targets = row === undefined ? [] : targetsAmong(entries);
   const rivalTimes = entries.map((entry) => {
@@ -127,7 +127,7 @@ function workOf(
   });
   return {
     member,
-    entries: entries.map((entry) => (targets.includes(entry) ? timed(entry, row) : entry)),
+    entries: entries.map((entry) => (targets.includes(entry) ? withTime(entry, row) : entry)),
     withoutFile: [...(submitted.some(isOfMoodle) ? [] : worksheet), ...(entries.length === 0 ? rows : [])],
     corrections: corrections.length,
     rivalTimes: rivalTimes.filter((times) => new Set(times).size > 1),
@@ -151,7 +151,7 @@ function targetsAmong(entries: readonly Entry[]): readonly Entry[] {
 }
 
 /** Gives the row's time to the attempts that lack one, or else to the last attempt. */
-function timed(entry: Entry, row: Member | undefined): Entry {
+function withTime(entry: Entry, row: Member | undefined): Entry {
   if (row === undefined) return entry;
   const isLacking = needsTime(entry);
   const handedIn = { at: row.handedInAt! };

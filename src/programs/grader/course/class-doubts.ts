@@ -5,7 +5,7 @@ import { marksOf } from "../class/grades.ts";
 import { withDisplayNames } from "../class/members.ts";
 import { isHeldBack } from "../class/owners.ts";
 import type { ClassReport } from "../class/schema.ts";
-import { spansAssignments, type Rostered } from "../class/with-roster.ts";
+import { spansAssignments, type RosteredReport } from "../class/with-roster.ts";
 import type { Course } from "./course.ts";
 import {
   doubtsAboutOwners,
@@ -15,12 +15,12 @@ import {
   type Doubt,
   type InputPaths,
 } from "./doubts.ts";
-import { daysLateIn } from "./late.ts";
+import { createLatenessCalculator } from "./late.ts";
 
 /** @param report with the roster and the course applied. */
 export function doubtsAboutClass(
   report: ClassReport,
-  rostered: Rostered | null,
+  rostered: RosteredReport | null,
   course: Course | null,
   paths: InputPaths,
 ): readonly Doubt[] {
@@ -47,7 +47,7 @@ export function doubtsAboutClass(
   const uploaded = unmatched.flatMap(({ account, grades }) => (isHeldBack(account) ? [] : grades));
   // A student who is merely missing from the roster is still graded, with a warning.
   const open = accounts.filter((account) => account.match.basis !== "unknown" || isHeldBack(account));
-  const daysLate = daysLateIn(course, report.exercises, roster.members);
+  const daysLate = createLatenessCalculator(course, report.exercises, roster.members);
   return [
     ...doubtsAboutOwners(open, { ...rostered, work }, roster, paths),
     ...doubtsAboutTables({ ...rostered, work }, roster, paths, daysLate),

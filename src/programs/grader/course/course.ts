@@ -17,12 +17,12 @@ import {
   type Fields,
 } from "./fields.ts";
 import {
-  adjustment,
-  decision,
-  excuse,
-  extension,
+  parseAdjustment,
+  parseDecision,
+  parseExcuse,
+  parseExtension,
   type Adjustment,
-  type Dates,
+  type CourseContext,
   type Exemption,
   type Extension,
 } from "./records.ts";
@@ -86,7 +86,7 @@ export interface LateRule {
 /**
  * The exercises whose solutions are hidden from learners. Custom exercises must be registered first. @throws RangeError
  */
-export const hiddenSolutionsIn = (text: string, file: string): readonly string[] =>
+export const parseHiddenSolutions = (text: string, file: string): readonly string[] =>
   inFile(file, () => {
     const hidden = (parseCourseYaml(text) as Fields)["hideSolutions"] ?? [];
     if (hidden === "all") return slugs();
@@ -99,17 +99,17 @@ export const hiddenSolutionsIn = (text: string, file: string): readonly string[]
 /**
  * The folders of a course's custom exercises, which must be registered before the rest is parsed. @throws RangeError
  */
-export const exercisesIn = (text: string, file: string): readonly string[] =>
-  inFile(file, () => foldersIn((parseCourseYaml(text) as Fields)["exercises"]));
+export const parseExerciseFolders = (text: string, file: string): readonly string[] =>
+  inFile(file, () => parseFolders((parseCourseYaml(text) as Fields)["exercises"]));
 
-function foldersIn(value: unknown): readonly string[] {
+function parseFolders(value: unknown): readonly string[] {
   return listOf(value, "exercises").map((folder) => {
     if (typeof folder === "string" && folder.trim() !== "") return folder;
     throw new RangeError("exercises must be a list of folders, each with a judge.ts in it.");
   });
 }
 
-function titleIn(value: unknown): string {
+function parseTitle(value: unknown): string {
   if (typeof value === "string" && value.trim() !== "") return value.trim();
   throw new RangeError('title must be a string, for example "Distributed Systems, homework 2".');
 }
@@ -123,7 +123,7 @@ export const readCourse = (text: string, file: string): Course =>
     const fields = fieldsOf(parseCourseYaml(text), "the file", keys.split(" "));
     const { title, exercises, points, deadline, dates, grace, late, weights, unsafe, keepUntil } = fields;
     const order = dates === undefined ? null : parseDayOrder(dates);
-    const homework = homeworkOf(fields["homework"], order);
+    const homework = parseHomework(fields["homework"], order);
     const deadlines = new Map([
       ...forExercises(deadline, "deadline").map(
         ([slug, time]) => [slug, parseTime(time, "deadline", order)] as const,
@@ -134,15 +134,15 @@ export const readCourse = (text: string, file: string): Course =>
     ]);
     const entries = <T>(
       key: string,
-      read: (value: unknown, where: string, known: Dates) => T,
+      read: (value: unknown, where: string, known: CourseContext) => T,
     ): readonly T[] =>
       listOf(fields[key], key).map((value, index) =>
         read(value, `entry ${index + 1} of ${key}`, { homework, deadlines, dates: order }),
       );
     return {
       file,
-      title: title === undefined ? null : titleIn(title),
-      exercises: foldersIn(exercises),
+      title: title === undefined ? null : parseTitle(title),
+      exercises: parseFolders(exercises),
       points: new Map(
         Object.entries(byExercise(points, "points")).map(([slug, value]) => [slug, parsePoints(value, slug)]),
       ),
@@ -150,18 +150,18 @@ export const readCourse = (text: string, file: string): Course =>
       deadlines,
       dates: order,
       grace: grace === undefined ? 0 : parseGrace(grace),
-      late: late === undefined ? null : lateRule(late, "late", ["perDay", "most", "free"]),
-      extensions: entries("extensions", extension),
-      excused: entries("excused", excuse),
-      weights: new Map(Object.entries(byExercise(weights, "weights")).map(weightsIn)),
-      unsafe: unsafeOf(unsafe),
-      adjust: entries("adjust", adjustment),
-      owners: entries("owners", decision),
+      late: late === undefined ? null : parseLateRule(late, "late", ["perDay", "most", "free"]),
+      extensions: entries("extensions", parseExtension),
+      excused: entries("excused", parseExcuse),
+      weights: new Map(Object.entries(byExercise(weights, "weights")).map(parseWeights)),
+      unsafe: parseUnsafeCaps(unsafe),
+      adjust: entries("adjust", parseAdjustment),
+      owners: entries("owners", parseDecision),
       keepUntil: keepUntil === undefined ? null : parseTime(keepUntil, "keepUntil", order),
     };
   });
 
-function homeworkOf(value: unknown = {}, order: DayOrder | null): readonly Homework[] {
+function parseHomework(value: unknown = {}, order: DayOrder | null): readonly Homework[] {
   if (!isFields(value))
     throw new RangeError('homework must be a mapping, for example "hw1: { exercises: [ballots] }".');
   const all = Object.entries(value).map(([name, fields]): Homework => {
@@ -176,7 +176,7 @@ function homeworkOf(value: unknown = {}, order: DayOrder | null): readonly Homew
       name,
       exercises: listed.map((slug) => requireKnown(String(slug), slugs(), "exercise", name)),
       deadline: deadline === undefined ? null : parseTime(deadline, `deadline of ${name}`, order),
-      late: late === undefined ? null : lateRule(late, `late of ${name}`, ["perDay", "most"]),
+      late: late === undefined ? null : parseLateRule(late, `late of ${name}`, ["perDay", "most"]),
     };
   });
   const twice = all
@@ -202,7 +202,7 @@ function parsePoints(value: unknown, slug: string): number {
   throw new RangeError(`points of ${slug} must be a number from 1 to ${maxPoints}, such as 20 or 12.5.`);
 }
 
-function lateRule(value: unknown, where: string, known: readonly string[]): LateRule {
+function parseLateRule(value: unknown, where: string, known: readonly string[]): LateRule {
   const { perDay, most, free } = fieldsOf(value, where, known);
   const [number, unit] = numberAndUnit(perDay);
   const amount = parseNumber(number);
@@ -220,7 +220,7 @@ function lateRule(value: unknown, where: string, known: readonly string[]): Late
   };
 }
 
-function weightsIn([slug, value]: readonly [string, unknown]): [string, ReadonlyMap<string, number>] {
+function parseWeights([slug, value]: readonly [string, unknown]): [string, ReadonlyMap<string, number>] {
   if (!isFields(value))
     throw new RangeError(`weights of ${slug} must map checks to numbers, such as "crashes and restarts: 5".`);
   const weights = Object.entries(value).map(([name, weight]): [string, number] => {
@@ -233,7 +233,7 @@ function weightsIn([slug, value]: readonly [string, unknown]): [string, Readonly
   return [slug, new Map(weights)];
 }
 
-function unsafeOf(value: unknown): Course["unsafe"] {
+function parseUnsafeCaps(value: unknown): Course["unsafe"] {
   return new Map(
     forExercises(value, "unsafe").map(([slug, share]) => {
       const [number, unit] = numberAndUnit(share);

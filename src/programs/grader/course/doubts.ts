@@ -11,11 +11,12 @@ import { namesText } from "../class/members.ts";
 import type { Account } from "../class/owners.ts";
 import type { Member } from "../class/roster.ts";
 import type { Grade } from "../class/schema.ts";
-import { lacksTime, onTimeInCanvas, ownTimes, type Collected } from "../class/work.ts";
+import { lacksTime, onTimeInCanvas, correctionsFile, type CollectedWork } from "../class/work.ts";
 import type { Course } from "./course.ts";
 import { lateRuleFor } from "./late.ts";
 import { isTime, type DayOrder } from "./times.ts";
 
+/** An item for the instructor to review, because it could make a grade wrong. */
 export interface Doubt {
   readonly text: string;
   /** The affected items, one per line. Where possible, the lines can be pasted into the file that needs editing. */
@@ -54,7 +55,7 @@ export function askForTimes(
 /** Lists the submissions with an uncertain owner, as entries to paste under `owners` in the course file. */
 export function doubtsAboutOwners(
   accounts: readonly Account[],
-  { work }: Collected,
+  { work }: CollectedWork,
   roster: Directory,
   paths: InputPaths,
 ): readonly Doubt[] {
@@ -99,7 +100,7 @@ export function doubtsAboutGroups(accounts: readonly Account[], tables: readonly
 
 /** Tables that disagree with the files or with each other. */
 export function doubtsAboutTables(
-  { work, strayRows }: Collected,
+  { work, strayRows }: CollectedWork,
   roster: Directory,
   paths: InputPaths,
   daysLate: (time: string) => number | null,
@@ -125,7 +126,7 @@ export function doubtsAboutTables(
         return paths.homework === undefined
           ? { text: `${text} If that is wrong, correct ${paths.roster}.`, isMild: true }
           : askForTimes(
-              `${text} If ${ownTimes} has several rows for them, delete the wrong ones. Otherwise, give`,
+              `${text} If ${correctionsFile} has several rows for them, delete the wrong ones. Otherwise, give`,
               [student],
               paths,
             );

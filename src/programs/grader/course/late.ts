@@ -17,7 +17,7 @@ import type { Extension } from "./records.ts";
 import { parseTimestamp, zoneOf, inferDayOrder, ambiguousReadings, type DayOrder } from "./times.ts";
 
 /** One attempt at an exercise, with its points before any late penalty. */
-export interface Judged extends Pick<Marks, "judged" | "of"> {
+export interface JudgedAttempt extends Pick<Marks, "judged" | "of"> {
   readonly grade: Grade;
   /** Applies the instructor's adjustments to the points that remain after the late penalty. */
   readonly adjusted: (points: number) => number;
@@ -30,7 +30,7 @@ export interface LateRules {
   readonly order: DayOrder | null;
 }
 
-interface Arrival extends Judged {
+interface TimedAttempt extends JudgedAttempt {
   /** Days after the student's own deadline, rounded up. */
   readonly days: number;
   /** The student's own deadline in milliseconds, or null. Exercises with the same deadline form one homework. */
@@ -48,7 +48,7 @@ export interface Choice {
 }
 
 /** The attempts at one exercise. They share their deadline. */
-type Attempts = readonly Arrival[];
+type Attempts = readonly TimedAttempt[];
 
 /**
  * Spends one student's free days and chooses among their attempts. Each depends on the other, so both are decided together.
@@ -57,14 +57,14 @@ type Attempts = readonly Arrival[];
  * @returns a choice for each exercise that was handed in.
  */
 export function chooseAttempts(
-  all: readonly (readonly Judged[])[],
+  all: readonly (readonly JudgedAttempt[])[],
   rules: LateRules,
 ): ReadonlyMap<string, Choice> {
   const arrivals = all
     .filter(([first]) => isHandedIn(first!.grade))
     .map((attempts): Attempts =>
       attempts.map((attempt) => ({
-        ...arrival(attempt, rules),
+        ...computeLateness(attempt, rules),
         late: lateRuleFor(attempt.grade.exercise, rules.course),
       })),
     )
@@ -95,11 +95,11 @@ export function chooseAttempts(
 export const lateRuleFor = (exercise: string, { homework, late }: Course): LateRule | null =>
   homework.find(({ exercises }) => exercises.includes(exercise))?.late ?? late;
 
-const pointsLeft = (attempt: Arrival, free: number): number =>
+const pointsLeft = (attempt: TimedAttempt, free: number): number =>
   roundPoints(attempt.judged - costOf(attempt, free));
 
 /** Of attempts with equal points, the one that is least late counts. */
-const bestOf = (attempts: Attempts, free: number): Arrival =>
+const bestOf = (attempts: Attempts, free: number): TimedAttempt =>
   attempts.toSorted((a, b) => pointsLeft(b, free) - pointsLeft(a, free) || a.days - b.days)[0]!;
 
 /**
@@ -134,14 +134,17 @@ interface Allocation {
 }
 
 /** The points that a late submission loses if `free` of its late days are free. */
-function costOf({ days, judged, of, late }: Arrival, free: number): number {
+function costOf({ days, judged, of, late }: TimedAttempt, free: number): number {
   if (late === null) return 0;
   const paid = Math.max(0, days - free);
   const { amount, isShare } = late.perDay;
   return paid > late.most ? judged : Math.min(judged, roundPoints(paid * amount * (isShare ? of : 1)));
 }
 
-function arrival(attempt: Judged, { course, extensions, order }: LateRules): Omit<Arrival, "late"> {
+function computeLateness(
+  attempt: JudgedAttempt,
+  { course, extensions, order }: LateRules,
+): Omit<TimedAttempt, "late"> {
   const { exercise, handedIn } = attempt.grade;
   const deadline = course.deadlines.get(exercise);
   if (deadline === undefined)
@@ -182,7 +185,7 @@ const daysAfter = (end: number, at: number, { grace }: Course): number =>
   at <= end + grace ? 0 : Math.ceil((at - end) / dayInMs);
 
 /** How late a time is for the first of these exercises that has a deadline; null without one, or if the time is unreadable. */
-export function daysLateIn(
+export function createLatenessCalculator(
   course: Course | null,
   exercises: readonly string[],
   rows: readonly Member[],
@@ -210,7 +213,11 @@ interface FreeDays {
   readonly exercises: readonly string[];
 }
 
-function penalties(attempt: Arrival, free: number, { budget, sum, exercises }: FreeDays): readonly Change[] {
+function penalties(
+  attempt: TimedAttempt,
+  free: number,
+  { budget, sum, exercises }: FreeDays,
+): readonly Change[] {
   const { grade, days, late } = attempt;
   if (days === 0) return [];
   const isCounted = grade.handedIn?.at !== undefined;

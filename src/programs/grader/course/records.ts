@@ -32,7 +32,7 @@ export interface Adjustment {
 }
 
 /** The parts of the course to which an entry may refer. */
-export interface Dates {
+export interface CourseContext {
   readonly homework: readonly { readonly name: string; readonly exercises: readonly string[] }[];
   readonly deadlines: ReadonlyMap<string, string>;
   readonly dates: DayOrder | null;
@@ -41,7 +41,7 @@ export interface Dates {
 const exemptionKeys = ["student", "exercise", "homework", "because"];
 
 /** An entry without an exercise or a homework applies to all exercises. */
-function exemption(fields: Fields, where: string, { homework }: Dates): Exemption {
+function parseExemption(fields: Fields, where: string, { homework }: CourseContext): Exemption {
   const text = (key: string): string | null =>
     (fields[key] ?? "") === "" ? null : requireString(fields, key, where);
   const [exercise, name] = [text("exercise"), text("homework")];
@@ -53,16 +53,16 @@ function exemption(fields: Fields, where: string, { homework }: Dates): Exemptio
   return { student: requireString(fields, "student", where), exercises, because: text("because") };
 }
 
-export function excuse(value: unknown, where: string, known: Dates): Exemption {
+export function parseExcuse(value: unknown, where: string, known: CourseContext): Exemption {
   const fields = fieldsOf(value, where, exemptionKeys);
   if (!fields["exercise"] && !fields["homework"])
     throw new RangeError(`${where} needs "homework" or "exercise".`);
-  return exemption(fields, where, known);
+  return parseExemption(fields, where, known);
 }
 
-export function extension(value: unknown, where: string, known: Dates): Extension {
+export function parseExtension(value: unknown, where: string, known: CourseContext): Extension {
   const fields = fieldsOf(value, where, [...exemptionKeys, "until"]);
-  const base = exemption(fields, where, known);
+  const base = parseExemption(fields, where, known);
   if (!base.exercises.some((slug) => known.deadlines.has(slug))) {
     const which = base.exercises.length === slugs().length ? "" : ` of ${base.exercises.join(", ")}`;
     throw new RangeError(`${where}: there is no deadline${which} to extend.`);
@@ -73,7 +73,7 @@ export function extension(value: unknown, where: string, known: Dates): Extensio
   };
 }
 
-export function adjustment(value: unknown, where: string): Adjustment {
+export function parseAdjustment(value: unknown, where: string): Adjustment {
   const amounts = ["points", "set", "bonus"] as const;
   const fields = fieldsOf(value, where, ["student", "exercise", ...amounts, "because"]);
   const text = (key: string): string => requireString(fields, key, where);
@@ -93,11 +93,11 @@ export function adjustment(value: unknown, where: string): Adjustment {
   return { student, exercise, kind: isSigned ? "signed" : "unsigned", points, because };
 }
 
-export function decision(value: unknown, where: string, known: Dates): Decision {
+export function parseDecision(value: unknown, where: string, known: CourseContext): Decision {
   const fields = fieldsOf(value, where, ["submission", "student", "exercise", "homework"]);
   const written: readonly unknown[] = [fields["student"]].flat();
   const students = written.map((student) => requireString({ student }, "student", where));
   const submission = requireString(fields, "submission", where);
-  const { exercises } = exemption({ ...fields, student: submission }, where, known);
+  const { exercises } = parseExemption({ ...fields, student: submission }, where, known);
   return { submission, exercises, students: students.filter((student) => student !== "nobody") };
 }

@@ -3,10 +3,16 @@ import { csvTable } from "../../../notebook/files/index.ts";
 import { isHandedIn } from "../class/attempts.ts";
 import { roundPoints, totalOf, byStudent, marksOf, withMissing } from "../class/grades.ts";
 import { Directory } from "../class/matching.ts";
-import { accountsIn, hasForeignNumber, isHeldBack, withoutConflicts, type Account } from "../class/owners.ts";
+import {
+  matchSubmissions,
+  hasForeignNumber,
+  isHeldBack,
+  withoutConflicts,
+  type Account,
+} from "../class/owners.ts";
 import { nameOf, normalizedName, type Member } from "../class/roster.ts";
 import type { ClassReport, Grade, TimedFiles } from "../class/schema.ts";
-import { collectWork, gradesOf, type Collected } from "../class/work.ts";
+import { collectWork, gradesOf, type CollectedWork } from "../class/work.ts";
 import type { Platform } from "../intake/naming.ts";
 import type { Course, Homework } from "./course.ts";
 import {
@@ -19,7 +25,7 @@ import {
   type InputPaths,
 } from "./doubts.ts";
 import { inFile } from "./fields.ts";
-import { daysLateIn } from "./late.ts";
+import { createLatenessCalculator } from "./late.ts";
 import { staleTimes } from "./stale-times.ts";
 import { withCourse } from "./with-course.ts";
 
@@ -34,6 +40,7 @@ export interface GradedHomework extends Homework {
   readonly changed?: readonly string[];
 }
 
+/** The grades of all homework in a semester, with the roster and the course's rules applied. */
 export class Semester {
   /** All graded homework with the marks of the course, under the names of the roster. */
   readonly report: ClassReport;
@@ -43,7 +50,7 @@ export class Semester {
   readonly #course: Course;
   readonly #roster: Directory;
   /** By the name of the homework. */
-  readonly #collected: ReadonlyMap<string, Collected>;
+  readonly #collected: ReadonlyMap<string, CollectedWork>;
   /** The name in the reports of each submission that counts for no member. */
   readonly #unmatched: ReadonlyMap<Account, string>;
 
@@ -54,7 +61,7 @@ export class Semester {
     this.members = namesOf(roster);
     const matched = graded.flatMap((homework) => {
       const sources = { roster, tables: homework.sheets, decisions: course.owners, homework: homework.name };
-      return inFile(course.file, () => accountsIn(submissionsIn(homework), sources));
+      return inFile(course.file, () => matchSubmissions(submissionsIn(homework), sources));
     });
     const accounts = Map.groupBy(withoutConflicts(matched, roster), ({ homework }) => homework);
     this.#collected = new Map(
@@ -164,7 +171,7 @@ export class Semester {
       const own = entries.flatMap((entry) => entry.grades.map((grade) => ({ ...grade, student })));
       return own.filter(({ exercise }) => exercisesOf.get(student)!.includes(exercise));
     });
-    const daysLate = daysLateIn(this.#course, homework.exercises, homework.sheets);
+    const daysLate = createLatenessCalculator(this.#course, homework.exercises, homework.sheets);
     return [
       ...doubtsAboutOwners(collected.accounts, { ...collected, work }, this.#roster, paths),
       ...doubtsAboutGroups(collected.accounts, homework.sheets),
@@ -224,7 +231,10 @@ function submissionsIn({ exercises, report }: GradedHomework): ReadonlyMap<strin
 }
 
 /** Names for submissions without a roster member. They are unique, and stable from one homework to the next. */
-function nameUnmatched({ unmatched }: Collected, members: ReadonlyMap<Member, string>): [Account, string][] {
+function nameUnmatched(
+  { unmatched }: CollectedWork,
+  members: ReadonlyMap<Member, string>,
+): [Account, string][] {
   const taken = new Set(members.values());
   const stableName = ({ identity, student }: Account): string =>
     identity.platform === "moodle" ? identity.name : student;

@@ -3,7 +3,7 @@
 /** Which comes first in a date such as 1/12/2026. */
 export type DayOrder = "day first" | "month first";
 
-export interface Reading {
+export interface ParseOptions {
   /** The offset for a time without one, such as `+05:30`; empty for the local time zone. */
   readonly zone: string;
   /** The time for a date without one. */
@@ -18,11 +18,11 @@ export interface Reading {
  *
  * @returns milliseconds; null for anything else, and for `1/12/2026` without an order.
  */
-export function parseTimestamp(text: string, { zone, ofDay, order = null }: Reading): number | null {
+export function parseTimestamp(text: string, { zone, ofDay, order = null }: ParseOptions): number | null {
   const { plain, offset } = withoutZone(text);
   const clock = timeOfDay(plain);
   const rest = clock === null ? plain : plain.replace(clock.written, " ");
-  const day = parseExcelSerial(plain) ?? dayIn(rest, order);
+  const day = parseExcelSerial(plain) ?? parseDate(rest, order);
   if (day === null) return null;
   const moment = Date.parse(`${day.date}T${day.time ?? clock?.time ?? ofDay}${offset || zone}`);
   return Number.isNaN(moment) ? null : moment;
@@ -107,7 +107,7 @@ function parseExcelSerial(text: string): Day | null {
   return { date: date!, time: time! };
 }
 
-function dayIn(text: string, order: DayOrder | null): Day | null {
+function parseDate(text: string, order: DayOrder | null): Day | null {
   const numbers = text.match(/\d+/g) ?? [];
   const months = new Set(
     (text.toLowerCase().match(/[\p{L}\p{M}]+/gu) ?? []).flatMap((word) => monthsByWord(word)),

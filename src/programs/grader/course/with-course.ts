@@ -79,7 +79,7 @@ function withMarks(
     attemptsOf(whole).map((attempt) => {
       const grade = withJudgesCap(withAttempts(whole, [attempt]), !course.unsafe.has(whole.exercise));
       const of = course.points.get(grade.exercise) ?? grade.of;
-      const points = scaled(grade, of, weights.get(grade.exercise) ?? null);
+      const points = scalePoints(grade, of, weights.get(grade.exercise) ?? null);
       return { grade, of, ...points, cap: capIfUnsafe(grade, { ...points, of }, course) };
     }),
   );
@@ -159,7 +159,7 @@ function withJudgesCap(grade: Grade, applies: boolean): Grade {
 }
 
 /** The judge's points on the course's scale. With custom weights, the sum of the weights of the checks that passed. */
-function scaled(grade: Grade, of: number, weigher: Weigher | null): Pick<Marks, "judged" | "cases"> {
+function scalePoints(grade: Grade, of: number, weigher: Weigher | null): Pick<Marks, "judged" | "cases"> {
   const { result } = grade;
   if (result.kind !== "judged") return { judged: 0 };
   if (weigher === null) return { judged: roundPoints((pointsOf(grade) / grade.of) * of) };

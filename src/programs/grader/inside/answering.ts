@@ -10,14 +10,14 @@ import { OwnClasses, type Json } from "../../../course/judge/plain-data.ts";
 import type { AnyPort } from "../../../course/judge/port.ts";
 import type { MisbehaviourKind } from "../../../course/judge/index.ts";
 
-/** The reply to a question, as JSON on one line after the question's token. */
+/** The reply to a question (a call that the judge makes to the submission), as JSON on one line after the question's token. */
 export type Reply =
   | { readonly answer: Json }
   | { readonly threw: { readonly kind: MisbehaviourKind; readonly sentence: string } };
 
 /** The first message to the sandbox: the code of the exercise and of the submission. */
 export interface SandboxCode {
-  /** Evaluates to a function from a {@link Loader} to an {@link Answering}. */
+  /** Evaluates to a function from a {@link Loader} to an {@link Responder}. */
   readonly exercise: string;
   /** Evaluates to a {@link Loader}. */
   readonly submission: string;
@@ -63,10 +63,10 @@ const stepsForAnswer = 10_000_000;
 const stepsForAll = 200_000_000;
 
 /** The exports that a submission may import, by module. */
-export type Provided = Readonly<Record<string, object>>;
+export type ProvidedModules = Readonly<Record<string, object>>;
 
 /** Exchanges only strings, so that no object crosses the boundary of the submission's realm. */
-export interface Answering {
+export interface Responder {
   /** @returns a {@link Reply} as JSON. */
   open(): string;
   /** @returns a {@link Reply} to the question, both as JSON. */
@@ -77,7 +77,7 @@ export interface Answering {
  * Loads a submission and answers questions with it. It runs in the same process as the submission, so the
  * judge does not trust its replies.
  */
-export function answering(port: AnyPort, provided: Provided, load: Loader): Answering {
+export function answering(port: AnyPort, provided: ProvidedModules, load: Loader): Responder {
   // Saved before the submission can change them.
   const { parse, stringify } = JSON;
   let subject: Subject | null = null;
@@ -148,7 +148,7 @@ const tooManySteps = (call: string, budget: number): string =>
     ? `The solution takes more than ${stepsForAll / 1e6} million steps in total. A correct solution needs a thousandth of that.`
     : `${call} never ends, or takes far too long: no answer within ${stepsForAnswer / 1e6} million steps. Is there an endless loop?`;
 
-function requireFrom(provided: Provided, name: string): object {
+function requireFrom(provided: ProvidedModules, name: string): object {
   const found = Object.hasOwn(provided, name) ? provided[name] : undefined;
   if (found !== undefined) return found;
   throw new Error(`${name} is not part of the exercise`);

@@ -1,6 +1,6 @@
 import { readSync, writeSync } from "node:fs";
 import { constants, createContext, runInContext } from "node:vm";
-import { reloadMessage, compileErrorReply, type Answering, type SandboxCode } from "./answering.ts";
+import { reloadMessage, compileErrorReply, type Responder, type SandboxCode } from "./answering.ts";
 
 /**
  * The only code in the sandboxed process besides the submission. It passes lines between two pipes and a separate
@@ -40,13 +40,13 @@ function reply(line: string, work: (text: string) => unknown): void {
   writeLine(`${line.slice(0, space)} ${typeof text === "string" ? text : "null"}`);
 }
 
-let answering: Answering | null = null;
+let answering: Responder | null = null;
 
 /** Loads the submission into a fresh realm, so that no earlier state survives. */
 function load({ exercise, submission, file }: SandboxCode): string {
   answering = null;
   const realm = createContext(constants.DONT_CONTEXTIFY, { codeGeneration: { strings: false, wasm: false } });
-  const open = runInContext(exercise, realm, { filename: "exercise" }) as (load: unknown) => Answering;
+  const open = runInContext(exercise, realm, { filename: "exercise" }) as (load: unknown) => Responder;
   try {
     answering = open(runInContext(submission, realm, { filename: `/${file}` }));
   } catch (error) {

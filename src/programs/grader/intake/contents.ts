@@ -46,7 +46,8 @@ export async function contentsOf(
 ): Promise<Contents> {
   const { entries, close } = await openPath(path);
   try {
-    const selected = within === undefined ? entries : inside(within, await unpackedAround(within, entries));
+    const selected =
+      within === undefined ? entries : entriesUnder(within, await unpackedAround(within, entries));
     return { entries: isFlat ? selected : await unpackNested(selected, 1), close };
   } catch (error) {
     close();
@@ -82,7 +83,7 @@ async function openArchive(archive: string | Buffer, name: string, first: Uint8A
 }
 
 /** Makes paths relative to the folder, or selects the single file. */
-function inside(within: string, entries: readonly Entry[]): readonly Entry[] {
+function entriesUnder(within: string, entries: readonly Entry[]): readonly Entry[] {
   return entries.flatMap((entry) => {
     if (entry.path === within) return [{ ...entry, path: basename(within) }];
     return entry.path.startsWith(`${within}/`)
@@ -102,7 +103,7 @@ async function unpackedAround(within: string, entries: readonly Entry[]): Promis
     ({ path, kind }) =>
       kind === "file" && isArchive(path) && `${within}/`.startsWith(`${unpackedName(path)}/`),
   );
-  return around === undefined ? entries : unpackedAround(within, await entriesIn(around));
+  return around === undefined ? entries : unpackedAround(within, await unpackEntries(around));
 }
 
 /** Opens nested archives: students zip a folder, and platforms zip it again. */
@@ -122,7 +123,7 @@ async function unpackArchive(archive: Entry, depth: number): Promise<readonly En
   if (depth > maxArchiveDepth)
     return [brokenEntry(archive, `${path} is nested in too many archives. Submit a single archive.`)];
   try {
-    return await unpackNested(await entriesIn(archive), depth + 1);
+    return await unpackNested(await unpackEntries(archive), depth + 1);
   } catch (error) {
     if (!(error instanceof IntakeProblem)) throw error;
     return [
@@ -132,7 +133,7 @@ async function unpackArchive(archive: Entry, depth: number): Promise<readonly En
 }
 
 /** The files in a nested archive, with the name of the archive as their folder. @throws IntakeProblem */
-async function entriesIn(archive: Entry): Promise<readonly Entry[]> {
+async function unpackEntries(archive: Entry): Promise<readonly Entry[]> {
   const { path } = archive;
   const content = Buffer.from(await archive.read(maxArchiveBytes));
   if (content.length > maxArchiveBytes)
@@ -151,7 +152,7 @@ const brokenEntry = (archive: Entry, message: string): Entry => ({
 });
 
 /** Why a submitted archive cannot be read; null if there is no such archive. */
-export async function archiveProblemIn(entries: readonly Entry[]): Promise<string | null> {
+export async function findArchiveProblem(entries: readonly Entry[]): Promise<string | null> {
   const archive = entries.find(({ path }) => isArchive(path));
   if (archive === undefined) return null;
   try {
@@ -167,13 +168,13 @@ export async function archiveProblemIn(entries: readonly Entry[]): Promise<strin
 async function entriesOfFolder(root: string): Promise<readonly Entry[]> {
   const found: Entry[] = [];
   let folders = 0;
-  const visit = async (folder: string, inside: string): Promise<void> => {
+  const visit = async (folder: string, entriesUnder: string): Promise<void> => {
     if (++folders > maxEntries) throw tooMany();
     const entries = await readdir(folder, { withFileTypes: true });
     // The order of readdir depends on the file system; the report must not.
     for (const entry of entries.sort((a, b) => (a.name < b.name ? -1 : 1))) {
       if (found.length >= maxEntries) throw tooMany();
-      const path = inside === "" ? entry.name : `${inside}/${entry.name}`;
+      const path = entriesUnder === "" ? entry.name : `${entriesUnder}/${entry.name}`;
       const fullPath = join(folder, entry.name);
       if (!entry.isDirectory())
         found.push({ path, kind: kindOf(entry), read: (maxBytes) => readFirst(fullPath, maxBytes) });

@@ -16,7 +16,7 @@ import {
   ownerOf,
   type Owner,
 } from "./naming.ts";
-import { attemptIn, candidatesAmong, isUnfinished, courseFolders } from "./pick.ts";
+import { folderVersion, candidatesAmong, isUnfinished, courseFolders } from "./pick.ts";
 import { readParts } from "./read-submission.ts";
 
 /** A direct child of a folder or archive. */
@@ -35,7 +35,7 @@ export async function itemsOfFolder(folder: string): Promise<readonly Item[]> {
     // stat follows links, since the instructor has created those among the submissions.
     const info = await stat(path).catch(() => null);
     if (info === null || (name !== ".git" && (isSkipped(name) || name.startsWith(".")))) continue;
-    items.push({ name, part: { path }, isFolder: info.isDirectory(), files: () => namesIn({ path }) });
+    items.push({ name, part: { path }, isFolder: info.isDirectory(), files: () => listPaths({ path }) });
   }
   return items;
 }
@@ -43,7 +43,7 @@ export async function itemsOfFolder(folder: string): Promise<readonly Item[]> {
 /** The items of an archive, or of a folder or an archive in it. */
 export async function itemsOfArchive({ path, within }: Part): Promise<readonly Item[]> {
   const folder = within === undefined ? undefined : unpackedName(within);
-  const names = await namesIn({ path, ...(folder !== undefined && { within: folder }) });
+  const names = await listPaths({ path, ...(folder !== undefined && { within: folder }) });
   const root = commonFolder(names);
   const byFirstPart = Map.groupBy(names, (name) => name.slice(root.length).split("/", 1)[0]!);
   return [...byFirstPart].map(([name, paths]) => {
@@ -51,7 +51,7 @@ export async function itemsOfArchive({ path, within }: Part): Promise<readonly I
     const part = { path, within: folder === undefined ? inside : `${folder}/${inside}` };
     const isFolder = paths.some((file) => file !== inside);
     const files = paths.map((file) => (isFolder ? file.slice(inside.length + 1) : name));
-    return { name, part, isFolder, files: async () => (isArchive(name) ? namesIn(part, {}) : files) };
+    return { name, part, isFolder, files: async () => (isArchive(name) ? listPaths(part, {}) : files) };
   });
 }
 
@@ -69,7 +69,7 @@ function commonFolder(names: readonly string[]): string {
 }
 
 /** Empty if it cannot be opened; the report then mentions it. */
-async function namesIn(
+async function listPaths(
   part: Part,
   options: { readonly isFlat?: boolean } = { isFlat: true },
 ): Promise<readonly string[]> {
@@ -203,7 +203,7 @@ async function inFolder(item: Item, slugs: readonly string[]): Promise<Solution 
   const names = await item.files();
   const exercises = slugs.filter((slug) => candidatesAmong(slug, names).length > 0);
   const stem = withoutExtension(name);
-  const author = isVersion(stem) || attemptIn([stem]) !== "" ? null : stem;
+  const author = isVersion(stem) || folderVersion([stem]) !== "" ? null : stem;
   return exercises.length === 0 ? null : { item, exercises, author, isNamed: false, isTemplate: false };
 }
 

@@ -58,9 +58,10 @@ interface SolutionName {
 const copyOf = /(?<![^ _-])(?:copy of|kopie von|kopie van|copie de|copia de|cópia de|kopia) /giu;
 
 /** The words that file managers and people add to a copy. */
-const word = "copy|kopie|kopia|copie|copia|cópia|kopi|final|fixed|new|latest|version|ver|v|attempt|try|[a-e]";
+const copyWord =
+  "copy|kopie|kopia|copie|copia|cópia|kopi|final|fixed|new|latest|version|ver|v|attempt|try|[a-e]";
 const separator = "[ _.\\u2013\\u2014-]";
-const copySuffix = `(?:${separator}*\\(?\\d+(?!\\d)\\)?|${separator}+\\(?(?:${word})\\)?(?![\\p{L}\\p{M}]))*`;
+const copySuffix = `(?:${separator}*\\(?\\d+(?!\\d)\\)?|${separator}+\\(?(?:${copyWord})\\)?(?![\\p{L}\\p{M}]))*`;
 
 /**
  * A regex alternation of all exercise names, longest first, so that `asha_durable-acceptor.ts` does not match
@@ -100,7 +101,7 @@ export function solutionNameOf(path: string): SolutionName | null {
   return {
     exercise,
     before: before.replace(/[ _.\u2013\u2014-]+$/, ""),
-    ...copyIn(after),
+    ...parseCopySuffix(after),
     distance: 1 + (before === "" ? 0 : 1) + (isProgram && bare === plain ? 0 : 2) + (isOtherLanguage ? 4 : 0),
   };
 }
@@ -112,7 +113,7 @@ export const documentNameOf = (path: string): SolutionName | null =>
   documentExtension.test(path) ? solutionNameOf(path.replace(documentExtension, ".ts")) : null;
 
 /** The number or letter in the text after the name of the exercise, and the rest of that text. */
-function copyIn(after: string): Pick<SolutionName, "copy" | "series"> {
+function parseCopySuffix(after: string): Pick<SolutionName, "copy" | "series"> {
   const letter = /(?<!\p{L})[a-e]$/iu.exec(after)?.[0].toLowerCase();
   const numbers = after.match(/\d+/g) ?? [];
   return {
@@ -133,7 +134,7 @@ export function nameAfterExercise(file: string): string | null {
 export const isVersion = (name: string): boolean => versions.test(name.normalize("NFKC"));
 
 const versions = new RegExp(
-  `^(?:(?:${word}|old|older|newer|my|mine|the|first|second|last|backup|draft|test|template|stub|original|solution|homework|hw|week|day|exercise|exercises|lab|work|code|src|lib|\\d{1,3}(?!\\d))(?![\\p{L}\\p{M}])${separator}*)+$`,
+  `^(?:(?:${copyWord}|old|older|newer|my|mine|the|first|second|last|backup|draft|test|template|stub|original|solution|homework|hw|week|day|exercise|exercises|lab|work|code|src|lib|\\d{1,3}(?!\\d))(?![\\p{L}\\p{M}])${separator}*)+$`,
   "iu",
 );
 
@@ -208,7 +209,7 @@ function fromPlatform(name: string): Owner | null {
   if (inMoodle) {
     // A file takes precedence over online text that was submitted with it.
     const kind = inMoodle["kind"] === "file" ? "1" : "0";
-    const attempt = kind + numbered(inMoodle["file"] ?? "");
+    const attempt = kind + copyNumber(inMoodle["file"] ?? "");
     return { student: inMoodle["student"]!, attempt, isFromPlatform: true };
   }
   const inCanvas = (canvasAnonymous.exec(name) ?? canvas.exec(name))?.groups;
@@ -216,7 +217,7 @@ function fromPlatform(name: string): Owner | null {
     const { student = "", user, late, attempt = "", file = "" } = inCanvas;
     return {
       student: user === undefined ? student : `${student}_${user}`,
-      attempt: numbered(file) + attempt.padStart(12, "0"),
+      attempt: copyNumber(file) + attempt.padStart(12, "0"),
       isFromPlatform: true,
       ...(late !== undefined && { handedIn: { isLate: true } }),
     };
@@ -236,7 +237,7 @@ function fromPlatform(name: string): Owner | null {
     attempt: withTime["time"]!.replaceAll(/\D/g, ""),
     isFromPlatform: true,
     ...(inBlackboard && { isAfterAssignment: true }),
-    handedIn: { at: timeIn(withTime["time"]!) },
+    handedIn: { at: toIsoTime(withTime["time"]!) },
   };
 }
 
@@ -247,7 +248,7 @@ function fromPerson(name: string, path: string): Owner {
     // `acceptor.ts` contains no student, so use the name of its folder.
     const student = solution.before === "" ? basename(dirname(path)) : solution.before;
     const isFromPlatform = /_\d+$/.test(solution.before);
-    return { student, attempt: numbered(name), isFromPlatform, exercise: solution.exercise };
+    return { student, attempt: copyNumber(name), isFromPlatform, exercise: solution.exercise };
   }
   const bare = (isSubmissionFile(name) ? nameAfterExercise(name) : null) ?? withoutExtension(name);
   const { student, attempt } = numberedName.exec(bare)?.groups ?? {};
@@ -257,10 +258,10 @@ function fromPerson(name: string, path: string): Owner {
 }
 
 /** Converts `2026-12-01-10-00-00` and similar forms to `2026-12-01T10:00:00`. */
-function timeIn(name: string): string {
+function toIsoTime(name: string): string {
   const [, day, hour, minute, second = "00"] = /^(.{10})(?:.(\d\d)\D?(\d\d)\D?(\d\d)?)?/.exec(name)!;
   return hour === undefined ? day! : `${day}T${hour}:${minute}:${second}${/z$/i.test(name) ? "Z" : ""}`;
 }
 
 /** The number that platforms add to the name of a file when it is submitted again. */
-const numbered = (file: string): string => String(solutionNameOf(file)?.copy ?? 0).padStart(4, "0");
+const copyNumber = (file: string): string => String(solutionNameOf(file)?.copy ?? 0).padStart(4, "0");

@@ -10,7 +10,7 @@ import { declares } from "../prepare/source-text.ts";
 import { maxNotebookBytes } from "./contents.ts";
 import { IntakeProblem, maxSourceBytes, textOf, type Entry, type Text } from "./entry.ts";
 import { isNotebook } from "./naming.ts";
-import { attemptIn, foldersOf, studentFileFilter } from "./pick.ts";
+import { folderVersion, foldersOf, studentFileFilter } from "./pick.ts";
 
 /** The tag of a cell that holds a solution. */
 export const tagOf = (slug: string): string => `exercise:${slug}`;
@@ -28,19 +28,19 @@ export async function solutionInNotebooks(
   wanted: "tagged" | "untagged",
 ): Promise<Text | null> {
   const isTheirs = studentFileFilter(entries.map(({ path }) => path));
-  const attemptOf = ({ path }: Entry): string => attemptIn(foldersOf(path));
+  const attemptOf = ({ path }: Entry): string => folderVersion(foldersOf(path));
   const notebooks = entries
     .filter(({ path, kind }) => kind === "file" && isNotebook(path) && isTheirs(path))
     .sort((a, b) => (attemptOf(a) > attemptOf(b) ? -1 : Number(attemptOf(a) < attemptOf(b))));
   for (const [index, entry] of notebooks.entries()) {
-    const found = await solutionIn(slug, entry, wanted);
+    const found = await extractSolution(slug, entry, wanted);
     if (found === null) continue;
     const { text, lines, file } = found;
     const choices = [...found.choices];
     for (const other of notebooks
       .slice(index + 1)
       .filter((notebook) => attemptOf(notebook) === attemptOf(entry))) {
-      const alternative = await solutionIn(slug, other, wanted).catch(asUnreadable);
+      const alternative = await extractSolution(slug, other, wanted).catch(asUnreadable);
       if (alternative !== null && alternative.text !== text)
         choices.push(`${other.path} was also submitted but was not graded.`);
     }
@@ -60,7 +60,7 @@ function asUnreadable(error: unknown): { readonly text: null } {
 /** Its process starts with the first notebook and exits together with this process. */
 const preparer = new Preparer(maxSourceBytes);
 
-async function solutionIn(
+async function extractSolution(
   slug: string,
   entry: Entry,
   wanted: "tagged" | "untagged",

@@ -148,7 +148,7 @@ function rankOf(slug: string, path: string): Rank {
   const folders = foldersOf(path.replace(/(^|\/)work\/exercises\//, "$1"));
   const { distance, copy, series } = solutionNameOf(path)!;
   const depth = folders.at(-1)?.toLowerCase() === slug ? folders.length - 1.5 : folders.length;
-  return { attempt: attemptIn(folders), distance, depth, series, copy };
+  return { attempt: folderVersion(folders), distance, depth, series, copy };
 }
 
 const numberedFolder = /^(?:version|attempt|submission|try|v)[ _-]*(\d+)$|^(\d{4}-\d\d-\d\d.*)$/i;
@@ -157,7 +157,7 @@ const numberedFolder = /^(?:version|attempt|submission|try|v)[ _-]*(\d+)$|^(\d{4
  * The version number or date in a path's folders. Microsoft Teams keeps each version in a folder, and so do some
  * students.
  */
-export function attemptIn(folders: readonly string[]): string {
+export function folderVersion(folders: readonly string[]): string {
   const [, number, date] =
     folders.map((name) => numberedFolder.exec(name)).find((match) => match !== null) ?? [];
   return date ?? number?.padStart(12, "0") ?? "";

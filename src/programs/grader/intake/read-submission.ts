@@ -1,6 +1,6 @@
 import { basename } from "node:path";
 import { loadExercise } from "../../../course/judge/index.ts";
-import { contentsOf, archiveProblemIn, type Part } from "./contents.ts";
+import { contentsOf, findArchiveProblem, type Part } from "./contents.ts";
 import {
   IntakeProblem,
   maxSourceBytes,
@@ -112,7 +112,7 @@ async function handedInFor(
       (await solutionInNotebooks(exercise, entries, "untagged")) ??
       (await inWebPages(exercise, entries));
     if (found !== null) return handedInAs(exercise, found);
-    const obstacle = await archiveProblemIn(entries);
+    const obstacle = await findArchiveProblem(entries);
     return obstacle === null
       ? { kind: "nothing", exercise }
       : { kind: "problem", exercise, sentence: obstacle };

@@ -16,7 +16,7 @@ const startTimeoutMs = 120_000;
 /** The interval between two checks of the judge's own CPU time, in milliseconds. */
 const judgeCheckIntervalMs = 200;
 /** The judge's memory limit in megabytes, ten times what the largest exercise needs. */
-const memory = 2_048;
+const judgeHeapMb = 2_048;
 
 export interface ThreadSettings {
   readonly isolation: Isolation;
@@ -65,7 +65,7 @@ export class JudgingThread {
     const { isolation, limits } = settings;
     this.#worker = new Worker(new URL(`./worker${extname(import.meta.url)}`, import.meta.url), {
       workerData: { isolation, limits, mailbox: this.#mailbox.memory } satisfies ThreadSetup,
-      resourceLimits: { maxOldGenerationSizeMb: memory },
+      resourceLimits: { maxOldGenerationSizeMb: judgeHeapMb },
     });
     this.#worker.on("message", (report: ThreadMessage) => this.#onMessage(report));
     this.#worker.on("error", (error: NodeJS.ErrnoException) => {

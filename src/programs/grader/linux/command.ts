@@ -44,7 +44,7 @@ export interface SandboxOptions {
 }
 
 /** The memory that Node needs besides the heap, in megabytes. */
-const runtime = 48;
+const runtimeMegabytes = 48;
 /** In seconds. The time limit of a call ends a submission much earlier. */
 export const defaultProcessorTime = 120;
 
@@ -66,7 +66,7 @@ export function sandboxCommand(options: SandboxOptions): Command {
     `--cpu=${processorTime}`,
     // Limits writable memory, including buffers. The address space cannot be limited, since V8 reserves
     // gigabytes of it.
-    `--data=${(3 * heap + runtime) * 1_048_576}`,
+    `--data=${(3 * heap + runtimeMegabytes) * 1_048_576}`,
     "--",
     "bwrap",
     "--unshare-all",

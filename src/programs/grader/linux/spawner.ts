@@ -16,7 +16,7 @@ import type { SpawnerRequest, SpawnerReport } from "./spawner-process.ts";
 const run = promisify(execFile);
 
 /** The number of pipes created at once, since starting mkfifo for each would cost more than all the rest. */
-const batch = 32;
+const pipeBatchSize = 32;
 
 /** A pipe whose ends both block, unlike those of Node's child processes. */
 interface Pipe {
@@ -66,7 +66,7 @@ class SandboxFiles {
   }
 
   async #makePipes(): Promise<void> {
-    const names = Array.from({ length: batch }, () => join(this.folder, `pipe-${this.#made++}`));
+    const names = Array.from({ length: pipeBatchSize }, () => join(this.folder, `pipe-${this.#made++}`));
     await run("mkfifo", ["-m", "600", ...names]);
     this.#names.push(...names);
   }

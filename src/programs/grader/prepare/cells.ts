@@ -11,7 +11,7 @@ import {
   readCell,
 } from "../../../notebook/kernel/language/index.ts";
 import { MagicError, readMagics } from "../../../notebook/kernel/service/index.ts";
-import { changesIn } from "./read.ts";
+import { findMutations } from "./read.ts";
 
 export interface Cell {
   /** Counted from 1, with the Markdown cells. */
@@ -48,7 +48,7 @@ export interface Statement {
   readonly module?: string;
 }
 
-export function statementsIn(cell: Cell): readonly Statement[] {
+export function parseStatements(cell: Cell): readonly Statement[] {
   const parsed = parseCell(cell.source);
   if (parsed === null) {
     const declares = [...cell.source.matchAll(declaration)].map(([, name]) => name!);
@@ -154,7 +154,7 @@ function referencesIn(typed: string): Pick<Statement, "uses" | "changes"> {
     sourceType: "module",
   });
   const free = globalScope!.through;
-  const { offsets } = changesIn(program);
+  const { offsets } = findMutations(program);
   const changed = free.filter(
     (reference) => reference.isWrite() || offsets.has(reference.identifier.range![0]),
   );

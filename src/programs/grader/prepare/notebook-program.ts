@@ -2,7 +2,7 @@
  * Extracts an exercise's solution from a notebook by program slicing: it takes the last definition of each required
  * function and the statements that those depend on. Experiments, checks and displays are left out.
  */
-import { statementsIn, type Cell, type Statement } from "./cells.ts";
+import { parseStatements, type Cell, type Statement } from "./cells.ts";
 
 export interface NotebookRequest {
   readonly cells: readonly Cell[];
@@ -23,7 +23,7 @@ export interface NotebookProgram {
 }
 
 export function notebookProgram({ cells, exports, modules }: NotebookRequest): NotebookProgram {
-  const all = cells.flatMap(statementsIn);
+  const all = cells.flatMap(parseStatements);
   const definitions = new Definitions(all, exports);
   const isComplete = exports.every((name) => definitions.at(name) !== undefined);
   const needed = definitions.neededBy(exports, all.length);

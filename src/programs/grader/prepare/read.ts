@@ -38,7 +38,7 @@ export function prepareSubmission(
   change: (script: string) => string = (script) => script,
 ): Prepared {
   try {
-    return prepared(source, rules, change);
+    return compile(source, rules, change);
   } catch (error) {
     if (!(error instanceof RangeError)) throw error;
     return fault(tooDeep(rules.file));
@@ -49,7 +49,7 @@ export function prepareSubmission(
 export const tooDeep = (file: string): string =>
   `${file} cannot be read: the compiler crashed. Is the code very deeply nested?`;
 
-function prepared(
+function compile(
   source: string,
   { file, ...port }: SourceRules,
   change: (script: string) => string,
@@ -60,7 +60,7 @@ function prepared(
     return fault(`${file} has ${text.length} characters, but the limit is ${defaultLimits.text}.`);
   }
   const unreadable = (problem: string, line: number): Prepared => {
-    const cause = findTypographicMark(text) ?? { problem: sentence(problem), line };
+    const cause = findTypographicMark(text) ?? { problem: shortenMessage(problem), line };
     return fault(`${file} cannot be read: ${cause.problem} (line ${cause.line}).`);
   };
 
@@ -74,7 +74,7 @@ function prepared(
   }
   const error = syntaxError(stripped);
   if (error !== null) return unreadable(error.message, lineOf(stripped, error.pos));
-  const namespace = namespaceIn(text, stripped);
+  const namespace = findNamespace(text, stripped);
   if (namespace !== null)
     return unreadable("namespaces are not supported; use plain functions instead", namespace);
 
@@ -83,7 +83,7 @@ function prepared(
     sourceType: "module",
     range: true,
   });
-  const outerAwait = outerAwaitIn(program);
+  const outerAwait = findTopLevelAwait(program);
   if (outerAwait !== null)
     return unreadable("await is used outside a function", lineOf(stripped, outerAwait));
   const problem = importProblem(program, stripped, port);
@@ -116,7 +116,7 @@ function syntaxError(script: string): { readonly message: string; readonly pos: 
 }
 
 /** The line of a namespace, which the compiler drops with the types; null if there is none. */
-function namespaceIn(text: string, stripped: string): number | null {
+function findNamespace(text: string, stripped: string): number | null {
   const left = stripped.split("\n");
   const line = text
     .split("\n")
@@ -132,10 +132,10 @@ const fault = (message: string): Prepared => ({
   fault: { kind: "does not load", sentence: message },
 });
 
-const sentence = (message: string): string => oneLine(message, 200).replace(/\.$/, "");
+const shortenMessage = (message: string): string => oneLine(message, 200).replace(/\.$/, "");
 
 /** The offset of the first top-level `await`, or null if there is none. */
-function outerAwaitIn(program: Program): number | null {
+function findTopLevelAwait(program: Program): number | null {
   let first: number | null = null;
   let depth = 0;
   const enter = (): void => void depth++;
@@ -218,7 +218,7 @@ const mutatingMethods = /^(add|clear|copyWithin|delete|fill|pop|push|reverse|set
  * @param program parsed with ranges.
  */
 function statefulVariables(program: Program): readonly string[] {
-  const { offsets, fields } = changesIn(program);
+  const { offsets, fields } = findMutations(program);
   const { scopes } = analyze(program as unknown as Parameters<typeof analyze>[0], {
     ecmaVersion: 2025,
     sourceType: "module",
@@ -238,7 +238,7 @@ function statefulVariables(program: Program): readonly string[] {
 }
 
 /** The offsets of identifiers that are assigned to or mutated, and the fields of `this` that methods mutate. */
-export function changesIn(program: Program): {
+export function findMutations(program: Program): {
   readonly offsets: ReadonlySet<number>;
   readonly fields: ReadonlySet<string>;
 } {

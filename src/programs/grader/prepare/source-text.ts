@@ -20,12 +20,12 @@ const withoutStringsAndComments = (text: string): string =>
 /** Extracts a pasted program from a code fence and HTML escaping, preserving line numbers. */
 export function unwrapPasted(text: string, exports: readonly string[]): string {
   const program = inFence(text, exports);
-  return /&(?:lt|gt|amp);/.test(withoutStringsAndComments(program)) ? decoded(program) : program;
+  return /&(?:lt|gt|amp);/.test(withoutStringsAndComments(program)) ? decodeEntities(program) : program;
 }
 
 const entities: Readonly<Record<string, string>> = { lt: "<", gt: ">", amp: "&", quot: '"', "#39": "'" };
 
-const decoded = (text: string): string =>
+const decodeEntities = (text: string): string =>
   text.replace(/&(lt|gt|amp|quot|#39);/g, (_, name: string) => entities[name]!);
 
 /** Text copied from a chat may have the program in a code fence, with a greeting around it. */
@@ -55,13 +55,13 @@ const typographicMarks: readonly (readonly [characters: string, what: string, in
   ["≠", "a typographic symbol", "!=="],
 ];
 
-interface Typed {
+interface TypographicProblem {
   readonly problem: string;
   readonly line: number;
 }
 
 /** The first character that a word processor has put in place of one that a program needs; null if there is none. */
-export function findTypographicMark(text: string): Typed | null {
+export function findTypographicMark(text: string): TypographicProblem | null {
   const code = withoutStringsAndComments(text);
   const at = code.search(/[“”„‟«»‘’‚‛−–—…×≤≥≠]/);
   if (at === -1) return null;

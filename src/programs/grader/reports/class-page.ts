@@ -44,10 +44,10 @@ export function classPage(report: ClassReport, given: ExerciseTexts, folder?: In
       "small",
     ),
     list(notes),
-    ...changesIn(report),
+    ...changeSections(report),
     ...exercises.flatMap((slug) => exerciseSections(summaryOf(slug, report))),
     similarPrograms(report, given, folder !== undefined),
-    ...detailsIn(report),
+    ...detailSections(report),
     paragraph(gradingText(report), "small"),
   ];
   return { title: "Grades", blocks: blocks.flat() };
@@ -73,7 +73,7 @@ const section = (
     : [...heading(title), ...table(head, rows), ...paragraph(note)];
 
 /** The changes made by the course's rules, and the differences from an earlier grading. */
-function changesIn({ grades, compared }: ClassReport): Sections {
+function changeSections({ grades, compared }: ClassReport): Sections {
   const { seed = 0, differences = [], note } = compared ?? {};
   const nobody = compared !== undefined && differences.length === 0 ? "No points differ." : undefined;
   const adjusted = grades.filter((grade) => marksOf(grade).changes.length > 0).map(changeLines);
@@ -148,7 +148,7 @@ export function bandsOf(distribution: readonly number[], all = distribution.leng
 }
 
 /** The items to review, and the details needed to handle a complaint. */
-function detailsIn(report: ClassReport): Sections {
+function detailSections(report: ClassReport): Sections {
   const { exercises, grades, leftOut = [] } = report;
   const guessed = grades.flatMap(({ student, note }) => (note === undefined ? [] : [[student, note]]));
   const files = grades.flatMap(({ file, ...grade }) =>
@@ -169,7 +169,7 @@ function detailsIn(report: ClassReport): Sections {
     ),
   ];
   return [
-    section("Submissions without points", ["student", "exercise", "problem"], problemsIn(grades)),
+    section("Submissions without points", ["student", "exercise", "problem"], problemRows(grades)),
     section("Files to review", ["file", "because"], unread),
     section("Files identified by guessing", ["student", "how"], guessed),
     section("Judged files", ["student", "exercise", "file", "bytes", "SHA-256", "handed in"], files),
@@ -178,7 +178,7 @@ function detailsIn(report: ClassReport): Sections {
 }
 
 /** Exercises that could not be judged: one row per student and reason. */
-function problemsIn(grades: readonly Grade[]): readonly (readonly string[])[] {
+function problemRows(grades: readonly Grade[]): readonly (readonly string[])[] {
   const found = grades.flatMap((grade) => {
     const problem = grade.result.kind === "not handed in" ? null : problemOf(grade);
     return problem === null ? [] : [{ ...grade, problem }];

@@ -129,7 +129,7 @@ function suite(student: string, grades: readonly Grade[], seed: string): string 
   const count = (outcome: TestResult["outcome"]): number =>
     lines.filter((line) => line.outcome === outcome).length;
   const attributes =
-    `name="${escaped(student)}" tests="${lines.length}" failures="${count("failed")}" ` +
+    `name="${escapeForXml(student)}" tests="${lines.length}" failures="${count("failed")}" ` +
     `errors="${count("error")}" skipped="${count("skipped")}"`;
   const each = (label: string, inWords: (grade: Grade) => string | null) =>
     grades.flatMap((grade) => {
@@ -144,22 +144,22 @@ function suite(student: string, grades: readonly Grade[], seed: string): string 
     ...each("file", fileText),
   ];
   const properties = entries.map(
-    ([name, value]) => `<property name="${escaped(name)}" value="${escaped(value)}"/>`,
+    ([name, value]) => `<property name="${escapeForXml(name)}" value="${escapeForXml(value)}"/>`,
   );
   return ` <testsuite ${attributes}>\n  <properties>${properties.join("")}</properties>\n${lines.map((line) => testcase(student, line)).join("")} </testsuite>\n`;
 }
 
 function testcase(student: string, { exercise, name, outcome, message }: TestResult): string {
-  const open = `  <testcase name="${escaped(name)}" classname="${escaped(`${student}.${exercise}`)}"`;
+  const open = `  <testcase name="${escapeForXml(name)}" classname="${escapeForXml(`${student}.${exercise}`)}"`;
   const [sentence = ""] = message.split("\n");
-  const detail = `message="${escaped(sentence)}"`;
+  const detail = `message="${escapeForXml(sentence)}"`;
   switch (outcome) {
     case "passed":
       return `${open}/>\n`;
     case "failed":
-      return `${open}><failure ${detail} type="failed">${escaped(message)}</failure></testcase>\n`;
+      return `${open}><failure ${detail} type="failed">${escapeForXml(message)}</failure></testcase>\n`;
     case "error":
-      return `${open}><error ${detail} type="misbehaved">${escaped(message)}</error></testcase>\n`;
+      return `${open}><error ${detail} type="misbehaved">${escapeForXml(message)}</error></testcase>\n`;
     case "skipped":
       return `${open}><skipped ${detail}/></testcase>\n`;
   }
@@ -169,7 +169,7 @@ function testcase(student: string, { exercise, name, outcome, message }: TestRes
  * Replaces characters that XML 1.0 does not allow even when escaped: most control characters and unpaired
  * surrogates.
  */
-function escaped(text: string): string {
+function escapeForXml(text: string): string {
   const allowed = text
     .toWellFormed()
     // eslint-disable-next-line no-control-regex

@@ -50,7 +50,7 @@ export function numberOf(student: string, platform: Platform): string | null {
  * A student's platform number, from their name or else from the roster. Null if there is none, or it differs between
  * assignments.
  */
-export function numberIn(grades: readonly Grade[], platform: Platform): string | null {
+export function platformNumber(grades: readonly Grade[], platform: Platform): string | null {
   const numbers = grades.flatMap(
     ({ student, number, handedInAs = "" }) =>
       numberOf(student, platform) ?? number ?? numberOf(handedInAs, platform) ?? [],
@@ -61,7 +61,7 @@ export function numberIn(grades: readonly Grade[], platform: Platform): string |
 /** Students whom the platform cannot identify. */
 export const studentsUnknownTo = (platform: Platform, report: ClassReport): readonly string[] =>
   byStudent(report.grades).flatMap(([student, grades]) =>
-    numberIn(grades, platform) === null ? [student] : [],
+    platformNumber(grades, platform) === null ? [student] : [],
   );
 
 /**
@@ -80,7 +80,7 @@ export function canvas(report: ClassReport, { assignment }: Upload): Gradebook {
   const rows = byStudent(report.grades)
     .map(([student, grades]) => ({
       student,
-      number: numberIn(grades, "canvas"),
+      number: platformNumber(grades, "canvas"),
       cells: columns.map(({ cellOf }) => cellOf(grades)),
     }))
     .filter(({ cells }) => cells.some((points) => points !== null));
@@ -166,7 +166,7 @@ export function moodle(report: ClassReport, { maximum, madeAt }: Upload): Gradeb
     const scaled = scaledSumOf(grades, maxGrade);
     if (scaled === null) return [];
     if (scaled > maxGrade) capped.push(`${oneLine(names.get(student)!)} (${scaled})`);
-    const number = numberIn(grades, "moodle");
+    const number = platformNumber(grades, "moodle");
     const grade = scaled === 0 ? almostZero : Math.min(maxGrade, scaled);
     return [
       [

@@ -17,7 +17,7 @@ import { displayNames } from "../class/members.ts";
 import type { ClassReport, Grade } from "../class/schema.ts";
 import { classPage } from "./class-page.ts";
 import { heading, paragraph, table, toHtml, toText, type Block, type Document } from "./document.ts";
-import { numberIn } from "./gradebooks.ts";
+import { platformNumber } from "./gradebooks.ts";
 import type { ExerciseTexts } from "./similar-programs.ts";
 
 export interface Page {
@@ -188,7 +188,7 @@ export function feedback(report: ClassReport, madeAt: Date): Feedback {
 
 /** Moodle splits the file name at underscores into the student's name, their number, and the submission type. */
 function moodleFileName(grades: readonly Grade[], displayName: string): string | null {
-  const number = numberIn(grades, "moodle");
+  const number = platformNumber(grades, "moodle");
   const name = displayName.replace(/[^\p{L}\p{M}\p{N} .'-]+/gu, " ").trim() || "Student";
   return number === null ? null : `${name}_${number}_assignsubmission_file_feedback.html`;
 }

@@ -1,13 +1,13 @@
 import { expect, it } from "vitest";
 import { compareWith } from "../../../../src/programs/cli/experiment/comparison.ts";
-import { page } from "../../../../src/programs/cli/experiment/output.ts";
+import { renderPage } from "../../../../src/programs/cli/experiment/output.ts";
 import { sweepHere, type Code } from "../../../../src/course/experiments/index.ts";
 import { coin } from "../../../course/experiments/coin.ts";
 
 const sweep = sweepHere(coin);
 
 it("is a page with the question, a figure and the numbers, and needs nothing else", async () => {
-  const html = await page(sweep);
+  const html = await renderPage(sweep);
   expect(html).toContain("How often is a coin thrown until it shows its head?");
   expect(html).toContain("40 runs of the experiment <code>coin</code>, with seeds 1 to 5");
   expect(html.match(/<div class="figure"/g)).toHaveLength(1);
@@ -18,7 +18,7 @@ it("is a page with the question, a figure and the numbers, and needs nothing els
 
 it("cannot be made of one point: then there is nothing to draw it against", async () => {
   const point = sweepHere(coin, { set: { chance: [0.5], patience: [3], thrower: ["left, hand"] } });
-  await expect(page(point)).rejects.toThrow("nothing to draw coin against");
+  await expect(renderPage(point)).rejects.toThrow("nothing to draw coin against");
 });
 
 it("says that an earlier sweep was made by other code", async () => {
@@ -29,7 +29,7 @@ it("says that an earlier sweep was made by other code", async () => {
   expect(note).toContain(
     "before.json was produced by different code (paxoslab 0.1.0; this sweep: paxoslab 0.2.0).",
   );
-  expect(await page(sweep, { first: "before", second: "after", comparisons: [], note: note! })).toContain(
-    "before.json was produced by different code",
-  );
+  expect(
+    await renderPage(sweep, { first: "before", second: "after", comparisons: [], note: note! }),
+  ).toContain("before.json was produced by different code");
 });

@@ -2,7 +2,7 @@ import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { beforeAll, expect, it } from "vitest";
-import { sourcesIn } from "../../../../src/programs/cli/run/targets.ts";
+import { resolveNotebooks } from "../../../../src/programs/cli/run/targets.ts";
 import { folderOfSuite } from "../../../folders.ts";
 
 const folder = folderOfSuite();
@@ -19,28 +19,28 @@ it.each([
   ["notes", ["notes"]],
   ["course/02.ipynb", ["course/02.ipynb"]],
 ])("%s stands for %j", async (path, notebooks) => {
-  expect(await sourcesIn([join(folder, path)])).toEqual(notebooks.map((name) => join(folder, name)));
+  expect(await resolveNotebooks([join(folder, path)])).toEqual(notebooks.map((name) => join(folder, name)));
 });
 
 it.each(["01-bmc-meeting", "notebooks/01-bmc-meeting.ipynb", "01"])(
   "%s names a lesson from any folder",
   async (name) => {
-    expect(await sourcesIn([join(folder, name)])).toEqual([
+    expect(await resolveNotebooks([join(folder, name)])).toEqual([
       fileURLToPath(new URL("../../../../notebooks/01-bmc-meeting.ipynb", import.meta.url)),
     ]);
   },
 );
 
 it("06 is not 06b", async () => {
-  const [path] = await sourcesIn([join(folder, "06")]);
+  const [path] = await resolveNotebooks([join(folder, "06")]);
   expect(path).toMatch(/06-throughput\.ipynb$/);
 });
 
 it.each(["0", "99-unknown.ipynb"])("%s stays, to be told of", async (name) => {
-  expect(await sourcesIn([join(folder, name)])).toEqual([join(folder, name)]);
+  expect(await resolveNotebooks([join(folder, name)])).toEqual([join(folder, name)]);
 });
 
 it("does not name a lesson that would be written over", async () => {
   const path = join(folder, "01-bmc-meeting");
-  expect(await sourcesIn([path], { inPlace: true })).toEqual([path]);
+  expect(await resolveNotebooks([path], { inPlace: true })).toEqual([path]);
 });

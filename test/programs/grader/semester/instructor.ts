@@ -2,7 +2,7 @@
 import { appendFileSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import {
-  doubtsIn,
+  findDoubts,
   semesterPaths,
   withChanges,
   withTables,
@@ -94,7 +94,7 @@ export class Instructor {
     const semester = new Semester(graded, setting.course, setting.roster);
     for (const [nth, one] of graded.entries()) this.#grades.set(homework[nth]!, semester.reportOf(one));
     const doubts = graded.flatMap((one, nth) =>
-      doubtsIn(semester, one, setting).map((doubt) => ({ ...doubt, homework: homework[nth]! })),
+      findDoubts(semester, one, setting).map((doubt) => ({ ...doubt, homework: homework[nth]! })),
     );
     return { semester, graded, doubts };
   }

@@ -64,6 +64,11 @@ export const semesterInitExitCode = codes({
   file: [3, "the course file already exists or cannot be written"],
 });
 
+export const forgetExitCode = codes({
+  ok: [0, "the files were listed or, with --yes, deleted"],
+  file: [3, "the folder is missing, or a file cannot be read or deleted"],
+});
+
 export const verifyExitCode = codes({
   ok: [0, "held: every property holds in every state within the bounds"],
   violated: [1, "violated: the counterexample has been printed"],

@@ -2,7 +2,7 @@ import { Option, type Command } from "commander";
 import { formats } from "../grader/reports/formats.ts";
 import { parseJobs, parseSeed, parseShard, expandPatterns } from "./arguments.ts";
 import { badUsage } from "./errors.ts";
-import { gradeExitCode, semesterInitExitCode } from "./exit-codes.ts";
+import { forgetExitCode, gradeExitCode, semesterInitExitCode } from "./exit-codes.ts";
 import type { GradeFlags } from "./grade/deliver.ts";
 import type { SemesterFlags } from "./grade/semester.ts";
 
@@ -125,6 +125,7 @@ export function addSemesterCommands(program: Command): void {
     )
     .argument("<folder>", "the folder to search, including its subfolders")
     .option("--yes", "actually delete; without this option, the command only lists what it would delete")
+    .addHelpText("after", forgetExitCode.inHelp)
     .action(async (folder: string, { yes }: { readonly yes?: true }) => {
       const { forget } = await import("./grade/forget.ts");
       await forget(folder, yes === true);

@@ -1,4 +1,5 @@
 /** `paxoslab forget`: deletes this program's files that contain personal data, and reports where names still occur. */
+import { existsSync } from "node:fs";
 import { readdir, rm, rmdir } from "node:fs/promises";
 import { dirname, sep } from "node:path";
 import * as v from "valibot";
@@ -10,6 +11,7 @@ import {
   writeAtomically,
 } from "../../../notebook/files/index.ts";
 import { oneLine } from "../../grader/index.ts";
+import { notFoundMessage, pluralise } from "../../../text/index.ts";
 import { cannotBeRead, CliError, describeFileError } from "../errors.ts";
 import { gradeExitCode } from "../exit-codes.ts";
 import { fileError, readUserFile, loadRoster, warn } from "./course.ts";
@@ -17,6 +19,7 @@ import { searchNames, type Occurrence, type SearchResult } from "./name-search.t
 import { findPersonalData, type PersonalData } from "./personal-data.ts";
 
 export async function forget(folder: string, isConfirmed: boolean): Promise<void> {
+  if (!existsSync(folder)) throw fileError(notFoundMessage("Folder", folder));
   const items = await findPersonalData(folder).catch((error: unknown) => {
     if (error instanceof CliError || error instanceof LimitError) throw error;
     throw cannotBeRead((error as NodeJS.ErrnoException).path ?? folder, error, gradeExitCode.file);
@@ -123,9 +126,7 @@ function searchText({ occurrences, notSearched }: SearchResult, names: readonly 
 
 function occurrenceText({ location, lines, names }: Occurrence): string {
   const where =
-    lines.length === 0
-      ? "its name"
-      : `${lines.length === 1 ? "line" : "lines"} ${firstOf(lines, 5).join(", ")}`;
+    lines.length === 0 ? "its name" : `${pluralise(lines.length, "line")} ${firstOf(lines, 5).join(", ")}`;
   return `${location} (${where}): ${firstOf(names, 3).join("; ")}`;
 }
 

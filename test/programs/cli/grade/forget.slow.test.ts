@@ -129,3 +129,10 @@ it("finds names in other spellings, encodings and archives, and says what it cou
   ]);
   expect(terminal()).toMatch(/Not searched:\n.*elsewhere \(a link\)\n.*essay\.pdf \(not a text file\)\n/);
 });
+
+it("reports a folder that does not exist", async () => {
+  await expect(forget("nowhere", false)).rejects.toMatchObject({
+    message: "Folder not found: nowhere",
+    exitCode: 3,
+  });
+});

@@ -6,7 +6,7 @@ import { stringify } from "yaml";
 import { catalogue, type PackedExercise } from "../../../course/judge/index.ts";
 import { fileLimits, readBytes } from "../../../notebook/files/index.ts";
 import { isFields, parseCourseYaml, type Fields } from "../../grader/course/fields.ts";
-import { parseHiddenSolutions, type Course } from "../../grader/index.ts";
+import { hiddenSolutionsIn, type Course } from "../../grader/index.ts";
 import { loadCourse, readUserFile } from "./course.ts";
 import type { GeneratedFile } from "./deliver.ts";
 import { coursePath } from "./templates.ts";
@@ -31,7 +31,7 @@ export async function bundleCourse(file: string, graded: readonly string[]): Pro
   const course = await loadCourse(file);
   const text = await readUserFile(file, (text) => text, fileLimits.course);
   const fields = parseCourseYaml(text) as Fields;
-  const hiddenSolutions = parseHiddenSolutions(text, file);
+  const hiddenSolutions = hiddenSolutionsIn(text, file);
   const { included = [], omitted = [] } = Object.groupBy(
     catalogue.flatMap(({ packed }) => packed ?? []),
     ({ slug }) => (graded.length === 0 || graded.includes(slug) ? "included" : "omitted"),

@@ -12,8 +12,8 @@ import {
 } from "../../../notebook/files/index.ts";
 import {
   addExercises,
-  parseExerciseFolders,
-  parseHiddenSolutions,
+  exercisesIn,
+  hiddenSolutionsIn,
   mergeReports,
   oneLine,
   readCourse,
@@ -38,11 +38,11 @@ export const fileError = (message: string, cause?: unknown): CliError =>
 /** Reads the `--course` file and registers its custom exercises alongside the built-in ones. */
 export async function loadCourse(file: string): Promise<Course> {
   const text = await readUserFile(file, (text) => text, fileLimits.course);
-  const folders = orFileError(() => parseExerciseFolders(text, file));
+  const folders = orFileError(() => exercisesIn(text, file));
   await addExercises(folders, file).catch(asFileError);
   for (const folder of folders) await warnOfCopiedExample(resolve(dirname(file), folder));
   const course = orFileError(() => readCourse(text, file));
-  hideSolutions(orFileError(() => parseHiddenSolutions(text, file)));
+  hideSolutions(orFileError(() => hiddenSolutionsIn(text, file)));
   // The course's weights refer to checks by name, so these exercises have to be loaded.
   await Promise.all([...course.weights.keys()].map(loadExercise));
   return course;

@@ -10,8 +10,8 @@ import {
   retryWhileLocked,
   writeAtomically,
 } from "../../../notebook/files/index.ts";
-import { oneLine } from "../../grader/index.ts";
 import { notFoundMessage, pluralise } from "../../../text/index.ts";
+import { oneLine } from "../../grader/index.ts";
 import { cannotBeRead, CliError, describeFileError } from "../errors.ts";
 import { gradeExitCode } from "../exit-codes.ts";
 import { fileError, readUserFile, loadRoster, warn } from "./course.ts";

@@ -141,8 +141,8 @@ async function runUntilInterrupted(
 
 /** Type errors are reported with the verdict but do not affect it. */
 async function typeErrorsIn(path: string): Promise<readonly TypeDiagnostic[]> {
-  const { knownTypeErrors } = await import("../type-errors.ts");
-  return knownTypeErrors(path);
+  const { tryTypeCheck } = await import("../type-errors.ts");
+  return tryTypeCheck(path);
 }
 
 async function formatTypeErrors(errors: readonly TypeDiagnostic[]): Promise<string> {

@@ -86,7 +86,7 @@ export interface LateRule {
 /**
  * The exercises whose solutions are hidden from learners. Custom exercises must be registered first. @throws RangeError
  */
-export const parseHiddenSolutions = (text: string, file: string): readonly string[] =>
+export const hiddenSolutionsIn = (text: string, file: string): readonly string[] =>
   inFile(file, () => {
     const hidden = (parseCourseYaml(text) as Fields)["hideSolutions"] ?? [];
     if (hidden === "all") return slugs();
@@ -99,7 +99,7 @@ export const parseHiddenSolutions = (text: string, file: string): readonly strin
 /**
  * The folders of a course's custom exercises, which must be registered before the rest is parsed. @throws RangeError
  */
-export const parseExerciseFolders = (text: string, file: string): readonly string[] =>
+export const exercisesIn = (text: string, file: string): readonly string[] =>
   inFile(file, () => parseFolders((parseCourseYaml(text) as Fields)["exercises"]));
 
 function parseFolders(value: unknown): readonly string[] {

@@ -15,7 +15,7 @@ export class HttpError extends Error {
   }
 }
 
-export const notFound = (what: string): HttpError => new HttpError(404, `${what} does not exist.`);
+export const notFound = (subject: string): HttpError => new HttpError(404, `${subject} does not exist.`);
 
 /** Responds to requests rejected before routing, such as those with invalid percent-encoding or overlong parameters. */
 export function handleUnrouted(

@@ -195,8 +195,8 @@ export function takeIn(local: Work, imported: Work, now: Date): Work {
 function backupPath(path: string, now: Date, taken: (path: string) => boolean): string {
   const [, slug, name] = solution.exec(path) ?? [];
   if (slug === undefined) return backupFile(path.replace(/^.*\/|\.ipynb$/g, ""), now);
-  for (let nth = 1; ; nth++) {
-    const free = `exercises/${slug}/${name}.attempt-${nth}.ts`;
+  for (let attempt = 1; ; attempt++) {
+    const free = `exercises/${slug}/${name}.attempt-${attempt}.ts`;
     if (!taken(free)) return free;
   }
 }

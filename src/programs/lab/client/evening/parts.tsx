@@ -75,14 +75,14 @@ function Turn({ view, reply, isBusy }: Required<PhoneProps>) {
   const { call, phase, belief, waiting, result } = view;
   const container = useRef<HTMLDivElement>(null);
   const isAsked = phase === "asking" && belief === null;
-  const button = (label: string, what: Reply) => (
+  const button = (label: string, response: Reply) => (
     <Button
       key={label}
       aria-disabled={isBusy}
       onClick={() => {
         // The button is about to disappear, so move the focus to its container.
         container.current?.focus({ preventScroll: true });
-        if (!isBusy) reply(what);
+        if (!isBusy) reply(response);
       }}
     >
       {label}

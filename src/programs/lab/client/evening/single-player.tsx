@@ -128,13 +128,13 @@ function GamePicker({ setup, problem, show, fail }: ChoiceProps) {
   };
   return (
     <div class="choice">
-      {eveningKinds.map((kind, nth) => (
+      {eveningKinds.map((kind, index) => (
         <Button
           key={kind}
           aria-pressed={kind === setup.kind}
           onClick={() => show(newGame({ ...setup, kind }))}
         >
-          {nth + 1} · {scripts[kind].title}
+          {index + 1} · {scripts[kind].title}
         </Button>
       ))}
       <select

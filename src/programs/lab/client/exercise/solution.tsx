@@ -40,10 +40,10 @@ export function Solution({ model, isBesideAnswer }: Props) {
       typeErrors(language),
       markField,
       onSignal(mark, (view, value) => showMark(view, value, isBesideAnswer())),
-      onSignal(model.requestedOffset, (view, place) => {
-        if (place === null) return;
+      onSignal(model.requestedOffset, (view, offset) => {
+        if (offset === null) return;
         model.requestedOffset.value = null;
-        const anchor = Math.min(place, view.state.doc.length);
+        const anchor = Math.min(offset, view.state.doc.length);
         view.dispatch({ selection: { anchor }, effects: EditorView.scrollIntoView(anchor, { y: "center" }) });
         view.focus();
       }),

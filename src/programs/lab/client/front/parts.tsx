@@ -121,13 +121,13 @@ export function Find() {
 
 function FoundRow({ found }: { readonly found: Found }) {
   const { kind, title, about } = found;
-  const words = (
+  const content = (
     <>
       <small>{kind}</small> <strong>{title}</strong> <span>{about}</span>
     </>
   );
   // A plain link causes a full page load, so that the browser scrolls to the section.
-  return <li>{kind === "word" ? <div>{words}</div> : <a href={resultUrl(found)}>{words}</a>}</li>;
+  return <li>{kind === "word" ? <div>{content}</div> : <a href={resultUrl(found)}>{content}</a>}</li>;
 }
 
 const resultUrl = ({ kind, slug, section }: Findable): string =>

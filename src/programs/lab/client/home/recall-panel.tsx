@@ -25,8 +25,8 @@ export function RecallPanel({ day, questions }: Props) {
     if (index > 0 || end !== null) focusNext(panel.current);
   }, [index, end]);
 
-  const note = (what: RecallNote) => {
-    pendingSave.current = host.noteRecall(what).catch(({ message }: Error) => {
+  const note = (event: RecallNote) => {
+    pendingSave.current = host.noteRecall(event).catch(({ message }: Error) => {
       setProblem(`This could not be saved, so you may be asked the same questions again. ${message}`);
     });
   };
@@ -124,7 +124,7 @@ function focusNext(panel: HTMLElement | null): void {
 function describeNextReview({ day, titles }: NextRecall, today: Day): string {
   const days = daysBetween(today, day);
   const when = days === 1 ? "Tomorrow" : `In ${days} days`;
-  const what = `${formatCount(titles.length, "question is", "questions are")} due`;
+  const due = `${formatCount(titles.length, "question is", "questions are")} due`;
   const lessons = [...new Set(titles)].map((title) => `“${title}”`);
-  return `${when}, ${what}, from ${formatList(lessons)}.`;
+  return `${when}, ${due}, from ${formatList(lessons)}.`;
 }

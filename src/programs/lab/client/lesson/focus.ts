@@ -183,12 +183,12 @@ export function bufferPaste({ clipboardData, target }: ClipboardEvent): boolean 
   return true;
 }
 
-function type(what: KeyboardEvent | string): void {
+function type(input: KeyboardEvent | string): void {
   const index = document.activeElement ?? document.body;
-  const isText = typeof what === "string";
+  const isText = typeof input === "string";
   // Dispatch the key first, so that shortcuts and the editor's key bindings can handle it.
-  if (!isText && !index.dispatchEvent(new KeyboardEvent("keydown", what))) return;
-  const text = isText ? what : what.key.length === 1 ? what.key : "";
+  if (!isText && !index.dispatchEvent(new KeyboardEvent("keydown", input))) return;
+  const text = isText ? input : input.key.length === 1 ? input.key : "";
   const element = index.closest<HTMLElement>(".cm-editor");
   const editor = element && editors.peek()?.viewAt(element);
   if (editor && text !== "") editors.peek()?.typeText(editor, text);

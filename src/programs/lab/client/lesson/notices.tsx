@@ -257,8 +257,8 @@ function describeLocation(place: Definition["place"], { slug }: LessonModel): st
 /** Inserts collapsed cells above this one, skipping sources that are already there, and then runs it. */
 function insertAbove(model: LessonModel, cell: CodeCellModel, sources: readonly string[]): void {
   const cells = model.cells.peek();
-  const place = cells.indexOf(cell);
-  const above = new Set(cells.slice(0, place).map(({ source }) => source.peek()));
+  const index = cells.indexOf(cell);
+  const above = new Set(cells.slice(0, index).map(({ source }) => source.peek()));
   const added = sources
     .filter((source) => !above.has(source))
     .map((source) => {
@@ -267,7 +267,7 @@ function insertAbove(model: LessonModel, cell: CodeCellModel, sources: readonly 
       return cellModel({ ...code, id, source, lessonText: null });
     });
   model.edits.replace("Inserted the missing cells above this one.", () =>
-    cells.toSpliced(place, 0, ...added),
+    cells.toSpliced(index, 0, ...added),
   );
   model.saver.textChanged();
   model.run(cell);

@@ -144,13 +144,13 @@ export class ExerciseModel {
   }
 
   /** Shows a diff against the reference solution or an earlier attempt. */
-  compare(what: "reference" | { readonly attempt: string }): void {
+  compare(source: "reference" | { readonly attempt: string }): void {
     const { slug } = this.exercise;
     const load = async (): Promise<void> => {
       this.other.value =
-        what === "reference"
+        source === "reference"
           ? { title: "The reference solution", text: await this.#host.reference(slug), isAttempt: false }
-          : { title: what.attempt, text: await this.#host.attempt(slug, what.attempt), isAttempt: true };
+          : { title: source.attempt, text: await this.#host.attempt(slug, source.attempt), isAttempt: true };
     };
     this.#try(load());
   }

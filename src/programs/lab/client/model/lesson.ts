@@ -202,8 +202,8 @@ export class LessonModel {
     if (this.saver.state.peek() !== state) return;
     this.message.value = `${isMine ? "The other version" : "Your version"} was backed up to ${backup}.`;
     if (isMine) return this.saver.keepMine();
-    const words = `Switched to the other version. Yours was backed up to ${backup}.`;
-    this.edits.replace(words, () => adoptCopy(this.cells.peek(), current));
+    const notice = `Switched to the other version. Yours was backed up to ${backup}.`;
+    this.edits.replace(notice, () => adoptCopy(this.cells.peek(), current));
     this.saver.adopt(current);
   }
 

@@ -29,8 +29,8 @@ export function CourseHtml({ html }: { readonly html: string }) {
     const root = host.current!.shadowRoot ?? host.current!.attachShadow({ mode: "open" });
     root.adoptedStyleSheets = [sheet];
     root.innerHTML = text;
-    for (const [place, element] of root.querySelectorAll<HTMLElement>(".player-place").entries()) {
-      const playback = playbacks[place];
+    for (const [index, element] of root.querySelectorAll<HTMLElement>(".player-place").entries()) {
+      const playback = playbacks[index];
       if (playback) mountPlayer(element, { playback });
     }
   }, [text, playbacks]);
@@ -56,9 +56,9 @@ function withoutPlayers(html: string): Parts {
   for (const element of template.content.querySelectorAll(".paxoslab-player")) {
     const json = element.querySelector('script[type="application/json"]')?.textContent ?? "";
     playbacks.push(JSON.parse(json) as Playback);
-    const place = document.createElement("div");
-    place.className = "player-place";
-    element.replaceWith(place);
+    const container = document.createElement("div");
+    container.className = "player-place";
+    element.replaceWith(container);
   }
   for (const style of template.content.querySelectorAll("style"))
     if (known.has(style.textContent)) style.remove();
@@ -75,8 +75,8 @@ const frameQueue = new FrameQueue();
 
 /** Renders HTML with scripts in a sandboxed iframe, whose opaque origin has no access to the lab. */
 export function FramedHtml({ html }: { readonly html: string }) {
-  const place = useRef<HTMLDivElement>(null);
-  const isNear = useIsNear(place);
+  const container = useRef<HTMLDivElement>(null);
+  const isNear = useIsNear(container);
   const [state, setState] = useState<"waiting" | "running" | "stopped">("waiting");
   const frame = useRef({
     start: () => setState("running"),
@@ -92,7 +92,7 @@ export function FramedHtml({ html }: { readonly html: string }) {
   };
   useEffect(() => (isNear ? begin() : undefined), [isNear, html]);
   return (
-    <div class="frame-place" ref={place}>
+    <div class="frame-place" ref={container}>
       {state === "running" && (
         <Frame
           key={html}

@@ -156,15 +156,17 @@ function Rich({ data }: { readonly data: MimeBundle }) {
 
 /** Renders HTML inline if sanitising leaves it intact, and in a sandboxed frame if it needs scripts or styles. */
 function Html({ html }: { readonly html: string }) {
-  const place = useRef<HTMLDivElement>(null);
+  const container = useRef<HTMLDivElement>(null);
   const table = useMemo(() => tableIn(html), [html]);
   const safe = useMemo(() => sanitize(table?.table ?? html), [html]);
   useLayoutEffect(() => {
-    if (table && place.current) addTableControls(place.current, table.data);
+    if (table && container.current) addTableControls(container.current, table.data);
   }, [table]);
   if (!safe.isWhole) return <FramedHtml html={html} />;
   // The controls mutate the table's DOM, so the key gives a new table fresh elements.
-  return <div key={table && html} class="html" ref={place} dangerouslySetInnerHTML={{ __html: safe.html }} />;
+  return (
+    <div key={table && html} class="html" ref={container} dangerouslySetInnerHTML={{ __html: safe.html }} />
+  );
 }
 
 function Markdown({ text }: { readonly text: string }) {

@@ -79,8 +79,8 @@ const exercises = {
     return text;
   },
 
-  async noteHint(slug, nth) {
-    await updateProgress(slug, (before) => withHint(before, nth));
+  async noteHint(slug, index) {
+    await updateProgress(slug, (before) => withHint(before, index));
   },
 
   solutionLanguage: () => types.language(),

@@ -82,8 +82,8 @@ export function exerciseCalls(app: FastifyInstance, { exercises, work }: WorkFol
       await updateProgress(slug, (before) => ({ ...before, solutionShown: true }));
       return solutionText(slug);
     },
-    async noteHint(slug, nth) {
-      await updateProgress(entryOf(slug).slug, (before) => withHint(before, nth));
+    async noteHint(slug, index) {
+      await updateProgress(entryOf(slug).slug, (before) => withHint(before, index));
     },
     ...compilerCalls(app, exercises),
   } satisfies Partial<Calls>;

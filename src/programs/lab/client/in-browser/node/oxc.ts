@@ -115,10 +115,10 @@ export function transformSync(_: string, source: string, { typescript }: Transfo
     const { message, loc } = error as SyntaxError & {
       readonly loc?: { readonly line: number; readonly column: number };
     };
-    const sentence = message.replace(/^Error transforming [^:]*: /, "").replace(/ \(\d+:\d+\)$/, "");
+    const reason = message.replace(/^Error transforming [^:]*: /, "").replace(/ \(\d+:\d+\)$/, "");
     return {
       code: "",
-      errors: [{ message: sentence, labels: [{ start: startOf(source, loc?.line ?? 1, loc?.column ?? 1) }] }],
+      errors: [{ message: reason, labels: [{ start: startOf(source, loc?.line ?? 1, loc?.column ?? 1) }] }],
     };
   }
 }

@@ -1,4 +1,4 @@
-import { everyFault, randomFaults, stormyNetwork, simulate } from "../src/engine/sim/index.ts";
+import { everyFault, randomFaults, unreliableNetwork, simulate } from "../src/engine/sim/index.ts";
 import { createRandom, majority, nodes, seconds } from "../src/protocols/core/index.ts";
 import { singleDecree, type SingleDecree } from "../src/protocols/single-decree/index.ts";
 import { bmcMeeting, bmcSplit, singleDecreeSafety } from "../src/course/scenarios/index.ts";
@@ -46,7 +46,7 @@ function everythingAtOnce(): Measured {
       protocol: singleDecree({ quorums }),
       nodes: 227,
       seed: 1,
-      network: stormyNetwork,
+      network: unreliableNetwork,
       properties: singleDecreeSafety(quorums),
       schedule: [
         { at: 0, action: { kind: "request", node: 0, request: { kind: "propose", value: "drains" } } },

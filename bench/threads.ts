@@ -1,7 +1,7 @@
 import { Worker } from "node:worker_threads";
 import {
   explorer,
-  type Help,
+  type WorkerPool,
   type Limits,
   type Model,
   type Post,
@@ -27,7 +27,7 @@ export async function searchWith<V extends Vocabulary>(
     while (workers.length < threads - 1) workers.push(new Worker(entry));
     return workers.map((worker) => (message) => worker.postMessage(message));
   };
-  const help: { readonly help?: Help } = threads === 1 ? {} : { help: { start } };
+  const help: { readonly help?: WorkerPool } = threads === 1 ? {} : { help: { start } };
   const begin = performance.now();
   const search = explorer(model, { ...limits, ...help });
   while (search.advance(20_000));

@@ -1,5 +1,5 @@
 import { expect } from "vitest";
-import { drawStorm, requireHeld, runStorm } from "../../src/engine/sim/index.ts";
+import { drawStorm, assertNoViolation, runStorm } from "../../src/engine/sim/index.ts";
 import { storms, strictVessel, type Candidate, type Consenting } from "./consensus.ts";
 import type { Logbook } from "./sightings.ts";
 
@@ -10,7 +10,7 @@ export function expectConsensus<V extends Consenting>(
   seen: Logbook<V>,
 ): void {
   for (let seed = 1; seed <= runs; seed++) {
-    const run = requireHeld(runStorm(strictVessel(candidate), drawStorm(storms(candidate), seed)));
+    const run = assertNoViolation(runStorm(strictVessel(candidate), drawStorm(storms(candidate), seed)));
     seen.note(run);
     const informed = new Set(run.decisions.map(({ node }) => node));
     if (run.ended !== "quiet" || informed.size < candidate.nodes) {

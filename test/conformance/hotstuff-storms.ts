@@ -1,4 +1,4 @@
-import { stormyNetwork, type Network } from "../../src/engine/sim/index.ts";
+import { unreliableNetwork, type Network } from "../../src/engine/sim/index.ts";
 import { milliseconds, nodes } from "../../src/protocols/core/index.ts";
 import { hotStuffLies, type BlockLie } from "../../src/protocols/hotstuff/lies.ts";
 import { mapCandidate, type MapHotStuff, type MapOptions } from "./hotstuff-candidate.ts";
@@ -7,7 +7,7 @@ import { drawLogStorm, short } from "./replicated-log-storms.ts";
 import { weatherLog, type StormyRun } from "./replicated-log.ts";
 
 /** The paper's links lose nothing (section 3). Each loss costs a view, and a commit takes three views in a row. */
-const network: Network = { ...stormyNetwork, loss: 0 };
+const network: Network = { ...unreliableNetwork, loss: 0 };
 
 /** With a silent node among four, each late message fails a view, and every fourth view fails anyway: so patience is short. */
 const timing = { timeout: milliseconds(40), doublings: 2 };

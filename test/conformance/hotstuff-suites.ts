@@ -1,4 +1,4 @@
-import { stormyNetwork } from "../../src/engine/sim/index.ts";
+import { unreliableNetwork } from "../../src/engine/sim/index.ts";
 import { milliseconds } from "../../src/protocols/core/index.ts";
 import type { HotStuff } from "../../src/protocols/hotstuff/index.ts";
 import { ledgerCandidate, mapCandidate } from "./hotstuff-candidate.ts";
@@ -40,7 +40,7 @@ export const hotStuffSightings: Sightings<HotStuff> = {
 };
 
 /** The paper's links lose nothing (section 3). Each loss costs a view, and a commit takes three views in a row. */
-const network = { ...stormyNetwork, loss: 0.02 };
+const network = { ...unreliableNetwork, loss: 0.02 };
 const timing = { timeout: milliseconds(80), doublings: 2 };
 
 export const hotStuffSuites: readonly LogSuite[] = [

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { majority, nodes, type Protocol, type Vocabulary } from "../../src/protocols/core/index.ts";
 import { singleDecree } from "../../src/protocols/single-decree/index.ts";
-import { drawStorm, requireHeld } from "../../src/engine/sim/index.ts";
+import { drawStorm, assertNoViolation } from "../../src/engine/sim/index.ts";
 import { weather } from "../../src/api/sim.ts";
 import { storms, vessel } from "./consensus.ts";
 import { mapCandidate } from "./multi-paxos-candidate.ts";
@@ -35,9 +35,9 @@ it("a step changes none of its arguments, and answers the same question the same
   const protocol = frozen(singleDecree<string>({ quorums, learners: nodes(2), audience: nodes(5) }));
   for (let seed = 1; seed <= 40; seed++) {
     const candidate = paxosCandidate("frozen", 5, quorums, protocol);
-    expect(requireHeld(weather(vessel(candidate), drawStorm(storms(candidate), seed))).decisions).not.toEqual(
-      [],
-    );
+    expect(
+      assertNoViolation(weather(vessel(candidate), drawStorm(storms(candidate), seed))).decisions,
+    ).not.toEqual([]);
   }
 });
 

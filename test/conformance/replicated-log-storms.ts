@@ -8,7 +8,7 @@ import {
 } from "../../src/protocols/core/index.ts";
 import {
   drawStorm,
-  stormyNetwork,
+  unreliableNetwork,
   type Network,
   type Scheduled,
   type Storm,
@@ -25,7 +25,7 @@ import type { Workload } from "./replicated-log-work.ts";
 export function drawLogStorm<V extends Replicating<Operation>, Operation, Result>(
   { nodes, work }: { readonly nodes: number; readonly work: Workload<Operation, Result> },
   seed: number,
-  network: Network = stormyNetwork,
+  network: Network = unreliableNetwork,
   span: Span = long,
 ): Storm<V> {
   return drawStorm<V>(
@@ -42,7 +42,7 @@ export function drawLogStorm<V extends Replicating<Operation>, Operation, Result
   );
 }
 
-export const lossy: Network = { ...stormyNetwork, loss: 0.33 };
+export const lossy: Network = { ...unreliableNetwork, loss: 0.33 };
 
 /** Quick and not reliable, so that much happens in a short time. */
 export const hasty: Network = {

@@ -1,4 +1,4 @@
-import { shrinkStorm, type Happening, type Run, type Storm } from "../../src/engine/sim/index.ts";
+import { shrinkStorm, type StormEvent, type Run, type Storm } from "../../src/engine/sim/index.ts";
 import { weather, type Vessel } from "../../src/api/sim.ts";
 import {
   nodes,
@@ -181,7 +181,7 @@ export function explainFailure<V extends Replicating<Operation>, Operation, Resu
   }
 }
 
-function isEnding<V extends Vocabulary>(happening: Happening<V>): boolean {
+function isEnding<V extends Vocabulary>(happening: StormEvent<V>): boolean {
   if (happening.kind === "strike") return false;
   const { action } = happening;
   if (action.kind === "request") return (action.request as { client: number }).client >= lateClient(0);

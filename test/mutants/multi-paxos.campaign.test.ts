@@ -18,7 +18,7 @@ import {
   type KeyValueCommand,
   type KeyValueState,
 } from "../../src/protocols/services/index.ts";
-import { stormyNetwork, type Network } from "../../src/engine/sim/index.ts";
+import { unreliableNetwork, type Network } from "../../src/engine/sim/index.ts";
 import { mapCandidate, type MapCandidate, type MapPaxos as V } from "../conformance/multi-paxos-candidate.ts";
 import { drawLogStorm } from "../conformance/replicated-log-storms.ts";
 import { explainFailure, weatherLog } from "../conformance/replicated-log.ts";
@@ -136,7 +136,7 @@ const stepMutants: Trials = {
       return step(state, { ...input, from }, context);
     }),
     5,
-    { ...stormyNetwork, duplication: 0.4 },
+    { ...unreliableNetwork, duplication: 0.4 },
   ),
   "a catch-up brings what is only accepted as well": trialOf(
     withStep(small({ snapshotEvery: 1_000 }, 5), (step) => (state, input, context) => {

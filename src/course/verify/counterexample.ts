@@ -10,7 +10,7 @@ import {
   outcomeAfter,
   muted,
   pacesIn,
-  rightPace,
+  exactPace,
 } from "../../engine/check/index.ts";
 import {
   milliseconds,
@@ -94,7 +94,7 @@ export function counterexample<V extends Vocabulary>(
       violation.loop === undefined && model.time === undefined
         ? muted(() => timingOf(model, violation.script, violation.property))
         : "possible",
-    ...(model.time && { clocks: clocksInWords(model, violation.script) }),
+    ...(model.time && { clocks: describeClocks(model, violation.script) }),
     run,
     story,
     history: broken?.history?.(seen, name) ?? [],
@@ -106,14 +106,14 @@ export function counterexample<V extends Vocabulary>(
 }
 
 /** Describes the drifting clocks, as in "Clocks that run 10 % slow: Ann." */
-function clocksInWords<V extends Vocabulary>(model: Model<V>, script: Script<V>): string {
+function describeClocks<V extends Vocabulary>(model: Model<V>, script: Script<V>): string {
   const paces = pacesIn(model, script) ?? [];
   const share = `${Number(((model.time?.drift ?? 0) * 100).toPrecision(3))} %`;
-  const whose = (isThis: (pace: number) => boolean): string =>
+  const nodeNames = (isThis: (pace: number) => boolean): string =>
     namesOf(model)
-      .filter((_, node) => isThis(paces[node] ?? rightPace))
+      .filter((_, node) => isThis(paces[node] ?? exactPace))
       .join(", ");
-  const [slow, fast] = [whose((pace) => pace > rightPace), whose((pace) => pace < rightPace)];
+  const [slow, fast] = [nodeNames((pace) => pace > exactPace), nodeNames((pace) => pace < exactPace)];
   return [
     ...(slow === "" ? [] : [`Clocks that run ${share} slow: ${slow}.`]),
     ...(fast === "" ? [] : [`Clocks that run ${share} fast: ${fast}.`]),
@@ -165,11 +165,11 @@ export interface PlayedRun<V extends Vocabulary> extends Run<V> {
 export function playIn<V extends Vocabulary>(model: Model<V>, script: Script<V>, loop?: Loop): PlayedRun<V> {
   const { protocol, nodes, properties = [] } = model;
   const network = model.network?.kind === "set" ? ({ network: "set" } as const) : {};
-  const written = script.map((action) => asWritten(model, action));
+  const written = script.map((action) => withOriginalKeyOrder(model, action));
   const playing = (actions: Script<V>): Run<V> =>
     play({ protocol, nodes, properties, script: actions, pace, ...network });
   try {
-    return { ...withUnmet(model, script, playing(written), loop), impossible: null };
+    return { ...withModelViolations(model, script, playing(written), loop), impossible: null };
   } catch (error) {
     if (!(error instanceof ScriptError)) throw error;
     return { ...playing(written.slice(0, error.position - 1)), impossible: error.message };
@@ -177,7 +177,7 @@ export function playIn<V extends Vocabulary>(model: Model<V>, script: Script<V>,
 }
 
 /** Restores the model's key order in a request, because a script has its keys sorted. */
-function asWritten<V extends Vocabulary>(
+function withOriginalKeyOrder<V extends Vocabulary>(
   { requests = [] }: Model<V>,
   action: ScriptAction<V>,
 ): ScriptAction<V> {
@@ -205,7 +205,7 @@ export function endingOf<V extends Vocabulary>(run: PlayedRun<V>): string {
  * Adds the violations that the simulator cannot detect: false invariants, and `eventually` properties that stay
  * pending.
  */
-function withUnmet<V extends Vocabulary>(
+function withModelViolations<V extends Vocabulary>(
   model: Model<V>,
   script: Script<V>,
   run: Run<V>,

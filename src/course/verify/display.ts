@@ -13,9 +13,9 @@ import { exampleRuns, runsHtml } from "./example-runs.ts";
 import {
   adviceOn,
   factor,
-  grounds,
+  evidenceLines,
   headline,
-  sightings,
+  witnessLines,
   sourcesTitle,
   timeNotes,
   type Sources,
@@ -26,18 +26,18 @@ import {
  * A collapsed section of typical runs to show below a verdict, so that the user can check that the model does what they
  * meant.
  */
-export function whatHappened<V extends Vocabulary>(
+export function typicalRunsHtml<V extends Vocabulary>(
   model: Model<V>,
   phrases?: Partial<Phrasebook<V>>,
 ): string {
-  const runs = told(model, phrases);
+  const runs = narrated(model, phrases);
   return `<details class="happened"><summary>What happens in typical runs</summary>${runs}</details>`;
 }
 
 const tooSlow =
   "Sampling typical runs took too long. <code>exampleRuns(model)</code> and <code>--runs</code> have no time limit.";
 
-function told<V extends Vocabulary>(model: Model<V>, phrases?: Partial<Phrasebook<V>>): string {
+function narrated<V extends Vocabulary>(model: Model<V>, phrases?: Partial<Phrasebook<V>>): string {
   try {
     const shouldStop = stopCondition({ seconds: followUpSeconds });
     const runs = unlessInterrupted(() => exampleRuns(model, phrases && { phrases }), shouldStop);
@@ -59,7 +59,7 @@ export function resultHtml<V extends Vocabulary>(verdict: VerificationResult<V>,
   const isDoubtful =
     outcome.kind === "not decided" ||
     (outcome.kind !== "violated" && verdict.vacuous.length + verdict.gaps.length > 0);
-  const paragraphs = [`Bounds: ${verdict.bounds.join("; ")}.`, ...grounds(verdict)];
+  const paragraphs = [`Bounds: ${verdict.bounds.join("; ")}.`, ...evidenceLines(verdict)];
   const signs = {
     held: isDoubtful ? "?" : "✓",
     violated: "✗",
@@ -67,10 +67,10 @@ export function resultHtml<V extends Vocabulary>(verdict: VerificationResult<V>,
     "bound reached": "…",
   } as const;
   // The embedded player already shows the problem, so the headline omits it.
-  const told = headline(verdict).replace(`: ${counterexample?.problem}.`, ".");
+  const narrated = headline(verdict).replace(`: ${counterexample?.problem}.`, ".");
   return (
     `<div class="paxoslab-verdict ${isDoubtful ? "doubtful" : outcome.kind}" data-outcome="${outcome.kind}"${isDoubtful ? " data-vacuous" : ""}><style>${verdictStyle}</style>` +
-    `<p class="headline"><span aria-hidden="true">${signs[outcome.kind]}</span> ${escapeXml(told)}</p>` +
+    `<p class="headline"><span aria-hidden="true">${signs[outcome.kind]}</span> ${escapeXml(narrated)}</p>` +
     warnings.map((warning) => `<p class="warning">${escapeXml(warning)}</p>`).join("") +
     (counterexample === null
       ? ""
@@ -84,7 +84,7 @@ export function resultHtml<V extends Vocabulary>(verdict: VerificationResult<V>,
 /** Warnings that are always visible. */
 const warningsOf = <V extends Vocabulary>(verdict: VerificationResult<V>): readonly string[] => [
   ...timeNotes(verdict),
-  ...sightings(verdict).filter((line) => line.startsWith("VACUOUS")),
+  ...witnessLines(verdict).filter((line) => line.startsWith("VACUOUS")),
   ...(verdict.report.growth === null ? [] : [verdict.report.growth]),
 ];
 

@@ -52,7 +52,7 @@ export function playbackOfRun<V extends Vocabulary>({
   const note =
     lap === undefined
       ? `${isShortest ? "No shorter run violates" : "There may be a shorter run that violates"} “${property}”.`
-      : backWords(lap);
+      : describeCycle(lap);
   return playbackOf(trace, {
     title: problem,
     milestones,
@@ -92,8 +92,8 @@ export function storyLines(story: readonly string[], lap?: Lap): readonly string
     if (index === lap.sentence) return "┌▶ ";
     return index === last ? "└─ " : "│  ";
   };
-  return [...numbered.map((line, index) => `${margin(index)}${line}`), "", backWords(lap)];
+  return [...numbered.map((line, index) => `${margin(index)}${line}`), "", describeCycle(lap)];
 }
 
-const backWords = ({ sentence, rise = 0 }: Lap): string =>
+const describeCycle = ({ sentence, rise = 0 }: Lap): string =>
   `The run then repeats from step ${sentence + 1} forever${rise === 0 ? "" : `, each time with counters ${rise} higher`}.`;

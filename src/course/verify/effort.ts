@@ -116,7 +116,7 @@ export const doubtsAbout = ({ properties, unseen, gaps, steps, silent = [] }: Ra
 ];
 
 /** Describes the bounds of a model as a list of phrases. A verdict applies only within them. */
-export function boundsOf<V extends Vocabulary>(model: Model<V>, until?: Time): readonly string[] {
+export function describeBounds<V extends Vocabulary>(model: Model<V>, until?: Time): readonly string[] {
   const {
     requests = [],
     network = { kind: "unordered" },
@@ -199,9 +199,9 @@ function crashBounds(crashes: Model<Vocabulary>["crashes"], names: readonly stri
   const { most, disk = "kept", strikes = "within steps" } = crashes;
   const where = strikes === "within steps" ? "also in the middle of a step" : "between steps";
   const fate = disk === "kept" ? "every disk survives" : "a disk may be lost";
-  const whose =
+  const nodeNames =
     crashes.nodes === undefined ? "" : ` of ${crashes.nodes.map((node) => names[node]).join(" or ")}`;
-  return [`at most ${formatCount(most, "crash", "crashes")}${whose}, ${where}; ${fate}`];
+  return [`at most ${formatCount(most, "crash", "crashes")}${nodeNames}, ${where}; ${fate}`];
 }
 
 const atMost = (most: number): string => (most === Infinity ? "any number" : `at most ${most}`);

@@ -63,7 +63,7 @@ export function exampleRuns<V extends Vocabulary>(
 }
 
 export function exampleText(examples: ExampleRuns): string {
-  const told = examples.runs.flatMap(({ steps, end }, nth) => [
+  const narrated = examples.runs.flatMap(({ steps, end }, nth) => [
     `Run ${nth + 1} of ${examples.runs.length}`,
     "",
     ...storyLines(steps.map(({ text }) => text)).flatMap((line, index) => [
@@ -75,7 +75,7 @@ export function exampleText(examples: ExampleRuns): string {
     ...end.map((line) => `  ${line}`),
     "",
   ]);
-  return [...told, ...countLines(examples)].join("\n");
+  return [...narrated, ...countLines(examples)].join("\n");
 }
 
 function countLines({ protocol, sample, steps }: ExampleRuns): readonly string[] {
@@ -131,8 +131,8 @@ function toldRun<V extends Vocabulary>(
     waits = waitsIn(model, after.state, waits);
     const truths = truthsIn(model, after.state, waits, seen, name);
     const learned = properties.flatMap(({ history }, nth) => {
-      const isNews = after.state.memories[nth] !== before.state.memories[nth];
-      return isNews && history === undefined ? [inSentence(truths[nth]!)] : [];
+      const hasChanged = after.state.memories[nth] !== before.state.memories[nth];
+      return hasChanged && history === undefined ? [inSentence(truths[nth]!)] : [];
     });
     const date = action.at === undefined ? "" : `${timeOf(action.at)}: `;
     const text = date + sentenceFor(model, action, after, phrases);
@@ -149,11 +149,11 @@ function toldRun<V extends Vocabulary>(
   ]);
   // An invariant has no line of its own, unless it ends the run.
   const { broken } = before;
-  const isTold = broken === null || properties.some((property) => property.name === broken.property);
+  const isReported = broken === null || properties.some((property) => property.name === broken.property);
   return {
     beginning,
     steps,
-    end: isTold ? end : [...end, `${broken.property}: false, because ${broken.problem}`],
+    end: isReported ? end : [...end, `${broken.property}: false, because ${broken.problem}`],
   };
 }
 
@@ -246,13 +246,13 @@ function explanation({ calls, verdict, nameOf, describe }: JudgedCalls): string 
 
 /** Renders each run as a table with a row for each step and a column for each property. */
 export function runsHtml({ runs, sample, steps }: ExampleRuns): string {
-  const told = runs.map((run, nth) => {
+  const narrated = runs.map((run, nth) => {
     const isOpen = nth === 0 ? " open" : "";
     const { length } = run.steps;
     const summary = `Run ${nth + 1} of ${runs.length}, ${formatCount(length, "step")}`;
     return `<details${isOpen}><summary>${summary}</summary>${runTable(run)}</details>`;
   });
-  return `<div class="paxoslab-runs"><style>${runsStyle}</style>${told.join("")}${countTable(steps, sample)}</div>`;
+  return `<div class="paxoslab-runs"><style>${runsStyle}</style>${narrated.join("")}${countTable(steps, sample)}</div>`;
 }
 
 function runTable({ beginning, steps }: ToldRun): string {
@@ -262,7 +262,7 @@ function runTable({ beginning, steps }: ToldRun): string {
   ];
   const names = beginning.map(({ name }) => `<th scope="col">${escapeXml(name)}</th>`).join("");
   const body = rows.map(({ number, text, firstSeen, truths }, row) => {
-    const news = firstSeen.map((name) => `<br><em>Reached for the first time: ${escapeXml(name)}.</em>`);
+    const additions = firstSeen.map((name) => `<br><em>Reached for the first time: ${escapeXml(name)}.</em>`);
     const cells = truths.map((truth, column) => {
       const same = (other: number): boolean => isSame(rows[other]?.truths[column], truth);
       if (same(row - 1)) return "";
@@ -270,7 +270,7 @@ function runTable({ beginning, steps }: ToldRun): string {
       while (same(end)) end++;
       return truthCell(truth, end - row);
     });
-    return `<tr><td>${number}</td><td>${escapeXml(text)}${news.join("")}</td>${cells.join("")}</tr>`;
+    return `<tr><td>${number}</td><td>${escapeXml(text)}${additions.join("")}</td>${cells.join("")}</tr>`;
   });
   return (
     `<div class="wide"><table><thead><tr><th></th><th scope="col">What happens</th>${names}</tr></thead>` +

@@ -150,11 +150,13 @@ class Graph<V extends Vocabulary> {
     const { nodes, inFlight } = outcome.state;
     const { letter, label } = this.#options.phrases ?? phrasesOf(this.#model) ?? {};
     const names = namesOf(this.#model);
-    const told = (message: V["message"]): string =>
+    const narrated = (message: V["message"]): string =>
       (letter ?? label ?? inWords)(message, (node) => names[node] ?? `node ${node}`);
     return {
       nodes: nodes.map(({ isUp, state, disk, timers }) => this.#views.id({ isUp, state, disk, timers })),
-      inFlight: inFlight.map(({ from, to, message }) => this.#letters.id({ from, to, text: told(message) })),
+      inFlight: inFlight.map(({ from, to, message }) =>
+        this.#letters.id({ from, to, text: narrated(message) }),
+      ),
       events,
       broken: outcome.broken && `${outcome.broken.property}: ${outcome.broken.problem}`,
     };

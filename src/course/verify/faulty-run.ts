@@ -22,8 +22,8 @@ function storyOf<V extends Vocabulary>(model: Model<V>, script: Script<V>): read
   const protocol = ignoringFaults(guardedModel(model).protocol);
   const unchecked = { protocol, nodes, ...(network && { network }), ...(requests && { requests }) };
   const { trace, impossible } = whileWatched(() => muted(() => playIn(unchecked, script)));
-  const told = tellWithDuplicates(trace, phrasesOf(model));
-  const lines = model.time === undefined ? told.map(({ text }) => text) : datedLines(told);
+  const narrated = tellWithDuplicates(trace, phrasesOf(model));
+  const lines = model.time === undefined ? narrated.map(({ text }) => text) : datedLines(narrated);
   // A protocol that is not deterministic may take another course this time.
   return impossible === null ? lines : [...lines, impossible];
 }

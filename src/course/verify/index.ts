@@ -73,7 +73,7 @@ export {
   outcomeOf,
   type Outcome,
   type VerificationResult,
-  clocksStoodStill,
+  frozenClockNotes,
   effort,
   headline,
   isVacuous,
@@ -112,7 +112,7 @@ export { zabModel, type ZabBounds } from "../../protocols/zab/index.ts";
 export {
   isLong,
   noWalks,
-  together,
+  addWalkEfforts,
   type Walker,
   type WalkOptions,
   type WalkPlan,

@@ -56,7 +56,7 @@ function smallerModels<V extends Vocabulary>(model: Model<V>): readonly Model<V>
     ...(crashes !== undefined && crashes.most > 0
       ? [{ ...model, crashes: { ...crashes, most: crashes.most - 1 } }]
       : []),
-    ...calmerNetworks(network).map((calmer) => ({ ...model, network: calmer })),
+    ...networksWithFewerFaults(network).map((calmer) => ({ ...model, network: calmer })),
     // Removing a request from one of the symmetric nodes breaks the symmetry.
     ...requests.map(({ node }, index) => ({
       ...(symmetry?.nodes.includes(node) === true ? asymmetric : model),
@@ -67,7 +67,7 @@ function smallerModels<V extends Vocabulary>(model: Model<V>): readonly Model<V>
 
 type NetworkModel = NonNullable<Model<Vocabulary>["network"]>;
 
-function calmerNetworks(network: NetworkModel): readonly NetworkModel[] {
+function networksWithFewerFaults(network: NetworkModel): readonly NetworkModel[] {
   if (network.kind === "set") return [];
   const { loss = 0, duplication = 0 } = network;
   const oneLess = (most: number): number => (most === Infinity ? 0 : most - 1);

@@ -75,7 +75,7 @@ export function resultText<V extends Vocabulary>(verdict: VerificationResult<V>)
         ]),
     "",
     `Bounds: ${verdict.bounds.join("; ")}.`,
-    ...grounds(verdict),
+    ...evidenceLines(verdict),
     ...sourceLines(verdict.report.sources),
   ].join("\n");
 }
@@ -100,33 +100,35 @@ export function timeNotes<V extends Vocabulary>(
   if ((counterexample?.clocks ?? "") !== "") return [counterexample!.clocks!];
   if (counterexample?.timing === "only with wrong clocks") return [wrongClocks];
   if (counterexample?.timing === "not in this order") return [otherOrder];
-  if (outcome.kind === "not decided") return [whatHelps];
+  if (outcome.kind === "not decided") return [timeAdvice];
   if (outcome.kind === "held" && report.offTick !== undefined) return [offTick(report.offTick)];
-  return report.readsClock && outcome.kind === "bound reached" ? clocksStoodStill : [];
+  return report.readsClock && outcome.kind === "bound reached" ? frozenClockNotes : [];
 }
 
 const offTick = (lengths: readonly Duration[]): string =>
   `The verdict may depend on the tick: ${lengths.map(formatDuration).join(", ")} ${pluralise(lengths.length, "is not a multiple", "are not multiples")} of it. ` +
   "Search again with a tick that is half as long.";
 
-const stoodStill =
+const frozenClockWarning =
   "`step` depends on its clock, `context.now`, which stays at 0 during a search, so time-dependent behaviour was not checked.";
-const whatHelps =
+const timeAdvice =
   "To make clocks advance, give the model bounds on clock drift and message delay, such as `time: { tick: milliseconds(10), drift: 0.01 }` (docs/checker.md).";
 /** The caveats for an incomplete search or for walks in which a step read its clock. */
-export const clocksStoodStill = [stoodStill, whatHelps];
+export const frozenClockNotes = [frozenClockWarning, timeAdvice];
 const wrongClocks =
   "With exact clocks, neither this run nor any other violates the property: a search lets timers fire in any order, whatever their durations. The violation requires clock drift or a process pause.";
 const otherOrder =
   "With exact clocks, these steps cannot happen in this order. Another order may still violate the property; add `time` to the model to find out (docs/checker.md).";
 
 /** The evidence for a result besides its bounds: the properties, witnesses and search statistics. */
-export function grounds<V extends Vocabulary>(verdict: VerificationResult<V>): readonly string[] {
+export function evidenceLines<V extends Vocabulary>(verdict: VerificationResult<V>): readonly string[] {
   const { properties, report } = verdict;
   return [
     `Properties: ${properties.length === 0 ? "none" : properties.join("; ")}.`,
-    ...sightings(verdict),
-    ...(report.waiting === undefined || report.states === 1 ? [] : [inSight(report.waiting, report.growth)]),
+    ...witnessLines(verdict),
+    ...(report.waiting === undefined || report.states === 1
+      ? []
+      : [describeFrontier(report.waiting, report.growth)]),
     ...(report.growth === null ? [] : [report.growth]),
     ...(report.warning === undefined ? [] : [report.warning]),
     ...(report.walks === undefined ? [] : walksInWords(report.walks)),
@@ -137,7 +139,7 @@ export function grounds<V extends Vocabulary>(verdict: VerificationResult<V>): r
 }
 
 /** Describes the frontier of a search that a limit has stopped. */
-function inSight({ states, isGrowing }: Waiting, growth: string | null): string {
+function describeFrontier({ states, isGrowing }: Waiting, growth: string | null): string {
   const outlook = isGrowing
     ? "the queue is still growing, so the end is not in sight"
     : `the queue has stopped growing${growth === null ? ", so the search may be nearing its end" : ""}`;
@@ -177,7 +179,7 @@ export function headline<V extends Vocabulary>(verdict: VerificationResult<V>): 
     case "bound reached":
       if (outcome.bound === "walks ended" || report.states === 0)
         return survivedWalks(protocol, report.walks!);
-      return `No violation so far in ${states} of ${protocol}, but ${whyOpen(report, outcome.bound)}.`;
+      return `No violation so far in ${states} of ${protocol}, but ${whyIncomplete(report, outcome.bound)}.`;
   }
 }
 
@@ -192,7 +194,10 @@ function unlessOverlooked<V extends Vocabulary>({ omissionProbability = 0 }: Rep
   return `, unless the search missed some: it ran short of memory and continued with state fingerprints. The probability of a miss is at most 1 in ${oneIn}`;
 }
 
-function whyOpen<V extends Vocabulary>({ undecided = [] }: Report<V>, bound: keyof typeof reasons): string {
+function whyIncomplete<V extends Vocabulary>(
+  { undecided = [] }: Report<V>,
+  bound: keyof typeof reasons,
+): string {
   if (bound !== "runs cut off") return `the search is incomplete: ${reasons[bound]}`;
   return `the bounds cut off runs that are still waiting for ${undecided.map((name) => `"${name}"`).join(", ")}`;
 }
@@ -207,7 +212,7 @@ const reasons = {
   unfinished: "it is still running",
 } as const;
 
-export function sightings<V extends Vocabulary>(verdict: VerificationResult<V>): readonly string[] {
+export function witnessLines<V extends Vocabulary>(verdict: VerificationResult<V>): readonly string[] {
   const { report, vacuous, gaps, outcome } = verdict;
   const seen = report.sometimes.filter(({ witness }) => witness !== null).map(({ name }) => name);
   return [

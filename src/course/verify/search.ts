@@ -63,15 +63,15 @@ export async function search<Found extends Effort>(
   const { states: before, warning } = initial;
   if (warning !== undefined) onProgress?.({ ...progressOf(initial, elapsed(), before), warning });
   const shouldInterrupt = exploration.willBeSaved === true ? (): boolean => false : shouldStop;
-  for (let batch = 4, isGoing = true; isGoing;) {
+  for (let batch = 4, canContinue = true; canContinue;) {
     const since = performance.now();
-    isGoing = interruptWhen(shouldInterrupt, () => exploration.advance(batch));
+    canContinue = interruptWhen(shouldInterrupt, () => exploration.advance(batch));
     const took = performance.now() - since;
     batch = Math.max(1, Math.round(batch * Math.min(batch < 200 ? 8 : 2, slice / Math.max(took, 1))));
     const progress = progressOf(exploration.report(), elapsed(), before);
     onProgress?.(progress);
     await yieldToEventLoop();
-    if (isGoing && meanwhile(progress, took)) break;
+    if (canContinue && meanwhile(progress, took)) break;
   }
   return { report: exploration.report(), seconds: elapsed(), before };
 }

@@ -24,7 +24,7 @@ import {
 } from "../../engine/check/index.ts";
 import {
   everyFault,
-  stormyNetwork,
+  unreliableNetwork,
   type FaultProfile,
   type Latency,
   type Network,
@@ -146,11 +146,11 @@ function latencyOf({ tick, delay = {} }: TimeBounds): Latency {
 function networkOf<V extends Vocabulary>({ network = { kind: "unordered" }, time }: Model<V>): Network {
   const { loss = 0, duplication = 0 } = network.kind === "set" ? { loss: 1, duplication: 1 } : network;
   return {
-    ...stormyNetwork,
+    ...unreliableNetwork,
     ...(time && { latency: latencyOf(time) }),
     ordering: network.kind === "fifo" ? "fifo" : "any",
-    loss: loss > 0 ? stormyNetwork.loss : 0,
-    duplication: duplication > 0 ? stormyNetwork.duplication : 0,
+    loss: loss > 0 ? unreliableNetwork.loss : 0,
+    duplication: duplication > 0 ? unreliableNetwork.duplication : 0,
   };
 }
 
@@ -213,7 +213,7 @@ export class StormSightings<V extends Vocabulary> {
  * from one still in flight.
  */
 export function refereeOf<V extends Vocabulary>(model: Model<V>): Referee<V> {
-  const desk = new RequestDesk(model);
+  const tracker = new RequestTracker(model);
   const { crashes: crash, loss, duplication } = faultsOf(model);
   const left = { crash, loss, duplication };
   const mayBeLate = model.time?.delay?.max === undefined;
@@ -222,9 +222,9 @@ export function refereeOf<V extends Vocabulary>(model: Model<V>): Referee<V> {
   return {
     admits(node, input, transition) {
       if (input.kind === "timer" && model.timers === "off") return false;
-      if (input.kind === "request" && !desk.mayAsk(node, input.request)) return false;
+      if (input.kind === "request" && !tracker.mayAsk(node, input.request)) return false;
       if (!isWithin(model, node, transition)) return false;
-      desk.note(node, input, transition);
+      tracker.note(node, input, transition);
       return true;
     },
     allows(fault) {
@@ -247,7 +247,7 @@ function isWithin<V extends Vocabulary>(
 }
 
 /** Which requests have been submitted, and which clients still wait. */
-class RequestDesk<V extends Vocabulary> {
+class RequestTracker<V extends Vocabulary> {
   readonly #order: NonNullable<Model<V>["requestOrder"]>;
   #left: readonly ClientRequest<V>[];
   readonly #awaited = new Set<NodeId>();

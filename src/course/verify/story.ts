@@ -35,10 +35,10 @@ export function sentenceFor<V extends Vocabulary>(
   const step = seen.map((one, index) => ({ ...asTraceEvent<V>(one), ...(index === 0 && chose) }));
   const events = [...beginningOf(action), ...step, ...endOf(action)];
   const trace = { protocol: model.protocol.name, seed: null, names: namesOf(model), events };
-  const told = tell(trace, phrases).map(({ text }) => text);
+  const narrated = tell(trace, phrases).map(({ text }) => text);
   const extra = action.kind === "duplicate" ? "A duplicate stays in flight: " : "";
   // A restart follows an earlier crash, which this sentence leaves out.
-  return extra + told.slice(action.kind === "restart" ? 1 : 0).join(" ");
+  return extra + narrated.slice(action.kind === "restart" ? 1 : 0).join(" ");
 }
 
 const now = { at: 0 } as const;
@@ -125,16 +125,18 @@ export function stateLines<V extends Vocabulary>(
     follow(from);
     const before = trace.names.map((_, node) => factsOf(node));
     follow(to);
-    return trace.names.flatMap((whose, node) => {
-      const news = [...factsOf(node)].filter(([key, value]) => before[node]!.get(key) !== value);
-      return news.length === 0 ? [] : [`${`${index + 1}`.padStart(width)}. ${whose}: ${listed(news)}`];
+    return trace.names.flatMap((nodeNames, node) => {
+      const additions = [...factsOf(node)].filter(([key, value]) => before[node]!.get(key) !== value);
+      return additions.length === 0
+        ? []
+        : [`${`${index + 1}`.padStart(width)}. ${nodeNames}: ${listed(additions)}`];
     });
   });
   return [
     "",
     ...(changes.length === 0 ? [] : ["State changes:", ...changes, ""]),
     "At the end:",
-    ...trace.names.map((whose, node) => `   ${whose}: ${listed([...factsOf(node)]) || "nothing"}`),
+    ...trace.names.map((nodeNames, node) => `   ${nodeNames}: ${listed([...factsOf(node)]) || "nothing"}`),
   ];
 }
 

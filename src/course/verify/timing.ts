@@ -61,7 +61,7 @@ export function timingOf<V extends Vocabulary>(
   );
   const starts = taken.length - outcomes.length;
   if (taken.some((step, index) => readsClock(protocol, step, outcomes[index - starts]))) return "unknown";
-  const bounds = new TimeBounds();
+  const bounds = new DifferenceConstraints();
   const running = new Map<string, Running>();
   let [moment, steps] = [0, 0];
   let spans: readonly TimerSpan[] = [];
@@ -103,7 +103,7 @@ export function timingOf<V extends Vocabulary>(
     }
   }
   for (const key of running.keys()) stop(key);
-  if (bounds.allow(moment + 1)) return "possible";
+  if (bounds.isSatisfiable(moment + 1)) return "possible";
   if (property === undefined) return "not in this order";
   const lengths = taken
     .flatMap(({ transition }) => spansIn(transition))
@@ -134,22 +134,22 @@ function readsClock<V extends Vocabulary>(
 }
 
 /** A system of difference constraints on the times of a run's steps. */
-class TimeBounds {
-  readonly #bounds: { readonly later: number; readonly earlier: number; readonly most: number }[] = [];
+class DifferenceConstraints {
+  readonly #bounds: { readonly later: number; readonly earlier: number; readonly max: number }[] = [];
 
   /** Adds the constraint time(later) − time(earlier) ≤ max. */
-  add(later: number, earlier: number, most: number): void {
-    this.#bounds.push({ later, earlier, most });
+  add(later: number, earlier: number, max: number): void {
+    this.#bounds.push({ later, earlier, max });
   }
 
   /** Whether the constraints are satisfiable, which Bellman–Ford decides by looking for a negative cycle. */
-  allow(moments: number): boolean {
+  isSatisfiable(moments: number): boolean {
     const times = Array.from({ length: moments }, () => 0);
     for (let round = 0; round <= moments; round++) {
       let hasChanged = false;
-      for (const { later, earlier, most } of this.#bounds) {
-        if (times[later]! <= times[earlier]! + most) continue;
-        times[later] = times[earlier]! + most;
+      for (const { later, earlier, max } of this.#bounds) {
+        if (times[later]! <= times[earlier]! + max) continue;
+        times[later] = times[earlier]! + max;
         hasChanged = true;
       }
       if (!hasChanged) return true;
@@ -159,7 +159,7 @@ class TimeBounds {
 }
 
 /** The state limits of the two searches. In the guided one, each message in flight counts as an extra state. */
-const most = { guided: 10_000, whole: 20_000 };
+const stateLimits = { guided: 10_000, whole: 20_000 };
 
 /**
  * Whether some run with exact clocks violates the same property as this script, which is itself infeasible. Returns
@@ -176,10 +176,12 @@ export function allowsOtherOrder<V extends Vocabulary>(
   const { eventually: _, fairness: _fairness, symmetry: __, listeners: ___, ...rest } = model;
   if (rest.timers === "when quiet") return "perhaps";
   const answer = (): "yes" | "perhaps" | "no" => {
-    if (happensWithMoreRings(guardedModel({ ...rest, time: { tick: seconds(3_600) } }), script, property))
+    if (
+      isFeasibleWithExtraTimers(guardedModel({ ...rest, time: { tick: seconds(3_600) } }), script, property)
+    )
       return "yes";
     const tick = spans.reduce(greatestCommonDivisor, 0) || milliseconds(1);
-    const limits = { states: most.whole, memory: 2 ** 26, surroundings: "not watched" } as const;
+    const limits = { states: stateLimits.whole, memory: 2 ** 26, surroundings: "not watched" } as const;
     const { ended, violation } = explore({ ...rest, time: { tick } }, limits);
     if (violation !== null) return violation.property === property ? "yes" : "perhaps";
     return ended === "exhausted" ? "no" : "perhaps";
@@ -201,7 +203,7 @@ const greatestCommonDivisor = (a: number, b: number): number =>
  * A guided search that takes the script's steps in order, as early as exact clocks allow, and lets other timers fire in
  * between.
  */
-function happensWithMoreRings<V extends Vocabulary>(
+function isFeasibleWithExtraTimers<V extends Vocabulary>(
   model: Model<V>,
   script: Script<V>,
   property: string,
@@ -214,8 +216,8 @@ function happensWithMoreRings<V extends Vocabulary>(
     for (let moment: SystemState<V> | null = state; moment !== null; moment = later(model, moment)) {
       checkpoint();
       looked += 1 + moment.inFlight.length;
-      if (looked > most.guided) return false;
-      for (const action of [wanted, ...ringsIn(moment)]) {
+      if (looked > stateLimits.guided) return false;
+      for (const action of [wanted, ...timerActions(moment)]) {
         if (!isPossible(moment, action) || !isDue(model, moment, action)) continue;
         const outcome = apply(model, moment, { ...action, at: moment.time!.now });
         if (outcome.broken?.property === property) return true;
@@ -234,5 +236,5 @@ function later<V extends Vocabulary>(model: Model<V>, state: SystemState<V>): Sy
   return next === null ? null : at(state, next);
 }
 
-const ringsIn = <V extends Vocabulary>({ time }: SystemState<V>): readonly ScriptAction<V>[] =>
+const timerActions = <V extends Vocabulary>({ time }: SystemState<V>): readonly ScriptAction<V>[] =>
   time!.rings.map(({ node, timer }) => ({ kind: "timer", node, timer }));

@@ -16,8 +16,8 @@ import { withDisplay } from "../figures/index.ts";
 import { escapeXml } from "../../text/index.ts";
 import { counterexample, type Counterexample } from "./counterexample.ts";
 import { followUpSeconds, stopCondition } from "./deadline.ts";
-import { NotebookProgress, resultHtml, whatHappened } from "./display.ts";
-import { boundsOf, doubtsAbout, type Progress } from "./effort.ts";
+import { NotebookProgress, resultHtml, typicalRunsHtml } from "./display.ts";
+import { describeBounds, doubtsAbout, type Progress } from "./effort.ts";
 import { explainingFaults } from "./faulty-run.ts";
 import { search, type Drivable, type SearchOptions } from "./search.ts";
 import { outcomeOf, resultText, type Outcome, type VerificationResult } from "./result.ts";
@@ -25,8 +25,8 @@ import {
   localWalker,
   reportOfWalks,
   shareWalks,
-  usualWalks,
-  WalksBeside,
+  defaultWalks,
+  ConcurrentWalks,
   type Walker,
   type WalkOptions,
 } from "./walk.ts";
@@ -108,7 +108,7 @@ export async function verify<V extends Vocabulary>(
       willBeSaved: keep !== undefined,
     };
   };
-  const beside = new WalksBeside(walkers, { shouldStop, megabytes: options.megabytes });
+  const beside = new ConcurrentWalks(walkers, { shouldStop, megabytes: options.megabytes });
   const meanwhile = (progress: Progress): boolean => walks !== "off" && beside.follow(progress);
   const searched = await search(begin, { ...others, onProgress }, meanwhile).finally(() => beside.end());
   let report = await beside.addTo(searched.report);
@@ -163,7 +163,7 @@ export async function walk<V extends Vocabulary>(
   }
   const report: Report<V> = {
     ...walked,
-    ended: walks.walks < (plan.walks ?? usualWalks) || shouldStop() ? "stopped" : "walks ended",
+    ended: walks.walks < (plan.walks ?? defaultWalks) || shouldStop() ? "stopped" : "walks ended",
     gaps: doubtsAbout({ properties: propertiesOf(model), unseen: [], gaps, steps: walks.steps }),
     undecided: (model.eventually ?? []).map(({ name }) => name),
   };
@@ -186,7 +186,7 @@ export function verificationResult<V extends Vocabulary>(findings: SearchFinding
     outcome: outcomeInTime(report, counterexample),
     protocol: model.protocol.name,
     properties: propertiesOf(model),
-    bounds: boundsOf(model, report.until),
+    bounds: describeBounds(model, report.until),
     report,
     seconds,
     statesPerSecond: Math.round((report.states - before) / Math.max(seconds, 1e-6)),
@@ -195,7 +195,7 @@ export function verificationResult<V extends Vocabulary>(findings: SearchFinding
     counterexample,
   };
   return withDisplay(found, () => ({
-    "text/html": resultHtml(found, whatHappened(model, phrases)),
+    "text/html": resultHtml(found, typicalRunsHtml(model, phrases)),
     "text/plain": resultText(found),
   }));
 }

@@ -42,7 +42,7 @@ export interface WalkOptions<V extends Vocabulary> extends WalkPlan {
 /** Takes the walks of a plan until one violates a property, and resolves with a report for each batch. */
 export type Walker<V extends Vocabulary> = (plan: WalkPlan) => Promise<readonly WalkReport<V>[]>;
 
-export const usualWalks = 100_000;
+export const defaultWalks = 100_000;
 
 /** In milliseconds: `setTimeout` fires at once for anything longer. */
 const longestTimeout = 2 ** 31 - 1;
@@ -59,7 +59,7 @@ const firstWalks = 1_000;
 
 /** A walker on this thread. @param isBesideSearch whether a search shares the thread. */
 export function localWalker<V extends Vocabulary>(model: Model<V>, isBesideSearch = false): Walker<V> {
-  return async ({ seed = 1, stride = 1, walks = usualWalks, megabytes = defaultMegabytes, ...plan }) => {
+  return async ({ seed = 1, stride = 1, walks = defaultWalks, megabytes = defaultMegabytes, ...plan }) => {
     const shouldStop = stopCondition(plan);
     const batches: WalkReport<V>[] = [];
     let [taken, since] = [0, performance.now()];
@@ -67,8 +67,8 @@ export function localWalker<V extends Vocabulary>(model: Model<V>, isBesideSearc
       const batch = new Walks(model, next);
       const shouldEnd = endOfBatch(batch, shouldStop, megabytes);
       const before = taken;
-      for (let isGoing = true; isGoing && taken < walks && !shouldStop();) {
-        isGoing = explainingFaults(model, () => interruptWhen(shouldEnd, () => batch.advance(1)));
+      for (let canContinue = true; canContinue && taken < walks && !shouldStop();) {
+        canContinue = explainingFaults(model, () => interruptWhen(shouldEnd, () => batch.advance(1)));
         taken = before + batch.walks;
         if (performance.now() - since < (isBesideSearch && taken >= firstWalks ? slice / 10 : slice))
           continue;
@@ -104,7 +104,7 @@ function endOfBatch<V extends Vocabulary>(
  */
 export async function shareWalks<V extends Vocabulary>(
   walkers: readonly Walker<V>[],
-  { seed = 1, stride = 1, walks = usualWalks, megabytes, onProgress, signal, ...plan }: WalkPlan,
+  { seed = 1, stride = 1, walks = defaultWalks, megabytes, onProgress, signal, ...plan }: WalkPlan,
 ): Promise<readonly WalkReport<V>[]> {
   const taken = walkers.map(() => 0);
   /** The lowest seed with a violation so far. Higher seeds can be abandoned. */
@@ -159,7 +159,7 @@ export const isLong = ({ states, seconds }: { readonly states: number; readonly 
   states >= 100_000 || seconds >= 20;
 
 /** Random walks that begin when a search has become long, and end with it. */
-export class WalksBeside<V extends Vocabulary> {
+export class ConcurrentWalks<V extends Vocabulary> {
   readonly #walkers: readonly Walker<V>[];
   readonly #end = new AbortController();
   readonly #plan: WalkPlan;
@@ -228,7 +228,7 @@ export function reportOfWalks<V extends Vocabulary>(
     gaps: (first?.gaps ?? []).filter((gap) => others.every(({ gaps }) => gaps.includes(gap))),
     readsClock: batches.some(({ readsClock }) => readsClock),
     growth: null,
-    walks: batches.reduce<WalkEffort>(together, noWalks),
+    walks: batches.reduce<WalkEffort>(addWalkEfforts, noWalks),
     handlerCalls: batches.reduce((sum, { handlerCalls }) => sum + handlerCalls, 0),
     bytes: 0,
   };
@@ -237,7 +237,7 @@ export function reportOfWalks<V extends Vocabulary>(
 export const noWalks: WalkEffort = { walks: 0, steps: 0, sometimes: [], found: null };
 
 /** Adds up the statistics of two sets of walks. */
-export function together(one: WalkEffort, other: WalkEffort): WalkEffort {
+export function addWalkEfforts(one: WalkEffort, other: WalkEffort): WalkEffort {
   const names = new Set([...one.sometimes, ...other.sometimes].map(({ name }) => name));
   const seen = ({ sometimes }: WalkEffort, name: string): number =>
     sometimes.find((entry) => entry.name === name)?.walks ?? 0;

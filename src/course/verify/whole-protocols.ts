@@ -46,32 +46,32 @@ export const wholeProtocols: ReadonlyMap<string, () => AnyStormTest> = new Map(
     "fast-paxos": () => anyStormTest(fastPaxosStorms()),
     "paxos-commit": () => anyStormTest(paxosCommitStorms()),
     "multi-paxos": () =>
-      storming(multiPaxos({ quorums: majority(nodes(3)), service: wardLedger }), multiPaxosLog, 3, [
+      logFaultTest(multiPaxos({ quorums: majority(nodes(3)), service: wardLedger }), multiPaxosLog, 3, [
         sends("a node wants to lead", "prepare"),
         sends("a laggard catches up", "catch-up", "snapshot"),
       ]),
     raft: () =>
-      storming(raft({ members: nodes(3), service: wardLedger }), raftLog, 3, [
+      logFaultTest(raft({ members: nodes(3), service: wardLedger }), raftLog, 3, [
         sends("a node wants to lead", "request-vote"),
         sends("a leader sends entries", "append-entries"),
       ]),
     "viewstamped-replication": () =>
-      storming(viewstampedReplication({ replicas: 3, service: wardLedger }), replicationLog, 3, [
+      logFaultTest(viewstampedReplication({ replicas: 3, service: wardLedger }), replicationLog, 3, [
         sends("the view changes", "start-view"),
         sends("a replica recovers", "recovery-response"),
       ]),
     zab: () =>
-      storming(zab({ processes: 3, service: wardLedger }), zabLog, 3, [
+      logFaultTest(zab({ processes: 3, service: wardLedger }), zabLog, 3, [
         sends("an epoch begins", "newepoch"),
         sends("a transaction is proposed", "propose"),
       ]),
     pbft: () =>
-      storming(pbft({ group: byzantineGroup(4), service: wardLedger }), pbftLog, 4, [
+      logFaultTest(pbft({ group: byzantineGroup(4), service: wardLedger }), pbftLog, 4, [
         sends("the view changes", "new-view"),
         sends("a request is prepared", "prepare"),
       ]),
     hotstuff: () =>
-      storming(hotStuff({ group: byzantineGroup(4), service: wardLedger }), hotStuffLog, 4, [
+      logFaultTest(hotStuff({ group: byzantineGroup(4), service: wardLedger }), hotStuffLog, 4, [
         sends("a view ends without a certificate", "new-view"),
         sends("a block is proposed", "generic"),
       ]),
@@ -84,7 +84,7 @@ type Logging = Vocabulary & {
 };
 
 /** A fault test of a replicated log, with a workload of payments and the log's safety properties. */
-function storming<V extends Logging>(
+function logFaultTest<V extends Logging>(
   protocol: Protocol<V>,
   log: LogLens<V>,
   replicas: number,
@@ -117,13 +117,13 @@ function payments<V extends Vocabulary>(replicas: number): StormProfile<V> {
     strikesAmong: 60,
     lengths: [milliseconds(300), milliseconds(600), milliseconds(1_200)],
     wakeUps: [seconds(1)],
-    requests: (everybody, calm, random) => {
+    requests: (allNodes, calm, random) => {
       const commands = random.integer(1, 4);
       const pause = Math.floor(calm / commands);
       return [0, 1, 2].flatMap((client) =>
         Array.from({ length: commands }, (_, sequence) => {
           const request = execute(client, sequence, drawCommand(random));
-          return visits(everybody, random).map((node) => ({
+          return visits(allNodes, random).map((node) => ({
             at: sequence * pause + random.integer(0, pause - 1),
             action: { kind: "request" as const, node, request },
           }));
@@ -135,8 +135,8 @@ function payments<V extends Vocabulary>(replicas: number): StormProfile<V> {
 }
 
 /** The nodes to which a client sends one request, including its retries. */
-const visits = (everybody: readonly NodeId[], random: Random): readonly NodeId[] =>
-  Array.from({ length: random.pick([1, 1, 2, 3]) }, () => random.pick(everybody));
+const visits = (allNodes: readonly NodeId[], random: Random): readonly NodeId[] =>
+  Array.from({ length: random.pick([1, 1, 2, 3]) }, () => random.pick(allNodes));
 
 const drawCommand = (random: Random): LedgerCommand =>
   random.pick<LedgerCommand>([
@@ -150,12 +150,12 @@ type Proposing = Vocabulary & { readonly request: { readonly kind: "propose"; re
 /** Two to six values are proposed during the faults, and one more at each node afterwards. */
 const proposals = <V extends Proposing>(count: number): StormProfile<V> => ({
   nodes: committee.slice(0, count),
-  requests: (everybody, calm, random) =>
+  requests: (allNodes, calm, random) =>
     Array.from({ length: random.integer(2, 6) }, (_, nth) => ({
       at: random.integer(0, calm),
       action: {
         kind: "request",
-        node: random.pick(everybody),
+        node: random.pick(allNodes),
         request: { kind: "propose", value: `value ${nth + 1}` },
       },
     })),

@@ -27,7 +27,7 @@ export function canonicalText(data: unknown, depth = 0): string {
 }
 
 /** Data nested deeper than this is assumed to be circular. */
-const deepest = 1_000;
+const maxDepth = 1_000;
 
 /** Caches the canonical strings of frozen copies. */
 const texts = new WeakMap<object, string>();
@@ -118,9 +118,9 @@ export function equalsCopy(data: unknown, copy: unknown): boolean {
 }
 
 function requirePlain(data: object, depth: number): void {
-  if (depth > deepest) throw new PlainDataError("an object that contains itself");
-  const maker = Array.isArray(data) ? null : classOf(data);
-  if (maker !== null) throw new PlainDataError(`a ${maker}`);
+  if (depth > maxDepth) throw new PlainDataError("an object that contains itself");
+  const className = Array.isArray(data) ? null : classOf(data);
+  if (className !== null) throw new PlainDataError(`a ${className}`);
 }
 
 /** The class name of an object; null for plain objects and arrays. */
@@ -128,11 +128,11 @@ export function classOf(data: object): string | null {
   const prototype: unknown = Object.getPrototypeOf(data);
   const plain = Array.isArray(data) ? Array.prototype : Object.prototype;
   if (prototype === plain || prototype === null) return null;
-  const maker = (data.constructor as { readonly name?: string } | undefined)?.name;
+  const className = (data.constructor as { readonly name?: string } | undefined)?.name;
   // Objects and arrays from another realm, such as a notebook cell, are plain too.
   const depth = Array.isArray(data) ? 2 : 1;
-  if (maker === (Array.isArray(data) ? "Array" : "Object") && ancestorsOf(data) === depth) return null;
-  return maker ?? "nameless class";
+  if (className === (Array.isArray(data) ? "Array" : "Object") && ancestorsOf(data) === depth) return null;
+  return className ?? "nameless class";
 }
 
 function ancestorsOf(data: object): number {

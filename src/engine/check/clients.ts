@@ -83,9 +83,15 @@ export function withClients<Server extends Vocabulary>(
       `\`timeout\` must be a positive integer number of microseconds, such as milliseconds(200); got ${shown(timeout)}.`,
     );
   }
-  const whom = serverFor ?? ((client: NodeId, attempt: number): NodeId => (client + attempt - 1) % count);
+  const pickServer =
+    serverFor ?? ((client: NodeId, attempt: number): NodeId => (client + attempt - 1) % count);
   const programs = Object.values(clients);
-  const habits = programs.map(({ length }) => ({ calls: length, attempts, timeout, serverFor: whom }));
+  const settings = programs.map(({ length }) => ({
+    calls: length,
+    attempts,
+    timeout,
+    serverFor: pickServer,
+  }));
   const clientPlan: ClientPlan = {
     servers: count,
     clients: programs.length,
@@ -94,7 +100,7 @@ export function withClients<Server extends Vocabulary>(
     serverFor: serverFor ?? null,
   };
   return {
-    protocol: { ...clientsAndServers(server, count, habits), clientPlan } as Protocol<WithClients<Server>>,
+    protocol: { ...clientsAndServers(server, count, settings), clientPlan } as Protocol<WithClients<Server>>,
     nodes: [...names, ...Object.keys(clients)],
     requests: programs.flatMap((operations, client) =>
       operations.map((request): ClientRequest<WithClients<Server>> => ({ node: count + client, request })),
@@ -109,7 +115,7 @@ const serverNames = (count: number): readonly string[] =>
 function clientsAndServers<Server extends Vocabulary>(
   server: Protocol<Server>,
   servers: number,
-  habits: readonly ClientHabits[],
+  settings: readonly ClientSettings[],
 ): Protocol<WithClients<Server>> {
   type Client = Clients<OperationIn<Server>, ResultIn<Server>>;
   return {
@@ -122,7 +128,7 @@ function clientsAndServers<Server extends Vocabulary>(
         return server.step(state, input, context) as Transition<WithClients<Server>>;
       }
       const client = state as Client["state"];
-      return clientStep(client, input as Input<Client>, self, habits[self - servers]!);
+      return clientStep(client, input as Input<Client>, self, settings[self - servers]!);
     },
   };
 }
@@ -154,7 +160,7 @@ export interface ClientState<Operation> {
 export type ClientTimer = "call again";
 
 /** How one client retries, and which servers it contacts. */
-export interface ClientHabits {
+export interface ClientSettings {
   /** The total number of its operations. The bound lets the dead-message analysis terminate. */
   readonly calls: number;
   readonly attempts: number;
@@ -179,7 +185,7 @@ function clientStep<Operation, Result>(
   state: ClientState<Operation>,
   input: Input<Clients<Operation, Result>>,
   self: NodeId,
-  habits: ClientHabits,
+  settings: ClientSettings,
 ): Transition<Clients<Operation, Result>> {
   switch (input.kind) {
     case "start":
@@ -187,26 +193,26 @@ function clientStep<Operation, Result>(
         ? unchanged(state)
         : unchanged({ ...newClient, sequence: input.persisted });
     case "request": {
-      if (state.sequence >= habits.calls) return unchanged(state);
+      if (state.sequence >= settings.calls) return unchanged(state);
       const sequence = state.sequence + 1;
-      const { state: next, effects } = call<Operation, Result>(sequence, input.request, 1, self, habits);
+      const { state: next, effects } = call<Operation, Result>(sequence, input.request, 1, self, settings);
       return { state: next, effects: [{ kind: "persist", value: sequence }, ...effects] };
     }
     case "timer": {
       if (state.waiting === null) return unchanged(state);
       const { operation, attempt } = state.waiting;
-      return call(state.sequence, operation, attempt + 1, self, habits);
+      return call(state.sequence, operation, attempt + 1, self, settings);
     }
     case "message": {
       const { message } = input;
       const isAwaited =
         message.kind === "reply" && message.sequence === state.sequence && state.waiting !== null;
       if (!isAwaited) return unchanged(state);
-      const mayRing = state.waiting.attempt < habits.attempts;
+      const hasRetryTimer = state.waiting.attempt < settings.attempts;
       return {
         state: { ...state, waiting: null },
         effects: [
-          ...(mayRing ? [{ kind: "cancel-timer", timer: "call again" } as const] : []),
+          ...(hasRetryTimer ? [{ kind: "cancel-timer", timer: "call again" } as const] : []),
           { kind: "decide", decision: message.result },
         ],
       };
@@ -219,7 +225,7 @@ function call<Operation, Result>(
   operation: Operation,
   attempt: number,
   self: NodeId,
-  { attempts, timeout, serverFor }: ClientHabits,
+  { attempts, timeout, serverFor }: ClientSettings,
 ): Transition<Clients<Operation, Result>> {
   const wait = { kind: "set-timer", timer: "call again", after: { min: timeout, max: timeout } } as const;
   return {

@@ -1,17 +1,17 @@
 import type { Protocol, ScriptAction, Vocabulary, Model } from "../../protocols/core/index.ts";
-import { gapsIn, growthIn, type Looks } from "./engine/diagnosis.ts";
-import { warningAbout } from "./engine/limits.ts";
+import { findCoverageGaps, findUnboundedGrowth, type GrowthCache } from "./engine/diagnosis.ts";
+import { createCore, warningAbout } from "./engine/limits.ts";
 import { mayDelayListeners } from "./engine/listener-check.ts";
-import { checkPremises, unsoundFromTheStart, without } from "./engine/premises.ts";
+import { checkPremises, unsoundReductions, without } from "./engine/premises.ts";
 import { ProtocolSpace } from "./engine/protocol-space.ts";
 import { QuotientSpace } from "./engine/quotient-space.ts";
-import { askStatesAgain, ChangedModelError, restore, savedSearchOf } from "./engine/saved-search.ts";
+import { recheckStates, ChangedModelError, restore, toSavedSearch } from "./engine/saved-search.ts";
 import type { Reduction, SavedSearch } from "./engine/saved-format.ts";
-import { coreFor, Search, type Interest } from "./engine/search.ts";
-import { sourcesOf } from "./engine/sources.ts";
-import { sinkOf } from "./engine/space.ts";
-import { StateSightings } from "./engine/state-sightings.ts";
-import { stay } from "./engine/state-store.ts";
+import { Search, type SearchHooks } from "./engine/search.ts";
+import { findExplosionSources } from "./engine/explosion-sources.ts";
+import { successorSink } from "./engine/space.ts";
+import { StateWitnesses } from "./engine/state-witnesses.ts";
+import { pathEndAt } from "./engine/state-store.ts";
 import type { SymmetryCheck } from "./engine/symmetry-check.ts";
 import { guarded, type GuardedModel } from "./guards.ts";
 import { unlessInterrupted } from "./interruption.ts";
@@ -61,19 +61,19 @@ export function explore<V extends Vocabulary>(model: Model<V>, limits: Limits = 
 const manyStates = 100_000;
 
 /** The number of states at which to first look for an unbounded field. */
-const firstLook = 2_000;
+const firstCheckAt = 2_000;
 
 /** One attempt at the search, with a particular set of reductions. */
-interface Attempt<V extends Vocabulary> {
+interface SearchAttempt<V extends Vocabulary> {
   readonly model: GuardedModel<V>;
   readonly space: ProtocolSpace<V> | TimedSpace<V>;
   readonly search: Search<ScriptAction<V>>;
-  readonly sightings: StateSightings<V>;
+  readonly witnesses: StateWitnesses<V>;
   /** Null unless symmetry reduction is in use. */
   readonly symmetry: SymmetryCheck<V> | null;
   /** Whether it resumes a saved search that could be compared with the model only in part. */
   readonly isUnconfirmed: boolean;
-  readonly looks: Looks;
+  readonly cache: GrowthCache;
 }
 
 /**
@@ -84,9 +84,9 @@ interface Attempt<V extends Vocabulary> {
  * any reduction whose premise cannot be confirmed.
  */
 export class SafetyExplorer<V extends Vocabulary> implements Explorer<V> {
-  readonly #author: Model<V>;
+  readonly #original: Model<V>;
   readonly #limits: Limits;
-  #attempt: Attempt<V>;
+  #attempt: SearchAttempt<V>;
   /** The reductions that have been abandoned. */
   #without: readonly Reduction[];
   #assumptions: readonly string[] = [];
@@ -94,75 +94,77 @@ export class SafetyExplorer<V extends Vocabulary> implements Explorer<V> {
   #gaps: readonly string[] | null = null;
   /** The warning about an unbounded field, and the number of states at which to look again. */
   #growth: string | null = null;
-  #nextLook = firstLook;
+  #nextCheckAt = firstCheckAt;
   #sources: readonly StateSource[] | undefined;
   #unmet: { readonly property: string; readonly state: number } | null = null;
 
   /** @throws ChangedModelError if the saved search belongs to a different model. */
-  constructor(author: Model<V>, limits: Limits, saved?: SavedSearch) {
-    this.#author = author;
+  constructor(original: Model<V>, limits: Limits, saved?: SavedSearch) {
+    this.#original = original;
     this.#limits = limits;
-    this.#without = saved === undefined ? unsoundFromTheStart(author) : (saved.without ?? []);
-    this.#attempt = this.#begin(saved?.seesMessages === true || author.time?.until !== undefined, saved);
+    this.#without = saved === undefined ? unsoundReductions(original) : (saved.without ?? []);
+    this.#attempt = this.#begin(saved?.seesMessages === true || original.time?.until !== undefined, saved);
   }
 
-  #begin(isExact: boolean, saved?: SavedSearch): Attempt<V> {
-    const model = guarded(without(this.#author, this.#without));
+  #begin(isExact: boolean, saved?: SavedSearch): SearchAttempt<V> {
+    const model = guarded(without(this.#original, this.#without));
     const { time, symmetry, eventually } = model;
-    const core = coreFor(this.#limits);
+    const core = createCore(this.#limits);
     const space =
       time === undefined ? new ProtocolSpace(model, isExact, core) : new TimedSpace(model, isExact, core);
     const isRenamed = symmetry !== undefined && space instanceof ProtocolSpace;
     const quotient = isRenamed ? new QuotientSpace(model, symmetry, space) : null;
     const searched = quotient ?? space;
     const check = quotient?.check ?? null;
-    const sightings = new StateSightings(model, space.parts.rules);
-    const interest: Interest = {
-      isNew: sightings.areWanted
+    const witnesses = new StateWitnesses(model, space.tables.rules);
+    const hooks: SearchHooks = {
+      onDiscovered: witnesses.areWanted
         ? (vector, length, arrival) =>
-            sightings.lookAt(space.hostsOf(vector), () => space.view(vector.subarray(0, length)), arrival)
+            witnesses.lookAt(space.hostsOf(vector), () => space.view(vector.subarray(0, length)), arrival)
         : undefined,
-      isExpanded:
-        eventually === undefined ? undefined : (vector, _length, state) => this.#rest(vector, state),
+      onExpanded:
+        eventually === undefined
+          ? undefined
+          : (vector, _length, state) => this.#checkQuiescent(vector, state),
     };
-    const search = new Search<ScriptAction<V>>(searched, this.#limits, interest, core);
+    const search = new Search<ScriptAction<V>>(searched, this.#limits, hooks, core);
     if (saved !== undefined && space instanceof ProtocolSpace) {
       this.#watched(() => {
         // The initial state is among the saved ones.
-        searched.begin(sinkOf(() => undefined));
-        restore(model, space.parts, saved);
-        askStatesAgain(model, space, saved, sightings, check);
+        searched.begin(successorSink(() => undefined));
+        restore(model, space.tables, saved);
+        recheckStates(model, space, saved, witnesses, check);
       });
       search.resume(saved.states);
     }
     const isUnconfirmed = saved !== undefined && saved.digests === undefined;
-    return { model, space, search, sightings, symmetry: check, isUnconfirmed, looks: [] };
+    return { model, space, search, witnesses, symmetry: check, isUnconfirmed, cache: [] };
   }
 
   save(): SavedSearch | null {
-    const { model, space, search, sightings, isUnconfirmed } = this.#attempt;
+    const { model, space, search, witnesses, isUnconfirmed } = this.#attempt;
     if (space instanceof TimedSpace) return null;
     const states = search.save();
     if (states === null) return null;
-    const { digests, ...saved } = savedSearchOf(model, space, states, sightings);
+    const { digests, ...saved } = toSavedSearch(model, space, states, witnesses);
     return { ...saved, ...(digests && !isUnconfirmed && { digests }), without: this.#without };
   }
 
   advance(states: number): boolean {
     return this.#watched(() => {
-      let isGoing = this.#expand(states);
+      let canContinue = this.#expand(states);
       if (this.#attempt.space.isTooCoarse) {
         this.#attempt = this.#begin(true);
-        isGoing = this.#expand(states);
+        canContinue = this.#expand(states);
       }
       const { search, symmetry } = this.#attempt;
       if (symmetry?.dropsLiveMessages === true) return this.#beginWithout("dead messages");
-      if (isGoing && search.states >= this.#nextLook) {
-        this.#growth = this.#growthSoFar(this.#attempt.looks);
-        this.#nextLook = 2 * search.states;
+      if (canContinue && search.states >= this.#nextCheckAt) {
+        this.#growth = this.#growthSoFar(this.#attempt.cache);
+        this.#nextCheckAt = 2 * search.states;
       }
-      if (isGoing || this.#gaps !== null) return isGoing;
-      return this.#lookBack() ? false : this.#beginWithout("listeners");
+      if (canContinue || this.#gaps !== null) return canContinue;
+      return this.#runFinalChecks() ? false : this.#beginWithout("listeners");
     });
   }
 
@@ -171,7 +173,7 @@ export class SafetyExplorer<V extends Vocabulary> implements Explorer<V> {
     const { space } = this.#attempt;
     this.#without = [...this.#without, reduction];
     this.#attempt = this.#begin(space instanceof ProtocolSpace && space.seesMessages);
-    [this.#gaps, this.#assumptions, this.#growth, this.#nextLook] = [null, [], null, firstLook];
+    [this.#gaps, this.#assumptions, this.#growth, this.#nextCheckAt] = [null, [], null, firstCheckAt];
     return true;
   }
 
@@ -183,12 +185,13 @@ export class SafetyExplorer<V extends Vocabulary> implements Explorer<V> {
     } catch (error) {
       if (!(error instanceof StepFault)) throw error;
       const { state } = search.arrival;
-      throw error.after(state < 0 ? [] : search.scriptTo({ state, ...space.current }));
+      const { actionCode: how, actionId: what } = space.current;
+      throw error.after(state < 0 ? [] : search.scriptTo({ state, how, what }));
     }
   }
 
   askAgain(protocol: Protocol<V>): void {
-    this.#watched(() => this.#attempt.space.parts.stepper.askAgain(protocol));
+    this.#watched(() => this.#attempt.space.tables.stepper.askAgain(protocol));
   }
 
   #watched<T>(work: () => T): T {
@@ -196,7 +199,7 @@ export class SafetyExplorer<V extends Vocabulary> implements Explorer<V> {
   }
 
   /** Runs the checks that need a finished search. Returns false if the `listeners` reduction turns out to be unsound. */
-  #lookBack(): boolean {
+  #runFinalChecks(): boolean {
     const { model, space, search, isUnconfirmed } = this.#attempt;
     const { states, outsideSteps: outside } = search;
     const checked = unlessInterrupted(() => {
@@ -205,9 +208,9 @@ export class SafetyExplorer<V extends Vocabulary> implements Explorer<V> {
       const violated = search.violation?.property;
       const assumptions = checkPremises(model, space, { isExhausted, violated, isWatched, isUnconfirmed });
       // The listener check passes extra events to the properties, so the gaps must be computed first.
-      const gaps = isExhausted ? gapsIn(model, space.parts, { states, outside }) : [];
+      const gaps = isExhausted ? findCoverageGaps(model, space.tables, { states, outside }) : [];
       const delaysListeners = isExhausted && space instanceof ProtocolSpace && model.listeners !== undefined;
-      return { assumptions, gaps, isSound: !delaysListeners || mayDelayListeners(space.parts) };
+      return { assumptions, gaps, isSound: !delaysListeners || mayDelayListeners(space.tables) };
     }, this.#limits.shouldStop);
     if (checked === undefined && search.ended === "exhausted") search.ended = "stopped";
     const hasVerdict = search.ended === "exhausted" || search.ended === "violation";
@@ -218,9 +221,11 @@ export class SafetyExplorer<V extends Vocabulary> implements Explorer<V> {
   }
 
   /** With `time`, every timestamp grows, so growth is not reported. */
-  #growthSoFar(looks?: Looks): string | null {
+  #growthSoFar(cache?: GrowthCache): string | null {
     const { model, space, search } = this.#attempt;
-    return space instanceof TimedSpace ? null : growthIn(model, space.parts, search.sample("spread"), looks);
+    return space instanceof TimedSpace
+      ? null
+      : findUnboundedGrowth(model, space.tables, search.sample("spread"), cache);
   }
 
   /** The sources of state explosion, if the search was large or was stopped by a limit. */
@@ -228,11 +233,11 @@ export class SafetyExplorer<V extends Vocabulary> implements Explorer<V> {
     const { model, space, search } = this.#attempt;
     if (this.#gaps === null || search.ended === "violation" || space instanceof TimedSpace) return undefined;
     if (search.ended === "exhausted" && search.states < manyStates) return undefined;
-    return (this.#sources ??= sourcesOf(model, space.parts, search.sample("first")));
+    return (this.#sources ??= findExplosionSources(model, space.tables, search.sample("first")));
   }
 
   report(): Report<V> {
-    const { space, search, sightings } = this.#attempt;
+    const { space, search, witnesses } = this.#attempt;
     const { waiting, ended, omissionProbability } = search;
     const sources = this.#sourcesOfStates();
     const warning = warningAbout(this.#limits);
@@ -246,13 +251,13 @@ export class SafetyExplorer<V extends Vocabulary> implements Explorer<V> {
       outside: search.outsideSteps,
       ...space.report(),
       violation: this.#violation(),
-      sometimes: sightings.report(search),
+      sometimes: witnesses.report(search),
       gaps: this.#gaps ?? [],
       ...(this.#assumptions.length > 0 && { assumptions: this.#assumptions }),
       growth: this.#growth,
       ...(sources && { sources }),
       ...(warning && { warning }),
-      handlerCalls: space.parts.stepper.calls,
+      handlerCalls: space.tables.stepper.calls,
       bytes: search.bytes,
     };
   }
@@ -262,7 +267,7 @@ export class SafetyExplorer<V extends Vocabulary> implements Explorer<V> {
     if (this.#unmet !== null) {
       const { property, state } = this.#unmet;
       const problem = `the system becomes quiescent, and "${property}" has not happened`;
-      return { kind: "eventually", property, problem, script: search.scriptTo(stay(state)) };
+      return { kind: "eventually", property, problem, script: search.scriptTo(pathEndAt(state)) };
     }
     if (search.violation === null) return null;
     const { property, problem, arrival } = search.violation;
@@ -274,9 +279,9 @@ export class SafetyExplorer<V extends Vocabulary> implements Explorer<V> {
   }
 
   /** Ends the search if this state is quiescent (a deadlock) and an `eventually` property is not satisfied in it. */
-  #rest(vector: Int32Array, state: number): void {
+  #checkQuiescent(vector: Int32Array, state: number): void {
     const { model, space, search } = this.#attempt;
-    if (!space.isAtRest || search.violation !== null) return;
+    if (!space.isQuiescent || search.violation !== null) return;
     const view = space.view(vector);
     const unmet = model.eventually?.find(({ holds, whenever }) => whenever === undefined && !holds(view));
     if (unmet === undefined) return;

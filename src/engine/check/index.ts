@@ -39,9 +39,9 @@ export { apply, initialOutcome, type Outcome, outcomeAfter } from "./reference/s
 export { unmetIn } from "./reference/endless-run.ts";
 export type { SavedSearch } from "./engine/saved-format.ts";
 export { ChangedModelError } from "./engine/saved-search.ts";
-export type { Contract, Help, Order, Post } from "./engine/core.ts";
+export type { Contract, WorkerPool, HelperMessage, Post } from "./engine/core.ts";
 export { waitingProblem, type Broken } from "./observe.ts";
-export { enabledActions, isAtRest } from "./reference/actions.ts";
+export { enabledActions, isQuiescent } from "./reference/actions.ts";
 export { guardedModel, type GuardedModel, type GuardedProperty } from "./guards.ts";
 export { ModelFault, SymmetryError, StepFault, type FaultKind } from "./step-fault.ts";
 export { PlainDataError, canonicalText, sameText } from "./canonical.ts";
@@ -56,7 +56,7 @@ export {
   type ClientPlan,
 } from "./clients.ts";
 export { muted, whileWatched, dependsOnTime, watchSurroundings } from "./surroundings.ts";
-export { pacesIn, rightPace } from "./time/clocks.ts";
+export { pacesIn, exactPace } from "./time/clocks.ts";
 export { unlessInterrupted, checkpoint, interruptWhen, Interruption } from "./interruption.ts";
 export { Interner } from "./engine/collections.ts";
 export { at, isDue, nextMoment } from "./reference/time.ts";

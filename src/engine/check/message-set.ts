@@ -1,5 +1,5 @@
 import { Search } from "./engine/search.ts";
-import { stay } from "./engine/state-store.ts";
+import { pathEndAt } from "./engine/state-store.ts";
 import type { MessageSetSpec } from "../../protocols/core/index.ts";
 import { violationOf } from "./guards.ts";
 import type { Limits, Ending } from "./report.ts";
@@ -43,12 +43,12 @@ export function messageSetExplorer<Process, Message>(
   /** The first violation. Its script is reconstructed on demand. */
   let found: (() => MessageSetReport<Message>["violation"]) | null = null;
   const search: Search<MessageSetStep<Message>> = new Search(space, limits, {
-    isExpanded(vector, length, state) {
+    onExpanded(vector, length, state) {
       const messages = space.messages(vector, length);
       for (const property of spec.properties) {
         const problem = violationOf(property, messages);
         if (problem === null || found !== null) continue;
-        found = () => ({ property: property.name, problem, script: search.scriptTo(stay(state)) });
+        found = () => ({ property: property.name, problem, script: search.scriptTo(pathEndAt(state)) });
         search.ended = "violation";
       }
     },
@@ -124,9 +124,11 @@ class MessageSetSpace<Process, Message> implements Space<MessageSetStep<Message>
   }
 
   script(steps: readonly NumberedStep[]): readonly MessageSetStep<Message>[] {
-    return steps.map(({ how, what }) => {
-      const message = this.#messages.value(what);
-      return how < this.#count ? { kind: "react", process: how, message } : { kind: "say", message };
+    return steps.map(({ actionCode, actionId }) => {
+      const message = this.#messages.value(actionId);
+      return actionCode < this.#count
+        ? { kind: "react", process: actionCode, message }
+        : { kind: "say", message };
     });
   }
 
@@ -156,9 +158,9 @@ class MessageSetSpace<Process, Message> implements Space<MessageSetStep<Message>
     length: number,
     process: number,
     outcome: Outcome,
-    what: number,
+    actionId: number,
     sink: Sink,
-    how = process,
+    actionCode = process,
   ): void {
     if (length + outcome.send.length > this.#candidate.length)
       this.#candidate = new Int32Array(2 * (length + outcome.send.length));
@@ -168,17 +170,17 @@ class MessageSetSpace<Process, Message> implements Space<MessageSetStep<Message>
     let end = length;
     for (const message of outcome.send) end = this.#insert(end, message);
     if (end === length && outcome.process === vector[process]) return;
-    sink.offer(candidate, end, how, what);
+    sink.offer(candidate, end, actionCode, actionId);
   }
 
   /** Inserts a message into the candidate's sorted set and returns the new length. */
   #insert(end: number, message: number): number {
     const candidate = this.#candidate;
-    let place = end;
-    while (place > this.#count && candidate[place - 1]! > message) place--;
-    if (place > this.#count && candidate[place - 1] === message) return end;
-    candidate.copyWithin(place + 1, place, end);
-    candidate[place] = message;
+    let position = end;
+    while (position > this.#count && candidate[position - 1]! > message) position--;
+    if (position > this.#count && candidate[position - 1] === message) return end;
+    candidate.copyWithin(position + 1, position, end);
+    candidate[position] = message;
     return end + 1;
   }
 }

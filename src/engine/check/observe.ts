@@ -47,12 +47,12 @@ export function waitingProblem<V extends Vocabulary>(
   model: Model<V>,
   property: string,
   isUp: readonly boolean[],
-  isCircle: boolean,
+  isCycle: boolean,
 ): string {
   const down = namesOf(model).filter((_, node) => !isUp[node]!);
   const stays =
     down.length === 0 ? "" : ` while ${formatList(down)} ${pluralise(down.length, "stays", "stay")} down`;
-  return isCircle
+  return isCycle
     ? `the run repeats a cycle forever${stays}, and "${property}" never happens`
     : `the system becomes quiescent${stays}, and "${property}" has not happened`;
 }

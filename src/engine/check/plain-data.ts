@@ -14,11 +14,11 @@ export function requirePlainData(data: unknown, known: WeakSet<object> | null = 
   const trail: string[] = [];
   const problem = problemIn(data, trail, known);
   if (problem === null) return;
-  throw new PlainDataError(trail.length === 0 ? problem : `${problem} at ${placeOf(trail)}`);
+  throw new PlainDataError(trail.length === 0 ? problem : `${problem} at ${formatPath(trail)}`);
 }
 
 /** Data nested deeper than this is assumed to be circular. */
-const deepest = 1_000;
+const maxDepth = 1_000;
 
 /** Describes the first part that is not plain data and leaves its path in `trail`; null if there is none. */
 function problemIn(data: unknown, trail: string[], known: WeakSet<object> | null): string | null {
@@ -32,12 +32,12 @@ function problemIn(data: unknown, trail: string[], known: WeakSet<object> | null
       return "undefined in an array";
     case "object": {
       if (data === null || isFrozenCopy(data) || known?.has(data) === true) return null;
-      if (trail.length > deepest) return endlessly(trail);
-      const look = Array.isArray(data)
+      if (trail.length > maxDepth) return circularProblem(trail);
+      const problem = Array.isArray(data)
         ? problemInList(data, trail, known)
         : problemInObject(data, trail, known);
-      if (look === null) known?.add(data);
-      return look;
+      if (problem === null) known?.add(data);
+      return problem;
     }
     case "bigint":
     case "function":
@@ -46,7 +46,7 @@ function problemIn(data: unknown, trail: string[], known: WeakSet<object> | null
   }
 }
 
-function endlessly(trail: string[]): string {
+function circularProblem(trail: string[]): string {
   trail.length = 0;
   return "an object that contains itself";
 }
@@ -56,8 +56,8 @@ function problemInList(
   trail: string[],
   known: WeakSet<object> | null,
 ): string | null {
-  const maker = classOf(list);
-  if (maker !== null) return `a ${maker}`;
+  const className = classOf(list);
+  if (className !== null) return `a ${className}`;
   // Extra fields of an array add keys, and holes remove them.
   if (Reflect.ownKeys(list).length !== list.length + 1) return "an array with holes or named properties";
   for (let index = 0; index < list.length; index++) {
@@ -70,8 +70,8 @@ function problemInList(
 }
 
 function problemInObject(data: object, trail: string[], known: WeakSet<object> | null): string | null {
-  const maker = classOf(data);
-  if (maker !== null) return `a ${maker}`;
+  const className = classOf(data);
+  if (className !== null) return `a ${className}`;
   for (const key of Reflect.ownKeys(data)) {
     if (typeof key === "symbol") return "a field whose name is a symbol";
     const descriptor = Object.getOwnPropertyDescriptor(data, key)!;
@@ -88,7 +88,7 @@ function problemInObject(data: object, trail: string[], known: WeakSet<object> |
 }
 
 /** Formats a path such as `votes.3.ballot`, shortening long ones in the middle. */
-function placeOf(trail: readonly string[]): string {
+function formatPath(trail: readonly string[]): string {
   const steps = trail.length <= 8 ? trail : [...trail.slice(0, 4), "…", ...trail.slice(-3)];
   return `\`${steps.join(".")}\``;
 }
@@ -104,7 +104,7 @@ export function shown(value: unknown): string {
 }
 
 /** Converts a thrown value to a string. */
-export function thrown(error: unknown): string {
+export function formatThrown(error: unknown): string {
   try {
     return String(error);
   } catch {

@@ -1,6 +1,6 @@
 import type { Duration, Script, Time, Vocabulary, Protocol } from "../../protocols/core/index.ts";
 import type { SavedSearch } from "./engine/saved-format.ts";
-import type { Help } from "./engine/core.ts";
+import type { WorkerPool } from "./engine/core.ts";
 
 /** A breadth-first search in progress. The caller advances it in batches, so it can show progress or stop early. */
 export interface Explorer<V extends Vocabulary> {
@@ -46,7 +46,7 @@ export interface Limits {
    */
   readonly surroundings?: "watched" | "not watched";
   /** A worker thread that may help to store states. By default, a search uses one thread. */
-  readonly help?: Help;
+  readonly help?: WorkerPool;
 }
 
 /** The results of a search. */

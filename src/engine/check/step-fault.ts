@@ -4,7 +4,7 @@ import { shown } from "./plain-data.ts";
 /** How `step` can break its contract. (Endless loops must be stopped from outside.) */
 export type FaultKind = "throws" | "changes its input" | "returns garbage" | "is not deterministic";
 
-interface Circumstances {
+interface FaultDetails {
   readonly protocol: string;
   readonly fault: FaultKind;
   /** The details, worded as the end of a sentence. */
@@ -27,13 +27,13 @@ export class StepFault extends Error {
   readonly input: Input<Vocabulary>;
   /** A shortest run that ends with the faulty step; null until the search has computed it. */
   readonly script: Script<Vocabulary> | null;
-  readonly #circumstances: Circumstances;
+  readonly #details: FaultDetails;
 
   constructor(
-    circumstances: Circumstances,
+    details: FaultDetails,
     options?: ErrorOptions & { script?: Script<Vocabulary>; lines?: readonly string[] },
   ) {
-    const { protocol, fault, detail, node, state, input } = circumstances;
+    const { protocol, fault, detail, node, state, input } = details;
     const sentence = `${protocol} ${fault === "returns garbage" ? "returns an invalid result" : fault} at node ${node}, in state ${shown(state)}, on input ${shown(input)}: ${detail}`;
     super([sentence, ...(options?.lines ?? [])].join("\n"), options);
     this.fault = fault;
@@ -42,22 +42,22 @@ export class StepFault extends Error {
     this.state = state;
     this.input = input;
     this.script = options?.script ?? null;
-    this.#circumstances = circumstances;
+    this.#details = details;
   }
 
   /** This fault with more lines in its message. */
   withLines(lines: readonly string[]): StepFault {
     const { cause, script } = this;
-    return new StepFault(this.#circumstances, { cause, ...(script && { script }), lines });
+    return new StepFault(this.#details, { cause, ...(script && { script }), lines });
   }
 
   /** This fault with the run that leads to it. */
   after(run: Script<Vocabulary>): StepFault {
-    const { outcome } = this.#circumstances;
+    const { outcome } = this.#details;
     const script = run.map((action, at) =>
       outcome && at === run.length - 1 ? { ...action, outcome } : action,
     );
-    return new StepFault(this.#circumstances, { cause: this.cause, script });
+    return new StepFault(this.#details, { cause: this.cause, script });
   }
 }
 
@@ -75,5 +75,5 @@ export class SymmetryError extends Error {
 }
 
 /** The error for an initial state that violates `within`. */
-export const outsideFromTheStart = (within: string): RangeError =>
+export const initialStateOutsideError = (within: string): RangeError =>
   new RangeError(`The initial state is already outside the bound "${within}", so no step can be taken.`);

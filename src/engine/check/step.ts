@@ -8,12 +8,12 @@ import {
   type Vocabulary,
 } from "../../protocols/core/index.ts";
 import { unfrozenCopy, PlainDataError } from "./canonical.ts";
-import { requirePlainData, shown, thrown } from "./plain-data.ts";
+import { requirePlainData, shown, formatThrown } from "./plain-data.ts";
 import { StepFault, type FaultKind } from "./step-fault.ts";
-import { askPurely, muted } from "./surroundings.ts";
+import { callPurely, muted } from "./surroundings.ts";
 
 /** The arguments of a step. */
-export interface StepQuestion<V extends Vocabulary> {
+export interface StepCall<V extends Vocabulary> {
   readonly node: NodeId;
   readonly state: V["state"];
   readonly input: Input<V>;
@@ -31,22 +31,22 @@ export interface StepQuestion<V extends Vocabulary> {
 export function takeStep<V extends Vocabulary>(
   protocol: Protocol<V>,
   nodes: number,
-  question: StepQuestion<V>,
+  call: StepCall<V>,
   context: Context,
   known: WeakSet<object> | null = null,
 ): Transition<V> {
-  const { answer, impurity } = answerOf(protocol, question, context);
+  const { answer, impurity } = callStep(protocol, call, context);
   if (impurity !== null) {
-    throw faultOf(
+    throw stepFault(
       protocol,
-      question,
+      call,
       "is not deterministic",
       `it ${impurity}; its result must depend on its arguments alone.`,
     );
   }
-  const problem = problemOf(answer, nodes);
-  if (problem !== null) throw faultOf(protocol, question, "returns garbage", problem);
-  for (const [what, data] of [
+  const problem = shapeProblem(answer, nodes);
+  if (problem !== null) throw stepFault(protocol, call, "returns garbage", problem);
+  for (const [description, data] of [
     ["the state it returned", answer.state],
     ["the effects it returned", answer.effects],
   ] as const) {
@@ -54,8 +54,8 @@ export function takeStep<V extends Vocabulary>(
       requirePlainData(data, known);
     } catch (error) {
       if (!(error instanceof PlainDataError)) throw error;
-      const detail = `${what} must be plain data; found ${error.message}.`;
-      throw faultOf(protocol, question, "returns garbage", detail, error);
+      const detail = `${description} must be plain data; found ${error.message}.`;
+      throw stepFault(protocol, call, "returns garbage", detail, error);
     }
   }
   return answer;
@@ -72,9 +72,9 @@ export function guardedProtocol<V extends Vocabulary>(protocol: Protocol<V>, nod
   };
 }
 
-export function faultOf<V extends Vocabulary>(
+export function stepFault<V extends Vocabulary>(
   { name: protocol }: Protocol<V>,
-  { node, state, input, outcome }: StepQuestion<V>,
+  { node, state, input, outcome }: StepCall<V>,
   fault: FaultKind,
   detail: string,
   cause?: unknown,
@@ -82,27 +82,27 @@ export function faultOf<V extends Vocabulary>(
   return new StepFault({ protocol, fault, detail, node, state, input, outcome }, { cause });
 }
 
-function answerOf<V extends Vocabulary>(
+function callStep<V extends Vocabulary>(
   protocol: Protocol<V>,
-  question: StepQuestion<V>,
+  call: StepCall<V>,
   context: Context,
 ): { readonly answer: Transition<V>; readonly impurity: string | null } {
-  const { state, input } = question;
+  const { state, input } = call;
   try {
-    return askPurely(() => protocol.step(state, input, context));
+    return callPurely(() => protocol.step(state, input, context));
   } catch (error) {
-    throw changes(protocol, question, context)
-      ? faultOf(protocol, question, "changes its input", inPlace, error)
-      : faultOf(protocol, question, "throws", thrown(error), error);
+    throw mutatesArguments(protocol, call, context)
+      ? stepFault(protocol, call, "changes its input", mutationAdvice, error)
+      : stepFault(protocol, call, "throws", formatThrown(error), error);
   }
 }
 
-export const inPlace = "the state and the input belong to the caller; return a new state instead.";
+export const mutationAdvice = "the state and the input belong to the caller; return a new state instead.";
 
 /** Reruns the step on unfrozen copies to find out whether it mutates its arguments. */
-function changes<V extends Vocabulary>(
+function mutatesArguments<V extends Vocabulary>(
   protocol: Protocol<V>,
-  { state, input }: StepQuestion<V>,
+  { state, input }: StepCall<V>,
   { self, now, choose }: Context,
 ): boolean {
   const copies = unfrozenCopy({ state, input });
@@ -115,7 +115,7 @@ function changes<V extends Vocabulary>(
 }
 
 /** Describes what is wrong with the shape of a transition, as the end of a sentence; null if it is valid. */
-function problemOf(transition: unknown, nodes: number): string | null {
+function shapeProblem(transition: unknown, nodes: number): string | null {
   if (transition instanceof Promise) return "it returned a promise; `step` must be synchronous.";
   if (typeof transition !== "object" || transition === null) {
     return `it returned ${shown(transition)} instead of { state, effects }.`;

@@ -25,15 +25,15 @@ export interface ImpureFunction {
 }
 
 const clock = "reads the system clock";
-const chance = "draws a random number";
+const randomness = "draws a random number";
 const background = "starts asynchronous work";
 const variables = "reads environment variables";
-const place = "formats a time using the system's locale or time zone";
+const localeDependence = "formats a time using the system's locale or time zone";
 
 /** The wrapped functions by their path from the global object. */
 const impurePaths: readonly (readonly [path: string, keys: readonly string[], impurity: string])[] = [
-  ["Math", ["random"], chance],
-  ["crypto", ["getRandomValues", "randomUUID"], chance],
+  ["Math", ["random"], randomness],
+  ["crypto", ["getRandomValues", "randomUUID"], randomness],
   ["Date", ["now"], clock],
   ["performance", ["now"], clock],
   ["process", ["hrtime", "uptime", "cpuUsage", "memoryUsage"], clock],
@@ -44,7 +44,7 @@ const impurePaths: readonly (readonly [path: string, keys: readonly string[], im
     clock,
   ],
   ["process", ["env"], variables],
-  ["Intl.DateTimeFormat.prototype", ["format", "formatToParts"], place],
+  ["Intl.DateTimeFormat.prototype", ["format", "formatToParts"], localeDependence],
   ["", ["setTimeout", "setInterval", "setImmediate", "queueMicrotask", "fetch"], background],
 ];
 
@@ -70,9 +70,9 @@ function at(path: string): object | null {
 
 /** The number of active searches. The first installs the wrappers, and the last removes them. */
 let watchers = 0;
-let takeDown: readonly (() => void)[] = [];
+let restoreGlobals: readonly (() => void)[] = [];
 /** Whether code that should be pure is running, and the first impure call that it has made. */
-let isAsking = false;
+let isInPureCall = false;
 let found: string | null = null;
 let calls = 0;
 let isMuted = false;
@@ -86,11 +86,11 @@ export const modelCalls = (): number => calls;
  * @param others further functions to watch on this host.
  */
 export function watchSurroundings(others: readonly ImpureFunction[] = []): () => void {
-  if (watchers++ === 0) takeDown = [...impureFunctions().map(watch), ...allowPrinting()];
+  if (watchers++ === 0) restoreGlobals = [...impureFunctions().map(watch), ...allowPrinting()];
   const extra = others.map(watch);
   return () => {
     for (const undo of extra) undo();
-    if (--watchers === 0) for (const undo of takeDown.toReversed()) undo();
+    if (--watchers === 0) for (const undo of restoreGlobals.toReversed()) undo();
   };
 }
 
@@ -105,16 +105,16 @@ export function whileWatched<T>(work: () => T): T {
 }
 
 /** Calls code that should be pure. Returns its result and a description of its first impure call, if any. */
-export function askPurely<T>(question: () => T): { readonly answer: T; readonly impurity: string | null } {
-  const isOuter = !isAsking;
-  isAsking = true;
+export function callPurely<T>(question: () => T): { readonly answer: T; readonly impurity: string | null } {
+  const isOuter = !isInPureCall;
+  isInPureCall = true;
   calls++;
   if (isOuter) found = null;
   try {
     const answer = question();
     return { answer, impurity: found };
   } finally {
-    if (isOuter) isAsking = false;
+    if (isOuter) isInPureCall = false;
   }
 }
 
@@ -158,12 +158,12 @@ function allowPrinting(): readonly (() => void)[] {
 
 function print(printer: () => unknown, self: unknown, given: unknown[]): unknown {
   if (isMuted) return true;
-  const wasAsking = isAsking;
-  isAsking = false;
+  const wasInPureCall = isInPureCall;
+  isInPureCall = false;
   try {
     return Reflect.apply(printer, self, given);
   } finally {
-    isAsking = wasAsking;
+    isInPureCall = wasInPureCall;
   }
 }
 
@@ -172,7 +172,7 @@ function watch({ owner, key, impurity, name, withoutArguments = false }: ImpureF
   const descriptor = holder && Object.getOwnPropertyDescriptor(holder, key);
   if (!holder || descriptor?.configurable !== true) return () => undefined;
   const note = (given: readonly unknown[]): void => {
-    if (isAsking && !(withoutArguments && given.length > 0)) found ??= `${impurity} (${name})`;
+    if (isInPureCall && !(withoutArguments && given.length > 0)) found ??= `${impurity} (${name})`;
   };
   const watched = (original: unknown): unknown =>
     typeof original !== "function"
@@ -214,13 +214,13 @@ function holderOf(owner: object, key: string): object | null {
 /** Provides step contexts whose `now` records whether it has been read. Without `time` in the model, it is always 0. */
 export class WatchedClock {
   readonly #contexts: { -readonly [Key in keyof Context]: Context[Key] }[] = [];
-  #hasLooked = false;
+  #hasReadClock = false;
   #now: Time = 0;
 
   at(self: NodeId, now: Time = 0, choose?: Chooser): Context {
     this.#now = now;
     const look = (): Time => {
-      this.#hasLooked = true;
+      this.#hasReadClock = true;
       return this.#now;
     };
     const context = (this.#contexts[self] ??= {
@@ -235,10 +235,10 @@ export class WatchedClock {
   }
 
   /** Whether `now` has been read since the last call. */
-  hasLooked(): boolean {
-    const hasLooked = this.#hasLooked;
-    this.#hasLooked = false;
-    return hasLooked;
+  hasReadClock(): boolean {
+    const hasReadClock = this.#hasReadClock;
+    this.#hasReadClock = false;
+    return hasReadClock;
   }
 }
 

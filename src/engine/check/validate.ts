@@ -5,10 +5,10 @@ import { requirePlainData } from "./plain-data.ts";
 import { requireLimits, requireModel } from "./schema.ts";
 
 /** The engine uses one bit for each `sometimes` property. */
-const mostSometimes = 30;
+const maxSometimes = 30;
 
 /** The number of combinations of fast and slow clocks is exponential in the number of nodes. */
-const mostDriftingNodes = 10;
+const maxDriftingNodes = 10;
 
 /** @throws RangeError that names the first invalid setting. */
 export function requireValid<V extends Vocabulary>(model: Model<V>, limits: Limits): void {
@@ -99,8 +99,8 @@ function problemOfTime<V extends Vocabulary>(model: Model<V>, count: number): st
   }
   if (!(drift >= 0 && drift < 1))
     return `model.time.drift must be at least 0 and less than 1, such as 0.01 for 1 %; got ${drift}.`;
-  if (drift > 0 && count > mostDriftingNodes)
-    return `model.time.drift supports at most ${mostDriftingNodes} nodes; this model has ${count}. Omit the drift, or use fewer nodes.`;
+  if (drift > 0 && count > maxDriftingNodes)
+    return `model.time.drift supports at most ${maxDriftingNodes} nodes; this model has ${count}. Omit the drift, or use fewer nodes.`;
   if (delay.min !== undefined && delay.max !== undefined && delay.min > delay.max)
     return `model.time.delay: min ${delay.min} is greater than max ${delay.max}.`;
   if (eventually.length > 0)
@@ -138,6 +138,6 @@ function problemOfQuestions<V extends Vocabulary>({
   );
   if (empty !== undefined)
     return `The \`sometimes\` property "${empty.name}" needs exactly one of \`event\` and \`state\`.`;
-  if (sometimes.length <= mostSometimes) return null;
-  return `A model may have at most ${mostSometimes} \`sometimes\` properties; this one has ${sometimes.length}.`;
+  if (sometimes.length <= maxSometimes) return null;
+  return `A model may have at most ${maxSometimes} \`sometimes\` properties; this one has ${sometimes.length}.`;
 }

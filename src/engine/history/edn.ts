@@ -1,5 +1,5 @@
 import { sortedElements } from "../../protocols/properties/index.ts";
-import { cutOff, wrongLine, type Entry } from "./objects.ts";
+import { truncatedError, lineError, type Entry } from "./objects.ts";
 
 /**
  * A value in EDN, Clojure's data notation, as plain data. Keywords keep their colon, so that `:a` differs from `"a"`.
@@ -27,7 +27,7 @@ const endOf: Readonly<Record<string, string>> = { "(": ")", "[": "]", "{": "}", 
 export const maxDepth = 1_000;
 
 export const tooDeep = (line: number): Error =>
-  wrongLine(
+  lineError(
     line,
     `values are nested more than ${maxDepth.toLocaleString("en")} levels deep, which is the limit`,
   );
@@ -84,7 +84,7 @@ class Reader {
   #following(mark: Token): Edn {
     if (++this.#marks > maxDepth) throw tooDeep(mark.line);
     const next = this.#next();
-    if (next === null) throw cutOff(mark.line, this.#lastLine);
+    if (next === null) throw truncatedError(mark.line, this.#lastLine);
     const value = this.#value(next);
     this.#marks--;
     return value;
@@ -93,7 +93,7 @@ class Reader {
   #value(from: Token): Edn {
     const { text, line } = from;
     if (Object.hasOwn(endOf, text)) return this.#collection(from);
-    if (text === "]" || text === "}" || text === ")") throw wrongLine(line, `unmatched "${text}"`);
+    if (text === "]" || text === "}" || text === ")") throw lineError(line, `unmatched "${text}"`);
     // Metadata, such as ^:private, is not part of the value.
     if (text === "^" || text === "#^") {
       this.#following(from);
@@ -113,10 +113,10 @@ class Reader {
     const lines: number[] = [];
     for (;;) {
       const next = this.#next();
-      if (next === null) throw cutOff(line, this.#lastLine);
+      if (next === null) throw truncatedError(line, this.#lastLine);
       if (next.text === end) break;
       if (["]", "}", ")"].includes(next.text)) {
-        throw wrongLine(next.line, `"${next.text}" does not match the "${text}" on line ${line}`);
+        throw lineError(next.line, `"${next.text}" does not match the "${text}" on line ${line}`);
       }
       lines.push(next.line);
       items.push(this.#value(next));
@@ -144,7 +144,7 @@ function tokensOf(text: string): readonly Token[] {
     if (at >= text.length) break;
     token.lastIndex = at;
     const found = token.exec(text)?.[0];
-    if (found === undefined) throw cutOff(line, lastLine);
+    if (found === undefined) throw truncatedError(line, lastLine);
     tokens.push({ text: found, line });
     countLines(found);
     at += found.length;
@@ -154,7 +154,7 @@ function tokensOf(text: string): readonly Token[] {
 
 function mapOf(items: readonly Edn[], line: number): Edn {
   if (items.length % 2 === 1) {
-    throw wrongLine(line, `the map on this line has a key without a value (${textOf(items.at(-1)!)})`);
+    throw lineError(line, `the map on this line has a key without a value (${textOf(items.at(-1)!)})`);
   }
   const pairs = items.flatMap((key, nth) => (nth % 2 === 0 ? [[textOf(key), items[nth + 1]!] as const] : []));
   return Object.fromEntries(pairs);
@@ -176,7 +176,7 @@ export const isSet = (value: unknown): value is { readonly [setKey]: readonly un
 function inNamespace(value: Edn, namespace: string): Edn {
   if (typeof value !== "object" || value === null || Array.isArray(value)) return value;
   const full = (key: string): string => (/^:[^/]+$/.test(key) ? `:${namespace}/${key.slice(1)}` : key);
-  return Object.fromEntries(Object.entries(value).map(([key, held]) => [full(key), held]));
+  return Object.fromEntries(Object.entries(value).map(([key, item]) => [full(key), item]));
 }
 
 /** Returns a string unchanged, and any other value as JSON. */
@@ -195,7 +195,7 @@ function atom({ text, line }: Token): Edn {
   if (/^[+-]?\d+\/\d+$/.test(text)) return text;
   const digits = text.replace(/[NM]$/, "");
   const number = Number(digits);
-  if (Number.isNaN(number)) throw wrongLine(line, `${text} is not a number`);
+  if (Number.isNaN(number)) throw lineError(line, `${text} is not a number`);
   return Number.isInteger(number) && !Number.isSafeInteger(number) ? digits.replace(/^\+/, "") : number;
 }
 

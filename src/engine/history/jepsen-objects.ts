@@ -9,47 +9,47 @@ import {
 
 import { elementsOf, isSet, textOf } from "./edn.ts";
 import { transactionsIn } from "./transactions.ts";
-import { wrongLine, type AnySpecification, type Judged, type Recorded } from "./objects.ts";
+import { lineError, type AnySpecification, type ObjectChecker, type Recorded } from "./objects.ts";
 
 interface JepsenObject {
   readonly name: string;
   readonly kinds: readonly string[];
-  readonly judged: (operations: readonly Recorded[]) => Omit<Judged, "object">;
+  readonly checker: (operations: readonly Recorded[]) => Omit<ObjectChecker, "object">;
 }
 
 /** The built-in objects. A history is checked against the first that supports all its operations. */
 const objects: readonly JepsenObject[] = [
-  { name: "a register", kinds: ["read", "write", "cas"], judged: () => registers },
-  { name: "a map of texts", kinds: ["get", "put", "append", "delete", "cas"], judged: () => texts },
-  { name: "a mutex", kinds: ["acquire", "release"], judged: () => mutexes },
-  { name: "a set", kinds: ["add", "read"], judged: () => sets },
-  { name: "a queue, first in, first out", kinds: ["enqueue", "dequeue", "drain"], judged: () => queues },
-  { name: "transactions", kinds: ["txn"], judged: transactionsIn },
+  { name: "a register", kinds: ["read", "write", "cas"], checker: () => registers },
+  { name: "a map of texts", kinds: ["get", "put", "append", "delete", "cas"], checker: () => texts },
+  { name: "a mutex", kinds: ["acquire", "release"], checker: () => mutexes },
+  { name: "a set", kinds: ["add", "read"], checker: () => sets },
+  { name: "a queue, first in, first out", kinds: ["enqueue", "dequeue", "drain"], checker: () => queues },
+  { name: "transactions", kinds: ["txn"], checker: transactionsIn },
 ];
 
 /**
  * Infers the object from the operations of a history.
  * @throws HistoryError if no single object supports them all.
  */
-export function judgedAs(operations: readonly Recorded[]): Judged {
+export function inferObject(operations: readonly Recorded[]): ObjectChecker {
   const used = [...new Set(operations.map(({ f }) => f))];
   // A history with only reads is recognised as a set by the values that they return.
   const sign = used.join() === "read" && operations.some(({ end }) => isSet(end?.value)) ? ["add"] : [];
   const object = objects.find(({ kinds }) => [...used, ...sign].every((f) => kinds.includes(f)));
-  if (object !== undefined) return { object: object.name, ...object.judged(operations) };
+  if (object !== undefined) return { object: object.name, ...object.checker(operations) };
   const known = objects.flatMap(({ kinds }) => kinds);
   const unknown = operations.find(({ f }) => !known.includes(f));
   const advice = "You can define such an object in your own specification: --spec my-object.ts";
   if (unknown !== undefined) {
     const all = [...new Set(known)].join(", ");
-    throw wrongLine(unknown.line, `unknown operation ${unknown.f}; expected one of ${all}. ${advice}`);
+    throw lineError(unknown.line, `unknown operation ${unknown.f}; expected one of ${all}. ${advice}`);
   }
   const [first] = operations;
   const other = operations.find(
     ({ f }) => !objects.some(({ kinds }) => [first!.f, f].every((one) => kinds.includes(one))),
   );
   const { f, line } = other ?? operations.at(-1)!;
-  throw wrongLine(
+  throw lineError(
     line,
     `no built-in object supports ${f} together with ${used.filter((one) => one !== f).join(", ")}. ${advice}`,
   );
@@ -79,17 +79,17 @@ function byKey<State, Operation extends object, Result>(
   };
 }
 
-const registers: Omit<Judged, "object"> = {
+const registers: Omit<ObjectChecker, "object"> = {
   specification: byKey(register<unknown>(null)),
-  effectsOf: (recorded) => [{ operation: accessTo(recorded), ...resultOf(recorded) }],
+  effectsOf: (recorded) => [{ operation: toOperation(recorded), ...resultOf(recorded) }],
 };
 
-const texts: Omit<Judged, "object"> = {
+const texts: Omit<ObjectChecker, "object"> = {
   // A missing key reads as the empty string, as in Porcupine's tests.
   specification: { ...keyValueMap, initial: () => "" } as object as AnySpecification,
   effectsOf(recorded) {
     const { f, key, line } = recorded;
-    if (key === undefined) throw wrongLine(line, `the operation ${f} needs a :key`);
+    if (key === undefined) throw lineError(line, `the operation ${f} needs a :key`);
     // For the same reason, deleting a key is writing the empty string.
     if (f === "delete") return registers.effectsOf({ ...recorded, f: "put", value: "" });
     return registers
@@ -98,12 +98,12 @@ const texts: Omit<Judged, "object"> = {
   },
 };
 
-function accessTo(recorded: Recorded): object {
+function toOperation(recorded: Recorded): object {
   const { f, value, line } = recorded;
   const operation = { kind: f, ...keyOf(recorded) };
   if (f === "cas") {
     if (!Array.isArray(value) || value.length !== 2)
-      throw wrongLine(line, "a cas needs two values: [expected new]");
+      throw lineError(line, "a cas needs two values: [expected new]");
     return { ...operation, expected: value[0], value: value[1] };
   }
   if (!["write", "put", "append"].includes(f)) return operation;
@@ -111,7 +111,7 @@ function accessTo(recorded: Recorded): object {
 }
 
 function valueOf({ f, value, line }: Recorded): unknown {
-  if (value === undefined) throw wrongLine(line, `the operation ${f} needs a :value`);
+  if (value === undefined) throw lineError(line, `the operation ${f} needs a :value`);
   return value;
 }
 
@@ -122,7 +122,7 @@ function resultOf({ f, end }: Recorded): { readonly result?: unknown } {
 }
 
 function readIn(f: string, { line, value }: NonNullable<Recorded["end"]>): unknown {
-  if (value === undefined) throw wrongLine(line, `a successful ${f} needs a :value`);
+  if (value === undefined) throw lineError(line, `a successful ${f} needs a :value`);
   return value;
 }
 
@@ -137,12 +137,12 @@ const mutex: SequentialSpecification<"free" | "held", Keyed, "ok"> = {
   describe: ({ kind }) => kind,
 };
 
-const mutexes: Omit<Judged, "object"> = {
+const mutexes: Omit<ObjectChecker, "object"> = {
   specification: byKey(mutex),
   effectsOf: (recorded) => [{ operation: { kind: recorded.f, ...keyOf(recorded) }, ...resultOf(recorded) }],
 };
 
-const sets: Omit<Judged, "object"> = {
+const sets: Omit<ObjectChecker, "object"> = {
   specification: byKey(growingSet<unknown>()),
   effectsOf(recorded) {
     const { f, end } = recorded;
@@ -154,18 +154,18 @@ const sets: Omit<Judged, "object"> = {
     if (end === null) return [{ operation }];
     const elements = elementsOf(readIn(f, end));
     if (elements === null)
-      throw wrongLine(end.line, `a read of a set must return #{1 2} or [1 2]; got ${textOf(end.value)}`);
+      throw lineError(end.line, `a read of a set must return #{1 2} or [1 2]; got ${textOf(end.value)}`);
     return [{ operation, result: sortedElements(elements) }];
   },
 };
 
-const queues: Omit<Judged, "object"> = {
+const queues: Omit<ObjectChecker, "object"> = {
   specification: byKey(fifoQueue<unknown>()),
   effectsOf(recorded) {
     const { f, end } = recorded;
     const queue = { ...keyOf(recorded), queue: "" };
     if (f === "enqueue" && recorded.value === null)
-      throw wrongLine(
+      throw lineError(
         recorded.line,
         "nil cannot be enqueued, because a dequeue returns nil for an empty queue",
       );
@@ -176,12 +176,12 @@ const queues: Omit<Judged, "object"> = {
     // A drain dequeues until the queue is empty. If it did not complete, the number of items that it removed is
     // unknown.
     if (end === null)
-      throw wrongLine(
+      throw lineError(
         recorded.line,
         "a drain without an :ok cannot be checked, because the items that it removed are unknown",
       );
     const items = elementsOf(readIn(f, end));
-    if (items === null) throw wrongLine(end.line, `a drain must return a list; got ${textOf(end.value)}`);
+    if (items === null) throw lineError(end.line, `a drain must return a list; got ${textOf(end.value)}`);
     const results = [...items, null];
     // If no other operation overlaps the drain, the order of its dequeues is known.
     const isAlone = end.at === recorded.at + 1;

@@ -1,16 +1,17 @@
 import { sameData } from "../../protocols/core/index.ts";
 import { brief } from "../../protocols/properties/index.ts";
 import { nameIn, readEdn, textOf } from "./edn.ts";
-import { judgedAs } from "./jepsen-objects.ts";
+import { inferObject } from "./jepsen-objects.ts";
 import { isTransaction } from "./transactions.ts";
 import {
-  wrongLine,
+  lineError,
   type AnyCall,
   type AnySpecification,
   type Entry,
-  type Judged,
+  type ObjectChecker,
   type Recorded,
 } from "./objects.ts";
+import { type Fault, faultsIn, type NemesisLine } from "./nemesis.ts";
 
 /** One entry of a Jepsen history: the invocation or the completion of a call. */
 interface Operation {
@@ -56,18 +57,18 @@ interface RawCall {
  */
 export function readJepsen(entries: readonly Entry[], own?: AnySpecification): RecordedHistory {
   const calls: RawCall[] = [];
-  const strikes: NemesisLine[] = [];
+  const nemesisLines: NemesisLine[] = [];
   const open = new Map<Operation["process"], RawCall>();
   for (const [at, entry] of entries.entries()) {
     const operation = operationIn(entry);
-    if ("strike" in operation) strikes.push({ at, ...operation.strike });
+    if ("nemesis" in operation) nemesisLines.push({ at, ...operation.nemesis });
     else if (operation.type === "invoke") calls.push(begin(at, operation, open, calls[0]));
     else end(at, operation, open);
   }
   const succeeded = calls.filter(({ hasFailed }) => !hasFailed);
   const happened = own === undefined ? withKeys(succeeded) : succeeded;
   const { object, specification, effectsOf } =
-    own === undefined ? judgedAs(calls.map(({ recorded }) => recorded)) : judgedBy(own);
+    own === undefined ? inferObject(calls.map(({ recorded }) => recorded)) : customObject(own);
   return {
     object,
     calls: happened.flatMap(({ process, invokedAt, returnedAt, recorded }) =>
@@ -77,7 +78,7 @@ export function readJepsen(entries: readonly Entry[], own?: AnySpecification): R
     ),
     specification,
     failed: calls.length - happened.length,
-    faults: faultsIn(strikes),
+    faults: faultsIn(nemesisLines),
     isOwn: own !== undefined,
   };
 }
@@ -90,10 +91,10 @@ function begin(
 ): RawCall {
   const { recorded: before } = open.get(process) ?? {};
   if (first !== undefined && (first.process === null) !== (process === null))
-    throw wrongLine(line, "either every operation must have a :process, or none");
+    throw lineError(line, "either every operation must have a :process, or none");
   if (before !== undefined) {
     const earlier = `${before.f} on line ${before.line} has not completed`;
-    throw wrongLine(
+    throw lineError(
       line,
       process === null
         ? `the ${earlier}, so both operations need a :process to match them with their completions`
@@ -114,12 +115,12 @@ function end(
   const begun = open.get(process);
   const who = process === null ? "the previous operation" : `process ${process}`;
   if (begun === undefined)
-    throw wrongLine(
+    throw lineError(
       line,
       process === null ? "this completion has no matching invocation" : `${who} has not invoked anything`,
     );
   if (begun.recorded.f !== f)
-    throw wrongLine(line, `${who} invoked ${begun.recorded.f}, but this line completes ${f}`);
+    throw lineError(line, `${who} invoked ${begun.recorded.f}, but this line completes ${f}`);
   open.delete(process);
   if (type === "fail") begun.hasFailed = true;
   if (type !== "ok") return;
@@ -127,7 +128,7 @@ function end(
   begun.recorded = { ...begun.recorded, end: { line, at, value } };
 }
 
-const judgedBy = (specification: AnySpecification): Judged => ({
+const customObject = (specification: AnySpecification): ObjectChecker => ({
   object: specification.name,
   specification: { describe: describeOperation, ...specification },
   effectsOf: ({ f, value, key, end }) => [
@@ -148,8 +149,8 @@ function describeOperation(operation: unknown, observed: { readonly result: unkn
   const parts = [kind, key, value].filter((part) => part !== undefined && part !== null);
   const asked = parts.map(wordsOf).join(" ");
   // Jepsen repeats the argument as the value of a successful write, which is not worth showing.
-  const isNews = observed !== null && !sameData(observed.result, value);
-  return isNews ? `${asked} → ${wordsOf(observed.result)}` : asked;
+  const differsFromArgument = observed !== null && !sameData(observed.result, value);
+  return differsFromArgument ? `${asked} → ${wordsOf(observed.result)}` : asked;
 }
 
 const wordsOf = (value: unknown): string => (typeof value === "string" ? value : brief(value));
@@ -157,19 +158,19 @@ const wordsOf = (value: unknown): string => (typeof value === "string" ? value :
 /** Unwraps the [key value] pairs that jepsen.independent uses in place of values. */
 function withKeys(calls: readonly RawCall[]): readonly RawCall[] {
   const values = calls.flatMap(({ recorded: { f, value, end } }) =>
-    [value, end?.value].flatMap((held) => (held === undefined || held === null ? [] : [{ f, held }])),
+    [value, end?.value].flatMap((item) => (item === undefined || item === null ? [] : [{ f, item }])),
   );
-  const isPair = (held: unknown): held is readonly [unknown, unknown] =>
-    Array.isArray(held) && held.length === 2;
-  const areKeyed = values.every(({ f, held }) => {
-    if (!isPair(held) || f === "txn") return false;
-    return f !== "cas" || isPair(held[1]);
+  const isPair = (item: unknown): item is readonly [unknown, unknown] =>
+    Array.isArray(item) && item.length === 2;
+  const areKeyed = values.every(({ f, item }) => {
+    if (!isPair(item) || f === "txn") return false;
+    return f !== "cas" || isPair(item[1]);
   });
   if (!areKeyed) return calls;
   return calls.map((call) => {
     const { value, end } = call.recorded;
     const [key] = [value, end?.value].filter(isPair).map(([first]) => first);
-    const valueIn = (held: unknown): unknown => (isPair(held) ? held[1] : held);
+    const valueIn = (item: unknown): unknown => (isPair(item) ? item[1] : item);
     const ended = end === null ? null : { ...end, value: valueIn(end.value) };
     const recorded = { ...call.recorded, value: valueIn(value), end: ended };
     return { ...call, recorded: key === undefined ? recorded : { ...recorded, key } };
@@ -179,26 +180,26 @@ function withKeys(calls: readonly RawCall[]): readonly RawCall[] {
 function operationIn({
   value: entry,
   line,
-}: Entry): Operation | { readonly strike: Omit<NemesisLine, "at"> } {
+}: Entry): Operation | { readonly nemesis: Omit<NemesisLine, "at"> } {
   if (typeof entry !== "object" || entry === null || Array.isArray(entry))
-    throw wrongLine(line, `${quoted(entry)} is not an operation; expected something like ${example}`);
+    throw lineError(line, `${quoted(entry)} is not an operation; expected something like ${example}`);
   const [process, type, f, value, key] = ["process", "type", "f", "value", "key"].map((name) =>
     fieldOf(entry, name),
   );
-  if (nameIn(process) === "nemesis") return { strike: { f: nameIn(f), value } };
+  if (nameIn(process) === "nemesis") return { nemesis: { f: nameIn(f), value } };
   // Elle's histories have no :f, because every operation is a transaction.
   const named = f === undefined && isTransaction(value) ? "txn" : f;
-  const missing = Object.entries({ type, f: named }).filter(([, held]) => held === undefined);
+  const missing = Object.entries({ type, f: named }).filter(([, item]) => item === undefined);
   if (missing.length > 0) {
     const names = missing.map(([name]) => `:${name}`).join(" and ");
-    throw wrongLine(line, `the operation has no ${names}; expected something like ${example}`);
+    throw lineError(line, `the operation has no ${names}; expected something like ${example}`);
   }
   if (process !== undefined && !/^\d+$/.test(textOf(process))) {
-    throw wrongLine(line, `:process must be a number or :nemesis; got ${quoted(process)}`);
+    throw lineError(line, `:process must be a number or :nemesis; got ${quoted(process)}`);
   }
   const kind = types.find((known) => known === nameIn(type));
   if (kind === undefined)
-    throw wrongLine(line, `:type must be one of ${types.join(", ")}; got ${quoted(type)}`);
+    throw lineError(line, `:type must be one of ${types.join(", ")}; got ${quoted(type)}`);
   const client = process === undefined ? null : Number(process);
   return { line, process: client, type: kind, f: nameIn(named), value, key };
 }
@@ -241,62 +242,6 @@ export const readLog = (text: string): readonly Entry[] =>
 export function valueIn(text: string, line: number): unknown {
   // Wrap the value in a vector, because `readEdn` unwraps a single top-level vector.
   const [first, ...others] = readEdn(`[${text}\n]`);
-  if (first === undefined || others.length > 0) throw wrongLine(line, `${text} is not a single value`);
+  if (first === undefined || others.length > 0) throw lineError(line, `${text} is not a single value`);
   return first.value;
-}
-
-/** A fault of the system under test, and how long it lasted; `to` is null if it never ended. */
-export interface Fault {
-  readonly words: string;
-  readonly from: number;
-  readonly to: number | null;
-}
-
-export interface NemesisLine {
-  readonly at: number;
-  readonly f: string;
-  readonly value: unknown;
-}
-
-/** The nemesis operations that end a fault. For example, `stop-clock-skew` ends `start-clock-skew`. */
-const endsOf = (f: string): readonly string[] => ends.get(f) ?? [f.replace(/^start(?=-|$)/, "stop")];
-
-const ends = new Map([
-  ["kill", ["start", "restart"]],
-  ["pause", ["resume"]],
-  ["partition", ["heal", "stop"]],
-]);
-
-/** An action of the nemesis. Jepsen logs one line when it starts and another when it completes. */
-interface NemesisAction extends Omit<NemesisLine, "at"> {
-  readonly from: number;
-  readonly to: number | null;
-}
-
-function actionsIn(strikes: readonly NemesisLine[]): readonly NemesisAction[] {
-  const actions: NemesisAction[] = [];
-  for (const { at, f, value } of strikes) {
-    const last = actions.at(-1);
-    if (last?.f === f && last.to === null) actions[actions.length - 1] = { ...last, value, to: at };
-    else actions.push({ f, value, from: at, to: null });
-  }
-  return actions;
-}
-
-function faultsIn(strikes: readonly NemesisLine[]): readonly Fault[] {
-  const faults: { readonly f: string; readonly words: string; readonly from: number; to: number | null }[] =
-    [];
-  for (const { f, value, from, to } of actionsIn(strikes)) {
-    const ended = faults.filter((fault) => fault.to === null && endsOf(fault.f).includes(f));
-    for (const fault of ended) fault.to = to ?? from;
-    if (ended.length > 0) continue;
-    const isLasting = ends.has(f) || /^start(?:-|$)/.test(f);
-    faults.push({ f, words: faultName(f, value), from, to: isLasting ? null : (to ?? from) });
-  }
-  return faults.map(({ words, from, to }) => ({ words, from, to }));
-}
-
-function faultName(f: string, value: unknown): string {
-  const target = value === null || value === undefined ? "" : textOf(value).replace(/^:/, "");
-  return target === "" || target.length > 24 ? f : `${f} ${target}`;
 }

@@ -50,7 +50,7 @@ export interface Recorded {
 }
 
 /** How to check the operations of one kind of object. */
-export interface Judged {
+export interface ObjectChecker {
   /** The kind of object, such as "a register". */
   readonly object: string;
   readonly specification: AnySpecification;
@@ -78,11 +78,11 @@ export class HistoryError extends Error {
   override readonly name = "HistoryError";
 }
 
-export const wrongLine = (line: number, why: string, cause?: unknown): HistoryError =>
+export const lineError = (line: number, why: string, cause?: unknown): HistoryError =>
   new HistoryError(`Line ${line}: ${why}.`, { cause });
 
 /** The error for a file that ends in the middle of the value that begins on `line`. */
-export function cutOff(line: number, lastLine: number): HistoryError {
+export function truncatedError(line: number, lastLine: number): HistoryError {
   const advice = line === lastLine && line > 1 ? " If you delete this line, the rest can be checked." : "";
   return new HistoryError(
     `Line ${line}: unterminated value: the file is truncated, or a bracket or quotation mark is missing.${advice}`,

@@ -1,8 +1,8 @@
 import {
-  cutOff,
+  truncatedError,
   HistoryError,
   specificationOf,
-  wrongLine,
+  lineError,
   type AnySpecification,
   type Entry,
   objectNames,
@@ -73,12 +73,12 @@ export function nothingToJudge({ calls, failed, isOwn }: RecordedHistory): strin
   }
   const returned = calls.filter(({ returnedAt }) => returnedAt !== null);
   if (returned.length === 0) return "no call of the history has returned";
-  const isTelling = isOwn || returned.some(({ operation }) => !isSilent(operation));
-  return isTelling ? null : "no call of the history has read anything";
+  const isInformative = isOwn || returned.some(({ operation }) => !isBlindWrite(operation));
+  return isInformative ? null : "no call of the history has read anything";
 }
 
 /** Whether an operation's result is independent of the object's state. */
-function isSilent(operation: unknown): boolean {
+function isBlindWrite(operation: unknown): boolean {
   const { kind, steps = [] } = operation as { readonly kind?: string; readonly steps?: readonly unknown[][] };
   if (kind === undefined) return steps.every(([step]) => step !== "r");
   return ["write", "put", "append", "delete", "add", "enqueue"].includes(kind);
@@ -89,10 +89,10 @@ function isSilent(operation: unknown): boolean {
  * @throws HistoryError
  */
 function readJson(text: string): readonly Entry[] {
-  const pieces = piecesOf(text, 1);
+  const pieces = splitValues(text, 1);
   const [first] = pieces;
   const isArray = pieces.length === 1 && first!.text.startsWith("[");
-  const items = isArray ? piecesOf(first!.text.slice(1, -1), first!.line) : pieces;
+  const items = isArray ? splitValues(first!.text.slice(1, -1), first!.line) : pieces;
   return items.map((piece) => ({ value: valueOf(piece), line: piece.line }));
 }
 
@@ -105,14 +105,14 @@ interface Piece {
 const token = /[^\S\n]+|\n|,|"(?:[^"\\]|\\.)*"|[[{]|[\]}]|[^\s,"[\]{}]+/sy;
 
 /** Splits the input into the source text of its top-level values. */
-function piecesOf(text: string, firstLine: number): readonly Piece[] {
+function splitValues(text: string, firstLine: number): readonly Piece[] {
   const pieces: Piece[] = [];
   const lastLine = firstLine + text.trimEnd().split("\n").length - 1;
   let [line, depth, begin, beginLine] = [firstLine, 0, -1, firstLine];
   for (let at = 0; at < text.length;) {
     token.lastIndex = at;
     const found = token.exec(text)?.[0];
-    if (found === undefined) throw cutOff(begin < 0 ? line : beginLine, lastLine);
+    if (found === undefined) throw truncatedError(begin < 0 ? line : beginLine, lastLine);
     const isGap = found === "," || /^\s/.test(found);
     if (begin < 0 && !isGap) [begin, beginLine] = [at, line];
     at += found.length;
@@ -120,12 +120,12 @@ function piecesOf(text: string, firstLine: number): readonly Piece[] {
     if (found === "[" || found === "{") depth++;
     if (found === "]" || found === "}") depth--;
     if (depth > maxDepth) throw tooDeep(line);
-    if (depth < 0) throw wrongLine(line, `unmatched "${found}"`);
+    if (depth < 0) throw lineError(line, `unmatched "${found}"`);
     if (begin < 0 || depth > 0) continue;
     pieces.push({ text: text.slice(begin, at), line: beginLine });
     begin = -1;
   }
-  if (begin >= 0) throw cutOff(beginLine, lastLine);
+  if (begin >= 0) throw truncatedError(beginLine, lastLine);
   return pieces;
 }
 
@@ -134,7 +134,7 @@ function valueOf({ text, line }: Piece): unknown {
     return JSON.parse(text, exact);
   } catch (error) {
     if (!(error instanceof SyntaxError)) throw error;
-    throw wrongLine(line, `invalid JSON: ${error.message.replace(/\.$/, "")}`, error);
+    throw lineError(line, `invalid JSON: ${error.message.replace(/\.$/, "")}`, error);
   }
 }
 
@@ -172,13 +172,13 @@ function readOwnFormat(
   const object = objectNames.find((name) => name === header.object);
   if (object === undefined && header.format === "paxoslab-history" && typeof header.object === "string") {
     const advice = "add --spec with the protocol's file or a specification";
-    throw wrongLine(
+    throw lineError(
       first!.line,
       `this history uses the custom object ${JSON.stringify(header.object)}: ${advice}`,
     );
   }
   if (object === undefined) {
-    throw wrongLine(
+    throw lineError(
       first!.line,
       `the first value must name the object, as in {"object":"register"}; expected one of ${objectNames.join(", ")}`,
     );
@@ -190,13 +190,13 @@ function callIn({ value, line }: Entry, object: ObjectName | null): AnyCall {
   const { client, operation, invokedAt, returnedAt } = Object(value) as Partial<AnyCall>;
   const isTime = (time: unknown): boolean => typeof time === "number" && Number.isFinite(time);
   if (typeof client !== "number" || !isTime(invokedAt))
-    throw wrongLine(line, "a call needs `client` and `invokedAt`, both numbers");
+    throw lineError(line, "a call needs `client` and `invokedAt`, both numbers");
   if (object !== null) requireKnown(operation, object, line);
   if (returnedAt !== null && !(isTime(returnedAt) && returnedAt! >= invokedAt!)) {
-    throw wrongLine(line, "`returnedAt` must be null, or a time after `invokedAt`");
+    throw lineError(line, "`returnedAt` must be null, or a time after `invokedAt`");
   }
   if (returnedAt !== null && !("result" in Object(value)))
-    throw wrongLine(line, "a call that has returned needs its `result`");
+    throw lineError(line, "a call that has returned needs its `result`");
   return value as AnyCall;
 }
 
@@ -205,14 +205,14 @@ function requireKnown(operation: unknown, object: ObjectName, line: number): voi
   const fields = new Map(Object.entries(fieldsOf[object])).get(String(kind));
   if (fields === undefined) {
     const kinds = Object.keys(fieldsOf[object]).join(", ");
-    throw wrongLine(
+    throw lineError(
       line,
       `a call needs an \`operation\` of a ${object}; its \`kind\` must be one of ${kinds}`,
     );
   }
   const missing = fields.filter((field) => !(field in Object(operation)));
   if (missing.length > 0)
-    throw wrongLine(line, `the operation ${String(kind)} has no ${formatList(missing, "or")}`);
+    throw lineError(line, `the operation ${String(kind)} has no ${formatList(missing, "or")}`);
 }
 
 /** The required fields of each operation, besides `kind`. */

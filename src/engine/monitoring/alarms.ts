@@ -234,14 +234,14 @@ export interface Detection {
 /** Compares alarms with actual breaches. */
 export function scoreRule(
   { alarms, watches, within }: AlarmReport,
-  dangers: readonly ActualBreach[],
+  breaches: readonly ActualBreach[],
   rule: string,
 ): RuleScore {
   const own = alarms.filter((alarm) => alarm.rule === rule);
-  const detections = dangers
+  const detections = breaches
     .filter((danger) => watches.some((watch) => sees(watch, danger, within)))
     .map((danger) => ({ danger, delay: delayOf(danger, own) }));
-  const falseAlarms = own.filter((alarm) => !dangers.some((danger) => explains(danger, alarm, within)));
+  const falseAlarms = own.filter((alarm) => !breaches.some((danger) => explains(danger, alarm, within)));
   return { rule, detections, falseAlarms };
 }
 
@@ -285,8 +285,8 @@ export function compareRules(quorums: QuorumSystem, percent = 60): readonly Rule
     const responsive = acceptors.slice(0, acceptors.length - silent);
     const distance = distanceFromQuorum(responsive, quorums);
     const shareAlarms = rule.finding(responsive) !== null;
-    const isDanger = Math.min(distance.phase1, distance.phase2) <= 0;
-    const share = shareAlarms === isDanger ? "right" : shareAlarms ? "cries wolf" : "sleeps";
+    const isAtRisk = Math.min(distance.phase1, distance.phase2) <= 0;
+    const share = shareAlarms === isAtRisk ? "right" : shareAlarms ? "cries wolf" : "sleeps";
     return { responsive: responsive.length, shareAlarms, distance, share };
   });
 }

@@ -20,7 +20,7 @@ export interface LogRecord {
   readonly node?: number;
   /** The kind of event, as a fixed string to search for. */
   readonly event: string;
-  /** The following fields are present where they apply. A ballot is formatted with `formatBallot`. */
+  /** The following fields are present where they apply. */
   readonly ballot?: string;
   readonly slot?: number;
   readonly phase?: 1 | 2;
@@ -54,18 +54,19 @@ export function logRecords<V extends Vocabulary>(
   { level = "info", alarms }: LogOptions = {},
 ): readonly LogRecord[] {
   const formatter = new LogFormatter(lens);
-  const least = levels[level];
+  const minLevel = levels[level];
   const records: LogRecord[] = [];
-  const keep = (at: number, node: number | null, { severity, ...entry }: Entry): void => {
-    if (levels[severity] < least) return;
+  const append = (at: number, node: number | null, { severity, ...entry }: Entry): void => {
+    if (levels[severity] < minLevel) return;
     const who = node === null ? { name: "network" } : { name: names[node] ?? `node ${node}`, node };
     records.push({ level: levels[severity], time: at / 1_000, ...who, ...entry });
   };
   for (const event of events) {
-    for (const entry of formatter.entries(event)) keep(event.at, "node" in event ? event.node : null, entry);
+    for (const entry of formatter.entries(event))
+      append(event.at, "node" in event ? event.node : null, entry);
   }
   if (alarms === undefined) return records;
-  for (const { at, node, entry } of alarmEntries(alarms)) keep(at, node, entry);
+  for (const { at, node, entry } of alarmEntries(alarms)) append(at, node, entry);
   return records.sort((a, b) => a.time - b.time);
 }
 
@@ -167,27 +168,27 @@ class LogFormatter<V extends Vocabulary> {
     const { request, node } = event;
     const proposal = this.#lens.asked(request, node);
     if (proposal === null) return [];
-    const { turn, gaveUp } = this.#proposals.ask(proposal, reachedAt(event));
+    const { change, abandoned } = this.#proposals.ask(proposal, reachedAt(event));
     const asked: Entry = {
       severity: "debug",
-      event: turn,
+      event: change,
       ...nameOf(proposal),
-      msg: `is ${turn} for ${say(proposal)}`,
+      msg: `is ${change} for ${describeProposal(proposal)}`,
     };
-    if (gaveUp === null) return [asked];
-    const msg = `the client abandons ${say(gaveUp)}, which was never answered`;
-    return [{ severity: "warn", event: "given up", ...nameOf(gaveUp), msg }, asked];
+    if (abandoned === null) return [asked];
+    const msg = `the client abandons ${describeProposal(abandoned)}, which was never answered`;
+    return [{ severity: "warn", event: "given up", ...nameOf(abandoned), msg }, asked];
   }
 
   #decision({ decision, node, at }: TraceEvent<V> & { kind: "decide" }): readonly Entry[] {
     const outcome = this.#lens.settled(decision, node);
     if (outcome === null) return [];
-    const { turn, took } = this.#proposals.settle(outcome, at);
-    if (turn === "nothing") return [];
-    const how = turn === "succeeded" ? "is decided" : "has failed: another value is chosen";
-    const msg = `${say(outcome)} ${how}, after ${formatDuration(took)}`;
-    const severity = turn === "succeeded" ? "debug" : "warn";
-    return [{ severity, event: turn, ...nameOf(outcome), took: took / 1_000, msg }];
+    const { change, took } = this.#proposals.settle(outcome, at);
+    if (change === "nothing") return [];
+    const how = change === "succeeded" ? "is decided" : "has failed: another value is chosen";
+    const msg = `${describeProposal(outcome)} ${how}, after ${formatDuration(took)}`;
+    const severity = change === "succeeded" ? "debug" : "warn";
+    return [{ severity, event: change, ...nameOf(outcome), took: took / 1_000, msg }];
   }
 
   #send({ node, message, at }: TraceEvent<V> & { kind: "send" }): readonly Entry[] {
@@ -214,26 +215,27 @@ class LogFormatter<V extends Vocabulary> {
     const vote = this.#lens.vote(message);
     const progress = vote && this.#progress.count(node, from, vote);
     if (vote === null || progress === null) return [];
-    const { got, needs, isNews } = progress;
+    const { got, needs, completesQuorum } = progress;
     const ballot = formatBallot(vote.ballot);
     const what = vote.phase === 1 ? "promises" : "accepted";
     const where = vote.slot === null ? `ballot ${ballot}` : `slot ${vote.slot} at ballot ${ballot}`;
     const slot = vote.slot === null ? {} : { slot: vote.slot };
-    const told = { phase: vote.phase, ballot, ...slot, from, got, needs };
-    const [event, rest] = isNews ? ["quorum", ": a quorum"] : ["vote", `, needs ${needs}`];
-    return [{ severity: "debug", event, ...told, msg: `got ${got} ${what} for ${where}${rest}` }];
+    const fields = { phase: vote.phase, ballot, ...slot, from, got, needs };
+    const [event, rest] = completesQuorum ? ["quorum", ": a quorum"] : ["vote", `, needs ${needs}`];
+    return [{ severity: "debug", event, ...fields, msg: `got ${got} ${what} for ${where}${rest}` }];
   }
 
   #resignation(node: number, how: "crashed" | "stepped down", at: number): readonly Entry[] {
-    const reign = this.#leaders.resign(node, how, at);
-    if (reign === null) return [];
-    const ballot = formatBallot(reign.ballot);
-    const took = (at - reign.from) / 1_000;
-    const msg = `no longer leads ballot ${ballot}, after ${formatDuration(at - reign.from)}`;
+    const period = this.#leaders.resign(node, how, at);
+    if (period === null) return [];
+    const ballot = formatBallot(period.ballot);
+    const took = (at - period.from) / 1_000;
+    const msg = `no longer leads ballot ${ballot}, after ${formatDuration(at - period.from)}`;
     return [{ severity: "warn", event: how === "crashed" ? "leader lost" : "steps down", ballot, took, msg }];
   }
 }
 
 const nameOf = ({ session, sequence }: Proposal) => ({ session, sequence });
 
-const say = ({ session, sequence }: Proposal): string => `proposal ${sequence} of session ${session}`;
+const describeProposal = ({ session, sequence }: Proposal): string =>
+  `proposal ${sequence} of session ${session}`;

@@ -83,7 +83,7 @@ export class Meter<V extends Vocabulary> {
       case "decide": {
         const outcome = lens.settled(event.decision, event.node);
         if (outcome === null) return;
-        if (this.#proposals.settle(outcome, event.at).turn === "succeeded") this.#answers.answer(event.at);
+        if (this.#proposals.settle(outcome, event.at).change === "succeeded") this.#answers.answer(event.at);
         return;
       }
       case "timer":
@@ -166,9 +166,9 @@ class Answers {
   }
 
   answer(at: Time): void {
-    const place = Math.floor(at / this.#window);
-    while (this.#perWindow.length <= place) this.#perWindow.push(0);
-    this.#perWindow[place]!++;
+    const index = Math.floor(at / this.#window);
+    while (this.#perWindow.length <= index) this.#perWindow.push(0);
+    this.#perWindow[index]!++;
     const from = this.#last;
     this.#last = at;
     if (from === null) return;

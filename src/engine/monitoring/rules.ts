@@ -52,21 +52,21 @@ export function quorumDistance(
     name: phases === "both" ? "distance from quorum" : "distance from phase-2 quorum",
     finding(responsive) {
       const distance = distanceFromQuorum(responsive, quorums);
-      const least = phases === "both" ? Math.min(distance.phase1, distance.phase2) : distance.phase2;
-      if (least > atMost) return null;
+      const min = phases === "both" ? Math.min(distance.phase1, distance.phase2) : distance.phase2;
+      if (min > atMost) return null;
       return {
-        severity: least < 0 ? "error" : "warn",
-        words: `${responsive.length} of ${total} nodes answer: ${inWords(distance, least)}`,
+        severity: min < 0 ? "error" : "warn",
+        words: `${responsive.length} of ${total} nodes answer: ${describeDistance(distance, min)}`,
       };
     },
   };
 }
 
-function inWords(distance: QuorumDistance, least: number): string {
-  if (least > 0) return `${least} more may fail`;
-  if (least === 0) return "one more failure would lose the quorum";
+function describeDistance(distance: QuorumDistance, min: number): string {
+  if (min > 0) return `${min} more may fail`;
+  if (min === 0) return "one more failure would lose the quorum";
   const phase = distance.phase2 < 0 ? (distance.phase1 < 0 ? "" : "phase-2 ") : "phase-1 ";
-  return `no ${phase}quorum, ${-least} must recover`;
+  return `no ${phase}quorum, ${-min} must recover`;
 }
 
 /**
@@ -82,7 +82,7 @@ export interface QuorumDistance {
 }
 
 /** The largest number of acceptors whose subsets are enumerated. */
-const mostAcceptors = 16;
+const maxAcceptors = 16;
 
 /**
  * Computes the exact distance, by subtraction for size-based quorums and otherwise by enumerating subsets.
@@ -94,9 +94,9 @@ export function distanceFromQuorum(responsive: NodeSet, quorums: QuorumSystem): 
   if (sizes !== undefined) {
     return { phase1: answering.length - sizes.phase1, phase2: answering.length - sizes.phase2 };
   }
-  if (acceptors.length > mostAcceptors) {
+  if (acceptors.length > maxAcceptors) {
     throw new RangeError(
-      `The distance from a quorum can be computed only for size-based quorums or for at most ${mostAcceptors} acceptors; ` +
+      `The distance from a quorum can be computed only for size-based quorums or for at most ${maxAcceptors} acceptors; ` +
         `"${name}" has ${acceptors.length} acceptors.`,
     );
   }
@@ -159,23 +159,23 @@ export function actualBreaches<V extends Vocabulary>(
 ): readonly ActualBreach[] {
   const world = new Reachability(names.length);
   const open = new Map<NodeId, ActualBreach>();
-  const dangers: ActualBreach[] = [];
+  const breaches: ActualBreach[] = [];
   for (const event of events) {
     if (!world.apply(event)) continue;
     const { at } = event;
     for (const observer of observers) {
       const finding = world.isAwake(observer) ? rule.finding(world.reachedFrom(observer)) : null;
-      const danger = open.get(observer);
+      const breach = open.get(observer);
       if (finding !== null) {
         const begins = { observer, from: at, to: null, ...firstBreach(finding, at) };
-        open.set(observer, danger === undefined ? begins : withBreach(danger, finding, at));
-      } else if (danger !== undefined) {
+        open.set(observer, breach === undefined ? begins : withBreach(breach, finding, at));
+      } else if (breach !== undefined) {
         open.delete(observer);
-        dangers.push({ ...danger, to: at });
+        breaches.push({ ...breach, to: at });
       }
     }
   }
-  const lasting = dangers.concat([...open.values()]).filter(({ from, to }) => from !== to);
+  const lasting = breaches.concat([...open.values()]).filter(({ from, to }) => from !== to);
   return lasting.sort((a, b) => a.from - b.from || a.observer - b.observer);
 }
 
@@ -184,10 +184,10 @@ class Reachability {
   readonly #down = new Set<NodeId>();
   readonly #paused = new Set<NodeId>();
   readonly #partitions = new Partitions();
-  readonly #everybody: readonly NodeId[];
+  readonly #allNodes: readonly NodeId[];
 
   constructor(nodes: number) {
-    this.#everybody = Array.from({ length: nodes }, (_, node) => node);
+    this.#allNodes = Array.from({ length: nodes }, (_, node) => node);
   }
 
   /** Applies an event and returns whether reachability may have changed. */
@@ -220,7 +220,7 @@ class Reachability {
 
   reachedFrom(observer: NodeId): NodeSet {
     const partitions = this.#partitions;
-    return this.#everybody.filter(
+    return this.#allNodes.filter(
       (node) =>
         node === observer ||
         (this.isAwake(node) &&

@@ -47,27 +47,30 @@ export class Proposals {
   #askedAgain = 0;
 
   /** Records a client request. `abandoned` is the session's previous proposal, if it was never answered. */
-  ask(proposal: Proposal, at: Time): { readonly turn: ProposalChange; readonly gaveUp: Proposal | null } {
+  ask(
+    proposal: Proposal,
+    at: Time,
+  ): { readonly change: ProposalChange; readonly abandoned: Proposal | null } {
     const session = this.#sessions.get(proposal.session);
     if (session !== undefined && proposal.sequence <= session.proposal.sequence) {
       this.#askedAgain++;
-      return { turn: "asked again", gaveUp: null };
+      return { change: "asked again", abandoned: null };
     }
     this.#asked++;
     if (session === undefined) {
       this.#sessions.set(proposal.session, { proposal, since: at, isOpen: true });
-      return { turn: "asked", gaveUp: null };
+      return { change: "asked", abandoned: null };
     }
-    const gaveUp = session.isOpen ? session.proposal : null;
-    if (gaveUp !== null) this.#failed++;
+    const abandoned = session.isOpen ? session.proposal : null;
+    if (abandoned !== null) this.#failed++;
     session.proposal = proposal;
     session.since = at;
     session.isOpen = true;
-    return { turn: "asked", gaveUp };
+    return { change: "asked", abandoned };
   }
 
   /** Completes a proposal, unless it is already complete. `took` is its latency. */
-  settle(outcome: Proposal, at: Time): { readonly turn: ProposalChange; readonly took: Duration } {
+  settle(outcome: Proposal, at: Time): { readonly change: ProposalChange; readonly took: Duration } {
     const session = this.#sessions.get(outcome.session);
     if (session === undefined || !session.isOpen) return nothing;
     const { proposal } = session;
@@ -76,11 +79,11 @@ export class Proposals {
     const took = at - session.since;
     if (!sameData(proposal.value, outcome.value)) {
       this.#failed++;
-      return { turn: "failed", took };
+      return { change: "failed", took };
     }
     this.#succeeded++;
     this.#durations.record(took);
-    return { turn: "succeeded", took };
+    return { change: "succeeded", took };
   }
 
   metrics(): ProposalMetrics {
@@ -96,7 +99,7 @@ export class Proposals {
   }
 }
 
-const nothing = { turn: "nothing", took: 0 } as const;
+const nothing = { change: "nothing", took: 0 } as const;
 
 export interface LeaderMetrics {
   readonly reigns: readonly LeaderPeriod[];
@@ -127,7 +130,7 @@ type Ending =
 
 /** Tracks the current leader and the history of leadership. */
 export class Leaders {
-  readonly #reigns: LeaderPeriod[] = [];
+  readonly #periods: LeaderPeriod[] = [];
   #current: LeaderPeriod | null = null;
   #timeWithout = 0;
 
@@ -137,7 +140,7 @@ export class Leaders {
 
   /** Records that a node acts as leader. Returns whether this starts a new period of leadership. */
   lead(node: NodeId, ballot: Ballot, at: Time): boolean {
-    const last = this.#current ?? this.#reigns.at(-1);
+    const last = this.#current ?? this.#periods.at(-1);
     if (last !== undefined && (sameBallot(ballot, last.ballot) || !isAbove(ballot, last.ballot)))
       return false;
     if (this.#current !== null) this.#end(this.#current, "succeeded by another", at);
@@ -148,16 +151,16 @@ export class Leaders {
 
   /** Records that a node is not the leader. Returns its period of leadership, if that ends now. */
   resign(node: NodeId, ended: "crashed" | "stepped down", at: Time): LeaderPeriod | null {
-    const reign = this.#current;
-    if (reign?.node !== node) return null;
-    this.#end(reign, ended, at);
-    return reign;
+    const period = this.#current;
+    if (period?.node !== node) return null;
+    this.#end(period, ended, at);
+    return period;
   }
 
   metrics(until: Time): LeaderMetrics {
-    const last = this.#reigns.at(-1);
+    const last = this.#periods.at(-1);
     const isVacant = this.#current === null && last !== undefined;
-    const reigns = this.#current === null ? [...this.#reigns] : [...this.#reigns, this.#current];
+    const reigns = this.#current === null ? [...this.#periods] : [...this.#periods, this.#current];
     return {
       reigns,
       changes: Math.max(0, reigns.length - 1),
@@ -165,8 +168,8 @@ export class Leaders {
     };
   }
 
-  #end(reign: LeaderPeriod, ended: Ending, at: Time): void {
-    this.#reigns.push({ ...reign, to: at, ended });
+  #end(period: LeaderPeriod, ended: Ending, at: Time): void {
+    this.#periods.push({ ...period, to: at, ended });
     this.#current = null;
   }
 }
@@ -176,7 +179,7 @@ interface Progress {
   readonly got: number;
   readonly needs: number;
   /** Whether this vote completed the quorum. */
-  readonly isNews: boolean;
+  readonly completesQuorum: boolean;
 }
 
 interface Tally {
@@ -204,7 +207,11 @@ export class QuorumProgress {
     if (votes === before || this.#isQuorum(phase, before)) return null;
     tally.slots.set(slot, votes);
     const distance = distanceFromQuorum(votes, this.#quorums)[phase === 1 ? "phase1" : "phase2"];
-    return { got: votes.length, needs: votes.length + Math.max(0, -distance), isNews: distance >= 0 };
+    return {
+      got: votes.length,
+      needs: votes.length + Math.max(0, -distance),
+      completesQuorum: distance >= 0,
+    };
   }
 
   /** Each node keeps a tally for only one ballot per phase, so a vote for another ballot starts a new one. */

@@ -39,38 +39,38 @@ export function randomFaults<V extends Vocabulary>(
   profile: FaultProfile,
   random: Random,
 ): readonly Scheduled<V>[] {
-  const spell = (longest = Infinity): Spell => {
+  const drawWindow = (longest = Infinity): FaultWindow => {
     const start = random.integer(0, profile.until - 1);
     return { start, end: random.integer(start + 1, Math.min(start + longest, profile.until)) };
   };
   const crashes = times(profile.crashes, () => {
-    const [node, during] = [random.pick(profile.crashing ?? nodes), spell()];
+    const [node, during] = [random.pick(profile.crashing ?? nodes), drawWindow()];
     const disk = random.chance(profile.diskLoss ?? 0) ? "lost" : "kept";
     return lasting(during, { kind: "crash", node }, { kind: "restart", node, disk });
   });
   const pauses = times(profile.pauses, () => {
     const node = random.pick(nodes);
-    return lasting(spell(profile.longestPause), { kind: "pause", node }, { kind: "resume", node });
+    return lasting(drawWindow(profile.longestPause), { kind: "pause", node }, { kind: "resume", node });
   });
   const partitions = times(profile.partitions, (nth) => {
-    const [label, during, groups] = [`partition ${nth}`, spell(), halves(nodes, random)];
+    const [label, during, groups] = [`partition ${nth}`, drawWindow(), halves(nodes, random)];
     return lasting(during, { kind: "partition", label, groups }, { kind: "heal", label });
   });
   const cuts = times(profile.cuts, (nth) => {
-    const [label, during, [from, to]] = [`cut ${nth}`, spell(), halves(nodes, random)];
+    const [label, during, [from, to]] = [`cut ${nth}`, drawWindow(), halves(nodes, random)];
     return lasting(during, { kind: "cut", label, from, to }, { kind: "heal", label });
   });
   return [...crashes, ...pauses, ...partitions, ...cuts].flat();
 }
 
-interface Spell {
+interface FaultWindow {
   readonly start: Time;
   readonly end: Time;
 }
 
 type Fault = NodeFault | NetworkFault;
 
-const lasting = ({ start, end }: Spell, fault: Fault, repair: Fault) => [
+const lasting = ({ start, end }: FaultWindow, fault: Fault, repair: Fault) => [
   { at: start, action: fault },
   { at: end, action: repair },
 ];

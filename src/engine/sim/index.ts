@@ -13,7 +13,7 @@ export { type FaultProfile, everyFault, randomFaults } from "./faults.ts";
 export {
   calmNetwork,
   drawLatency,
-  stormyNetwork,
+  unreliableNetwork,
   type Latency,
   type Link,
   type Network,
@@ -24,7 +24,7 @@ export {
   originOf,
   problemIn,
   PropertyViolation,
-  requireHeld,
+  assertNoViolation,
   type Ending,
   type Origin,
   type Repetition,
@@ -35,9 +35,9 @@ export type { Setup } from "./setup.ts";
 export { simulate } from "./simulate.ts";
 export {
   type Storm,
-  type Happening,
+  type StormEvent,
   type Planned,
-  type Strike,
+  type CrashPoint,
   type SystemUnderTest,
   runStorm,
   planned,
@@ -51,7 +51,7 @@ export {
   swarm,
   swarmStepwise,
   shrinkStorm,
-  withoutSomePortion,
+  withEachChunkRemoved,
 } from "./swarm.ts";
 export { type Detail, type Sentence, tell, deedsOf, narrate } from "./tell.ts";
 export {

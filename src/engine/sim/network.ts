@@ -58,7 +58,7 @@ export const calmNetwork: Network = {
 };
 
 /** A network with long-tailed latency (median 10 ms) that loses 10% of the messages and duplicates 10%. */
-export const stormyNetwork: Network = {
+export const unreliableNetwork: Network = {
   latency: { kind: "log-normal", median: milliseconds(10), sigma: 1 },
   loss: 0.1,
   duplication: 0.1,
@@ -79,17 +79,17 @@ export function drawLatency(latency: Latency, random: Random): Duration {
 }
 
 /** The minimum and approximate maximum latency. For an unbounded tail, about one message in a thousand is slower. */
-export function latencyBounds(latency: Latency): { readonly least: Duration; readonly most: Duration } {
+export function latencyBounds(latency: Latency): { readonly min: Duration; readonly max: Duration } {
   switch (latency.kind) {
     case "constant":
-      return { least: latency.latency, most: latency.latency };
+      return { min: latency.latency, max: latency.latency };
     case "uniform":
-      return { least: latency.min, most: latency.max };
+      return { min: latency.min, max: latency.max };
     case "exponential":
-      return { least: latency.min, most: Math.round(latency.min + 7 * latency.mean) };
+      return { min: latency.min, max: Math.round(latency.min + 7 * latency.mean) };
     case "log-normal": {
       const factor = exp(3 * latency.sigma);
-      return { least: Math.round(latency.median / factor), most: Math.round(latency.median * factor) };
+      return { min: Math.round(latency.median / factor), max: Math.round(latency.median * factor) };
     }
   }
 }
@@ -107,10 +107,10 @@ function standardNormal(random: Random): number {
 }
 
 /** @throws RangeError that names the invalid setting. */
-export function requireSoundNetwork(network: Network): void {
-  requireSoundLink(network);
+export function validateNetwork(network: Network): void {
+  validateLink(network);
   for (const { from, to, link } of network.spells ?? []) {
-    requireSoundLink(link);
+    validateLink(link);
     if (!(from < to))
       throw new RangeError(
         `A period in network.spells ends at ${to}, which is not after its start at ${from}.`,
@@ -119,7 +119,7 @@ export function requireSoundNetwork(network: Network): void {
 }
 
 /** @throws RangeError that names the invalid setting. */
-export function requireSoundLink(link: Partial<Link>): void {
+export function validateLink(link: Partial<Link>): void {
   for (const setting of ["loss", "duplication"] as const) {
     const probability = link[setting] ?? 0;
     if (!(probability >= 0 && probability <= 1)) {

@@ -56,17 +56,17 @@ export class ScriptError extends Error {
  * its node is down.
  */
 export function play<V extends Vocabulary>(play: Play<V>): Run<V> {
-  const { onStep: _, ...usual } = play;
-  return withOrigin(new Playing(play).run(), {
+  const { onStep: _, ...base } = play;
+  return withOrigin(new ScriptPlayer(play).run(), {
     protocol: play.protocol,
     properties: play.properties ?? [],
     setup: null,
-    repeat: (change) => new Playing({ ...usual, ...change }).run(change.protocol !== undefined),
+    repeat: (change) => new ScriptPlayer({ ...base, ...change }).run(change.protocol !== undefined),
   });
 }
 
 /** An environment that follows a script: a message stays in flight until the script delivers or drops it. */
-class Playing<V extends Vocabulary> implements Environment<V> {
+class ScriptPlayer<V extends Vocabulary> implements Environment<V> {
   readonly #play: Play<V>;
   readonly #names: readonly string[];
   readonly #cluster: Cluster<V>;
@@ -94,7 +94,7 @@ class Playing<V extends Vocabulary> implements Environment<V> {
    * @param isLenient skips impossible actions and delivers all remaining messages at the end, for replaying with
    *   different code.
    */
-  run(isFree = false): Run<V> {
+  run(isLenient = false): Run<V> {
     const cluster = this.#cluster;
     const { script, pace = milliseconds(10) } = this.#play;
     for (const host of cluster.hosts) {
@@ -106,10 +106,10 @@ class Playing<V extends Vocabulary> implements Environment<V> {
       try {
         this.#take(action, index + 1);
       } catch (error) {
-        if (!isFree || !(error instanceof ScriptError)) throw error;
+        if (!isLenient || !(error instanceof ScriptError)) throw error;
       }
     }
-    if (isFree) this.#deliverRest(script.length, pace);
+    if (isLenient) this.#deliverRest(script.length, pace);
     const ended = cluster.broken === null ? "quiet" : "violation";
     return report(cluster, {
       protocol: this.#play.protocol.name,
@@ -122,8 +122,8 @@ class Playing<V extends Vocabulary> implements Environment<V> {
 
   /** Delivers the remaining messages in sending order, dropping those to crashed nodes. */
   #deliverRest(position: number, pace: Duration): void {
-    const most = 200;
-    for (let next = 1; next <= most && this.#cluster.broken === null; next++) {
+    const max = 200;
+    for (let next = 1; next <= max && this.#cluster.broken === null; next++) {
       const sent = this.#inFlight.shift();
       if (sent === undefined) return;
       this.#cluster.now = (position + next) * pace;

@@ -107,7 +107,7 @@ export class PropertyViolation extends Error {
  *
  * @throws PropertyViolation otherwise.
  */
-export function requireHeld<V extends Vocabulary>(run: Run<V>): Run<V> {
+export function assertNoViolation<V extends Vocabulary>(run: Run<V>): Run<V> {
   if (run.violation !== null) throw new PropertyViolation(run.violation);
   return run;
 }

@@ -8,7 +8,7 @@ import type {
   MessageFault,
   Scheduled,
 } from "../../protocols/core/index.ts";
-import { requireSoundNetwork, type Network } from "./network.ts";
+import { validateNetwork, type Network } from "./network.ts";
 import type { Referee, StepTaken } from "./cluster.ts";
 import type { Decided, TraceEvent } from "./trace.ts";
 import type { WorkModel } from "./work.ts";
@@ -85,11 +85,11 @@ export function namesOf(nodes: number | readonly string[]): readonly string[] {
 }
 
 /** @throws RangeError that names the first invalid setting. */
-export function requireSound<V extends Vocabulary>(setup: Setup<V>): void {
+export function validateSetup<V extends Vocabulary>(setup: Setup<V>): void {
   const count = namesOf(setup.nodes).length;
-  if (setup.network) requireSoundNetwork(setup.network);
+  if (setup.network) validateNetwork(setup.network);
   if (Array.isArray(setup.schedule)) {
-    for (const scheduled of setup.schedule) requireSoundAction<V>(scheduled, count);
+    for (const scheduled of setup.schedule) validateAction<V>(scheduled, count);
   }
   for (const { node, nth = 1 } of setup.crashBefore ?? []) {
     requireNodes("A crashBefore rule", [node], count);
@@ -108,13 +108,13 @@ export function requireSound<V extends Vocabulary>(setup: Setup<V>): void {
       );
     }
   }
-  requireSoundClocks(setup.clockRates ?? [], count);
+  validateClockRates(setup.clockRates ?? [], count);
   requireLimit("untilTime", setup.untilTime);
   requireLimit("untilSteps", setup.untilSteps);
 }
 
 /** @throws RangeError if the action is invalid for this number of nodes. */
-export function requireSoundAction<V extends Vocabulary>({ at, action }: Scheduled<V>, nodes: number): void {
+export function validateAction<V extends Vocabulary>({ at, action }: Scheduled<V>, nodes: number): void {
   if (!Number.isInteger(at) || at < 0) {
     throw new RangeError(
       `A ${action.kind} is scheduled at ${at}; a time must be a non-negative whole number of microseconds.`,
@@ -142,7 +142,7 @@ function requireDisjoint(label: string, groups: readonly (readonly number[])[]):
   }
 }
 
-function requireSoundClocks(rates: readonly number[], count: number): void {
+function validateClockRates(rates: readonly number[], count: number): void {
   for (const rate of rates) {
     if (!(rate > 0 && rate < Infinity)) {
       throw new RangeError(`A clock rate must be a positive number (1 is an exact clock); got ${rate}.`);

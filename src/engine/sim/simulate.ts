@@ -1,7 +1,7 @@
 import type { Vocabulary } from "../../protocols/core/index.ts";
 import { EventQueue, type Pending, type Queue } from "./event-queue.ts";
 import { withOrigin, type Run } from "./run.ts";
-import { canRepeat, requireSound, type Setup } from "./setup.ts";
+import { canRepeat, validateSetup, type Setup } from "./setup.ts";
 import { Simulation } from "./simulation.ts";
 
 /**
@@ -25,14 +25,14 @@ export function simulate<V extends Vocabulary>(setup: Setup<V>): Run<V> {
 
 /** {@link simulate} with another event queue, for benchmarks. */
 export function simulateWith<V extends Vocabulary>(setup: Setup<V>, queue: Queue<Pending<V>>): Run<V> {
-  requireSound(setup);
+  validateSetup(setup);
   const run = new Simulation(setup, queue).run();
   if (!canRepeat(setup)) return run;
-  const { observer: _, onStep: __, ...usual } = setup;
+  const { observer: _, onStep: __, ...base } = setup;
   return withOrigin(run, {
     protocol: setup.protocol,
     properties: setup.properties ?? [],
-    setup: usual,
-    repeat: (change) => simulate({ ...usual, ...change }),
+    setup: base,
+    repeat: (change) => simulate({ ...base, ...change }),
   });
 }

@@ -26,12 +26,12 @@ import {
 } from "./event-queue.ts";
 import type { Host } from "./host.ts";
 import { calmNetwork } from "./network.ts";
-import { ProgressGuard, usualStepLimit, type Progress } from "./progress/guard.ts";
-import { outlookFor } from "./progress/outlook.ts";
+import { ProgressGuard, defaultStepLimit, type Progress } from "./progress/guard.ts";
+import { computeReachability } from "./progress/reachability.ts";
 import { RequestQueues } from "./request-queues.ts";
 import { report, type Ending, type Run } from "./run.ts";
-import { namesOf, requireSoundAction, type Setup } from "./setup.ts";
-import { asPending, CountedRules, scheduleOrder, Timetable } from "./timetable.ts";
+import { namesOf, validateAction, type Setup } from "./setup.ts";
+import { asPending, CountedRules, scheduleOrder, ScheduleReader } from "./schedule-reader.ts";
 import type { Decided } from "./trace.ts";
 import { Partitions, Transport } from "./transport.ts";
 import { InputProcessor } from "./work.ts";
@@ -53,7 +53,7 @@ export class Simulation<V extends Vocabulary> implements Environment<V> {
   readonly #timerRandom: Random;
   readonly #crashRules: CountedRules<CrashBefore<V>, Effect<V>>;
   readonly #messageFaults: CountedRules<MessageFault<V>, Sent<V>>;
-  readonly #timetable: Timetable<V>;
+  readonly #scheduleReader: ScheduleReader<V>;
   readonly #processor: InputProcessor<V>;
   readonly #guard: ProgressGuard<V>;
   #order = 0;
@@ -90,7 +90,7 @@ export class Simulation<V extends Vocabulary> implements Environment<V> {
       referee: setup.referee,
       choose: (options) => (choices ??= createRandom(setup.seed, "choices")).pick(options),
     });
-    this.#timetable = new Timetable(setup.schedule ?? [], this.#names.length);
+    this.#scheduleReader = new ScheduleReader(setup.schedule ?? [], this.#names.length);
     this.#processor = new InputProcessor(this.#cluster, setup.work, (host, at) =>
       this.#scheduleCompletion(host, at),
     );
@@ -119,32 +119,32 @@ export class Simulation<V extends Vocabulary> implements Environment<V> {
       names: this.#names,
       untilTime,
       untilSteps: untilSteps === Infinity ? null : untilSteps,
-      isInTrouble: () =>
+      hasActiveFaults: () =>
         this.#partitions.areActive ||
         cluster.hosts.some(({ isUp, isPaused }) => !isUp || isPaused) ||
         this.#transport.mayLoseAll,
       needs: () => protocol.needs?.(cluster.hosts.map(({ state }) => state)) ?? null,
       pending: () => allOf(this.#eventQueue),
       schedule: (mayLookAhead) =>
-        this.#timetable.rest(mayLookAhead) ?? (cluster.now > repairedBy ? [] : null),
-      outlook: (ahead) => {
+        this.#scheduleReader.rest(mayLookAhead) ?? (cluster.now > repairedBy ? [] : null),
+      reachability: (ahead) => {
         const faults = ahead.filter((action) => action.kind !== "request");
         const span = { now: cluster.now, until: untilTime };
-        return outlookFor(cluster.hosts, this.#partitions, this.#transport, faults, span);
+        return computeReachability(cluster.hosts, this.#partitions, this.#transport, faults, span);
       },
       latency: (from, to) => this.#transport.latency(from, to, cluster.now),
     };
   }
 
   #loop(): Ending {
-    const { untilTime = Infinity, untilSteps = usualStepLimit, untilIdle = Infinity } = this.#setup;
+    const { untilTime = Infinity, untilSteps = defaultStepLimit, untilIdle = Infinity } = this.#setup;
     const cluster = this.#cluster;
     for (;;) {
       if (cluster.broken !== null) return "violation";
       if (cluster.steps >= untilSteps) return "step limit";
-      if (cluster.steps - cluster.lastProgressStep >= untilIdle && this.#timetable.isOver)
+      if (cluster.steps - cluster.lastProgressStep >= untilIdle && this.#scheduleReader.isOver)
         return "step limit";
-      if (cluster.steps >= this.#guard.next && this.#guard.isHopeless()) return "no progress";
+      if (cluster.steps >= this.#guard.next && this.#guard.isStuck()) return "no progress";
       if (this.#waitingRequests.submitNext(this.#processor, cluster.now)) continue;
       const next = this.#eventQueue.pop();
       if (next === undefined) return "quiet";
@@ -160,7 +160,7 @@ export class Simulation<V extends Vocabulary> implements Environment<V> {
   }
 
   #scheduleNext(): void {
-    const next = this.#timetable.next();
+    const next = this.#scheduleReader.next();
     if (next !== null) this.#eventQueue.push(next);
   }
 
@@ -189,10 +189,10 @@ export class Simulation<V extends Vocabulary> implements Environment<V> {
   }
 
   /** A request to a crashed node is lost, unless it has a `waitsFor`. */
-  #request(demand: ClientRequest<V>): void {
-    const host = this.#cluster.host(demand.node);
-    if (demand.waitsFor !== undefined) this.#waitingRequests.add(host, demand);
-    else if (host.isUp) this.#processor.receive(host, demand);
+  #request(request: ClientRequest<V>): void {
+    const host = this.#cluster.host(request.node);
+    if (request.waitsFor !== undefined) this.#waitingRequests.add(host, request);
+    else if (host.isUp) this.#processor.receive(host, request);
   }
 
   #applyFault(fault: NodeFault | NetworkFault): void {
@@ -228,7 +228,7 @@ export class Simulation<V extends Vocabulary> implements Environment<V> {
     const { node: from, to } = sent;
     const obstacle = this.#transport.dropReason(from, to, sent.at);
     if (obstacle !== null && this.#allows("loss")) return this.#cluster.drop(sent, obstacle);
-    const fault = this.#messageFaults.striking(from, sent);
+    const fault = this.#messageFaults.trigger(from, sent);
     this.#scheduleArrival(sent, fault);
     if (this.#transport.duplicates(from, to, sent.at) && this.#allows("duplication"))
       this.#scheduleArrival(sent, fault);
@@ -237,9 +237,9 @@ export class Simulation<V extends Vocabulary> implements Environment<V> {
 
   #scheduleArrival(sent: Sent<V>, fault: MessageFault<V> | undefined): void {
     // Draw a latency even for a lost message, so that the latencies of all other messages are unchanged.
-    const usual = this.#transport.arrivalTime(sent.node, sent.to, this.#cluster.now);
+    const arrivalTime = this.#transport.arrivalTime(sent.node, sent.to, this.#cluster.now);
     if (fault !== undefined && fault.delay === undefined) return;
-    const at = usual + (fault?.delay ?? 0);
+    const at = arrivalTime + (fault?.delay ?? 0);
     this.#eventQueue.push({ at, order: this.#order++, kind: "arrival", sent });
   }
 
@@ -264,7 +264,7 @@ export class Simulation<V extends Vocabulary> implements Environment<V> {
     const { clients } = this.#setup;
     if (clients === undefined) return;
     for (const scheduled of clients(decided)) {
-      requireSoundAction(scheduled, this.#names.length);
+      validateAction(scheduled, this.#names.length);
       if (scheduled.at < decided.at) {
         throw new RangeError(
           `setup.clients responds to a decision at ${decided.at} with an action at ${scheduled.at}, which is in the past.`,
@@ -275,7 +275,7 @@ export class Simulation<V extends Vocabulary> implements Environment<V> {
   }
 
   crashesBefore(node: NodeId, effect: Effect<V>): boolean {
-    return this.#crashRules.striking(node, effect) !== undefined && this.#allows("crash");
+    return this.#crashRules.trigger(node, effect) !== undefined && this.#allows("crash");
   }
 
   #allows(fault: Parameters<Referee<V>["allows"]>[0]): boolean {

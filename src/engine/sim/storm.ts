@@ -17,7 +17,7 @@ import {
 } from "../../protocols/core/index.ts";
 import type { Referee } from "./cluster.ts";
 import { everyFault, randomFaults, type FaultProfile } from "./faults.ts";
-import { stormyNetwork, type Network } from "./network.ts";
+import { unreliableNetwork, type Network } from "./network.ts";
 import type { Run } from "./run.ts";
 import { namesOf } from "./setup.ts";
 import { simulate } from "./simulate.ts";
@@ -34,10 +34,10 @@ export interface Storm<V extends Vocabulary> {
   readonly network: Network;
   /** The speed of each node's clock; 1 is exact. */
   readonly clockRates: readonly number[];
-  readonly happenings: readonly Happening<V>[];
+  readonly happenings: readonly StormEvent<V>[];
 }
 
-export type Happening<V extends Vocabulary> = Planned<V> | Strike;
+export type StormEvent<V extends Vocabulary> = Planned<V> | CrashPoint;
 
 /** A request or a fault at a moment of virtual time. */
 export interface Planned<V extends Vocabulary> extends Scheduled<V> {
@@ -45,7 +45,7 @@ export interface Planned<V extends Vocabulary> extends Scheduled<V> {
 }
 
 /** A crash point: the node crashes just before its `nth` effect of this kind, counted from 1. */
-export interface Strike {
+export interface CrashPoint {
   readonly kind: "strike";
   readonly node: NodeId;
   readonly effect: Effect<Vocabulary>["kind"];
@@ -89,7 +89,7 @@ export function runStorm<V extends Vocabulary>(system: SystemUnderTest<V>, storm
   });
 }
 
-function crashBefore<V extends Vocabulary>(happening: Happening<V>): readonly CrashBefore<V>[] {
+function crashBefore<V extends Vocabulary>(happening: StormEvent<V>): readonly CrashBefore<V>[] {
   if (happening.kind !== "strike") return [];
   const { node, nth, effect: kind } = happening;
   return [{ node, nth, effect: (effect) => effect.kind === kind }];
@@ -104,13 +104,13 @@ export function planned<V extends Vocabulary>(schedule: readonly Scheduled<V>[])
 export interface StormProfile<V extends Vocabulary> {
   readonly nodes: number | readonly string[];
   /** Draws the client requests between time 0 and `calm`, when the faults end. */
-  readonly requests: (everybody: readonly NodeId[], calm: Time, random: Random) => readonly Scheduled<V>[];
+  readonly requests: (allNodes: readonly NodeId[], calm: Time, random: Random) => readonly Scheduled<V>[];
   /**
    * A request to send to each node after the faults, so that a correct protocol finishes. Without it, nodes are only
    * restarted.
    */
   readonly late?: (node: NodeId) => V["request"];
-  /** By default {@link stormyNetwork}. */
+  /** By default {@link unreliableNetwork}. */
   readonly network?: Network;
   /** By default {@link everyFault}. */
   readonly faults?: Omit<FaultProfile, "until">;
@@ -141,13 +141,13 @@ const lengths: readonly Time[] = [milliseconds(100), milliseconds(400), everyFau
  */
 export function drawStorm<V extends Vocabulary>(profile: StormProfile<V>, seed: number): Storm<V> {
   const random = createRandom(seed);
-  const everybody = nodes(namesOf(profile.nodes).length);
+  const allNodes = nodes(namesOf(profile.nodes).length);
   const {
     strikes = 3,
     strikesAmong = 8,
     clockDrift = 0.2,
     faults = everyFault,
-    network = stormyNetwork,
+    network = unreliableNetwork,
     wakeUps = [1, 10, 100, 1_000].map(seconds),
   } = profile;
   const calm = random.pick(profile.lengths ?? lengths);
@@ -155,14 +155,14 @@ export function drawStorm<V extends Vocabulary>(profile: StormProfile<V>, seed: 
     seed,
     nodes: profile.nodes,
     network,
-    clockRates: everybody.map(() => 1 - clockDrift + 2 * clockDrift * random.unit()),
+    clockRates: allNodes.map(() => 1 - clockDrift + 2 * clockDrift * random.unit()),
     happenings: [
-      ...planned(profile.requests(everybody, calm, random)),
-      ...planned(randomFaults<V>(everybody, { ...someOf(faults, random), until: calm }, random)),
+      ...planned(profile.requests(allNodes, calm, random)),
+      ...planned(randomFaults<V>(allNodes, { ...randomSubset(faults, random), until: calm }, random)),
       ...Array.from({ length: random.integer(0, strikes) }, () =>
-        strike(faults.crashing ?? everybody, strikesAmong, random),
+        drawCrashPoint(faults.crashing ?? allNodes, strikesAmong, random),
       ),
-      ...everybody.flatMap((node) =>
+      ...allNodes.flatMap((node) =>
         wakeUp(
           node,
           wakeUps.map((later) => calm + later),
@@ -177,7 +177,7 @@ export function drawStorm<V extends Vocabulary>(profile: StormProfile<V>, seed: 
  * Disables each kind of fault in half of the runs, because one kind can mask another (Groce and others, *Swarm
  * Testing*, 2012). This finds the hardest planted bugs several times sooner.
  */
-function someOf(faults: Omit<FaultProfile, "until">, random: Random): Omit<FaultProfile, "until"> {
+function randomSubset(faults: Omit<FaultProfile, "until">, random: Random): Omit<FaultProfile, "until"> {
   const sometimes = (count: number): number => (random.chance(0.5) ? count : 0);
   return {
     ...faults,
@@ -188,7 +188,7 @@ function someOf(faults: Omit<FaultProfile, "until">, random: Random): Omit<Fault
   };
 }
 
-function strike(crashing: readonly NodeId[], among: number, random: Random): Strike {
+function drawCrashPoint(crashing: readonly NodeId[], among: number, random: Random): CrashPoint {
   const effect = random.pick(["persist", "send", "decide"] as const);
   return { kind: "strike", node: random.pick(crashing), effect, nth: random.integer(1, among) };
 }
@@ -198,7 +198,7 @@ function wakeUp<V extends Vocabulary>(
   node: NodeId,
   times: readonly Time[],
   late: ((node: NodeId) => V["request"]) | undefined,
-): readonly Happening<V>[] {
+): readonly StormEvent<V>[] {
   const schedule = times.flatMap((at): readonly Scheduled<V>[] => {
     const restart: Scheduled<V> = { at, action: { kind: "restart", node } };
     if (late === undefined) return [restart];

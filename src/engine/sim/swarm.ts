@@ -96,7 +96,7 @@ export function shrinkStorm<V extends Vocabulary>(
   let smallest = storm;
   let portion = Math.ceil(storm.happenings.length / 2);
   while (portion > 0) {
-    const smaller = withoutSomePortion(smallest, portion).find(fails);
+    const smaller = withEachChunkRemoved(smallest, portion).find(fails);
     if (smaller !== undefined) smallest = smaller;
     else portion = portion === 1 ? 0 : Math.ceil(portion / 2);
   }
@@ -104,7 +104,10 @@ export function shrinkStorm<V extends Vocabulary>(
 }
 
 /** The schedules obtained by removing each chunk of `size` consecutive events. */
-export function withoutSomePortion<V extends Vocabulary>(storm: Storm<V>, size: number): readonly Storm<V>[] {
+export function withEachChunkRemoved<V extends Vocabulary>(
+  storm: Storm<V>,
+  size: number,
+): readonly Storm<V>[] {
   const { happenings } = storm;
   const starts = Array.from({ length: Math.ceil(happenings.length / size) }, (_, nth) => nth * size);
   return starts.map((start) => ({ ...storm, happenings: happenings.toSpliced(start, size) }));

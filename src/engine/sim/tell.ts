@@ -41,17 +41,17 @@ export function tell<V extends Vocabulary>(
   detail: Detail = "full",
 ): readonly Sentence[] {
   const { events, names } = trace;
-  const teller = new Teller((node) => names[node] ?? `node ${node}`, phrasebook(phrases), detail);
+  const narrator = new Narrator((node) => names[node] ?? `node ${node}`, phrasebook(phrases), detail);
   const sentences: Sentence[] = [];
   for (let from = 0, to; from < events.length; from = to) {
     to = endOfStep(events, from);
     const first = events[from]!;
-    const text = teller.sentence(first, events.slice(from + 1, to));
+    const text = narrator.sentence(first, events.slice(from + 1, to));
     if (text !== null) sentences.push({ at: first.at, text, from, to });
     for (let next = from + 1; next < to; next++) {
       const event = events[next]!;
       if (event.kind === "drop")
-        sentences.push({ at: event.at, text: teller.fault(event), from: next, to: next + 1 });
+        sentences.push({ at: event.at, text: narrator.fault(event), from: next, to: next + 1 });
     }
   }
   if (trace.explanation !== undefined) {
@@ -68,7 +68,7 @@ export function deedsOf<V extends Vocabulary>(
   name: Name,
   phrases?: Partial<Phrasebook<V>>,
 ): readonly string[] {
-  return new Teller(name, phrasebook(phrases), "brief").deeds(
+  return new Narrator(name, phrasebook(phrases), "brief").actions(
     effects.flatMap((effect): readonly EffectEvent<V>[] => {
       if (effect.kind === "set-timer" || effect.kind === "cancel-timer") return [];
       return [{ at: 0, node, ...(effect.kind === "send" && { id: 0 }), ...effect } as EffectEvent<V>];
@@ -94,7 +94,7 @@ function endOfStep<V extends Vocabulary>(events: readonly TraceEvent<V>[], from:
   return end;
 }
 
-class Teller<V extends Vocabulary> {
+class Narrator<V extends Vocabulary> {
   readonly #name: Name;
   readonly #phrases: Phrasebook<V>;
   readonly #crashed = new Set<NodeId>();
@@ -108,8 +108,8 @@ class Teller<V extends Vocabulary> {
 
   sentence(event: TraceEvent<V>, effects: readonly TraceEvent<V>[]): string | null {
     const choices = "chose" in event ? [`chooses ${event.chose?.join(" then ")}`] : [];
-    const deeds = [...choices, ...this.deeds(effects.filter((effect) => isEffect(effect)))];
-    const did = deeds.length === 0 ? "" : `; it ${formatList(deeds)}`;
+    const actions = [...choices, ...this.actions(effects.filter((effect) => isEffect(effect)))];
+    const did = actions.length === 0 ? "" : `; it ${formatList(actions)}`;
     switch (event.kind) {
       case "deliver": {
         const { node, from, message } = event;
@@ -119,7 +119,7 @@ class Teller<V extends Vocabulary> {
       }
       case "request": {
         const name = this.#name(event.node);
-        const about = deeds.length === 0 ? "" : `; ${name} ${formatList(deeds)}`;
+        const about = actions.length === 0 ? "" : `; ${name} ${formatList(actions)}`;
         const { kind } = Object(event.request) as { readonly kind?: unknown };
         const occasion = this.#phrases.occasion?.(kind, name);
         return `${occasion ?? `A client asks ${name} ${this.#phrases.wish(event.request, this.#name)}`}${about}.`;
@@ -127,19 +127,19 @@ class Teller<V extends Vocabulary> {
       case "timer":
         return `${possessive(this.#name(event.node))} ${event.timer} timer fires${did}.`;
       case "start":
-        return this.#start(event, deeds);
+        return this.#start(event, actions);
       default:
         return isEffect(event) ? null : this.fault(event);
     }
   }
 
-  #start({ node, persisted }: InputEvent<V> & { kind: "start" }, deeds: readonly string[]): string | null {
+  #start({ node, persisted }: InputEvent<V> & { kind: "start" }, actions: readonly string[]): string | null {
     const name = this.#name(node);
     if (this.#crashed.has(node)) {
       const disk = persisted === null ? "finds its disk empty" : "reads its disk";
-      return `${name} restarts: it ${formatList([disk, ...deeds])}.`;
+      return `${name} restarts: it ${formatList([disk, ...actions])}.`;
     }
-    return deeds.length === 0 ? null : `${name} starts and ${formatList(deeds)}.`;
+    return actions.length === 0 ? null : `${name} starts and ${formatList(actions)}.`;
   }
 
   fault(event: FaultEvent<V>): string {
@@ -166,37 +166,37 @@ class Teller<V extends Vocabulary> {
   }
 
   /** Describes the effects of a step in order, merging a broadcast into one phrase. */
-  deeds(effects: readonly EffectEvent<V>[]): readonly string[] {
-    const deeds: { readonly act: string; readonly to: string[] }[] = [];
+  actions(effects: readonly EffectEvent<V>[]): readonly string[] {
+    const actions: { readonly act: string; readonly to: string[] }[] = [];
     for (const effect of this.#detail === "brief" ? withoutDetails(effects) : effects) {
       switch (effect.kind) {
         case "send": {
           const act = this.#phrases.act(effect.message, this.#name);
           const receiver = effect.to === effect.node ? "itself" : this.#name(effect.to);
-          const last = deeds.at(-1);
+          const last = actions.at(-1);
           if (last?.act === act) last.to.push(receiver);
-          else deeds.push({ act, to: [receiver] });
+          else actions.push({ act, to: [receiver] });
           break;
         }
         case "persist":
-          deeds.push({ act: "writes to disk", to: [] });
+          actions.push({ act: "writes to disk", to: [] });
           break;
         case "decide":
-          deeds.push({ act: this.#phrases.decision(effect.decision, this.#name), to: [] });
+          actions.push({ act: this.#phrases.decision(effect.decision, this.#name), to: [] });
           break;
         case "set-timer":
         case "cancel-timer":
           break;
       }
     }
-    return deeds.map(({ act, to }) => (to.length === 0 ? act : `${act} → ${receivers(to)}`));
+    return actions.map(({ act, to }) => (to.length === 0 ? act : `${act} → ${receivers(to)}`));
   }
 }
 
 function withoutDetails<V extends Vocabulary>(effects: readonly EffectEvent<V>[]): readonly EffectEvent<V>[] {
   const firstSend = effects.findIndex(({ kind }) => kind === "send");
-  return effects.filter((effect, place) => {
-    if (effect.kind === "persist") return firstSend !== -1 && place > firstSend;
+  return effects.filter((effect, index) => {
+    if (effect.kind === "persist") return firstSend !== -1 && index > firstSend;
     return effect.kind !== "send" || effect.to !== effect.node;
   });
 }
@@ -204,11 +204,11 @@ function withoutDetails<V extends Vocabulary>(effects: readonly EffectEvent<V>[]
 /** Lists the receivers, abbreviating long lists and counting repeats. */
 function receivers(names: readonly string[]): string {
   if (names.length > 9) return `${names.slice(0, 3).join(", ")} and ${names.length - 3} more`;
-  const told = [...new Set(names)].map((name) => {
+  const labels = [...new Set(names)].map((name) => {
     const times = names.filter((other) => other === name).length;
     return times === 1 ? name : `${name} (${times === 2 ? "twice" : `${times} times`})`;
   });
-  return told.join(", ");
+  return labels.join(", ");
 }
 
 function isEffect<V extends Vocabulary>(event: TraceEvent<V>): event is EffectEvent<V> {

@@ -1,5 +1,5 @@
 import type { NodeId, Random, Time, NetworkFault } from "../../protocols/core/index.ts";
-import { drawLatency, requireSoundLink, type Latency, type Link, type Network } from "./network.ts";
+import { drawLatency, validateLink, type Latency, type Link, type Network } from "./network.ts";
 import type { DropReason } from "./trace.ts";
 
 /** From this moment to the end of the run. */
@@ -15,7 +15,7 @@ export class Transport {
   readonly #partitions: Partitions;
   readonly #nodeCount: number;
   readonly #links = new Map<number, Link>();
-  #hasDeafLink = false;
+  #hasTotalLossLink = false;
   readonly #lastArrival = new Map<number, Time>();
 
   constructor(network: Network, partitions: Partitions, nodeCount: number, random: Random) {
@@ -52,7 +52,7 @@ export class Transport {
   /** Whether some link in use loses every message, now or during a later period. */
   get mayLoseAll(): boolean {
     const { loss, spells = [] } = this.#network;
-    return loss >= 1 || this.#hasDeafLink || spells.some(({ link }) => (link.loss ?? 0) >= 1);
+    return loss >= 1 || this.#hasTotalLossLink || spells.some(({ link }) => (link.loss ?? 0) >= 1);
   }
 
   /** Whether a link loses every message from now on. */
@@ -76,21 +76,21 @@ export class Transport {
   }
 
   #link(from: NodeId, to: NodeId, now: Time): Link {
-    const usual = this.#usualLink(from, to);
+    const base = this.#baseLink(from, to);
     const spell = this.#network.spells?.find((spell) => spell.from <= now && now < spell.to);
-    return spell === undefined ? usual : { ...usual, ...spell.link };
+    return spell === undefined ? base : { ...base, ...spell.link };
   }
 
-  #usualLink(from: NodeId, to: NodeId): Link {
+  #baseLink(from: NodeId, to: NodeId): Link {
     const { link } = this.#network;
     if (link === undefined) return this.#network;
     const pair = from * this.#nodeCount + to;
     let known = this.#links.get(pair);
     if (known === undefined) {
       const special = link(from, to);
-      if (special) requireSoundLink(special);
+      if (special) validateLink(special);
       known = special === undefined ? this.#network : { ...this.#network, ...special };
-      this.#hasDeafLink ||= known.loss >= 1;
+      this.#hasTotalLossLink ||= known.loss >= 1;
       this.#links.set(pair, known);
     }
     return known;

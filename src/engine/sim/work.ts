@@ -41,7 +41,7 @@ export function costs<V extends Vocabulary>({ handle, send, persist, perByte }: 
 }
 
 /** @throws RangeError if a work model returns an invalid duration. */
-function requireSoundWork(work: Duration, node: NodeId): void {
+function validateWork(work: Duration, node: NodeId): void {
   if (Number.isInteger(work) && work >= 0) return;
   throw new RangeError(
     `setup.work returned ${work} for a step of node ${node}; it must return a non-negative whole number of microseconds.`,
@@ -101,8 +101,8 @@ export class InputProcessor<V extends Vocabulary> {
     this.#cluster.record({ at: now, node: host.node, kind: "resume" });
     const { job } = host;
     if (job === null) return this.#processQueue(host);
-    const stoodStill = now - job.pending.at - job.served.waited - (job.served.work - job.left);
-    const served = { ...job.served, waited: job.served.waited + stoodStill };
+    const pausedFor = now - job.pending.at - job.served.waited - (job.served.work - job.left);
+    const served = { ...job.served, waited: job.served.waited + pausedFor };
     host.job = { ...job, served, since: now, due: this.#scheduleCompletion(host, now + job.left) };
   }
 
@@ -127,7 +127,7 @@ export class InputProcessor<V extends Vocabulary> {
     const input = inputOf(pending);
     const transition = host.step(input, now);
     const work = model(input, transition.effects);
-    requireSoundWork(work, host.node);
+    validateWork(work, host.node);
     const served = { work, waited: now - pending.at };
     const job: Job<V> = { pending, input, transition, served, left: work, since: now, due: null };
     if (work === 0) this.#cluster.handle(host, pending, job);

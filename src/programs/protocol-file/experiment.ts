@@ -4,7 +4,7 @@ import { calmNetwork, simulate } from "../../engine/sim/index.ts";
 import { seconds, type Vocabulary } from "../../protocols/core/index.ts";
 
 /** The limit on simulated time. Clients without an answer by then are excluded from the mean. */
-const patience = seconds(20);
+const timeLimit = seconds(20);
 
 /** A generic experiment for any model, in which each client makes its first call at time 0 and waits for the answer. */
 export function experimentOn({ protocol, requests = [], ...model }: Model<Vocabulary>): Experiment {
@@ -33,7 +33,7 @@ export function experimentOn({ protocol, requests = [], ...model }: Model<Vocabu
         seed,
         network: { ...calmNetwork, loss },
         schedule: first.map((request) => ({ at: 0, action: { kind: "request", ...request } })),
-        untilTime: patience,
+        untilTime: timeLimit,
         trace: "off",
       });
       const answers = clients.flatMap((client) => decisions.find(({ node }) => node === client)?.at ?? []);

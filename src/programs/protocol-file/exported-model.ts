@@ -190,7 +190,7 @@ function modelOfBuilder(builder: Builder, path: string): Model<Vocabulary> {
   const setup = { nodes: 3, service: registerService as Service, timing };
   const protocol = built(builder, setup, path);
   return {
-    protocol: onlyAnswering(protocol),
+    protocol: withAnswersOnly(protocol),
     nodes: setup.nodes,
     requests,
     requestOrder: "one at a time",
@@ -201,15 +201,18 @@ function modelOfBuilder(builder: Builder, path: string): Model<Vocabulary> {
 }
 
 /** Hides decisions other than answers, such as new log entries, which clients do not see. */
-function onlyAnswering(protocol: Protocol<Vocabulary>): Protocol<Vocabulary> {
+function withAnswersOnly(protocol: Protocol<Vocabulary>): Protocol<Vocabulary> {
   return {
     name: protocol.name,
     initial: (self) => protocol.initial(self),
     step(state, input, context) {
-      const turn = protocol.step(state, input, context);
-      if (turn.effects.every((effect) => effect.kind !== "decide" || isAnswer(effect.decision))) return turn;
-      const effects = turn.effects.filter((effect) => effect.kind !== "decide" || isAnswer(effect.decision));
-      return { state: turn.state, effects };
+      const transition = protocol.step(state, input, context);
+      if (transition.effects.every((effect) => effect.kind !== "decide" || isAnswer(effect.decision)))
+        return transition;
+      const effects = transition.effects.filter(
+        (effect) => effect.kind !== "decide" || isAnswer(effect.decision),
+      );
+      return { state: transition.state, effects };
     },
   };
 }

@@ -32,14 +32,14 @@ export async function importFile(path: string): Promise<Exported> {
 
 /** A fresh copy of the module and of all that it imports, except packages. @throws FileError */
 export async function importAgain(path: string): Promise<Exported> {
-  return importOf(path, () => importAnew(urlOf(path)));
+  return importOf(path, () => importFreshCopy(urlOf(path)));
 }
 
 const urlOf = (path: string): string => pathToFileURL(resolve(path)).href;
 
 async function importOf(path: string, load: () => Promise<unknown>): Promise<Exported> {
   try {
-    return (await Promise.race([load(), overdue()])) as Exported;
+    return (await Promise.race([load(), rejectAfterTimeout()])) as Exported;
   } catch (error) {
     if (error instanceof LimitError) throw new FileError(error.message, { cause: error });
     const why = error instanceof Error ? error.message : `it throws ${shown(error)}`;
@@ -80,17 +80,17 @@ const isUsersFile = (url: string): boolean =>
   url.startsWith("file:") && !url.includes("/node_modules/") && !url.startsWith(home);
 
 /** The timeout for loading a file, in milliseconds. A slower file is probably waiting forever. */
-const longestLoad = 60_000;
+const loadTimeout = 60_000;
 
-async function overdue(): Promise<never> {
-  await sleep(longestLoad, undefined, { ref: false });
-  throw new Error(`its top-level await has not finished after ${longestLoad / 1000} seconds`);
+async function rejectAfterTimeout(): Promise<never> {
+  await sleep(loadTimeout, undefined, { ref: false });
+  throw new Error(`its top-level await has not finished after ${loadTimeout / 1000} seconds`);
 }
 
 /** Counts the fresh copies, to give each one distinct module URLs. */
 let copies = 0;
 
-async function importAnew(url: string): Promise<unknown> {
+async function importFreshCopy(url: string): Promise<unknown> {
   const mark = `?anew=${++copies}`;
   const hooks = registerHooks({
     resolve(specifier, context, nextResolve) {

@@ -59,20 +59,20 @@ export function serversOf(model: Model<Vocabulary>, path: string): Servers {
       `${path} does not specify which answers are correct: a cluster needs \`linearizability\` among the \`properties\`.`,
     );
   }
-  return plan === null ? executing(model, judges) : called(model, plan, judges);
+  return plan === null ? executeServers(model, judges) : callReplyServers(model, plan, judges);
 }
 
 /** The specification and adapter of the model's linearizability property; null if it has none. */
 export const judgesOf = ({ properties = [] }: Model<Vocabulary>): Judges<Vocabulary> | null =>
   properties.find(judgesCalls)?.judges ?? null;
 
-const sparedOf = (
+const protectedServers = (
   { crashes }: { readonly crashes?: Model<Vocabulary>["crashes"] },
   servers: number,
 ): readonly NodeId[] => [...Array(servers).keys()].filter((node) => crashes?.nodes?.includes(node) === false);
 
 /** Adapts a model whose requests are already {@link Execute} commands. */
-function executing(model: Model<Vocabulary>, { specification, lens }: Judges<Vocabulary>): Servers {
+function executeServers(model: Model<Vocabulary>, { specification, lens }: Judges<Vocabulary>): Servers {
   const [sample] = model.requests!;
   return {
     protocol: model.protocol,
@@ -90,7 +90,7 @@ function executing(model: Model<Vocabulary>, { specification, lens }: Judges<Voc
       return seen?.kind === "return" ? seen.result : result;
     },
     canRepeat: true,
-    spared: sparedOf(model, namesOf(model).length),
+    spared: protectedServers(model, namesOf(model).length),
     serverFor: null,
   };
 }
@@ -99,7 +99,7 @@ function executing(model: Model<Vocabulary>, { specification, lens }: Judges<Voc
  * Adapts a model built by `withClients`, whose servers receive a {@link ClientCall} and send back a
  * {@link ClientReply}.
  */
-function called(
+function callReplyServers(
   { protocol, requests, crashes }: Model<Vocabulary>,
   { servers, clients, attempts, timeout, serverFor }: ClientPlan,
   { specification }: Judges<Vocabulary>,
@@ -109,8 +109,15 @@ function called(
       name: protocol.name,
       initial: (self) => protocol.initial(self),
       step(state, input, context) {
-        const turn = protocol.step(state, input.kind === "request" ? callOf(input, servers) : input, context);
-        return { state: turn.state, effects: turn.effects.flatMap((effect) => answerIn(effect, servers)) };
+        const transition = protocol.step(
+          state,
+          input.kind === "request" ? callOf(input, servers) : input,
+          context,
+        );
+        return {
+          state: transition.state,
+          effects: transition.effects.flatMap((effect) => answerIn(effect, servers)),
+        };
       },
     },
     count: servers,
@@ -120,7 +127,7 @@ function called(
     resultOf: (result) => result,
     canRepeat: attempts > 1,
     ...(attempts > 1 && { timeout }),
-    spared: sparedOf({ crashes }, servers),
+    spared: protectedServers({ crashes }, servers),
     // The model's `serverFor` knows only its own clients, so external ones are mapped onto them.
     serverFor: serverFor && ((client, attempt) => serverFor(servers + (client % clients), attempt)),
   };

@@ -59,7 +59,7 @@ describe("a verdict", () => {
     const verdict = await verify(modelNamed("single-decree"), { states: 1_000 });
     expect(verdict.outcome).toEqual({ kind: "bound reached", bound: "state limit" });
     expect(textOf(verdict)).toMatch(/^No violation so far in 1,\d\d\d states/);
-    expect(textOf(verdict)).toMatch(/\d+ states found but not yet explored: more and more/);
+    expect(textOf(verdict)).toMatch(/\d+ states found but not yet explored: the queue is still growing/);
   });
 
   it("says that a search comes to its end if fewer and fewer states wait", async () => {
@@ -68,14 +68,14 @@ describe("a verdict", () => {
   });
 
   it("says how fast a search was if it was more than the start", async () => {
-    expect(textOf(await verify(modelNamed("register-paxos")))).not.toContain("a second");
-    expect(textOf(await verify(modelNamed("multi-paxos")))).toMatch(/[\d,]+ a second/);
+    expect(textOf(await verify(modelNamed("register-paxos")))).not.toContain("per second");
+    expect(textOf(await verify(modelNamed("multi-paxos")))).toMatch(/[\d,]+ per second/);
   });
 
   it("says how likely it is that a search with fingerprints overlooked a state", async () => {
     const verdict = await verify(modelNamed("register-paxos", { clients: 1 }));
     const report = { ...verdict.report, omissionProbability: 1 / 30_100 };
-    expect(headline(verdict)).not.toContain("overlooked");
+    expect(headline(verdict)).not.toContain("missed some");
     expect(headline({ ...verdict, report })).toMatchInlineSnapshot(
       `"Held: a register on single-decree Paxos satisfies every property in all 265 states within these bounds, unless the search missed some: it ran short of memory and continued with state fingerprints. The probability of a miss is at most 1 in 30,000."`,
     );
@@ -158,7 +158,7 @@ describe("in a notebook", () => {
     Reflect.set(globalThis, publish, () => undefined);
     await verify(modelNamed("register-paxos", { clients: 3 }), { seconds: 1.3 });
     expect(lines[0]).toMatch(
-      /^[\d,]+ states, depth \d+, [\d,]+ waiting \((more and more|not growing)\), [\d,]+ a second, \d+ MB, 1\.\d s$/,
+      /^[\d,]+ states, depth \d+, [\d,]+ queued \((growing|not growing)\), [\d,]+ per second, \d+ MB, 1\.\d s$/,
     );
     expect(lines.at(-1)).toBe("");
   });

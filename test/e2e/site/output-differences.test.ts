@@ -27,7 +27,7 @@ const found = (states: number, rest: string): Notebook =>
   printed(`${states} unique states of 900 generated, depth 9, in ${rest}`);
 
 const slow =
-  "1.2 s (257 a second), 4.0 MB; the protocol's own code was called 2,497 times; 12 steps not taken, out of bounds.";
+  "1.2 s (257 per second), 4.0 MB; the protocol's own code was called 2,497 times; 12 steps not taken, out of bounds.";
 const fast =
   "90 ms, 3.9 MB; the protocol's own code was called 2,527 times; 9 steps not taken, out of bounds.";
 

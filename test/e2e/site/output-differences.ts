@@ -56,7 +56,7 @@ function textsOf(output: Output): readonly string[] {
 }
 
 /** How long a search took, such as "in 1.1 s (257,634 a second)". A small one says no speed. */
-const speed = /\bin [\d.,]+ m?s(?: \([\d.,]+ (?:million )?a second\))?(?=,)/g;
+const speed = /\bin [\d.,]+ m?s(?: \([\d.,]+ (?:million )?(?:a|per) second\))?(?=,)/g;
 
 /**
  * What a search needed besides time. It works in portions of 50 ms, and these counts depend on how many states fit into one:

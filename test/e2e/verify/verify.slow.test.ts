@@ -57,14 +57,14 @@ describe.concurrent("paxoslab verify", () => {
 
   it("random walks that find nothing say how often something came about", async () => {
     const { out, code } = await verify(["single-decree", "--walk", "500"]);
-    expect(out).toMatch(/^No violation in 500 random walks .* evidence and no proof/);
+    expect(out).toMatch(/^No violation in 500 random walks .* evidence, not proof/);
     expect(out).toMatch(/Runs in which each `sometimes` property held: a value is learned, \d+/);
     expect(code).toBe(0);
   });
 
   it.each(["--walk", "--random"])("%s says that it does not look at runs that never end", async (way) => {
     const { out } = await verify(["duel", way, "50"]);
-    expect(out).toContain('In those, this was not checked: "a plan is chosen".');
+    expect(out).toContain('liveness properties were not fully checked: "a plan is chosen".');
   });
 
   it("held: exit code 0, and the numbers that others have published", async () => {
@@ -288,7 +288,7 @@ describe.concurrent("a file of the user’s own", () => {
        export const sometimes = [{ name: "asked", event: (_, { kind }) => kind === "request" }];`,
     );
     const { err, code } = await verify(["first-wins.ts"]);
-    expect(err).toContain("it depends on something outside of its state and input");
+    expect(err).toContain("it depends on something outside its state and input");
     expect(code).toBe(5);
   });
 

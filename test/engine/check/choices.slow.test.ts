@@ -129,10 +129,10 @@ describe("a free choice inside a step", () => {
   const many = [...Array(2_000).keys()];
 
   test.each<[string, Model<Commit>]>([
-    ["in its first start", { ...wrong, protocol: atStart }],
-    ["is one of model.listeners", { ...wrong, listeners: [1] }],
+    ["when it first starts", { ...wrong, protocol: atStart }],
+    ["is listed in model.listeners", { ...wrong, listeners: [1] }],
     [
-      "take another network",
+      "use another kind of network",
       { ...wrong, network: { kind: "set" }, eventually: [{ name: "it", holds: () => true }] },
     ],
     ["at least one option", commit("all", (context) => choose(context, []))],

@@ -1,7 +1,7 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { initialOutcome, type Model } from "../../../src/engine/check/index.ts";
-import { flat } from "../../../src/engine/check/engine/parts.ts";
+import { flatten } from "../../../src/engine/check/engine/search-tables.ts";
 import { ProtocolSpace } from "../../../src/engine/check/engine/protocol-space.ts";
 import { Search } from "../../../src/engine/check/engine/search.ts";
 import type { Space } from "../../../src/engine/check/engine/space.ts";
@@ -23,7 +23,7 @@ function plodding<Step>(space: Space<Step>): Space<Step> {
 function found(model: Model<Nonsense>, prepare: <Step>(space: Space<Step>) => Space<Step>, isSeen = true) {
   const states: string[] = [];
   const space = new ProtocolSpace(model);
-  const { memorySlot, budgetSlot } = space.parts;
+  const { memorySlot, budgetSlot } = space.tables;
   // The ids of memories and budgets follow the order in which steps are computed.
   const names = [new Map<number, number>(), new Map<number, number>()] as const;
   const search = new Search(
@@ -31,10 +31,10 @@ function found(model: Model<Nonsense>, prepare: <Step>(space: Space<Step>) => Sp
     { depth: 7, states: 2_000 },
     {
       ...(isSeen && { isExpanded() {} }),
-      isNew(vector, _length, { state }) {
+      onDiscovered(vector, _length, { state }) {
         const memory = nameOf(names[0], vector[memorySlot]!);
         const budget = nameOf(names[1], vector[budgetSlot]!);
-        const others = flat(space.parts, vector).fill(0, memorySlot, budgetSlot + 1);
+        const others = flatten(space.tables, vector).fill(0, memorySlot, budgetSlot + 1);
         states.push(`${others.join(" ")}, ${memory}, ${budget}, from ${state}`);
       },
     },

@@ -4,7 +4,7 @@ import {
   explore,
   explorer,
   initialOutcome,
-  isAtRest,
+  isQuiescent,
   vacuous,
   type Model,
 } from "../../../src/engine/check/index.ts";
@@ -70,5 +70,5 @@ test("a run that comes to rest too early is found, and its script leads there", 
   expect(violation!.script.map(({ kind }) => kind)).toEqual(["request", "drop"]);
   let at = initialOutcome(model);
   for (const action of violation!.script) at = apply(model, at.state, action);
-  expect(isAtRest(model, at.state)).toBe(true);
+  expect(isQuiescent(model, at.state)).toBe(true);
 });

@@ -14,9 +14,9 @@ import {
   type Span,
   type SystemState,
 } from "../../../src/protocols/core/model.ts";
-import { outsideFromTheStart } from "../../../src/engine/check/step-fault.ts";
+import { initialStateOutsideError } from "../../../src/engine/check/step-fault.ts";
 import {
-  isAtRest,
+  isQuiescent,
   isNoOp,
   isWithin,
   successors,
@@ -67,7 +67,7 @@ class Naive<V extends Vocabulary> implements Explorer<V> {
     const ways = model.time && pacesOf(namesOf(model).length, boundsIn(model.time));
     for (const paces of ways ?? [undefined]) {
       const initial = initialOutcome(this.#model, paces);
-      if (!isWithin(this.#model, initial.state)) throw outsideFromTheStart(model.within!.name);
+      if (!isWithin(this.#model, initial.state)) throw initialStateOutsideError(model.within!.name);
       this.#arrive(initial, { state: initial.state, depth: 1, parent: null, action: null });
     }
   }
@@ -120,7 +120,7 @@ class Naive<V extends Vocabulary> implements Explorer<V> {
       else this.#outside++;
     }
     for (const { name, holds, whenever } of this.#model.eventually ?? []) {
-      if (whenever !== undefined || holds(found.state) || !isAtRest(this.#model, found.state)) continue;
+      if (whenever !== undefined || holds(found.state) || !isQuiescent(this.#model, found.state)) continue;
       const problem = `the system becomes quiescent, and "${name}" has not happened`;
       this.#violate({ kind: "eventually", property: name, problem, script: scriptTo(found) });
     }

@@ -11,7 +11,7 @@ function storeOf(vectors: readonly (readonly number[])[]): StateStore {
     core.calls.offerFrom(Math.floor((index - 1) / 3));
     store.offer(Int32Array.from(vector), vector.length, 0, index);
   }
-  core.calls.settle();
+  core.calls.flush();
   return store;
 }
 
@@ -29,8 +29,8 @@ test("numbers that outgrow 15 bits are kept whole while the table grows, and so 
   expect(store.size).toBe(vectors.length);
   for (const state of [1, 32_767, 32_768, 65_535, 65_536, 79_999]) {
     expect([...store.vector(state)]).toEqual([state, 5]);
-    expect(store.wayTo(state).at(-2) ?? 0).toBe(Math.floor((state - 1) / 3));
-    expect([state, state - 1].map((first) => store.recognises(state, Int32Array.of(first, 5)))).toEqual([
+    expect(store.pathTo(state).at(-2) ?? 0).toBe(Math.floor((state - 1) / 3));
+    expect([state, state - 1].map((first) => store.matchesState(state, Int32Array.of(first, 5)))).toEqual([
       true,
       false,
     ]);

@@ -10,7 +10,7 @@ import {
 } from "../../../src/engine/check/index.ts";
 import type { Vocabulary } from "../../../src/protocols/core/index.ts";
 import { acceptorRole, learnerRole } from "../../../src/protocols/single-decree/index.ts";
-import { boundsOf } from "../../../src/course/verify/effort.ts";
+import { describeBounds } from "../../../src/course/verify/effort.ts";
 import { separateRoles } from "../../../src/protocols/single-decree/model.ts";
 import { always } from "../../always.ts";
 import { randomPeers } from "./random-peers.ts";
@@ -46,7 +46,7 @@ describe("acceptors that may change places", () => {
   });
 
   test("are named in the bounds of the verdict", () => {
-    expect(boundsOf(separateRoles(alike)).at(-1)).toMatchInlineSnapshot(
+    expect(describeBounds(separateRoles(alike)).at(-1)).toMatchInlineSnapshot(
       `"states that differ only by a permutation of Bandra, Kurla, Andheri count as one"`,
     );
   });
@@ -135,7 +135,10 @@ describe("a symmetry that is none", () => {
     refuse({ symmetry: { nodes: [2, 5], idsUnder: [] } }, "must be listeners, or none");
     refuse({ network: { kind: "fifo" } }, "not fifo");
     refuse({ crashes: { most: 1 } }, "between steps");
-    refuse({ eventually: [{ name: "something", holds: () => true }] }, "leave out eventually");
+    refuse(
+      { eventually: [{ name: "something", holds: () => true }] },
+      "cannot be combined with `eventually`",
+    );
   });
 });
 

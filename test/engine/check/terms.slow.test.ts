@@ -113,10 +113,10 @@ describe("the nodes that may crash", () => {
   });
 
   test.each<[string, Model<Terms>]>([
-    ["names node 3; the nodes are 0 to 2", crashing(3)],
-    ["names no node", crashing()],
+    ["contains node 3; the nodes are 0 to 2", crashing(3)],
+    ["model.crashes.nodes is empty", crashing()],
     ["must be in crashes.nodes, or none", { ...crashing(1), symmetry }],
-    ["cannot be one of crashes.nodes", { ...crashing(2), listeners: [2] }],
+    ["cannot also be in crashes.nodes", { ...crashing(2), listeners: [2] }],
   ])("are checked: %s", (sentence, model) => {
     expect(() => explore(model)).toThrow(sentence);
   });

@@ -5,7 +5,7 @@ import { afterAll, expect, test } from "vitest";
 import {
   explorer,
   initialOutcome,
-  type Help,
+  type WorkerPool,
   type Limits,
   type Model,
   type Report,
@@ -44,7 +44,7 @@ await once(worker, "message");
 afterAll(async () => void (await worker.terminate()));
 
 /** The search waits for the thread, or a small one would be over before it comes. */
-const helped = (portion: number): Help => ({
+const helped = (portion: number): WorkerPool => ({
   start: () => [
     (order) => {
       const begun = Atomics.load(counts, 0);
@@ -118,6 +118,6 @@ test("the second thread does store states", async () => {
 });
 
 test("a search goes on alone if the thread never comes", () => {
-  const help: Help = { start: () => [() => undefined], from: 1, portion: 3 };
+  const help: WorkerPool = { start: () => [() => undefined], from: 1, portion: 3 };
   expect(found(registerPaxos(2), { help })).toEqual(found(registerPaxos(2), {}));
 });

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { leaderCrash } from "../../../src/course/scenarios/index.ts";
 import { logRecords, Meter, type MonitoringLens } from "../../../src/engine/monitoring/index.ts";
-import { at, calmNetwork, simulate, stormyNetwork, type Setup } from "../../../src/engine/sim/index.ts";
+import { at, calmNetwork, simulate, unreliableNetwork, type Setup } from "../../../src/engine/sim/index.ts";
 import { majority, nodes, seconds, type NodeId, type Vocabulary } from "../../../src/protocols/core/index.ts";
 import { multiPaxosMonitoring } from "../../../src/protocols/multi-paxos/index.ts";
 import { raftMonitoring } from "../../../src/protocols/raft/index.ts";
@@ -65,7 +65,7 @@ function expectTrueLeaders<V extends Vocabulary>(
   expect(settled).toBeGreaterThan(500);
 }
 
-describe.each([calmNetwork, stormyNetwork])(
+describe.each([calmNetwork, unreliableNetwork])(
   "whoever is seen to lead does lead, and nobody leads unseen (%#)",
   (network) => {
     const setup = { nodes: 5, network, schedule: faults };

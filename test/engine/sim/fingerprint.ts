@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { majority, milliseconds, nodes } from "../../../src/protocols/core/index.ts";
 import { singleDecree } from "../../../src/protocols/single-decree/index.ts";
-import { drawStorm, formatTrace, stormyNetwork, type Latency } from "../../../src/engine/sim/index.ts";
+import { drawStorm, formatTrace, unreliableNetwork, type Latency } from "../../../src/engine/sim/index.ts";
 import { weather } from "../../../src/api/sim.ts";
 import { storms, vessel } from "../../conformance/consensus.ts";
 import { paxosCandidate } from "../../conformance/single-decree.ts";
@@ -21,7 +21,7 @@ export function fingerprint(seed: number): string {
   const quorums = majority(nodes(5));
   const candidate = paxosCandidate("majority", 5, quorums, singleDecree<string>({ quorums }));
   const network = {
-    ...stormyNetwork,
+    ...unreliableNetwork,
     link: (from: number, to: number) => ({
       latency: latencies[(from + to) % latencies.length]!,
       ordering: from < to ? ("fifo" as const) : ("any" as const),

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { majority, nodes, type Property, type Script } from "../../../src/protocols/core/index.ts";
 import { agreement } from "../../../src/protocols/properties/index.ts";
 import { singleDecree, type SingleDecree } from "../../../src/protocols/single-decree/index.ts";
-import { narrate, play, requireHeld, ScriptError, type Run } from "../../../src/engine/sim/index.ts";
+import { narrate, play, assertNoViolation, ScriptError, type Run } from "../../../src/engine/sim/index.ts";
 import { puppet, type Puppet } from "./puppet.ts";
 
 const perform = (script: Script<Puppet>, properties: readonly Property<Puppet>[] = []): Run<Puppet> =>
@@ -75,7 +75,7 @@ describe("playing a script", () => {
     const run = perform([decide(0, "drains"), decide(1, "roads"), ...greet], [agreement()]);
     expect(run.ended).toBe("violation");
     expect(run.trace.events.at(-1)).toMatchObject({ kind: "decide", node: 1 });
-    expect(() => requireHeld(run)).toThrow("the same script replays it");
+    expect(() => assertNoViolation(run)).toThrow("the same script replays it");
   });
 
   it("plays scripts that went through JSON", () => {

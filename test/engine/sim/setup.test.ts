@@ -3,9 +3,9 @@ import {
   at,
   calmNetwork,
   PropertyViolation,
-  requireHeld,
+  assertNoViolation,
   simulate,
-  stormyNetwork,
+  unreliableNetwork,
   type Network,
   type Setup,
   type TraceEvent,
@@ -36,7 +36,10 @@ describe("a set-up that makes no sense is refused in one sentence", () => {
       "network.latency.latency must be in whole microseconds; got 0.5.",
       network({ latency: { kind: "constant", latency: 0.5 } }),
     ],
-    ["network.latency: min 5 is greater than max 1.", network({ latency: { kind: "uniform", min: 5, max: 1 } })],
+    [
+      "network.latency: min 5 is greater than max 1.",
+      network({ latency: { kind: "uniform", min: 5, max: 1 } }),
+    ],
     [
       "network.loss must be a probability from 0 to 1; got 2.",
       { ...network({ link: () => ({ loss: 2 }) }), schedule: [ask(0, 0, send(1, "hello"))] },
@@ -50,7 +53,10 @@ describe("a set-up that makes no sense is refused in one sentence", () => {
       'The partition "split" lists node 0 twice; put it in one group.',
       { schedule: [at(5, { kind: "partition", label: "split", groups: [[0], [1, 0]] })] },
     ],
-    ["A crashBefore rule refers to node 3; the nodes are 0 to 1.", { crashBefore: [{ node: 3, effect: () => true }] }],
+    [
+      "A crashBefore rule refers to node 3; the nodes are 0 to 1.",
+      { crashBefore: [{ node: 3, effect: () => true }] },
+    ],
     [
       "crashBefore.nth counts matching effects from 1; got 0.",
       { crashBefore: [{ node: 0, effect: () => true, nth: 0 }] },
@@ -122,7 +128,7 @@ it.each(["full", "off"] as const)(
       protocol: singleDecree<string>({ quorums: majority(nodes(3)) }),
       nodes: 3,
       seed: 4,
-      network: stormyNetwork,
+      network: unreliableNetwork,
       schedule: [propose(0, "pumps"), at<SingleDecree<string>>(20_000, { kind: "crash", node: 1 })],
     };
     const seen: TraceEvent<SingleDecree<string>>[] = [];
@@ -169,8 +175,8 @@ describe("a run that breaks a property", () => {
   });
 
   it("throws with the seed in its message, if asked to", () => {
-    expect(() => requireHeld(run)).toThrow(PropertyViolation);
-    expect(() => requireHeld(run)).toThrowErrorMatchingInlineSnapshot(
+    expect(() => assertNoViolation(run)).toThrow(PropertyViolation);
+    expect(() => assertNoViolation(run)).toThrowErrorMatchingInlineSnapshot(
       `[PropertyViolation: agreement is violated: node 1 decided "roads" after "drains" had been decided (seed 1, after 6 events, at 50 µs; the same setup and seed replay it.)]`,
     );
   });
@@ -182,5 +188,5 @@ describe("a run that breaks a property", () => {
 
 it("a run that breaks nothing is handed through", () => {
   const run = play({ properties: [never("damn")], schedule: [ask(0, 0, send(1, "hello"))] });
-  expect(requireHeld(run)).toBe(run);
+  expect(assertNoViolation(run)).toBe(run);
 });

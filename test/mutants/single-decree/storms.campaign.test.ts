@@ -3,9 +3,9 @@ import { describe, expect, it } from "vitest";
 import {
   drawStorm,
   formatTrace,
-  requireHeld,
+  assertNoViolation,
   swarm,
-  withoutSomePortion,
+  withEachChunkRemoved,
   type Run,
   type Storm,
 } from "../../../src/engine/sim/index.ts";
@@ -35,10 +35,12 @@ describe.each(acceptorMutants)("planted bug: $name", (mutant) => {
     const { storm, shrunk, run } = failure;
     const fails = (trial: Storm<V>): boolean => weather(vessel(candidate), trial).violation !== null;
 
-    expect(() => requireHeld(run)).toThrow(`(seed ${storm.seed}, after ${run.trace.events.length} events`);
+    expect(() => assertNoViolation(run)).toThrow(
+      `(seed ${storm.seed}, after ${run.trace.events.length} events`,
+    );
     expect(drawStorm(storms(candidate), storm.seed)).toEqual(storm);
     expect(formatTrace(weather(vessel(candidate), shrunk).trace)).toBe(formatTrace(run.trace));
-    expect(withoutSomePortion(shrunk, 1).filter(fails)).toEqual([]);
+    expect(withEachChunkRemoved(shrunk, 1).filter(fails)).toEqual([]);
   });
 });
 
@@ -47,7 +49,7 @@ describe.each(rightVariants)("unusual but right: $name", (variant) => {
 
   it("breaks nothing, and decides in every run", () => {
     const onRun = (run: Run<V>): void => {
-      const { decisions } = requireHeld(run);
+      const { decisions } = assertNoViolation(run);
       expect(new Set(decisions.map(({ node }) => node)).size, `seed ${run.trace.seed}`).toBe(candidate.nodes);
     };
     const report = swarm({ ...vessel(candidate), storms: storms(candidate), runs: 1_000, onRun });

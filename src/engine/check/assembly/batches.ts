@@ -16,7 +16,7 @@ const shared = memory.data(320, 16);
 const filled = shared + 64;
 const stored = shared + 128;
 const lock = shared + 132;
-const isHelped = shared + 192;
+const helperIsActive = shared + 192;
 /** The address of the first batch, and the number of batches (a power of two). */
 const ring = shared + 196;
 const ringSize = shared + 200;
@@ -26,16 +26,16 @@ const isOver = shared + 204;
 let offer = changetype<Offer>(0);
 let end: usize = 0;
 /** The maximum number of offers per batch, and how many more fit into the current one. */
-let portion = 0;
+let batchSize = 0;
 let left = 0;
 
 /** The state being expanded; -1 while the initial state is offered. */
 export let parent = -1;
 /** An upper bound on the size of the store once all pending offers have been stored. */
-export let atMost: f64 = 0;
+export let maxSize: f64 = 0;
 
 export function openBatches(count: i32, offers: i32): void {
-  portion = offers;
+  batchSize = offers;
   store<usize>(ring, allocate(count * chunkSize));
   store<i32>(ringSize, count);
   begin(0);
@@ -53,13 +53,13 @@ function batchAt(nth: i32): usize {
 function begin(nth: i32): void {
   offer = changetype<Offer>(batchAt(nth) + 4);
   end = batchAt(nth) + chunkSize;
-  left = portion;
+  left = batchSize;
 }
 
 /** Reserves room for a state vector and returns it. The offer takes effect with {@link endState}. */
 export function beginState(length: i32): Cells<i32> {
   if (left <= 0 || changetype<usize>(offer.vector) + 4 * length > end)
-    send(helped() ? load<i32>(ringSize) - 1 : 0);
+    send(hasHelper() ? load<i32>(ringSize) - 1 : 0);
   offer.length = length;
   return offer.vector;
 }
@@ -68,35 +68,35 @@ export function beginState(length: i32): Cells<i32> {
  * Commits the state begun with {@link beginState}.
  * @param step the address of the cached step, or 0 if it is unknown.
  */
-export function endState(how: i32, what: i32, step: usize): void {
+export function endState(actionCode: i32, actionId: i32, step: usize): void {
   offer.step = step;
   offer.parent = parent;
-  offer.how = how;
-  offer.what = what;
+  offer.actionCode = actionCode;
+  offer.actionId = actionId;
   offer = offer.following;
-  atMost++;
+  maxSize++;
   left--;
 }
 
 /** Blocks until all pending offers have been stored. */
-export function settle(): void {
+export function flush(): void {
   send(0);
-  atMost = size();
+  maxSize = size();
 }
 
-export function helped(): bool {
-  return atomic.load<i32>(isHelped) !== 0;
+export function hasHelper(): bool {
+  return atomic.load<i32>(helperIsActive) !== 0;
 }
 
 /** The backlog, in batches, at which to wake the helper. Waking a thread costs as much as storing a few hundred states. */
-const worthWaking = 2;
+const wakeThreshold = 2;
 
 /** Publishes the current batch, then helps to store batches until at most `waiting` are pending. */
 function send(waiting: i32): void {
   const count = load<i32>(filled) + 1;
   store<Offer>(batchAt(count - 1), offer);
   atomic.store<i32>(filled, count);
-  if (waiting > 0 && count - atomic.load<i32>(stored) >= worthWaking) atomic.notify(filled, 1);
+  if (waiting > 0 && count - atomic.load<i32>(stored) >= wakeThreshold) atomic.notify(filled, 1);
   begin(count);
   while (count - atomic.load<i32>(stored) > waiting) {
     // The other thread may have run out of memory while holding the lock.
@@ -120,26 +120,29 @@ function storeNext(): void {
 }
 
 /** How long the helper thread waits for a batch, in nanoseconds. */
-const patience: i64 = 100_000_000;
+const idleTimeout: i64 = 100_000_000;
 
 /** One round of the helper thread's loop. Returns false if no batch arrived in time or the search is over. */
 export function help(): bool {
-  atomic.store<i32>(isHelped, 1);
+  atomic.store<i32>(helperIsActive, 1);
   const count = atomic.load<i32>(filled);
   while (count - atomic.load<i32>(stored) > 0) {
     requireMemory();
     storeNext();
   }
-  if (!atomic.load<i32>(isOver) && atomic.wait<i32>(filled, count, patience) !== AtomicWaitResult.TIMED_OUT)
+  if (
+    !atomic.load<i32>(isOver) &&
+    atomic.wait<i32>(filled, count, idleTimeout) !== AtomicWaitResult.TIMED_OUT
+  )
     return true;
-  atomic.store<i32>(isHelped, 0);
+  atomic.store<i32>(helperIsActive, 0);
   return false;
 }
 
 /** Tells the helper thread to exit. */
-export function dismiss(): void {
+export function stopHelper(): void {
   atomic.store<i32>(isOver, 1);
   // Publishing an empty batch changes `filled`, so a helper that is just about to wait cannot miss the notification.
-  settle();
+  flush();
   atomic.notify(filled, 1);
 }

@@ -1,7 +1,7 @@
 /** A message that can be delivered in a local state. Deliveries that could never change anything are not listed. */
 import { Local, localOf, longest, rankOf } from "./local-states";
-import { Arena, Cells, Growing } from "./memory";
-import { hostOf, isAnswer, isChoice, isOutside, isStill, rules, Step, stepOf } from "./tables";
+import { Arena, Cells, GrowableArray } from "./memory";
+import { hostOf, isAnswer, isChoice, isOutside, isUnchanged, rules, Step, stepOf } from "./tables";
 
 @unmanaged
 export class Delivery {
@@ -17,26 +17,26 @@ export class Delivery {
 const deliverySize: usize = offsetof<Delivery>();
 
 /** The deliveries enabled in the current state, in the order in which the search tries them. */
-export const due = changetype<Growing<Delivery>>(memory.data(8));
+export const enabled = changetype<GrowableArray<Delivery>>(memory.data(8));
 const kept = changetype<Arena>(memory.data(16));
 /**
  * Scratch space. Deliveries to listeners are not cached, because listeners have many local states that mostly occur
  * once.
  */
-const passing = changetype<Growing<i32>>(memory.data(8));
+const scratchDeliveries = changetype<GrowableArray<i32>>(memory.data(8));
 
 /** The message whose step is being computed, for error reports; -1 if there is none. */
-export let asking = -1;
+export let currentMessage = -1;
 
 /** Fills {@link enabled} with the deliveries of a state, sorted by rank, and returns their number. */
 export function collect(vector: Cells<i32>, withListeners: bool): i32 {
   const messages = rules.nodes * longest;
-  due.makeRoom(messages);
-  passing.makeRoom((messages * i32(deliverySize)) >> 2);
-  asking = -1;
-  const sorted = due.cells;
+  enabled.reserve(messages);
+  scratchDeliveries.reserve((messages * i32(deliverySize)) >> 2);
+  currentMessage = -1;
+  const sorted = enabled.cells;
   let count = 0;
-  let free = changetype<usize>(passing.cells);
+  let free = changetype<usize>(scratchDeliveries.cells);
   for (let node = 0; node < rules.nodes; node++) {
     const local = localOf(vector.get(node));
     let begin = free;
@@ -48,10 +48,10 @@ export function collect(vector: Cells<i32>, withListeners: bool): i32 {
     } else if (withListeners) end = free = list(local, free);
     for (let at = begin; at < end; at += deliverySize) {
       const delivery = changetype<Delivery>(at);
-      let place = count++;
-      for (; place > 0 && sorted.get(place - 1).rank > delivery.rank; place--)
-        sorted.set(place, sorted.get(place - 1));
-      sorted.set(place, delivery);
+      let position = count++;
+      for (; position > 0 && sorted.get(position - 1).rank > delivery.rank; position--)
+        sorted.set(position, sorted.get(position - 1));
+      sorted.set(position, delivery);
     }
   }
   return count;
@@ -59,7 +59,7 @@ export function collect(vector: Cells<i32>, withListeners: bool): i32 {
 
 function open(local: Local, scratch: usize): void {
   const size = list(local, scratch) - scratch;
-  local.deliveries = kept.keep(size);
+  local.deliveries = kept.allocatePermanent(size);
   local.deliveriesEnd = local.deliveries + size;
   memory.copy(local.deliveries, scratch, size);
 }
@@ -71,20 +71,20 @@ function list(local: Local, begin: usize): usize {
   const skipsIdle = rules.skipsNoOps && !rules.mayLose && !rules.isListener.get(host.node);
   let end = begin;
   for (let index = 0; index < local.length; index++) {
-    if (isBehind(local, index)) continue;
-    asking = local.message(index);
-    const step: Step | null = host.isUp ? stepOf(local.host, asking) : null;
-    if (skipsIdle && step !== null && isUnnoticed(step) && step.cut === null && step.sightings === 0)
+    if (isBlocked(local, index)) continue;
+    currentMessage = local.message(index);
+    const step: Step | null = host.isUp ? stepOf(local.host, currentMessage) : null;
+    if (skipsIdle && step !== null && isNoOp(step) && step.crashVariant === null && step.sometimesBits === 0)
       continue;
     const delivery = changetype<Delivery>(end);
-    delivery.message = asking;
-    delivery.rank = rankOf(asking);
+    delivery.message = currentMessage;
+    delivery.rank = rankOf(currentMessage);
     delivery.node = host.node;
     delivery.step = step;
     delivery.after = -1;
     end += deliverySize;
   }
-  asking = -1;
+  currentMessage = -1;
   return end;
 }
 
@@ -97,10 +97,10 @@ export function countFor(listener: Local): void {
   let within = 0;
   let outside = 0;
   for (let index = 0; index < listener.length; index++) {
-    if (isBehind(listener, index)) continue;
+    if (isBlocked(listener, index)) continue;
     const step = stepOf(listener.host, listener.message(index));
     // No-op deliveries do not count as generated states.
-    if (rules.skipsNoOps && isUnnoticed(step)) continue;
+    if (rules.skipsNoOps && isNoOp(step)) continue;
     if (step.flags & isOutside) outside++;
     else within++;
   }
@@ -109,11 +109,11 @@ export function countFor(listener: Local): void {
 }
 
 /** Whether a message is a duplicate of the previous one or is queued behind it on a FIFO link. */
-function isBehind(local: Local, index: i32): bool {
+function isBlocked(local: Local, index: i32): bool {
   return index > 0 && rankOf(local.message(index - 1)) === rankOf(local.message(index));
 }
 
 /** Whether the completed step is a no-op in every monitor state and with every budget. */
-function isUnnoticed(step: Step): bool {
-  return (step.flags & (isStill | isAnswer | isChoice)) === isStill && step.sight === 0;
+function isNoOp(step: Step): bool {
+  return (step.flags & (isUnchanged | isAnswer | isChoice)) === isUnchanged && step.label === 0;
 }

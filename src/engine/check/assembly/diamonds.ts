@@ -25,14 +25,14 @@ import { Cells } from "./memory";
 import {
   budgetOf,
   Change,
-  cutShort,
+  crashStride,
   eventOf,
   isAnswer,
   isChoice,
   isOutside,
-  isStill,
+  isUnchanged,
   Kind,
-  memoryAfter,
+  monitorStateAfter,
   rules,
   Step,
   stepOf,
@@ -52,14 +52,14 @@ function phaseOf(kind: i32): i32 {
 
 // The step t. `lastNode` is -1 if t is unknown or is not a step of a single node.
 let lastNode = -1;
-let lastHow = 0;
-let lastWhat = 0;
+let lastActionCode = 0;
+let lastActionId = 0;
 let lastPhase = 0;
 /** Null for a crash. */
 let last: Step | null = null;
 // The host of that node in p, and the monitor state in p.
 let hostBefore = 0;
-let memoryBefore = 0;
+let monitorStateBefore = 0;
 
 /** Whether the listeners and the messages in flight to them are the same as in p. */
 export let keepsListeners = false;
@@ -74,31 +74,35 @@ export function forgetOrigin(): void {
 export function noteOrigin(
   vector: Cells<i32>,
   parent: Cells<i32>,
-  how: i32,
-  what: i32,
+  actionCode: i32,
+  actionId: i32,
   known: Step | null,
 ): void {
   forgetOrigin();
-  const kind = how & (cutShort - 1);
+  const kind = actionCode & (crashStride - 1);
   if (kind === Kind.drop) return;
-  const node = kind === Kind.crash ? what : eventOf(what).node;
+  const node = kind === Kind.crash ? actionId : eventOf(actionId).node;
   hostBefore = localOf(parent.get(node)).host;
-  memoryBefore = parent.get(rules.nodes);
-  const step = known !== null || kind === Kind.crash ? known : stepAt(hostBefore, how, what);
+  monitorStateBefore = parent.get(rules.nodes);
+  const step = known !== null || kind === Kind.crash ? known : stepAt(hostBefore, actionCode, actionId);
   if (step !== null && step.flags & isChoice) return;
   last = step;
   lastNode = node;
-  lastHow = how;
-  lastWhat = what;
+  lastActionCode = actionCode;
+  lastActionId = actionId;
   lastPhase = phaseOf(kind);
   if (rules.hasListeners) keepsListeners = leavesListeners(vector, parent);
 }
 
 /** Looks up the cached step for an action. If the step calls `choose`, it returns an arbitrary outcome. */
-function stepAt(host: i32, how: i32, event: i32): Step | null {
+function stepAt(host: i32, actionCode: i32, event: i32): Step | null {
   let step: Step | null = stepOf(host, event);
-  for (let done = how; done >= cutShort && step !== null && !(step.flags & isChoice); done -= cutShort)
-    step = step.cut;
+  for (
+    let done = actionCode;
+    done >= crashStride && step !== null && !(step.flags & isChoice);
+    done -= crashStride
+  )
+    step = step.crashVariant;
   return step;
 }
 
@@ -107,34 +111,41 @@ function stepAt(host: i32, how: i32, event: i32): Step | null {
  * bounds and violate no property.
  * @param before the monitor state before the step; `after` is the one after it.
  */
-export function closes(how: i32, event: i32, node: i32, step: Step, before: i32, after: i32): bool {
-  if (lastNode < 0 || step.flags & isChoice || !wasTakenBefore(how & (cutShort - 1), event, node))
+export function closesDiamond(
+  actionCode: i32,
+  event: i32,
+  node: i32,
+  step: Step,
+  before: i32,
+  after: i32,
+): bool {
+  if (lastNode < 0 || step.flags & isChoice || !wasTakenBefore(actionCode & (crashStride - 1), event, node))
     return false;
-  if (node === lastNode) return closesAtNode(how, event, step, after);
-  if (before === memoryBefore && after === before) return true;
-  return memoryIfTaken(memoryIfTaken(memoryBefore, step), last) === after;
+  if (node === lastNode) return closesDiamondAtNode(actionCode, event, step, after);
+  if (before === monitorStateBefore && after === before) return true;
+  return monitorStateIfTaken(monitorStateIfTaken(monitorStateBefore, step), last) === after;
 }
 
 /** The case in which t and u are both deliveries to the same node. */
-function closesAtNode(how: i32, event: i32, u: Step, after: i32): bool {
+function closesDiamondAtNode(actionCode: i32, event: i32, u: Step, after: i32): bool {
   const t = last;
-  if (t === null || how > Kind.duplicate || lastHow > Kind.duplicate) return false;
+  if (t === null || actionCode > Kind.duplicate || lastActionCode > Kind.duplicate) return false;
   const first = stepOf(hostBefore, event);
-  const between = memoryIfTaken(memoryBefore, first);
+  const between = monitorStateIfTaken(monitorStateBefore, first);
   if (between < 0) return false;
-  const second = stepOf(first.host, lastWhat);
+  const second = stepOf(first.host, lastActionId);
   const flags = first.flags | second.flags;
   if (second.host !== u.host || flags & isChoice || (flags ^ (t.flags | u.flags)) & isAnswer) return false;
   const isSwapped = t.sent === first.sent && u.sent === second.sent;
   const isKept = t.sent === second.sent && u.sent === first.sent;
-  return (isSwapped || (isKept && !rules.isFifo)) && memoryIfTaken(between, second) === after;
+  return (isSwapped || (isKept && !rules.isFifo)) && monitorStateIfTaken(between, second) === after;
 }
 
 /** The monitor state after a step; negative if the search would not take the step or if it violates a property. */
-function memoryIfTaken(memory: i32, step: Step | null): i32 {
-  if (memory < 0 || step === null) return memory;
-  const after = memoryAfter(memory, step.sight);
-  return (after === memory && step.flags & isStill) || step.flags & isOutside ? -1 : after;
+function monitorStateIfTaken(monitorState: i32, step: Step | null): i32 {
+  if (monitorState < 0 || step === null) return monitorState;
+  const after = monitorStateAfter(monitorState, step.label);
+  return (after === monitorState && step.flags & isUnchanged) || step.flags & isOutside ? -1 : after;
 }
 
 /** Whether the step was enabled in p and was tried there before t. */
@@ -143,7 +154,7 @@ function wasTakenBefore(kind: i32, event: i32, node: i32): bool {
   if (phase > lastPhase) return false;
   if (phase > Phase.arrivals)
     return node !== lastNode && (phase < lastPhase || (phase !== Phase.requests && node < lastNode));
-  return (lastPhase > Phase.arrivals || rankOf(event) < rankOf(lastWhat)) && !isSentByLast(event, node);
+  return (lastPhase > Phase.arrivals || rankOf(event) < rankOf(lastActionId)) && !isSentByLast(event, node);
 }
 
 function isSentByLast(message: i32, to: i32): bool {
@@ -159,7 +170,7 @@ function isSentByLast(message: i32, to: i32): bool {
 
 function leavesListeners(vector: Cells<i32>, parent: Cells<i32>): bool {
   const nodes = rules.nodes;
-  if (rules.isListener.get(lastNode) || vector.get(nodes) !== memoryBefore) return false;
+  if (rules.isListener.get(lastNode) || vector.get(nodes) !== monitorStateBefore) return false;
   const budget = budgetOf(vector.get(nodes + 1)).after(Change.listenersOnly);
   if (budget !== budgetOf(parent.get(nodes + 1)).after(Change.listenersOnly)) return false;
   const t = last;

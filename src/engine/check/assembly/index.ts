@@ -6,32 +6,42 @@
  *
  * Invariant: `parents` ≤ `queue` ≤ the end of the store. Chunks behind `parents` are no longer needed for expansion.
  */
-import { atMost, offerFrom, openBatches, settle } from "./batches";
+import { maxSize, offerFrom, openBatches, flush } from "./batches";
 import { forgetOrigin, noteOrigin } from "./diamonds";
 import { Cells, chunkSize, release } from "./memory";
 import {
-  Arrival,
-  arrivals,
+  Origin,
+  origins,
   hasFingerprints,
   isState,
   keepFingerprints,
   openStore,
-  placeOf,
+  addressOf,
   vectors,
 } from "./store";
 import { isBroken } from "./sink";
-import { expand, isAtRest } from "./successors";
+import { expand, isQuiescent } from "./successors";
 import { rules, Step } from "./tables";
-import { behind, decode, entered } from "./vectors";
+import { endOf, decode, skipChunkEnd } from "./vectors";
 
-export { batches, beginState, dismiss, endState, help, helped, offerFrom, parent, settle } from "./batches";
-export { asking } from "./deliveries";
-export { beginLocal, endLocal, leaveOutDead, localAt, localCount, openLocals } from "./local-states";
+export {
+  batches,
+  beginState,
+  stopHelper,
+  endState,
+  help,
+  hasHelper,
+  offerFrom,
+  parent,
+  flush,
+} from "./batches";
+export { currentMessage } from "./deliveries";
+export { beginLocal, endLocal, removeDeadMessages, localAt, localCount, openLocals } from "./local-states";
 export { bytes } from "./memory";
-export { parentOf, placeOf, size } from "./store";
+export { parentOf, addressOf, size } from "./store";
 export { takeGenerated, takeOutside } from "./sink";
-export { currentHow, currentWhat } from "./successors";
-export { keep, openTables } from "./tables";
+export { currentActionCode, currentActionId } from "./successors";
+export { allocatePermanent, openTables } from "./tables";
 
 /** The buffer through which state vectors are passed to and from TypeScript. */
 export const state = memory.data(i32(chunkSize), 16);
@@ -52,38 +62,38 @@ class Reader {
    * @param releases whether to free a chunk once it has been read.
    */
   enter(releases: bool): usize {
-    const place = entered(this.at);
-    if (place === this.at) return place;
+    const address = skipChunkEnd(this.at);
+    if (address === this.at) return address;
     if (releases) release(this.chunk, chunkSize);
-    this.start(place);
-    return place;
+    this.start(address);
+    return address;
   }
 }
 
 /** Cursors over the states to expand, their origins, and their parents. */
 const queue = changetype<Reader>(memory.data(8));
-const origins = changetype<Reader>(memory.data(8));
+const originReader = changetype<Reader>(memory.data(8));
 const parents = changetype<Reader>(memory.data(8));
 /** Cursors over newly found states, for TypeScript's `onDiscovered` hook. They are never behind {@link queue}. */
-const news = changetype<Reader>(memory.data(8));
+const newStates = changetype<Reader>(memory.data(8));
 const newOrigins = changetype<Reader>(memory.data(8));
 
 /** The id of the next state to expand. */
 let next = 0;
-let arrival = changetype<Arrival>(0);
+let origin = changetype<Origin>(0);
 /** The id of the state at {@link parents}, and the id of the state decoded in {@link parentVector}. */
 let parentState = 0;
 let decoded = -1;
 let parentVector = changetype<Cells<i32>>(0);
 
-export function openSearch(ring: i32, portion: i32): void {
+export function openSearch(ring: i32, batchSize: i32): void {
   openStore();
-  openBatches(ring, portion);
+  openBatches(ring, batchSize);
   queue.start(vectors.open());
   parents.start(queue.at);
-  news.start(queue.at);
-  origins.start(arrivals.open());
-  newOrigins.start(origins.at);
+  newStates.start(queue.at);
+  originReader.start(origins.open());
+  newOrigins.start(originReader.at);
 }
 
 /** Provides the buffer into which parent states are decoded. */
@@ -93,10 +103,10 @@ export function openProtocol(forParent: Cells<i32>): void {
 
 /** Dequeues the next state into {@link state} and returns its length. */
 export function takeNext(): i32 {
-  arrival = changetype<Arrival>(origins.enter(true));
-  origins.at += offsetof<Arrival>();
-  for (; parentState < arrival.parent; parentState++) {
-    parents.at = behind(parents.at);
+  origin = changetype<Origin>(originReader.enter(true));
+  originReader.at += offsetof<Origin>();
+  for (; parentState < origin.parent; parentState++) {
+    parents.at = endOf(parents.at);
     parents.enter(hasFingerprints());
   }
   offerFrom(next++);
@@ -104,33 +114,33 @@ export function takeNext(): i32 {
 }
 
 function read(reader: Reader): i32 {
-  const place = reader.enter(false);
-  reader.at = behind(place);
-  return decode(place, vector);
+  const address = reader.enter(false);
+  reader.at = endOf(address);
+  return decode(address, vector);
 }
 
 /** Reads the next newly found state into {@link state} and returns its length. */
 export function takeNew(): i32 {
-  return read(news);
+  return read(newStates);
 }
 
 /** The address of the next new state's parent id, action code and action id. */
 export function takeNewOrigin(): usize {
-  const place = newOrigins.enter(false);
-  newOrigins.at += offsetof<Arrival>();
-  return place + offsetof<Arrival>("parent");
+  const address = newOrigins.enter(false);
+  newOrigins.at += offsetof<Origin>();
+  return address + offsetof<Origin>("parent");
 }
 
 /** Resets {@link takeNew} to the start of the frontier. */
 export function rewindNew(): void {
-  news.at = queue.at;
-  newOrigins.at = origins.at;
+  newStates.at = queue.at;
+  newOrigins.at = originReader.at;
 }
 
 /** Whether the store holds at least this many states. */
 export function hasReached(states: f64): bool {
-  if (atMost >= states) settle();
-  return atMost >= states;
+  if (maxSize >= states) flush();
+  return maxSize >= states;
 }
 
 /**
@@ -149,30 +159,36 @@ export function run(until: i32, states: f64): i32 {
 
 /**
  * Reports the successors of a state to TypeScript instead of storing them, and returns whether the state is quiescent.
- * @param isInTurn whether it is the state that was dequeued last, so that its origin is known.
+ * @param isDequeued whether it is the state that was dequeued last, so that its origin is known.
  */
-export function tellSteps(from: Cells<i32>, successor: Cells<i32>, isInTurn: bool): bool {
-  if (isInTurn) recallOrigin(from);
+export function reportSuccessors(from: Cells<i32>, successor: Cells<i32>, isDequeued: bool): bool {
+  if (isDequeued) recallOrigin(from);
   else forgetOrigin();
   expand(from, successor);
-  return isAtRest;
+  return isQuiescent;
 }
 
 function recallOrigin(taken: Cells<i32>): void {
   // If timers fire only when the network is quiet, a step of one node can disable a step of another.
-  if (arrival.parent < 0 || rules.ringsWhenQuiet) return forgetOrigin();
+  if (origin.parent < 0 || rules.timersFireWhenQuiet) return forgetOrigin();
   if (decoded !== parentState) decode(parents.at, parentVector);
   decoded = parentState;
-  noteOrigin(taken, parentVector, arrival.how, arrival.what, changetype<Step | null>(arrival.step - 1));
+  noteOrigin(
+    taken,
+    parentVector,
+    origin.actionCode,
+    origin.actionId,
+    changetype<Step | null>(origin.step - 1),
+  );
 }
 
 /** Reads the state with this id into {@link state} and returns its length. */
 export function readState(nth: i32): i32 {
-  return decode(placeOf(nth), vector);
+  return decode(addressOf(nth), vector);
 }
 
 /** Whether the vector in {@link state} is the state with this id. */
-export function recognises(nth: i32, length: i32): bool {
+export function matchesState(nth: i32, length: i32): bool {
   return isState(nth, vector, length);
 }
 

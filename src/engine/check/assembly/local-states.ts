@@ -6,8 +6,8 @@
  * change to a local state is computed only once (Holzmann, "State Compression in SPIN: Recursive Indexing and
  * Compression Training Runs", 1997).
  */
-import { allocate, Arena, Cells, Growing, hashOf, List, PairMap, release, zeros } from "./memory";
-import { eventOf, hostOf, Parcel, rules } from "./tables";
+import { allocate, Arena, Cells, GrowableArray, hashOf, List, PairMap, release, zeros } from "./memory";
+import { eventOf, hostOf, MessageGroup, rules } from "./tables";
 
 /** The fields of a local state that every expansion reads, kept small so that many fit into the CPU cache. */
 @unmanaged
@@ -41,12 +41,12 @@ class Content {
 
 /** Log2 of the number of local states per page. */
 const pageBits = 9;
-const pages = changetype<Growing<usize>>(memory.data(8));
+const pages = changetype<GrowableArray<usize>>(memory.data(8));
 const contents = changetype<Arena>(memory.data(16));
 const received = changetype<PairMap>(memory.data(16));
 const changed = changetype<PairMap>(memory.data(16));
 /** The local state under construction: the host, then the messages. */
-const draft = changetype<Growing<i32>>(memory.data(8));
+const draft = changetype<GrowableArray<i32>>(memory.data(8));
 
 let count = 0;
 /** The largest number of messages in any local state. */
@@ -67,7 +67,7 @@ export function openLocals(): void {
   changed.open();
 }
 
-export function leaveOutDead(bits: Cells<i32>, cells: i32, width: i32): void {
+export function removeDeadMessages(bits: Cells<i32>, cells: i32, width: i32): void {
   liveCells = cells;
   liveBits = bits;
   liveWidth = width;
@@ -90,7 +90,7 @@ export function localAt(id: i32): usize {
 
 /** Returns the draft buffer. The caller writes the messages from index 1 on and then calls {@link endLocal}. */
 export function beginLocal(messages: i32): Cells<i32> {
-  draft.makeRoom(messages + 1);
+  draft.reserve(messages + 1);
   return draft.cells;
 }
 
@@ -105,10 +105,10 @@ export function endLocal(host: i32, messages: i32, keepsDead: bool): i32 {
     if (load<u32>(slot, 4) === hash && isDraft(load<Content>(slot), length)) return load<Content>(slot).id;
   }
   if (count % (1 << pageBits) === 0) {
-    pages.makeRoom((count >> pageBits) + 1);
+    pages.reserve((count >> pageBits) + 1);
     pages.cells.set(count >> pageBits, allocate(offsetof<Local>() << pageBits));
   }
-  const content = changetype<Content>(contents.keep(offsetof<Content>() + 4 * (length + 1)));
+  const content = changetype<Content>(contents.allocatePermanent(offsetof<Content>() + 4 * (length + 1)));
   const local = localOf(count);
   local.deliveries = 0;
   local.host = host;
@@ -158,7 +158,7 @@ function withoutDead(host: i32, messages: i32): i32 {
 }
 
 /** The local state with the same messages and a different host. */
-export function become(id: i32, host: i32): i32 {
+export function withHost(id: i32, host: i32): i32 {
   if (localOf(id).host === host) return id;
   const known = changed.get(id, host);
   return known !== -1 ? known : changed.add(id, host, without(localOf(id), -1, host));
@@ -175,11 +175,11 @@ export function without(local: Local, message: i32, host: i32): i32 {
 }
 
 /** The local state after these messages have been sent to its node. */
-export function receive(id: i32, parcel: Parcel): i32 {
-  const known = received.get(id, changetype<i32>(parcel));
+export function receive(id: i32, group: MessageGroup): i32 {
+  const known = received.get(id, changetype<i32>(group));
   return known !== -1
     ? known
-    : received.add(id, changetype<i32>(parcel), withAll(localOf(id), parcel.messages));
+    : received.add(id, changetype<i32>(group), withAll(localOf(id), group.messages));
 }
 
 function withAll(local: Local, sent: List<i32>): i32 {
@@ -188,11 +188,11 @@ function withAll(local: Local, sent: List<i32>): i32 {
   for (let index = 1; index <= length; index++) whole.set(index, local.message(index - 1));
   for (let index = 0; index < sent.length; index++) {
     const message = sent.get(index);
-    let place = length;
-    while (place > 0 && rankOf(whole.get(place)) > rankOf(message)) place--;
-    if (rules.isSet && place > 0 && whole.get(place) === message) continue;
-    for (let from = length++; from > place; from--) whole.set(from + 1, whole.get(from));
-    whole.set(place + 1, message);
+    let position = length;
+    while (position > 0 && rankOf(whole.get(position)) > rankOf(message)) position--;
+    if (rules.isSet && position > 0 && whole.get(position) === message) continue;
+    for (let from = length++; from > position; from--) whole.set(from + 1, whole.get(from));
+    whole.set(position + 1, message);
   }
   return endLocal(local.host, length, false);
 }

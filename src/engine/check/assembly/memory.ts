@@ -94,7 +94,7 @@ export class Arena {
   /** The size of the current block. Blocks start small and double, so that small searches use little memory. */
   block: usize;
 
-  keep(size: usize): usize {
+  allocatePermanent(size: usize): usize {
     if (this.at + size >= this.end) {
       this.block = max<usize>(size, min<usize>(2 * this.block + 2048, chunkSize));
       this.at = allocate(this.block);
@@ -129,11 +129,11 @@ export class List<T> {
 
 /** A zero-initialised array that grows on request. Growing may move its cells. */
 @unmanaged
-export class Growing<T> {
+export class GrowableArray<T> {
   cells: Cells<T>;
   length: i32;
 
-  makeRoom(length: i32): void {
+  reserve(length: i32): void {
     if (length > this.length) this.grow(max(2 * length, 64));
   }
 

@@ -4,11 +4,11 @@ import { beginLocal, endLocal } from "./local-states";
 import { Cells } from "./memory";
 import { Budget, rules, Step } from "./tables";
 
-declare function tellState(how: i32, what: i32): void;
-declare function tellStep(how: i32, what: i32): void;
-declare function tellOutside(): void;
-declare function tellSighted(bits: i32): void;
-declare function tellBroken(memory: i32, sight: i32): void;
+declare function onSuccessor(actionCode: i32, actionId: i32): void;
+declare function onStep(actionCode: i32, actionId: i32): void;
+declare function onOutside(): void;
+declare function onSatisfied(bits: i32): void;
+declare function onViolation(monitorState: i32, label: i32): void;
 
 /** The successor under construction. */
 export let next = changetype<Cells<i32>>(0);
@@ -55,12 +55,12 @@ export function beginFrom(vector: Cells<i32>, node: i32, local: i32): void {
   next.set(node, local);
 }
 
-export function offer(how: i32, what: i32, budget: Budget, step: Step | null): void {
+export function offer(actionCode: i32, actionId: i32, budget: Budget, step: Step | null): void {
   next.set(rules.nodes + 1, budget.id);
   if (budget.isListenersOnly) forgetOthers();
-  if (!isStoring) return tellState(how, what);
+  if (!isStoring) return onSuccessor(actionCode, actionId);
   generated++;
-  endState(how, what, changetype<usize>(step));
+  endState(actionCode, actionId, changetype<usize>(step));
 }
 
 /** Erases all nodes other than listeners, and the messages to them, from the successor. */
@@ -77,31 +77,31 @@ function forgetOthers(): void {
 }
 
 /** Reports the `sometimes` properties that the step just offered satisfies. */
-export function showOffered(how: i32, event: i32, step: Step): void {
-  if (isStoring) show(how, event, step, true);
-  else if (step.sightings !== 0) tellSighted(step.sightings);
+export function reportOffered(actionCode: i32, event: i32, step: Step): void {
+  if (isStoring) reportSatisfied(actionCode, event, step, true);
+  else if (step.sometimesBits !== 0) onSatisfied(step.sometimesBits);
 }
 
 /** Reports the `sometimes` properties that a step satisfies, even if it has no successor. Returns `isTaken`. */
-export function show(how: i32, event: i32, step: Step, isTaken: bool): bool {
-  if ((isStoring ? step.sightings & ~seen : step.sightings) === 0) return isTaken;
-  if (isStoring) seen |= step.sightings;
-  tellStep(how, event);
-  tellSighted(step.sightings);
+export function reportSatisfied(actionCode: i32, event: i32, step: Step, isTaken: bool): bool {
+  if ((isStoring ? step.sometimesBits & ~seen : step.sometimesBits) === 0) return isTaken;
+  if (isStoring) seen |= step.sometimesBits;
+  onStep(actionCode, event);
+  onSatisfied(step.sometimesBits);
   return isTaken;
 }
 
-export function complain(how: i32, event: i32, memory: i32, sight: i32): void {
+export function reportViolation(actionCode: i32, event: i32, monitorState: i32, label: i32): void {
   if (isStoring) {
     isBroken = true;
-    tellStep(how, event);
+    onStep(actionCode, event);
   }
-  tellBroken(memory, sight);
+  onViolation(monitorState, label);
 }
 
 /** Records a step that leaves the bounds. Returns true, because such a step would change the state. */
-export function leave(): bool {
+export function countOutside(): bool {
   if (isStoring) outside++;
-  else tellOutside();
+  else onOutside();
   return true;
 }

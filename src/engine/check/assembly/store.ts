@@ -9,16 +9,16 @@
  * Invariant: parents are non-decreasing in the state id, which lets {@link ancestry} store the search tree in two bits
  * per state.
  */
-import { allocate, Cells, chunkSize, Growing, hashOf, release, zeros } from "./memory";
-import { append, behind, Chain, decode, entered, isAt } from "./vectors";
+import { allocate, Cells, chunkSize, GrowableArray, hashOf, release, zeros } from "./memory";
+import { append, endOf, Chain, decode, skipChunkEnd, isAt } from "./vectors";
 
 /** A successor waiting to be stored. Its vector follows it in memory. */
 @unmanaged
 export class Offer {
   length: i32;
   parent: i32;
-  how: i32;
-  what: i32;
+  actionCode: i32;
+  actionId: i32;
   step: usize;
 
   get vector(): Cells<i32> {
@@ -32,19 +32,19 @@ export class Offer {
 
 /** The parent and the step by which a state was first reached. It is kept until the state is expanded. */
 @unmanaged
-export class Arrival {
+export class Origin {
   /** 1 + the address of the step, or 1 if it is unknown. A record in a {@link Chain} must not begin with 0. */
   step: usize;
   parent: i32;
-  how: i32;
-  what: i32;
+  actionCode: i32;
+  actionId: i32;
 }
 
 /** A slot of the table. */
 @unmanaged
 class Slot {
   /** The address of the vector or of the fingerprint's lower half; 0 if the slot is free. */
-  place: usize;
+  address: usize;
   /** The upper half of the hash. */
   hash: u32;
 }
@@ -75,27 +75,27 @@ class Store {
 
 const store = changetype<Store>(memory.data(128, 16));
 /** Maps the middle bits of a hash to a chunk of the table. */
-const directory = changetype<Growing<usize>>(memory.data(8));
+const directory = changetype<GrowableArray<usize>>(memory.data(8));
 export const vectors = changetype<Chain>(memory.data(8));
-export const arrivals = changetype<Chain>(memory.data(8));
+export const origins = changetype<Chain>(memory.data(8));
 /** A sparse index with the address and the parent of states 0, `period`, 2 × `period`, and so on. */
-const marks = changetype<Growing<i32>>(memory.data(8));
+const marks = changetype<GrowableArray<i32>>(memory.data(8));
 /**
  * The search tree, in two bits per state. A breadth-first search finds the children of a state consecutively, and those
  * of earlier states first. The tree can therefore be written as a 1 for each child followed by a 0 (Jacobson,
  * "Space-efficient Static Trees and Graphs", 1989), so that the 1 of state s is bit `s + parent + 1`.
  */
-const ancestry = changetype<Growing<u32>>(memory.data(8));
+const ancestry = changetype<GrowableArray<u32>>(memory.data(8));
 
 /** The number of lookups to prefetch at once. */
-const together = 32;
-const hashes = memory.data(8 * together + 64, 16);
+const prefetchCount = 32;
+const hashes = memory.data(8 * prefetchCount + 64, 16);
 
 export function openStore(): void {
   store.round = 1;
   store.mask = 255;
   store.growsAt = 128;
-  directory.makeRoom(2);
+  directory.reserve(2);
   const first = allocate(chunkSize);
   memory.fill(first, 0, 8 * (store.mask + 1));
   directory.cells.set(0, first);
@@ -117,14 +117,15 @@ export function hasFingerprints(): bool {
 export function addAll(first: Offer, end: usize): void {
   for (let offer = first; changetype<usize>(offer) < end;) {
     let count = 0;
-    for (let ahead = offer; changetype<usize>(ahead) < end && count < together; ahead = ahead.following)
+    for (let ahead = offer; changetype<usize>(ahead) < end && count < prefetchCount; ahead = ahead.following)
       i64.store(hashes + 8 * count++, hashOf(ahead.vector, ahead.length));
     let touched: usize = 0;
-    for (let index = 0; index < count; index++) touched ^= firstSlot(load<u32>(hashes + 8 * index, 4)).place;
+    for (let index = 0; index < count; index++)
+      touched ^= firstSlot(load<u32>(hashes + 8 * index, 4)).address;
     for (let index = 0; index < count; index++) {
       const hash = load<u32>(hashes + 8 * index, 4);
       const slot = firstSlot(hash);
-      touched ^= load<u8>(select<usize>(slot.place, hashes, slot.hash === hash));
+      touched ^= load<u8>(select<usize>(slot.address, hashes, slot.hash === hash));
     }
     store.touched = touched;
     for (let index = 0; index < count; index++, offer = offer.following)
@@ -147,32 +148,32 @@ function slotOf(vector: Cells<i32>, length: i32, whole: u64): Slot {
   let index = hash;
   while (true) {
     const slot = changetype<Slot>(chunk + ((index++ & store.mask) << 3));
-    if (slot.place === 0) return slot;
+    if (slot.address === 0) return slot;
     if (slot.hash !== hash) continue;
-    if (store.hasFingerprints ? load<u32>(slot.place) === u32(whole) : isAt(slot.place, vector, length))
+    if (store.hasFingerprints ? load<u32>(slot.address) === u32(whole) : isAt(slot.address, vector, length))
       return slot;
   }
 }
 
 function add(offer: Offer, hash: u64): void {
   const slot = slotOf(offer.vector, offer.length, hash);
-  if (slot.place !== 0) return;
+  if (slot.address !== 0) return;
   const state = store.size;
   const bit = state + offer.parent + 1;
-  ancestry.makeRoom((bit >> 5) + 1);
-  const arrival = changetype<Arrival>(arrivals.room(offsetof<Arrival>()));
+  ancestry.reserve((bit >> 5) + 1);
+  const origin = changetype<Origin>(origins.room(offsetof<Origin>()));
   const whole = append(vectors, offer.vector, offer.length);
-  slot.place = store.hasFingerprints ? fingerprint(state, hash) : whole;
+  slot.address = store.hasFingerprints ? fingerprint(state, hash) : whole;
   slot.hash = u32(hash >> 32);
-  arrival.step = offer.step + 1;
-  arrival.parent = offer.parent;
-  arrival.how = offer.how;
-  arrival.what = offer.what;
-  arrivals.at += offsetof<Arrival>();
+  origin.step = offer.step + 1;
+  origin.parent = offer.parent;
+  origin.actionCode = offer.actionCode;
+  origin.actionId = offer.actionId;
+  origins.at += offsetof<Origin>();
   ancestry.cells.set(bit >> 5, ancestry.cells.get(bit >> 5) | (1 << bit));
   if (state % period === 0) {
-    marks.makeRoom(markOf(state) + 2);
-    marks.cells.set(markOf(state), i32(slot.place));
+    marks.reserve(markOf(state) + 2);
+    marks.cells.set(markOf(state), i32(slot.address));
     marks.cells.set(markOf(state) + 1, offer.parent);
   }
   if (++store.size >= store.growsAt) grow();
@@ -193,7 +194,7 @@ function grow(): void {
   memory.fill(chunk, 0, 8 * (store.mask + 1));
   for (let at = store.spare; at < store.spare + used; at += 8) {
     const old = changetype<Slot>(at);
-    if (old.place === 0) continue;
+    if (old.address === 0) continue;
     const into = chunkOf(old.hash);
     let index = old.hash;
     while (load<usize>(into + ((index & store.mask) << 3)) !== 0) index++;
@@ -202,7 +203,7 @@ function grow(): void {
   if (store.split === store.round) {
     store.split = 0;
     store.round *= 2;
-    directory.makeRoom(2 * store.round);
+    directory.reserve(2 * store.round);
     for (let index = 0; index < store.round; index++)
       directory.cells.set(store.round + index, directory.cells.get(index));
   }
@@ -220,16 +221,16 @@ export function parentOf(state: i32): i32 {
 }
 
 /** The address of a state's vector or, after compaction, of its fingerprint. */
-export function placeOf(state: i32): usize {
-  let place = usize(u32(marks.cells.get(markOf(state))));
-  if (store.hasFingerprints) return place + 4 * (state % period);
-  for (let left = state % period; left > 0; left--) place = entered(behind(place));
-  return place;
+export function addressOf(state: i32): usize {
+  let address = usize(u32(marks.cells.get(markOf(state))));
+  if (store.hasFingerprints) return address + 4 * (state % period);
+  for (let left = state % period; left > 0; left--) address = skipChunkEnd(endOf(address));
+  return address;
 }
 
 /** Whether a vector is the state with this id. */
 export function isState(state: i32, vector: Cells<i32>, length: i32): bool {
-  return slotOf(vector, length, hashOf(vector, length)).place === placeOf(state);
+  return slotOf(vector, length, hashOf(vector, length)).address === addressOf(state);
 }
 
 /** Stores the lower half of a state's hash and returns its address. */
@@ -247,23 +248,23 @@ function fingerprint(state: i32, hash: u64): usize {
  * @param needed the first chunk of vectors that the search still reads. Earlier chunks are released.
  */
 export function keepFingerprints(needed: usize, scratch: Cells<i32>): void {
-  let chunk = placeOf(0);
-  let place = chunk;
+  let chunk = addressOf(0);
+  let address = chunk;
   for (let index = 0; index < store.round + store.split; index++)
     memory.fill(directory.cells.get(index), 0, chunkSize);
   store.hasFingerprints = true;
   for (let state = 0; state < store.size; state++) {
-    const start = entered(place);
-    if (start !== place && chunk !== needed) {
+    const start = skipChunkEnd(address);
+    if (start !== address && chunk !== needed) {
       release(chunk, chunkSize);
       chunk = start;
     }
     const length = decode(start, scratch);
     const hash = hashOf(scratch, length);
     const slot = slotOf(scratch, length, hash);
-    slot.place = fingerprint(state, hash);
+    slot.address = fingerprint(state, hash);
     slot.hash = u32(hash >> 32);
-    if (state % period === 0) marks.cells.set(markOf(state), i32(slot.place));
-    place = behind(start);
+    if (state % period === 0) marks.cells.set(markOf(state), i32(slot.address));
+    address = endOf(start);
   }
 }

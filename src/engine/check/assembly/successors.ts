@@ -10,32 +10,42 @@
  *
  * Invariant: this order must match `Phase` in ./diamonds.ts, and saved searches depend on it.
  */
-import { collect, countFor, Delivery, due } from "./deliveries";
-import { closes, keepsListeners } from "./diamonds";
-import { become, Local, localOf, receive, without } from "./local-states";
+import { collect, countFor, Delivery, enabled } from "./deliveries";
+import { closesDiamond, keepsListeners } from "./diamonds";
+import { withHost, Local, localOf, receive, without } from "./local-states";
 import { Cells } from "./memory";
-import { beginFrom, complain, countKnown, leave, next, offer, sendTo, show, showOffered } from "./sink";
+import {
+  beginFrom,
+  reportViolation,
+  countKnown,
+  countOutside,
+  next,
+  offer,
+  sendTo,
+  reportSatisfied,
+  reportOffered,
+} from "./sink";
 import {
   Budget,
   budgetOf,
   Change,
   crashed,
-  cutShort,
+  crashStride,
   eventOf,
   hasTimers,
   hostOf,
   isAnswer,
   isOutside,
-  isStill,
+  isUnchanged,
   Kind,
-  memoryAfter,
-  nextOutcome,
+  monitorStateAfter,
+  outcomeStride,
   rules,
   Step,
   stepOf,
 } from "./tables";
 
-declare function tellSubmitted(budget: i32): void;
+declare function onSubmitted(budget: i32): void;
 /**
  * Reports a listener that sends a message or sets a timer.
  * @throws RangeError always.
@@ -45,10 +55,10 @@ declare function refuseListener(node: i32, sends: bool): void;
 /** The state that is being expanded. */
 let vector = changetype<Cells<i32>>(0);
 /** Whether only faults can change the state, judging by the steps tried so far. */
-export let isAtRest = false;
+export let isQuiescent = false;
 /** The step that is being computed, for error reports. */
-export let currentHow = 0;
-export let currentWhat = 0;
+export let currentActionCode = 0;
+export let currentActionId = 0;
 /**
  * Generates all successors.
  * @param into the buffer through which to report them, or 0 to store them.
@@ -56,17 +66,18 @@ export let currentWhat = 0;
 export function expand(state: Cells<i32>, into: Cells<i32>): void {
   vector = state;
   sendTo(into);
-  isAtRest = true;
+  isQuiescent = true;
   const budget = budgetOf(state.get(rules.nodes + 1));
   takeArrivals(budget);
   // Only deliveries have been tried so far, and they have loaded every node's host, so `hasTimers` is up to date.
-  if (hasTimers && (rules.ringsAlways || (rules.ringsWhenQuiet && isAtRest))) takeTimers(budget);
+  if (hasTimers && (rules.timersFireAnyTime || (rules.timersFireWhenQuiet && isQuiescent)))
+    takeTimers(budget);
   const submissions = budget.submissions;
   for (let index = 0; index < submissions.length; index += 2) {
     const event = submissions.get(index);
     const node = eventOf(event).node;
     if (hostOf(localIn(node).host).isUp)
-      give(Kind.request, event, node, budgetOf(submissions.get(index + 1)));
+      takeInput(Kind.request, event, node, budgetOf(submissions.get(index + 1)));
   }
   if (rules.hasCrashes) takeCrashesAndRestarts(budget);
 }
@@ -82,19 +93,19 @@ function takeArrivals(budget: Budget): void {
   const count = collect(vector, !isAsBefore);
   if (isAsBefore) countListeners();
   for (let index = 0; index < count; index++) {
-    const delivery = due.cells.get(index);
+    const delivery = enabled.cells.get(index);
     const node = delivery.node;
     const step = delivery.step;
-    currentHow = Kind.deliver;
-    currentWhat = delivery.message;
+    currentActionCode = Kind.deliver;
+    currentActionId = delivery.message;
     if (step === null) {
-      isAtRest = false;
+      isQuiescent = false;
       drop(delivery, budget);
-    } else if (rules.hasListeners && rules.isListener.get(node)) tell(delivery, step, budget);
+    } else if (rules.hasListeners && rules.isListener.get(node)) deliverToListener(delivery, step, budget);
     else {
-      const mayChange = takeAll(Kind.deliver, currentWhat, node, delivery, budget, step);
+      const mayChange = takeAll(Kind.deliver, currentActionId, node, delivery, budget, step);
       if (mayChange && budget.mayDuplicate)
-        takeAll(Kind.duplicate, currentWhat, node, null, budget.after(Change.duplication), step);
+        takeAll(Kind.duplicate, currentActionId, node, null, budget.after(Change.duplication), step);
       if (budget.mayLose) drop(delivery, budget.after(Change.loss));
     }
   }
@@ -106,12 +117,12 @@ function countListeners(): void {
     const listener = localIn(node);
     countFor(listener);
     countKnown(i32(listener.deliveries) - 1);
-    for (let left = listener.deliveriesEnd; left > 0; left--) leave();
+    for (let left = listener.deliveriesEnd; left > 0; left--) countOutside();
   }
 }
 
 /** Delivers a message to a listener. From then on, only listeners take steps. */
-function tell(delivery: Delivery, step: Step, budget: Budget): void {
+function deliverToListener(delivery: Delivery, step: Step, budget: Budget): void {
   const node = delivery.node;
   if (step.sent.length > 0 || hostOf(step.host).timers.length > 0) refuseListener(node, step.sent.length > 0);
   const after = budget.after(Change.listenersOnly);
@@ -123,7 +134,8 @@ function tell(delivery: Delivery, step: Step, budget: Budget): void {
 function takeTimers(budget: Budget): void {
   for (let node = 0; node < rules.nodes; node++) {
     const timers = hostOf(localIn(node).host).timers;
-    for (let index = 0; index < timers.length; index++) give(Kind.timer, timers.get(index), node, budget);
+    for (let index = 0; index < timers.length; index++)
+      takeInput(Kind.timer, timers.get(index), node, budget);
   }
 }
 
@@ -132,10 +144,10 @@ function takeCrashesAndRestarts(budget: Budget): void {
     const local = localIn(node);
     const host = hostOf(local.host);
     for (let index = 0; index < host.restarts.length; index++)
-      give(Kind.restart, host.restarts.get(index), node, budget);
+      takeInput(Kind.restart, host.restarts.get(index), node, budget);
     if (!budget.mayCrash || !host.isUp || !rules.mayCrash.get(node)) continue;
     const after = budget.after(Change.crash);
-    beginFrom(vector, node, become(vector.get(node), crashed(local.host)));
+    beginFrom(vector, node, withHost(vector.get(node), crashed(local.host)));
     offer(Kind.crash, node, after, null);
   }
 }
@@ -147,9 +159,9 @@ function drop(delivery: Delivery, budget: Budget): void {
 }
 
 /** Gives a node an input other than a message. */
-function give(kind: i32, event: i32, node: i32, budget: Budget): void {
-  currentHow = kind;
-  currentWhat = event;
+function takeInput(kind: i32, event: i32, node: i32, budget: Budget): void {
+  currentActionCode = kind;
+  currentActionId = event;
   takeAll(kind, event, node, null, budget, stepOf(localIn(node).host, event));
 }
 
@@ -168,57 +180,64 @@ function takeAll(
 ): bool {
   let mayChange = false;
   let outcome = kind;
-  for (let step: Step | null = first; step !== null; step = step.other, outcome += nextOutcome) {
+  for (let step: Step | null = first; step !== null; step = step.other, outcome += outcomeStride) {
     const isTaken = take(outcome, event, node, delivery, budget, step);
-    if (isTaken && kind !== Kind.duplicate) isAtRest = false;
-    mayChange = mayChange || isTaken || step.cut !== null || !(step.flags & isStill);
+    if (isTaken && kind !== Kind.duplicate) isQuiescent = false;
+    mayChange = mayChange || isTaken || step.crashVariant !== null || !(step.flags & isUnchanged);
     if (!budget.mayCrash) continue;
-    let how = outcome;
-    let cut = step.cut;
-    while (cut !== null) {
-      take((how += cutShort), event, node, delivery, budget.after(Change.crash), cut);
-      cut = cut.cut;
+    let actionCode = outcome;
+    let crashVariant = step.crashVariant;
+    while (crashVariant !== null) {
+      take((actionCode += crashStride), event, node, delivery, budget.after(Change.crash), crashVariant);
+      crashVariant = crashVariant.crashVariant;
     }
   }
   return mayChange;
 }
 
 /** Offers the successor for one step. Returns false if the step changes nothing. */
-function take(how: i32, event: i32, node: i32, delivery: Delivery | null, budget: Budget, step: Step): bool {
+function take(
+  actionCode: i32,
+  event: i32,
+  node: i32,
+  delivery: Delivery | null,
+  budget: Budget,
+  step: Step,
+): bool {
   const after = step.flags & isAnswer ? budget.after(Change.answer + node) : budget;
   const before = vector.get(rules.nodes);
-  const found = memoryAfter(before, step.sight);
-  const memory = found < 0 ? ~found : found;
-  const kind = how & (cutShort - 1);
+  const found = monitorStateAfter(before, step.label);
+  const monitorState = found < 0 ? ~found : found;
+  const kind = actionCode & (crashStride - 1);
   const mayWait = kind === Kind.duplicate || (kind === Kind.deliver && rules.skipsNoOps !== 0);
-  if (mayWait && step.flags & isStill && memory === before && after === budget)
-    return show(how, event, step, false);
-  if (step.flags & isOutside) return leave();
+  if (mayWait && step.flags & isUnchanged && monitorState === before && after === budget)
+    return reportSatisfied(actionCode, event, step, false);
+  if (step.flags & isOutside) return countOutside();
   if (kind === Kind.request && !after.isAfterRequest) {
     after.isAfterRequest = 1;
-    tellSubmitted(after.id);
+    onSubmitted(after.id);
   }
-  if (found >= 0 && leadsBack(how, event, node, step, memory)) {
+  if (found >= 0 && isKnownSuccessor(actionCode, event, node, step, monitorState)) {
     countKnown(1);
-    return show(how, event, step, true);
+    return reportSatisfied(actionCode, event, step, true);
   }
-  beginFrom(vector, node, localAfter(how, vector.get(node), delivery, step.host));
-  next.set(rules.nodes, memory);
+  beginFrom(vector, node, localAfter(actionCode, vector.get(node), delivery, step.host));
+  next.set(rules.nodes, monitorState);
   for (let index = 0; index < step.sent.length; index++) {
-    const parcel = step.sent.get(index);
-    next.set(parcel.receiver, receive(next.get(parcel.receiver), parcel));
+    const group = step.sent.get(index);
+    next.set(group.receiver, receive(next.get(group.receiver), group));
   }
   // In a message set, resending a message changes nothing.
   if (rules.isSet && kind <= Kind.duplicate && after === budget && isSame())
-    return show(how, event, step, false);
-  offer(how, event, after, step);
-  showOffered(how, event, step);
-  if (found < 0) complain(how, event, before, step.sight);
+    return reportSatisfied(actionCode, event, step, false);
+  offer(actionCode, event, after, step);
+  reportOffered(actionCode, event, step);
+  if (found < 0) reportViolation(actionCode, event, before, step.label);
   return true;
 }
 
 /** Whether the search has already found the successor. */
-function leadsBack(how: i32, event: i32, node: i32, step: Step, memory: i32): bool {
+function isKnownSuccessor(actionCode: i32, event: i32, node: i32, step: Step, monitorState: i32): bool {
   // The first delivery to a listener disables the steps of all other nodes.
   if (
     rules.hasListeners &&
@@ -228,14 +247,14 @@ function leadsBack(how: i32, event: i32, node: i32, step: Step, memory: i32): bo
     return keepsListeners;
   // In a message set the step may be a no-op, which must not be counted as generated.
   if (rules.isSet && step.host === localIn(node).host) return false;
-  return closes(how, event, node, step, vector.get(rules.nodes), memory);
+  return closesDiamond(actionCode, event, node, step, vector.get(rules.nodes), monitorState);
 }
 
 /** The local state of the stepping node, before the messages that it sends to itself are added. */
-function localAfter(how: i32, id: i32, delivery: Delivery | null, host: i32): i32 {
-  if (delivery === null || rules.isSet) return become(id, host);
+function localAfter(actionCode: i32, id: i32, delivery: Delivery | null, host: i32): i32 {
+  if (delivery === null || rules.isSet) return withHost(id, host);
   const local = localOf(id);
-  if (how !== Kind.deliver) return without(local, delivery.message, host);
+  if (actionCode !== Kind.deliver) return without(local, delivery.message, host);
   return delivery.after >= 0 ? delivery.after : (delivery.after = without(local, delivery.message, host));
 }
 

@@ -2,16 +2,16 @@
  * The core's cache of the model. It starts empty, fetches each missing entry from ../engine/successors.ts, and keeps
  * it. That file writes the objects below directly into memory, so both must list their fields in the same order.
  */
-import { Arena, Cells, Growing, List, PairMap } from "./memory";
+import { Arena, Cells, GrowableArray, List, PairMap } from "./memory";
 
-declare function askStep(host: i32, event: i32): Step;
-declare function askHost(id: i32): Host;
-declare function askCrashed(host: i32): i32;
-declare function askEvent(id: i32): Event;
-declare function askBudget(id: i32): Budget;
-declare function askBudgetAfter(budget: i32, change: i32): i32;
-declare function askSubmissions(budget: i32): List<i32>;
-declare function askMemoryAfter(memory: i32, sight: i32): i32;
+declare function fetchStep(host: i32, event: i32): Step;
+declare function fetchHost(id: i32): Host;
+declare function fetchCrashed(host: i32): i32;
+declare function fetchEvent(id: i32): Event;
+declare function fetchBudget(id: i32): Budget;
+declare function fetchBudgetAfter(budget: i32, change: i32): i32;
+declare function fetchSubmissions(budget: i32): List<i32>;
+declare function fetchMonitorAfter(monitorState: i32, label: i32): i32;
 
 /** Must match `stepKind` in ../engine/step-kind.ts. */
 export enum Kind {
@@ -24,11 +24,11 @@ export enum Kind {
   restart,
 }
 
-export const cutShort = 8;
-export const nextOutcome = 1 << 16;
+export const crashStride = 8;
+export const outcomeStride = 1 << 16;
 
 /** The flags of a step. They must match ../engine/step-result.ts. */
-export const isStill = 1;
+export const isUnchanged = 1;
 export const isOutside = 2;
 export const isAnswer = 8;
 export const isChoice = 16;
@@ -39,8 +39,8 @@ class Rules {
   nodes: i32;
   isFifo: i32;
   isSet: i32;
-  ringsAlways: i32;
-  ringsWhenQuiet: i32;
+  timersFireAnyTime: i32;
+  timersFireWhenQuiet: i32;
   hasCrashes: i32;
   mayLose: i32;
   skipsNoOps: i32;
@@ -55,7 +55,7 @@ export const rules = changetype<Rules>(memory.data(64));
 
 /** The messages that one step sends to one node. */
 @unmanaged
-export class Parcel {
+export class MessageGroup {
   receiver: i32;
   messages: List<i32>;
 }
@@ -64,13 +64,13 @@ export class Parcel {
 @unmanaged
 export class Step {
   host: i32;
-  sight: i32;
+  label: i32;
   /** Interned, so equal lists have the same address. */
-  sent: List<Parcel>;
+  sent: List<MessageGroup>;
   flags: i32;
-  sightings: i32;
+  sometimesBits: i32;
   /** A linked list of the variants of this step in which the node crashes after 1, 2, … effects. */
-  cut: Step | null;
+  crashVariant: Step | null;
   /** The next outcome of the same input. */
   other: Step | null;
 }
@@ -118,27 +118,27 @@ export class Budget {
   after(change: i32): Budget {
     const known = this.changed.get(change);
     if (known !== null) return known;
-    const budget = budgetOf(askBudgetAfter(this.id, change));
+    const budget = budgetOf(fetchBudgetAfter(this.id, change));
     this.changed.set(change, budget);
     return budget;
   }
 
   get submissions(): List<i32> {
     const known = this.knownSubmissions;
-    return known !== null ? known : (this.knownSubmissions = askSubmissions(this.id));
+    return known !== null ? known : (this.knownSubmissions = fetchSubmissions(this.id));
   }
 }
 
 const answers = changetype<Arena>(memory.data(16));
 const steps = changetype<PairMap>(memory.data(16));
 const memories = changetype<PairMap>(memory.data(16));
-const hosts = changetype<Growing<Host | null>>(memory.data(8));
-const events = changetype<Growing<Event | null>>(memory.data(8));
-const budgets = changetype<Growing<Budget | null>>(memory.data(8));
+const hosts = changetype<GrowableArray<Host | null>>(memory.data(8));
+const events = changetype<GrowableArray<Event | null>>(memory.data(8));
+const budgets = changetype<GrowableArray<Budget | null>>(memory.data(8));
 
 /** Allocates permanent memory for an object that TypeScript writes. */
-export function keep(size: usize): usize {
-  return answers.keep(size);
+export function allocatePermanent(size: usize): usize {
+  return answers.allocatePermanent(size);
 }
 
 export function openTables(given: Rules): void {
@@ -150,16 +150,19 @@ export function openTables(given: Rules): void {
 export function stepOf(host: i32, event: i32): Step {
   const known = steps.get(host, event);
   return changetype<Step>(
-    known !== -1 ? known : steps.add(host, event, changetype<i32>(askStep(host, event))),
+    known !== -1 ? known : steps.add(host, event, changetype<i32>(fetchStep(host, event))),
   );
 }
 
 /** The monitor state after a transition with this label, or its bitwise complement if a property is violated. */
-export function memoryAfter(memory: i32, sight: i32): i32 {
-  if (sight === 0) return memory;
+export function monitorStateAfter(monitorState: i32, label: i32): i32 {
+  if (label === 0) return monitorState;
   // Values are stored doubled, because -1 is both a valid result and the map's "not found".
-  const known = memories.get(memory, sight);
-  return (known !== -1 ? known : memories.add(memory, sight, askMemoryAfter(memory, sight) << 1)) >> 1;
+  const known = memories.get(monitorState, label);
+  return (
+    (known !== -1 ? known : memories.add(monitorState, label, fetchMonitorAfter(monitorState, label) << 1)) >>
+    1
+  );
 }
 
 /** Whether any host loaded so far has a running timer. */
@@ -168,28 +171,28 @@ export let hasTimers = false;
 export function hostOf(id: i32): Host {
   const known = id < hosts.length ? hosts.cells.get(id) : null;
   if (known !== null) return known;
-  const host = askHost(id);
+  const host = fetchHost(id);
   if (host.timers.length > 0) hasTimers = true;
-  return noted<Host>(hosts, id, host);
+  return cacheEntry<Host>(hosts, id, host);
 }
 
 export function eventOf(id: i32): Event {
   const known = id < events.length ? events.cells.get(id) : null;
-  return known !== null ? known : noted<Event>(events, id, askEvent(id));
+  return known !== null ? known : cacheEntry<Event>(events, id, fetchEvent(id));
 }
 
 export function budgetOf(id: i32): Budget {
   const known = id < budgets.length ? budgets.cells.get(id) : null;
-  return known !== null ? known : noted<Budget>(budgets, id, askBudget(id));
+  return known !== null ? known : cacheEntry<Budget>(budgets, id, fetchBudget(id));
 }
 
-function noted<T>(table: Growing<T | null>, id: i32, answer: T): T {
-  table.makeRoom(id + 1);
+function cacheEntry<T>(table: GrowableArray<T | null>, id: i32, answer: T): T {
+  table.reserve(id + 1);
   table.cells.set(id, answer);
   return answer;
 }
 
 export function crashed(id: i32): i32 {
   const host = hostOf(id);
-  return host.crashed >= 0 ? host.crashed : (host.crashed = askCrashed(id));
+  return host.crashed >= 0 ? host.crashed : (host.crashed = fetchCrashed(id));
 }

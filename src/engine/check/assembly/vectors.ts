@@ -33,35 +33,35 @@ export class Chain {
 }
 
 /** Returns the address unchanged or, if it is the end of a chunk, the start of the next chunk. */
-export function entered(place: usize): usize {
-  return load<u16>(place) !== 0 ? place : load<usize>(place, 2);
+export function skipChunkEnd(address: usize): usize {
+  return load<u16>(address) !== 0 ? address : load<usize>(address, 2);
 }
 
 /** The end address of the vector at this address. */
-export function behind(place: usize): usize {
-  return place + (usize(load<u16>(place)) << 1);
+export function endOf(address: usize): usize {
+  return address + (usize(load<u16>(address)) << 1);
 }
 
 /** Appends a vector and returns its address. */
 export function append(chain: Chain, vector: Cells<i32>, length: i32): usize {
-  const place = chain.room(2 + 4 * length);
-  let at = place + 2;
+  const address = chain.room(2 + 4 * length);
+  let at = address + 2;
   // Branch-free, because small and large numbers alternate unpredictably.
   for (let slot = 0; slot < length; slot++) {
     const id = u32(vector.get(slot));
     store<u32>(at, select<u32>(wide | (id >> 15) | ((id & (wide - 1)) << 16), id, id >= wide));
     at += 2 << usize(id >= wide);
   }
-  store<u16>(place, (at - place) >> 1);
+  store<u16>(address, (at - address) >> 1);
   chain.at = at;
-  return place;
+  return address;
 }
 
 /** Decodes the vector at an address and returns its length. */
-export function decode(place: usize, into: Cells<i32>): i32 {
-  const end = behind(place);
+export function decode(address: usize, into: Cells<i32>): i32 {
+  const end = endOf(address);
   let length = 0;
-  for (let at = place + 2; at < end; length++) {
+  for (let at = address + 2; at < end; length++) {
     const units = load<u32>(at);
     into.set(length, numberIn(units));
     at += 2 + ((units & wide) >> 14);
@@ -69,14 +69,14 @@ export function decode(place: usize, into: Cells<i32>): i32 {
   return length;
 }
 
-export function isAt(place: usize, vector: Cells<i32>, length: i32): bool {
-  let at = place + 2;
+export function isAt(address: usize, vector: Cells<i32>, length: i32): bool {
+  let at = address + 2;
   for (let slot = 0; slot < length; slot++) {
     const units = load<u32>(at);
     if (numberIn(units) !== vector.get(slot)) return false;
     at += 2 + ((units & wide) >> 14);
   }
-  return at === behind(place);
+  return at === endOf(address);
 }
 
 /** Decodes the number that starts with these two units. */

@@ -2,7 +2,7 @@ import { type Vocabulary, constraintOf } from "../../../protocols/core/index.ts"
 import type { GuardedModel } from "../guards.ts";
 import { shown } from "../plain-data.ts";
 import { SymmetryError, type StepFault } from "../step-fault.ts";
-import type { Parts } from "./parts.ts";
+import type { SearchTables } from "./search-tables.ts";
 import type { Renaming } from "./renaming.ts";
 
 /** The parts of a step's result that must commute with renaming. */
@@ -10,7 +10,7 @@ export interface RenamedResult {
   readonly host: number;
   /** Sorted. */
   readonly sent: readonly number[];
-  readonly sightings: number;
+  readonly sometimesBits: number;
   readonly isAnswer: boolean;
 }
 
@@ -23,12 +23,12 @@ const advice =
 /** Builds the errors for steps, properties and predicates that do not commute with a swap of two nodes. */
 export class Asymmetry<V extends Vocabulary> {
   readonly #model: GuardedModel<V>;
-  readonly #parts: Parts<V>;
+  readonly #tables: SearchTables<V>;
   readonly #renaming: Renaming<V>;
 
-  constructor(model: GuardedModel<V>, parts: Parts<V>, renaming: Renaming<V>) {
+  constructor(model: GuardedModel<V>, tables: SearchTables<V>, renaming: Renaming<V>) {
     this.#model = model;
-    this.#parts = parts;
+    this.#tables = tables;
     this.#renaming = renaming;
   }
 
@@ -49,18 +49,18 @@ export class Asymmetry<V extends Vocabulary> {
     return this.#error(swap, `${this.#step(host, event)} takes its step`, fault.message.replace(/\.$/u, ""));
   }
 
-  ofProperty(swap: number, memory: number, sight: number, mirroredSight: number): SymmetryError {
-    const { observers } = this.#parts;
-    const [next, broken] = [observers.after(memory, sight), observers.broken];
-    const mirrored = observers.after(this.#renaming.memory(memory, swap), mirroredSight);
-    const either = broken ?? observers.broken;
+  ofProperty(swap: number, monitorState: number, label: number, mirroredLabel: number): SymmetryError {
+    const { monitors } = this.#tables;
+    const [next, broken] = [monitors.after(monitorState, label), monitors.broken];
+    const mirrored = monitors.after(this.#renaming.monitorState(monitorState, swap), mirroredLabel);
+    const either = broken ?? monitors.broken;
     if (either !== null) {
       const step = (isBroken: boolean): string =>
         isBroken ? `violates "${either.property}"` : "violates nothing";
       return this.#error(swap, `a step ${step(broken !== null)}`, `it ${step(broken === null)}`);
     }
-    const expected = observers.partsOf(this.#renaming.memory(next, swap));
-    const at = observers.partsOf(mirrored).findIndex((part, index) => part !== expected[index]);
+    const expected = monitors.partsOf(this.#renaming.monitorState(next, swap));
+    const at = monitors.partsOf(mirrored).findIndex((part, index) => part !== expected[index]);
     const { name, unguarded = {} } = this.#model.properties![at]!;
     // A built-in property: the author cannot change the form of its memory.
     if ("judges" in unguarded) {
@@ -69,7 +69,7 @@ export class Asymmetry<V extends Vocabulary> {
           "the calls in its memory. Leave the clients out of the symmetry.",
       );
     }
-    const remembers = (id: number): string => `remembers ${shown(observers.memories(id)[at])}`;
+    const remembers = (id: number): string => `remembers ${shown(monitors.memories(id)[at])}`;
     return this.#error(swap, `after a step, "${name}" ${remembers(next)}`, `it ${remembers(mirrored)}`);
   }
 
@@ -80,7 +80,7 @@ export class Asymmetry<V extends Vocabulary> {
         ? `the constraint "${constraintOf(this.#model)!.name}"`
         : `the invariant "${invariant}"`;
     const states = (ids: Int32Array): string =>
-      shown(Array.from(ids, (id) => this.#parts.hosts.view(id).state));
+      shown(Array.from(ids, (id) => this.#tables.hosts.view(id).state));
     return new SymmetryError(
       `The checker cannot confirm model.symmetry: ${who} gives one answer when the nodes are in the states ${states(hosts)}, ` +
         `and another when they are permuted, in ${states(image)}. ${advice}`,
@@ -94,12 +94,12 @@ export class Asymmetry<V extends Vocabulary> {
   }
 
   #swapped(swap: number): string {
-    const moved = this.#renaming.permutations[swap]!.filter((place, node) => place !== node);
+    const moved = this.#renaming.permutations[swap]!.filter((target, node) => target !== node);
     return moved.toReversed().join(" and ");
   }
 
   #step(host: number, event: number): string {
-    const { hosts, events } = this.#parts;
+    const { hosts, events } = this.#tables;
     const { isUp, state, disk } = hosts.view(host);
     const where = isUp ? ` in the state ${shown(state)}` : "";
     return `node ${hosts.node[host]}${where} on ${shown(events.input(event, disk))}`;
@@ -108,7 +108,7 @@ export class Asymmetry<V extends Vocabulary> {
   /** Describes each aspect of a step's result, so that the first difference can be reported. */
   #aspects(result: RenamedResult | null): readonly string[] {
     if (result === null) return ["leaves `within`"];
-    const { hosts, events } = this.#parts;
+    const { hosts, events } = this.#tables;
     const { state, disk, timers } = hosts.view(result.host);
     const sent = result.sent.map((id) => {
       const event = events.value(id);
@@ -122,7 +122,8 @@ export class Asymmetry<V extends Vocabulary> {
       `sends ${sent.join(", ") || "nothing"}`,
       result.isAnswer ? "decides" : "does not decide",
       ...(this.#model.sometimes ?? []).map(
-        ({ name }, bit) => `${(result.sightings >> bit) & 1 ? "satisfies" : "does not satisfy"} "${name}"`,
+        ({ name }, bit) =>
+          `${(result.sometimesBits >> bit) & 1 ? "satisfies" : "does not satisfy"} "${name}"`,
       ),
     ];
   }

@@ -90,19 +90,19 @@ export class IntList {
   }
 
   push(value: number): void {
-    this.makeRoom(1);
+    this.reserve(1);
     this.#cells[this.length++] = value;
   }
 
   /** Appends a prefix of a vector. */
   pushAll(vector: Int32Array, length: number): void {
-    this.makeRoom(length);
+    this.reserve(length);
     const cells = this.#cells;
     for (let index = 0; index < length; index++) cells[this.length + index] = vector[index]!;
     this.length += length;
   }
 
-  makeRoom(count: number): void {
+  reserve(count: number): void {
     if (this.length + count <= this.#cells.length) return;
     // A long list grows in small steps, because doubling would overshoot a memory limit.
     const needed = this.length + count;

@@ -8,29 +8,29 @@ export interface CoreCalls {
   readonly state: WebAssembly.Global<"i32">;
   readonly parent: WebAssembly.Global<"i32">;
   readonly batches: WebAssembly.Global<"i32">;
-  readonly asking: WebAssembly.Global<"i32">;
-  readonly currentHow: WebAssembly.Global<"i32">;
-  readonly currentWhat: WebAssembly.Global<"i32">;
+  readonly currentMessage: WebAssembly.Global<"i32">;
+  readonly currentActionCode: WebAssembly.Global<"i32">;
+  readonly currentActionId: WebAssembly.Global<"i32">;
   bytes(): number;
-  keep(bytes: number): number;
+  allocatePermanent(bytes: number): number;
 
   openTables(rules: number): void;
   openLocals(): void;
   openProtocol(forParent: number): void;
-  leaveOutDead(bits: number, cells: number, width: number): void;
+  removeDeadMessages(bits: number, cells: number, width: number): void;
   localCount(): number;
   localAt(id: number): number;
   beginLocal(messages: number): number;
   endLocal(host: number, messages: number, keepsDead: boolean): number;
-  tellSteps(from: number, successor: number, isInTurn: boolean): number;
+  reportSuccessors(from: number, successor: number, isDequeued: boolean): number;
   takeGenerated(): number;
   takeOutside(): number;
 
   openSearch(batches: number, portion: number): void;
   offerFrom(state: number): void;
   beginState(length: number): number;
-  endState(how: number, what: number, step: 0): void;
-  settle(): void;
+  endState(actionCode: number, actionId: number, step: 0): void;
+  flush(): void;
   hasReached(states: number): number;
   run(until: number, states: number): number;
   takeNext(): number;
@@ -39,13 +39,13 @@ export interface CoreCalls {
   rewindNew(): void;
   size(): number;
   parentOf(state: number): number;
-  placeOf(state: number): number;
+  addressOf(state: number): number;
   readState(state: number): number;
-  recognises(state: number, length: number): number;
+  matchesState(state: number, length: number): number;
   compact(): void;
   help(): number;
-  helped(): number;
-  dismiss(): void;
+  hasHelper(): number;
+  stopHelper(): void;
 }
 
 /** The callbacks with which the core fetches the model (../assembly/tables.ts) and reports steps (../assembly/sink.ts). */
@@ -56,11 +56,11 @@ export class OutOfMemoryError extends Error {
   override readonly name = "OutOfMemoryError";
 }
 
-/** Posts a message to a worker thread, which passes it to {@link runHelperThread}. */
-export type Post = (message: Order) => void;
+/** Posts a message to a worker thread, which passes it to {@link helpSearch}. */
+export type Post = (message: HelperMessage) => void;
 
 /** A worker pool whose first thread may store the states of a search. The report is the same with or without it. */
-export interface Help {
+export interface WorkerPool {
   /** Starts the workers and returns a `postMessage` function for each. Only the first is used. */
   readonly start: () => readonly Post[];
   /**
@@ -73,16 +73,16 @@ export interface Help {
 }
 
 /** The worker message that asks a thread to store states until none has arrived for a while. */
-export interface Order {
+export interface HelperMessage {
   readonly module: WebAssembly.Module;
   readonly memory: WebAssembly.Memory;
 }
 
-/** @deprecated Use {@link Order}. */
-export type Contract = Order;
+/** @deprecated Use {@link HelperMessage}. */
+export type Contract = HelperMessage;
 
 /** The main function of the helper thread. Returns the number of batches that it stored. */
-export function helpSearch({ module, memory }: Order): number {
+export function helpSearch({ module, memory }: HelperMessage): number {
   const calls = instantiate(module, memory, () => ({}));
   try {
     // The loop is on this side because a WebAssembly function that never returns is never replaced by optimised code.
@@ -97,10 +97,10 @@ export function helpSearch({ module, memory }: Order): number {
 const pageSize = 2 ** 16;
 
 /** The memory limit of a core. Addresses have 32 bits, and a growing table briefly needs extra room. */
-export const mostCoreBytes = 3.25 * 2 ** 30;
+export const maxCoreBytes = 3.25 * 2 ** 30;
 
 /** The maximum length of a state vector, which must fit into one chunk. */
-export const longestVector = 15_000;
+export const maxVectorLength = 15_000;
 
 const modules = new Map<string, WebAssembly.Module>();
 
@@ -147,7 +147,7 @@ function sharedMemory(bytes: number): WebAssembly.Memory | null {
 export class Core {
   readonly calls: CoreCalls;
   /** The message that starts the helper thread; null if the memory is not shared. */
-  readonly order: Order | null;
+  readonly order: HelperMessage | null;
   /** The index in {@link cells} of the buffer through which state vectors are exchanged. */
   readonly state: number;
   imports: CoreImports = {};
@@ -176,8 +176,8 @@ export class Core {
   }
 
   /** Copies numbers into permanently allocated memory of the core and returns their address. */
-  keep(numbers: ArrayLike<number>): number {
-    const address = this.calls.keep(4 * numbers.length);
+  allocatePermanent(numbers: ArrayLike<number>): number {
+    const address = this.calls.allocatePermanent(4 * numbers.length);
     this.write(numbers, numbers.length, address >>> 2);
     return address;
   }

@@ -7,22 +7,22 @@ import {
 } from "../../../protocols/core/index.ts";
 import type { GuardedModel } from "../guards.ts";
 import { shown } from "../plain-data.ts";
-import type { Parts } from "./parts.ts";
+import type { SearchTables } from "./search-tables.ts";
 
 /** Statistics of an exhaustive search. */
-interface Happened {
+interface SearchStatistics {
   readonly states: number;
   /** Steps not taken because of `within`. */
   readonly outside: number;
 }
 
 /** Finds the parts of the model that no run exercised, and describes each in a sentence. */
-export function gapsIn<V extends Vocabulary>(
+export function findCoverageGaps<V extends Vocabulary>(
   model: GuardedModel<V>,
-  parts: Parts<V>,
-  { states, outside }: Happened,
+  tables: SearchTables<V>,
+  { states, outside }: SearchStatistics,
 ): readonly string[] {
-  if (asksNothing(model)) {
+  if (hasNoProperties(model)) {
     return ["Nothing was checked: the model has no `properties`, `invariants`, `eventually` or `sometimes`."];
   }
   if (states === 1) {
@@ -34,17 +34,20 @@ export function gapsIn<V extends Vocabulary>(
   }
   return [
     ...(model.properties ?? []).flatMap(({ gap }) => gap() ?? []),
-    ...unasked(model, parts),
-    ...faultsUnseen(model, parts),
+    ...unsubmittedRequests(model, tables),
+    ...unusedFaults(model, tables),
   ];
 }
 
-const asksNothing = <V extends Vocabulary>(model: GuardedModel<V>): boolean =>
+const hasNoProperties = <V extends Vocabulary>(model: GuardedModel<V>): boolean =>
   [model.properties, model.invariants, model.stepInvariants, model.eventually, model.sometimes].every(
     (list) => list === undefined || list.length === 0,
   );
 
-function unasked<V extends Vocabulary>(model: GuardedModel<V>, { budgets }: Parts<V>): readonly string[] {
+function unsubmittedRequests<V extends Vocabulary>(
+  model: GuardedModel<V>,
+  { budgets }: SearchTables<V>,
+): readonly string[] {
   const { requests = [], requestOrder, within } = model;
   const reason =
     requestOrder === "one at a time"
@@ -59,7 +62,10 @@ function unasked<V extends Vocabulary>(model: GuardedModel<V>, { budgets }: Part
 }
 
 /** Crashes are always possible, whereas loss and duplication need at least one message. */
-function faultsUnseen<V extends Vocabulary>(model: GuardedModel<V>, { events }: Parts<V>): readonly string[] {
+function unusedFaults<V extends Vocabulary>(
+  model: GuardedModel<V>,
+  { events }: SearchTables<V>,
+): readonly string[] {
   const { loss, duplication } = faultsOf(model);
   const isSilent = events.link.every((link) => link < 0);
   return loss + duplication > 0 && isSilent
@@ -72,12 +78,12 @@ function faultsUnseen<V extends Vocabulary>(model: GuardedModel<V>, { events }: 
 /** The number of values to sample from a long sequence. */
 const samples = 800;
 /** A field with fewer distinct sizes than this may well be bounded. */
-const fewest = 12;
+const minDistinctSizes = 12;
 /** The number of parts to inspect in each value, so that large states take no longer than small ones. */
-const mostParts = 300;
+const maxParts = 300;
 /** The number of items to inspect at the end of an array. */
-const mostItems = 16;
-const mostKeys = 64;
+const maxItems = 16;
+const maxKeys = 64;
 
 /**
  * A search that never ends usually has an unbounded counter. This looks for a field that kept growing in node states,
@@ -85,25 +91,25 @@ const mostKeys = 64;
  * @param spread a sample of states, spread evenly over the search.
  * @param cache the findings of earlier calls. A list is scanned again once its length has doubled.
  */
-export function growthIn<V extends Vocabulary>(
+export function findUnboundedGrowth<V extends Vocabulary>(
   model: Model<V>,
-  parts: Parts<V>,
+  tables: SearchTables<V>,
   spread: readonly Int32Array[],
-  looks: Looks = [],
+  cache: GrowthCache = [],
 ): string | null {
-  const { observers, locals, nodes } = parts;
-  const { states, messages } = reachedIn(parts);
+  const { monitors, locals, nodes } = tables;
+  const { states, messages } = reachedIn(tables);
   const rows: readonly (readonly [owner: string, values: readonly unknown[]])[] = [
     ...namesOf(model).map((name, node) => [name, states[node]!] as const),
-    ...observers.everyMemory.map(
+    ...monitors.statesByProperty.map(
       (values, index) => [`the memory of "${model.properties![index]!.name}"`, values] as const,
     ),
     ["the messages", messages],
   ];
   for (const [row, [owner, values]] of rows.entries()) {
     const { length } = values;
-    if (length >= 2 * (looks[row]?.length ?? 0)) looks[row] = { length, grown: growingField(values) };
-    const { grown } = looks[row]!;
+    if (length >= 2 * (cache[row]?.length ?? 0)) cache[row] = { length, grown: growingField(values) };
+    const { grown } = cache[row]!;
     if (grown === null) continue;
     const field = grown.path === "" ? `The state of ${owner}` : `\`${grown.path}\` of ${owner}`;
     return (
@@ -117,7 +123,7 @@ export function growthIn<V extends Vocabulary>(
 }
 
 /** The maximum number of local states to sample. */
-const mostLocals = 20_000;
+const maxLocals = 20_000;
 
 /**
  * The node states and messages that occur in real runs, in order of discovery. The host and event tables cannot be used
@@ -128,14 +134,14 @@ function reachedIn<V extends Vocabulary>({
   events,
   locals,
   nodes,
-}: Parts<V>): {
+}: SearchTables<V>): {
   readonly states: readonly (readonly V["state"][])[];
   readonly messages: readonly V["message"][];
 } {
   const states = Array.from({ length: nodes }, () => new Set<number>());
   const messages = new Set<number>();
   const { size } = locals;
-  for (let local = 0; local < size; local += Math.ceil(size / mostLocals)) {
+  for (let local = 0; local < size; local += Math.ceil(size / maxLocals)) {
     const whole = locals.whole(local);
     const { node, isUp, state } = hosts.value(whole[0]!);
     if (isUp) states[node]!.add(state);
@@ -149,15 +155,15 @@ function reachedIn<V extends Vocabulary>({
   };
 }
 
-export type Looks = { readonly length: number; readonly grown: Grown | null }[];
+export type GrowthCache = { readonly length: number; readonly grown: Grown | null }[];
 
 /** In a finite model, the number of messages in flight rarely takes this many distinct values. */
-const manyNumbers = 24;
+const minDistinctCounts = 24;
 
 /** @param inFlight the number of messages in flight in each sampled state, in order of discovery. */
 function networkGrowth(inFlight: readonly number[]): string | null {
   const grown = growingField(inFlight);
-  if (grown === null || new Set(inFlight).size < manyNumbers) return null;
+  if (grown === null || new Set(inFlight).size < minDistinctCounts) return null;
   return (
     `The number of messages in flight keeps growing: it has reached ${grown.size.toLocaleString("en")}. ` +
     'If the protocol retransmits whenever a timer fires, use `network: { kind: "set" }`, which keeps one copy of each message.'
@@ -196,7 +202,7 @@ function growingField(values: readonly unknown[]): Grown | null {
     inner.set(key, fieldAt(path === "" || key === "[]" ? path + key : `${path}.${key}`, depth + 1)).get(key)!;
   // The size of a number is its magnitude, and that of a string or array is its length.
   let partsLeft = 0;
-  const note = (data: unknown, field: Field, quarter: number): void => {
+  const measure = (data: unknown, field: Field, quarter: number): void => {
     // The outer fields always count, however large their siblings are.
     if (partsLeft-- <= 0 && field.depth > 2) return;
     if (typeof data === "number" || typeof data === "string") {
@@ -204,20 +210,20 @@ function growingField(values: readonly unknown[]): Grown | null {
       field.largest[quarter] = Math.max(field.largest[quarter]!, size);
       field.sizes.add(size);
     } else if (Array.isArray(data)) {
-      note(data.length, inside(field, "length"), quarter);
-      for (const item of data.slice(-mostItems)) note(item, inside(field, "[]"), quarter);
+      measure(data.length, inside(field, "length"), quarter);
+      for (const item of data.slice(-maxItems)) measure(item, inside(field, "[]"), quarter);
     } else if (typeof data === "object" && data !== null) {
-      for (const key of Object.keys(data).slice(-mostKeys))
-        note(data[key as keyof object], inside(field, key), quarter);
+      for (const key of Object.keys(data).slice(-maxKeys))
+        measure(data[key as keyof object], inside(field, key), quarter);
     }
   };
   const whole = fieldAt("", 0);
   for (const [index, value] of row.entries()) {
-    partsLeft = mostParts;
-    note(value, whole, Math.floor((4 * index) / row.length));
+    partsLeft = maxParts;
+    measure(value, whole, Math.floor((4 * index) / row.length));
   }
   const [grown] = fields
-    .filter(({ sizes, largest }) => sizes.size >= fewest && isRising(largest))
+    .filter(({ sizes, largest }) => sizes.size >= minDistinctSizes && isRising(largest))
     .sort((a, b) => a.path.split(".").length - b.path.split(".").length);
   return grown === undefined ? null : { path: grown.path, size: grown.largest[3]! };
 }

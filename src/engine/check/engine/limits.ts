@@ -1,20 +1,24 @@
 // When a search checks its limits of time and memory, and which limits it can honour.
 import type { Limits } from "../report.ts";
 import { modelCalls } from "../surroundings.ts";
-import { mostCoreBytes } from "./core.ts";
+import { Core, maxCoreBytes } from "./core.ts";
 
 /** The default memory limit, in bytes. */
 export const defaultMemory = 2 ** 31;
 
+/** Creates a core for a search with these limits. */
+export const createCore = ({ help, memory = defaultMemory }: Limits): Core =>
+  help === undefined ? new Core() : new Core(memory);
+
 /** A warning if the search cannot honour these limits. */
 export function warningAbout({ memory = defaultMemory }: Limits): string | undefined {
-  if (memory <= mostCoreBytes) return undefined;
-  const most = (mostCoreBytes / 2 ** 20).toLocaleString("en");
+  if (memory <= maxCoreBytes) return undefined;
+  const most = (maxCoreBytes / 2 ** 20).toLocaleString("en");
   return `The memory limit cannot be used in full: WebAssembly has 32-bit addresses, so a search stores at most ${most} MB of states, with any number of threads.`;
 }
 
 /** An upper bound on the memory needed for states that the helper thread has not stored yet. */
-export const unsettledBytes = (memory: number): number => 2 ** 23 + Math.min(memory, mostCoreBytes) / 64;
+export const pendingBytes = (memory: number): number => 2 ** 23 + Math.min(memory, maxCoreBytes) / 64;
 
 /** How many states may be expanded or generated between two checks, as long as all steps are cached. */
 const period = 1_024;

@@ -2,7 +2,7 @@ import type { Vocabulary } from "../../../protocols/core/index.ts";
 import { checkpoint } from "../interruption.ts";
 import { ModelFault } from "../step-fault.ts";
 import { PairMap } from "./collections.ts";
-import type { Parts } from "./parts.ts";
+import type { SearchTables } from "./search-tables.ts";
 
 /**
  * Checks the premise of `listeners` after an exhaustive search: no violation disappears when a listener's step is moved
@@ -12,35 +12,35 @@ import type { Parts } from "./parts.ts";
  * the search reached by steps of other nodes followed by steps of listeners, so it suffices to try the swaps in those
  * states. Some of them may occur in no real run, which is why a false result does not prove the declaration wrong.
  */
-export function mayDelayListeners<V extends Vocabulary>({ observers, listeners }: Parts<V>): boolean {
+export function mayDelayListeners<V extends Vocabulary>({ monitors, listeners }: SearchTables<V>): boolean {
   /** For each monitor state, the labels of the listeners' steps from it. */
   const ofListeners: number[][] = [];
-  const ofOthers: (readonly [memory: number, sight: number])[] = [];
+  const ofOthers: (readonly [monitorState: number, label: number])[] = [];
   const known = new PairMap();
-  const addOther = (memory: number, sight: number): void => {
-    if (known.get(memory, sight) >= 0) return;
-    known.add(memory, sight, 0);
-    ofOthers.push([memory, sight]);
+  const addOther = (monitorState: number, label: number): void => {
+    if (known.get(monitorState, label) >= 0) return;
+    known.add(monitorState, label, 0);
+    ofOthers.push([monitorState, label]);
   };
-  const { transitions } = observers;
+  const { transitions } = monitors;
   for (let at = 0; at < transitions.length; at += 3) {
-    const [memory, sight] = [transitions[at]!, transitions[at + 1]!];
-    const node = observers.nodeOf(sight);
+    const [monitorState, label] = [transitions[at]!, transitions[at + 1]!];
+    const node = monitors.nodeOf(label);
     if (node === undefined || transitions[at + 2]! < 0) continue;
-    if (listeners.isListener[node]!) (ofListeners[memory] ??= []).push(sight);
-    else addOther(memory, sight);
+    if (listeners.isListener[node]!) (ofListeners[monitorState] ??= []).push(label);
+    else addOther(monitorState, label);
   }
-  const after = (memory: number, sight: number): number => {
-    if (memory === broken) return broken;
-    const next = observers.after(memory, sight);
-    return observers.broken === null ? next : broken;
+  const after = (monitorState: number, label: number): number => {
+    if (monitorState === broken) return broken;
+    const next = monitors.after(monitorState, label);
+    return monitors.broken === null ? next : broken;
   };
   try {
-    for (const [memory, other] of ofOthers) {
+    for (const [monitorState, other] of ofOthers) {
       checkpoint();
-      for (const listener of ofListeners[memory] ?? []) {
-        const between = after(memory, listener);
-        const delayed = after(after(memory, other), listener);
+      for (const listener of ofListeners[monitorState] ?? []) {
+        const between = after(monitorState, listener);
+        const delayed = after(after(monitorState, other), listener);
         if (delayed !== broken && delayed !== after(between, other)) return false;
         addOther(between, other);
       }

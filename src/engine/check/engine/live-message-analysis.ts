@@ -2,19 +2,19 @@ import { type NodeId, type Vocabulary, mayCrash, type Model } from "../../../pro
 import { StepFault } from "../step-fault.ts";
 import type { Events, Hosts } from "./hosts.ts";
 import { LiveMessages } from "./live-messages.ts";
-import type { Parts } from "./parts.ts";
+import type { SearchTables } from "./search-tables.ts";
 import { isOutside, isSilent, type StepResult } from "./step-result.ts";
 import type { Steps } from "./steps.ts";
 
 /** A work item: a host, an event that can reach it, and the number of crashes needed to get there. */
-interface Pair {
+interface WorkItem {
   readonly host: number;
   readonly event: number;
   readonly crashes: number;
 }
 
 /** Above this many work items, the analysis would cost more than it saves. */
-const mostPairs = 30_000;
+const maxPairs = 30_000;
 
 /**
  * A static analysis that finds the messages which can still affect their receivers.
@@ -35,44 +35,44 @@ export class LiveMessageAnalysis<V extends Vocabulary> {
   readonly #hosts: Hosts<V>;
   readonly #steps: Steps<V>;
   /** For each node, its reachable hosts with the fewest crashes needed for each, and the events that can occur at it. */
-  readonly #become: Map<number, number>[];
-  readonly #happen: Set<number>[];
+  readonly #reachableHosts: Map<number, number>[];
+  readonly #possibleEvents: Set<number>[];
   /** For each host, its predecessors. */
-  readonly #before = new Map<number, Set<number>>();
+  readonly #predecessors = new Map<number, Set<number>>();
   /** For each message, the hosts at which its delivery changes something. */
   readonly #effective = new Map<number, number[]>();
   /** Hosts at which the protocol's code failed. All messages count as live there. */
   readonly #unknown = new Set<number>();
   readonly #crashes: number;
 
-  constructor(model: Model<V>, { events, hosts, steps, nodes }: Parts<V>) {
+  constructor(model: Model<V>, { events, hosts, steps, nodes }: SearchTables<V>) {
     this.#model = model;
     this.#events = events;
     this.#hosts = hosts;
     this.#steps = steps;
-    this.#become = Array.from({ length: nodes }, () => new Map());
+    this.#reachableHosts = Array.from({ length: nodes }, () => new Map());
     this.#crashes = model.crashes?.most ?? 0;
-    this.#happen = Array.from({ length: nodes }, () => new Set());
+    this.#possibleEvents = Array.from({ length: nodes }, () => new Set());
   }
 
   /** Runs the analysis from the initial hosts and messages. Returns null if it exceeds its work limit. */
   liveness(starts: readonly number[], inFlight: readonly number[]): LiveMessages | null {
-    for (const message of inFlight) this.#happen[this.#events.node[message]!]!.add(message);
+    for (const message of inFlight) this.#possibleEvents[this.#events.node[message]!]!.add(message);
     for (const { node, request } of this.#model.requests ?? []) {
-      this.#happen[node]!.add(this.#events.id({ kind: "request", node, request }));
+      this.#possibleEvents[node]!.add(this.#events.id({ kind: "request", node, request }));
     }
-    const work: Pair[] = [];
+    const work: WorkItem[] = [];
     for (const [node, start] of starts.entries()) {
       // Listeners send nothing, and messages to them are always kept.
-      if (this.#model.listeners?.includes(node) !== true) this.#reach(node, start, 0, work);
+      if (this.#model.listeners?.includes(node) !== true) this.#addHost(node, start, 0, work);
     }
     // Breadth-first, so that no node gets far ahead of the others if the analysis does not terminate.
     for (let next = 0; next < work.length; next++) {
-      if (next >= mostPairs) return null;
+      if (next >= maxPairs) return null;
       this.#follow(work[next]!, work);
     }
-    const messages = this.#happen
-      .flatMap((happen) => [...happen])
+    const messages = this.#possibleEvents
+      .flatMap((possibleEvents) => [...possibleEvents])
       .filter((event) => this.#events.link[event]! >= 0);
     const liveness = new LiveMessages(this.#hosts.size, this.#events.link.length);
     for (const message of messages) this.#mark(message, liveness);
@@ -80,12 +80,12 @@ export class LiveMessageAnalysis<V extends Vocabulary> {
   }
 
   /** Adds a reachable host and pairs it with every known event of its node. */
-  #reach(node: NodeId, host: number, crashes: number, work: Pair[]): void {
-    const before = this.#become[node]!.get(host);
+  #addHost(node: NodeId, host: number, crashes: number, work: WorkItem[]): void {
+    const before = this.#reachableHosts[node]!.get(host);
     if (before !== undefined && before <= crashes) return;
-    this.#become[node]!.set(host, crashes);
+    this.#reachableHosts[node]!.set(host, crashes);
     const timers = this.#model.timers === "off" ? [] : this.#hosts.timers[host]!;
-    for (const event of [...timers, ...this.#hosts.restarts[host]!, ...this.#happen[node]!]) {
+    for (const event of [...timers, ...this.#hosts.restarts[host]!, ...this.#possibleEvents[node]!]) {
       work.push({ host, event, crashes });
     }
     if (crashes < this.#crashes && this.#hosts.isUp[host]! && mayCrash(this.#model, node)) {
@@ -94,23 +94,23 @@ export class LiveMessageAnalysis<V extends Vocabulary> {
   }
 
   /** Adds a possible event and pairs it with every known host of its node. */
-  #meet(node: NodeId, event: number, work: Pair[]): void {
-    this.#happen[node]!.add(event);
-    for (const [host, crashes] of this.#become[node]!) work.push({ host, event, crashes });
+  #addEvent(node: NodeId, event: number, work: WorkItem[]): void {
+    this.#possibleEvents[node]!.add(event);
+    for (const [host, crashes] of this.#reachableHosts[node]!) work.push({ host, event, crashes });
   }
 
-  #follow({ host, event, crashes }: Pair, work: Pair[]): void {
+  #follow({ host, event, crashes }: WorkItem, work: WorkItem[]): void {
     const isRestart = this.#events.isRestart(event);
     const isUp = this.#hosts.isUp[host];
     if (isUp === isRestart) return;
     const { node } = this.#hosts.value(host);
     for (const whole of this.#resultsOf(host, event)) {
-      for (const result of crashes < this.#crashes ? [whole, ...whole.cuts] : [whole]) {
+      for (const result of crashes < this.#crashes ? [whole, ...whole.crashVariants] : [whole]) {
         if ((result.flags & isOutside) !== 0) continue;
         if ((result.flags & isSilent) === 0) this.#addEffective(event, host);
         for (const message of result.sent) {
           const to = this.#events.node[message]!;
-          if (!this.#happen[to]!.has(message)) this.#meet(to, message, work);
+          if (!this.#possibleEvents[to]!.has(message)) this.#addEvent(to, message, work);
         }
         this.#step(node, host, result.host, result === whole ? crashes : crashes + 1, work);
       }
@@ -128,11 +128,11 @@ export class LiveMessageAnalysis<V extends Vocabulary> {
     }
   }
 
-  #step(node: NodeId, from: number, to: number, crashes: number, work: Pair[]): void {
-    const before = this.#before.get(to);
-    if (before === undefined) this.#before.set(to, new Set([from]));
+  #step(node: NodeId, from: number, to: number, crashes: number, work: WorkItem[]): void {
+    const before = this.#predecessors.get(to);
+    if (before === undefined) this.#predecessors.set(to, new Set([from]));
     else before.add(from);
-    this.#reach(node, to, crashes, work);
+    this.#addHost(node, to, crashes, work);
   }
 
   #addEffective(event: number, host: number): void {
@@ -147,7 +147,7 @@ export class LiveMessageAnalysis<V extends Vocabulary> {
     for (let host = work.pop(); host !== undefined; host = work.pop()) {
       if (liveness.isAlive(host, message)) continue;
       liveness.add(host, message);
-      work.push(...(this.#before.get(host) ?? []));
+      work.push(...(this.#predecessors.get(host) ?? []));
     }
   }
 }

@@ -6,8 +6,8 @@ import { shown } from "../plain-data.ts";
 import { ModelFault } from "../step-fault.ts";
 import { muted } from "../surroundings.ts";
 import type { TimedSpace } from "../time/timed-space.ts";
-import { checkBlindSpots } from "./blind-spots.ts";
-import type { Parts } from "./parts.ts";
+import { checkEventFilters } from "./event-filter-check.ts";
+import type { SearchTables } from "./search-tables.ts";
 import type { ProtocolSpace } from "./protocol-space.ts";
 import type { Reduction } from "./saved-format.ts";
 
@@ -15,7 +15,7 @@ import type { Reduction } from "./saved-format.ts";
  * The reductions known to be unsound for a model. A message to a listener blocks timers that fire `when quiet`, so it
  * cannot be postponed.
  */
-export const unsoundFromTheStart = <V extends Vocabulary>({
+export const unsoundReductions = <V extends Vocabulary>({
   listeners = [],
   timers,
 }: Model<V>): readonly Reduction[] => (listeners.length > 0 && timers === "when quiet" ? ["listeners"] : []);
@@ -34,7 +34,7 @@ export function without<V extends Vocabulary>(model: Model<V>, reductions: reado
 /** How many pairs of monitor state and hidden event to try per property, after an exhaustive search and after any other. */
 const maxCalls = { exhausted: 2_000_000, otherwise: 20_000 };
 
-interface Circumstances {
+interface SearchOutcome {
   readonly isExhausted: boolean;
   /** The violated property, if any. That verdict does not depend on the other properties. */
   readonly violated: string | undefined;
@@ -53,27 +53,27 @@ interface Circumstances {
 export function checkPremises<V extends Vocabulary>(
   model: GuardedModel<V>,
   space: ProtocolSpace<V> | TimedSpace<V>,
-  { isExhausted, violated, isWatched, isUnconfirmed }: Circumstances,
+  { isExhausted, violated, isWatched, isUnconfirmed }: SearchOutcome,
 ): readonly string[] {
   const { properties = [], time, constraint, symmetry } = model;
-  const { parts } = space;
-  const blindSpots = muted(() => {
+  const { tables } = space;
+  const filterAssumptions = muted(() => {
     if (isExhausted && isWatched) {
-      parts.stepper.repeatAll();
-      repeatObservations(model, parts);
-    } else parts.stepper.askAgain();
-    return checkBlindSpots(
+      tables.stepper.repeatAll();
+      repeatObservations(model, tables);
+    } else tables.stepper.askAgain();
+    return checkEventFilters(
       properties,
-      parts,
+      tables,
       isExhausted ? maxCalls.exhausted : maxCalls.otherwise,
       violated,
     );
   });
-  if (!isExhausted) return blindSpots;
+  if (!isExhausted) return filterAssumptions;
   const needsDigests = properties.length > 0 || constraint !== undefined || symmetry !== undefined;
   const assumptions: readonly (readonly [applies: boolean, clause: string])[] = [
     [
-      time === undefined && parts.stepper.hasLooked && !parts.stepper.readsClock,
+      time === undefined && tables.stepper.hasReadClock && !tables.stepper.readsClock,
       "`step`, which reads `context.now`, behaves the same at all times (checked on a sample only)",
     ],
     [
@@ -85,15 +85,15 @@ export function checkPremises<V extends Vocabulary>(
       "the model has not changed since an earlier version of paxoslab saved the search (checked only in part)",
     ],
   ];
-  return [...blindSpots, ...assumptions.flatMap(([applies, clause]) => (applies ? [clause] : []))];
+  return [...filterAssumptions, ...assumptions.flatMap(([applies, clause]) => (applies ? [clause] : []))];
 }
 
 /** Recomputes every cached monitor transition, because the cache is valid only if the properties are deterministic. */
 function repeatObservations<V extends Vocabulary>(
   { properties = [] }: GuardedModel<V>,
-  { observers }: Parts<V>,
+  { monitors }: SearchTables<V>,
 ): void {
-  const { parts: memories, observations, lessons } = observers.lessons;
+  const { parts: memories, observations, lessons } = monitors.lessons;
   for (const [index, guarded] of properties.entries()) {
     const [property, entries, values] = [guarded.unguarded ?? guarded, lessons[index]!, memories[index]!];
     for (let at = 0; at < entries.length; at += 3) {

@@ -2,10 +2,10 @@ import type { ScriptAction, Vocabulary, Symmetry } from "../../../protocols/core
 import type { GuardedModel } from "../guards.ts";
 import { uninterrupted } from "../interruption.ts";
 import { SymmetryError, StepFault } from "../step-fault.ts";
-import { cutShort, nextOutcome, outcomeOf, stepKind } from "./step-kind.ts";
+import { crashStride, outcomeStride, outcomeOf, stepKind } from "./step-kind.ts";
 import type { ProtocolSpace } from "./protocol-space.ts";
 import { Renaming } from "./renaming.ts";
-import { Filter, findStep, type NumberedStep, type Sink, type Space } from "./space.ts";
+import { SinkDecorator, findStep, type NumberedStep, type Sink, type Space } from "./space.ts";
 import { Orbits } from "./orbits.ts";
 import { SymmetryCheck } from "./symmetry-check.ts";
 
@@ -22,7 +22,7 @@ import { SymmetryCheck } from "./symmetry-check.ts";
  *
  * Invariant: every vector passed on to the sink is a representative. {@link SymmetryCheck} verifies the premise.
  */
-export class QuotientSpace<V extends Vocabulary> extends Filter implements Space<ScriptAction<V>> {
+export class QuotientSpace<V extends Vocabulary> extends SinkDecorator implements Space<ScriptAction<V>> {
   readonly #inner: ProtocolSpace<V>;
   readonly #renaming: Renaming<V>;
   readonly #orbits: Orbits<V>;
@@ -37,8 +37,8 @@ export class QuotientSpace<V extends Vocabulary> extends Filter implements Space
   constructor(model: GuardedModel<V>, symmetry: Symmetry, inner: ProtocolSpace<V>) {
     super();
     this.#inner = inner;
-    this.#renaming = new Renaming(model, symmetry, inner.parts);
-    this.#orbits = new Orbits(inner.parts, this.#renaming);
+    this.#renaming = new Renaming(model, symmetry, inner.tables);
+    this.#orbits = new Orbits(inner.tables, this.#renaming);
     this.check = new SymmetryCheck(model, inner, this.#renaming, this.#orbits);
   }
 
@@ -66,12 +66,12 @@ export class QuotientSpace<V extends Vocabulary> extends Filter implements Space
     super.broken(property, problem);
   }
 
-  offer(vector: Int32Array, length: number, how: number, what: number): void {
+  offer(vector: Int32Array, length: number, actionCode: number, actionId: number): void {
     if (this.#isBeginning) this.#initial = vector.slice(0, length);
     this.#offered = vector;
     const orbits = this.#orbits;
     orbits.represent(vector);
-    this.sink.offer(orbits.vector, length, how, what);
+    this.sink.offer(orbits.vector, length, actionCode, actionId);
   }
 
   /**
@@ -81,20 +81,22 @@ export class QuotientSpace<V extends Vocabulary> extends Filter implements Space
   script(steps: readonly NumberedStep[]): readonly ScriptAction<V>[] {
     const real: NumberedStep[] = [];
     let vector = this.#initial;
-    for (const [index, { how, what }] of steps.entries()) {
+    for (const [index, { actionCode, actionId }] of steps.entries()) {
       this.#orbits.represent(vector);
       const undo = this.#renaming.inverse[this.#orbits.nth]!;
-      const isCrash = how % cutShort === stepKind.crash;
-      const renamed = isCrash ? this.#renaming.permutations[undo]![what]! : this.#renaming.event(what, undo);
-      const outcome = this.#realOutcome({ how, what }, undo, vector, renamed);
-      const step = { how: (how % nextOutcome) + outcome * nextOutcome, what: renamed };
+      const isCrash = actionCode % crashStride === stepKind.crash;
+      const renamed = isCrash
+        ? this.#renaming.permutations[undo]![actionId]!
+        : this.#renaming.event(actionId, undo);
+      const outcome = this.#realOutcome({ actionCode, actionId }, undo, vector, renamed);
+      const step = { actionCode: (actionCode % outcomeStride) + outcome * outcomeStride, actionId: renamed };
       real.push(step);
       // The last step may be one in which the protocol's code fails.
       if (index === steps.length - 1) break;
       const next = findStep(
         this.#inner,
         vector,
-        (found) => found.how === step.how && found.what === step.what,
+        (found) => found.actionCode === step.actionCode && found.actionId === step.actionId,
       );
       if (next === null)
         throw new SymmetryError(
@@ -109,16 +111,21 @@ export class QuotientSpace<V extends Vocabulary> extends Filter implements Space
    * A step that chooses among nodes numbers its outcomes by node id. This finds the real outcome that, after renaming,
    * has the same result as the stored outcome has in the last representative.
    */
-  #realOutcome({ how, what }: NumberedStep, undo: number, real: Int32Array, realEvent: number): number {
-    const { steps, locals, events, memorySlot } = this.#inner.parts;
-    const [kind, stored] = [how % cutShort, outcomeOf(how)];
+  #realOutcome(
+    { actionCode, actionId }: NumberedStep,
+    undo: number,
+    real: Int32Array,
+    realEvent: number,
+  ): number {
+    const { steps, locals, events, monitorSlot } = this.#inner.tables;
+    const [kind, stored] = [actionCode % crashStride, outcomeOf(actionCode)];
     if (!steps.hasChoices || kind === stepKind.crash || kind === stepKind.drop) return stored;
     const outcomesIn = (vector: Int32Array, event: number, nth: number): readonly string[] =>
       steps
         .of(locals.host(vector[events.node[event]!]!), event)
-        .map((result) => this.check.signature(result, vector[memorySlot]!, nth));
+        .map((result) => this.check.signature(result, vector[monitorSlot]!, nth));
     try {
-      const wanted = outcomesIn(this.#orbits.vector, what, undo)[stored]!;
+      const wanted = outcomesIn(this.#orbits.vector, actionId, undo)[stored]!;
       return Math.max(0, outcomesIn(real, realEvent, 0).indexOf(wanted));
     } catch (error) {
       // The last step of a run may be the one that fails.

@@ -9,7 +9,7 @@ import { sameText } from "../canonical.ts";
 import { shown } from "../plain-data.ts";
 import { SymmetryError } from "../step-fault.ts";
 import { forgotten } from "./hosts.ts";
-import type { Parts } from "./parts.ts";
+import type { SearchTables } from "./search-tables.ts";
 
 /** Applies node permutations to the ids of local states, hosts, events, monitor states and budgets. */
 export class Renaming<V extends Vocabulary> {
@@ -19,31 +19,33 @@ export class Renaming<V extends Vocabulary> {
   readonly inverse: readonly number[];
   /** The indices of the adjacent transpositions, which generate all other permutations. */
   readonly swaps: readonly number[];
-  readonly #parts: Parts<V>;
+  readonly #tables: SearchTables<V>;
   readonly #keys: ReadonlySet<string>;
-  readonly #hosts: Renumbering;
-  readonly #locals: Renumbering;
-  readonly #events: Renumbering;
-  readonly #memories: Renumbering;
-  readonly #budgets: Renumbering;
+  readonly #hosts: PermutationCache;
+  readonly #locals: PermutationCache;
+  readonly #events: PermutationCache;
+  readonly #memories: PermutationCache;
+  readonly #budgets: PermutationCache;
 
-  constructor(model: Model<V>, { nodes, idsUnder }: Symmetry, parts: Parts<V>) {
+  constructor(model: Model<V>, { nodes, idsUnder }: Symmetry, tables: SearchTables<V>) {
     this.permutations = permutationsOf([...namesOf(model).keys()], nodes);
     const numbers = new Map(this.permutations.map((permutation, nth) => [permutation.join(), nth]));
     const numberOf = (permutation: Permutation): number => numbers.get(permutation.join())!;
     this.inverse = this.permutations.map((one) => numberOf(one.map((_, node) => one.indexOf(node))));
-    this.#parts = parts;
+    this.#tables = tables;
     this.#keys = new Set(idsUnder);
     const factors = this.permutations.map((permutation) => factorsOf(permutation, nodes, numberOf));
     this.swaps = [...factors.keys()].filter((nth) => nth > 0 && factors[nth] === null);
-    this.#hosts = new Renumbering(factors, (id, nth) => this.#host(id, this.permutations[nth]!));
-    this.#locals = new Renumbering(factors, (id, nth) => this.#local(id, nth));
-    this.#events = new Renumbering(factors, (id, nth) => this.#event(id, this.permutations[nth]!));
-    this.#memories = new Renumbering(factors, (id, nth) => this.#memory(id, this.permutations[nth]!));
-    this.#budgets = new Renumbering(factors, (id, nth) =>
-      parts.budgets.permuted(id, nth, this.permutations[nth]!),
+    this.#hosts = new PermutationCache(factors, (id, nth) => this.#host(id, this.permutations[nth]!));
+    this.#locals = new PermutationCache(factors, (id, nth) => this.#local(id, nth));
+    this.#events = new PermutationCache(factors, (id, nth) => this.#event(id, this.permutations[nth]!));
+    this.#memories = new PermutationCache(factors, (id, nth) =>
+      this.#monitorState(id, this.permutations[nth]!),
     );
-    parts.budgets.images = this.permutations.map((permutation) => this.#imageOfRequests(model, permutation));
+    this.#budgets = new PermutationCache(factors, (id, nth) =>
+      tables.budgets.permuted(id, nth, this.permutations[nth]!),
+    );
+    tables.budgets.images = this.permutations.map((permutation) => this.#imageOfRequests(model, permutation));
   }
 
   /**
@@ -86,7 +88,7 @@ export class Renaming<V extends Vocabulary> {
     return this.#events.get(id, nth);
   }
 
-  memory(id: number, nth: number): number {
+  monitorState(id: number, nth: number): number {
     return this.#memories.get(id, nth);
   }
 
@@ -95,7 +97,7 @@ export class Renaming<V extends Vocabulary> {
   }
 
   #local(id: number, nth: number): number {
-    const { locals } = this.#parts;
+    const { locals } = this.#tables;
     const [host, ...messages] = locals.whole(id);
     const renamed = messages.map((message) => this.event(message, nth));
     return locals.id(
@@ -107,12 +109,12 @@ export class Renaming<V extends Vocabulary> {
   }
 
   #host(id: number, permutation: Permutation): number {
-    const { hosts } = this.#parts;
+    const { hosts } = this.#tables;
     const { node, isUp, state, disk, timers } = hosts.value(id);
-    const place = permutation[node]!;
-    if (disk === forgotten) return hosts.forgotten(place);
+    const target = permutation[node]!;
+    if (disk === forgotten) return hosts.forgotten(target);
     return hosts.id({
-      node: place,
+      node: target,
       isUp,
       state: isUp ? hosts.states.id(this.#renamed(hosts.states.value(state), permutation)) : state,
       disk: hosts.disks.id(this.#renamed(hosts.disks.value(disk), permutation)),
@@ -121,7 +123,7 @@ export class Renaming<V extends Vocabulary> {
   }
 
   #event(id: number, permutation: Permutation): number {
-    const event = this.#parts.events.value(id);
+    const event = this.#tables.events.value(id);
     const node = permutation[event.node]!;
     const renamed = {
       ...event,
@@ -132,12 +134,12 @@ export class Renaming<V extends Vocabulary> {
         message: this.#renamed(event.message, permutation),
       }),
     };
-    return this.#parts.events.id(renamed);
+    return this.#tables.events.id(renamed);
   }
 
-  #memory(id: number, permutation: Permutation): number {
-    const { observers } = this.#parts;
-    return observers.id(observers.memories(id).map((memory) => this.#renamed(memory, permutation)));
+  #monitorState(id: number, permutation: Permutation): number {
+    const { monitors } = this.#tables;
+    return monitors.id(monitors.memories(id).map((monitorState) => this.#renamed(monitorState, permutation)));
   }
 
   #renamed<T>(data: T, permutation: Permutation): T {
@@ -149,7 +151,7 @@ export class Renaming<V extends Vocabulary> {
  * Caches the image of each id under each permutation. Only adjacent transpositions rename data; all others are composed
  * from them.
  */
-class Renumbering {
+class PermutationCache {
   readonly #count: number;
   readonly #factors: readonly (Factors | null)[];
   readonly #work: (id: number, nth: number) => number;
@@ -217,9 +219,9 @@ function renameIds(key: string, value: unknown, permutation: Permutation): unkno
 export type Permutation = readonly NodeId[];
 
 /** All permutations of `allNodes` that move only nodes in `group`. The first is the identity. */
-function permutationsOf(everybody: readonly NodeId[], group: readonly NodeId[]): readonly Permutation[] {
-  return arrangementsOf(group).map((places) =>
-    everybody.map((node) => (group.includes(node) ? places[group.indexOf(node)]! : node)),
+function permutationsOf(allNodes: readonly NodeId[], group: readonly NodeId[]): readonly Permutation[] {
+  return orderingsOf(group).map((targets) =>
+    allNodes.map((node) => (group.includes(node) ? targets[group.indexOf(node)]! : node)),
   );
 }
 
@@ -247,9 +249,9 @@ function factorsOf(
   return next === 0 ? null : { first: numberOf(exchange), next };
 }
 
-function arrangementsOf(items: readonly NodeId[]): readonly (readonly NodeId[])[] {
+function orderingsOf(items: readonly NodeId[]): readonly (readonly NodeId[])[] {
   if (items.length === 0) return [[]];
   return items.flatMap((first) =>
-    arrangementsOf(items.filter((item) => item !== first)).map((rest) => [first, ...rest]),
+    orderingsOf(items.filter((item) => item !== first)).map((rest) => [first, ...rest]),
   );
 }

@@ -1,8 +1,8 @@
 import type { Vocabulary } from "../../../protocols/core/index.ts";
 import type { Budgets } from "./budgets.ts";
 import type { Event, NodeParts } from "./hosts.ts";
-import type { Lessons } from "./observers.ts";
-import type { Arrival, SavedStates } from "./state-store.ts";
+import type { MonitorCache } from "./monitors.ts";
+import type { PathEnd, SavedStates } from "./state-store.ts";
 
 /** A state-space reduction that a search abandons if it cannot confirm its premise. */
 export type Reduction = "listeners" | "dead messages";
@@ -15,7 +15,7 @@ export interface SavedSearch {
   readonly model: Readonly<Record<string, string>>;
   readonly tables: SavedTables;
   readonly states: SavedStates;
-  readonly stateSightings: readonly (readonly [index: number, arrival: Arrival])[];
+  readonly stateSightings: readonly (readonly [index: number, arrival: PathEnd])[];
   /** See `ProtocolSpace.seesMessages`. */
   readonly seesMessages?: true;
   /** The reductions that the search has abandoned. */
@@ -34,7 +34,7 @@ export interface SavedTables {
   readonly locals: Int32Array;
   readonly budgets: Budgets<Vocabulary>["values"];
   readonly afterRequests: readonly number[];
-  readonly lessons: Lessons<Vocabulary>;
+  readonly lessons: MonitorCache<Vocabulary>;
   /** The (host, event) pairs whose steps were computed, and a digest of their results. */
   readonly asked: Int32Array;
   readonly answers: number;

@@ -8,12 +8,12 @@ import {
 import { canonicalText, mix } from "../canonical.ts";
 import { ModelFault, StepFault } from "../step-fault.ts";
 import type { Event } from "./hosts.ts";
-import type { Lessons } from "./observers.ts";
-import type { Parts } from "./parts.ts";
+import type { MonitorCache } from "./monitors.ts";
+import type { SearchTables } from "./search-tables.ts";
 import type { ProtocolSpace } from "./protocol-space.ts";
 import type { SavedSearch, SavedTables } from "./saved-format.ts";
-import type { StateSightings } from "./state-sightings.ts";
-import { forEachVector, stay, type SavedStates } from "./state-store.ts";
+import type { StateWitnesses } from "./state-witnesses.ts";
+import { forEachVector, pathEndAt, type SavedStates } from "./state-store.ts";
 import type { StepResult } from "./step-result.ts";
 import type { SymmetryCheck } from "./symmetry-check.ts";
 
@@ -51,33 +51,33 @@ function dataOf<V extends Vocabulary>(model: Model<V>): Readonly<Record<string, 
   );
 }
 
-export function savedSearchOf<V extends Vocabulary>(
+export function toSavedSearch<V extends Vocabulary>(
   model: Model<V>,
   space: ProtocolSpace<V>,
   states: SavedStates,
-  sightings: StateSightings<V>,
+  witnesses: StateWitnesses<V>,
 ): SavedSearch {
-  const tables = tablesOf(model, space.parts);
+  const savedTables = tablesOf(model, space.tables);
   return {
     format: "paxoslab-search",
     version: 1,
     model: dataOf(model),
-    tables,
+    tables: savedTables,
     states,
-    stateSightings: [...sightings.arrivals],
+    stateSightings: [...witnesses.arrivals],
     ...(space.seesMessages && { seesMessages: true }),
     digests: {
-      sights: digestOfSights(space.parts, tables.asked),
+      sights: digestLabels(space.tables, savedTables.asked),
       constraint: statesOutside(model, space, states).reduce(mix, 0),
     },
   };
 }
 
 /** Hashes the transition labels, because a changed step may keep its state and messages and yet decide something else. */
-function digestOfSights<V extends Vocabulary>({ steps, observers }: Parts<V>, asked: Int32Array): number {
+function digestLabels<V extends Vocabulary>({ steps, monitors }: SearchTables<V>, asked: Int32Array): number {
   const known: number[] = [];
-  const add = (digest: number, { sight, cuts }: StepResult): number =>
-    cuts.reduce(add, mix(digest, (known[sight] ??= observers.digest(sight))));
+  const add = (digest: number, { label, crashVariants }: StepResult): number =>
+    crashVariants.reduce(add, mix(digest, (known[label] ??= monitors.digest(label))));
   let digest = 0;
   for (let at = 0; at < asked.length; at += 2)
     digest = steps.of(asked[at]!, asked[at + 1]!).reduce(add, digest);
@@ -93,14 +93,14 @@ function statesOutside<V extends Vocabulary>(
   const outside: number[] = [];
   if (constraint === undefined) return outside;
   forEachVector(segments, (vector, _, state) => {
-    if (state < next && !space.parts.rules.isWithin(space.hostsOf(vector), () => space.view(vector)))
+    if (state < next && !space.tables.rules.isWithin(space.hostsOf(vector), () => space.view(vector)))
       outside.push(state);
   });
   return outside;
 }
 
-function tablesOf<V extends Vocabulary>({ listeners }: Model<V>, parts: Parts<V>): SavedTables {
-  const { hosts, events, locals, budgets, observers, steps } = parts;
+function tablesOf<V extends Vocabulary>({ listeners }: Model<V>, tables: SearchTables<V>): SavedTables {
+  const { hosts, events, locals, budgets, monitors, steps } = tables;
   const { asked } = steps;
   const whole: number[] = [];
   for (let id = 0; id < locals.size; id++) {
@@ -115,7 +115,7 @@ function tablesOf<V extends Vocabulary>({ listeners }: Model<V>, parts: Parts<V>
     locals: Int32Array.from(whole),
     budgets: budgets.values,
     afterRequests: [...budgets.afterRequests],
-    lessons: { ...observers.lessons, ...(listeners && { steps: observers.steps }) },
+    lessons: { ...monitors.lessons, ...(listeners && { steps: monitors.steps }) },
     asked,
     answers: steps.digest(asked),
   };
@@ -128,27 +128,28 @@ function tablesOf<V extends Vocabulary>({ listeners }: Model<V>, parts: Parts<V>
  */
 export function restore<V extends Vocabulary>(
   model: Model<V>,
-  parts: Parts<V>,
-  { model: before, tables, digests }: SavedSearch,
+  tables: SearchTables<V>,
+  { model: before, tables: savedTables, digests }: SavedSearch,
 ): void {
   const now = dataOf(model);
   const changed = [...new Set([...Object.keys(before), ...Object.keys(now)])].find(
     (key) => before[key] !== now[key],
   );
-  if (changed !== undefined) throw changedIn(`\`${changed}\` of the model`);
-  const { hosts, events, budgets, observers } = parts;
+  if (changed !== undefined) throw changedModelError(`\`${changed}\` of the model`);
+  const { hosts, events, budgets, monitors } = tables;
   const isSame =
-    tables.states.every((value, id) => hosts.states.id(value) === id) &&
-    tables.disks.every((value, id) => hosts.disks.id(value as V["persisted"]) === id) &&
-    tables.events.every((event, id) => events.id(event as Event<V>) === id) &&
-    tables.hosts.every((host, id) => hosts.id(host) === id) &&
-    hasLocals(parts, tables.locals) &&
-    tables.budgets.every((budget, id) => budgets.idOf(budget) === id);
-  if (!isSame || !answersAlike(parts, tables)) throw changedIn("the protocol's behaviour");
-  for (const id of tables.afterRequests) budgets.afterRequests.add(id);
-  if (!observers.learnAgain(tables.lessons as unknown as Lessons<V>)) throw changedIn("a property");
-  if (digests !== undefined && digestOfSights(parts, tables.asked) !== digests.sights)
-    throw changedIn("what the properties observe of the protocol");
+    savedTables.states.every((value, id) => hosts.states.id(value) === id) &&
+    savedTables.disks.every((value, id) => hosts.disks.id(value as V["persisted"]) === id) &&
+    savedTables.events.every((event, id) => events.id(event as Event<V>) === id) &&
+    savedTables.hosts.every((host, id) => hosts.id(host) === id) &&
+    hasLocals(tables, savedTables.locals) &&
+    savedTables.budgets.every((budget, id) => budgets.idOf(budget) === id);
+  if (!isSame || !stepsAreUnchanged(tables, savedTables)) throw changedModelError("the protocol's behaviour");
+  for (const id of savedTables.afterRequests) budgets.afterRequests.add(id);
+  if (!monitors.restore(savedTables.lessons as unknown as MonitorCache<V>))
+    throw changedModelError("a property");
+  if (digests !== undefined && digestLabels(tables, savedTables.asked) !== digests.sights)
+    throw changedModelError("what the properties observe of the protocol");
 }
 
 /**
@@ -157,41 +158,44 @@ export function restore<V extends Vocabulary>(
  *
  * @throws ChangedModelError
  */
-export function askStatesAgain<V extends Vocabulary>(
+export function recheckStates<V extends Vocabulary>(
   model: Model<V>,
   space: ProtocolSpace<V>,
   { states, digests }: SavedSearch,
-  sightings: StateSightings<V>,
+  witnesses: StateWitnesses<V>,
   symmetry: SymmetryCheck<V> | null,
 ): void {
-  const { rules } = space.parts;
+  const { rules } = space.tables;
   const outside = statesOutside(model, space, states);
   // Without `within`, each excluded step corresponds to one state outside the constraint.
   const isSame =
     digests === undefined
       ? model.within !== undefined || outside.length === states.outsideSteps
       : outside.reduce(mix, 0) === digests.constraint;
-  if (!isSame) throw changedIn("`constraint` of the model");
-  if (!rules.hasInvariants && !sightings.areWanted && model.constraint === undefined) return;
+  if (!isSame) throw changedModelError("`constraint` of the model");
+  if (!rules.hasInvariants && !witnesses.areWanted && model.constraint === undefined) return;
   forEachVector(states.segments, (vector, _, state) => {
     const decode = (): SystemState<V> => space.view(vector);
     const broken = rules.broken(space.hostsOf(vector), decode);
-    if (broken !== null) throw changedIn(`the invariant "${broken.property}"`);
+    if (broken !== null) throw changedModelError(`the invariant "${broken.property}"`);
     // The resumed search will visit the frontier itself.
     if (state >= states.next) return;
-    sightings.lookAt(space.hostsOf(vector), decode, stay(state));
+    witnesses.lookAt(space.hostsOf(vector), decode, pathEndAt(state));
     symmetry?.requireSameAnswers(vector);
   });
 }
 
-function hasLocals<V extends Vocabulary>({ locals }: Parts<V>, saved: Int32Array): boolean {
+function hasLocals<V extends Vocabulary>({ locals }: SearchTables<V>, saved: Int32Array): boolean {
   for (let at = 0, id = 0; at < saved.length; at += saved[at]! + 1, id++) {
     if (locals.id(saved[at + 1]!, saved.subarray(at + 2, at + 1 + saved[at]!), true) !== id) return false;
   }
   return true;
 }
 
-function answersAlike<V extends Vocabulary>({ steps }: Parts<V>, { asked, answers }: SavedTables): boolean {
+function stepsAreUnchanged<V extends Vocabulary>(
+  { steps }: SearchTables<V>,
+  { asked, answers }: SavedTables,
+): boolean {
   try {
     return steps.digest(asked) === answers;
   } catch (error) {
@@ -200,5 +204,5 @@ function answersAlike<V extends Vocabulary>({ steps }: Parts<V>, { asked, answer
   }
 }
 
-const changedIn = (what: string): ChangedModelError =>
-  new ChangedModelError(`${what} has changed since the search was saved; start a new search.`);
+const changedModelError = (subject: string): ChangedModelError =>
+  new ChangedModelError(`${subject} has changed since the search was saved; start a new search.`);

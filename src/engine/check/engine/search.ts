@@ -1,24 +1,21 @@
-import { checkpoint, Interruption, interruptWhen, uninterrupted } from "../interruption.ts";
+import { checkpoint, Interruption, interruptWhen } from "../interruption.ts";
 import type { Ending, Waiting, Limits } from "../report.ts";
-import { Core, mostCoreBytes, OutOfMemoryError } from "./core.ts";
-import { CheckSchedule, defaultMemory, unsettledBytes } from "./limits.ts";
-import { SecondThread } from "./second-thread.ts";
-import { findStep, type NumberedStep, type Sink, type Space } from "./space.ts";
-import { StateStore, type Arrival, type SavedStates } from "./state-store.ts";
+import { type Core, maxCoreBytes, OutOfMemoryError } from "./core.ts";
+import { CheckSchedule, createCore, defaultMemory, pendingBytes } from "./limits.ts";
+import { HelperThread } from "./helper-thread.ts";
+import { reconstructPath } from "./path.ts";
+import type { Sink, Space } from "./space.ts";
+import { StateStore, type PathEnd, type SavedStates } from "./state-store.ts";
 
 /** The minimum size of each kind of sample, if there are that many states. */
 const sampleSize = { spread: 800, first: 4_000 };
 
-/** Creates a core for a search with these limits. */
-export const coreFor = ({ help, memory = defaultMemory }: Limits): Core =>
-  help === undefined ? new Core() : new Core(memory);
-
 /** Optional callbacks for each state. */
-export interface Interest {
+export interface SearchHooks {
   /** Called once for each state, after it has been stored. */
-  readonly isNew?: ((vector: Int32Array, length: number, arrival: Arrival) => void) | undefined;
+  readonly onDiscovered?: ((vector: Int32Array, length: number, arrival: PathEnd) => void) | undefined;
   /** Called once for each state, after it has been expanded. */
-  readonly isExpanded?: ((vector: Int32Array, length: number, state: number) => void) | undefined;
+  readonly onExpanded?: ((vector: Int32Array, length: number, state: number) => void) | undefined;
 }
 
 /**
@@ -35,8 +32,8 @@ export interface Interest {
 export class Search<Step> implements Sink {
   readonly #space: Space<Step>;
   readonly #limits: Required<Omit<Limits, "surroundings" | "help">>;
-  readonly #secondThread: SecondThread | undefined;
-  readonly #interest: Interest;
+  readonly #helperThread: HelperThread | undefined;
+  readonly #hooks: SearchHooks;
   readonly #core: Core;
   readonly #store: StateStore;
   readonly #checks = new CheckSchedule();
@@ -48,31 +45,31 @@ export class Search<Step> implements Sink {
   #levelEnd = 1;
   #level = 1;
   /** Whether the search was interrupted while expanding a state, so that it cannot be saved. */
-  #isTorn = false;
+  #wasInterrupted = false;
 
   // The last step offered.
-  #how = 0;
-  #what = 0;
+  #actionCode = 0;
+  #actionId = 0;
 
   generated = 0;
   outsideSteps = 0;
   ended: Ending = "unfinished";
-  violation: { readonly property: string; readonly problem: string; readonly arrival: Arrival } | null = null;
+  violation: { readonly property: string; readonly problem: string; readonly arrival: PathEnd } | null = null;
   /** The first witness for each `sometimes` property on events, by its bit index. */
-  readonly sightings = new Map<number, Arrival>();
+  readonly witnesses = new Map<number, PathEnd>();
   #seen = 0;
 
   constructor(
     space: Space<Step>,
     limits: Limits,
-    interest: Interest = {},
-    core = space.core ?? coreFor(limits),
+    hooks: SearchHooks = {},
+    core = space.core ?? createCore(limits),
   ) {
     const { depth = Infinity, states = Infinity, memory = defaultMemory, shouldStop = () => false } = limits;
     this.#space = space;
     this.#limits = { depth, states, memory, shouldStop };
-    this.#secondThread = limits.help && new SecondThread(core, limits.help);
-    this.#interest = interest;
+    this.#helperThread = limits.help && new HelperThread(core, limits.help);
+    this.#hooks = hooks;
     this.#core = core;
     this.#store = new StateStore(core, limits.help?.portion);
   }
@@ -95,7 +92,7 @@ export class Search<Step> implements Sink {
     const states = this.states - this.#next;
     if (states === 0) return undefined;
     const earlier = Math.floor((7 / 8) * this.#next);
-    return { states, isGrowing: states > this.#store.foundFrom(earlier) - earlier };
+    return { states, isGrowing: states > this.#store.countFoundAfter(earlier) - earlier };
   }
 
   /**
@@ -111,8 +108,8 @@ export class Search<Step> implements Sink {
     if (this.ended !== "unfinished") return false;
     try {
       this.#advanceTo(this.#next + states);
-      this.#settle();
-      if (this.ended !== "unfinished") this.#core.calls.dismiss();
+      this.#flush();
+      if (this.ended !== "unfinished") this.#core.calls.stopHelper();
     } catch (error) {
       if (!(error instanceof OutOfMemoryError)) throw error;
       if (this.violation === null) this.ended = "memory limit";
@@ -133,27 +130,27 @@ export class Search<Step> implements Sink {
       });
     } catch (error) {
       if (!(error instanceof Interruption)) throw error;
-      this.#isTorn = true;
+      this.#wasInterrupted = true;
       if (this.violation === null) this.ended = isFull() ? "memory limit" : "stopped";
     }
   }
 
   #begin(): void {
     // A space may analyse the protocol before its initial state, and abandons that analysis if it is interrupted.
-    const shouldStop = (): boolean => (this.#isTorn ||= this.#limits.shouldStop());
+    const shouldStop = (): boolean => (this.#wasInterrupted ||= this.#limits.shouldStop());
     interruptWhen(shouldStop, () => this.#space.begin(this));
-    this.#settle();
+    this.#flush();
     this.#initial = this.#store.vector(0);
   }
 
   /** Waits until all offered states have been stored. */
-  #settle(): void {
-    this.#core.calls.settle();
-    if (this.#interest.isNew !== undefined) this.#store.lookAtNew(this.#interest.isNew);
+  #flush(): void {
+    this.#core.calls.flush();
+    if (this.#hooks.onDiscovered !== undefined) this.#store.forEachNew(this.#hooks.onDiscovered);
   }
 
   #enterLevel(): void {
-    this.#settle();
+    this.#flush();
     if (this.states === this.#levelEnd) return;
     this.#level++;
     this.#levelEnd = this.states;
@@ -162,17 +159,17 @@ export class Search<Step> implements Sink {
   /** Expands the states before `until`, or fewer if the search ends or a check of its limits is due. */
   #expand(until: number): void {
     const { calls } = this.#core;
-    const { isExpanded } = this.#interest;
+    const { onExpanded } = this.#hooks;
     const isOwn = this.#space.core === this.#core;
-    const isHandedOver = isOwn && isExpanded === undefined && this.#space.handOver?.(this) === true;
+    const isDelegated = isOwn && onExpanded === undefined && this.#space.delegateToCore?.(this) === true;
     do {
-      if (isHandedOver) {
+      if (isDelegated) {
         this.#next = calls.run(Math.min(until, this.#checks.nextStop(this.#next)), this.#limits.states);
         this.generated += calls.takeGenerated();
       } else {
         const length = this.#store.takeNext();
         this.#space.expand(this.#store.taken, length, this, isOwn);
-        isExpanded?.(this.#store.taken, length, this.#next);
+        onExpanded?.(this.#store.taken, length, this.#next);
         this.#next++;
       }
     } while (
@@ -181,11 +178,11 @@ export class Search<Step> implements Sink {
       this.ended === "unfinished" &&
       calls.hasReached(this.#limits.states) === 0
     );
-    if (isHandedOver) this.outsideSteps += calls.takeOutside();
+    if (isDelegated) this.outsideSteps += calls.takeOutside();
   }
 
   get #isCheckDue(): boolean {
-    return this.#interest.isExpanded !== undefined || this.#checks.isDue(this.#next, this.generated);
+    return this.#hooks.onExpanded !== undefined || this.#checks.isDue(this.#next, this.generated);
   }
 
   #reasonToStop(): Ending {
@@ -193,14 +190,14 @@ export class Search<Step> implements Sink {
     if (this.#next === this.#levelEnd) return "exhausted";
     if (this.#level >= depth) return "depth limit";
     if (this.#core.calls.hasReached(states) === 1) return "state limit";
-    this.#secondThread?.callIfNeeded(this.#next);
+    this.#helperThread?.wakeIfNeeded(this.#next);
     if (!this.#isCheckDue) return "unfinished";
     this.#checks.restart(this.#next, this.generated);
-    if (this.#isTorn || shouldStop()) return "stopped";
+    if (this.#wasInterrupted || shouldStop()) return "stopped";
     checkpoint();
-    if (this.#freeBytes > unsettledBytes(memory)) return "unfinished";
+    if (this.#freeBytes > pendingBytes(memory)) return "unfinished";
     // Near the limit, wait for the helper thread, so that the search stops at the same state with or without it.
-    this.#settle();
+    this.#flush();
     if (this.#samples === null && this.#freeBytes < 0) {
       this.#samples = { spread: this.sample("spread"), first: this.sample("first") };
       this.#core.calls.compact();
@@ -209,7 +206,7 @@ export class Search<Step> implements Sink {
   }
 
   get #freeBytes(): number {
-    return Math.min(this.#limits.memory - this.bytes, mostCoreBytes - this.#store.bytes);
+    return Math.min(this.#limits.memory - this.bytes, maxCoreBytes - this.#store.bytes);
   }
 
   /** A sample of states in order of discovery, either spread over the whole search or taken from its start. */
@@ -222,7 +219,7 @@ export class Search<Step> implements Sink {
 
   /** The data needed to resume the search; null after hash compaction or if successors may have been lost. */
   save(): SavedStates | null {
-    if (this.#samples !== null || this.#isTorn || this.ended === "memory limit") return null;
+    if (this.#samples !== null || this.#wasInterrupted || this.ended === "memory limit") return null;
     return {
       ...this.#store.save(this.#next),
       next: this.#next,
@@ -230,7 +227,7 @@ export class Search<Step> implements Sink {
       levelEnd: this.#levelEnd,
       generated: this.generated,
       outsideSteps: this.outsideSteps,
-      sightings: [...this.sightings],
+      sightings: [...this.witnesses],
     };
   }
 
@@ -244,33 +241,21 @@ export class Search<Step> implements Sink {
     this.generated = saved.generated;
     this.outsideSteps = saved.outsideSteps;
     for (const [bit, arrival] of saved.sightings) {
-      this.sightings.set(bit, arrival);
+      this.witnesses.set(bit, arrival);
       this.#seen |= 1 << bit;
     }
   }
 
-  /**
-   * Reconstructs a shortest run to a state. The store records only parents, so each step is found by expanding them
-   * again.
-   */
-  scriptTo({ state, how, what }: Arrival): readonly Step[] {
-    const steps: NumberedStep[] = [];
-    let vector = this.#initial;
-    for (const next of this.#store.wayTo(state)) {
-      const step = uninterrupted(() =>
-        findStep(this.#space, vector, (found) => this.#store.recognises(next, found.vector)),
-      );
-      if (step === null) throw new Error("A state in the store cannot be reached from its parent.");
-      steps.push({ how: step.how, what: step.what });
-      vector = step.vector;
-    }
-    return this.#space.script(how < 0 ? steps : [...steps, { how, what }]);
+  /** A shortest run that ends as given. */
+  scriptTo({ state, how: actionCode, what: actionId }: PathEnd): readonly Step[] {
+    const steps = reconstructPath(this.#space, this.#store, this.#initial, state);
+    return this.#space.script(actionCode < 0 ? steps : [...steps, { actionCode, actionId }]);
   }
 
   /** The state being expanded, and the last step offered. */
-  get arrival(): Arrival {
+  get arrival(): PathEnd {
     const state = this.#core.calls.parent.value;
-    return { state, how: state < 0 ? -1 : this.#how, what: this.#what };
+    return { state, how: state < 0 ? -1 : this.#actionCode, what: this.#actionId };
   }
 
   /** Ends the search because the last step offered violates a property. */
@@ -280,17 +265,17 @@ export class Search<Step> implements Sink {
     this.ended = "violation";
   }
 
-  offer(vector: Int32Array, length: number, how: number, what: number): void {
+  offer(vector: Int32Array, length: number, actionCode: number, actionId: number): void {
     // An invariant has just been evaluated, which may be as slow as a step.
     if (this.#checks.hasCalledModel() && this.#initial.length > 0) checkpoint();
     this.#checks.countVector(length);
-    this.#store.offer(vector, length, how, what);
-    this.known(how, what, 1);
+    this.#store.offer(vector, length, actionCode, actionId);
+    this.known(actionCode, actionId, 1);
   }
 
-  known(how: number, what: number, times: number): void {
-    this.#how = how;
-    this.#what = what;
+  known(actionCode: number, actionId: number, times: number): void {
+    this.#actionCode = actionCode;
+    this.#actionId = actionId;
     this.generated += times;
   }
 
@@ -298,12 +283,12 @@ export class Search<Step> implements Sink {
     this.outsideSteps++;
   }
 
-  sighted(bits: number): void {
+  satisfied(bits: number): void {
     const fresh = bits & ~this.#seen;
     if (fresh === 0) return;
     this.#seen |= fresh;
     for (let bit = 0; bit < 31; bit++) {
-      if ((fresh & (1 << bit)) !== 0) this.sightings.set(bit, this.arrival);
+      if ((fresh & (1 << bit)) !== 0) this.witnesses.set(bit, this.arrival);
     }
   }
 }

@@ -1,17 +1,17 @@
-import { longestVector, type Core, type CoreCalls } from "./core.ts";
+import { maxVectorLength, type Core, type CoreCalls } from "./core.ts";
 
 /**
  * The end of a path: a shortest run to `state`, followed by one step. `how` is that step's action code, or -1 for no
  * step, and `what` is its action id. Saved searches store these field names.
  */
-export interface Arrival {
+export interface PathEnd {
   readonly state: number;
   readonly how: number;
   readonly what: number;
 }
 
 /** The path that ends at a state, without a further step. */
-export const stay = (state: number): Arrival => ({ state, how: -1, what: -1 });
+export const pathEndAt = (state: number): PathEnd => ({ state, how: -1, what: -1 });
 
 /** The states and the progress of a saved search. */
 export interface SavedStates {
@@ -26,7 +26,7 @@ export interface SavedStates {
   readonly levelEnd: number;
   readonly generated: number;
   readonly outsideSteps: number;
-  readonly sightings: readonly (readonly [bit: number, arrival: Arrival])[];
+  readonly sightings: readonly (readonly [bit: number, arrival: PathEnd])[];
 }
 
 /** The size of the ring buffer with a helper thread, large enough for the search to continue while the table grows. */
@@ -42,10 +42,10 @@ export class StateStore {
   taken = new Int32Array(16);
 
   /** @param batchSize the maximum number of states per batch. */
-  constructor(core: Core, portion = 2 ** 30) {
+  constructor(core: Core, batchSize = 2 ** 30) {
     this.#core = core;
     this.#calls = core.calls;
-    core.calls.openSearch(core.order === null ? 1 : sharedBatches, portion);
+    core.calls.openSearch(core.order === null ? 1 : sharedBatches, batchSize);
   }
 
   /**
@@ -61,11 +61,11 @@ export class StateStore {
   }
 
   /** Offers a successor of the last dequeued state. If it is new, it is stored by the next flush at the latest. */
-  offer(vector: Int32Array, length: number, how: number, what: number): void {
-    if (length > longestVector)
+  offer(vector: Int32Array, length: number, actionCode: number, actionId: number): void {
+    if (length > maxVectorLength)
       throw new RangeError("A state has more than 4,000 messages in flight; bound them with `within`.");
     this.#core.write(vector, length, this.#calls.beginState(length) >>> 2);
-    this.#calls.endState(how, what, 0);
+    this.#calls.endState(actionCode, actionId, 0);
   }
 
   /** Dequeues the next state into {@link taken} and returns its length. */
@@ -77,7 +77,7 @@ export class StateStore {
   }
 
   /** Visits the states stored since the last call. None of them may have been dequeued yet. */
-  lookAtNew(look: (vector: Int32Array, length: number, arrival: Arrival) => void): void {
+  forEachNew(look: (vector: Int32Array, length: number, arrival: PathEnd) => void): void {
     for (const { size } = this; this.#shown < size; this.#shown++) {
       const at = this.#calls.takeNewOrigin() >>> 2;
       const vector = this.#copy(this.#calls.takeNew());
@@ -97,20 +97,20 @@ export class StateStore {
   }
 
   /** Whether a vector is the state with this id. */
-  recognises(state: number, vector: Int32Array): boolean {
+  matchesState(state: number, vector: Int32Array): boolean {
     this.#core.write(vector, vector.length, this.#core.state);
-    return this.#calls.recognises(state, vector.length) === 1;
+    return this.#calls.matchesState(state, vector.length) === 1;
   }
 
   /** The states on a shortest path to this one, excluding the initial state. */
-  wayTo(state: number): readonly number[] {
+  pathTo(state: number): readonly number[] {
     const way: number[] = [];
     for (let at = state; at > 0; at = this.#calls.parentOf(at)) way.push(at);
     return way.reverse();
   }
 
   /** How many states had been found at the time when `expanded` states had been expanded. */
-  foundFrom(expanded: number): number {
+  countFoundAfter(expanded: number): number {
     let [low, high] = [0, this.size];
     while (low < high) {
       const middle = Math.floor((low + high) / 2);
@@ -126,11 +126,11 @@ export class StateStore {
     const { buffer } = this.#core.cells;
     const units = new Uint16Array(buffer);
     const segments: Uint16Array[] = [];
-    for (let state = 0, begin = this.#calls.placeOf(0) >>> 1, at = begin; state < size;) {
+    for (let state = 0, begin = this.#calls.addressOf(0) >>> 1, at = begin; state < size;) {
       at += units[at]!;
       if (++state < size && units[at] !== 0) continue;
       segments.push(units.slice(begin, at));
-      if (state < size) begin = at = this.#calls.placeOf(state) >>> 1;
+      if (state < size) begin = at = this.#calls.addressOf(state) >>> 1;
     }
     const frontier = new Int32Array(3 * (size - next));
     this.#calls.rewindNew();
@@ -154,7 +154,7 @@ export class StateStore {
       this.#calls.offerFrom(parents[state]!);
       this.offer(vector, length, frontier[waiting + 1] ?? 0, frontier[waiting + 2] ?? 0);
     });
-    this.#calls.settle();
+    this.#calls.flush();
     for (let taken = 0; taken < next; taken++) this.#calls.takeNext();
     this.#calls.rewindNew();
     this.#shown = next;

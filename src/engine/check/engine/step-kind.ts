@@ -18,13 +18,14 @@ export const stepKind = {
   crash: 5,
   restart: 6,
 } as const;
-export const cutShort = 8;
+export const crashStride = 8;
 /** Added to an action code once for each earlier outcome of a step that calls `choose`. */
-export const nextOutcome = 1 << 16;
+export const outcomeStride = 1 << 16;
 
 /** The number of effects that a step performs before its node crashes; 0 if the step completes. */
-export const effectsDone = (how: number): number => Math.floor((how % nextOutcome) / cutShort);
-export const outcomeOf = (how: number): number => Math.floor(how / nextOutcome);
+export const effectsDone = (actionCode: number): number =>
+  Math.floor((actionCode % outcomeStride) / crashStride);
+export const outcomeOf = (actionCode: number): number => Math.floor(actionCode / outcomeStride);
 
 const kinds = Object.keys(stepKind) as readonly (keyof typeof stepKind)[];
 
@@ -32,13 +33,13 @@ const kinds = Object.keys(stepKind) as readonly (keyof typeof stepKind)[];
 export function actionOf<V extends Vocabulary>(
   events: Events<V>,
   code: number,
-  what: number,
+  actionId: number,
 ): ScriptAction<V> {
-  const kind = kinds[code % cutShort]!;
+  const kind = kinds[code % crashStride]!;
   const [crashAfter, outcome] = [effectsDone(code), outcomeOf(code)];
   const interrupted = { ...(outcome > 0 && { outcome }), ...(crashAfter > 0 && { crashAfter }) };
-  if (kind === "crash") return { kind, node: what };
-  const event = events.value(what);
+  if (kind === "crash") return { kind, node: actionId };
+  const event = events.value(actionId);
   switch (event.kind) {
     case "message": {
       const { from, node: to, message } = event;

@@ -6,17 +6,17 @@ export interface StepResult {
   /** The host after the step. */
   readonly host: number;
   /** The transition label, which is what the properties observe of the step. */
-  readonly sight: number;
+  readonly label: number;
   /** The messages that it sends. */
   readonly sent: readonly number[];
   /** In a model with `time`, the timers that the step sets or cancels. */
   readonly timers: readonly TimerChange[];
-  /** {@link isStill}, {@link isOutside}, {@link isSilent}, {@link isAnswer}, {@link isChoice} and {@link isWrong}. */
+  /** {@link isUnchanged}, {@link isOutside}, {@link isSilent}, {@link isAnswer}, {@link isChoice} and {@link violatesStepInvariant}. */
   readonly flags: number;
   /** The `sometimes` properties that the step satisfies, one bit each. */
-  readonly sightings: number;
+  readonly sometimesBits: number;
   /** The variants of this step in which the node crashes after 1, 2, … effects. */
-  cuts: readonly StepResult[];
+  crashVariants: readonly StepResult[];
 }
 
 /** Sets the timer with this event id, or cancels it if `after` is null. */
@@ -26,7 +26,7 @@ export interface TimerChange {
 }
 
 /** The step changes neither the node nor the network. */
-export const isStill = 1;
+export const isUnchanged = 1;
 /** The step leaves the model's `within`. */
 export const isOutside = 2;
 /** The step changes nothing at the node and has no effects: properties can see only its input. */
@@ -36,14 +36,14 @@ export const isAnswer = 8;
 /** The step is one of several outcomes of its input. */
 export const isChoice = 16;
 /** The step violates one of the `stepInvariants`. Its label records which. */
-export const isWrong = 32;
+export const violatesStepInvariant = 32;
 /** Hashes step results. Saved searches store this value, so the formula must not change. */
 export function digestOf(results: readonly StepResult[], seed: number): number {
   let digest = seed;
-  for (const { host, sent, flags, sightings, cuts } of results) {
-    for (const number of [host, sent.length, flags, sightings, cuts.length, ...sent])
+  for (const { host, sent, flags, sometimesBits, crashVariants } of results) {
+    for (const number of [host, sent.length, flags, sometimesBits, crashVariants.length, ...sent])
       digest = mix(digest, number);
-    digest = digestOf(cuts, digest);
+    digest = digestOf(crashVariants, digest);
   }
   return digest;
 }

@@ -14,13 +14,13 @@ import {
 import { equalsCopy, unfrozenCopy, PlainDataError, reversedCopy } from "../canonical.ts";
 import { checkpoint } from "../interruption.ts";
 import { ModelFault } from "../step-fault.ts";
-import { dependsOnTime, WatchedClock, askPurely, muted } from "../surroundings.ts";
-import { requirePlainData, thrown } from "../plain-data.ts";
-import { faultOf, inPlace, takeStep, type StepQuestion } from "../step.ts";
+import { dependsOnTime, WatchedClock, callPurely, muted } from "../surroundings.ts";
+import { requirePlainData, formatThrown } from "../plain-data.ts";
+import { stepFault, mutationAdvice, takeStep, type StepCall } from "../step.ts";
 import type { Interner } from "./collections.ts";
 
 /** The number of steps to repeat: enough to find mistakes, and few enough to be quick. */
-const most = 256;
+const repeatSampleSize = 256;
 
 /** To detect nondeterminism, the first steps are all run twice, and later ones are sampled. */
 const alwaysProbed = 500;
@@ -34,10 +34,10 @@ export interface Next {
   readonly state: number;
   readonly effectsId: number;
   /** Whether the step read its clock. */
-  readonly hasLooked: boolean;
+  readonly hasReadClock: boolean;
 }
 
-interface Asked<V extends Vocabulary> extends StepQuestion<V> {
+interface RecordedStep<V extends Vocabulary> extends StepCall<V> {
   /** One entry per outcome. */
   readonly next: readonly Next[];
   /** The reading of the node's clock. */
@@ -54,7 +54,7 @@ export class Stepper<V extends Vocabulary> {
   readonly #nodes: number;
   readonly #states: Interner<V["state"]>;
   readonly #effects: Interner<readonly Effect<V>[]>;
-  readonly #asked: Asked<V>[] = [];
+  readonly #recorded: RecordedStep<V>[] = [];
   /** The first results of `initial`. */
   readonly #initial: number[] = [];
   #steps = 0;
@@ -64,7 +64,7 @@ export class Stepper<V extends Vocabulary> {
   /** Whether the result of some step depends on `context.now`, which is always 0. */
   readsClock = false;
   /** Whether any step has read its clock. */
-  hasLooked = false;
+  hasReadClock = false;
 
   constructor(
     protocol: Protocol<V>,
@@ -98,20 +98,20 @@ export class Stepper<V extends Vocabulary> {
   }
 
   #initialOf(protocol: Protocol<V>, node: NodeId): number {
-    const blame = (what: string, cause?: unknown): never => {
-      throw new ModelFault(`\`initial\` of ${protocol.name}, called for node ${node}, ${what}.`, {
+    const fail = (problem: string, cause?: unknown): never => {
+      throw new ModelFault(`\`initial\` of ${protocol.name}, called for node ${node}, ${problem}.`, {
         cause,
       });
     };
     try {
-      const { answer, impurity } = askPurely(() => protocol.initial(node));
-      if (impurity !== null) return blame(impurity);
+      const { answer, impurity } = callPurely(() => protocol.initial(node));
+      if (impurity !== null) return fail(impurity);
       requirePlainData(answer);
       return this.#states.id(answer);
     } catch (error) {
       if (error instanceof ModelFault) throw error;
-      if (!(error instanceof PlainDataError)) return blame(`throws ${thrown(error)}`, error);
-      return blame(`must return plain data, but its result contains ${error.message}`, error);
+      if (!(error instanceof PlainDataError)) return fail(`throws ${formatThrown(error)}`, error);
+      return fail(`must return plain data, but its result contains ${error.message}`, error);
     }
   }
 
@@ -120,12 +120,12 @@ export class Stepper<V extends Vocabulary> {
    * @throws StepFault
    */
   step(node: NodeId, state: V["state"], input: Input<V>, now: Time = 0): readonly Next[] {
-    const question = { node, state, input, now };
-    const next = this.#ask(this.#protocol, question);
+    const call = { node, state, input, now };
+    const next = this.#ask(this.#protocol, call);
     this.#steps++;
     if (this.#steps <= alwaysProbed || this.#steps % probedEvery === 0)
-      muted(() => this.#probe({ ...question, next }));
-    this.#asked.push({ node, state, input, now, next });
+      muted(() => this.#probe({ ...call, next }));
+    this.#recorded.push({ node, state, input, now, next });
     return next;
   }
 
@@ -135,11 +135,11 @@ export class Stepper<V extends Vocabulary> {
    * @throws StepFault if a result differs.
    */
   askAgain(protocol: Protocol<V> = this.#protocol): void {
-    const stride = Math.ceil(this.#asked.length / most);
-    for (const asked of this.#asked.filter((_, nth) => nth % stride === 0).toReversed()) {
-      const again = muted(() => this.#ask(protocol, asked));
-      if (isSame(again, asked.next)) continue;
-      throw faultOf(protocol, asked, "is not deterministic", memory);
+    const stride = Math.ceil(this.#recorded.length / repeatSampleSize);
+    for (const recorded of this.#recorded.filter((_, nth) => nth % stride === 0).toReversed()) {
+      const again = muted(() => this.#ask(protocol, recorded));
+      if (isSame(again, recorded.next)) continue;
+      throw stepFault(protocol, recorded, "is not deterministic", differsLater);
     }
   }
 
@@ -152,30 +152,30 @@ export class Stepper<V extends Vocabulary> {
     const copies = new Map<unknown, unknown>();
     const reversed = <T>(data: T): T =>
       (copies.get(data) ?? copies.set(data, reversedCopy(data)).get(data)) as T;
-    for (const asked of this.#asked.toReversed()) {
+    for (const recorded of this.#recorded.toReversed()) {
       checkpoint();
-      if (this.#repeats(asked, reversed(asked.state), reversed(asked.input))) continue;
-      if (!isSame(this.#ask(this.#protocol, asked), asked.next))
-        throw faultOf(this.#protocol, asked, "is not deterministic", memory);
-      this.#probe(asked, true);
-      throw faultOf(this.#protocol, asked, "is not deterministic", twice);
+      if (this.#repeats(recorded, reversed(recorded.state), reversed(recorded.input))) continue;
+      if (!isSame(this.#ask(this.#protocol, recorded), recorded.next))
+        throw stepFault(this.#protocol, recorded, "is not deterministic", differsLater);
+      this.#probe(recorded, true);
+      throw stepFault(this.#protocol, recorded, "is not deterministic", differsOnRepeat);
     }
   }
 
   /** Only compares the results, which is several times faster than {@link #ask}. The caller diagnoses a mismatch. */
-  #repeats({ node: self, state, now, next }: Asked<V>, before: V["state"], on: Input<V>): boolean {
+  #repeats({ node: self, state, now, next }: RecordedStep<V>, before: V["state"], on: Input<V>): boolean {
     let picks: readonly number[] | null = [];
     try {
       for (const { state: after, effectsId } of next) {
         if (picks === null) return false;
         this.#calls++;
-        const way: ReturnType<typeof along<Transition<V>>> = along(picks, (choose) =>
+        const branch: ReturnType<typeof along<Transition<V>>> = along(picks, (choose) =>
           this.#protocol.step(before, on, { self, now, choose }),
         );
-        const result = way.result.state === before ? state : way.result.state;
+        const result = branch.result.state === before ? state : branch.result.state;
         if (!equalsCopy(result, this.#states.value(after))) return false;
-        if (!equalsCopy(way.result.effects, this.#effects.value(effectsId))) return false;
-        picks = way.next;
+        if (!equalsCopy(branch.result.effects, this.#effects.value(effectsId))) return false;
+        picks = branch.next;
       }
     } catch {
       return false;
@@ -185,40 +185,40 @@ export class Stepper<V extends Vocabulary> {
 
   /** Repeats a step on an unfrozen copy, sometimes with its fields reversed. */
   #probe(
-    { next, ...question }: Asked<V>,
+    { next, ...call }: RecordedStep<V>,
     isReversed = ++this.#probes <= reversedFirst || this.#probes % reversedEvery === 0,
   ): void {
-    const { node, state, input, now } = question;
+    const { node, state, input, now } = call;
     const copied = isReversed ? reversedCopy : unfrozenCopy;
     const copy = { node, state: copied(state), input: copied(input), now };
     const again = this.#ask(this.#protocol, copy);
-    if (!sameData(copy, question)) throw faultOf(this.#protocol, question, "changes its input", inPlace);
+    if (!sameData(copy, call)) throw stepFault(this.#protocol, call, "changes its input", mutationAdvice);
     if (isSame(again, next)) return;
-    const third = this.#ask(this.#protocol, question);
-    throw faultOf(
+    const third = this.#ask(this.#protocol, call);
+    throw stepFault(
       this.#protocol,
-      question,
+      call,
       "is not deterministic",
-      isReversed && isSame(third, next) ? order : twice,
+      isReversed && isSame(third, next) ? differsByKeyOrder : differsOnRepeat,
     );
   }
 
-  #ask(protocol: Protocol<V>, question: Omit<Asked<V>, "next">): readonly Next[] {
+  #ask(protocol: Protocol<V>, call: Omit<RecordedStep<V>, "next">): readonly Next[] {
     const outcomes: Next[] = [];
     for (let picks: readonly number[] | null = []; picks !== null;) {
       // Starts are never interrupted, so that every search has an initial state.
-      if (question.input.kind !== "start") checkpoint();
-      const asked = outcomes.length === 0 ? question : { ...question, outcome: outcomes.length };
+      if (call.input.kind !== "start") checkpoint();
+      const recorded = outcomes.length === 0 ? call : { ...call, outcome: outcomes.length };
       if (outcomes.length === mostOutcomes)
-        throw faultOf(
+        throw stepFault(
           protocol,
-          question,
+          call,
           "returns garbage",
           `a step may have at most ${mostOutcomes} outcomes.`,
         );
-      picks = this.#addOutcome(outcomes, picks, question.node, question.now, (context) => {
+      picks = this.#addOutcome(outcomes, picks, call.node, call.now, (context) => {
         this.#calls++;
-        return takeStep(protocol, this.#nodes, asked, context);
+        return takeStep(protocol, this.#nodes, recorded, context);
       });
     }
     return outcomes;
@@ -233,24 +233,24 @@ export class Stepper<V extends Vocabulary> {
     step: (context: Context) => Transition<V>,
   ): readonly number[] | null {
     const { result: transition, next } = along(picks, (choose) => step(this.#clock.at(self, shown, choose)));
-    const hasLooked = this.#clock.hasLooked();
-    this.hasLooked ||= hasLooked;
-    if (hasLooked && !this.readsClock)
+    const hasReadClock = this.#clock.hasReadClock();
+    this.hasReadClock ||= hasReadClock;
+    if (hasReadClock && !this.readsClock)
       this.readsClock = dependsOnTime(
         transition,
         (now) => along(picks, (choose) => step({ self, now, choose })).result,
       );
     const { state, effects } = transition;
-    outcomes.push({ state: this.#states.id(state), effectsId: this.#effects.id(effects), hasLooked });
+    outcomes.push({ state: this.#states.id(state), effectsId: this.#effects.id(effects), hasReadClock });
     return next;
   }
 }
 
-const twice = "two identical calls returned different results.";
-const order =
+const differsOnRepeat = "two identical calls returned different results.";
+const differsByKeyOrder =
   "its result depends on the order of an object's keys, which the checker does not preserve; " +
   "sort the keys before iterating over them.";
-const memory =
+const differsLater =
   "the same call returned a different result later, so it depends on something outside its state and input that other " +
   "steps have changed.";
 
@@ -272,20 +272,20 @@ export async function askInOtherOrders<V extends Vocabulary>(
   askAgain: (protocol: Protocol<V>) => void,
   again: () => Promise<Protocol<V>>,
 ): Promise<void> {
-  const asked: StepArguments<V>[] = [];
+  const recorded: StepArguments<V>[] = [];
   const first = await again();
   askAgain({
     ...first,
     initial: (self) => first.initial(self),
     step(state, input, context) {
-      if (!asked.some(([, other]) => sameData(other, input))) asked.push([state, input, context]);
+      if (!recorded.some(([, other]) => sameData(other, input))) recorded.push([state, input, context]);
       return first.step(state, input, context);
     },
   });
-  const apart = Math.max(1, Math.ceil(asked.length / copies));
-  for (const question of asked.filter((_, nth) => nth % apart === 0)) {
+  const stride = Math.max(1, Math.ceil(recorded.length / copies));
+  for (const call of recorded.filter((_, nth) => nth % stride === 0)) {
     const copy = await again();
-    muted(() => copy.step(...question));
+    muted(() => copy.step(...call));
     askAgain(copy);
   }
 }

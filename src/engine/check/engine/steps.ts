@@ -14,17 +14,17 @@ import {
 import { mix } from "../canonical.ts";
 import type { Broken } from "../observe.ts";
 import { ModelFault } from "../step-fault.ts";
-import type { Answer, Answers } from "./answers.ts";
+import type { HandlerResult, HandlerCache } from "./handler-cache.ts";
 import type { Events, Hosts } from "./hosts.ts";
 import { PairMap } from "./collections.ts";
-import type { Observers } from "./observers.ts";
+import type { Monitors } from "./monitors.ts";
 import {
   isAnswer,
   isChoice,
   isOutside,
   isSilent,
-  isStill,
-  isWrong,
+  isUnchanged,
+  violatesStepInvariant,
   digestOf,
   type StepResult,
   type TimerChange,
@@ -55,35 +55,35 @@ export class Steps<V extends Vocabulary> {
   readonly #known = new PairMap();
   #count = 0;
   readonly #model: Model<V>;
-  readonly #answers: Answers<V>;
+  readonly #handlers: HandlerCache<V>;
   readonly #events: Events<V>;
   readonly #hosts: Hosts<V>;
-  readonly #observers: Observers<V>;
+  readonly #monitors: Monitors<V>;
   readonly #within: Constraint<V>;
   readonly #sometimes: readonly Sometimes<V>[];
   readonly #isCutShort: boolean;
   readonly #keepsOrder: boolean;
   readonly #awaitsAnswers: boolean;
   /** In a model with `time`, the steps that read their clock, keyed by time as well. */
-  readonly #dated = new Map<string, readonly StepResult[]>();
+  readonly #timedResults = new Map<string, readonly StepResult[]>();
   /** Whether any input has had several outcomes. */
   hasChoices = false;
 
   constructor(
     model: Model<V>,
-    parts: {
-      readonly answers: Answers<V>;
+    tables: {
+      readonly handlers: HandlerCache<V>;
       readonly events: Events<V>;
       readonly hosts: Hosts<V>;
-      readonly observers: Observers<V>;
+      readonly monitors: Monitors<V>;
     },
   ) {
     const { most = 0, strikes = "within steps" } = model.crashes ?? {};
     this.#model = model;
-    this.#answers = parts.answers;
-    this.#events = parts.events;
-    this.#hosts = parts.hosts;
-    this.#observers = parts.observers;
+    this.#handlers = tables.handlers;
+    this.#events = tables.events;
+    this.#hosts = tables.hosts;
+    this.#monitors = tables.monitors;
     this.#within = model.within ?? { name: "everything" };
     this.#sometimes = model.sometimes ?? [];
     this.#isCutShort = most > 0 && strikes === "within steps";
@@ -92,7 +92,7 @@ export class Steps<V extends Vocabulary> {
   }
 
   get bytes(): number {
-    return this.#answers.bytes + this.#known.bytes + 160 * this.#count;
+    return this.#handlers.bytes + this.#known.bytes + 160 * this.#count;
   }
 
   /**
@@ -101,7 +101,7 @@ export class Steps<V extends Vocabulary> {
    */
   of(host: number, event: number): readonly StepResult[] {
     const known = this.#known.get(host, event);
-    return known >= 0 ? this.#results[known]! : this.#work(host, event);
+    return known >= 0 ? this.#results[known]! : this.#compute(host, event);
   }
 
   /** Like {@link of}, but never calls the protocol, and returns no outcomes on a cache miss. */
@@ -117,7 +117,7 @@ export class Steps<V extends Vocabulary> {
     const known = this.#known.get(host, event);
     if (known >= 0) return this.#results[known]!;
     const key = `${now} ${host} ${event}`;
-    return this.#dated.get(key) ?? this.#work(host, event, { now, key });
+    return this.#timedResults.get(key) ?? this.#compute(host, event, { now, key });
   }
 
   /** The keys of the cache, as consecutive pairs of host and event. */
@@ -138,16 +138,16 @@ export class Steps<V extends Vocabulary> {
     return digest;
   }
 
-  #work(
+  #compute(
     host: number,
     event: number,
     date?: { readonly now: Time; readonly key: string },
   ): readonly StepResult[] {
     const { node, state, disk, timers } = this.#hosts.value(host);
-    const what = this.#events.value(event);
-    const isRestart = what.kind === "restart";
-    const outcomes = this.#answers.of(
-      isRestart ? this.#answers.initial(node) : state,
+    const trigger = this.#events.value(event);
+    const isRestart = trigger.kind === "restart";
+    const outcomes = this.#handlers.of(
+      isRestart ? this.#handlers.initial(node) : state,
       event,
       disk,
       date?.now,
@@ -155,9 +155,9 @@ export class Steps<V extends Vocabulary> {
     const before: Before = {
       node,
       host,
-      state: isRestart || what.kind === "timer" ? -1 : state,
-      disk: isRestart && what.disk === "lost" ? this.#answers.disks.id(null) : disk,
-      timers: what.kind === "timer" ? timers.filter((timer) => timer !== what.timer) : timers,
+      state: isRestart || trigger.kind === "timer" ? -1 : state,
+      disk: isRestart && trigger.disk === "lost" ? this.#handlers.disks.id(null) : disk,
+      timers: trigger.kind === "timer" ? timers.filter((timer) => timer !== trigger.timer) : timers,
       chooses: outcomes.length > 1,
     };
     if (before.chooses) requireMayChoose(this.#model, node, outcomes[0]!.input);
@@ -166,15 +166,18 @@ export class Steps<V extends Vocabulary> {
     const results = outcomes.map((answer) => {
       const whole = this.#resultOf(before, answer, null);
       if (isCutShort && answer.effects.length > 1)
-        whole.cuts = answer.effects.slice(1).map((_, index) => this.#resultOf(before, answer, index + 1));
+        whole.crashVariants = answer.effects
+          .slice(1)
+          .map((_, index) => this.#resultOf(before, answer, index + 1));
       return whole;
     });
-    if (date !== undefined && outcomes.some(({ hasLooked }) => hasLooked)) this.#dated.set(date.key, results);
+    if (date !== undefined && outcomes.some(({ hasReadClock }) => hasReadClock))
+      this.#timedResults.set(date.key, results);
     else this.#known.add(host, event, this.#results.push(results) - 1);
     return results;
   }
 
-  #resultOf(before: Before, answer: Answer<V>, crashAfter: number | null): StepResult {
+  #resultOf(before: Before, answer: HandlerResult<V>, crashAfter: number | null): StepResult {
     const { node } = before;
     const isUp = crashAfter === null;
     const done = isUp ? answer.effects : answer.effects.slice(0, crashAfter);
@@ -184,27 +187,27 @@ export class Steps<V extends Vocabulary> {
     const isSame = isUp && done.length === 0 && answer.state === before.state;
     const host = isSame ? before.host : this.#hostAfter(before, isUp ? answer.state : -1, done);
     const isWithin =
-      (!isUp || (this.#within.state?.(this.#answers.states.value(answer.state), node) ?? true)) &&
+      (!isUp || (this.#within.state?.(this.#handlers.states.value(answer.state), node) ?? true)) &&
       sends.every(({ to, message }) => this.#within.message?.(message, node, to) ?? true);
-    const wrong = isUp && answer.input.kind !== "start" ? this.#brokenBy(before, answer) : null;
+    const stepViolation = isUp && answer.input.kind !== "start" ? this.#brokenBy(before, answer) : null;
     this.#count++;
     return {
       host,
       sent: sent.length === 0 ? none : sent,
-      sight: this.#observers.sight(node, answer, done.length, wrong),
-      sightings: sightingsIn(this.#sometimes, node, [answer.input, ...done]),
+      label: this.#monitors.label(node, answer, done.length, stepViolation),
+      sometimesBits: satisfiedBits(this.#sometimes, node, [answer.input, ...done]),
       flags:
         flagsOf(host === before.host, done, isWithin) |
         (before.chooses ? isChoice : 0) |
-        (wrong === null ? 0 : isWrong) |
+        (stepViolation === null ? 0 : violatesStepInvariant) |
         (this.#awaitsAnswers && done.some(({ kind }) => kind === "decide") ? isAnswer : 0),
       timers: isUp && this.#model.time !== undefined ? this.#timerChangesIn(node, done) : none,
-      cuts: none,
+      crashVariants: none,
     };
   }
 
-  #brokenBy({ node, host }: Before, answer: Answer<V>): Broken | null {
-    const { states } = this.#answers;
+  #brokenBy({ node, host }: Before, answer: HandlerResult<V>): Broken | null {
+    const { states } = this.#handlers;
     return brokenByStep(
       this.#model.stepInvariants,
       node,
@@ -237,23 +240,23 @@ export class Steps<V extends Vocabulary> {
 
   #diskAfter(disk: number, done: readonly Effect<V>[]): number {
     const write = done.findLast((effect) => effect.kind === "persist");
-    return write === undefined ? disk : this.#answers.disks.id(write.value);
+    return write === undefined ? disk : this.#handlers.disks.id(write.value);
   }
 }
 
 /** @throws ModelFault if the search does not support `choose` in this step. */
 function requireMayChoose<V extends Vocabulary>(model: Model<V>, node: NodeId, input: Input<V>): void {
-  const refuse = (rest: string): never => {
+  const fail = (rest: string): never => {
     throw new ModelFault(`Node ${node} of ${model.protocol.name} calls \`choose\` ${rest}.`);
   };
   if (input.kind === "start" && input.persisted === null)
-    refuse(
+    fail(
       "when it first starts, but a search needs a single initial state: set a timer at the start, and choose when it fires",
     );
   if (model.listeners?.includes(node) === true)
-    refuse("but is listed in model.listeners: remove it from that list");
+    fail("but is listed in model.listeners: remove it from that list");
   if (input.kind === "message" && model.network?.kind === "set" && model.eventually !== undefined)
-    refuse(
+    fail(
       'on a message, which a network of kind "set" delivers repeatedly: to check `eventually`, use another kind of network',
     );
 }
@@ -261,7 +264,7 @@ function requireMayChoose<V extends Vocabulary>(model: Model<V>, node: NodeId, i
 function flagsOf(isSameHost: boolean, done: readonly Effect<Vocabulary>[], isWithin: boolean): number {
   const sendsNothing = done.every(({ kind }) => kind !== "send");
   return (
-    (isSameHost && sendsNothing ? isStill : 0) |
+    (isSameHost && sendsNothing ? isUnchanged : 0) |
     (isSameHost && done.length === 0 ? isSilent : 0) |
     (isWithin ? 0 : isOutside)
   );
@@ -276,7 +279,7 @@ function timersAfter(timers: readonly string[], done: readonly Effect<Vocabulary
   return [...running].sort();
 }
 
-function sightingsIn<V extends Vocabulary>(
+function satisfiedBits<V extends Vocabulary>(
   sometimes: readonly Sometimes<V>[],
   node: NodeId,
   seen: readonly Observation<V>[],

@@ -1,7 +1,7 @@
 import { type Vocabulary, mayCrash, type Model } from "../../../protocols/core/index.ts";
 import type { Core, CoreImports } from "./core.ts";
-import type { Parts } from "./parts.ts";
-import { sinkOf, type NumberedStep, type Sink } from "./space.ts";
+import type { SearchTables } from "./search-tables.ts";
+import { successorSink, type NumberedStep, type Sink } from "./space.ts";
 import { stepKind } from "./step-kind.ts";
 import type { StepResult } from "./step-result.ts";
 
@@ -14,26 +14,26 @@ const faults = ["crashes", "loss", "duplication"] as const;
  */
 export class Successors<V extends Vocabulary> {
   readonly #core: Core;
-  readonly #parts: Parts<V>;
+  readonly #tables: SearchTables<V>;
   /** The addresses of interned lists of sent messages, and of their per-receiver groups. */
   readonly #sent = new Map<string, number>();
-  readonly #parcels = new Map<string, number>();
+  readonly #groups = new Map<string, number>();
   /** The core's buffers for a state and a successor, and the copy that is passed to the sink. */
   readonly #state: number;
   readonly #successor: number;
   readonly #vector: Int32Array;
   /** Receives the successors. */
-  sink = sinkOf(() => undefined);
+  sink = successorSink(() => undefined);
   /** Whether only faults can change the last expanded state. */
-  isAtRest = false;
+  isQuiescent = false;
 
   /** @param seesMessages whether a predicate reads the messages in flight. */
-  constructor(model: Model<V>, parts: Parts<V>, seesMessages: boolean) {
-    const { core, kind, listeners, nodes } = parts;
+  constructor(model: Model<V>, tables: SearchTables<V>, seesMessages: boolean) {
+    const { core, kind, listeners, nodes } = tables;
     const { isListener } = listeners;
     const { timers = "any moment", crashes, network } = model;
     const mayLose = network !== undefined && network.kind !== "set" && (network.loss ?? 0) > 0;
-    const flags = (list: readonly boolean[]): number => core.keep(list.map(Number));
+    const flags = (list: readonly boolean[]): number => core.allocatePermanent(list.map(Number));
     // In the field order of `Rules` in ../assembly/tables.ts.
     const all = [
       nodes,
@@ -43,95 +43,95 @@ export class Successors<V extends Vocabulary> {
       ),
       flags(isListener),
       flags(isListener.map((listens, node) => !listens && mayCrash(model, node))),
-      core.keep(listeners.forgotten),
+      core.allocatePermanent(listeners.forgotten),
     ];
     this.#core = core;
-    this.#parts = parts;
-    this.#vector = new Int32Array(parts.base);
-    this.#state = core.keep(this.#vector);
-    this.#successor = core.keep(this.#vector);
-    core.imports = { ...this.#answers(), ...this.#news() };
-    core.calls.openTables(core.keep(all));
-    core.calls.openProtocol(core.keep(this.#vector));
+    this.#tables = tables;
+    this.#vector = new Int32Array(tables.base);
+    this.#state = core.allocatePermanent(this.#vector);
+    this.#successor = core.allocatePermanent(this.#vector);
+    core.imports = { ...this.#fetchCallbacks(), ...this.#resultCallbacks() };
+    core.calls.openTables(core.allocatePermanent(all));
+    core.calls.openProtocol(core.allocatePermanent(this.#vector));
   }
 
   /** The step being computed, for error reports. */
   get current(): NumberedStep {
-    const { asking, currentHow, currentWhat } = this.#core.calls;
-    return asking.value < 0
-      ? { how: currentHow.value, what: currentWhat.value }
-      : { how: stepKind.deliver, what: asking.value };
+    const { currentMessage, currentActionCode, currentActionId } = this.#core.calls;
+    return currentMessage.value < 0
+      ? { actionCode: currentActionCode.value, actionId: currentActionId.value }
+      : { actionCode: stepKind.deliver, actionId: currentMessage.value };
   }
 
-  set current({ how, what }: NumberedStep) {
-    this.#core.calls.currentHow.value = how;
-    this.#core.calls.currentWhat.value = what;
+  set current({ actionCode, actionId }: NumberedStep) {
+    this.#core.calls.currentActionCode.value = actionCode;
+    this.#core.calls.currentActionId.value = actionId;
   }
 
   /** See `Space.expand`. */
-  expand(vector: Int32Array, sink: Sink, isInTurn = false): void {
+  expand(vector: Int32Array, sink: Sink, isDequeued = false): void {
     const core = this.#core;
     this.sink = sink;
     core.write(vector, this.#vector.length, this.#state >>> 2);
-    this.isAtRest = core.calls.tellSteps(this.#state, this.#successor, isInTurn) === 1;
-    if (isInTurn) sink.known!(0, 0, core.calls.takeGenerated());
+    this.isQuiescent = core.calls.reportSuccessors(this.#state, this.#successor, isDequeued) === 1;
+    if (isDequeued) sink.known!(0, 0, core.calls.takeGenerated());
   }
 
-  #answers(): CoreImports {
+  #fetchCallbacks(): CoreImports {
     const core = this.#core;
-    const { budgets, events, hosts, nodes, observers, steps } = this.#parts;
+    const { budgets, events, hosts, nodes, monitors, steps } = this.#tables;
     return {
-      askStep: (host, event) => {
+      fetchStep: (host, event) => {
         const results = steps.of(host, event);
-        this.#parts.onLookup?.step(host, event);
+        this.#tables.onLookup?.step(host, event);
         return this.#outcomes(results);
       },
-      askHost: (id) => {
+      fetchHost: (id) => {
         const [timers, restarts] = [this.#list(hosts.timers[id]!), this.#list(hosts.restarts[id]!)];
-        return core.keep([hosts.node[id]!, Number(hosts.isUp[id]), timers, restarts, -1]);
+        return core.allocatePermanent([hosts.node[id]!, Number(hosts.isUp[id]), timers, restarts, -1]);
       },
-      askCrashed: (host) => hosts.crashed(host),
-      askEvent: (id) => core.keep([events.node[id]!, events.link[id]!]),
-      askBudget: (id) => {
+      fetchCrashed: (host) => hosts.crashed(host),
+      fetchEvent: (id) => core.allocatePermanent([events.node[id]!, events.link[id]!]),
+      fetchBudget: (id) => {
         const left = faults.map((fault) => Number(budgets.faults(id)[fault] > 0));
-        const changed = core.keep(new Int32Array(faults.length + 1 + nodes));
-        return core.keep([id, ...left, Number(budgets.isListenersOnly[id]), 0, 0, changed]);
+        const changed = core.allocatePermanent(new Int32Array(faults.length + 1 + nodes));
+        return core.allocatePermanent([id, ...left, Number(budgets.isListenersOnly[id]), 0, 0, changed]);
       },
-      askBudgetAfter: (id, change) => {
+      fetchBudgetAfter: (id, change) => {
         if (change < faults.length) return budgets.spend(id, faults[change]!);
         const node = change - faults.length - 1;
         return node < 0 ? budgets.listenersOnly(id) : budgets.answered(id, node);
       },
-      askSubmissions: (id) =>
+      fetchSubmissions: (id) =>
         this.#list(budgets.submissions(id).flatMap(({ event, after }) => [event, after])),
-      askMemoryAfter: (memory, sight) => {
-        this.#parts.onLookup?.transition(memory, sight);
-        const after = observers.after(memory, sight);
-        return observers.broken === null ? after : ~after;
+      fetchMonitorAfter: (monitorState, label) => {
+        this.#tables.onLookup?.transition(monitorState, label);
+        const after = monitors.after(monitorState, label);
+        return monitors.broken === null ? after : ~after;
       },
     };
   }
 
-  #news(): CoreImports {
-    const { budgets, observers } = this.#parts;
+  #resultCallbacks(): CoreImports {
+    const { budgets, monitors } = this.#tables;
     const vector = this.#vector;
     return {
-      tellState: (how, what) => {
+      onSuccessor: (actionCode, actionId) => {
         this.#core.read(this.#successor >>> 2, vector.length, vector);
-        this.sink.offer(vector, vector.length, how, what);
+        this.sink.offer(vector, vector.length, actionCode, actionId);
       },
-      tellStep: (how, what) => this.sink.known?.(how, what, 0),
-      tellOutside: () => this.sink.outside(),
-      tellSighted: (bits) => this.sink.sighted(bits),
-      tellBroken: (memory, sight) => {
-        observers.after(memory, sight);
-        this.sink.broken(observers.broken!.property, observers.broken!.problem);
+      onStep: (actionCode, actionId) => this.sink.known?.(actionCode, actionId, 0),
+      onOutside: () => this.sink.outside(),
+      onSatisfied: (bits) => this.sink.satisfied(bits),
+      onViolation: (monitorState, label) => {
+        monitors.after(monitorState, label);
+        this.sink.broken(monitors.broken!.property, monitors.broken!.problem);
       },
-      tellSubmitted: (budget) => void budgets.afterRequests.add(budget),
+      onSubmitted: (budget) => void budgets.afterRequests.add(budget),
       refuseListener(node, sends) {
-        const what = sends === 1 ? "sends a message" : "sets a timer";
+        const offence = sends === 1 ? "sends a message" : "sets a timer";
         throw new RangeError(
-          `Node ${node} is listed in model.listeners but ${what}; remove it from the list.`,
+          `Node ${node} is listed in model.listeners but ${offence}; remove it from the list.`,
         );
       },
     };
@@ -140,33 +140,46 @@ export class Successors<V extends Vocabulary> {
   /** Writes the outcomes as a linked list and returns its head. Each also points to the list of its crash variants. */
   #outcomes(results: readonly StepResult[]): number {
     return results.reduceRight((other, result) => {
-      const cut = result.cuts.reduceRight((next, one) => this.#step(one, next, 0), 0);
-      return this.#step(result, cut, other);
+      const crashVariant = result.crashVariants.reduceRight((next, one) => this.#step(one, next, 0), 0);
+      return this.#step(result, crashVariant, other);
     }, 0);
   }
 
-  #step({ host, sight, sent, flags, sightings }: StepResult, cut: number, other: number): number {
-    return this.#core.keep([host, sight, this.#parcelsOf(sent), flags, sightings, cut, other]);
+  #step(
+    { host, label, sent, flags, sometimesBits }: StepResult,
+    crashVariant: number,
+    other: number,
+  ): number {
+    return this.#core.allocatePermanent([
+      host,
+      label,
+      this.#groupByReceiver(sent),
+      flags,
+      sometimesBits,
+      crashVariant,
+      other,
+    ]);
   }
 
-  #parcelsOf(sent: readonly number[]): number {
+  #groupByReceiver(sent: readonly number[]): number {
     const all = sent.join(" ");
     const known = this.#sent.get(all);
     if (known !== undefined) return known;
-    const { node } = this.#parts.events;
-    const parcels = [...new Set(sent.map((message) => node[message]!))].map((receiver) => {
+    const { node } = this.#tables.events;
+    const groups = [...new Set(sent.map((message) => node[message]!))].map((receiver) => {
       const messages = sent.filter((message) => node[message] === receiver);
       const key = messages.join(" ");
-      if (!this.#parcels.has(key)) this.#parcels.set(key, this.#core.keep([receiver, this.#list(messages)]));
-      return this.#parcels.get(key)!;
+      if (!this.#groups.has(key))
+        this.#groups.set(key, this.#core.allocatePermanent([receiver, this.#list(messages)]));
+      return this.#groups.get(key)!;
     });
-    const address = this.#list(parcels);
+    const address = this.#list(groups);
     this.#sent.set(all, address);
     return address;
   }
 
   #list(numbers: readonly number[]): number {
-    return this.#core.keep([numbers.length, ...numbers]);
+    return this.#core.allocatePermanent([numbers.length, ...numbers]);
   }
 }
 

@@ -5,13 +5,13 @@ import { StepFault, SymmetryError } from "../step-fault.ts";
 import { Asymmetry, type RenamedResult } from "./asymmetry.ts";
 import { PairMap, VectorTable } from "./collections.ts";
 import type { Orbits } from "./orbits.ts";
-import type { Lookups, Parts } from "./parts.ts";
+import type { Lookups, SearchTables } from "./search-tables.ts";
 import type { ProtocolSpace } from "./protocol-space.ts";
 import type { Renaming } from "./renaming.ts";
-import { isAnswer, isOutside, isStill, type StepResult } from "./step-result.ts";
+import { isAnswer, isOutside, isUnchanged, type StepResult } from "./step-result.ts";
 
 /** The labels of those outcomes of a step that share a result, and the corresponding labels after a swap of two nodes. */
-interface MirroredSights {
+interface MirroredLabels {
   readonly swap: number;
   readonly own: readonly number[];
   readonly mirrored: readonly number[];
@@ -49,7 +49,7 @@ class Worklist {
  */
 export class SymmetryCheck<V extends Vocabulary> implements Lookups {
   readonly #space: ProtocolSpace<V>;
-  readonly #parts: Parts<V>;
+  readonly #tables: SearchTables<V>;
   readonly #renaming: Renaming<V>;
   readonly #orbits: Orbits<V>;
   readonly #asymmetry: Asymmetry<V>;
@@ -59,7 +59,7 @@ export class SymmetryCheck<V extends Vocabulary> implements Lookups {
   readonly #transitions = new Worklist();
   /** For each label, the monitor states in which it occurs and its images. Every combination of the two is checked. */
   readonly #memories: number[][] = [];
-  readonly #mirrors: Map<string, MirroredSights>[] = [];
+  readonly #mirrors: Map<string, MirroredLabels>[] = [];
   /** The combinations of hosts for which the invariants and the constraint are known to be symmetric. */
   readonly #hosts = new VectorTable();
   readonly #areHostsChecked: boolean[] = [];
@@ -71,12 +71,12 @@ export class SymmetryCheck<V extends Vocabulary> implements Lookups {
 
   constructor(model: GuardedModel<V>, space: ProtocolSpace<V>, renaming: Renaming<V>, orbits: Orbits<V>) {
     this.#space = space;
-    this.#parts = space.parts;
+    this.#tables = space.tables;
     this.#renaming = renaming;
     this.#orbits = orbits;
-    this.#asymmetry = new Asymmetry(model, space.parts, renaming);
-    this.#hasRules = space.parts.rules.hasInvariants || model.constraint !== undefined;
-    space.parts.onLookup = this;
+    this.#asymmetry = new Asymmetry(model, space.tables, renaming);
+    this.#hasRules = space.tables.rules.hasInvariants || model.constraint !== undefined;
+    space.tables.onLookup = this;
   }
 
   get bytes(): number {
@@ -87,15 +87,15 @@ export class SymmetryCheck<V extends Vocabulary> implements Lookups {
     this.#steps.add(host, event);
   }
 
-  transition(memory: number, sight: number): void {
-    this.#transitions.add(memory, sight);
+  transition(monitorState: number, label: number): void {
+    this.#transitions.add(monitorState, label);
   }
 
   /** Checks a state that has just been expanded, and the steps that first occurred in it. @throws SymmetryError */
   expanded(vector: Int32Array): void {
     this.dropsLiveMessages ??= !this.#areDeadMessagesSymmetric();
     // The core does not look up a transition with the empty label, but the label of its image may not be empty.
-    this.transition(vector[this.#parts.memorySlot]!, 0);
+    this.transition(vector[this.#tables.monitorSlot]!, 0);
     for (let next; (next = this.#steps.take());) this.#checkStep(...next);
     for (let next; (next = this.#transitions.take());) this.#checkTransition(...next);
     this.requireSameAnswers(vector);
@@ -109,17 +109,17 @@ export class SymmetryCheck<V extends Vocabulary> implements Lookups {
     const hosts = this.#space.hostsOf(vector).slice();
     const image = hosts.slice();
     let isDecoded = false;
-    let own: ReturnType<Parts<V>["rules"]["firstFalse"]> = null;
-    for (const [nth, places] of this.#renaming.permutations.entries()) {
+    let own: ReturnType<SearchTables<V>["rules"]["firstFalse"]> = null;
+    for (const [nth, targets] of this.#renaming.permutations.entries()) {
       checkpoint();
-      for (const [node, host] of hosts.entries()) image[places[node]!] = this.#renaming.host(host, nth);
+      for (const [node, host] of hosts.entries()) image[targets[node]!] = this.#renaming.host(host, nth);
       const decode = (): SystemState<V> => {
         isDecoded = true;
-        const permuted = new Int32Array(this.#parts.base);
+        const permuted = new Int32Array(this.#tables.base);
         this.#orbits.permute(vector, nth, permuted);
         return this.#space.view(permuted);
       };
-      const found = this.#parts.rules.firstFalse(image, decode);
+      const found = this.#tables.rules.firstFalse(image, decode);
       if (nth === 0) own = found;
       // Invariants may be symmetric only together, such as one for each node.
       else if (found !== own && !(isInvariant(found) && isInvariant(own)))
@@ -132,17 +132,17 @@ export class SymmetryCheck<V extends Vocabulary> implements Lookups {
    * A key for everything that a search can distinguish about an outcome in this monitor state, after the nth
    * permutation.
    */
-  signature(result: StepResult, memory: number, nth: number): string {
-    return `${keyOf(this.#renamed(result, nth))}; ${this.#memoryAfter(memory, result.sight, nth)}`;
+  signature(result: StepResult, monitorState: number, nth: number): string {
+    return `${keyOf(this.#renamed(result, nth))}; ${this.#monitorStateAfter(monitorState, result.label, nth)}`;
   }
 
   #checkStep(host: number, event: number): void {
-    const results = this.#parts.steps.of(host, event);
+    const results = this.#tables.steps.of(host, event);
     for (const swap of this.#renaming.swaps) {
       const image = [this.#renaming.host(host, swap), this.#renaming.event(event, swap)] as const;
       let mirrored: readonly StepResult[];
       try {
-        mirrored = this.#parts.steps.of(...image);
+        mirrored = this.#tables.steps.of(...image);
       } catch (error) {
         throw error instanceof StepFault ? this.#asymmetry.ofFault(swap, host, event, error) : error;
       }
@@ -157,62 +157,63 @@ export class SymmetryCheck<V extends Vocabulary> implements Lookups {
       this.step(...image);
       for (const key of new Set(expected)) {
         if (key === outside) continue;
-        const sightsOf = (all: readonly StepResult[], keys: readonly string[]): readonly number[] =>
-          all.filter((_, at) => keys[at] === key).map(({ sight }) => sight);
-        this.#addMirror({ swap, own: sightsOf(results, expected), mirrored: sightsOf(mirrored, actual) });
+        const labelsOf = (all: readonly StepResult[], keys: readonly string[]): readonly number[] =>
+          all.filter((_, at) => keys[at] === key).map(({ label }) => label);
+        this.#addMirror({ swap, own: labelsOf(results, expected), mirrored: labelsOf(mirrored, actual) });
       }
     }
   }
 
   /** Null for a step that is not taken because it leaves `within`. The order of effects matters only to the properties. */
-  #renamed({ host, sent, flags, sightings }: StepResult, nth: number): RenamedResult | null {
-    if ((flags & (isOutside | isStill)) === isOutside) return null;
+  #renamed({ host, sent, flags, sometimesBits }: StepResult, nth: number): RenamedResult | null {
+    if ((flags & (isOutside | isUnchanged)) === isOutside) return null;
     const messages = nth === 0 ? sent : sent.map((message) => this.#renaming.event(message, nth));
     return {
       host: nth === 0 ? host : this.#renaming.host(host, nth),
-      sent: (this.#parts.kind === "set" ? [...new Set(messages)] : messages).toSorted((a, b) => a - b),
-      sightings,
+      sent: (this.#tables.kind === "set" ? [...new Set(messages)] : messages).toSorted((a, b) => a - b),
+      sometimesBits,
       isAnswer: (flags & isAnswer) !== 0,
     };
   }
 
-  #addMirror(mirror: MirroredSights): void {
+  #addMirror(mirror: MirroredLabels): void {
     const { swap, own, mirrored } = mirror;
-    const sight = Math.max(...own);
-    if (sight === 0 && Math.max(...mirrored) === 0) return;
-    const known = (this.#mirrors[sight] ??= new Map());
+    const label = Math.max(...own);
+    if (label === 0 && Math.max(...mirrored) === 0) return;
+    const known = (this.#mirrors[label] ??= new Map());
     const key = `${swap}; ${own.join()}; ${mirrored.join()}`;
     if (known.has(key)) return;
     known.set(key, mirror);
-    for (const memory of this.#memories[sight] ?? []) this.#checkMirror(memory, mirror);
+    for (const monitorState of this.#memories[label] ?? []) this.#checkMirror(monitorState, mirror);
   }
 
-  #checkTransition(memory: number, sight: number): void {
+  #checkTransition(monitorState: number, label: number): void {
     checkpoint();
-    (this.#memories[sight] ??= []).push(memory);
-    for (const mirror of this.#mirrors[sight]?.values() ?? []) this.#checkMirror(memory, mirror);
-    if (sight !== 0) return;
-    for (const swap of this.#renaming.swaps) this.transition(this.#renaming.memory(memory, swap), 0);
+    (this.#memories[label] ??= []).push(monitorState);
+    for (const mirror of this.#mirrors[label]?.values() ?? []) this.#checkMirror(monitorState, mirror);
+    if (label !== 0) return;
+    for (const swap of this.#renaming.swaps)
+      this.transition(this.#renaming.monitorState(monitorState, swap), 0);
   }
 
-  #checkMirror(memory: number, { swap, own, mirrored }: MirroredSights): void {
-    const image = this.#renaming.memory(memory, swap);
-    const expected = own.map((sight) => this.#memoryAfter(memory, sight, swap));
-    const actual = mirrored.map((sight) => this.#memoryAfter(image, sight, 0));
+  #checkMirror(monitorState: number, { swap, own, mirrored }: MirroredLabels): void {
+    const image = this.#renaming.monitorState(monitorState, swap);
+    const expected = own.map((label) => this.#monitorStateAfter(monitorState, label, swap));
+    const actual = mirrored.map((label) => this.#monitorStateAfter(image, label, 0));
     if (!isSameSet(expected, actual)) {
-      const ownSight = own.find((_, at) => !actual.includes(expected[at]!)) ?? own[0]!;
-      const otherSight = mirrored.find((_, at) => !expected.includes(actual[at]!)) ?? mirrored[0]!;
-      throw this.#asymmetry.ofProperty(swap, memory, ownSight, otherSight);
+      const ownLabel = own.find((_, at) => !actual.includes(expected[at]!)) ?? own[0]!;
+      const otherLabel = mirrored.find((_, at) => !expected.includes(actual[at]!)) ?? mirrored[0]!;
+      throw this.#asymmetry.ofProperty(swap, monitorState, ownLabel, otherLabel);
     }
-    for (const sight of mirrored) this.transition(image, sight);
+    for (const label of mirrored) this.transition(image, label);
   }
 
   /** The monitor state after a step and the nth permutation; -1 after a violation, since no run continues from there. */
-  #memoryAfter(memory: number, sight: number, nth: number): number {
-    const { observers } = this.#parts;
-    const next = observers.after(memory, sight);
-    if (observers.broken !== null) return -1;
-    return nth === 0 ? next : this.#renaming.memory(next, nth);
+  #monitorStateAfter(monitorState: number, label: number, nth: number): number {
+    const { monitors } = this.#tables;
+    const next = monitors.after(monitorState, label);
+    if (monitors.broken !== null) return -1;
+    return nth === 0 ? next : this.#renaming.monitorState(next, nth);
   }
 
   /**
@@ -220,7 +221,7 @@ export class SymmetryCheck<V extends Vocabulary> implements Lookups {
    * model.
    */
   #areDeadMessagesSymmetric(): boolean {
-    const { locals, hosts, events } = this.#parts;
+    const { locals, hosts, events } = this.#tables;
     const { live } = locals;
     const renaming = this.#renaming;
     if (live === null) return true;
@@ -244,7 +245,7 @@ const outside = "outside";
 const keyOf = (result: RenamedResult | null): string =>
   result === null
     ? outside
-    : `${result.host}; ${result.sent.join()}; ${result.sightings}; ${result.isAnswer}`;
+    : `${result.host}; ${result.sent.join()}; ${result.sometimesBits}; ${result.isAnswer}`;
 
 const isSameSet = <T>(a: readonly T[], b: readonly T[]): boolean =>
   a.every((item) => b.includes(item)) && b.every((item) => a.includes(item));

@@ -9,21 +9,21 @@ import {
   inOutcome,
 } from "../../../protocols/core/index.ts";
 import { canonicalText, sameText } from "../canonical.ts";
-import { cutShort, outcomeOf, stepKind } from "../engine/step-kind.ts";
+import { crashStride, outcomeOf, stepKind } from "../engine/step-kind.ts";
 import { checkpoint } from "../interruption.ts";
-import { shown, thrown } from "../plain-data.ts";
+import { shown, formatThrown } from "../plain-data.ts";
 import { ModelFault } from "../step-fault.ts";
-import { raised } from "./relative-states.ts";
+import { shiftCounters } from "./relative-states.ts";
 import type { StateGraph } from "./state-graph.ts";
 
 /**
  * The offsets to add to all counters. The small ones expose comparisons with small constants, and the last exposes any
  * threshold below a million.
  */
-const heights = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 1_000_003];
+const offsets = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 1_000_003];
 
 /** A predicate is tested with all offsets in this many states, and with one offset in each further state. */
-const statesAtAllHeights = 100;
+const statesWithAllOffsets = 100;
 
 /**
  * Tests the premise of `counters`: adding the same offset to all counters changes neither the behaviour of a step nor
@@ -69,22 +69,18 @@ export class CounterCheck<V extends Vocabulary> {
 
   #checkStep(id: number): void {
     checkpoint();
-    const { how, what, host } = this.#graph.steps.get(id);
-    if (how % cutShort === stepKind.crash || how % cutShort === stepKind.drop) return;
-    const { self, state, input } = this.#graph.steps.argumentsOf(host, what);
-    const outcome = outcomeOf(how);
+    const { actionCode, actionId, host } = this.#graph.steps.get(id);
+    if (actionCode % crashStride === stepKind.crash || actionCode % crashStride === stepKind.drop) return;
+    const { self, state, input } = this.#graph.steps.argumentsOf(host, actionId);
+    const outcome = outcomeOf(actionCode);
     const result = this.#resultOf(self, state, input, outcome);
-    for (const by of heights) {
-      const [higher, onHigher] = [raised(state, this.#keys, by), raised(input, this.#keys, by)];
-      const expected = canonicalText(raised(result, this.#keys, by));
+    for (const by of offsets) {
+      const [higher, onHigher] = [shiftCounters(state, this.#keys, by), shiftCounters(input, this.#keys, by)];
+      const expected = canonicalText(shiftCounters(result, this.#keys, by));
       const matches = (from: V["state"], on: Input<V>): boolean =>
         canonicalText(this.#resultOf(self, from, on, outcome)) === expected;
       if (!matches(higher, onHigher))
-        this.#refuse(
-          `node ${self} behaves differently`,
-          by,
-          `on ${shown(input)} in the state ${shown(state)}`,
-        );
+        this.#fail(`node ${self} behaves differently`, by, `on ${shown(input)} in the state ${shown(state)}`);
       if (
         input.kind === "start"
           ? !matches(state, onHigher)
@@ -106,17 +102,17 @@ export class CounterCheck<V extends Vocabulary> {
       const effects = result.effects.map((one) => (one.kind === "set-timer" ? { ...one, after: null } : one));
       return [result.state, effects, next === null];
     } catch (error) {
-      return thrown(error);
+      return formatThrown(error);
     }
   }
 
-  #checked(who: string, predicate: StatePredicate<V>): StatePredicate<V> {
+  #checked(subject: string, predicate: StatePredicate<V>): StatePredicate<V> {
     let calls = 0;
     return (state) => {
       const answer = predicate(state);
-      for (const by of ++calls <= statesAtAllHeights ? heights : [heights[calls % heights.length]!]) {
+      for (const by of ++calls <= statesWithAllOffsets ? offsets : [offsets[calls % offsets.length]!]) {
         if (predicate(this.#raisedView(state, by)) !== answer)
-          this.#refuse(`${who} returns a different result`, by, `with the nodes ${shown(state.nodes)}`);
+          this.#fail(`${subject} returns a different result`, by, `with the nodes ${shown(state.nodes)}`);
       }
       return answer;
     };
@@ -127,7 +123,7 @@ export class CounterCheck<V extends Vocabulary> {
     return new Proxy(state, {
       get: (_, key: keyof SystemState<V>) => {
         if (key === "memories" && !this.#hasCheckedMemories) this.#checkMemories();
-        return key === "requestsLeft" ? state[key] : raised(state[key], this.#keys, by);
+        return key === "requestsLeft" ? state[key] : shiftCounters(state[key], this.#keys, by);
       },
     });
   }
@@ -135,26 +131,26 @@ export class CounterCheck<V extends Vocabulary> {
   /** The monitor states matter to this graph only if a predicate reads them. */
   #checkMemories(): void {
     this.#hasCheckedMemories = true;
-    const { parts, observations, lessons } = this.#graph.space.parts.observers.lessons;
+    const { parts, observations, lessons } = this.#graph.space.tables.monitors.lessons;
     for (const [index, property] of (this.#model.properties ?? []).entries()) {
       const entries = lessons[index]!;
       for (let at = 0; at < entries.length; at += 3) {
         const [memory, { node, event }] = [parts[index]![entries[at]!], observations[entries[at + 1]!]!];
         const next = property.observe(memory, node, event);
-        for (const by of heights) {
+        for (const by of offsets) {
           const higher = property.observe(
-            raised(memory, this.#keys, by),
+            shiftCounters(memory, this.#keys, by),
             node,
-            raised(event, this.#keys, by),
+            shiftCounters(event, this.#keys, by),
           );
-          if (!sameText(higher, raised(next, this.#keys, by)))
-            this.#refuse(`"${property.name}" returns a different memory`, by, `on ${shown(event)}`);
+          if (!sameText(higher, shiftCounters(next, this.#keys, by)))
+            this.#fail(`"${property.name}" returns a different memory`, by, `on ${shown(event)}`);
         }
       }
     }
   }
 
-  #refuse(what: string, by: number, where: string): never {
+  #fail(what: string, by: number, where: string): never {
     throw new ModelFault(
       `\`counters\` (${this.#names}) must only be compared and incremented, but ${what} when all of them are ` +
         `${by === 1 ? "one" : by.toLocaleString("en")} higher, ${where}.`,

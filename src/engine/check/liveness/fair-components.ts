@@ -8,11 +8,11 @@
  * Linear Specification", 1985; for conditions on edges, Duret-Lutz, Poitrenaud and Couvreur, "On-the-fly Emptiness
  * Check of Transition-based Streett Automata", 2009).
  */
-export function fairComponents(graph: FairGraph, states: readonly number[]): readonly Part[] {
+export function fairComponents(graph: FairGraph, states: readonly number[]): readonly Subgraph[] {
   const components = new Components(graph);
   const isInside = new Uint8Array(graph.size);
-  const fair: Part[] = [];
-  const work: Part[] = [{ states, barred: new Set() }];
+  const fair: Subgraph[] = [];
+  const work: Subgraph[] = [{ states, barred: new Set() }];
   for (let part = work.pop(); part !== undefined; part = work.pop()) {
     const { barred } = part;
     for (const component of components.of(part)) {
@@ -30,7 +30,7 @@ export function fairComponents(graph: FairGraph, states: readonly number[]): rea
 }
 
 /** The conditions that a component demands and does not meet. */
-function unmetIn(graph: FairGraph, { states, barred }: Part, isInside: Uint8Array): ReadonlySet<number> {
+function unmetIn(graph: FairGraph, { states, barred }: Subgraph, isInside: Uint8Array): ReadonlySet<number> {
   const demanded = new Set<number>();
   const met = new Set<number>();
   for (const state of states) {
@@ -66,7 +66,7 @@ class Components {
   }
 
   /** The components of a subgraph. A state on no cycle is a component by itself. */
-  of({ states, barred }: Part): readonly (readonly number[])[] {
+  of({ states, barred }: Subgraph): readonly (readonly number[])[] {
     const order = this.#order;
     for (const state of states) order[state] = -1;
     const found: (readonly number[])[] = [];
@@ -144,7 +144,7 @@ export interface FairGraph {
 }
 
 /** A subgraph: some states, and those edges between them that demand none of the `barred` conditions. */
-export interface Part {
+export interface Subgraph {
   readonly states: readonly number[];
   readonly barred: ReadonlySet<number>;
 }

@@ -1,8 +1,8 @@
 import type { Vocabulary, Model } from "../../../protocols/core/index.ts";
-import { cutShort, stepKind } from "../engine/step-kind.ts";
+import { crashStride, stepKind } from "../engine/step-kind.ts";
 import { checkpoint } from "../interruption.ts";
 import type { FairGraph } from "./fair-components.ts";
-import { sending } from "./fair-steps.ts";
+import { sendCondition } from "./fair-steps.ts";
 import type { Edges, StateGraph } from "./state-graph.ts";
 
 /** The condition that the counters increase. */
@@ -56,7 +56,7 @@ export class FairStateGraph<V extends Vocabulary> implements FairGraph {
     if (fairness === undefined) return "strong";
     const known = this.#degrees.get(condition);
     if (known !== undefined) return known;
-    const event = this.#graph.space.parts.events.value(condition);
+    const event = this.#graph.space.tables.events.value(condition);
     const degree = fairness(
       event.kind === "message"
         ? { kind: "deliver", from: event.from, to: event.node, message: event.message }
@@ -72,14 +72,15 @@ export class FairStateGraph<V extends Vocabulary> implements FairGraph {
   }
 
   demandedBy(edge: number): readonly number[] {
-    const { how, what, sent } = this.#graph.steps.get(this.#edges.steps[edge]!);
+    const { actionCode, actionId, sent } = this.#graph.steps.get(this.#edges.steps[edge]!);
     const arrivals =
       sent.length === 0
         ? sent
         : this.#demanded(this.#toNodesThatAreUp(sent, this.#graph.vector(this.targets[edge]!)));
-    const isArrival = this.#graph.space.parts.kind === "set" && how % cutShort === stepKind.deliver;
-    const demanded = isArrival ? [...arrivals, sending(what)] : arrivals;
-    if (this.#isRising) return this.#lowered(demanded);
+    const isArrival =
+      this.#graph.space.tables.kind === "set" && actionCode % crashStride === stepKind.deliver;
+    const demanded = isArrival ? [...arrivals, sendCondition(actionId)] : arrivals;
+    if (this.#isRising) return this.#normalised(demanded);
     return this.#edges.rises[edge] === 0 ? demanded : [impossible];
   }
 
@@ -91,36 +92,38 @@ export class FairStateGraph<V extends Vocabulary> implements FairGraph {
       return [...met, ...[...this.#weak].filter((condition) => !possible.has(condition))];
     }
     if (!this.#isRising) return met;
-    return this.#edges.rises[edge] === 0 ? this.#lowered(met) : [...this.#lowered(met), rise];
+    return this.#edges.rises[edge] === 0 ? this.#normalised(met) : [...this.#normalised(met), rise];
   }
 
   demandedAt(state: number): readonly number[] {
     checkpoint();
-    const { nodes, budgets, events, hosts, budgetSlot } = this.#graph.space.parts;
+    const { nodes, budgets, events, hosts, budgetSlot } = this.#graph.space.tables;
     const vector = this.#graph.vector(state);
     const demanded = this.#arrivals(vector);
     const { timers, crashes } = this.#model;
-    const ringsTimers = timers === "when quiet" ? !this.#graph.isBusy(state) : timers !== "off";
+    const firesTimers = timers === "when quiet" ? !this.#graph.isBusy(state) : timers !== "off";
     for (let node = 0; node < nodes; node++) {
       const host = vector[node]!;
-      if (ringsTimers) demanded.push(...hosts.timers[host]!);
+      if (firesTimers) demanded.push(...hosts.timers[host]!);
       if (!hosts.isUp[host]! && crashes?.restart === "sooner or later")
         demanded.push(hosts.restarts[host]![0]!);
     }
     for (const { event } of budgets.submissions(vector[budgetSlot]!)) {
       if (hosts.isUp[vector[events.node[event]!]!]!) demanded.push(event);
     }
-    return this.#isRising ? [...this.#lowered(demanded), rise] : this.#demanded(demanded);
+    return this.#isRising ? [...this.#normalised(demanded), rise] : this.#demanded(demanded);
   }
 
-  #lowered(events: readonly number[]): readonly number[] {
-    const lowered = (event: number): number => this.#graph.relative!.loweredEvent(event);
-    return events.map((event) => (event < 0 ? sending(lowered(sending(event))) : lowered(event)));
+  #normalised(events: readonly number[]): readonly number[] {
+    const normalised = (event: number): number => this.#graph.relative!.normalisedEvent(event);
+    return events.map((event) =>
+      event < 0 ? sendCondition(normalised(sendCondition(event))) : normalised(event),
+    );
   }
 
   /** The messages in flight whose delivery fairness may require. */
   #arrivals(vector: Int32Array): number[] {
-    const { base, events, kind } = this.#graph.space.parts;
+    const { base, events, kind } = this.#graph.space.tables;
     if (kind === "set") return [];
     const messages = vector.subarray(base);
     // On a FIFO link, a message that need not be delivered blocks those behind it.
@@ -131,7 +134,7 @@ export class FairStateGraph<V extends Vocabulary> implements FairGraph {
   }
 
   #toNodesThatAreUp(messages: ArrayLike<number>, vector: Int32Array): number[] {
-    const { events, hosts } = this.#graph.space.parts;
+    const { events, hosts } = this.#graph.space.tables;
     return Array.from(messages).filter((message) => hosts.isUp[vector[events.node[message]!]!]);
   }
 }

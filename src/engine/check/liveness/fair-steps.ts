@@ -7,9 +7,9 @@ import {
   inOutcome,
 } from "../../../protocols/core/index.ts";
 import { PairMap } from "../engine/collections.ts";
-import type { Parts } from "../engine/parts.ts";
+import type { SearchTables } from "../engine/search-tables.ts";
 import type { NumberedStep } from "../engine/space.ts";
-import { cutShort, effectsDone, outcomeOf, stepKind } from "../engine/step-kind.ts";
+import { crashStride, effectsDone, outcomeOf, stepKind } from "../engine/step-kind.ts";
 import { checkpoint } from "../interruption.ts";
 import { muted } from "../surroundings.ts";
 
@@ -26,20 +26,20 @@ interface FairStep extends NumberedStep {
 }
 
 /** Converts a message id to the condition that the message is sent. It is its own inverse. */
-export const sending = (message: number): number => -3 - message;
+export const sendCondition = (message: number): number => -3 - message;
 
 /** Interns the steps of a model together with their fairness conditions. */
 export class FairSteps<V extends Vocabulary> {
   readonly #model: Model<V>;
-  readonly #parts: Parts<V>;
+  readonly #tables: SearchTables<V>;
   /** Map (host, action id) to an input number, and (input number, action code) to a step id. */
   readonly #inputs = new PairMap();
   readonly #ids = new PairMap();
   readonly #steps: FairStep[] = [];
 
-  constructor(model: Model<V>, parts: Parts<V>) {
+  constructor(model: Model<V>, tables: SearchTables<V>) {
     this.#model = model;
-    this.#parts = parts;
+    this.#tables = tables;
   }
 
   get size(): number {
@@ -51,32 +51,33 @@ export class FairSteps<V extends Vocabulary> {
   }
 
   /** The id of a step taken in this state. */
-  id(how: number, what: number, vector: Int32Array): number {
-    const isCrash = how % cutShort === stepKind.crash;
-    const host = this.#parts.locals.host(vector[isCrash ? what : this.#parts.events.node[what]!]!);
-    if (this.#inputs.get(host, what) < 0) this.#inputs.add(host, what, this.#steps.length);
-    const input = this.#inputs.get(host, what);
-    const known = this.#ids.get(input, how);
+  id(actionCode: number, actionId: number, vector: Int32Array): number {
+    const isCrash = actionCode % crashStride === stepKind.crash;
+    const host = this.#tables.locals.host(vector[isCrash ? actionId : this.#tables.events.node[actionId]!]!);
+    if (this.#inputs.get(host, actionId) < 0) this.#inputs.add(host, actionId, this.#steps.length);
+    const input = this.#inputs.get(host, actionId);
+    const known = this.#ids.get(input, actionCode);
     if (known >= 0) return known;
-    const id = this.#steps.push({ how, what, host, ...this.#conditions(how, what, host) }) - 1;
-    this.#ids.add(input, how, id);
+    const id =
+      this.#steps.push({ actionCode, actionId, host, ...this.#conditions(actionCode, actionId, host) }) - 1;
+    this.#ids.add(input, actionCode, id);
     return id;
   }
 
-  #conditions(how: number, what: number, host: number): Pick<FairStep, "met" | "sent"> {
-    const { events, hosts, kind } = this.#parts;
-    const code = how % cutShort;
+  #conditions(actionCode: number, actionId: number, host: number): Pick<FairStep, "met" | "sent"> {
+    const { events, hosts, kind } = this.#tables;
+    const code = actionCode % crashStride;
     // Losing a message at a crashed node counts as its delivery.
-    if (code === stepKind.drop) return { met: hosts.isUp[host]! ? [] : [what], sent: [] };
+    if (code === stepKind.drop) return { met: hosts.isUp[host]! ? [] : [actionId], sent: [] };
     if (code === stepKind.crash) return { met: [], sent: [] };
-    const node = events.node[what]!;
-    const effects = this.#effects(how, what, host);
+    const node = events.node[actionId]!;
+    const effects = this.#effects(actionCode, actionId, host);
     const timers = effects.flatMap((effect) =>
       effect.kind === "set-timer" || effect.kind === "cancel-timer"
         ? [events.id({ kind: "timer", node, timer: effect.timer })]
         : [],
     );
-    const own = code === stepKind.restart ? events.id({ kind: "restart", node, disk: "kept" }) : what;
+    const own = code === stepKind.restart ? events.id({ kind: "restart", node, disk: "kept" }) : actionId;
     const sent = effects.flatMap((effect) =>
       effect.kind === "send"
         ? [events.id({ kind: "message", node: effect.to, from: node, message: effect.message })]
@@ -86,17 +87,17 @@ export class FairSteps<V extends Vocabulary> {
     // forever.
     if (code === stepKind.duplicate) return { met: timers, sent: [] };
     if (kind !== "set") return { met: [own, ...timers], sent: [] };
-    return { met: [own, ...timers, ...sent.map(sending)], sent };
+    return { met: [own, ...timers, ...sent.map(sendCondition)], sent };
   }
 
   /** The effects that the node performs before it crashes, if it does. */
-  #effects(how: number, what: number, host: number): readonly Effect<V>[] {
-    const { self, state, input } = this.argumentsOf(host, what);
+  #effects(actionCode: number, actionId: number, host: number): readonly Effect<V>[] {
+    const { self, state, input } = this.argumentsOf(host, actionId);
     checkpoint();
-    const { result } = inOutcome(outcomeOf(how), (choose) =>
+    const { result } = inOutcome(outcomeOf(actionCode), (choose) =>
       muted(() => this.#model.protocol.step(state, input, { self, now: 0, choose })),
     );
-    return result.effects.slice(0, effectsDone(how) || undefined);
+    return result.effects.slice(0, effectsDone(actionCode) || undefined);
   }
 
   /** The arguments of `step` when this host handles this event. */
@@ -104,7 +105,7 @@ export class FairSteps<V extends Vocabulary> {
     host: number,
     event: number,
   ): { readonly self: NodeId; readonly state: V["state"]; readonly input: Input<V> } {
-    const { events, hosts } = this.#parts;
+    const { events, hosts } = this.#tables;
     const { node, state, disk } = hosts.value(host);
     return {
       self: node,

@@ -1,10 +1,10 @@
-import { isBarred, type FairGraph, type Part, fairComponents } from "./fair-components.ts";
+import { isBarred, type FairGraph, type Subgraph, fairComponents } from "./fair-components.ts";
 import type { Vocabulary, Eventually } from "../../../protocols/core/index.ts";
 import type { StateGraph } from "./state-graph.ts";
 import { checkpoint } from "../interruption.ts";
-import { decode } from "../engine/parts.ts";
+import { decode } from "../engine/search-tables.ts";
 import { ModelFault } from "../step-fault.ts";
-import { StateQuestion } from "../engine/state-questions.ts";
+import { CachedPredicate } from "../engine/state-predicates.ts";
 
 /**
  * An infinite path: the edges of `stem`, followed by those of `cycle` repeated forever. With an empty cycle, the path
@@ -12,13 +12,13 @@ import { StateQuestion } from "../engine/state-questions.ts";
  */
 export interface Lasso {
   readonly stem: readonly number[];
-  readonly lap: readonly number[];
+  readonly cycle: readonly number[];
   /** The state in which the cycle begins. */
   readonly start: number;
 }
 
 /** The states in which a liveness obligation is pending, and a shortest run to each. */
-export interface Waiting {
+export interface PendingStates {
   readonly states: readonly number[];
   runTo(state: number): readonly number[];
 }
@@ -27,35 +27,35 @@ export interface Waiting {
 const attempts = 30;
 
 /** A short fair lasso on which the obligation stays pending forever; null if there is none. */
-export function lassoAmong(graph: FairGraph, waiting: Waiting): Lasso | null {
+export function findLasso(graph: FairGraph, waiting: PendingStates): Lasso | null {
   const { states } = waiting;
-  const parts = fairComponents(graph, states);
-  if (parts.length === 0) return null;
-  const partOf = new Map(parts.flatMap((part) => part.states.map((state) => [state, part] as const)));
+  const components = fairComponents(graph, states);
+  if (components.length === 0) return null;
+  const partOf = new Map(components.flatMap((part) => part.states.map((state) => [state, part] as const)));
   // `states` is ordered by distance from the initial state.
   const starts = states.filter((state) => partOf.has(state)).slice(0, attempts);
   let best: Lasso | null = null;
   for (const start of starts) {
-    const lasso = { stem: waiting.runTo(start), lap: lapFrom(graph, partOf.get(start)!, start), start };
+    const lasso = { stem: waiting.runTo(start), cycle: cycleFrom(graph, partOf.get(start)!, start), start };
     if (best === null || lengthOf(lasso) < lengthOf(best)) best = lasso;
   }
   return best;
 }
 
-const lengthOf = ({ stem, lap }: Lasso): number => stem.length + lap.length;
+const lengthOf = ({ stem, cycle }: Lasso): number => stem.length + cycle.length;
 
 /**
  * A cycle through `start`, inside a fair component, that meets every condition it demands. It is empty if stuttering at
  * `start` is fair. It greedily visits the nearest unmet demand, so it is short but not always the shortest.
  */
-function lapFrom(graph: FairGraph, part: Part, start: number): readonly number[] {
+function cycleFrom(graph: FairGraph, part: Subgraph, start: number): readonly number[] {
   const isInside = new Set(part.states);
-  const lap: number[] = [];
+  const cycle: number[] = [];
   const demanded = new Set(graph.demandedAt(start));
   const met = new Set<number>();
   for (let at = start; ;) {
     const unmet = new Set([...demanded].filter((condition) => !met.has(condition)));
-    if (unmet.size === 0 && at === start) return lap;
+    if (unmet.size === 0 && at === start) return cycle;
     const way = nearest(graph, at, (edge) => {
       if (!isInside.has(graph.targets[edge]!) || isBarred(graph, part.barred, edge)) return "closed";
       const isGoal =
@@ -66,7 +66,7 @@ function lapFrom(graph: FairGraph, part: Part, start: number): readonly number[]
     });
     for (const edge of way) {
       at = graph.targets[edge]!;
-      lap.push(edge);
+      cycle.push(edge);
       for (const condition of [...graph.demandedBy(edge), ...graph.demandedAt(at)]) demanded.add(condition);
       for (const condition of graph.metBy(edge)) met.add(condition);
     }
@@ -105,7 +105,7 @@ function pathTo(
   return path.reverse();
 }
 
-export interface Found extends Waiting {
+export interface PendingResult extends PendingStates {
   /** Whether `whenever` was true in some state. */
   readonly isEverDue: boolean;
 }
@@ -114,30 +114,30 @@ export interface Found extends Waiting {
  * Finds the expanded states in which a liveness obligation can be pending: `holds` is false, and has been since
  * `whenever` was true. States with shorter runs come first.
  */
-export function waitingFor<V extends Vocabulary>(
+export function findPendingStates<V extends Vocabulary>(
   graph: StateGraph<V>,
   { starts, targets }: FairGraph,
   { holds, whenever }: Eventually<V>,
-): Found {
-  const { parts } = graph.space;
-  const isDone = new StateQuestion(parts.hosts, holds);
-  const isDue = whenever && new StateQuestion(parts.hosts, whenever);
-  const answer = (question: StateQuestion<V>, state: number): boolean => {
+): PendingResult {
+  const { tables } = graph.space;
+  const isDone = new CachedPredicate(tables.hosts, holds);
+  const isDue = whenever && new CachedPredicate(tables.hosts, whenever);
+  const holdsIn = (question: CachedPredicate<V>, state: number): boolean => {
     checkpoint();
     try {
-      return question.answer(graph.hosts(state), () => decode(parts, graph.vector(state)));
+      return question.holdsIn(graph.hosts(state), () => decode(tables, graph.vector(state)));
     } catch (error) {
       // A predicate may rely on the constraint, for example on a node being up. Outside it, a failure counts as false.
-      if (error instanceof ModelFault && graph.isBeyond(state)) return false;
+      if (error instanceof ModelFault && graph.isOutsideConstraint(state)) return false;
       throw error;
     }
   };
   const waits = Uint8Array.from({ length: graph.size }, (_, state) =>
-    state >= graph.expanded || answer(isDone, state) ? 0 : 1,
+    state >= graph.expanded || holdsIn(isDone, state) ? 0 : 1,
   );
   let isEverDue = isDue === undefined;
   const begins = (state: number): boolean => {
-    const isIt = state < graph.expanded && (isDue === undefined || answer(isDue, state));
+    const isIt = state < graph.expanded && (isDue === undefined || holdsIn(isDue, state));
     isEverDue ||= isIt;
     return isIt && waits[state] === 1;
   };

@@ -11,9 +11,9 @@ import { defaultMemory } from "../engine/limits.ts";
 import { checkpoint, unlessInterrupted } from "../interruption.ts";
 import { guarded } from "../guards.ts";
 import { StateGraph } from "./state-graph.ts";
-import { cutShort, stepKind } from "../engine/step-kind.ts";
+import { crashStride, stepKind } from "../engine/step-kind.ts";
 import { waitingProblem } from "../observe.ts";
-import { lassoAmong, type Lasso, waitingFor } from "./lasso.ts";
+import { findLasso, type Lasso, findPendingStates } from "./lasso.ts";
 import { fairComponents } from "./fair-components.ts";
 import { FairStateGraph } from "./fair-state-graph.ts";
 import { CounterCheck } from "./counter-check.ts";
@@ -30,7 +30,7 @@ export class LivenessExplorer<V extends Vocabulary> implements Explorer<V> {
   #graph: StateGraph<V> | null = null;
   #result: LivenessResult<V> | null = null;
   /** The graph size at which to next look for a lasso, without waiting for the whole graph. */
-  #nextLook = 5_000;
+  #nextCheckAt = 5_000;
   /** Why the liveness search ended early, if it did. */
   #ended: Ending | null = null;
 
@@ -47,7 +47,7 @@ export class LivenessExplorer<V extends Vocabulary> implements Explorer<V> {
     if (isSearching && (this.#model.properties?.length ?? 0) > 0) return true;
     const { ended, violation } = this.#safety.report();
     if (violation !== null || ended === "stopped") return false;
-    const look = (): boolean => this.#result === null && this.#look(states);
+    const look = (): boolean => this.#result === null && this.#advanceLiveness(states);
     const isLooking = this.#limits.surroundings === "not watched" ? look() : whileWatched(look);
     return this.#result?.violation ? false : isSearching || isLooking;
   }
@@ -87,35 +87,35 @@ export class LivenessExplorer<V extends Vocabulary> implements Explorer<V> {
   }
 
   /** Advances the liveness search and returns whether it can continue. */
-  #look(states: number): boolean {
-    const isGoing = unlessInterrupted(() => this.#extendGraph(states), this.#limits.shouldStop);
-    if (isGoing === undefined) {
+  #advanceLiveness(states: number): boolean {
+    const canContinue = unlessInterrupted(() => this.#extendGraph(states), this.#limits.shouldStop);
+    if (canContinue === undefined) {
       this.#ended = "stopped";
       this.#result = { violation: null, undecided: [], gaps: [], assumptions: [] };
     }
     // Free the graph, because the safety search may continue and need the memory.
     if (this.#ended !== null && this.#result?.violation === null) this.#graph = null;
-    return isGoing ?? false;
+    return canContinue ?? false;
   }
 
   #extendGraph(states: number): boolean {
     const graph = (this.#graph ??= new StateGraph(this.#model));
     const search = this.#safety.report();
-    let isGoing = true;
-    for (let count = 0; isGoing && count < states && graph.size < this.#nextLook; count++) {
+    let canContinue = true;
+    for (let count = 0; canContinue && count < states && graph.size < this.#nextCheckAt; count++) {
       this.#ended = this.#reasonToStop(graph, search);
-      isGoing = this.#ended === null && graph.advance(1);
+      canContinue = this.#ended === null && graph.advance(1);
     }
-    if (isGoing && graph.size < this.#nextLook) return true;
-    this.#nextLook = 4 * graph.size;
-    const result = livenessOf(this.#model, graph);
+    if (canContinue && graph.size < this.#nextCheckAt) return true;
+    this.#nextCheckAt = 4 * graph.size;
+    const result = checkLiveness(this.#model, graph);
     if (result === null) {
       const { counters: _, ...exact } = this.#model;
       [this.#model, this.#graph, this.#ended] = [exact, null, null];
       return true;
     }
-    if (!isGoing || result.violation !== null) this.#result = result;
-    return isGoing;
+    if (!canContinue || result.violation !== null) this.#result = result;
+    return canContinue;
   }
 
   #reasonToStop({ size, bytes }: StateGraph<V>, search: Report<V>): Ending | null {
@@ -143,21 +143,24 @@ interface LivenessResult<V extends Vocabulary> {
  * null if the result would depend on a step for which `counters` cannot be normalised.
  * @throws ModelFault if anything depends on the absolute values of the `counters`.
  */
-function livenessOf<V extends Vocabulary>(model: Model<V>, graph: StateGraph<V>): LivenessResult<V> | null {
+function checkLiveness<V extends Vocabulary>(
+  model: Model<V>,
+  graph: StateGraph<V>,
+): LivenessResult<V> | null {
   const { eventually = [] } = model;
-  const counters = graph.isLowered ? new CounterCheck(model, graph) : null;
+  const counters = graph.isNormalised ? new CounterCheck(model, graph) : null;
   const fair = new FairStateGraph(model, graph, "stay");
   const rising = graph.relative === null ? null : new FairStateGraph(model, graph, "rise");
-  const isInside = (state: number): boolean => !graph.isBeyond(state);
+  const isInside = (state: number): boolean => !graph.isOutsideConstraint(state);
   const undecided: string[] = [];
   const gaps: string[] = [];
   for (const property of eventually) {
-    const waiting = waitingFor(graph, fair, counters?.checked(property) ?? property);
+    const waiting = findPendingStates(graph, fair, counters?.checked(property) ?? property);
     const inside = { ...waiting, states: waiting.states.filter(isInside) };
-    const lasso = lassoAmong(fair, inside) ?? (rising && lassoAmong(rising, inside));
+    const lasso = findLasso(fair, inside) ?? (rising && findLasso(rising, inside));
     if (lasso !== null) {
       const { steps } = graph.edges();
-      if ([...lasso.stem, ...lasso.lap].some((edge) => counters?.absolute.has(steps[edge]!))) return null;
+      if ([...lasso.stem, ...lasso.cycle].some((edge) => counters?.absolute.has(steps[edge]!))) return null;
       const violation = violationOf(model, graph, property, lasso);
       return { violation, undecided, gaps, assumptions: counters?.assumptions ?? [] };
     }
@@ -184,32 +187,32 @@ function violationOf<V extends Vocabulary>(
   model: Model<V>,
   graph: StateGraph<V>,
   { name }: Eventually<V>,
-  { stem, lap, start }: Lasso,
+  { stem, cycle, start }: Lasso,
 ): Violation<V> {
   const { rises } = graph.edges();
-  const { hosts, nodes } = graph.space.parts;
+  const { hosts, nodes } = graph.space.tables;
   const isUp = Array.from(graph.vector(start).subarray(0, nodes), (host) => hosts.isUp[host]!);
-  const isCircle = lap.length > 0;
-  const rise = lap.reduce((sum, edge) => sum + rises[edge]!, 0);
+  const isCycle = cycle.length > 0;
+  const rise = cycle.reduce((sum, edge) => sum + rises[edge]!, 0);
   return {
     kind: "eventually",
     property: name,
-    problem: waitingProblem(model, name, isUp, isCircle),
-    script: scriptOf(graph, [...stem, ...lap]),
-    ...(isCircle && { loop: { from: stem.length, ...(rise > 0 && { rise }) } }),
+    problem: waitingProblem(model, name, isUp, isCycle),
+    script: scriptOf(graph, [...stem, ...cycle]),
+    ...(isCycle && { loop: { from: stem.length, ...(rise > 0 && { rise }) } }),
   };
 }
 
 /** The script for these edges, with the counters shifted back to their real values. */
 function scriptOf<V extends Vocabulary>(graph: StateGraph<V>, edges: readonly number[]): Script<V> {
   const { steps, rises } = graph.edges();
-  let height = graph.initialHeight;
+  let offset = graph.initialOffset;
   const taken = edges.map((edge) => {
-    const { how, what } = graph.steps.get(steps[edge]!);
-    const isCrash = how % cutShort === stepKind.crash;
-    const real = isCrash || graph.relative === null ? what : graph.relative.event(what, height);
-    height += rises[edge]!;
-    return { how, what: real };
+    const { actionCode, actionId } = graph.steps.get(steps[edge]!);
+    const isCrash = actionCode % crashStride === stepKind.crash;
+    const real = isCrash || graph.relative === null ? actionId : graph.relative.event(actionId, offset);
+    offset += rises[edge]!;
+    return { actionCode, actionId: real };
   });
   return graph.space.script(taken);
 }

@@ -1,9 +1,9 @@
 import { type Vocabulary, faultsOf, type Model } from "../../../protocols/core/index.ts";
-import { flat, folded } from "../engine/parts.ts";
+import { flatten, unflatten } from "../engine/search-tables.ts";
 import { ProtocolSpace } from "../engine/protocol-space.ts";
 import type { Sink } from "../engine/space.ts";
-import { cutShort, nextOutcome, stepKind } from "../engine/step-kind.ts";
-import { isAnswer, isSilent, isStill } from "../engine/step-result.ts";
+import { crashStride, outcomeStride, stepKind } from "../engine/step-kind.ts";
+import { isAnswer, isSilent, isUnchanged } from "../engine/step-result.ts";
 import { IntList, VectorTable } from "../engine/collections.ts";
 import { FairSteps } from "./fair-steps.ts";
 import { RelativeStates } from "./relative-states.ts";
@@ -32,7 +32,7 @@ export class StateGraph<V extends Vocabulary> implements Sink {
   /** For each state, the state and the edge by which it was found first; -1 for the initial one. */
   readonly #parents = new IntList();
   readonly #arrivals = new IntList();
-  /** For each state, {@link isCut}, {@link isBusy} and {@link isBeyond}. */
+  /** For each state, {@link isCut}, {@link isBusy} and {@link isOutsideConstraint}. */
   readonly #flags = new IntList();
   /** The state being expanded. */
   #vector: Int32Array = new Int32Array(0);
@@ -41,16 +41,16 @@ export class StateGraph<V extends Vocabulary> implements Sink {
   readonly #changing = new Set<number>();
   readonly #duplicatesForEver: boolean;
   /** By how much the counters of the initial state have been lowered. */
-  initialHeight = 0;
+  initialOffset = 0;
   /** Whether any state has been normalised. If not, the graph does not rely on `counters`. */
-  isLowered = false;
+  isNormalised = false;
 
   constructor(model: Model<V>) {
     const { counters } = model;
     this.#duplicatesForEver = faultsOf(model).duplication === Infinity;
     this.space = new ProtocolSpace(model, true);
-    this.relative = counters === undefined ? null : new RelativeStates(this.space.parts, counters);
-    this.steps = new FairSteps(model, this.space.parts);
+    this.relative = counters === undefined ? null : new RelativeStates(this.space.tables, counters);
+    this.steps = new FairSteps(model, this.space.tables);
     this.space.begin(this);
   }
 
@@ -88,7 +88,7 @@ export class StateGraph<V extends Vocabulary> implements Sink {
 
   /** The flat vector of a state. */
   vector(state: number): Int32Array {
-    return flat(this.space.parts, this.#table.get(state));
+    return flatten(this.space.tables, this.#table.get(state));
   }
 
   /** The number of expanded states, which come first. The edges of the others are unknown. */
@@ -98,7 +98,7 @@ export class StateGraph<V extends Vocabulary> implements Sink {
 
   /** Whether `within` or the `constraint` cuts off a run in this expanded state. */
   isCut(state: number): boolean {
-    return (this.#flags.cells[state]! & (isCut | isBeyond)) !== 0;
+    return (this.#flags.cells[state]! & (isCut | isOutsideConstraint)) !== 0;
   }
 
   /** Whether a message is in flight or, in a message set, whether some delivery would change the state. */
@@ -107,8 +107,8 @@ export class StateGraph<V extends Vocabulary> implements Sink {
   }
 
   /** Whether this expanded state is outside the `constraint` of the model, so that no run continues from it. */
-  isBeyond(state: number): boolean {
-    return (this.#flags.cells[state]! & isBeyond) !== 0;
+  isOutsideConstraint(state: number): boolean {
+    return (this.#flags.cells[state]! & isOutsideConstraint) !== 0;
   }
 
   edges(): Edges {
@@ -130,23 +130,24 @@ export class StateGraph<V extends Vocabulary> implements Sink {
     return edges.reverse();
   }
 
-  offer(vector: Int32Array, _length: number, how: number, what: number): void {
-    this.#arrive(vector, how, what);
-    if (how % cutShort === stepKind.deliver && this.space.parts.kind === "set") this.#changing.add(what);
+  offer(vector: Int32Array, _length: number, actionCode: number, actionId: number): void {
+    this.#arrive(vector, actionCode, actionId);
+    if (actionCode % crashStride === stepKind.deliver && this.space.tables.kind === "set")
+      this.#changing.add(actionId);
   }
 
   outside(): void {
-    const { how, what } = this.space.current;
-    if (this.space.isBeyond) return;
+    const { actionCode, actionId } = this.space.current;
+    if (this.space.isOutsideConstraint) return;
     this.#flag |= isCut;
-    if (how === stepKind.deliver) this.#changing.add(what);
+    if (actionCode === stepKind.deliver) this.#changing.add(actionId);
   }
 
   broken(): void {}
-  sighted(): void {}
+  satisfied(): void {}
 
   #expand(state: number): void {
-    const { kind, locals, nodes } = this.space.parts;
+    const { kind, locals, nodes } = this.space.tables;
     const vector = (this.#vector = this.#table.get(state));
     this.#flag = 0;
     if (this.#changing.size > 0) this.#changing.clear();
@@ -155,41 +156,41 @@ export class StateGraph<V extends Vocabulary> implements Sink {
     const isSet = kind === "set";
     const hasMessages = (local: number, slot: number): boolean => slot < nodes && locals.messages(local) > 0;
     if (isSet ? this.#changing.size > 0 : vector.some(hasMessages)) this.#flag |= isBusy;
-    if (this.space.isBeyond) this.#flag |= isBeyond;
+    if (this.space.isOutsideConstraint) this.#flag |= isOutsideConstraint;
     else if (isSet) this.#addNoOps(vector);
     else if (this.#duplicatesForEver) this.#addNoOpDuplicates(vector);
     this.#flags.push(this.#flag);
   }
 
-  #arrive(vector: Int32Array, how: number, what: number): void {
-    const [lowered, rise] = this.relative === null ? [vector, 0] : this.#lowered(vector, this.relative);
+  #arrive(vector: Int32Array, actionCode: number, actionId: number): void {
+    const [normalised, rise] = this.relative === null ? [vector, 0] : this.#normalised(vector, this.relative);
     const before = this.size;
-    const target = this.#table.id(lowered);
+    const target = this.#table.id(normalised);
     if (target === before) {
       this.#parents.push(this.#starts.length - 1);
       this.#arrivals.push(this.#targets.length);
     }
-    this.isLowered ||= rise !== 0;
+    this.isNormalised ||= rise !== 0;
     // The initial state has no incoming edge.
     if (before === 0) {
-      this.initialHeight = rise;
+      this.initialOffset = rise;
       return;
     }
     this.#targets.push(target);
-    this.#stepIds.push(this.steps.id(how, what, this.#vector));
+    this.#stepIds.push(this.steps.id(actionCode, actionId, this.#vector));
     this.#rises.push(rise);
   }
 
-  #lowered(vector: Int32Array, relative: RelativeStates<V>): readonly [vector: Int32Array, rise: number] {
-    const whole = flat(this.space.parts, vector);
+  #normalised(vector: Int32Array, relative: RelativeStates<V>): readonly [vector: Int32Array, rise: number] {
+    const whole = flatten(this.space.tables, vector);
     const rise = relative.lower(whole);
-    return [rise === 0 ? vector : folded(this.space.parts, whole), rise];
+    return [rise === 0 ? vector : unflatten(this.space.tables, whole), rise];
   }
 
   /** In a message set, the search skips no-op deliveries. Fairness needs them, so they are added as self-loops. */
   #addNoOps(vector: Int32Array): void {
-    const { base, events, hosts } = this.space.parts;
-    const whole = flat(this.space.parts, vector);
+    const { base, events, hosts } = this.space.tables;
+    const whole = flatten(this.space.tables, vector);
     for (const message of whole.subarray(base)) {
       const isUp = hosts.isUp[whole[events.node[message]!]!]!;
       if (isUp && !this.#changing.has(message)) this.#arrive(vector, stepKind.deliver, message);
@@ -201,20 +202,21 @@ export class StateGraph<V extends Vocabulary> implements Sink {
    * added as a self-loop.
    */
   #addNoOpDuplicates(vector: Int32Array): void {
-    const { base, events, hosts, kind, memorySlot, budgetSlot, budgets, observers, steps } = this.space.parts;
-    const whole = flat(this.space.parts, vector);
-    const [memory, budget] = [whole[memorySlot]!, whole[budgetSlot]!];
+    const { base, events, hosts, kind, monitorSlot, budgetSlot, budgets, monitors, steps } =
+      this.space.tables;
+    const whole = flatten(this.space.tables, vector);
+    const [memory, budget] = [whole[monitorSlot]!, whole[budgetSlot]!];
     const queueOf = (at: number): number => (kind === "fifo" ? events.link[whole[at]!]! : whole[at]!);
     for (let at = base; at < whole.length; at++) {
       const message = whole[at]!;
       const node = events.node[message]!;
       if (!hosts.isUp[whole[node]!]! || (at > base && queueOf(at - 1) === queueOf(at))) continue;
-      for (const [outcome, { flags, sight }] of steps.of(whole[node]!, message).entries()) {
+      for (const [outcome, { flags, label }] of steps.of(whole[node]!, message).entries()) {
         const isLoop =
-          (flags & (isStill | isSilent)) === isStill &&
-          observers.after(memory, sight) === memory &&
+          (flags & (isUnchanged | isSilent)) === isUnchanged &&
+          monitors.after(memory, label) === memory &&
           ((flags & isAnswer) === 0 || budgets.answered(budget, node) === budget);
-        if (isLoop) this.#arrive(vector, stepKind.duplicate + outcome * nextOutcome, message);
+        if (isLoop) this.#arrive(vector, stepKind.duplicate + outcome * outcomeStride, message);
       }
     }
   }
@@ -222,4 +224,4 @@ export class StateGraph<V extends Vocabulary> implements Sink {
 
 const isCut = 1;
 const isBusy = 2;
-const isBeyond = 4;
+const isOutsideConstraint = 4;

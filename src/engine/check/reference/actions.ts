@@ -56,7 +56,7 @@ export function enabledActions<V extends Vocabulary>(
 }
 
 /** Whether the system is quiescent, so that only a fault could change its state. */
-export function isAtRest<V extends Vocabulary>(model: Model<V>, state: SystemState<V>): boolean {
+export function isQuiescent<V extends Vocabulary>(model: Model<V>, state: SystemState<V>): boolean {
   const isArrival = ({ kind }: ScriptAction<V>): boolean => kind === "deliver" || kind === "duplicate";
   return (
     isQuiet(model, state) &&
@@ -82,7 +82,7 @@ function stepsOfNodes<V extends Vocabulary>(
   const { most = 0, strikes = "within steps" } = model.crashes ?? {};
   const actions = timed<V, NodeStep<V>>(model, state, [
     ...deliveries(model, state),
-    ...rings(model, state),
+    ...timerActions(model, state),
     ...submissions(model, state),
     ...restarts(model, state),
   ]);
@@ -132,7 +132,7 @@ function deliveries<V extends Vocabulary>(model: Model<V>, state: SystemState<V>
   ];
 }
 
-function rings<V extends Vocabulary>(model: Model<V>, state: SystemState<V>): readonly NodeStep<V>[] {
+function timerActions<V extends Vocabulary>(model: Model<V>, state: SystemState<V>): readonly NodeStep<V>[] {
   if (model.timers === "off" || (model.timers === "when quiet" && !isQuiet(model, state))) return [];
   return state.nodes.flatMap(({ timers }, node) =>
     timers.map((timer) => ({ kind: "timer" as const, node, timer })),

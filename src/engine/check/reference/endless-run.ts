@@ -8,7 +8,7 @@ import type {
   SystemState,
 } from "../../../protocols/core/index.ts";
 import { canonicalText, sameText } from "../canonical.ts";
-import { lowered, raised } from "../liveness/relative-states.ts";
+import { normalised, shiftCounters } from "../liveness/relative-states.ts";
 import type { Loop } from "../report.ts";
 import { apply, initialOutcome, type Outcome } from "./semantics.ts";
 import { isNoOp, successors, type Successor } from "./actions.ts";
@@ -28,10 +28,10 @@ export function unmetIn<V extends Vocabulary>(
   const state = states.at(-1)!;
   const property = model.eventually?.find((one) => waitsSince(one, states) <= from);
   const keys = new Set(model.counters);
-  if (property === undefined || !sameText(raised(states[from], keys, rise), state)) return null;
+  if (property === undefined || !sameText(shiftCounters(states[from], keys, rise), state)) return null;
   // If counters increase, messages are compared only up to a counter offset; see `FairStateGraph`.
   const name = (condition: unknown): string =>
-    canonicalText(rise === 0 ? condition : lowered(condition, keys));
+    canonicalText(rise === 0 ? condition : normalised(condition, keys));
   return isFair(model, states.slice(from), script.slice(from), name) ? { property, state } : null;
 }
 
@@ -49,10 +49,10 @@ function waitsSince<V extends Vocabulary>(
 function isFair<V extends Vocabulary>(
   model: Model<V>,
   states: readonly SystemState<V>[],
-  lap: Script<V>,
+  cycle: Script<V>,
   name: (condition: unknown) => string,
 ): boolean {
-  const steps = lap.map((action, index) =>
+  const steps = cycle.map((action, index) =>
     demandsOf(model, action, apply(model, states[index]!, action), name),
   );
   const met = new Set(steps.flatMap((one) => one.met));
@@ -175,11 +175,11 @@ export function demandsOf<V extends Vocabulary>(
   );
   const met = own === null ? timers : [own, ...timers];
   if (model.network?.kind !== "set") return { demanded: [], met };
-  const sending = seen.flatMap(({ node, event }) =>
+  const sendCondition = seen.flatMap(({ node, event }) =>
     event.kind === "send" ? [name(["send", node, event.to, event.message])] : [],
   );
   const again = action.kind === "deliver" ? [name(["send", action.from, action.to, action.message])] : [];
-  return { demanded: [...sent, ...again], met: [...met, ...sending] };
+  return { demanded: [...sent, ...again], met: [...met, ...sendCondition] };
 }
 
 /** The identifying string of a fair action: its kind followed by its fields, as in {@link demandsOf}. */

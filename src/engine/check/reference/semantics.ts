@@ -39,7 +39,7 @@ export interface Outcome<V extends Vocabulary> {
 }
 
 /** Selects the outcome of a step, and the point at which a crash interrupts it. */
-type Course = Pick<Extract<ScriptAction<Vocabulary>, { kind: "timer" }>, "crashAfter" | "outcome">;
+type StepVariant = Pick<Extract<ScriptAction<Vocabulary>, { kind: "timer" }>, "crashAfter" | "outcome">;
 
 /**
  * The state after all nodes have started, in order of their ids.
@@ -67,10 +67,10 @@ export function initialOutcome<V extends Vocabulary>(model: Model<V>, paces?: re
   };
   for (const node of namesOf(model).keys()) {
     const { seen, broken } = outcome;
-    outcome = inTime(model, outcome.state, { kind: "restart", node, disk: "kept" });
+    outcome = applyWithTime(model, outcome.state, { kind: "restart", node, disk: "kept" });
     outcome = { ...outcome, seen: [...seen, ...outcome.seen], broken: broken ?? outcome.broken };
   }
-  return judged(model, outcome);
+  return checkInvariants(model, outcome);
 }
 
 /** Applies an action, which must be enabled in `state` or, if it has a later time, at that time. */
@@ -80,27 +80,27 @@ export function apply<V extends Vocabulary>(
   action: ScriptAction<V>,
 ): Outcome<V> {
   const before = state.time === undefined ? state : at(state, action.at ?? state.time.now);
-  return judged(model, inTime(model, before, action));
+  return checkInvariants(model, applyWithTime(model, before, action));
 }
 
 /** Evaluates the invariants. A false invariant takes precedence over a violated property. */
-function judged<V extends Vocabulary>(model: Model<V>, outcome: Outcome<V>): Outcome<V> {
+function checkInvariants<V extends Vocabulary>(model: Model<V>, outcome: Outcome<V>): Outcome<V> {
   const untrue = invariantsOf(model).find(({ holds }) => !holds(outcome.state));
   return untrue === undefined ? outcome : { ...outcome, broken: brokenInvariant(untrue.name) };
 }
 
-function inTime<V extends Vocabulary>(
+function applyWithTime<V extends Vocabulary>(
   model: Model<V>,
   before: SystemState<V>,
   action: ScriptAction<V>,
 ): Outcome<V> {
-  const outcome = happen(model, before, action);
+  const outcome = applyUntimed(model, before, action);
   if (before.time === undefined) return outcome;
   const time = timeAfter(model, before.time, action, outcome);
   return { ...outcome, state: { ...outcome.state, time } };
 }
 
-function happen<V extends Vocabulary>(
+function applyUntimed<V extends Vocabulary>(
   model: Model<V>,
   state: SystemState<V>,
   action: ScriptAction<V>,
@@ -117,13 +117,13 @@ function happen<V extends Vocabulary>(
     case "drop": {
       const lost = without(state, action);
       // A message to a node that is down does not count as a network fault.
-      return quietly(state.nodes[action.to]!.isUp ? spend(lost, "loss") : lost);
+      return withoutObservations(state.nodes[action.to]!.isUp ? spend(lost, "loss") : lost);
     }
     case "timer": {
       const { node, timer } = action;
       const view = state.nodes[node]!;
-      const rung = { ...view, timers: view.timers.filter((other) => other !== timer) };
-      return step(model, withNode(state, node, rung), node, { kind: "timer", timer }, action);
+      const fired = { ...view, timers: view.timers.filter((other) => other !== timer) };
+      return step(model, withNode(state, node, fired), node, { kind: "timer", timer }, action);
     }
     case "request": {
       const { node } = action;
@@ -137,7 +137,7 @@ function happen<V extends Vocabulary>(
       return step(model, asked, node, { kind: "request", request }, action);
     }
     case "crash":
-      return quietly(crashed(state, action.node));
+      return withoutObservations(crashed(state, action.node));
     case "restart": {
       const { node, disk } = action;
       const view = state.nodes[node]!;
@@ -160,11 +160,11 @@ function start<V extends Vocabulary>(
   model: Model<V>,
   state: SystemState<V>,
   node: NodeId,
-  course: Course,
+  variant: StepVariant,
 ): Outcome<V> {
   const { disk } = state.nodes[node]!;
   const booted = { isUp: true, state: model.protocol.initial(node), disk, timers: [] };
-  return step(model, withNode(state, node, booted), node, { kind: "start", persisted: disk }, course);
+  return step(model, withNode(state, node, booted), node, { kind: "start", persisted: disk }, variant);
 }
 
 /** Runs one step of a node, performing all its effects in order, or only the first `crashAfter` before it crashes. */
@@ -173,7 +173,7 @@ function step<V extends Vocabulary>(
   before: SystemState<V>,
   node: NodeId,
   input: Input<V>,
-  { crashAfter, outcome = 0 }: Course,
+  { crashAfter, outcome = 0 }: StepVariant,
 ): Outcome<V> {
   const view = before.nodes[node]!;
   const now = before.time?.clocks[node] ?? 0;
@@ -251,7 +251,7 @@ const withNode = <V extends Vocabulary>(
   view: NodeView<V>,
 ): SystemState<V> => ({ ...state, nodes: state.nodes.with(node, view) });
 
-const quietly = <V extends Vocabulary>(state: SystemState<V>): Outcome<V> => ({
+const withoutObservations = <V extends Vocabulary>(state: SystemState<V>): Outcome<V> => ({
   state,
   seen: [],
   broken: null,

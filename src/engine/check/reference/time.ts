@@ -153,8 +153,8 @@ function inOrderOf<V extends Vocabulary>(
 ): TimeState<V>["arrivals"] {
   const left = [...arrivals];
   return inFlight.map((message) => {
-    const place = left.findIndex((one) => isSameMessage(one, message));
-    return left.splice(place, 1)[0]!;
+    const position = left.findIndex((one) => isSameMessage(one, message));
+    return left.splice(position, 1)[0]!;
   });
 }
 

@@ -1,5 +1,5 @@
 import type { Duration, NodeId, Time, Vocabulary } from "../../../protocols/core/index.ts";
-import type { Parts } from "../engine/parts.ts";
+import type { SearchTables } from "../engine/search-tables.ts";
 import type { StepResult } from "../engine/step-result.ts";
 import { trueLength, type Bounds } from "./clocks.ts";
 import type { Numbers } from "./timed-vector.ts";
@@ -16,17 +16,17 @@ export class Agenda<V extends Vocabulary> {
   readonly latest: Duration[] = [];
   /** The first few timer durations that are not multiples of the tick. */
   readonly offTick = new Set<Duration>();
-  readonly #parts: Parts<V>;
+  readonly #tables: SearchTables<V>;
   readonly #bounds: Bounds;
 
-  constructor(parts: Parts<V>, bounds: Bounds) {
-    this.#parts = parts;
+  constructor(tables: SearchTables<V>, bounds: Bounds) {
+    this.#tables = tables;
     this.#bounds = bounds;
   }
 
   /** The sort key of an event. The messages on a FIFO link share a rank and stay in sending order. */
   #rank(event: number): number {
-    const { events, kind, nodes } = this.#parts;
+    const { events, kind, nodes } = this.#tables;
     return kind === "fifo" && events.link[event]! >= 0 ? events.link[event]! - nodes * nodes : event;
   }
 
@@ -37,7 +37,7 @@ export class Agenda<V extends Vocabulary> {
 
   /** Whether this timer may fire next. After a pause, a node's timers fire in the order in which they were due. */
   isNextTimer(index: number): boolean {
-    const node = this.#parts.events.node[this.events[index]!]!;
+    const node = this.#tables.events.node[this.events[index]!]!;
     for (let other = 0; other < this.size; other++) {
       if (this.#isTimerOf(node, other) && this.latest[other]! - this.#bounds.pause < this.earliest[index]!)
         return false;
@@ -46,12 +46,12 @@ export class Agenda<V extends Vocabulary> {
   }
 
   #isTimerOf(node: NodeId, index: number): boolean {
-    const { events } = this.#parts;
+    const { events } = this.#tables;
     return events.link[this.events[index]!]! < 0 && events.node[this.events[index]!] === node;
   }
 
   /** Cancels all timers of a node. */
-  silence(node: NodeId): void {
+  cancelTimers(node: NodeId): void {
     for (let index = this.size - 1; index >= 0; index--)
       if (this.#isTimerOf(node, index)) this.#remove(index);
   }
@@ -61,7 +61,7 @@ export class Agenda<V extends Vocabulary> {
     const { delay, pause } = this.#bounds;
     const before = this.size;
     for (const message of sent) {
-      if (this.#parts.kind !== "set" || this.#find(message) < 0)
+      if (this.#tables.kind !== "set" || this.#find(message) < 0)
         this.#add(message, delay.min, delay.max + pause);
     }
     return this.size > before;
@@ -97,11 +97,12 @@ export class Agenda<V extends Vocabulary> {
   #add(event: number, earliest: Duration, latest: Duration): void {
     const { events } = this;
     const rank = this.#rank(event);
-    let place = this.size++;
-    for (; place > 0 && this.#rank(events[place - 1]!) > rank; place--) this.#copy(place - 1, place);
-    events[place] = event;
-    this.earliest[place] = earliest;
-    this.latest[place] = latest;
+    let position = this.size++;
+    for (; position > 0 && this.#rank(events[position - 1]!) > rank; position--)
+      this.#copy(position - 1, position);
+    events[position] = event;
+    this.earliest[position] = earliest;
+    this.latest[position] = latest;
   }
 
   /** The index of the first entry for this event; -1 if there is none. */
@@ -116,10 +117,10 @@ export class Agenda<V extends Vocabulary> {
   }
 
   /** Overwrites this agenda with `other` as it is after `wait` has elapsed, omitting the entry at index `consumed`. */
-  follow(other: Agenda<V>, wait: Duration, gone: number): void {
+  copyAdvanced(other: Agenda<V>, wait: Duration, consumed: number): void {
     this.size = 0;
     for (let index = 0; index < other.size; index++) {
-      if (index === gone) continue;
+      if (index === consumed) continue;
       const at = this.size++;
       const latest = other.latest[index]! - wait;
       const earliest = other.earliest[index]! - wait;
@@ -131,7 +132,7 @@ export class Agenda<V extends Vocabulary> {
   }
 
   /** The next time after `wait` at which an event becomes possible or reaches its deadline; Infinity if there is none. */
-  turnAfter(wait: Duration): Time {
+  nextChangeAfter(wait: Duration): Time {
     let next = Infinity;
     for (let index = 0; index < this.size; index++) {
       const latest = this.latest[index]!;

@@ -26,12 +26,12 @@ export function boundsIn({ tick, drift = 0, delay = {}, pause = 0, until = Infin
 }
 
 /** The default length of a run, in ticks, for a protocol that reads its clock. */
-export const usualTicks = 50;
+export const defaultTicks = 50;
 
 const million = 1_000_000;
 
 /** The pace of an exact clock; see {@link pacesOf}. */
-export const rightPace = million;
+export const exactPace = million;
 
 /**
  * The *pace* of a clock is the number of real microseconds in one of its seconds. Returns the assignments of paces that

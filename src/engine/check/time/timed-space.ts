@@ -1,23 +1,16 @@
-import {
-  type NodeId,
-  type ScriptAction,
-  type Vocabulary,
-  mayCrash,
-  namesOf,
-  type Model,
-  type SystemState,
-} from "../../../protocols/core/index.ts";
+import type { Model, NodeId, ScriptAction, SystemState, Vocabulary } from "../../../protocols/core/index.ts";
+import { mayCrash, namesOf } from "../../../protocols/core/index.ts";
 import { copy } from "../engine/collections.ts";
 import type { Core } from "../engine/core.ts";
-import { Parts, startNodes } from "../engine/parts.ts";
+import { SearchTables, startNodes } from "../engine/search-tables.ts";
 import { isAnswer, isOutside, type StepResult } from "../engine/step-result.ts";
 import { type NumberedStep, type Sink, type Space } from "../engine/space.ts";
-import { cutShort, nextOutcome, stepKind } from "../engine/step-kind.ts";
+import { crashStride, outcomeStride, stepKind } from "../engine/step-kind.ts";
 import type { Report } from "../report.ts";
 import { Agenda } from "./agenda.ts";
-import { Numbers, scriptOf, slotsAfter, timedCode, viewOf, wind } from "./timed-vector.ts";
+import { Numbers, pacesAt, scriptOf, slotsAfter, timedCode, viewOf, choosePaces } from "./timed-vector.ts";
 import type { Change, Input, Moment, TimedTables } from "./timed-vector.ts";
-import { boundsIn, pacesOf, shownAt, usualTicks, type Bounds } from "./clocks.ts";
+import { boundsIn, pacesOf, shownAt, defaultTicks, type Bounds } from "./clocks.ts";
 
 /**
  * The state space of a model with `time`. It implements ../reference/time.ts on interned ids.
@@ -27,9 +20,9 @@ import { boundsIn, pacesOf, shownAt, usualTicks, type Bounds } from "./clocks.ts
  * states. Waiting is not a step of its own: each step consists of a wait followed by an event.
  */
 export class TimedSpace<V extends Vocabulary> implements Space<ScriptAction<V>>, TimedTables<V> {
-  readonly parts: Parts<V>;
+  readonly tables: SearchTables<V>;
   /** Only liveness checks need this, and they do not support `time`. */
-  readonly isAtRest = false;
+  readonly isQuiescent = false;
   readonly #model: Model<V>;
   readonly #bounds: Bounds;
   readonly #hasDates: boolean;
@@ -44,7 +37,7 @@ export class TimedSpace<V extends Vocabulary> implements Space<ScriptAction<V>>,
   readonly #head: Int32Array;
   readonly #hosts: Int32Array;
   /** The step being computed, for error reports. */
-  current: NumberedStep = { how: 0, what: 0 };
+  current: NumberedStep = { actionCode: 0, actionId: 0 };
 
   /** @param hasDates whether states include the absolute time, which is necessary if a step reads its clock. */
   constructor(model: Model<V>, hasDates: boolean, core?: Core) {
@@ -52,24 +45,24 @@ export class TimedSpace<V extends Vocabulary> implements Space<ScriptAction<V>>,
     const bounds = boundsIn(model.time!);
     const isEndless = hasDates && bounds.until === Infinity;
     this.#model = rest;
-    this.#bounds = isEndless ? { ...bounds, until: usualTicks * bounds.tick } : bounds;
+    this.#bounds = isEndless ? { ...bounds, until: defaultTicks * bounds.tick } : bounds;
     this.#hasDates = hasDates;
     this.paces = pacesOf(namesOf(model).length, bounds);
-    this.parts = new Parts(this.#model, core);
-    this.#head = new Int32Array(this.parts.base);
-    this.#hosts = new Int32Array(this.parts.nodes);
-    this.#slots = slotsAfter(this.parts.base);
-    this.#agenda = new Agenda(this.parts, this.#bounds);
-    this.#after = new Agenda(this.parts, this.#bounds);
+    this.tables = new SearchTables(this.#model, core);
+    this.#head = new Int32Array(this.tables.base);
+    this.#hosts = new Int32Array(this.tables.nodes);
+    this.#slots = slotsAfter(this.tables.base);
+    this.#agenda = new Agenda(this.tables, this.#bounds);
+    this.#after = new Agenda(this.tables, this.#bounds);
   }
 
   get bytes(): number {
-    return this.parts.bytes + this.numbers.bytes;
+    return this.tables.bytes + this.numbers.bytes;
   }
 
   /** Whether the model has read a clock although states omit the absolute time. */
   get isTooCoarse(): boolean {
-    return !this.#hasDates && (this.parts.stepper.hasLooked || this.parts.rules.looksAtTime);
+    return !this.#hasDates && (this.tables.stepper.hasReadClock || this.tables.rules.readsTime);
   }
 
   /** The fields of the report that depend on the kind of space. Clocks advance here, so a step may read them. */
@@ -92,21 +85,23 @@ export class TimedSpace<V extends Vocabulary> implements Space<ScriptAction<V>>,
    * @param paces the 1-based index of the clock paces, or 0 before they have been chosen.
    */
   #start(paces: number, sink: Sink): void {
-    const { base, memorySlot } = this.parts;
+    const { base, monitorSlot } = this.tables;
     const vector = new Int32Array(this.#slots.agenda);
     const moment = { vector, date: 0, wait: 0, sink };
     vector[this.#slots.paces] = paces;
-    const { results, memory, sightings, broken } = startNodes(this.#model, this.parts, (host, start) =>
-      this.#ask(moment, stepKind.restart, start, host),
+    const { results, monitorState, sometimesBits, broken } = startNodes(
+      this.#model,
+      this.tables,
+      (host, start) => this.#ask(moment, stepKind.restart, start, host),
     );
-    vector[memorySlot] = memory;
+    vector[monitorSlot] = monitorState;
     this.#after.clear();
     for (const [node, result] of results.entries()) {
       vector[node] = result.host;
-      if (paces > 0) this.#plan(moment, node, result);
+      if (paces > 0) this.#schedule(moment, node, result);
     }
-    this.#offer(moment, { how: wind, what: paces }, vector.subarray(0, base));
-    if (sightings !== 0) sink.sighted(sightings);
+    this.#offer(moment, { actionCode: choosePaces, actionId: paces }, vector.subarray(0, base));
+    if (sometimesBits !== 0) sink.satisfied(sometimesBits);
     if (broken !== null) sink.broken(broken.property, broken.problem);
   }
 
@@ -115,7 +110,7 @@ export class TimedSpace<V extends Vocabulary> implements Space<ScriptAction<V>>,
       for (let paces = 1; paces <= this.paces.length; paces++) this.#start(paces, sink);
       return;
     }
-    if (!this.parts.rules.isWithin(this.hostsOf(vector), () => this.view(vector.slice(0, length)))) {
+    if (!this.tables.rules.isWithin(this.hostsOf(vector), () => this.view(vector.slice(0, length)))) {
       sink.outside();
       return;
     }
@@ -127,7 +122,7 @@ export class TimedSpace<V extends Vocabulary> implements Space<ScriptAction<V>>,
       const mayWait = this.#takeDueEvents(moment);
       this.#takeRequestsAndCrashes(moment);
       if (!mayWait) return;
-      const turn = this.#agenda.turnAfter(wait);
+      const turn = this.#agenda.nextChangeAfter(wait);
       // Nothing changes by waiting any longer.
       if (turn === Infinity && !this.#hasDates) return;
       wait = Math.min(wait + tick, turn);
@@ -137,7 +132,7 @@ export class TimedSpace<V extends Vocabulary> implements Space<ScriptAction<V>>,
 
   /** Offers every delivery and timer that is due now. Returns whether time may advance further. */
   #takeDueEvents(moment: Moment): boolean {
-    const { budgets, budgetSlot, events, hosts, kind } = this.parts;
+    const { budgets, budgetSlot, events, hosts, kind } = this.tables;
     const { earliest, latest, size } = this.#agenda;
     const { vector, wait } = moment;
     const budget = vector[budgetSlot]!;
@@ -153,15 +148,15 @@ export class TimedSpace<V extends Vocabulary> implements Space<ScriptAction<V>>,
       const isUp = hosts.isUp[host]!;
       if (isUp) {
         const code = isMessage ? stepKind.deliver : stepKind.timer;
-        this.#give(moment, { code, event, gone: isMessage && kind === "set" ? -1 : index, budget });
+        this.#takeInput(moment, { code, event, consumed: isMessage && kind === "set" ? -1 : index, budget });
       }
       if (isUp && isMessage && duplication > 0) {
         const after = budgets.spend(budget, "duplication");
-        this.#give(moment, { code: stepKind.duplicate, event, gone: -1, budget: after });
+        this.#takeInput(moment, { code: stepKind.duplicate, event, consumed: -1, budget: after });
       }
       if (latest[index] === wait) mayWait = false;
       if (isMessage && (isUp ? loss > 0 : kind !== "set")) {
-        this.#after.follow(this.#agenda, wait, index);
+        this.#after.copyAdvanced(this.#agenda, wait, index);
         const change = { node, host, budget: isUp ? budgets.spend(budget, "loss") : budget };
         this.#offerChanged(moment, this.#stepAt(moment, stepKind.drop, event), change);
       }
@@ -170,105 +165,109 @@ export class TimedSpace<V extends Vocabulary> implements Space<ScriptAction<V>>,
   }
 
   #takeRequestsAndCrashes(moment: Moment): void {
-    const { budgets, budgetSlot, events, hosts, nodes } = this.parts;
+    const { budgets, budgetSlot, events, hosts, nodes } = this.tables;
     const { vector, wait } = moment;
     const budget = vector[budgetSlot]!;
     for (const { event, after } of budgets.submissions(budget)) {
       const isUp = hosts.isUp[vector[events.node[event]!]!]!;
-      if (isUp) this.#give(moment, { code: stepKind.request, event, gone: -1, budget: after });
+      if (isUp) this.#takeInput(moment, { code: stepKind.request, event, consumed: -1, budget: after });
     }
     for (let node = 0; node < nodes; node++) {
       const host = vector[node]!;
       for (const event of hosts.restarts[host]!)
-        this.#give(moment, { code: stepKind.restart, event, gone: -1, budget });
+        this.#takeInput(moment, { code: stepKind.restart, event, consumed: -1, budget });
       if (budgets.faults(budget).crashes === 0 || !hosts.isUp[host]! || !mayCrash(this.#model, node))
         continue;
-      this.#after.follow(this.#agenda, wait, -1);
-      this.#after.silence(node);
+      this.#after.copyAdvanced(this.#agenda, wait, -1);
+      this.#after.cancelTimers(node);
       const change = { node, host: hosts.crashed(host), budget: budgets.spend(budget, "crashes") };
       this.#offerChanged(moment, this.#stepAt(moment, stepKind.crash, node), change);
     }
   }
 
   /** Gives a node an input, and offers each outcome both completed and interrupted by a crash after each effect. */
-  #give(moment: Moment, input: Input): void {
-    const { budgets, events } = this.parts;
+  #takeInput(moment: Moment, input: Input): void {
+    const { budgets, events } = this.tables;
     const { code, event } = input;
     const mayBeCut = budgets.faults(input.budget).crashes > 0;
-    let how = code;
+    let actionCode = code;
     for (const result of this.#ask(moment, code, event, moment.vector[events.node[event]!]!)) {
-      this.#take(moment, { ...input, code: how }, result);
-      const cuts = mayBeCut ? result.cuts.length : 0;
-      for (let done = 1; done <= cuts; done++) {
+      this.#take(moment, { ...input, code: actionCode }, result);
+      const crashVariants = mayBeCut ? result.crashVariants.length : 0;
+      for (let done = 1; done <= crashVariants; done++) {
         const budget = budgets.spend(input.budget, "crashes");
-        this.#take(moment, { ...input, code: how + cutShort * done, budget }, result.cuts[done - 1]!);
+        this.#take(
+          moment,
+          { ...input, code: actionCode + crashStride * done, budget },
+          result.crashVariants[done - 1]!,
+        );
       }
-      how += nextOutcome;
+      actionCode += outcomeStride;
     }
   }
 
-  #take(moment: Moment, { code, event, gone, budget }: Input, result: StepResult): void {
-    const { budgets, events, kind, memorySlot, observers } = this.parts;
+  #take(moment: Moment, { code, event, consumed, budget }: Input, result: StepResult): void {
+    const { budgets, events, kind, monitorSlot, monitors } = this.tables;
     const { vector, wait, sink } = moment;
     const node = events.node[event]!;
-    const { flags, host, sight, sightings } = result;
+    const { flags, host, label, sometimesBits } = result;
     const after = (flags & isAnswer) === 0 ? budget : budgets.answered(budget, node);
-    const memory = observers.after(vector[memorySlot]!, sight);
-    const { broken } = observers;
+    const monitorState = monitors.after(vector[monitorSlot]!, label);
+    const { broken } = monitors;
     const step = this.#stepAt(moment, code, event);
-    this.#after.follow(this.#agenda, wait, gone);
-    const hasPlans = this.#plan(moment, node, result);
+    this.#after.copyAdvanced(this.#agenda, wait, consumed);
+    const hasScheduled = this.#schedule(moment, node, result);
     if ((flags & isOutside) !== 0) {
       sink.outside();
       return;
     }
-    if (code % cutShort === stepKind.request) budgets.afterRequests.add(after);
-    const whole = code % nextOutcome;
+    if (code % crashStride === stepKind.request) budgets.afterRequests.add(after);
+    const whole = code % outcomeStride;
     const stays = whole === stepKind.duplicate || (whole === stepKind.deliver && kind === "set");
-    const isSame = !hasPlans && host === vector[node] && memory === vector[memorySlot] && after === budget;
-    if (stays && isSame) sink.known?.(step.how, step.what, 0);
-    else this.#offerChanged(moment, step, { node, host, budget: after, memory });
-    if (sightings !== 0) sink.sighted(sightings);
+    const isSame =
+      !hasScheduled && host === vector[node] && monitorState === vector[monitorSlot] && after === budget;
+    if (stays && isSame) sink.known?.(step.actionCode, step.actionId, 0);
+    else this.#offerChanged(moment, step, { node, host, budget: after, monitorState });
+    if (sometimesBits !== 0) sink.satisfied(sometimesBits);
     if (broken !== null) sink.broken(broken.property, broken.problem);
   }
 
   /** Adds a step's messages and timers to the successor's agenda. Returns whether anything changed. */
-  #plan({ vector }: Moment, node: NodeId, result: StepResult): boolean {
+  #schedule({ vector }: Moment, node: NodeId, result: StepResult): boolean {
     const hasSent = this.#after.addMessages(result);
-    if (!this.parts.hosts.isUp[result.host]!) this.#after.silence(node);
+    if (!this.tables.hosts.isUp[result.host]!) this.#after.cancelTimers(node);
     return (
-      (this.#model.timers !== "off" && this.#after.setTimers(result, this.#paceOf(vector, node))) || hasSent
+      (this.#model.timers !== "off" && this.#after.setTimers(result, pacesAt(this, vector)[node]!)) || hasSent
     );
-  }
-
-  /** Clocks are exact until the paces have been chosen. */
-  #paceOf(vector: Int32Array, node: NodeId): number {
-    return this.paces[Math.max(0, vector[this.#slots.paces]! - 1)]![node]!;
   }
 
   /** The outcomes of an event at a host, at the current reading of its clock. */
   #ask(moment: Moment, code: number, event: number, host: number): readonly StepResult[] {
-    const { events, steps } = this.parts;
+    const { events, steps } = this.tables;
     const { vector, date, wait } = moment;
     this.current = this.#stepAt(moment, code, event);
-    return steps.at(shownAt(date + wait, this.#paceOf(vector, events.node[event]!)), host, event);
+    return steps.at(shownAt(date + wait, pacesAt(this, vector)[events.node[event]!]!), host, event);
   }
 
-  #stepAt({ wait }: Moment, code: number, what: number): NumberedStep {
-    return { how: timedCode(this.numbers, code, wait), what };
+  #stepAt({ wait }: Moment, code: number, actionId: number): NumberedStep {
+    return { actionCode: timedCode(this.numbers, code, wait), actionId };
   }
 
-  #offerChanged(moment: Moment, step: NumberedStep, { node, host, budget, memory }: Change): void {
-    const { base, budgetSlot, memorySlot } = this.parts;
+  #offerChanged(moment: Moment, step: NumberedStep, { node, host, budget, monitorState }: Change): void {
+    const { base, budgetSlot, monitorSlot } = this.tables;
     const next = copy(moment.vector, this.#head, base);
     next[node] = host;
     next[budgetSlot] = budget;
-    if (memory !== undefined) next[memorySlot] = memory;
+    if (monitorState !== undefined) next[monitorSlot] = monitorState;
     this.#offer(moment, step, next);
   }
 
   /** Offers the state that begins with `head`, with the agenda after the step. */
-  #offer({ vector, date, wait, sink }: Moment, { how, what }: NumberedStep, head: Int32Array): void {
+  #offer(
+    { vector, date, wait, sink }: Moment,
+    { actionCode, actionId }: NumberedStep,
+    head: Int32Array,
+  ): void {
     const slots = this.#slots;
     const room = slots.agenda + 3 * this.#after.size;
     if (this.#next.length < room) this.#next = new Int32Array(2 * room);
@@ -276,8 +275,8 @@ export class TimedSpace<V extends Vocabulary> implements Space<ScriptAction<V>>,
     next[slots.paces] = vector[slots.paces]!;
     next[slots.date] = this.numbers.id(this.#hasDates ? date + wait : 0);
     const length = this.#after.write(next, slots.agenda, this.numbers);
-    sink.offer(next, length, how, what);
-    const { rules } = this.parts;
+    sink.offer(next, length, actionCode, actionId);
+    const { rules } = this.tables;
     if (!rules.hasInvariants) return;
     const broken = rules.broken(this.hostsOf(next), () => this.view(next.slice(0, length)));
     if (broken !== null) sink.broken(broken.property, broken.problem);

@@ -8,9 +8,9 @@ import {
   type SystemState,
   mostOutcomes,
 } from "../../../protocols/core/index.ts";
-import { decode, type Parts } from "../engine/parts.ts";
+import { decode, type SearchTables } from "../engine/search-tables.ts";
 import type { NumberedStep, Sink } from "../engine/space.ts";
-import { actionOf, nextOutcome, outcomeOf } from "../engine/step-kind.ts";
+import { actionOf, outcomeStride, outcomeOf } from "../engine/step-kind.ts";
 import { shownAt } from "./clocks.ts";
 
 /** Interns numbers, because times may be negative or too large for a vector. */
@@ -36,7 +36,7 @@ export class Numbers {
 }
 
 /** The kind of the initial pseudo-step that chooses the clock paces. It does not appear in scripts. */
-export const wind = 7;
+export const choosePaces = 7;
 const codeBits = 12;
 const codeMask = 2 ** codeBits - 1;
 
@@ -71,7 +71,7 @@ export interface Input {
   readonly code: number;
   readonly event: number;
   /** The index of the agenda entry that it consumes; -1 for none. */
-  readonly gone: number;
+  readonly consumed: number;
   /** The budget after it. */
   readonly budget: number;
 }
@@ -81,33 +81,38 @@ export interface Change {
   readonly node: NodeId;
   readonly host: number;
   readonly budget: number;
-  readonly memory?: number;
+  readonly monitorState?: number;
 }
 
 /** The tables that give the ids in a timed state their meaning. */
 export interface TimedTables<V extends Vocabulary> {
-  readonly parts: Parts<V>;
+  readonly tables: SearchTables<V>;
   /** Each possible assignment of clock paces to nodes. */
   readonly paces: readonly (readonly number[])[];
   readonly numbers: Numbers;
 }
 
+/** The pace of each node's clock in a state. Clocks are exact until the paces have been chosen. */
+export function pacesAt<V extends Vocabulary>({ tables, paces }: TimedTables<V>, vector: Int32Array): readonly number[] {
+  return paces[Math.max(0, vector[slotsAfter(tables.base).paces]! - 1)]!;
+}
+
 /** A run as plain data, with the time of each step. */
 export function scriptOf<V extends Vocabulary>(
-  { parts, numbers, ...tables }: TimedTables<V>,
+  { tables, numbers, ...rest }: TimedTables<V>,
   steps: readonly NumberedStep[],
 ): readonly ScriptAction<V>[] {
   let date = 0;
-  let [paces] = tables.paces;
-  return steps.flatMap(({ how, what }) => {
-    const code = how & codeMask;
-    if (code === wind) {
-      paces = tables.paces[what - 1]!;
+  let [paces] = rest.paces;
+  return steps.flatMap(({ actionCode, actionId }) => {
+    const code = actionCode & codeMask;
+    if (code === choosePaces) {
+      paces = rest.paces[actionId - 1]!;
       return [];
     }
-    const wait = numbers.value(how >> codeBits);
+    const wait = numbers.value(actionCode >> codeBits);
     date += Math.floor(wait);
-    const action = actionOf(parts.events, code + nextOutcome * mostOutcomes * (wait % 1), what);
+    const action = actionOf(tables.events, code + outcomeStride * mostOutcomes * (wait % 1), actionId);
     const clock = shownAt(date, paces!["to" in action ? action.to : action.node]!);
     return [{ ...action, at: date, ...(clock !== date && { clock }) }];
   });
@@ -115,13 +120,14 @@ export function scriptOf<V extends Vocabulary>(
 
 /** Decodes a timed state into plain data. If states omit the absolute time, `now` is 0. */
 export function viewOf<V extends Vocabulary>(
-  { parts, numbers, ...tables }: TimedTables<V>,
+  timed: TimedTables<V>,
   vector: Int32Array,
 ): SystemState<V> {
-  const { base, events } = parts;
+  const { tables, numbers } = timed;
+  const { base, events } = tables;
   const slots = slotsAfter(base);
   const date = numbers.value(vector[slots.date]!);
-  const paces = tables.paces[Math.max(0, vector[slots.paces]! - 1)]!;
+  const paces = pacesAt(timed, vector);
   const ids = [...vector.subarray(slots.agenda)].filter((_, at) => at % 3 === 0);
   const entries = ids.map((event, index) => {
     const [earliest, latest] = [1, 2].map(
@@ -130,7 +136,7 @@ export function viewOf<V extends Vocabulary>(
     return { event: events.value(event), earliest: earliest!, latest: latest === Infinity ? null : latest! };
   });
   const messages = ids.filter((event) => events.link[event]! >= 0);
-  const state = decode(parts, Int32Array.from([...vector.subarray(0, base), ...messages]));
+  const state = decode(tables, Int32Array.from([...vector.subarray(0, base), ...messages]));
   return {
     ...state,
     time: {

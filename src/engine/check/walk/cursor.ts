@@ -1,6 +1,6 @@
 import type { Script, Vocabulary, SystemState } from "../../../protocols/core/index.ts";
 import { ProtocolSpace } from "../engine/protocol-space.ts";
-import { cutShort, stepKind } from "../engine/step-kind.ts";
+import { crashStride, stepKind } from "../engine/step-kind.ts";
 import type { NumberedStep, Sink } from "../engine/space.ts";
 import type { GuardedModel } from "../guards.ts";
 import type { Violation } from "../report.ts";
@@ -9,7 +9,7 @@ import { waitingProblem } from "../observe.ts";
 import { TimedSpace } from "../time/timed-space.ts";
 
 /** A violation at the current state, or after one of its steps. */
-export interface Wrong extends Pick<Violation<Vocabulary>, "kind" | "property" | "problem"> {
+export interface WalkViolation extends Pick<Violation<Vocabulary>, "kind" | "property" | "problem"> {
   /** The violating step; null if the state itself is the violation. */
   readonly step: NumberedStep | null;
 }
@@ -25,7 +25,7 @@ export class Cursor<V extends Vocabulary> {
   readonly start: Int32Array;
   readonly choices = new Choices();
   /** A violation in the initial state, if there is one. */
-  readonly wrongAtStart: Wrong | null;
+  readonly initialViolation: WalkViolation | null;
   readonly #model: GuardedModel<V>;
   readonly #eventually: NonNullable<GuardedModel<V>["eventually"]>;
 
@@ -43,15 +43,15 @@ export class Cursor<V extends Vocabulary> {
     this.#eventually = (model.eventually ?? []).filter(({ whenever }) => whenever === undefined);
     this.space.begin(this.choices);
     this.start = this.choices.state(0);
-    this.wrongAtStart = this.#broken(null);
+    this.initialViolation = this.#broken(null);
   }
 
   /** Fills {@link choices} with the successors of a state, and returns the first violation found. */
-  look(state: Int32Array): Wrong | null {
+  expand(state: Int32Array): WalkViolation | null {
     this.choices.clear();
     this.space.expand(state, state.length, this.choices);
     const broken = this.#broken(this.choices.firstBroken?.step ?? null);
-    if (broken !== null || this.#eventually.length === 0 || !this.space.isAtRest) return broken;
+    if (broken !== null || this.#eventually.length === 0 || !this.space.isQuiescent) return broken;
     const view = this.view(state);
     const unmet = this.#eventually.find(({ holds }) => !holds(view));
     if (unmet === undefined) return null;
@@ -60,7 +60,7 @@ export class Cursor<V extends Vocabulary> {
     return { kind: "eventually", property: unmet.name, problem, step: null };
   }
 
-  #broken(step: NumberedStep | null): Wrong | null {
+  #broken(step: NumberedStep | null): WalkViolation | null {
     const { firstBroken } = this.choices;
     if (firstBroken === null) return null;
     const { property, problem } = firstBroken;
@@ -72,13 +72,13 @@ export class Cursor<V extends Vocabulary> {
   }
 
   /** A key shared by steps that differ only in the contents of a message of the same kind. */
-  shape({ how, what }: NumberedStep): string {
-    const { events } = this.space.parts;
-    const link = how % cutShort === stepKind.crash ? -1 : events.link[what]!;
-    if (link < 0) return `${how} ${what}`;
-    const event = events.value(what);
+  shape({ actionCode, actionId }: NumberedStep): string {
+    const { events } = this.space.tables;
+    const link = actionCode % crashStride === stepKind.crash ? -1 : events.link[actionId]!;
+    if (link < 0) return `${actionCode} ${actionId}`;
+    const event = events.value(actionId);
     const { kind } = (event.kind === "message" ? Object(event.message) : {}) as { readonly kind?: unknown };
-    return `${how} link ${link} ${String(kind)}`;
+    return `${actionCode} link ${link} ${String(kind)}`;
   }
 
   script(steps: readonly NumberedStep[]): Script<V> {
@@ -86,7 +86,7 @@ export class Cursor<V extends Vocabulary> {
   }
 
   /** Runs `work`, and attaches the run so far to any StepFault that it throws. */
-  blaming<T>(steps: readonly NumberedStep[], work: () => T): T {
+  withFaultContext<T>(steps: readonly NumberedStep[], work: () => T): T {
     try {
       return work();
     } catch (error) {
@@ -109,7 +109,7 @@ export class Choices implements Sink {
   #cells = new Int32Array(1 << 14);
   readonly #starts: number[] = [0];
   readonly #steps: NumberedStep[] = [];
-  readonly #sightings: number[] = [];
+  readonly #sometimesBits: number[] = [];
   /** No-op steps, which cannot be chosen but satisfy `sometimes` properties. */
   readonly idle: { readonly step: NumberedStep; readonly bits: number }[] = [];
   #lastIdle: NumberedStep | null = null;
@@ -124,7 +124,7 @@ export class Choices implements Sink {
     this.#starts.length = 1;
     this.#steps.length = 0;
     this.idle.length = 0;
-    this.#sightings.length = 0;
+    this.#sometimesBits.length = 0;
     this.firstBroken = null;
   }
 
@@ -143,13 +143,13 @@ export class Choices implements Sink {
   }
 
   /** The *sometimes* properties that the step satisfies, one bit each. */
-  sightings(choice: number): number {
-    return this.#sightings[choice]!;
+  sometimesBits(choice: number): number {
+    return this.#sometimesBits[choice]!;
   }
 
   /** The index of this step, or -1. */
-  find({ how, what }: NumberedStep): number {
-    return this.#steps.findIndex((step) => step.how === how && step.what === what);
+  find({ actionCode, actionId }: NumberedStep): number {
+    return this.#steps.findIndex((step) => step.actionCode === actionCode && step.actionId === actionId);
   }
 
   /** The index of the first step with the same shape, or -1. */
@@ -158,7 +158,7 @@ export class Choices implements Sink {
     return this.#steps.findIndex((other) => shape(other) === sought);
   }
 
-  offer(vector: Int32Array, length: number, how: number, what: number): void {
+  offer(vector: Int32Array, length: number, actionCode: number, actionId: number): void {
     const start = this.#starts[this.count]!;
     if (start + length > this.#cells.length) {
       const cells = new Int32Array(2 * (start + length));
@@ -167,13 +167,13 @@ export class Choices implements Sink {
     }
     for (let slot = 0; slot < length; slot++) this.#cells[start + slot] = vector[slot]!;
     this.#starts.push(start + length);
-    this.#steps.push({ how, what });
+    this.#steps.push({ actionCode, actionId });
     this.#lastIdle = null;
-    this.#sightings.push(0);
+    this.#sometimesBits.push(0);
   }
 
-  known(how: number, what: number): void {
-    this.#lastIdle = { how, what };
+  known(actionCode: number, actionId: number): void {
+    this.#lastIdle = { actionCode, actionId };
   }
 
   outside(): void {}
@@ -182,8 +182,8 @@ export class Choices implements Sink {
     this.firstBroken ??= { step: this.step(this.count - 1), property, problem };
   }
 
-  sighted(bits: number): void {
-    if (this.#lastIdle === null) this.#sightings[this.count - 1]! |= bits;
+  satisfied(bits: number): void {
+    if (this.#lastIdle === null) this.#sometimesBits[this.count - 1]! |= bits;
     else this.idle.push({ step: this.#lastIdle, bits });
   }
 }

@@ -1,39 +1,39 @@
 import type { Vocabulary } from "../../../protocols/core/index.ts";
 import { type NumberedStep, type Sink, type Space } from "../engine/space.ts";
 import { Search } from "../engine/search.ts";
-import { stay } from "../engine/state-store.ts";
+import { pathEndAt } from "../engine/state-store.ts";
 import { checkpoint, unlessInterrupted } from "../interruption.ts";
-import type { Cursor, Wrong } from "./cursor.ts";
+import type { Cursor, WalkViolation } from "./cursor.ts";
 
 /** A run that ends with a violation. */
-export interface WrongRun {
+export interface ViolatingRun {
   readonly steps: readonly NumberedStep[];
-  readonly wrong: Wrong;
+  readonly violation: WalkViolation;
 }
 
 /** The state limit for the search among a run's own steps. */
-const mostStates = 20_000;
+const maxStates = 20_000;
 
 /** Shrinks a run while it still violates the same property. If interrupted, it returns the shortest run found so far. */
-export function shorten<V extends Vocabulary>(cursor: Cursor<V>, run: WrongRun): WrongRun {
-  const shorter = withoutNeedless(cursor, run);
-  return unlessInterrupted(() => amongItsSteps(cursor, shorter)) ?? shorter;
+export function shorten<V extends Vocabulary>(cursor: Cursor<V>, run: ViolatingRun): ViolatingRun {
+  const shorter = removeNeedlessSteps(cursor, run);
+  return unlessInterrupted(() => searchAmongSteps(cursor, shorter)) ?? shorter;
 }
 
 /**
  * Delta debugging (Zeller and Hildebrandt, *Simplifying and Isolating Failure-Inducing Input*, 2002): removes ever
  * smaller parts of the run while it still violates the property. Steps that depended on a removed part are dropped too.
  */
-function withoutNeedless<V extends Vocabulary>(cursor: Cursor<V>, run: WrongRun): WrongRun {
+function removeNeedlessSteps<V extends Vocabulary>(cursor: Cursor<V>, run: ViolatingRun): ViolatingRun {
   let shortest = run;
   for (let part = Math.ceil(run.steps.length / 2); part > 0;) {
-    const { steps, wrong } = shortest;
-    let shorter: WrongRun | null = null;
+    const { steps, violation } = shortest;
+    let shorter: ViolatingRun | null = null;
     // Start from the end, because fewer steps depend on late ones.
     for (let end = steps.length; end > 0 && shorter === null; end -= part) {
       const start = Math.max(0, end - part);
       const rest = steps.toSpliced(start, end - start);
-      const found = unlessInterrupted(() => retrace(cursor, rest, wrong.property));
+      const found = unlessInterrupted(() => replay(cursor, rest, violation.property));
       if (found === undefined) return shortest;
       if (found !== null && found.steps.length < steps.length) shorter = found;
     }
@@ -44,18 +44,18 @@ function withoutNeedless<V extends Vocabulary>(cursor: Cursor<V>, run: WrongRun)
 }
 
 /** Replays those of the steps that are enabled, until the property is violated. Returns null if it never is. */
-function retrace<V extends Vocabulary>(
+function replay<V extends Vocabulary>(
   cursor: Cursor<V>,
   steps: readonly NumberedStep[],
   property: string,
-): WrongRun | null {
+): ViolatingRun | null {
   const taken: NumberedStep[] = [];
   let state = cursor.start;
   for (let next = 0; ;) {
     checkpoint();
-    const wrong = cursor.look(state);
-    if (wrong?.property === property) {
-      return { steps: wrong.step === null ? taken : [...taken, wrong.step], wrong };
+    const violation = cursor.expand(state);
+    if (violation?.property === property) {
+      return { steps: violation.step === null ? taken : [...taken, violation.step], violation };
     }
     const { choices } = cursor;
     let choice = -1;
@@ -71,24 +71,27 @@ function retrace<V extends Vocabulary>(
 }
 
 /** A shortest violating run that uses only steps of this run, in any order; null if none is found within the limits. */
-function amongItsSteps<V extends Vocabulary>(cursor: Cursor<V>, { steps, wrong }: WrongRun): WrongRun | null {
-  const among = new RestrictedSpace(cursor, steps, wrong.property);
+function searchAmongSteps<V extends Vocabulary>(
+  cursor: Cursor<V>,
+  { steps, violation }: ViolatingRun,
+): ViolatingRun | null {
+  const among = new RestrictedSpace(cursor, steps, violation.property);
   const search = new Search(
     among,
-    { depth: steps.length, states: mostStates },
+    { depth: steps.length, states: maxStates },
     {
-      isExpanded(_vector, _length, state) {
-        const { wrong: found } = among;
+      onExpanded(_vector, _length, state) {
+        const { violation: found } = among;
         if (found === null) return;
-        shorter = { steps: search.scriptTo(stay(state)), wrong: found };
+        shorter = { steps: search.scriptTo(pathEndAt(state)), violation: found };
         search.ended = "violation";
       },
     },
   );
-  let shorter = null as WrongRun | null;
+  let shorter = null as ViolatingRun | null;
   while (search.advance(1_000));
   if (shorter === null) return null;
-  const last = shorter.wrong.step;
+  const last = shorter.violation.step;
   return last === null ? shorter : { ...shorter, steps: [...shorter.steps, last] };
 }
 
@@ -98,7 +101,7 @@ class RestrictedSpace<V extends Vocabulary> implements Space<NumberedStep> {
   readonly #steps: ReadonlySet<string>;
   readonly #property: string;
   /** The violation in the last expanded state or in a step from it. */
-  wrong: Wrong | null = null;
+  violation: WalkViolation | null = null;
 
   constructor(cursor: Cursor<V>, steps: readonly NumberedStep[], property: string) {
     this.#cursor = cursor;
@@ -116,14 +119,14 @@ class RestrictedSpace<V extends Vocabulary> implements Space<NumberedStep> {
   }
 
   expand(vector: Int32Array, length: number, sink: Sink): void {
-    const wrong = this.#cursor.look(vector.slice(0, length));
-    this.wrong = wrong?.property === this.#property ? wrong : null;
+    const violation = this.#cursor.expand(vector.slice(0, length));
+    this.violation = violation?.property === this.#property ? violation : null;
     const { choices } = this.#cursor;
     for (let choice = 0; choice < choices.count; choice++) {
       const step = choices.step(choice);
       if (!this.#steps.has(keyOf(step))) continue;
       const state = choices.state(choice);
-      sink.offer(state, state.length, step.how, step.what);
+      sink.offer(state, state.length, step.actionCode, step.actionId);
     }
   }
 
@@ -132,4 +135,4 @@ class RestrictedSpace<V extends Vocabulary> implements Space<NumberedStep> {
   }
 }
 
-const keyOf = ({ how, what }: NumberedStep): string => `${how} ${what}`;
+const keyOf = ({ actionCode, actionId }: NumberedStep): string => `${actionCode} ${actionId}`;

@@ -5,7 +5,7 @@ import {
   type Vocabulary,
   type Model,
 } from "../../../protocols/core/index.ts";
-import { stepKind, cutShort } from "../engine/step-kind.ts";
+import { stepKind, crashStride } from "../engine/step-kind.ts";
 import type { NumberedStep } from "../engine/space.ts";
 import { guarded } from "../guards.ts";
 import { checkpoint } from "../interruption.ts";
@@ -39,7 +39,9 @@ export function typicalRuns<V extends Vocabulary>(model: Model<V>, count: number
     const steps = randomRun(cursor, random);
     return { steps, kinds: new Set(steps.map((step) => kindOf(cursor, step))) };
   });
-  const known = [...cursor.space.parts.events.values.keys()].map((what) => kindOfEvent(cursor, what));
+  const known = [...cursor.space.tables.events.values.keys()].map((actionId) =>
+    kindOfEvent(cursor, actionId),
+  );
   const kinds = new Set([...known.filter((kind) => kind !== null), ...runs.flatMap((run) => [...run.kinds])]);
   const shown = new Set<string>();
   const chosen = Array.from({ length: Math.min(count, sample) }, () => {
@@ -65,7 +67,7 @@ function randomRun<V extends Vocabulary>(cursor: Cursor<V>, random: Random): rea
   const steps: NumberedStep[] = [];
   for (let state = cursor.start; steps.length < longest;) {
     checkpoint();
-    cursor.blaming(steps, () => cursor.look(state));
+    cursor.withFaultContext(steps, () => cursor.expand(state));
     if (choices.count === 0) break;
     const choice = random.integer(0, choices.count - 1);
     steps.push(choices.step(choice));
@@ -74,8 +76,8 @@ function randomRun<V extends Vocabulary>(cursor: Cursor<V>, random: Random): rea
   return steps;
 }
 
-function kindOf<V extends Vocabulary>(cursor: Cursor<V>, { how, what }: NumberedStep): string {
-  switch (how % cutShort) {
+function kindOf<V extends Vocabulary>(cursor: Cursor<V>, { actionCode, actionId }: NumberedStep): string {
+  switch (actionCode % crashStride) {
     case stepKind.crash:
       return "a crash";
     case stepKind.drop:
@@ -83,12 +85,12 @@ function kindOf<V extends Vocabulary>(cursor: Cursor<V>, { how, what }: Numbered
     case stepKind.duplicate:
       return "a message is duplicated";
     default:
-      return kindOfEvent(cursor, what) ?? "a restart";
+      return kindOfEvent(cursor, actionId) ?? "a restart";
   }
 }
 
-function kindOfEvent<V extends Vocabulary>(cursor: Cursor<V>, what: number): string | null {
-  const event = cursor.space.parts.events.value(what);
+function kindOfEvent<V extends Vocabulary>(cursor: Cursor<V>, actionId: number): string | null {
+  const event = cursor.space.tables.events.value(actionId);
   switch (event.kind) {
     case "message":
       return `message ${nameOf(event.message)}`;

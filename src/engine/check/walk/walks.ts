@@ -12,13 +12,13 @@ import type { Sighting, Violation, WalkEffort } from "../report.ts";
 import { requireValid } from "../validate.ts";
 import { modelCalls, whileWatched } from "../surroundings.ts";
 import { Cursor, type Choices } from "./cursor.ts";
-import { shorten, type WrongRun } from "./shorten.ts";
-import { cutShort, nextOutcome, stepKind } from "../engine/step-kind.ts";
-import type { Parts } from "../engine/parts.ts";
+import { shorten, type ViolatingRun } from "./shorten.ts";
+import { crashStride, outcomeStride, stepKind } from "../engine/step-kind.ts";
+import type { SearchTables } from "../engine/search-tables.ts";
 
 /** A batch ends after this many walks or this many generated states. */
-const mostWalks = 1_000;
-const mostStates = 1_000_000;
+const maxWalks = 1_000;
+const maxStates = 1_000_000;
 /** The length limits from which each walk draws one. Most models become quiescent earlier. */
 const lengths = [60, 250, 1_000];
 
@@ -44,7 +44,7 @@ export class Walks<V extends Vocabulary> {
   readonly #steering: Steering<V>;
   readonly #seed: number;
   /** For each `sometimes` property, the number of walks that satisfied it, and its first witness. */
-  readonly #sightings: number[];
+  readonly #witnessCounts: number[];
   readonly #witnesses: (Script<V> | null)[];
   #violation: Violation<V> | null = null;
   #found: WalkEffort["found"] = null;
@@ -66,9 +66,9 @@ export class Walks<V extends Vocabulary> {
     this.#seed = seed;
     this.#random = createRandom(seed);
     this.#cursor = whileWatched(() => new Cursor(this.#model));
-    this.#steering = new Steering(this.#cursor.space.parts, this.#random);
-    this.#sightings = (model.sometimes ?? []).map(() => 0);
-    this.#witnesses = this.#sightings.map(() => null);
+    this.#steering = new Steering(this.#cursor.space.tables, this.#random);
+    this.#witnessCounts = (model.sometimes ?? []).map(() => 0);
+    this.#witnesses = this.#witnessCounts.map(() => null);
   }
 
   /**
@@ -78,12 +78,12 @@ export class Walks<V extends Vocabulary> {
   advance(walks: number): boolean {
     return whileWatched(() => {
       for (let count = 0; count < walks && !this.#isOver; count++) {
-        const wrong = unlessInterrupted(() => this.#walk());
+        const violation = unlessInterrupted(() => this.#walk());
         this.#walks++;
-        if (wrong === undefined) this.#isInterrupted = true;
-        else if (wrong !== null) this.#explain(wrong);
+        if (violation === undefined) this.#isInterrupted = true;
+        else if (violation !== null) this.#recordViolation(violation);
       }
-      if (this.#isOver) unlessInterrupted(() => this.#cursor.space.parts.stepper.askAgain());
+      if (this.#isOver) unlessInterrupted(() => this.#cursor.space.tables.stepper.askAgain());
       return !this.#isOver;
     });
   }
@@ -100,18 +100,18 @@ export class Walks<V extends Vocabulary> {
 
   /** The size of the batch's tables. */
   get bytes(): number {
-    const { bytes, parts } = this.#cursor.space;
-    return bytes + parts.core.calls.bytes();
+    const { bytes, tables } = this.#cursor.space;
+    return bytes + tables.core.calls.bytes();
   }
 
   get #isOver(): boolean {
     if (this.#isInterrupted) return true;
-    return this.#violation !== null || this.#walks >= mostWalks || this.#states >= mostStates;
+    return this.#violation !== null || this.#walks >= maxWalks || this.#states >= maxStates;
   }
 
   report(): WalkReport<V> {
     const { sometimes = [], properties = [] } = this.#model;
-    const { stepper } = this.#cursor.space.parts;
+    const { stepper } = this.#cursor.space.tables;
     return {
       walks: this.#walks,
       steps: this.#steps,
@@ -119,7 +119,7 @@ export class Walks<V extends Vocabulary> {
       found: this.#found,
       sometimes: sometimes.map(({ name }, index) => ({
         name,
-        walks: this.#sightings[index]!,
+        walks: this.#witnessCounts[index]!,
         witness: this.#witnesses[index]!,
       })),
       gaps: properties.flatMap(({ gap }) => gap() ?? []),
@@ -129,28 +129,29 @@ export class Walks<V extends Vocabulary> {
   }
 
   /** Walks from the initial state until it finds a violation, has no successor, or reaches its length limit. */
-  #walk(): WrongRun | null {
+  #walk(): ViolatingRun | null {
     const cursor = this.#cursor;
-    const { choices, wrongAtStart } = cursor;
-    if (wrongAtStart !== null) return { steps: [], wrong: wrongAtStart };
+    const { choices, initialViolation } = cursor;
+    if (initialViolation !== null) return { steps: [], violation: initialViolation };
     const longest = this.#random.pick(lengths);
     const steps: NumberedStep[] = [];
     const seen = new Set<number>();
     let state = cursor.start;
     let calls = -1;
     this.#steering.begin();
-    while (steps.length < longest && this.#states < mostStates) {
+    while (steps.length < longest && this.#states < maxStates) {
       if (modelCalls() !== calls) checkpoint();
       calls = modelCalls();
-      this.#lookAround(state, steps, seen);
-      const wrong = cursor.blaming(steps, () => cursor.look(state));
-      if (wrong !== null) return { steps: wrong.step === null ? steps : [...steps, wrong.step], wrong };
+      this.#checkState(state, steps, seen);
+      const violation = cursor.withFaultContext(steps, () => cursor.expand(state));
+      if (violation !== null)
+        return { steps: violation.step === null ? steps : [...steps, violation.step], violation };
       this.#states += 1 + choices.count;
       for (const { step, bits } of choices.idle) this.#note(bits, [...steps, step], seen);
       if (choices.count === 0) break;
       const choice = this.#steering.choose(choices, steps.length);
       steps.push(choices.step(choice));
-      this.#note(choices.sightings(choice), steps, seen);
+      this.#note(choices.sometimesBits(choice), steps, seen);
       state = choices.state(choice);
       this.#steps++;
     }
@@ -160,36 +161,36 @@ export class Walks<V extends Vocabulary> {
   /** Counts the *sometimes* properties of events that a step has satisfied. */
   #note(bits: number, steps: readonly NumberedStep[], seen: Set<number>): void {
     for (let index = 0; bits >> index !== 0; index++) {
-      if ((bits & (1 << index)) !== 0) this.#sight(index, steps, seen);
+      if ((bits & (1 << index)) !== 0) this.#recordWitness(index, steps, seen);
     }
   }
 
   /** Counts the *sometimes* properties of states that are satisfied. */
-  #lookAround(state: Int32Array, steps: readonly NumberedStep[], seen: Set<number>): void {
+  #checkState(state: Int32Array, steps: readonly NumberedStep[], seen: Set<number>): void {
     for (const [index, sometimes] of (this.#model.sometimes ?? []).entries()) {
       if ("state" in sometimes && !seen.has(index) && sometimes.state(this.#cursor.view(state))) {
-        this.#sight(index, steps, seen);
+        this.#recordWitness(index, steps, seen);
       }
     }
   }
 
-  #sight(index: number, steps: readonly NumberedStep[], seen: Set<number>): void {
+  #recordWitness(index: number, steps: readonly NumberedStep[], seen: Set<number>): void {
     if (seen.has(index)) return;
     seen.add(index);
-    this.#sightings[index]!++;
+    this.#witnessCounts[index]!++;
     this.#witnesses[index] ??= this.#cursor.script(steps);
   }
 
-  #explain(run: WrongRun): void {
+  #recordViolation(run: ViolatingRun): void {
     this.#found = { seed: this.#seed, steps: run.steps.length };
-    const { steps, wrong } = shorten(this.#cursor, run);
-    const { kind, property, problem } = wrong;
+    const { steps, violation } = shorten(this.#cursor, run);
+    const { kind, property, problem } = violation;
     this.#violation = { kind, property, problem, script: this.#cursor.script(steps) };
   }
 }
 
 /** Link speeds span this many orders of magnitude. */
-const decades = 3;
+const speedRangeDecades = 3;
 /** The weight of a crash before `#crashesFrom`. It is not 0, because a walk may have no other step. */
 const earlyCrash = 1e-6;
 /** The speeds of links change this many times in a walk. */
@@ -203,7 +204,7 @@ const changes = 3;
  *   follows Burckhardt and others, *A Randomized Scheduler with Probabilistic Guarantees of Finding Bugs* (2010).
  */
 class Steering<V extends Vocabulary> {
-  readonly #parts: Parts<V>;
+  readonly #tables: SearchTables<V>;
   readonly #random: Random;
   /** How often each host was visited, by its id. */
   readonly #visits: number[] = [];
@@ -216,8 +217,8 @@ class Steering<V extends Vocabulary> {
   /** The length of the longest walk so far. */
   #longest = 0;
 
-  constructor(parts: Parts<V>, random: Random) {
-    this.#parts = parts;
+  constructor(tables: SearchTables<V>, random: Random) {
+    this.#tables = tables;
     this.#random = random;
   }
 
@@ -229,7 +230,7 @@ class Steering<V extends Vocabulary> {
     this.#prefersRare = way !== 1;
     this.#speeds = null;
     if (way === 0) return;
-    const { nodes } = this.#parts;
+    const { nodes } = this.#tables;
     this.#speeds = Array.from({ length: nodes * (nodes + 1) }, () => this.#speed());
     this.#changesAt = Array.from({ length: changes }, () => random.integer(0, this.#longest));
   }
@@ -258,29 +259,29 @@ class Steering<V extends Vocabulary> {
   }
 
   #weight(choices: Choices, choice: number, taken: number): number {
-    const { how, what } = choices.step(choice);
+    const { actionCode, actionId } = choices.step(choice);
     const actor = this.#actor(choices, choice);
-    const isCrash = how % cutShort === stepKind.crash || how % nextOutcome >= cutShort;
+    const isCrash = actionCode % crashStride === stepKind.crash || actionCode % outcomeStride >= crashStride;
     let weight = isCrash && taken < this.#crashesFrom ? earlyCrash : 1;
     if (this.#prefersRare) weight /= 1 + (this.#visits[this.#hostAfter(choices, choice, actor)] ?? 0);
     if (this.#speeds === null) return weight;
-    const { nodes, events } = this.#parts;
-    const link = how % cutShort === stepKind.crash ? -1 : events.link[what]!;
+    const { nodes, events } = this.#tables;
+    const link = actionCode % crashStride === stepKind.crash ? -1 : events.link[actionId]!;
     return weight * this.#speeds[link >= 0 ? link : nodes * nodes + actor]!;
   }
 
   /** The node's host after the step. */
   #hostAfter(choices: Choices, choice: number, node: number): number {
-    return this.#parts.locals.host(choices.idAt(choice, node));
+    return this.#tables.locals.host(choices.idAt(choice, node));
   }
 
   /** The node that takes the step. */
   #actor(choices: Choices, choice: number): number {
-    const { how, what } = choices.step(choice);
-    return how % cutShort === stepKind.crash ? what : this.#parts.events.node[what]!;
+    const { actionCode, actionId } = choices.step(choice);
+    return actionCode % crashStride === stepKind.crash ? actionId : this.#tables.events.node[actionId]!;
   }
 
   #speed(): number {
-    return 10 ** (decades * this.#random.unit());
+    return 10 ** (speedRangeDecades * this.#random.unit());
   }
 }

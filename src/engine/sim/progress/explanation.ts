@@ -1,18 +1,18 @@
 import { type Explanation, type Cause } from "../trace.ts";
 import type { Participation, NodeId } from "../../../protocols/core/index.ts";
-import type { Obstacle, Outlook, Shortage } from "./outlook.ts";
-import { isTooSlow, type Pace } from "./trial-run.ts";
+import type { Obstacle, Reachability, Shortage } from "./reachability.ts";
+import { isTooSlow, type TrialTimings } from "./trial-run.ts";
 import { pluralise } from "../../../text/index.ts";
 
 export function explainShortage(
   { need, left, because }: Shortage,
-  outlook: Outlook,
+  reachability: Reachability,
   names: readonly string[],
   hasDecided: boolean,
 ): Explanation {
-  const tell = because === "absent" ? absenceInWords : separationInWords;
+  const describe = because === "absent" ? describeAbsence : describeSeparation;
   return {
-    text: `Nothing ${hasDecided ? "more " : ""}can be decided: ${tell(need, left, outlook, names)}.`,
+    text: `Nothing ${hasDecided ? "more " : ""}can be decided: ${describe(need, left, reachability, names)}.`,
     cause: because === "absent" ? "nodes" : "network",
     left,
     needed: need.count ?? null,
@@ -21,7 +21,7 @@ export function explainShortage(
 
 export interface Repetition {
   /** Null if no events are left. */
-  readonly pace: Pace | null;
+  readonly pace: TrialTimings | null;
   readonly hasDecided: boolean;
   /** Whether a request came after the last decision. */
   readonly isAsked: boolean;
@@ -29,11 +29,11 @@ export interface Repetition {
 
 /** Explains a run in which enough nodes are up and connected, but nothing is decided (a livelock). */
 export function explainRepetition(
-  outlook: Outlook,
+  reachability: Reachability,
   names: readonly string[],
   { pace, hasDecided, isAsked }: Repetition,
 ): Explanation {
-  const left = names.flatMap((_, node) => (outlook.absent.has(node) ? [] : [node]));
+  const left = names.flatMap((_, node) => (reachability.absent.has(node) ? [] : [node]));
   const about = (cause: Cause, text: string): Explanation => ({ text, cause, left, needed: null });
   if (!isAsked) return about("idle", "No requests are left: the nodes only exchange background messages.");
   const nothing = `Nothing ${hasDecided ? "more " : ""}can be decided`;
@@ -43,9 +43,9 @@ export function explainRepetition(
   const alive = `${left.length} of ${names.length} nodes ${isOrAre(left.length)} alive`;
   const rest = pace === null ? "no node retries" : "they repeat the same steps forever";
   if (left.length < names.length) return about("nodes", `${nothing}: ${alive}, and ${rest}.`);
-  const obstacles = obstaclesAmong(left, outlook);
+  const obstacles = obstaclesAmong(left, reachability);
   if (obstacles.length > 0)
-    return about("network", `${nothing}: ${obstaclesInWords(obstacles)}, and ${rest}.`);
+    return about("network", `${nothing}: ${describeObstacles(obstacles)}, and ${rest}.`);
   const advice = " Add a randomised backoff before they retry.";
   return about("repetition", `${nothing}: all nodes are alive, but ${rest}.${hasDecided ? "" : advice}`);
 }
@@ -61,10 +61,10 @@ export function explainStepLimit(steps: number): Explanation {
   };
 }
 
-function absenceInWords(
+function describeAbsence(
   need: Participation,
   left: readonly NodeId[],
-  { absent }: Outlook,
+  { absent }: Reachability,
   names: readonly string[],
 ): string {
   const { of, role } = need;
@@ -76,28 +76,28 @@ function absenceInWords(
     return `${names[first]}${role === undefined ? "" : `, the ${role},`} ${fate}`;
   }
   const state = paused === 0 ? "alive" : paused === missing.length ? "running" : "alive and running";
-  return `${share(left, of)} ${isOrAre(left.length)} ${state}, ${needInWords(need, left, names)}`;
+  return `${share(left, of)} ${isOrAre(left.length)} ${state}, ${describeNeed(need, left, names)}`;
 }
 
-function separationInWords(
+function describeSeparation(
   need: Participation,
   left: readonly NodeId[],
-  outlook: Outlook,
+  reachability: Reachability,
   names: readonly string[],
 ): string {
   const { of, role } = need;
-  const obstacles = obstaclesAmong([...new Set([...left, ...of])], outlook);
-  const cause = obstaclesInWords(obstacles);
+  const obstacles = obstaclesAmong([...new Set([...left, ...of])], reachability);
+  const cause = describeObstacles(obstacles);
   const [only] = of;
   if (of.length === 1 && only !== undefined) {
     return `no node can reach ${names[only]}${role === undefined ? "" : `, the ${role}`}: ${cause}`;
   }
-  const most = left.length === 1 ? `none of the ${of.length} nodes can reach another` : null;
+  const isolated = left.length === 1 ? `none of the ${of.length} nodes can reach another` : null;
   const together = `at most ${share(left, of)} can reach each other`;
-  return `${most ?? together}, ${needInWords(need, left, names)} (${cause})`;
+  return `${isolated ?? together}, ${describeNeed(need, left, names)} (${cause})`;
 }
 
-function obstaclesAmong(nodes: readonly NodeId[], { absent, obstacle }: Outlook): readonly Obstacle[] {
+function obstaclesAmong(nodes: readonly NodeId[], { absent, obstacle }: Reachability): readonly Obstacle[] {
   const present = nodes.filter((node) => !absent.has(node));
   const [centre] = present;
   if (centre === undefined) return [];
@@ -106,7 +106,7 @@ function obstaclesAmong(nodes: readonly NodeId[], { absent, obstacle }: Outlook)
     .filter((one) => one !== null);
 }
 
-function obstaclesInWords(obstacles: readonly Obstacle[]): string {
+function describeObstacles(obstacles: readonly Obstacle[]): string {
   const labels = new Set(obstacles.flatMap((one) => (one.kind === "partition" ? [one.label] : [])));
   const loses = obstacles.some(({ kind }) => kind === "loss");
   const split =
@@ -116,7 +116,7 @@ function obstaclesInWords(obstacles: readonly Obstacle[]): string {
   return [...split, ...(loses ? ["the network loses every message"] : [])].join(", and ");
 }
 
-function needInWords(
+function describeNeed(
   { of, count, role }: Participation,
   left: readonly NodeId[],
   names: readonly string[],

@@ -10,8 +10,8 @@ import type { Ending } from "../run.ts";
 import type { Cluster, Snapshot } from "../cluster.ts";
 import { explainRepetition, explainShortage, explainStepLimit } from "./explanation.ts";
 import type { Explanation } from "../trace.ts";
-import { shortageOf, type Outlook, type Shortage } from "./outlook.ts";
-import { isTooSlow, TrialRun, type Pace, type Timing, type TrialStart } from "./trial-run.ts";
+import { findShortage, type Reachability, type Shortage } from "./reachability.ts";
+import { isTooSlow, TrialRun, type TrialTimings, type Timing, type TrialStart } from "./trial-run.ts";
 
 /** The parts of a simulation that the guard reads. */
 export interface Progress<V extends Vocabulary> {
@@ -21,18 +21,18 @@ export interface Progress<V extends Vocabulary> {
   /** Null if the setup has no step limit. */
   readonly untilSteps: number | null;
   /** Whether there are faults that could stop all progress. */
-  isInTrouble(): boolean;
+  hasActiveFaults(): boolean;
   needs(): readonly Participation[] | null;
   /** All pending events, in any order. */
   pending(): readonly Pending<V>[];
   /** The rest of the schedule; null if it comes from a generator and `mayLookAhead` is false. */
   schedule(mayLookAhead: boolean): readonly Scheduled<V>[] | null;
-  outlook(ahead: readonly Scheduled<V>["action"][]): Outlook;
+  reachability(ahead: readonly Scheduled<V>["action"][]): Reachability;
   readonly latency: TrialStart<V>["latency"];
 }
 
 /** The step limit if the setup has none. */
-export const usualStepLimit = 1_000_000;
+export const defaultStepLimit = 1_000_000;
 
 /**
  * Ends a run in which nothing more can be decided. It checks only after many steps without a decision, fault or
@@ -59,7 +59,7 @@ export class ProgressGuard<V extends Vocabulary> {
     return this.#explanation === null ? null : this.#snapshot;
   }
 
-  isHopeless(): boolean {
+  isStuck(): boolean {
     const { cluster } = this.#run;
     const since = cluster.steps - cluster.lastProgressStep;
     if (since < this.#first) {
@@ -68,7 +68,7 @@ export class ProgressGuard<V extends Vocabulary> {
     }
     if (this.#snapshot?.lastProgressStep !== cluster.lastProgressStep) this.#snapshot = cluster.snapshot();
     this.next = cluster.steps + since;
-    this.#explanation = this.#judge(since);
+    this.#explanation = this.#diagnose(since);
     return this.#explanation !== null;
   }
 
@@ -76,8 +76,8 @@ export class ProgressGuard<V extends Vocabulary> {
   explain(ended: Ending): Explanation | null {
     if (this.#explanation !== null || ended === "violation") return this.#explanation;
     const { cluster, names, untilSteps } = this.#run;
-    if (ended === "step limit" && untilSteps === null) return explainStepLimit(usualStepLimit);
-    if (!this.#run.isInTrouble()) return null;
+    if (ended === "step limit" && untilSteps === null) return explainStepLimit(defaultStepLimit);
+    if (!this.#run.hasActiveFaults()) return null;
     const isDone = cluster.hosts.every(({ isUp, hasDecided }) => hasDecided || !isUp);
     if (ended === "quiet" && (cluster.requestCount === 0 || isDone)) return null;
     // Too few steps to tell.
@@ -85,37 +85,37 @@ export class ProgressGuard<V extends Vocabulary> {
     const rest = this.#run.schedule(false);
     if (rest === null) return null;
     const pending = this.#run.pending();
-    const outlook = this.#outlook(pending, rest);
-    const shortage = this.#shortage(outlook);
+    const reachability = this.#reachability(pending, rest);
+    const shortage = this.#shortage(reachability);
     const hasDecided = cluster.decisionCount > 0;
     if (ended === "quiet") {
-      if (shortage !== null) return explainShortage(shortage, outlook, names, hasDecided);
-      return hasDecided || outlook.absent.size === 0
+      if (shortage !== null) return explainShortage(shortage, reachability, names, hasDecided);
+      return hasDecided || reachability.absent.size === 0
         ? null
-        : explainRepetition(outlook, names, { pace: null, hasDecided, isAsked: true });
+        : explainRepetition(reachability, names, { pace: null, hasDecided, isAsked: true });
     }
     if (shortage === null) return null;
-    const pace = this.#trialPace(pending, rest, outlook, shortage);
-    return pace === null ? null : explainShortage(shortage, outlook, names, hasDecided);
+    const pace = this.#trialPace(pending, rest, reachability, shortage);
+    return pace === null ? null : explainShortage(shortage, reachability, names, hasDecided);
   }
 
-  #judge(since: number): Explanation | null {
+  #diagnose(since: number): Explanation | null {
     const { cluster, names, untilTime, untilSteps } = this.#run;
     const isBounded = untilTime < Infinity || untilSteps !== null;
-    if (since < (isBounded ? patience.bounded : 0)) return null;
-    if (since < this.#patience(null) && !this.#run.isInTrouble()) return null;
-    const rest = this.#run.schedule(!isBounded && since >= patience.generated);
-    if (rest === null || (rest.length > 0 && since < patience.scheduled)) return null;
+    if (since < (isBounded ? idleLimit.bounded : 0)) return null;
+    if (since < this.#idleLimit(null) && !this.#run.hasActiveFaults()) return null;
+    const rest = this.#run.schedule(!isBounded && since >= idleLimit.generated);
+    if (rest === null || (rest.length > 0 && since < idleLimit.scheduled)) return null;
     const pending = this.#run.pending();
-    const outlook = this.#outlook(pending, rest);
-    const shortage = this.#shortage(outlook);
-    if (shortage === null && outlook.isImproving) return null;
-    if (since < this.#patience(shortage)) return null;
-    const pace = this.#trialPace(pending, rest, outlook, shortage);
+    const reachability = this.#reachability(pending, rest);
+    const shortage = this.#shortage(reachability);
+    if (shortage === null && reachability.isImproving) return null;
+    if (since < this.#idleLimit(shortage)) return null;
+    const pace = this.#trialPace(pending, rest, reachability, shortage);
     if (pace === null) return null;
     if (
       shortage === null &&
-      outlook.absent.size === 0 &&
+      reachability.absent.size === 0 &&
       cluster.hasOpenRequest &&
       pace.isRandom &&
       !isTooSlow(pace)
@@ -123,48 +123,49 @@ export class ProgressGuard<V extends Vocabulary> {
       return null;
     const hasDecided = cluster.decisionCount > 0;
     return shortage === null
-      ? explainRepetition(outlook, names, { pace, hasDecided, isAsked: cluster.hasOpenRequest })
-      : explainShortage(shortage, outlook, names, hasDecided);
+      ? explainRepetition(reachability, names, { pace, hasDecided, isAsked: cluster.hasOpenRequest })
+      : explainShortage(shortage, reachability, names, hasDecided);
   }
 
   /** The number of steps without progress after which to end the run. It is higher if the setup has its own limit. */
-  #patience(shortage: Shortage | null): number {
+  #idleLimit(shortage: Shortage | null): number {
     const { cluster, untilTime, untilSteps } = this.#run;
     const isBounded = untilTime < Infinity || untilSteps !== null;
-    if (shortage !== null) return isBounded ? patience.bounded : 0;
-    if (!isBounded) return patience.repeating + 1.5 * cluster.hosts.length ** 2;
+    if (shortage !== null) return isBounded ? idleLimit.bounded : 0;
+    if (!isBounded) return idleLimit.repeating + 1.5 * cluster.hosts.length ** 2;
     // A run with a time limit goes on to that limit, unless a client is waiting for a first decision.
-    const isInVain = untilSteps === null && cluster.requestCount > 0 && cluster.decisionCount === 0;
-    return isInVain ? patience.inVain : Infinity;
+    const awaitsFirstDecision =
+      untilSteps === null && cluster.requestCount > 0 && cluster.decisionCount === 0;
+    return awaitsFirstDecision ? idleLimit.firstDecision : Infinity;
   }
 
-  #outlook(pending: readonly Pending<V>[], rest: readonly Scheduled<V>[]): Outlook {
+  #reachability(pending: readonly Pending<V>[], rest: readonly Scheduled<V>[]): Reachability {
     const due = pending.flatMap((one) => (one.kind === "fault" ? [one.fault] : []));
-    return this.#run.outlook([...due, ...rest.map(({ action }) => action)]);
+    return this.#run.reachability([...due, ...rest.map(({ action }) => action)]);
   }
 
-  #shortage(outlook: Outlook): Shortage | null {
+  #shortage(reachability: Reachability): Shortage | null {
     const needs = this.#run.needs();
-    const everybody = this.#run.cluster.hosts.map(({ node }) => node);
-    return needs === null ? null : shortageOf(needs, everybody, outlook);
+    const allNodes = this.#run.cluster.hosts.map(({ node }) => node);
+    return needs === null ? null : findShortage(needs, allNodes, reachability);
   }
 
   /** The timing statistics of a trial run that decided nothing; null if any trial decided something or might have. */
   #trialPace(
     pending: readonly Pending<V>[],
     rest: readonly Scheduled<V>[],
-    outlook: Outlook,
+    reachability: Reachability,
     shortage: Shortage | null,
-  ): Pace | null {
+  ): TrialTimings | null {
     const { cluster, latency } = this.#run;
     const count = cluster.hosts.length;
-    const start = trialStartOf(cluster, { pending, rest, outlook, latency });
-    const usual = shortage === null ? 400 + 1.2 * count ** 2 : 100 + 20 * count;
-    let first: Pace | null = null;
+    const start = trialStartOf(cluster, { pending, rest, reachability, latency });
+    const baseSteps = shortage === null ? 400 + 1.2 * count ** 2 : 100 + 20 * count;
+    let first: TrialTimings | null = null;
     for (const timing of timingsFor(start, shortage === null)) {
       // If no node is missing, the protocol may only be slow: it may count to a thousand before it retries.
-      const steps = first === null && shortage === null ? Math.max(usual, patience.trialRun) : usual;
-      const pace = new TrialRun(start, timing).run(steps, Math.max(2 * steps, patience.trialRun));
+      const steps = first === null && shortage === null ? Math.max(baseSteps, idleLimit.trialRun) : baseSteps;
+      const pace = new TrialRun(start, timing).run(steps, Math.max(2 * steps, idleLimit.trialRun));
       if (pace === null) return null;
       first ??= pace;
       // The first trial has the longest timers. If answers come too late there, they come too late in all.
@@ -175,14 +176,14 @@ export class ProgressGuard<V extends Vocabulary> {
 }
 
 /** Thresholds, in steps without a decision, fault or request. */
-const patience = {
+const idleLimit = {
   /** The wait while the schedule still has entries. */
   scheduled: 400,
   /** The wait before reading ahead in a generated schedule. */
   generated: 400,
   repeating: 1_000,
   bounded: 10_000,
-  inVain: 50_000,
+  firstDecision: 50_000,
   /** The length of a long trial run. */
   trialRun: 20_000,
 } as const;
@@ -193,11 +194,11 @@ function trialStartOf<V extends Vocabulary>(
   ahead: {
     readonly pending: readonly Pending<V>[];
     readonly rest: readonly Scheduled<V>[];
-    readonly outlook: Outlook;
+    readonly reachability: Reachability;
     readonly latency: TrialStart<V>["latency"];
   },
 ): TrialStart<V> {
-  const { pending, rest, outlook, latency } = ahead;
+  const { pending, rest, reachability, latency } = ahead;
   const inputs = pending
     .filter((one) => one.kind !== "fault" && one.kind !== "done")
     .toSorted((a, b) => a.at - b.at || a.order - b.order);
@@ -206,7 +207,7 @@ function trialStartOf<V extends Vocabulary>(
     now,
     pending: fewOnEachLink(inputs),
     requests: nextRequests(rest, 2),
-    outlook,
+    reachability,
     latency,
     monitor,
   };
@@ -228,20 +229,20 @@ function fewOnEachLink<V extends Vocabulary>(inputs: readonly PendingInput<V>[])
 /** The next requests of each node. */
 function nextRequests<V extends Vocabulary>(
   rest: readonly Scheduled<V>[],
-  most: number,
+  max: number,
 ): TrialStart<V>["requests"] {
   const seen = new Map<number, number>();
   return rest.flatMap(({ action }) => {
     if (action.kind !== "request") return [];
     const count = seen.get(action.node) ?? 0;
     seen.set(action.node, count + 1);
-    return count < most ? [action] : [];
+    return count < max ? [action] : [];
   });
 }
 
 /** The timings to try. Competing proposers may need one of them to be much faster than the others. */
 function timingsFor<V extends Vocabulary>(
-  { hosts, outlook }: TrialStart<V>,
+  { hosts, reachability }: TrialStart<V>,
   mayBeRivals: boolean,
 ): readonly Timing[] {
   const fair: readonly Timing[] = [
@@ -250,7 +251,7 @@ function timingsFor<V extends Vocabulary>(
     { favourite: null, timers: "drawn" },
   ];
   if (!mayBeRivals) return fair;
-  const rivals = hosts.filter((host) => !outlook.absent.has(host.node) && host.hasTimers).slice(0, 3);
+  const rivals = hosts.filter((host) => !reachability.absent.has(host.node) && host.hasTimers).slice(0, 3);
   return [
     ...fair,
     ...rivals.flatMap(({ node }): readonly Timing[] => [

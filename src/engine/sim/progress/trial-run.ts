@@ -13,7 +13,7 @@ import type { Host } from "../host.ts";
 import { type Latency, drawLatency, latencyBounds } from "../network.ts";
 import { EventQueue, inputOf, type PendingInput } from "../event-queue.ts";
 import type { PropertyMonitor } from "../property-monitor.ts";
-import type { Outlook } from "./outlook.ts";
+import type { Reachability } from "./reachability.ts";
 
 /** The state from which a trial run starts. */
 export interface TrialStart<V extends Vocabulary> {
@@ -23,7 +23,7 @@ export interface TrialStart<V extends Vocabulary> {
   readonly pending: readonly PendingInput<V>[];
   /** Requests that are still scheduled. */
   readonly requests: readonly { readonly node: NodeId; readonly request: V["request"] }[];
-  readonly outlook: Outlook;
+  readonly reachability: Reachability;
   readonly latency: (from: NodeId, to: NodeId) => Latency;
   readonly monitor: PropertyMonitor<V>;
 }
@@ -38,7 +38,7 @@ export interface Timing {
 }
 
 /** The timeouts of a trial run, compared with its latencies. */
-export interface Pace {
+export interface TrialTimings {
   /** The longest timer. */
   readonly longestWait: Duration;
   /** The fastest round trip. */
@@ -51,7 +51,7 @@ export interface Pace {
 const hops = 6;
 
 /** Whether even the fastest answer comes after the longest timer. */
-export function isTooSlow({ roundTrip, longestWait }: Pace): boolean {
+export function isTooSlow({ roundTrip, longestWait }: TrialTimings): boolean {
   return longestWait > 0 && roundTrip > longestWait;
 }
 
@@ -68,7 +68,7 @@ export class TrialRun<V extends Vocabulary> {
   readonly #random: Random = createRandom(1);
   #now: Time;
   #order: number;
-  #hasNews = false;
+  #hasProgressed = false;
   #longestWait: Duration = 0;
   #slowest: Duration = 0;
   #isRandom = false;
@@ -91,9 +91,9 @@ export class TrialRun<V extends Vocabulary> {
    * is violated, or the events pending at the start take more than `max` steps. Messages already in flight arrive at
    * once and do not count.
    */
-  run(steps: number, most: number): Pace | null {
+  run(steps: number, max: number): TrialTimings | null {
     this.#prepare();
-    for (let done = 0; done < most && !this.#hasNews;) {
+    for (let done = 0; done < max && !this.#hasProgressed;) {
       const next = this.#queue.pop();
       if (next === undefined) return this.#pace();
       if (next.at > this.#start.now) done++;
@@ -104,7 +104,7 @@ export class TrialRun<V extends Vocabulary> {
     return null;
   }
 
-  #pace(): Pace {
+  #pace(): TrialTimings {
     return {
       longestWait: this.#longestWait,
       roundTrip: this.#fastest < Infinity ? 2 * this.#fastest : 0,
@@ -113,9 +113,9 @@ export class TrialRun<V extends Vocabulary> {
   }
 
   #prepare(): void {
-    const { hosts, pending, requests, outlook } = this.#start;
+    const { hosts, pending, requests, reachability } = this.#start;
     for (const host of this.#hosts) {
-      if (!host.isUp && !outlook.absent.has(host.node)) {
+      if (!host.isUp && !reachability.absent.has(host.node)) {
         host.boot();
         this.#takeStep(host, { kind: "start", persisted: host.disk });
       }
@@ -139,7 +139,7 @@ export class TrialRun<V extends Vocabulary> {
   }
 
   #dispatch(next: PendingInput<V>): void {
-    const { absent, connects } = this.#start.outlook;
+    const { absent, connects } = this.#start.reachability;
     const node = next.kind === "arrival" ? next.sent.to : next.node;
     const host = this.#hosts[node] as Host<V>;
     if (absent.has(node) || !host.isUp) return;
@@ -154,8 +154,8 @@ export class TrialRun<V extends Vocabulary> {
     this.#isRandom ||= host.chosen.length > 0;
     for (const effect of host.apply(transition)) {
       this.#monitor.observe(host.node, effect);
-      this.#hasNews ||= effect.kind === "decide" || this.#monitor.broken !== null;
-      if (this.#hasNews) return;
+      this.#hasProgressed ||= effect.kind === "decide" || this.#monitor.broken !== null;
+      if (this.#hasProgressed) return;
       this.#perform(host, effect);
     }
   }
@@ -184,7 +184,7 @@ export class TrialRun<V extends Vocabulary> {
   }
 
   #send(from: NodeId, to: NodeId, message: V["message"]): void {
-    const { absent, connects } = this.#start.outlook;
+    const { absent, connects } = this.#start.reachability;
     if (absent.has(to) || !connects(from, to)) return;
     const takes = from === to ? 0 : this.#travel(from, to);
     const sent = { at: this.#now, node: from, kind: "send" as const, id: 0, to, message };
@@ -204,8 +204,8 @@ export class TrialRun<V extends Vocabulary> {
     const latency = this.#start.latency(from, to);
     const { favourite, timers } = this.#timing;
     if (timers === "drawn") return drawLatency(latency, this.#random);
-    const { least, most } = latencyBounds(latency);
-    return favourite === null || favourite === from || favourite === to ? least : most;
+    const { min, max } = latencyBounds(latency);
+    return favourite === null || favourite === from || favourite === to ? min : max;
   }
 
   #spanFor(node: NodeId, { min, max }: TimerSpan): Duration {

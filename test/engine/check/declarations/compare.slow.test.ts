@@ -1,6 +1,6 @@
 import { afterEach, expect, test, vi } from "vitest";
-import { Answers } from "../../../../src/engine/check/engine/answers.ts";
-import { Observers } from "../../../../src/engine/check/engine/observers.ts";
+import { HandlerCache } from "../../../../src/engine/check/engine/handler-cache.ts";
+import { Monitors } from "../../../../src/engine/check/engine/monitors.ts";
 import { SymmetryCheck } from "../../../../src/engine/check/engine/symmetry-check.ts";
 import { FairSteps } from "../../../../src/engine/check/liveness/fair-steps.ts";
 import { StateGraph } from "../../../../src/engine/check/liveness/state-graph.ts";
@@ -21,12 +21,12 @@ const faults: readonly (readonly [fault: string, kind: Kind, plant: () => unknow
   [
     "does not check `watches`",
     "false watches",
-    () => vi.spyOn(Answers.prototype, "observations").mockImplementation(function* () {}),
+    () => vi.spyOn(HandlerCache.prototype, "observations").mockImplementation(function* () {}),
   ],
   [
     "does not check `sees`",
     "false sees",
-    () => vi.spyOn(Answers.prototype, "observations").mockImplementation(function* () {}),
+    () => vi.spyOn(HandlerCache.prototype, "observations").mockImplementation(function* () {}),
   ],
   [
     "does not check the symmetry of steps",
@@ -46,7 +46,7 @@ const faults: readonly (readonly [fault: string, kind: Kind, plant: () => unknow
   [
     "always delays listeners",
     "listeners",
-    () => vi.spyOn(Observers.prototype, "nodeOf").mockReturnValue(undefined),
+    () => vi.spyOn(Monitors.prototype, "nodeOf").mockReturnValue(undefined),
   ],
   [
     "does not test `counters`",
@@ -72,12 +72,12 @@ const faults: readonly (readonly [fault: string, kind: Kind, plant: () => unknow
     "does not compare the properties of a resumed search",
     "resumed after a change",
     () => {
-      const { learnAgain } = Observers.prototype;
-      vi.spyOn(Observers.prototype, "learnAgain").mockImplementation(function (
-        this: Observers<never>,
+      const { restore } = Monitors.prototype;
+      vi.spyOn(Monitors.prototype, "learnAgain").mockImplementation(function (
+        this: Monitors<never>,
         saved,
       ) {
-        learnAgain.call(this, saved);
+        restore.call(this, saved);
         return true;
       });
     },

@@ -50,7 +50,7 @@ function tea(
 
 const verdictOf = (model: Model<Tea>): string => {
   const { violation } = explore(model);
-  return violation === null ? "held" : violation.loop === undefined ? "comes to rest" : "goes in a circle";
+  return violation === null ? "held" : violation.loop === undefined ? "becomes quiescent" : "cycles forever";
 };
 
 describe("a fair run", () => {
@@ -60,8 +60,8 @@ describe("a fair run", () => {
 
   it("may lose a message that is sent once", () => {
     const network = { kind: "unordered", loss: 1 } as const;
-    expect(verdictOf(tea({}, { network }))).toBe("comes to rest");
-    expect(verdictOf(tea({}, { network: { kind: "set" } }))).toBe("comes to rest");
+    expect(verdictOf(tea({}, { network }))).toBe("becomes quiescent");
+    expect(verdictOf(tea({}, { network: { kind: "set" } }))).toBe("becomes quiescent");
   });
 
   it("delivers a message that is sent again and again", () => {
@@ -77,15 +77,15 @@ describe("a fair run", () => {
       holds: ({ nodes }) => nodes[0]!.state !== "asks",
     } satisfies NonNullable<Model<Tea>["eventually"]>[number];
     const model = tea(patient, { network: { kind: "set" }, crashes, eventually: [isClientUp] });
-    expect(verdictOf(model)).toBe("goes in a circle");
+    expect(verdictOf(model)).toBe("cycles forever");
   });
 
   it("counts a message that changes nothing as delivered", () => {
     const gossip = { asks: [send(1, "gossip")] };
-    expect(verdictOf(tea(gossip))).toBe("comes to rest");
-    expect(verdictOf(tea({ ...gossip, sulks: true }))).toBe("comes to rest");
+    expect(verdictOf(tea(gossip))).toBe("becomes quiescent");
+    expect(verdictOf(tea({ ...gossip, sulks: true }))).toBe("becomes quiescent");
     const chatty = { asks: [send(1, "gossip"), send(0, "gossip"), again] };
-    expect(verdictOf(tea(chatty, { timers: "off" }))).toBe("comes to rest");
+    expect(verdictOf(tea(chatty, { timers: "off" }))).toBe("becomes quiescent");
   });
 });
 

@@ -7,7 +7,13 @@ import {
   singleDecree,
   type SingleDecree,
 } from "../../../../src/protocols/single-decree/index.ts";
-import { at, calmNetwork, simulate, stormyNetwork, type Network } from "../../../../src/engine/sim/index.ts";
+import {
+  at,
+  calmNetwork,
+  simulate,
+  unreliableNetwork,
+  type Network,
+} from "../../../../src/engine/sim/index.ts";
 import { answer, ask, ballot, crash, send, sketchLens, traceOf, type SketchEvent } from "../hand-made.ts";
 import { always } from "../../../always.ts";
 
@@ -121,7 +127,7 @@ it("of three rival plans one succeeds and two fail; a ballot's leader is no lead
 it("watching a run by parts, with looks in between, comes to the same as its whole trace", () => {
   always(
     fc.property(fc.integer(), fc.array(fc.double({ min: 0, max: 1, noNaN: true })), (seed, looks) => {
-      const { trace } = duel(seed, stormyNetwork);
+      const { trace } = duel(seed, unreliableNetwork);
       const meter = new Meter<SingleDecree<string>>(lens);
       const places = new Set(looks.map((share) => Math.floor(share * trace.events.length)));
       for (const [place, event] of trace.events.entries()) {
@@ -135,7 +141,7 @@ it("watching a run by parts, with looks in between, comes to the same as its who
 });
 
 it("every message is accounted for", () => {
-  const { trace } = duel(3, stormyNetwork);
+  const { trace } = duel(3, unreliableNetwork);
   const { kinds } = measure(trace, lens).messages;
   const total = (fate: "sent" | "delivered" | "dropped") =>
     Object.values(kinds).reduce((sum, counts) => sum + counts[fate], 0);

@@ -281,3 +281,12 @@ describe("a run that decides late is left alone", () => {
     });
   });
 });
+
+it.each([[["Primary", "Backup", "Witness"]], [["Bandra", "Kurla", "Andheri"]], [["a", "b", "c"]]])(
+  "calls the nodes %j nodes, whatever their names look like",
+  (names) => {
+    const schedule = [...all("crash", 0, 1, 2), propose(1, 0)];
+    const { trace } = run({ nodes: names, schedule }, majority(nodes(3)));
+    expect(narrate(trace).at(-1)).toContain("Nothing can be decided: 1 of 3 nodes is alive, but 2 are needed.");
+  },
+);

@@ -14,54 +14,54 @@ import type { Hosts } from "./hosts.ts";
  * A memoised predicate on global states. Most predicates read only the nodes, so states with the same hosts share a
  * result and the rest of the state need not be decoded.
  */
-export class StateQuestion<V extends Vocabulary> {
+export class CachedPredicate<V extends Vocabulary> {
   readonly #hosts: Hosts<V>;
-  readonly #ask: StatePredicate<V>;
+  readonly #test: StatePredicate<V>;
   readonly #nodes = new VectorTable();
   /** Results by the id of the host vector; missing where the predicate read more than the nodes. */
   readonly #known: boolean[] = [];
   /** Whether the predicate has ever read `time`, and `inFlight`. */
-  looksAtTime = false;
-  looksAtMessages = false;
+  readsTime = false;
+  readsMessages = false;
 
-  constructor(hosts: Hosts<V>, ask: StatePredicate<V>) {
+  constructor(hosts: Hosts<V>, test: StatePredicate<V>) {
     this.#hosts = hosts;
-    this.#ask = ask;
+    this.#test = test;
   }
 
   /**
    * @param hosts the host of each node.
    * @param decode decodes the whole state.
    */
-  answer(hosts: Int32Array, decode: () => SystemState<V>): boolean {
+  holdsIn(hosts: Int32Array, decode: () => SystemState<V>): boolean {
     const nodes = this.#nodes.id(hosts);
     const known = this.#known[nodes];
     if (known !== undefined) return known;
     let isDecoded = false;
-    const answer = this.evaluate(hosts, () => {
+    const holdsIn = this.evaluate(hosts, () => {
       isDecoded = true;
       return decode();
     });
-    if (!isDecoded) this.#known[nodes] = answer;
-    return answer;
+    if (!isDecoded) this.#known[nodes] = holdsIn;
+    return holdsIn;
   }
 
   /** Evaluates the predicate without the cache. */
   evaluate(hosts: Int32Array, decode: () => SystemState<V>): boolean {
     let whole: SystemState<V> | null = null;
     const rest = (): SystemState<V> => (whole ??= decode());
-    const lookAtTime = (): SystemState<V>["time"] => {
-      this.looksAtTime = true;
+    const readTime = (): SystemState<V>["time"] => {
+      this.readsTime = true;
       return rest().time;
     };
-    const lookAtMessages = (): SystemState<V>["inFlight"] => {
-      this.looksAtMessages = true;
+    const readMessages = (): SystemState<V>["inFlight"] => {
+      this.readsMessages = true;
       return rest().inFlight;
     };
-    return this.#ask({
+    return this.#test({
       nodes: Array.from(hosts, (host) => this.#hosts.view(host)),
       get inFlight() {
-        return lookAtMessages();
+        return readMessages();
       },
       get requestsLeft() {
         return rest().requestsLeft;
@@ -76,29 +76,29 @@ export class StateQuestion<V extends Vocabulary> {
         return rest().memories;
       },
       get time() {
-        return lookAtTime();
+        return readTime();
       },
     } as SystemState<V>);
   }
 }
 
 /** A model's predicates on states: its invariants, its constraint, and its `sometimes` properties on states. */
-export class StateRules<V extends Vocabulary> {
-  readonly #invariants: readonly { readonly name: string; readonly question: StateQuestion<V> }[];
-  readonly #constraint: StateQuestion<V> | null;
+export class StatePredicates<V extends Vocabulary> {
+  readonly #invariants: readonly { readonly name: string; readonly predicate: CachedPredicate<V> }[];
+  readonly #constraint: CachedPredicate<V> | null;
   /** Keyed by index in `model.sometimes`. */
-  readonly sometimes: ReadonlyMap<number, StateQuestion<V>>;
+  readonly sometimes: ReadonlyMap<number, CachedPredicate<V>>;
 
   constructor(model: Model<V>, hosts: Hosts<V>) {
     this.#invariants = invariantsOf(model).map(({ name, holds }) => ({
       name,
-      question: new StateQuestion(hosts, holds),
+      predicate: new CachedPredicate(hosts, holds),
     }));
     const constraint = constraintOf(model);
-    this.#constraint = constraint && new StateQuestion(hosts, constraint.holds);
+    this.#constraint = constraint && new CachedPredicate(hosts, constraint.holds);
     this.sometimes = new Map(
       [...(model.sometimes ?? []).entries()].flatMap(([index, sometimes]) =>
-        "state" in sometimes ? [[index, new StateQuestion(hosts, sometimes.state)] as const] : [],
+        "state" in sometimes ? [[index, new CachedPredicate(hosts, sometimes.state)] as const] : [],
       ),
     );
   }
@@ -107,22 +107,22 @@ export class StateRules<V extends Vocabulary> {
     return this.#invariants.length > 0;
   }
 
-  get looksAtTime(): boolean {
-    return this.#questions.some((question) => question.looksAtTime);
+  get readsTime(): boolean {
+    return this.#predicates.some((predicate) => predicate.readsTime);
   }
 
-  get looksAtMessages(): boolean {
-    return this.#questions.some((question) => question.looksAtMessages);
+  get readsMessages(): boolean {
+    return this.#predicates.some((predicate) => predicate.readsMessages);
   }
 
-  get #questions(): readonly StateQuestion<V>[] {
-    const invariants = this.#invariants.map(({ question }) => question);
+  get #predicates(): readonly CachedPredicate<V>[] {
+    const invariants = this.#invariants.map(({ predicate }) => predicate);
     return [...invariants, ...this.sometimes.values(), ...(this.#constraint ? [this.#constraint] : [])];
   }
 
   /** The first invariant that is false in this state. */
   broken(hosts: Int32Array, decode: () => SystemState<V>): Broken | null {
-    const found = this.#invariants.find(({ question }) => !question.answer(hosts, decode));
+    const found = this.#invariants.find(({ predicate }) => !predicate.holdsIn(hosts, decode));
     return found === undefined ? null : brokenInvariant(found.name);
   }
 
@@ -131,12 +131,12 @@ export class StateRules<V extends Vocabulary> {
     hosts: Int32Array,
     decode: () => SystemState<V>,
   ): { readonly name: string } | "constraint" | null {
-    const broken = this.#invariants.find(({ question }) => !question.evaluate(hosts, decode));
+    const broken = this.#invariants.find(({ predicate }) => !predicate.evaluate(hosts, decode));
     return broken ?? (this.#constraint?.evaluate(hosts, decode) === false ? "constraint" : null);
   }
 
   /** Whether the state satisfies the constraint, and so may be expanded. */
   isWithin(hosts: Int32Array, decode: () => SystemState<V>): boolean {
-    return this.#constraint?.answer(hosts, decode) ?? true;
+    return this.#constraint?.holdsIn(hosts, decode) ?? true;
   }
 }

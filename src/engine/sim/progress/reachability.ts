@@ -11,7 +11,7 @@ import type { Partitions, Transport } from "../transport.ts";
 type Fault = NodeFault | NetworkFault;
 
 /** The long-term reachability of nodes and links, ignoring faults that will be repaired. */
-export interface Outlook {
+export interface Reachability {
   /** The nodes that are permanently crashed or paused. */
   readonly absent: ReadonlyMap<NodeId, "crashed" | "paused">;
   /** Whether a message can get from one node to the other, now or later. */
@@ -25,13 +25,13 @@ export interface Outlook {
 export type Obstacle = { readonly kind: "partition"; readonly label: string } | { readonly kind: "loss" };
 
 /** @param ahead - the faults that are still to come. */
-export function outlookFor<V extends Vocabulary>(
+export function computeReachability<V extends Vocabulary>(
   hosts: readonly Host<V>[],
   partitions: Partitions,
   transport: Transport,
   ahead: readonly Fault[],
   span: { readonly now: number; readonly until: number },
-): Outlook {
+): Reachability {
   const returning = new Set<NodeId>();
   const changing = new Set<string>();
   for (const fault of ahead) {
@@ -76,12 +76,12 @@ export interface Shortage {
  * Finds a requirement that can never be met again. Returns null if some node can exchange messages with enough others
  * for every requirement. The same node must reach all of them, because quorums that cannot communicate are useless.
  */
-export function shortageOf(
+export function findShortage(
   needs: readonly Participation[],
-  everybody: readonly NodeId[],
-  outlook: Outlook,
+  allNodes: readonly NodeId[],
+  reachability: Reachability,
 ): Shortage | null {
-  const present = everybody.filter((node) => !outlook.absent.has(node));
+  const present = allNodes.filter((node) => !reachability.absent.has(node));
   for (const need of needs) {
     const left = need.of.filter((node) => present.includes(node));
     if (!need.isEnough(left)) return { need, left, because: "absent" };
@@ -91,7 +91,9 @@ export function shortageOf(
     const inTouch = ({ of }: Participation): readonly NodeId[] =>
       of.filter(
         (node) =>
-          !outlook.absent.has(node) && outlook.connects(centre, node) && outlook.connects(node, centre),
+          !reachability.absent.has(node) &&
+          reachability.connects(centre, node) &&
+          reachability.connects(node, centre),
       );
     const missing = needs
       .map((need) => ({ need, left: inTouch(need) }))

@@ -1,20 +1,20 @@
 import type { Effect, NodeId, Observation, Property, Vocabulary } from "../../../protocols/core/index.ts";
 import { hashOf, mix } from "../canonical.ts";
 import { observeAll, type Broken } from "../observe.ts";
-import type { Answer, Seen } from "./answers.ts";
+import type { HandlerResult, Seen } from "./handler-cache.ts";
 import { Interner, PairMap } from "./collections.ts";
 
 /** The label of a transition: the ids of the observations that at least one property can see. */
-interface Sight {
+interface Label {
   readonly seen: readonly number[];
   /** For each property, the observations that it watches. */
   readonly watched: readonly (readonly number[])[];
   /** The step invariant that the step violates, if any. */
-  readonly wrong: Broken | null;
+  readonly stepViolation: Broken | null;
 }
 
 /** The transition caches of the monitors, in the form in which a saved search stores them. */
-export interface Lessons<V extends Vocabulary> {
+export interface MonitorCache<V extends Vocabulary> {
   /** For each property, its monitor states. */
   readonly parts: readonly (readonly unknown[])[];
   /** The combined monitor states, each as one index into `parts` per property. */
@@ -39,11 +39,11 @@ const isBroken = -2;
  *
  * Invariant: label 0 is the empty label, which leaves every monitor state unchanged.
  */
-export class Observers<V extends Vocabulary> {
+export class Monitors<V extends Vocabulary> {
   readonly #properties: readonly Property<V>[];
-  readonly #parts: readonly Interner<unknown>[];
+  readonly #interners: readonly Interner<unknown>[];
   /** For each property, a map from (state, observation) to the next state. */
-  readonly #lessons: readonly PairMap[];
+  readonly #caches: readonly PairMap[];
   readonly #ids = new Map<string, number>();
   readonly #memories: (readonly number[])[] = [];
   readonly #observations: Seen<V>[] = [];
@@ -54,22 +54,22 @@ export class Observers<V extends Vocabulary> {
   readonly #sent: number[] = [];
   readonly #others = new PairMap();
   readonly #effects = new Interner<Effect<V>>();
-  readonly #sights: Sight[] = [];
-  readonly #sightIds = new Map<string, number>();
+  readonly #labels: Label[] = [];
+  readonly #labelIds = new Map<string, number>();
   readonly #transitions = new PairMap();
-  readonly #complaints: { readonly broken: Broken; readonly memory: number }[] = [];
+  readonly #violations: { readonly broken: Broken; readonly monitorState: number }[] = [];
   /** The violation that the last call of {@link after} found. */
   broken: Broken | null = null;
 
   constructor(properties: readonly Property<V>[]) {
     this.#properties = properties;
-    this.#parts = properties.map(() => new Interner());
-    this.#lessons = properties.map(() => new PairMap());
-    this.#sightId([]);
+    this.#interners = properties.map(() => new Interner());
+    this.#caches = properties.map(() => new PairMap());
+    this.#labelId([]);
   }
 
   get bytes(): number {
-    const parts = [...this.#parts, ...this.#lessons].reduce((sum, { bytes }) => sum + bytes, 0);
+    const parts = [...this.#interners, ...this.#caches].reduce((sum, { bytes }) => sum + bytes, 0);
     return parts + this.#transitions.bytes + 200 * this.#memories.length;
   }
 
@@ -79,7 +79,7 @@ export class Observers<V extends Vocabulary> {
 
   /** Interns a combined monitor state, given one `memory` per property. */
   id(memories: readonly unknown[]): number {
-    return this.#idOf(memories.map((memory, index) => this.#parts[index]!.id(memory)));
+    return this.#idOf(memories.map((monitorState, index) => this.#interners[index]!.id(monitorState)));
   }
 
   #idOf(parts: readonly number[]): number {
@@ -92,16 +92,16 @@ export class Observers<V extends Vocabulary> {
   }
 
   /** The states of each property, in order of discovery. */
-  get everyMemory(): readonly (readonly unknown[])[] {
-    return this.#parts.map(({ values }) => values);
+  get statesByProperty(): readonly (readonly unknown[])[] {
+    return this.#interners.map(({ values }) => values);
   }
 
-  get lessons(): Lessons<V> {
+  get lessons(): MonitorCache<V> {
     return {
-      parts: this.everyMemory,
+      parts: this.statesByProperty,
       memories: this.#memories,
       observations: this.#observations,
-      lessons: this.#lessons.map((map) => map.entries()),
+      lessons: this.#caches.map((map) => map.entries()),
     };
   }
 
@@ -110,40 +110,41 @@ export class Observers<V extends Vocabulary> {
     return this.#transitions.entries();
   }
 
-  get steps(): NonNullable<Lessons<V>["steps"]> {
-    return { sights: this.#sights.map(({ seen }) => seen), transitions: this.transitions };
+  get steps(): NonNullable<MonitorCache<V>["steps"]> {
+    return { sights: this.#labels.map(({ seen }) => seen), transitions: this.transitions };
   }
 
   /** The node whose steps have this label; undefined if the label has no observations. */
-  nodeOf(sight: number): NodeId | undefined {
-    return this.#observations[this.#sights[sight]!.seen[0] ?? -1]?.node;
+  nodeOf(label: number): NodeId | undefined {
+    return this.#observations[this.#labels[label]!.seen[0] ?? -1]?.node;
   }
 
   /** A hash of what each property sees in this label. Unlike the id, it does not depend on the order of the search. */
-  digest(sight: number): number {
+  digest(label: number): number {
     const hashOfAll = (observations: readonly number[]): number =>
       observations.reduce((hash, id) => mix(hash, hashOf(this.#observations[id])), 1);
-    return this.#sights[sight]!.watched.map(hashOfAll).reduce(mix, 0);
+    return this.#labels[label]!.watched.map(hashOfAll).reduce(mix, 0);
   }
 
   /**
    * Restores the ids of a saved search and recomputes its transitions. Returns whether all results are unchanged. They
    * are cached again, so that they are also compared if the search is saved and resumed a second time.
    */
-  learnAgain({ parts, memories, observations, lessons, steps }: Lessons<V>): boolean {
+  restore({ parts, memories, observations, lessons, steps }: MonitorCache<V>): boolean {
     const isKnown = parts.every((values, index) =>
-      values.every((value, id) => this.#parts[index]!.id(value) === id),
+      values.every((value, id) => this.#interners[index]!.id(value) === id),
     );
     if (!isKnown || !memories.every((ids, id) => this.#idOf(ids) === id)) return false;
     const ids = observations.map(({ node, event }) => this.#add(node, event));
     for (const [property, entries] of lessons.entries()) {
       for (let at = 0; at < entries.length; at += 3)
-        if (this.#learn(property, entries[at]!, ids[entries[at + 1]!]!) !== entries[at + 2]) return false;
+        if (this.#cachedNext(property, entries[at]!, ids[entries[at + 1]!]!) !== entries[at + 2])
+          return false;
     }
     const { sights = [], transitions = [] } = steps ?? {};
-    const sightIds = sights.map((seen) => this.#sightId(seen.map((id) => ids[id]!)));
+    const labelIds = sights.map((seen) => this.#labelId(seen.map((id) => ids[id]!)));
     for (let at = 0; at < transitions.length; at += 3)
-      this.after(transitions[at]!, sightIds[transitions[at + 1]!]!);
+      this.after(transitions[at]!, labelIds[transitions[at + 1]!]!);
     return true;
   }
 
@@ -153,103 +154,111 @@ export class Observers<V extends Vocabulary> {
   }
 
   memories(id: number): readonly unknown[] {
-    return this.#memories[id]!.map((part, index) => this.#parts[index]!.value(part));
+    return this.#memories[id]!.map((part, index) => this.#interners[index]!.value(part));
   }
 
   /**
    * The label of a step's input and its first `effects` effects. Steps that look the same to the properties share a
    * label.
    */
-  sight(node: NodeId, answer: Answer<V>, effects: number, wrong: Broken | null): number {
+  label(node: NodeId, answer: HandlerResult<V>, effects: number, stepViolation: Broken | null): number {
     const watched: number[] = [];
     if (this.#isWatched(answer.input)) watched.push(this.#inputObservation(node, answer));
     for (let index = 0; index < effects; index++) {
       if (this.#isWatched(answer.effects[index]!)) watched.push(this.#effectObservation(node, answer, index));
     }
     const seen = watched.filter((observation) => this.#isSeenBy[observation]!.includes(true));
-    return seen.length === 0 && wrong === null ? 0 : this.#sightId(seen, wrong);
+    return seen.length === 0 && stepViolation === null ? 0 : this.#labelId(seen, stepViolation);
   }
 
   /** The monitor state after a step with this label. Sets {@link broken}. */
-  after(memory: number, sight: number): number {
+  after(monitorState: number, label: number): number {
     this.broken = null;
-    if (sight === 0) return memory;
-    const known = this.#transitions.get(memory, sight);
-    return known >= 0 ? known : this.#afterRare(memory, sight, known);
+    if (label === 0) return monitorState;
+    const known = this.#transitions.get(monitorState, label);
+    return known >= 0 ? known : this.#afterSlowPath(monitorState, label, known);
   }
 
-  #afterRare(memory: number, sight: number, known: number): number {
+  #afterSlowPath(monitorState: number, label: number, known: number): number {
     if (known !== -1) return this.#resolve(known);
-    const next = this.#observe(memory, sight);
-    this.#transitions.add(memory, sight, next);
+    const next = this.#observe(monitorState, label);
+    this.#transitions.add(monitorState, label, next);
     return this.#resolve(next);
   }
 
   /** Decodes a cached result. Values below -1 encode an index into the list of violations. */
   #resolve(next: number): number {
     if (next >= 0) return next;
-    const { broken, memory } = this.#complaints[-2 - next]!;
+    const { broken, monitorState } = this.#violations[-2 - next]!;
     this.broken = broken;
-    return memory;
+    return monitorState;
   }
 
-  #observe(memory: number, sight: number): number {
-    const { seen, watched, wrong } = this.#sights[sight]!;
-    const parts = [...this.#memories[memory]!];
+  #observe(monitorState: number, label: number): number {
+    const { seen, watched, stepViolation } = this.#labels[label]!;
+    const parts = [...this.#memories[monitorState]!];
     for (const [index, observations] of watched.entries()) {
       for (const observation of observations) {
-        const next = this.#learn(index, parts[index]!, observation);
-        if (next === isBroken) return this.#complain(memory, seen);
+        const next = this.#cachedNext(index, parts[index]!, observation);
+        if (next === isBroken) return this.#recordViolation(monitorState, seen);
         parts[index] = next;
       }
     }
     const next = this.#idOf(parts);
-    return wrong === null ? next : -1 - this.#complaints.push({ broken: wrong, memory: next });
+    return stepViolation === null
+      ? next
+      : -1 - this.#violations.push({ broken: stepViolation, monitorState: next });
   }
 
   /** The state of one property after one observation. */
-  #learn(property: number, memory: number, observation: number): number {
-    const known = this.#lessons[property]!.get(memory, observation);
+  #cachedNext(property: number, monitorState: number, observation: number): number {
+    const known = this.#caches[property]!.get(monitorState, observation);
     if (known !== -1) return known;
-    const next = this.#next(property, memory, this.#observations[observation]!);
-    this.#lessons[property]!.add(memory, observation, next);
+    const next = this.#next(property, monitorState, this.#observations[observation]!);
+    this.#caches[property]!.add(monitorState, observation, next);
     return next;
   }
 
-  #next(property: number, memory: number, seen: Seen<V>): number {
-    const interner = this.#parts[property]!;
-    const { memories, broken } = observeAll([this.#properties[property]!], [interner.value(memory)], [seen]);
+  #next(property: number, monitorState: number, seen: Seen<V>): number {
+    const interner = this.#interners[property]!;
+    const { memories, broken } = observeAll(
+      [this.#properties[property]!],
+      [interner.value(monitorState)],
+      [seen],
+    );
     return broken === null ? interner.id(memories[0]) : isBroken;
   }
 
   /** Replays the observations on all properties to find out which is violated first. */
-  #complain(memory: number, seen: readonly number[]): number {
+  #recordViolation(monitorState: number, seen: readonly number[]): number {
     const events = seen.map((observation) => this.#observations[observation]!);
-    const { memories, broken } = observeAll(this.#properties, this.memories(memory), events);
-    return -1 - this.#complaints.push({ broken: broken!, memory: this.id(memories) });
+    const { memories, broken } = observeAll(this.#properties, this.memories(monitorState), events);
+    return -1 - this.#violations.push({ broken: broken!, monitorState: this.id(memories) });
   }
 
   #isWatched(event: Observation<V>): boolean {
     return this.#properties.some((property) => watches(property, event));
   }
 
-  #sightId(seen: readonly number[], wrong: Broken | null = null): number {
-    const key = seen.join(" ") + (wrong === null ? "" : `, ${wrong.property}: ${wrong.problem}`);
-    const known = this.#sightIds.get(key);
+  #labelId(seen: readonly number[], stepViolation: Broken | null = null): number {
+    const key =
+      seen.join(" ") +
+      (stepViolation === null ? "" : `, ${stepViolation.property}: ${stepViolation.problem}`);
+    const known = this.#labelIds.get(key);
     if (known !== undefined) return known;
     const watched = this.#properties.map((_, index) =>
       seen.filter((observation) => this.#isSeenBy[observation]![index]!),
     );
-    const id = this.#sights.push({ seen, watched, wrong }) - 1;
-    this.#sightIds.set(key, id);
+    const id = this.#labels.push({ seen, watched, stepViolation }) - 1;
+    this.#labelIds.set(key, id);
     return id;
   }
 
-  #inputObservation(node: NodeId, { input, inputId }: Answer<V>): number {
+  #inputObservation(node: NodeId, { input, inputId }: HandlerResult<V>): number {
     return (this.#inputs[inputId] ??= this.#add(node, input));
   }
 
-  #effectObservation(node: NodeId, { effects, sent }: Answer<V>, index: number): number {
+  #effectObservation(node: NodeId, { effects, sent }: HandlerResult<V>, index: number): number {
     const event = effects[index]!;
     if (event.kind === "send") {
       return (this.#sent[sent[index]!] ??= this.#add(node, event));

@@ -1,6 +1,6 @@
 import type { NodeId, Vocabulary, Scheduled } from "../../protocols/core/index.ts";
 import type { Pending } from "./event-queue.ts";
-import { requireSoundAction } from "./setup.ts";
+import { validateAction } from "./setup.ts";
 import Line from "yocto-queue";
 
 /** The `order` of scheduled entries: they come before all other events of the same time. */
@@ -10,7 +10,7 @@ export const scheduleOrder = -1;
  * Reads a schedule lazily in chronological order, so that a generated schedule of a million requests needs little
  * memory.
  */
-export class Timetable<V extends Vocabulary> {
+export class ScheduleReader<V extends Vocabulary> {
   readonly #entries: Iterator<Scheduled<V>>;
   readonly #nodes: number;
   /** Entries that were read ahead. */
@@ -41,7 +41,7 @@ export class Timetable<V extends Vocabulary> {
     const entry = this.#seen.dequeue() ?? this.#take();
     if (entry === null) return null;
     const { at, action } = entry;
-    requireSoundAction(entry, this.#nodes);
+    validateAction(entry, this.#nodes);
     if (at < this.#last) {
       throw new RangeError(
         `A ${action.kind} at ${at} is scheduled after an entry at ${this.#last}; ` +
@@ -102,12 +102,12 @@ export class CountedRules<Rule extends { readonly nth?: number }, What> {
   }
 
   /** Counts an event against every rule, and returns the rule that it triggers, if any. */
-  striking(node: NodeId, what: What): Rule | undefined {
-    let struck: Rule | undefined;
+  trigger(node: NodeId, what: What): Rule | undefined {
+    let triggered: Rule | undefined;
     for (const counted of this.#counted) {
       const { rule } = counted;
-      if (this.#matches(rule, node, what) && ++counted.seen === (rule.nth ?? 1)) struck = rule;
+      if (this.#matches(rule, node, what) && ++counted.seen === (rule.nth ?? 1)) triggered = rule;
     }
-    return struck;
+    return triggered;
   }
 }

@@ -4,8 +4,8 @@ import type { GuardedProperty } from "../guards.ts";
 import { checkpoint } from "../interruption.ts";
 import { shown } from "../plain-data.ts";
 import { ModelFault } from "../step-fault.ts";
-import type { Seen } from "./answers.ts";
-import type { Parts } from "./parts.ts";
+import type { Seen } from "./handler-cache.ts";
+import type { SearchTables } from "./search-tables.ts";
 
 /**
  * Checks that a property's event filters, `watches` and `sees`, hide nothing that it needs. It passes every hidden
@@ -15,9 +15,9 @@ import type { Parts } from "./parts.ts";
  * @returns the assumptions on which the verdict depends.
  * @throws ModelFault if a property needs a hidden event.
  */
-export function checkBlindSpots<V extends Vocabulary>(
+export function checkEventFilters<V extends Vocabulary>(
   properties: readonly GuardedProperty<V>[],
-  { answers, observers }: Parts<V>,
+  { handlers, monitors }: SearchTables<V>,
   maxCalls: number,
   only?: string,
 ): readonly string[] {
@@ -26,11 +26,11 @@ export function checkBlindSpots<V extends Vocabulary>(
     const property = guarded.unguarded ?? guarded;
     if (only !== undefined && property.name !== only) return [];
     if (property.watches === undefined && property.sees === undefined) return [];
-    all ??= [...answers.observations()];
+    all ??= [...handlers.observations()];
     const hidden = all.filter(
       ({ node, event }) => !isWatched(property, event) || !guarded.sees!(node, event),
     );
-    return checkProperty(property, hidden, observers.everyMemory[index]!, maxCalls);
+    return checkProperty(property, hidden, monitors.statesByProperty[index]!, maxCalls);
   });
 }
 

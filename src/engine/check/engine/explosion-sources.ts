@@ -2,15 +2,15 @@ import { type Vocabulary, namesOf, type Model } from "../../../protocols/core/in
 import type { StateSource } from "../report.ts";
 import { Interner, IntList, PairMap, VectorTable } from "./collections.ts";
 import type { Event } from "./hosts.ts";
-import type { Parts } from "./parts.ts";
+import type { SearchTables } from "./search-tables.ts";
 
 /** How many sources to report, and the minimum factor by which each must multiply the states. */
-const most = 5;
-const least = 1.1;
+const maxSources = 5;
+const minFactor = 1.1;
 
 /** Limits on the sample: bytes of node states, and messages in flight. */
-const mostBytes = 2 ** 22;
-const mostMessages = 500_000;
+const maxBytes = 2 ** 22;
+const maxMessages = 500_000;
 
 /** A component to erase from all states. */
 interface Part {
@@ -29,17 +29,17 @@ interface Part {
  * that component is erased from all of them.
  * @param sample a prefix of the search's states, in order of discovery.
  */
-export function sourcesOf<V extends Vocabulary>(
+export function findExplosionSources<V extends Vocabulary>(
   model: Model<V>,
-  parts: Parts<V>,
+  tables: SearchTables<V>,
   sample: readonly Int32Array[],
 ): readonly StateSource[] {
-  const states = affordable(parts, sample);
-  const { events } = parts;
-  const aspects = new Aspects(model, parts, states);
-  const without = counterOf(parts, states, aspects);
+  const states = limitSample(tables, sample);
+  const { events } = tables;
+  const aspects = new Aspects(model, tables, states);
+  const without = distinctStateCounter(tables, states, aspects);
   const kinds = new Set(events.values.filter(({ kind }) => kind === "message").map(kindOfMessage));
-  const unanswered = unansweredKinds(parts, states, aspects);
+  const unanswered = unansweredKinds(tables, states, aspects);
   const source = (part: string, omitted: Part): StateSource => ({
     part,
     times: states.length / without(omitted),
@@ -51,7 +51,7 @@ export function sourcesOf<V extends Vocabulary>(
     const receivers = events.values.flatMap((event) =>
       event.kind === "message" && kindOfMessage(event) === name ? [event.node] : [],
     );
-    const isBroadcast = new Set(receivers.filter((node) => !parts.listeners.isListener[node])).size > 1;
+    const isBroadcast = new Set(receivers.filter((node) => !tables.listeners.isListener[node])).size > 1;
     return {
       ...source(part, { kind: name, aspects: changed }),
       ...(isBroadcast && { advice: fewerMessages(name) }),
@@ -64,19 +64,19 @@ export function sourcesOf<V extends Vocabulary>(
     ...(model.properties ?? []).map(({ name }, memory) => source(`the memory of "${name}"`, { memory })),
     ...aspects.varied.map((aspect) => source(aspects.name(aspect), { aspects: [aspect] })),
   ]
-    .filter(({ times }) => times >= least)
+    .filter(({ times }) => times >= minFactor)
     .sort((a, b) => b.times - a.times)
-    .slice(0, most);
+    .slice(0, maxSources);
 }
 
 /** Returns a function that counts how many of these states remain distinct without a component. */
-function counterOf<V extends Vocabulary>(
-  { nodes, memorySlot, budgetSlot, events, locals, observers }: Parts<V>,
+function distinctStateCounter<V extends Vocabulary>(
+  { nodes, monitorSlot, budgetSlot, events, locals, monitors }: SearchTables<V>,
   states: readonly Int32Array[],
   aspects: Aspects<V>,
 ): (omitted: Part) => number {
   const texts = new Interner<string>();
-  const kindOf = remembered((message) => texts.id(kindOfMessage(events.value(message))));
+  const kindOf = memoised((message) => texts.id(kindOfMessage(events.value(message))));
   const lists = new VectorTable();
   const wholes: Int32Array[] = [];
   const kept = new IntList();
@@ -88,16 +88,16 @@ function counterOf<V extends Vocabulary>(
     messages = false,
   }: Part): number => {
     const kind = name === undefined ? -1 : texts.id(name);
-    const hostParts = remembered((host) => texts.id(aspects.text(host, omitted)));
-    const messageParts = remembered((local) => {
+    const hostParts = memoised((host) => texts.id(aspects.text(host, omitted)));
+    const messageParts = memoised((local) => {
       if (messages) return 0;
       const whole = (wholes[local] ??= locals.whole(local));
       kept.length = 0;
       for (let at = 1; at < whole.length; at++) if (kindOf(whole[at]!) !== kind) kept.push(whole[at]!);
       return lists.id(kept.cells, kept.length);
     });
-    const memories = remembered((id) =>
-      lists.id(Int32Array.from(observers.partsOf(id).filter((_, at) => at !== memory))),
+    const memories = memoised((id) =>
+      lists.id(Int32Array.from(monitors.partsOf(id).filter((_, at) => at !== memory))),
     );
     const left = new VectorTable();
     const rest = new Int32Array(2 * nodes + 2);
@@ -106,7 +106,7 @@ function counterOf<V extends Vocabulary>(
         rest[2 * node] = hostParts(locals.host(vector[node]!));
         rest[2 * node + 1] = messageParts(vector[node]!);
       }
-      rest[2 * nodes] = memories(vector[memorySlot]!);
+      rest[2 * nodes] = memories(vector[monitorSlot]!);
       rest[2 * nodes + 1] = budget ? 0 : vector[budgetSlot]!;
       left.id(rest);
     }
@@ -115,11 +115,11 @@ function counterOf<V extends Vocabulary>(
 }
 
 /** The longest prefix of these states that fits the sample's limits. */
-function affordable<V extends Vocabulary>(
-  { hosts, locals, nodes }: Parts<V>,
+function limitSample<V extends Vocabulary>(
+  { hosts, locals, nodes }: SearchTables<V>,
   states: readonly Int32Array[],
 ): readonly Int32Array[] {
-  const mostHosts = (mostBytes * hosts.size) / hosts.bytes;
+  const maxHosts = (maxBytes * hosts.size) / hosts.bytes;
   const seen = new Set<number>();
   let messages = 0;
   const end = states.findIndex((vector) => {
@@ -127,7 +127,7 @@ function affordable<V extends Vocabulary>(
       seen.add(locals.host(local));
       messages += locals.messages(local);
     }
-    return seen.size > mostHosts || messages > mostMessages;
+    return seen.size > maxHosts || messages > maxMessages;
   });
   return end < 0 ? states : states.slice(0, end + 1);
 }
@@ -137,7 +137,7 @@ function affordable<V extends Vocabulary>(
  * either in flight or recorded at its receiver, so erasing only one of the two merges no states.
  */
 function unansweredKinds<V extends Vocabulary>(
-  { events, locals, nodes, steps }: Parts<V>,
+  { events, locals, nodes, steps }: SearchTables<V>,
   states: readonly Int32Array[],
   aspects: Aspects<V>,
 ): ReadonlyMap<string, readonly string[]> {
@@ -163,7 +163,9 @@ function unansweredKinds<V extends Vocabulary>(
     }
   }
   return new Map(
-    [...changed].flatMap(([kind, its]) => (answered.has(kind) ? [] : [[kind, [...its]] as const])),
+    [...changed].flatMap(([kind, changedAspects]) =>
+      answered.has(kind) ? [] : [[kind, [...changedAspects]] as const],
+    ),
   );
 }
 
@@ -179,7 +181,7 @@ class Aspects<V extends Vocabulary> {
   /** For each aspect, its values at each node. */
   readonly #values = new Map<string, Map<number, Set<number>>>();
 
-  constructor(model: Model<V>, { hosts, locals, nodes }: Parts<V>, states: readonly Int32Array[]) {
+  constructor(model: Model<V>, { hosts, locals, nodes }: SearchTables<V>, states: readonly Int32Array[]) {
     this.#names = namesOf(model);
     for (const vector of states) {
       for (let node = 0; node < nodes; node++) {
@@ -206,19 +208,21 @@ class Aspects<V extends Vocabulary> {
   }
 
   /** The names of the nodes at which an aspect takes more than one value. */
-  #places(aspect: string): readonly string[] {
-    const places = [...this.#values.get(aspect)!].filter(([, values]) => values.size > 1);
-    return places.map(([node]) => this.#names[node]!);
+  #varyingNodes(aspect: string): readonly string[] {
+    const varyingNodes = [...this.#values.get(aspect)!].filter(([, values]) => values.size > 1);
+    return varyingNodes.map(([node]) => this.#names[node]!);
   }
 
   /** The aspects that take more than one value at some node. */
   get varied(): readonly string[] {
-    return [...this.#values.keys()].filter((aspect) => aspect !== "" && this.#places(aspect).length > 0);
+    return [...this.#values.keys()].filter(
+      (aspect) => aspect !== "" && this.#varyingNodes(aspect).length > 0,
+    );
   }
 
   name(aspect: string): string {
-    const places = this.#places(aspect);
-    return `${aspect} of ${places.length <= 3 ? places.join(", ") : `${places.length} nodes`}`;
+    const varyingNodes = this.#varyingNodes(aspect);
+    return `${aspect} of ${varyingNodes.length <= 3 ? varyingNodes.join(", ") : `${varyingNodes.length} nodes`}`;
   }
 
   /** The aspects in which two hosts differ; none if one of them is not in the sample. */
@@ -246,7 +250,7 @@ function kindOfMessage<V extends Vocabulary>(event: Event<V>): string {
   return typeof kind === "string" ? `“${kind}”` : "nameless";
 }
 
-function remembered(work: (id: number) => number): (id: number) => number {
+function memoised(work: (id: number) => number): (id: number) => number {
   const known = new Map<number, number>();
   return (id) => known.get(id) ?? known.set(id, work(id)).get(id)!;
 }

@@ -9,7 +9,7 @@ export interface Seen<V extends Vocabulary> {
 }
 
 /** One outcome of `step` for a state and an input. */
-export interface Answer<V extends Vocabulary> {
+export interface HandlerResult<V extends Vocabulary> {
   readonly input: Input<V>;
   /** The id of the input at its node. */
   readonly inputId: number;
@@ -20,11 +20,11 @@ export interface Answer<V extends Vocabulary> {
   /** For each effect, the message it sends, or -1. */
   readonly sent: readonly number[];
   /** Whether the step read its clock, so that the result may depend on the time. */
-  readonly hasLooked: boolean;
+  readonly hasReadClock: boolean;
 }
 
 /** Memoises the protocol's `step`, so that it runs only once for each pair of state and input. */
-export class Answers<V extends Vocabulary> {
+export class HandlerCache<V extends Vocabulary> {
   readonly states: Interner<V["state"]>;
   readonly disks: Interner<V["persisted"] | null>;
   readonly #effects: Interner<readonly Effect<V>[]>;
@@ -37,12 +37,12 @@ export class Answers<V extends Vocabulary> {
   /** Maps (node, effects) to the messages sent. */
   readonly #sentIds = new PairMap();
   readonly #sent: (readonly number[])[] = [];
-  readonly #answers: (readonly Answer<V>[])[] = [];
+  readonly #results: (readonly HandlerResult<V>[])[] = [];
 
   constructor(
     stepper: Stepper<V>,
     events: Events<V>,
-    parts: {
+    tables: {
       readonly states: Interner<V["state"]>;
       readonly disks: Interner<V["persisted"] | null>;
       readonly effects: Interner<readonly Effect<V>[]>;
@@ -50,13 +50,13 @@ export class Answers<V extends Vocabulary> {
   ) {
     this.#stepper = stepper;
     this.#events = events;
-    this.states = parts.states;
-    this.disks = parts.disks;
-    this.#effects = parts.effects;
+    this.states = tables.states;
+    this.disks = tables.disks;
+    this.#effects = tables.effects;
   }
 
   get bytes(): number {
-    return this.#effects.bytes + this.#inputIds.bytes + this.#known.bytes + 100 * this.#answers.length;
+    return this.#effects.bytes + this.#inputIds.bytes + this.#known.bytes + 100 * this.#results.length;
   }
 
   /** Every input and effect seen so far. Each message appears once as an input and once as an effect. */
@@ -85,25 +85,25 @@ export class Answers<V extends Vocabulary> {
    * @param now the reading of the node's clock, in a model with `time`.
    * @throws StepFault
    */
-  of(state: number, event: number, disk: number, now?: Time): readonly Answer<V>[] {
+  of(state: number, event: number, disk: number, now?: Time): readonly HandlerResult<V>[] {
     const inputId = this.#inputId(event, disk);
     const known = this.#known.get(state, inputId);
-    if (known >= 0) return this.#answers[known]!;
-    const outcomes = this.#ask(state, event, inputId, now);
+    if (known >= 0) return this.#results[known]!;
+    const outcomes = this.#compute(state, event, inputId, now);
     // A result that depends on the clock cannot be reused at another time.
-    if (now === undefined || !outcomes.some(({ hasLooked }) => hasLooked))
-      this.#known.add(state, inputId, this.#answers.push(outcomes) - 1);
+    if (now === undefined || !outcomes.some(({ hasReadClock }) => hasReadClock))
+      this.#known.add(state, inputId, this.#results.push(outcomes) - 1);
     return outcomes;
   }
 
-  #ask(state: number, event: number, inputId: number, now?: Time): readonly Answer<V>[] {
+  #compute(state: number, event: number, inputId: number, now?: Time): readonly HandlerResult<V>[] {
     const node = this.#events.node[event]!;
     const input = this.#inputs[inputId]!;
     return this.#stepper
       .step(node, this.states.value(state), input, now)
-      .map(({ state: next, effectsId, hasLooked }) => {
+      .map(({ state: next, effectsId, hasReadClock }) => {
         const [effects, sent] = [this.#effects.value(effectsId), this.#sentBy(node, effectsId)];
-        return { input, inputId, state: next, effectsId, hasLooked, effects, sent };
+        return { input, inputId, state: next, effectsId, hasReadClock, effects, sent };
       });
   }
 

@@ -7,20 +7,20 @@ import {
   type NetworkModel,
   type SystemState,
 } from "../../../protocols/core/index.ts";
-import { Answers } from "./answers.ts";
+import { HandlerCache } from "./handler-cache.ts";
 import { Events, Hosts, type Listeners } from "./hosts.ts";
 import { Interner } from "./collections.ts";
 import type { LiveMessages } from "./live-messages.ts";
-import { Observers } from "./observers.ts";
+import { Monitors } from "./monitors.ts";
 import { Core } from "./core.ts";
-import { StateRules } from "./state-questions.ts";
+import { StatePredicates } from "./state-predicates.ts";
 import { Stepper } from "./stepper.ts";
 import { Steps } from "./steps.ts";
 import { Budgets } from "./budgets.ts";
 import { isOutside, type StepResult } from "./step-result.ts";
 import { canonicalText } from "../canonical.ts";
 import type { Broken } from "../observe.ts";
-import { outsideFromTheStart } from "../step-fault.ts";
+import { initialStateOutsideError } from "../step-fault.ts";
 
 /**
  * The interning tables and caches of one search, and the layout of its state vectors.
@@ -37,21 +37,21 @@ import { outsideFromTheStart } from "../step-fault.ts";
  * Invariant: equal values have equal ids, so two states are equal exactly if their vectors are. Ids are assigned in
  * order of first use and are meaningful only within one search.
  */
-export class Parts<V extends Vocabulary> {
+export class SearchTables<V extends Vocabulary> {
   /** The number of nodes. */
   readonly nodes: number;
   readonly kind: NetworkModel["kind"];
   readonly events: Events<V>;
   readonly hosts: Hosts<V>;
   readonly budgets: Budgets<V>;
-  readonly observers: Observers<V>;
+  readonly monitors: Monitors<V>;
   readonly steps: Steps<V>;
   readonly core: Core;
   readonly locals: LocalStates;
   readonly listeners: Listeners;
   readonly stepper: Stepper<V>;
-  readonly answers: Answers<V>;
-  readonly rules: StateRules<V>;
+  readonly handlers: HandlerCache<V>;
+  readonly rules: StatePredicates<V>;
   /**
    * Notified of each cache miss in the core, and thus of exactly the steps and monitor transitions that occur in
    * expanded states.
@@ -59,38 +59,38 @@ export class Parts<V extends Vocabulary> {
   onLookup: Lookups | null = null;
 
   constructor(model: Model<V>, core = new Core()) {
-    const everybody = [...namesOf(model).keys()];
-    this.nodes = everybody.length;
+    const allNodes = [...namesOf(model).keys()];
+    this.nodes = allNodes.length;
     this.kind = model.network?.kind ?? "unordered";
     const events = new Events<V>(this.nodes);
     const hosts = new Hosts(events, model.crashes?.disk === "may be lost");
-    const observers = new Observers(model.properties ?? []);
+    const monitors = new Monitors(model.properties ?? []);
     const effects = new Interner<readonly Effect<V>[]>();
     this.stepper = new Stepper(model.protocol, this.nodes, hosts.states, effects);
     const { states, disks } = hosts;
-    const answers = new Answers(this.stepper, events, { states, disks, effects });
-    this.answers = answers;
+    const handlers = new HandlerCache(this.stepper, events, { states, disks, effects });
+    this.handlers = handlers;
     this.events = events;
     this.hosts = hosts;
-    this.rules = new StateRules(model, hosts);
-    this.observers = observers;
+    this.rules = new StatePredicates(model, hosts);
+    this.monitors = monitors;
     const { requests = [] } = model;
     this.budgets = new Budgets(
       model,
       requests.map(({ node, request }) => events.id({ kind: "request", node, request })),
     );
-    this.steps = new Steps(model, { answers, events, hosts, observers });
+    this.steps = new Steps(model, { handlers, events, hosts, monitors });
     const { listeners } = model;
     this.listeners = {
-      isListener: everybody.map((node) => listeners?.includes(node) ?? false),
-      forgotten: everybody.map((node) => (listeners === undefined ? -1 : hosts.forgotten(node))),
+      isListener: allNodes.map((node) => listeners?.includes(node) ?? false),
+      forgotten: allNodes.map((node) => (listeners === undefined ? -1 : hosts.forgotten(node))),
     };
     this.core = core;
     this.locals = new LocalStates(core);
   }
 
   /** The index of the monitor state in a vector. */
-  get memorySlot(): number {
+  get monitorSlot(): number {
     return this.nodes;
   }
 
@@ -105,21 +105,21 @@ export class Parts<V extends Vocabulary> {
   }
 
   get bytes(): number {
-    const { events, hosts, observers, steps } = this;
-    return [events, hosts, observers, steps].reduce((sum, { bytes }) => sum + bytes, 0);
+    const { events, hosts, monitors, steps } = this;
+    return [events, hosts, monitors, steps].reduce((sum, { bytes }) => sum + bytes, 0);
   }
 }
 
 export interface Lookups {
   step(host: number, event: number): void;
-  transition(memory: number, sight: number): void;
+  transition(monitorState: number, label: number): void;
 }
 
 /** The start step of each node, and the monitor state after these steps. */
 interface Beginning {
   readonly results: readonly StepResult[];
-  readonly memory: number;
-  readonly sightings: number;
+  readonly monitorState: number;
+  readonly sometimesBits: number;
   readonly broken: Broken | null;
 }
 
@@ -129,29 +129,29 @@ interface Beginning {
  */
 export function startNodes<V extends Vocabulary>(
   { within }: Model<V>,
-  { hosts, observers, nodes }: Parts<V>,
+  { hosts, monitors, nodes }: SearchTables<V>,
   step: (host: number, start: number) => readonly StepResult[],
 ): Beginning {
   const disk = hosts.disks.id(null);
   const down = Array.from({ length: nodes }, (_, node) =>
     hosts.id({ node, isUp: false, state: -1, disk, timers: [] }),
   );
-  let [memory, sightings] = [observers.initial(), 0];
+  let [monitorState, sometimesBits] = [monitors.initial(), 0];
   let broken: Broken | null = null;
   const results = down.map((host) => {
     const result = step(host, hosts.restarts[host]![0]!)[0]!;
-    if ((result.flags & isOutside) !== 0) throw outsideFromTheStart(within!.name);
-    memory = observers.after(memory, result.sight);
-    broken ??= observers.broken;
-    sightings |= result.sightings;
+    if ((result.flags & isOutside) !== 0) throw initialStateOutsideError(within!.name);
+    monitorState = monitors.after(monitorState, result.label);
+    broken ??= monitors.broken;
+    sometimesBits |= result.sometimesBits;
     return result;
   });
-  return { results, memory, sightings, broken };
+  return { results, monitorState, sometimesBits, broken };
 }
 
 /** Decodes a flat vector ({@link flatten}) into plain data. */
-export function decode<V extends Vocabulary>(parts: Parts<V>, vector: Int32Array): SystemState<V> {
-  const { events, hosts, budgets, observers, nodes, memorySlot, budgetSlot, base, kind } = parts;
+export function decode<V extends Vocabulary>(tables: SearchTables<V>, vector: Int32Array): SystemState<V> {
+  const { events, hosts, budgets, monitors, nodes, monitorSlot, budgetSlot, base, kind } = tables;
   const budget = vector[budgetSlot]!;
   const awaited = budgets.awaited(budget);
   const inFlight = [...vector.subarray(base)].map((id) => {
@@ -165,7 +165,7 @@ export function decode<V extends Vocabulary>(parts: Parts<V>, vector: Int32Array
     requestsLeft: budgets.requestsLeft(budget),
     ...(awaited && { awaited }),
     faultsLeft: budgets.faults(budget),
-    memories: observers.memories(vector[memorySlot]!),
+    memories: monitors.memories(vector[monitorSlot]!),
   };
 }
 
@@ -179,8 +179,8 @@ const sortedByData = <V extends Vocabulary>(messages: readonly Envelope<V>[]): r
  * Converts a vector to its flat form, which has hosts in place of local states and ends with all messages in flight.
  * These are sorted by id or, on a FIFO network, by link and then in sending order.
  */
-export function flat<V extends Vocabulary>(
-  { core, locals, events, nodes, base, kind }: Parts<V>,
+export function flatten<V extends Vocabulary>(
+  { core, locals, events, nodes, base, kind }: SearchTables<V>,
   vector: Int32Array,
 ): Int32Array {
   let length = base;
@@ -196,21 +196,21 @@ export function flat<V extends Vocabulary>(
     for (let index = 0; index < cells[at]!; index++) {
       const message = cells[at + 2 + index]!;
       const rank = order === null ? message : order[message]!;
-      let place = end++;
-      for (; place > base; place--) {
-        const before = result[place - 1]!;
+      let position = end++;
+      for (; position > base; position--) {
+        const before = result[position - 1]!;
         if ((order === null ? before : order[before]!) <= rank) break;
-        result[place] = before;
+        result[position] = before;
       }
-      result[place] = message;
+      result[position] = message;
     }
   }
   return result;
 }
 
 /** The inverse of {@link flatten}. */
-export function folded<V extends Vocabulary>(
-  { locals, events, nodes, base }: Parts<V>,
+export function unflatten<V extends Vocabulary>(
+  { locals, events, nodes, base }: SearchTables<V>,
   vector: Int32Array,
 ): Int32Array {
   const messages = vector.subarray(base);
@@ -239,14 +239,14 @@ class LocalStates {
     return this.#core.calls.localCount();
   }
 
-  get leavesOutDead(): boolean {
+  get removesDeadMessages(): boolean {
     return this.live !== null;
   }
 
   /** Enables the removal of dead messages. Call it before the first local state is interned. */
-  leaveOutDead(live: LiveMessages): void {
+  removeDeadMessages(live: LiveMessages): void {
     const { bits, width } = live;
-    this.#core.calls.leaveOutDead(this.#core.keep(bits), bits.length, width);
+    this.#core.calls.removeDeadMessages(this.#core.allocatePermanent(bits), bits.length, width);
     this.live = live;
   }
 

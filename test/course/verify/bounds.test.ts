@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { boundsOf } from "../../../src/course/verify/effort.ts";
+import { describeBounds } from "../../../src/course/verify/effort.ts";
 import { unchanged } from "../../../src/protocols/core/index.ts";
 
 test("the bounds say that step invariants do not see across a crash, if there can be one", () => {
@@ -8,6 +8,8 @@ test("the bounds say that step invariants do not see across a crash, if there ca
     nodes: 1,
     stepInvariants: [{ name: "no step lowers the term", holds: () => true }],
   };
-  expect(boundsOf({ ...model, crashes: { most: 1 } }).join()).toContain("step invariants do not compare");
-  expect(boundsOf(model).join()).not.toContain("step invariants");
+  expect(describeBounds({ ...model, crashes: { most: 1 } }).join()).toContain(
+    "step invariants do not compare",
+  );
+  expect(describeBounds(model).join()).not.toContain("step invariants");
 });

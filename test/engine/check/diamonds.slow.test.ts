@@ -23,27 +23,27 @@ function plodding<Step>(space: Space<Step>): Space<Step> {
 function found(model: Model<Nonsense>, prepare: <Step>(space: Space<Step>) => Space<Step>, isSeen = true) {
   const states: string[] = [];
   const space = new ProtocolSpace(model);
-  const { memorySlot, budgetSlot } = space.tables;
+  const { monitorSlot, budgetSlot } = space.tables;
   // The ids of memories and budgets follow the order in which steps are computed.
   const names = [new Map<number, number>(), new Map<number, number>()] as const;
   const search = new Search(
     prepare(space),
     { depth: 7, states: 2_000 },
     {
-      ...(isSeen && { isExpanded() {} }),
+      ...(isSeen && { onExpanded() {} }),
       onDiscovered(vector, _length, { state }) {
-        const memory = nameOf(names[0], vector[memorySlot]!);
+        const memory = nameOf(names[0], vector[monitorSlot]!);
         const budget = nameOf(names[1], vector[budgetSlot]!);
-        const others = flatten(space.tables, vector).fill(0, memorySlot, budgetSlot + 1);
+        const others = flatten(space.tables, vector).fill(0, monitorSlot, budgetSlot + 1);
         states.push(`${others.join(" ")}, ${memory}, ${budget}, from ${state}`);
       },
     },
   );
   let known = 0;
   const count = search.known.bind(search);
-  search.known = (how: number, what: number, times: number) => {
+  search.known = (actionCode: number, actionId: number, times: number) => {
     known += times;
-    count(how, what, times);
+    count(actionCode, actionId, times);
   };
   const offer = search.offer.bind(search);
   search.offer = (...offered) => {

@@ -10,17 +10,18 @@ const grid = (size: number): Space<"east" | "north"> => ({
   bytes: 0,
   begin: (sink) => sink.offer(new Int32Array(last + 1), last + 1, -1, -1),
   expand(vector, length, sink) {
-    for (const [how, slot] of [0, last].entries()) {
+    for (const [actionCode, slot] of [0, last].entries()) {
       const next = vector.slice(0, length);
       const reached = vector[slot]! + 1;
       if (reached >= size) continue;
       next[slot] = reached;
-      sink.offer(next, length, how, 0);
+      sink.offer(next, length, actionCode, 0);
       const steps = vector[0]! + vector[last]!;
       if (steps === 2 * size - 3) sink.broken("stay", "it is in the corner");
     }
   },
-  script: (steps: readonly NumberedStep[]) => steps.map(({ how }) => (how === 0 ? "east" : "north")),
+  script: (steps: readonly NumberedStep[]) =>
+    steps.map(({ actionCode }) => (actionCode === 0 ? "east" : "north")),
 });
 
 function search(memory: number) {

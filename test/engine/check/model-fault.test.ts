@@ -16,11 +16,7 @@ test.each<readonly [string, object, string]>([
     "must return a string or null; it returned nothing",
   ],
   ["violation throws", { violation: fails }, "fails on the memory"],
-  [
-    "observe throws",
-    { observe: fails },
-    'fails on {"kind":"start","persisted":null} at node 0: Error: ouch',
-  ],
+  ["observe throws", { observe: fails }, 'fails on {"kind":"start","persisted":null} at node 0: Error: ouch'],
   ["observe forgets to return", { observe: () => undefined }, "must return its memory"],
   ["observe counts its calls", { observe: () => calls++ }, "returned different memories"],
   ["observe looks at the clock", { observe: () => Date.now() }, "reads the system clock"],
@@ -29,7 +25,11 @@ test.each<readonly [string, object, string]>([
     { initial: [], observe: (memory: number[]) => (memory.push(1), memory) },
     "mutates its memory",
   ],
-  ["the memory is a Map", { initial: new Map() }, 'The memory of "never decides" is part of the state and must be plain data'],
+  [
+    "the memory is a Map",
+    { initial: new Map() },
+    'The memory of "never decides" is part of the state and must be plain data',
+  ],
   ["the memory becomes a Set", { observe: () => new Set() }, "but it contains a Set"],
 ])("a property whose %s is blamed by its name", (_, changes, sentence) => {
   const model = pinger({ properties: [{ ...neverDecides, ...changes }] });

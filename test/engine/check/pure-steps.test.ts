@@ -72,9 +72,7 @@ test("code that keeps its first answer for ever is found out by a second copy of
 test("the order in which fields were written is no part of data", () => {
   const answer: Answer = (state) => become(Object.keys(state)[0]);
   const two = { ...pinger({}, answer).protocol, initial: () => ({ b: 1, a: 1 }) };
-  expect(() => explore(pinger({ protocol: two }))).toThrow(
-    "the order of an object's keys",
-  );
+  expect(() => explore(pinger({ protocol: two }))).toThrow("the order of an object's keys");
 });
 
 test("a change that code in sloppy mode makes in silence is one too", () => {

@@ -2,7 +2,7 @@ import * as fc from "fast-check";
 import { afterEach, describe, expect, it, vi } from "vitest";
 import { explore, type Eventually, type Model } from "../../../src/engine/check/index.ts";
 import { stepKind } from "../../../src/engine/check/engine/step-kind.ts";
-import { sinkOf } from "../../../src/engine/check/engine/space.ts";
+import { successorSink } from "../../../src/engine/check/engine/space.ts";
 import { Successors } from "../../../src/engine/check/engine/successors.ts";
 import { always, moreExamples } from "../../always.ts";
 import { judgeAtRest, judgeEventually, type Verdict } from "./plain-search.ts";
@@ -86,8 +86,8 @@ describe.each(Object.entries(questions))("%s", (_, question) => {
       vector,
       sink,
     ) {
-      const forgetful = sinkOf((next, length, how, what) => {
-        if (how !== forgotten || what % 3 !== 0) sink.offer(next, length, how, what);
+      const forgetful = successorSink((next, length, actionCode, actionId) => {
+        if (actionCode !== forgotten || actionId % 3 !== 0) sink.offer(next, length, actionCode, actionId);
       });
       expand.call(this, vector, forgetful);
     });

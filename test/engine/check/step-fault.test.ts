@@ -73,7 +73,12 @@ test.each<readonly [string, FaultKind, string, Protocol<Counting>["step"]]>([
     () => sends({ kind: "send", to: 7, message: "hello" }),
   ],
   ["invents effects", "returns garbage", `unknown kind "shout"`, () => sends({ kind: "shout" })],
-  ["throws dice", "is not deterministic", "different results", () => ({ state: { count: calls++ }, effects: [] })],
+  [
+    "throws dice",
+    "is not deterministic",
+    "different results",
+    () => ({ state: { count: calls++ }, effects: [] }),
+  ],
 ])(
   "a step that %s is told in one sentence, with state, input and the way there",
   (_, kind, words, second) => {
@@ -81,7 +86,7 @@ test.each<readonly [string, FaultKind, string, Protocol<Counting>["step"]]>([
     expect(fault.fault).toBe(kind);
     expect(fault.message).toContain(words);
     expect(fault.message).toContain(
-      `Counting ${kind} at node 0, in state {"count":1}, on input {"kind":"request","request":"two"}: `,
+      `Counting ${kind === "returns garbage" ? "returns an invalid result" : kind} at node 0, in state {"count":1}, on input {"kind":"request","request":"two"}: `,
     );
     expect(fault.message.split("\n")).toHaveLength(1);
     expect(fault.script).toEqual([

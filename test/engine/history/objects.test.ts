@@ -79,7 +79,10 @@ it.each<[string, readonly string[], right: string, wrong: string]>([
 
 it.each([
   [["0 invoke jump 1"], "Line 1: unknown operation jump; expected one of read, write, cas"],
-  [["0 invoke enqueue 1", "1 invoke acquire"], "Line 2: no built-in object supports acquire together with enqueue."],
+  [
+    ["0 invoke enqueue 1", "1 invoke acquire"],
+    "Line 2: no built-in object supports acquire together with enqueue.",
+  ],
   [["0 invoke drain"], "Line 1: a drain without an :ok cannot be checked"],
 ])("what no object does is named, with what to do: %j", (lines, words) => {
   expect(() => readHistory(edn(...lines))).toThrow(words);

@@ -83,7 +83,7 @@ describe("a protocol that makes no sense is told so", () => {
     expect(() =>
       play({ schedule: [ask(0, 0, setTimer("alarm", { min: 5, max: 1 }))] }),
     ).toThrowErrorMatchingInlineSnapshot(
-      `[RangeError: puppet sets the timer "alarm" to run from 5 to 1; a timer runs for whole microseconds, from min to max.]`,
+      `[RangeError: puppet sets the timer "alarm" to run from 5 to 1; min and max must be whole microseconds with 0 <= min <= max.]`,
     );
   });
 });

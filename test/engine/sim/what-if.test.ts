@@ -67,7 +67,7 @@ test("a fault of a message names what is wrong with it", () => {
   );
   expect(broken({ nth: 0 })).toThrow("messageFaults.nth counts identical messages from 1; got 0.");
   expect(broken({ delay: 0.5 })).toThrowErrorMatchingInlineSnapshot(
-    `[RangeError: messageFaults.delay must be in whole microseconds from 0 on; got 0.5.]`,
+    `[RangeError: messageFaults.delay must be a non-negative whole number of microseconds; got 0.5.]`,
   );
 });
 

@@ -15,7 +15,9 @@ export function reconstructPath(
   const steps: NumberedStep[] = [];
   let vector = initial;
   for (const next of store.pathTo(state)) {
-    const step = uninterrupted(() => findStep(space, vector, (found) => store.matchesState(next, found.vector)));
+    const step = uninterrupted(() =>
+      findStep(space, vector, (found) => store.matchesState(next, found.vector)),
+    );
     if (step === null) throw new Error("Internal error: a stored state cannot be reached from its parent.");
     steps.push({ actionCode: step.actionCode, actionId: step.actionId });
     vector = step.vector;

@@ -93,7 +93,10 @@ export interface TimedTables<V extends Vocabulary> {
 }
 
 /** The pace of each node's clock in a state. Clocks are exact until the paces have been chosen. */
-export function pacesAt<V extends Vocabulary>({ tables, paces }: TimedTables<V>, vector: Int32Array): readonly number[] {
+export function pacesAt<V extends Vocabulary>(
+  { tables, paces }: TimedTables<V>,
+  vector: Int32Array,
+): readonly number[] {
   return paces[Math.max(0, vector[slotsAfter(tables.base).paces]! - 1)]!;
 }
 
@@ -119,10 +122,7 @@ export function scriptOf<V extends Vocabulary>(
 }
 
 /** Decodes a timed state into plain data. If states omit the absolute time, `now` is 0. */
-export function viewOf<V extends Vocabulary>(
-  timed: TimedTables<V>,
-  vector: Int32Array,
-): SystemState<V> {
+export function viewOf<V extends Vocabulary>(timed: TimedTables<V>, vector: Int32Array): SystemState<V> {
   const { tables, numbers } = timed;
   const { base, events } = tables;
   const slots = slotsAfter(base);

@@ -73,10 +73,7 @@ const faults: readonly (readonly [fault: string, kind: Kind, plant: () => unknow
     "resumed after a change",
     () => {
       const { restore } = Monitors.prototype;
-      vi.spyOn(Monitors.prototype, "learnAgain").mockImplementation(function (
-        this: Monitors<never>,
-        saved,
-      ) {
+      vi.spyOn(Monitors.prototype, "restore").mockImplementation(function (this: Monitors<never>, saved) {
         restore.call(this, saved);
         return true;
       });

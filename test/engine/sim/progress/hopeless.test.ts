@@ -287,6 +287,8 @@ it.each([[["Primary", "Backup", "Witness"]], [["Bandra", "Kurla", "Andheri"]], [
   (names) => {
     const schedule = [...all("crash", 0, 1, 2), propose(1, 0)];
     const { trace } = run({ nodes: names, schedule }, majority(nodes(3)));
-    expect(narrate(trace).at(-1)).toContain("Nothing can be decided: 1 of 3 nodes is alive, but 2 are needed.");
+    expect(narrate(trace).at(-1)).toContain(
+      "Nothing can be decided: 1 of 3 nodes is alive, but 2 are needed.",
+    );
   },
 );
